@@ -14,7 +14,7 @@
 namespace raftarium::observe {
 
 using KindSet = std::uint64_t;  // a bit for each alternative of EventKind
-static_assert(std::variant_size_v<EventKind> <= 64);
+static_assert(std::variant_size_v<EventVariant> <= 64);
 
 namespace detail {
 template <typename Kind, typename... All>

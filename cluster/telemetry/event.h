@@ -14,13 +14,27 @@
 
 namespace raftarium::telemetry {
 
-using EventKind =
+using EventVariant =
     std::variant<Boxed<FullState>, StreamEnded, ProcessChanged, RoleChanged, TermChanged, VoteCast, VoteTally,
                  ElectionDeadline, MessageSent, MessageReceived, MessageDropped, MessageDelayed, LogAppended,
                  LogTruncated, LogCompacted, WalSynced, CommitAdvanced, Applied, ProgressChanged, ConfigurationChanged,
                  SnapshotProgress, KeyChanged, WatcherMoved, WatchDelivered, LeaseChanged, Compacted, AlarmChanged,
                  ClientRequest, FaultsChanged, PaceChanged, Lifecycle, Lost, ActionTaken, RuleFired, ReadServed,
                  DiskChanged>;
+
+// Copied, moved and destroyed in one place: the code for so many alternatives takes the compiler seconds, which every
+// source that keeps events would spend again.
+class EventKind : public EventVariant {
+public:
+    using EventVariant::EventVariant;
+    EventKind();
+    EventKind(const EventKind& other);
+    EventKind(EventKind&& other) noexcept;
+    ~EventKind();
+    EventKind& operator=(const EventKind& other);
+    EventKind& operator=(EventKind&& other) noexcept;
+    friend bool operator==(const EventKind& a, const EventKind& b);
+};
 
 struct Event {
     TimeNs atNs = 0;

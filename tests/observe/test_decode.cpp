@@ -43,7 +43,7 @@ void TestDecode::everyKindIsDecoded() {
         QVERIFY2(seen.insert(event.kind.index()).second, "two kinds decode to one");
     }
     // All values but those that come from elsewhere: FullState, StreamEnded, ProcessChanged, ActionTaken.
-    QCOMPARE(seen.size() + 4, std::variant_size_v<EventKind>);
+    QCOMPARE(seen.size() + 4, std::variant_size_v<EventVariant>);
 }
 
 void TestDecode::unknownKindsAreCounted() {

@@ -44,14 +44,14 @@ public:
 
     // The kind with this index in EventKind.
     EventKind kind(std::size_t index) {
-        return kindAt(index, std::make_index_sequence<std::variant_size_v<EventKind>>());
+        return kindAt(index, std::make_index_sequence<std::variant_size_v<EventVariant>>());
     }
 
 private:
     template <std::size_t... Is>
     EventKind kindAt(std::size_t index, std::index_sequence<Is...>) {
         EventKind out;
-        ((Is == index ? static_cast<void>(out = make<std::variant_alternative_t<Is, EventKind>>()) : void()), ...);
+        ((Is == index ? static_cast<void>(out = make<std::variant_alternative_t<Is, EventVariant>>()) : void()), ...);
         return out;
     }
     template <typename T>

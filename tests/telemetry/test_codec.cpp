@@ -17,7 +17,7 @@ using namespace raftarium::telemetry;
 namespace {
 
 constexpr NodeId kNode = 7;
-constexpr std::size_t kKinds = std::variant_size_v<EventKind>;
+constexpr std::size_t kKinds = std::variant_size_v<EventVariant>;
 
 std::string noText(const LogEntry&) { return "described"; }
 std::uint64_t requestNumber(const LogEntry&) { return 77; }

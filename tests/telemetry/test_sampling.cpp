@@ -24,7 +24,7 @@ private slots:
         const EventKind others[] = {MessageSent{},    MessageReceived{}, MessageDropped{},
                                     MessageDelayed{}, ClientRequest{},   KeyChanged{},
                                     WatchDelivered{}, RuleFired{},       ReadServed{}};
-        QCOMPARE(std::size(state) + std::size(others), std::variant_size_v<EventKind>);
+        QCOMPARE(std::size(state) + std::size(others), std::variant_size_v<EventVariant>);
         for (const EventKind& kind : state) QVERIFY2(!mayBeLeftOut(kind), QByteArray::number(int(kind.index())));
         for (const EventKind& kind : others) QVERIFY2(mayBeLeftOut(kind), QByteArray::number(int(kind.index())));
     }
