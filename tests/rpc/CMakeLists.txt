@@ -23,6 +23,7 @@ raftarium_tests(rpc LABEL unit PRECOMPILED services SOURCES
   test_metrics.cpp
   test_own_urls.cpp
   test_peer_api.cpp
+  test_range_stream.cpp
   test_reflection.cpp
   test_request_bodies.cpp
   test_request_headers.cpp

@@ -72,6 +72,7 @@ constexpr Expected kExpected[] = {
     {"/etcdserverpb.KV/DeleteRange", kUnary, kNot, kKeys, kNone},
     {"/etcdserverpb.KV/Put", kUnary, kNot, kKeys, kAdds},
     {"/etcdserverpb.KV/Range", kUnary, kReads, kKeys, kNone},
+    {"/etcdserverpb.KV/RangeStream", kFromServer, kNot, kKeys, kNone},
     {"/etcdserverpb.KV/Txn", kUnary, kNot, kKeys, kAdds},
     {"/etcdserverpb.Lease/LeaseGrant", kUnary, kNot, kUser, kAdds},
     {"/etcdserverpb.Lease/LeaseKeepAlive", kBoth, kNot, kKeys, kNone},

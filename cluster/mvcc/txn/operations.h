@@ -207,6 +207,8 @@ class KeyValueSink {
 public:
     virtual ~KeyValueSink() = default;
     virtual void add(const KeyValueView& kv) = 0;
+    // True ends a read in the order of keys before its next pair: the result says `more`, and counts what was read.
+    virtual bool full() const { return false; }
 };
 
 }  // namespace raftarium::mvcc

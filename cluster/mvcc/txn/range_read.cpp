@@ -142,12 +142,16 @@ base::Result<RangeResult> RangeRead::stream(const RangeOp& op, std::int64_t at, 
     m_core.index.visit(op.range, [&](const KeyHistory& history) {
         const Change* change = history.at(at);
         if (change == nullptr) return true;
-        ++result.count;
-        if (op.countOnly) return true;
-        if (op.limit > 0 && result.count > op.limit) {
-            result.more = true;
+        if (op.countOnly || (op.limit > 0 && result.count >= op.limit)) {
+            ++result.count;
+            result.more = !op.countOnly;
             return true;
         }
+        if (sink.full()) {
+            result.more = true;
+            return false;
+        }
+        ++result.count;
         auto kv = m_rows.record(*change);
         if (!kv) {
             error = kv.error();

@@ -5,6 +5,7 @@
 
 #include "cluster/mvcc/txn/api_error.h"
 #include "cluster/mvcc/txn/request_check.h"
+#include "cluster/rpc/api/range_stream.h"
 #include "cluster/rpc/api/response_encoding.h"
 #include "cluster/wire/request_readers.h"
 
@@ -87,6 +88,7 @@ void KvService::registerMethods(MethodTable& table) {
                .onLearner = OnLearner::reads,
                .permission = Permission::keys,
                .handle = bind(&KvService::range)});
+    registerRangeStream(table, m_context);
     table.add({.path = "/etcdserverpb.KV/Put",
                .permission = Permission::keys,
                .quota = Quota::adds,

@@ -205,6 +205,71 @@ class Steps:
         assert leader.kv.key == second.result().leader.key
         seen.cancel()
 
+    def watch_cache(self) -> None:
+        """As Kubernetes' API server: list in pages, watch from there, ask for progress, compact by a transaction."""
+        pb, leader = self.pb, [("hasleader", "true")]
+        keys = [b"/pods/%02d" % i for i in range(25)]
+        for key in keys:
+            listed = self.put(key).header.revision
+        seen: list[bytes] = []
+        while len(seen) < len(keys):
+            self.put(b"/pods/late")
+            request = pb.RangeRequest(key=seen[-1] + b"\0" if seen else b"/pods/", range_end=b"/pods0", limit=10, revision=listed)
+            page = self.kv.Range(request, metadata=leader, timeout=60)
+            assert page.count == len(keys) - len(seen) and page.more == (page.count > 10), page
+            seen += [kv.key for kv in page.kvs]
+        assert seen == keys
+        start = self.watch_request(b"/pods/", b"/pods0", start_revision=listed + 1, prev_kv=True, progress_notify=True)
+        requests = Requests(start)
+        call = self.watch.Watch(iter(requests), metadata=leader, timeout=60)
+        assert next(call).created
+        assert [event.prev_kv.version for event in next(call).events] == [0, 1, 2]
+        # A consistent read from the cache: it waits until the watch has come to the store's revision.
+        now = self.put(b"/nodes/a").header.revision
+        requests.put(pb.WatchRequest(progress_request=pb.WatchProgressRequest()))
+        progress = next(call)
+        assert not progress.events and progress.watch_id == -1 and progress.header.revision == now, progress
+        # Of several API servers the one compacts whose transaction succeeds.
+        key = b"compact_rev_key"
+        claim = pb.TxnRequest(compare=[pb.Compare(key=key, target=pb.Compare.VERSION, version=0)],
+                              success=[pb.RequestOp(request_put=pb.PutRequest(key=key, value=b"%d" % now))],
+                              failure=[pb.RequestOp(request_range=pb.RangeRequest(key=key))])
+        assert self.kv.Txn(claim, timeout=60).succeeded
+        assert self.kv.Txn(claim, timeout=60).responses[0].response_range.kvs[0].version == 1
+        self.kv.Compact(pb.CompactionRequest(revision=now), timeout=60)
+        self.kv.DeleteRange(pb.DeleteRangeRequest(key=keys[0]), timeout=60)
+        assert next(call).events[0].prev_kv.value == b"v"
+        requests.put(start)
+        assert next(call).created and next(call).compact_revision == now
+        call.cancel()
+
+    def range_stream(self) -> None:
+        for i in range(12):
+            self.put(b"stream/%d" % i, bytes(100_000))
+        request = self.pb.RangeRequest(key=b"stream/", range_end=b"stream0", limit=10)
+        whole = self.pb.RangeResponse()
+        parts = list(self.kv.RangeStream(request, timeout=60))
+        for part in parts:
+            whole.MergeFrom(part.range_response)
+        assert len(parts) == 4 and whole == self.kv.Range(request, timeout=60)
+
+    def range_stream_of_a_user(self) -> None:
+        pb, auth = self.pb, self.stubs.AuthStub(self.channel)
+        for name in ("root", "reader"):
+            auth.UserAdd(pb.AuthUserAddRequest(name=name, password="secret"), timeout=60)
+            auth.RoleAdd(pb.AuthRoleAddRequest(name=name), timeout=60)
+            auth.UserGrantRole(pb.AuthUserGrantRoleRequest(user=name, role=name), timeout=60)
+        auth.RoleGrantPermission(pb.AuthRoleGrantPermissionRequest(name="reader", perm={"key": b"s", "range_end": b"t"}), timeout=60)
+        auth.AuthEnable(pb.AuthEnableRequest(), timeout=60)
+        root, reader = ([("token", auth.Authenticate(pb.AuthenticateRequest(name=name, password="secret"), timeout=60).token)]
+                        for name in ("root", "reader"))
+        request = pb.RangeRequest(key=b"stream/", range_end=b"stream0")
+        assert list(self.kv.RangeStream(request, metadata=reader, timeout=60))[-1].range_response.count == 12
+        request.range_end = b"\0"
+        expect_error(lambda: next(self.kv.RangeStream(request, metadata=reader, timeout=60)),
+                     grpc.StatusCode.PERMISSION_DENIED, "etcdserver: permission denied")
+        auth.AuthDisable(pb.AuthDisableRequest(), metadata=root, timeout=60)
+
     def snapshot(self):
         size = remaining = None
         for part in self.maintenance.Snapshot(self.pb.SnapshotRequest(), timeout=60):
@@ -241,7 +306,8 @@ def main():
         grpc.channel_ready_future(channel).result(timeout=60)
         steps = Steps(channel, rpc_pb2, rpc_pb2_grpc, make_channel)
         names = ["put_and_get", "txn", "watching", "half_closed_watch", "leases", "errors", "large_values", "deadline", "cancel",
-                 "concurrent_watches", "concurrent_calls", "metadata", "members_and_status", "snapshot", "locks", "elections"]
+                 "concurrent_watches", "concurrent_calls", "metadata", "members_and_status", "snapshot", "locks", "elections",
+                 "watch_cache", "range_stream", "range_stream_of_a_user"]
         for name in names + (["keep_alive"] if arguments.slow else []):
             getattr(steps, name)()
             print(name, flush=True)

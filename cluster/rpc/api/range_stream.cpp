@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/rpc/api/range_stream.h"
+
+#include "cluster/base/protobuf_fields.h"
+#include "cluster/mvcc/txn/request_check.h"
+#include "cluster/rpc/api/response_encoding.h"
+#include "cluster/wire/request_readers.h"
+
+#include <utility>
+
+namespace raftarium::rpc {
+namespace {
+
+using etcdserverpb::RangeResponse;
+
+// The pairs of one part, as fields of a RangeResponse.
+struct RangePart final : mvcc::KeyValueSink {
+    static constexpr std::int64_t kKeysMax = 1000;
+    static constexpr std::size_t kBytesMax = 256 << 10;
+
+    void add(const mvcc::KeyValueView& kv) override {
+        appendKeyValue(fields, RangeResponse::kKvsFieldNumber, kv);
+        ++keys;
+        if (full()) lastKey = kv.key;
+    }
+    bool full() const override { return keys >= kKeysMax || fields.size() >= kBytesMax; }
+
+    std::string fields, lastKey;
+    std::int64_t keys = 0;
+};
+
+CallStatus whyNoStream(const mvcc::RangeOp& op) {
+    if (const base::Status valid = mvcc::check(op); !valid) return toStatus(valid.error());
+    // A target without an order sorts, too. etcd lets that pass, and sorts each part by itself.
+    if (op.sortTarget != mvcc::SortTarget::key || op.sortOrder == mvcc::SortOrder::descend)
+        return {StatusCode::unimplemented, "RangeStream does not support custom sort orders"};
+    if (op.minModRevision != 0 || op.maxModRevision != 0 || op.minCreateRevision != 0 || op.maxCreateRevision != 0)
+        return {StatusCode::unimplemented, "RangeStream does not support revision filters"};
+    return {};
+}
+
+class RangeStream final : public StreamCall {
+public:
+    explicit RangeStream(const ApiContext& context) : m_context(context) {}
+
+private:
+    void opened() override { read(); }
+    void halfClosed() override {
+        if (m_request.empty()) finish({StatusCode::internal, "one RangeRequest is expected"});
+    }
+    // The calls of others come in between.
+    void written() override {
+        m_waiting = true;
+        edge().post([this] { resume({}); });
+    }
+    void release() override {
+        m_released = true;
+        if (!m_waiting) delete this;
+    }
+
+    void received(std::string_view message) override {
+        m_request = message;
+        if (!wire::read(m_request, m_rest)) return finish(malformedMessage());
+        if (CallStatus refused = whyNoStream(m_rest); !refused.ok()) return finish(std::move(refused));
+        m_rest.sortOrder = mvcc::SortOrder::none;
+        if (m_rest.serializable && !m_context.callers().isAhead(info())) return sendPart();
+        m_waiting = true;
+        m_context.node().linearizableRead(
+            [this](const base::Status& status) { edge().post([this, status] { resume(status); }); });
+    }
+
+    void resume(const base::Status& status) {
+        m_waiting = false;
+        if (m_released)
+            delete this;
+        else if (!status)
+            finish(toStatus(status.error()));
+        else if (!finished())
+            sendPart();
+    }
+
+    // The caller's rights are checked once, for the whole range.
+    base::Result<mvcc::RangeResult> readPart(const mvcc::Store& store, RangePart& part) const {
+        if (m_revision == 0)
+            if (auto allowed = m_context.callers().checkKeys(info(), auth::Access::read, m_rest.range); !allowed)
+                return allowed.error();
+        return store.range(m_rest, part);
+    }
+
+    void sendPart() {
+        RangePart part;
+        base::Result<mvcc::RangeResult> found = mvcc::RangeResult();
+        m_context.node().read([&](const mvcc::Store& store) { found = readPart(store, part); });
+        if (!found) return finish(toStatus(found.error()));
+        if (m_revision == 0) m_revision = found->revision;
+        m_count += found->count;
+        const bool last = !found->more || part.keys == m_rest.limit;
+        if (last) {
+            appendHeader(part.fields,
+                         {m_context.clusterId(), m_context.memberId(), m_revision, m_context.node().status().term});
+            base::putVarintUnlessZero(part.fields, RangeResponse::kMoreFieldNumber, found->more ? 1 : 0);
+            base::putVarintUnlessZero(part.fields, RangeResponse::kCountFieldNumber, m_count);
+        } else {
+            m_nextKey = part.lastKey + '\0';
+            m_rest.range.key = m_nextKey;
+            if (m_rest.revision <= 0) m_rest.revision = m_revision;
+            if (m_rest.limit > 0) m_rest.limit -= part.keys;
+        }
+        std::string message;
+        base::putBytesField(message, etcdserverpb::RangeStreamResponse::kRangeResponseFieldNumber, part.fields);
+        write(std::move(message));
+        if (last) finish({});
+    }
+
+    const ApiContext& m_context;
+    std::string m_request, m_nextKey;
+    mvcc::RangeOp m_rest;         // what is still to be read; its keys are views of the two strings
+    std::int64_t m_revision = 0;  // of the store at the first part
+    std::int64_t m_count = 0;
+    bool m_waiting = false;  // resume() will be called
+    bool m_released = false;
+};
+
+}  // namespace
+
+void registerRangeStream(MethodTable& table, const ApiContext& context) {
+    table.add({.path = "/etcdserverpb.KV/RangeStream",
+               .kind = MethodKind::serverStream,
+               .permission = Permission::keys,
+               .open = [&context] { return std::make_unique<RangeStream>(context); }});
+}
+
+}  // namespace raftarium::rpc
