@@ -121,6 +121,7 @@ ROWS = [
     Row("time to live", "/v3/lease/timetolive", {"ID": 77, "keys": True}),
     Row("the old path", "/v3/kv/lease/timetolive", {"ID": 78}),
     Row("leases", "/v3/lease/leases"),
+    Row("leases by the old path", "/v3/kv/lease/leases"),
     Row("keep alive", "/v3/lease/keepalive", '{"ID":77}{"ID":"78"}'),
     Row("keep alive nothing", "/v3/lease/keepalive", "", fault=True),
     Row("keep alive, no JSON", "/v3/lease/keepalive", "x", fault=True),
@@ -158,6 +159,12 @@ ROWS = [
     Row("add without addresses", "/v3/cluster/member/add"),
     Row("remove an unknown member", "/v3/cluster/member/remove", {"ID": 5}),
     Row("promote a member that is no learner", "/v3/cluster/member/promote", {"ID": 5}),
+    Row("update an unknown member", "/v3/cluster/member/update", {"ID": 5, "peerURLs": ["http://127.0.0.1:1"]}),
+    Row("downgrade to no version", "/v3/maintenance/downgrade", {"version": "old"}, only="3.5"),
+    Row("downgrade too far", "/v3/maintenance/downgrade", {"version": "3.3"}, only="3.5"),
+    Row("downgrade upwards", "/v3/maintenance/downgrade", {"action": "ENABLE", "version": "3.6.0"}, only="3.5"),
+    Row("cancel no downgrade", "/v3/maintenance/downgrade", {"action": "CANCEL"}, only="3.5"),
+    Row("hash of the store", "/v3/maintenance/hash"),
     Row("alarms", "/v3/maintenance/alarm", only="3.5"),
     Row("alarms by name", "/v3/maintenance/alarm", {"action": "GET", "alarm": "NOSPACE"}, only="3.5"),
     Row("defragment", "/v3/maintenance/defragment"),
@@ -190,6 +197,12 @@ ROWS = [
     Row("a false token", "/v3/kv/range", {"key": b64("a")}, headers=("Authorization: x",)),
     Row("token of root", "/v3/auth/authenticate", {"name": "root", "password": "p"}, keep=("token",)),
     Row("disable", "/v3/auth/disable", headers=("Authorization: $token",)),
+    Row("another password", "/v3/auth/user/changepw", {"name": "u", "password": "r"}),
+    Row("the role loses its key", "/v3/auth/role/revoke", {"role": "r<&>\u00e9", "key": b64("a"), "range_end": b64("b")}),
+    Row("u loses the role", "/v3/auth/user/revoke", {"name": "u", "role": "r<&>\u00e9"}),
+    Row("delete the role", "/v3/auth/role/delete", {"role": "r<&>\u00e9"}),
+    Row("delete u", "/v3/auth/user/delete", {"name": "u"}),
+    Row("delete u again", "/v3/auth/user/delete", {"name": "u"}),
 ]
 
 # What two clusters differ in, whatever they are asked.
