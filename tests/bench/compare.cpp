@@ -191,12 +191,17 @@ int compareLongWork(const std::vector<Peer>& peers, const std::string& filter, c
         if (error.empty()) std::printf("%.1f MB, %.1f MB of them in use\n", churn.sizeMb, churn.inUseMb);
         return error;
     });
-    row("lease kept alive, 50 streams", [&](const std::string& program) {
-        bench::KeepAlives alive;
-        std::string error = bench::measureKeepAlives(program, directory, static_cast<int>(400 * scale), alive);
-        if (error.empty()) std::printf("%.0f /s, %.1f us of server CPU\n", alive.perSecond, alive.serverCpuUs);
-        return error;
-    });
+    const auto rateRow = [&](const char* name, const auto& measure, std::uint64_t perClient) {
+        row(name, [&](const std::string& program) {
+            bench::ServiceRate rate;
+            std::string error = measure(program, directory, static_cast<int>(perClient * scale), rate);
+            if (error.empty()) std::printf("%.0f /s, %.1f us of server CPU\n", rate.perSecond, rate.serverCpuUs);
+            return error;
+        });
+    };
+    rateRow("lease kept alive, 50 streams", bench::measureKeepAlives, 400);
+    rateRow("gateway put, 20 clients", bench::measureGateway, 1000);
+    rateRow("lock and unlock, 20 clients", bench::measureLocks, 100);
     return failures;
 }
 

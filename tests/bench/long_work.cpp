@@ -97,7 +97,7 @@ std::string measureChurn(const std::string& program, const std::string& director
 }
 
 std::string measureKeepAlives(const std::string& program, const std::string& directory, int perStream,
-                              KeepAlives& out) {
+                              ServiceRate& out) {
     constexpr int kStreams = 50, kChannels = 10;
     ServerGroup group;
     std::string error = ServerGroup::start(program, 1, directory, {}, group);

@@ -5,6 +5,8 @@
 // and over, and leases that are kept alive. One member each, which is started anew.
 #pragma once
 
+#include "tests/bench/service_rates.h"
+
 #include <cstdint>
 #include <string>
 
@@ -24,10 +26,8 @@ struct Churn {
 // 1,000 keys of 256 bytes, written 40 times each in each of five rounds; a compaction follows each round.
 std::string measureChurn(const std::string& program, const std::string& directory, Churn& out);
 
-struct KeepAlives {
-    double perSecond = 0, serverCpuUs = 0;
-};
 // 50 streams that keep a lease each alive, the next request after each answer.
-std::string measureKeepAlives(const std::string& program, const std::string& directory, int perStream, KeepAlives& out);
+std::string measureKeepAlives(const std::string& program, const std::string& directory, int perStream,
+                              ServiceRate& out);
 
 }  // namespace raftarium::bench
