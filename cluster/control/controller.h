@@ -52,9 +52,10 @@ struct CreateOptions {
     bool checkQuorum = true;
     EngineKind engine = EngineKind::raftarium;
     ClientTls tls = ClientTls::off;
-    std::int64_t quotaBytes = 0;     // as in ClusterSpec
-    std::int64_t snapshotCount = 0;  // as in ClusterSpec
-    std::string missingRule;         // as in ClusterSpec
+    std::int64_t quotaBytes = 0;      // as in ClusterSpec
+    std::int64_t snapshotCount = 0;   // as in ClusterSpec
+    std::int64_t corruptCheckMs = 0;  // as in ClusterSpec
+    std::string missingRule{};        // as in ClusterSpec
 };
 
 base::Result<ClusterSpec> createCluster(const CreateOptions& options);  // directory, ports, spec file; starts nothing

@@ -62,6 +62,8 @@ std::vector<std::string> etcdArguments(const ClusterSpec& spec, const NodeSpec& 
                                  flag("pre-vote", spec.preVote)};
     if (spec.quotaBytes != 0) out.push_back(flag("quota-backend-bytes", std::to_string(spec.quotaBytes)));
     if (spec.snapshotCount != 0) out.push_back(flag("snapshot-count", std::to_string(spec.snapshotCount)));
+    if (spec.corruptCheckMs != 0)
+        out.push_back(flag("experimental-corrupt-check-time", std::to_string(spec.corruptCheckMs) + "ms"));
     addPeerTls(spec, node, out);
     if (spec.tls == ClientTls::off) return out;
     const tls::CertificateFiles own = memberFiles(spec.directory, node.name);

@@ -39,7 +39,8 @@ bool needsControl(const Action& action) {
             using T = std::decay_t<decltype(one)>;
             return std::is_same_v<T, Campaign> || std::is_same_v<T, TransferLeadership> || std::is_same_v<T, SetPace> ||
                    std::is_same_v<T, SetProtocol> || std::is_same_v<T, SlowDisk> || std::is_same_v<T, FailDisk> ||
-                   std::is_same_v<T, HealDisk> || std::is_same_v<T, KeepVersions>;
+                   std::is_same_v<T, HealDisk> || std::is_same_v<T, KeepVersions> ||
+                   std::is_same_v<T, RestoreCluster> || std::is_same_v<T, DamageStore>;
         },
         action);
 }
@@ -175,6 +176,19 @@ struct Judge {
             Errc::invalidArgument,
             {RAFTARIUM_TEXT("Control", "{0} has all rules of Raft, and keeps them"), {status.spec.name}});
     }
+    Reason operator()(const RestoreCluster&) const {
+        if (status.spec.missingRule.empty()) return othersStopped();
+        return base::sayError(Errc::invalidArgument,
+                              {RAFTARIUM_TEXT("Control", "{0} was made to lack a rule of Raft: it takes nobody's data"),
+                               {status.spec.name}});
+    }
+    Reason operator()(const ForceNewCluster&) const { return othersStopped(); }
+    Reason operator()(const DamageStore&) const { return stopped() ? Reason() : Reason(stillRunning(name())); }
+    Reason othersStopped() const {
+        for (const NodeStatus& one : status.nodes)
+            if (&one != node && one.process != ProcessState::stopped) return stillRunning(one.spec.name);
+        return {};
+    }
     Reason allStopped() const {
         for (const NodeStatus& one : status.nodes) {
             if (one.process == ProcessState::stopped) continue;
@@ -255,6 +269,11 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
 
 base::Error notRunning(const std::string& node) {
     return base::sayError(Errc::unavailable, {RAFTARIUM_TEXT("Control", "{0} is not running: start it first"), {node}});
+}
+
+base::Error stillRunning(const std::string& node) {
+    return base::sayError(Errc::unavailable,
+                          {RAFTARIUM_TEXT("Control", "{0} is still running: stop it first"), {node}});
 }
 
 base::Error pausedAlready(const std::string& node) {

@@ -21,6 +21,7 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
 
 // The reasons that are about one process: what it is forbids what is asked.
 base::Error notRunning(const std::string& node);
+base::Error stillRunning(const std::string& node);
 base::Error pausedAlready(const std::string& node);
 base::Error notPaused(const std::string& node);
 base::Error runsAlready(const std::string& node, observe::ProcessState state);

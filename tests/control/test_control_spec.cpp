@@ -221,8 +221,8 @@ private slots:
                                       << "something"
                                       << "not the spec of a Raftarium cluster";
         QTest::newRow("newer") << "\"formatVersion\":1"
-                               << "\"formatVersion\":5"
-                               << "newer Raftarium (format 5";
+                               << "\"formatVersion\":6"
+                               << "newer Raftarium (format 6";
         QTest::newRow("version is a text") << "\"formatVersion\":1"
                                            << "\"formatVersion\":\"1\""
                                            << "formatVersion";

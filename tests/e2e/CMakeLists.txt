@@ -10,6 +10,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   cluster_lights.cpp
   cluster_members.cpp
   cluster_mixed_faults.cpp
+  cluster_recovery.cpp
   cluster_store.cpp
   cluster_tls.cpp
   ctl_beside_etcdctl.cpp

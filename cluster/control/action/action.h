@@ -74,6 +74,24 @@ struct Checkpoint {
     friend bool operator==(const Checkpoint&, const Checkpoint&) = default;
 };
 
+// --- disasters ---
+// A new cluster of the same nodes, which must be stopped, with the store of a snapshot (snapshot restore for each). A
+// relative path begins in the cluster's directory. The data that they had is kept there, in "n1.before-restore".
+struct RestoreCluster {
+    std::string file;
+    friend bool operator==(const RestoreCluster&, const RestoreCluster&) = default;
+};
+// The node starts again as the only member (--force-new-cluster). All others must be stopped; status() does not list
+// them any more, and their data stays on the disk.
+struct ForceNewCluster {
+    std::string node;
+    friend bool operator==(const ForceNewCluster&, const ForceNewCluster&) = default;
+};
+struct DamageStore {  // one bit of the key's value, in the store of a node that is stopped
+    std::string node, key;
+    friend bool operator==(const DamageStore&, const DamageStore&) = default;
+};
+
 // --- members ---
 // A new member (member add), started empty; as a learner it gets the log but does not count until it is promoted.
 // ActionOutcome::node is its name, n6 in a cluster of five. It gets the pace in force; no faults are set on its links.
@@ -281,7 +299,7 @@ using ActionVariant =
                  HealAll, HealLink, Partition, DelayLink, DropOnLink, RepeatOnLink, HoldLink, ResolveHeld, HealDisk,
                  FailDisk, SlowDisk, SetPace, SetProtocol, SwitchRule, Put, DeleteKey, PutBackKeys, DeleteKeys,
                  ImportKeys, KeepVersions, Compact, Defragment, DisarmAlarms, GrantLease, RenewLease, PutWithLease,
-                 EditKey, RevokeLease>;
+                 EditKey, RevokeLease, RestoreCluster, ForceNewCluster, DamageStore>;
 
 // Copied and compared in one place: what the compiler makes of so many alternatives would cost most in every source
 // that passes actions on.

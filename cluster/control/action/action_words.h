@@ -102,6 +102,22 @@ void describe(WipeNode& a, V& v) {
     v.node("node", "Name of the node, or '*'", a.node);
 }
 template <typename V>
+void describe(RestoreCluster& a, V& v) {
+    v.command("restoreCluster", "restore", "Gives all nodes, stopped, the store of a snapshot");
+    v.name("file", "What 'snapshot save' wrote", a.file);
+}
+template <typename V>
+void describe(ForceNewCluster& a, V& v) {
+    v.command("forceNewCluster", "force-new", "Lets the last survivor go on alone; the others, stopped, are removed");
+    v.node("node", kNodeHelp, a.node);
+}
+template <typename V>
+void describe(DamageStore& a, V& v) {
+    v.command("damageStore", "damage", "Changes one bit of a value in the store of a stopped node");
+    v.node("node", kNodeHelp, a.node);
+    v.bytes("key", "Key", a.key);
+}
+template <typename V>
 void describe(Checkpoint& a, V& v) {
     v.command("checkpoint", "checkpoint", "Copies all nodes' data, at one moment, into a new cluster");
     v.name("name", "Name of the new cluster", a.name);

@@ -45,7 +45,8 @@ base::Error unanswered(const std::string& cluster, std::chrono::seconds within) 
 }
 
 std::chrono::seconds answerWithin(const Action& action) {
-    return std::holds_alternative<PutBackKeys>(action) ? kManyKeysWithin : kAnswerWithin;
+    const bool many = std::holds_alternative<PutBackKeys>(action) || std::holds_alternative<RestoreCluster>(action);
+    return many ? kManyKeysWithin : kAnswerWithin;
 }
 
 }  // namespace

@@ -77,6 +77,8 @@ struct ClusterSpec {
     // After how many applied entries a member saves a snapshot and forgets what is older (--snapshot-count); our own
     // members keep as many entries behind it for others that lag. 0: their defaults, 100,000 and 5,000.
     std::int64_t snapshotCount = 0;
+    // So often the leader compares the stores of all members (--corrupt-check-time). 0: never.
+    std::int64_t corruptCheckMs = 0;
     // Members were added or removed since the cluster began: a node without data then joins what there is
     // (--initial-cluster-state existing) instead of taking part in a new beginning.
     bool reconfigured = false;

@@ -128,6 +128,7 @@ base::Result<ClusterSpec> createCluster(const CreateOptions& options) {
     spec.peerTls = options.tls != ClientTls::off;
     spec.quotaBytes = options.quotaBytes;
     spec.snapshotCount = options.snapshotCount;
+    spec.corruptCheckMs = options.corruptCheckMs;
     spec.missingRule = options.missingRule;
     const std::string directory = clusterDirectory(options.name);
     std::error_code error;

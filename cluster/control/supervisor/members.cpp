@@ -131,6 +131,22 @@ base::Status Members::remove(const std::string& name) {
     return {};
 }
 
+base::Status Members::forceNew(const std::string& name) {
+    const MutexLock lock(m_mutex);
+    const auto index = m_table.find(name);
+    if (!index) return index.error();
+    if (!hasData(m_table.at(*index).spec))
+        return base::sayError(
+            base::Errc::notFound,
+            {RAFTARIUM_TEXT("Control", "{0} has no data to go on with: choose another node"), {name}});
+    if (auto started = m_processes.restart(name, {"--force-new-cluster"}); !started) return started;
+    return m_table.changeSpec([&](ClusterSpec& spec) {
+        spec.nextNode = nextNumber(spec);
+        spec.reconfigured = true;
+        std::erase_if(spec.nodes, [&](const NodeSpec& node) { return node.name != name; });
+    });
+}
+
 // As etcd's manual has it: the others learn the new URL first, then the member listens there.
 base::Status Members::update(const std::string& name, std::uint16_t peerPort) {
     {
@@ -227,14 +243,15 @@ base::Status Members::wipeAll() {
     }
     for (const std::string& directory : directories)
         if (auto deleted = deleteData(directory); !deleted) return deleted;
-    // The nodes there are now begin as the first members of a new cluster.
-    return m_table.changeSpec([](ClusterSpec& spec) {
-        spec.reconfigured = false;
-        for (NodeSpec& node : spec.nodes) {
-            node.knownPeerPort = 0;
-            node.id = memberId(node.peerUrl(), spec.token);
-        }
-    });
+    return m_table.changeSpec(makeFirstMembers);
+}
+
+void Members::makeFirstMembers(ClusterSpec& spec) {
+    spec.reconfigured = false;
+    for (NodeSpec& node : spec.nodes) {
+        node.knownPeerPort = 0;
+        node.id = memberId(node.peerUrl(), spec.token);
+    }
 }
 
 }  // namespace raftarium::control

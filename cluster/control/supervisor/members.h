@@ -29,6 +29,11 @@ public:
     base::Status update(const std::string& node, std::uint16_t peerPort);  // 0: a port that is free
     base::Status wipe(const std::string& node);                            // "*": all
 
+    // As action.h has them: RestoreCluster, ForceNewCluster, DamageStore.
+    base::Status restore(const std::string& snapshot);
+    base::Status forceNew(const std::string& node);
+    base::Status damage(const std::string& node, const std::string& key);
+
     // Copies the data of all nodes while they stand still (action.h: Checkpoint).
     base::Status checkpoint(const std::string& name);
 
@@ -36,6 +41,8 @@ private:
     base::Status leave(const NodeEntry& node);
     base::Status rejoin(std::size_t index);
     base::Status wipeAll();
+    // The nodes there are now become the first members of a new cluster.
+    static void makeFirstMembers(ClusterSpec& spec);
     base::Status standStill(std::vector<std::string>& paused);
 
     NodeTable& m_table;

@@ -63,6 +63,11 @@ struct LocalCluster::Performer {
     }
     Outcome operator()(const WipeNode& a) { return outcomeOf(on.m_members.wipe(a.node)); }
     Outcome operator()(const Checkpoint& a) { return outcomeOf(on.m_members.checkpoint(a.name)); }
+    Outcome operator()(const RestoreCluster& a) { return outcomeOf(on.m_members.restore(a.file)); }
+    Outcome operator()(const DamageStore& a) { return outcomeOf(on.m_members.damage(a.node, a.key)); }
+    Outcome operator()(const ForceNewCluster& a) {
+        return begun([&] { return on.m_members.forceNew(a.node); });
+    }
 
     // --- single nodes, at their control service
     Outcome operator()(const Campaign& a) { return outcomeOf(on.m_calls.campaign(a.node)); }

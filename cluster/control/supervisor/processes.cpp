@@ -66,10 +66,11 @@ base::Result<Command> Processes::prepare(std::size_t index, const NodeEntry& nod
     return command;
 }
 
-base::Status Processes::launch(std::size_t index) {
+base::Status Processes::launch(std::size_t index, const std::vector<std::string>& flags) {
     const auto node = m_table.begin(index);
     if (!node) return node.error();
     auto command = prepare(index, *node);
+    if (command) command->arguments.insert(command->arguments.end(), flags.begin(), flags.end());
     const base::Status launched = command ? m_host.launch(std::move(*command)) : base::Status(command.error());
     if (!launched) m_table.notStarted(index, textOf(launched.error()));
     return launched;
@@ -151,14 +152,14 @@ base::Status Processes::resume(const std::string& name) {
     return {};
 }
 
-base::Status Processes::restart(const std::string& name) {
+base::Status Processes::restart(const std::string& name, const std::vector<std::string>& flags) {
     const auto index = m_table.find(name);
     if (!index) return index.error();
     if (m_table.at(*index).state != ProcessState::stopped) {
         auto stopped = stop(name);
         if (!stopped && stopped.error().code != base::Errc::unavailable) return stopped;
     }
-    return launch(*index);
+    return launch(*index, flags);
 }
 
 base::Status Processes::stopAll() {

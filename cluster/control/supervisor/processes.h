@@ -42,7 +42,9 @@ public:
     base::Status kill(const std::string& node);
     base::Status pause(const std::string& node);
     base::Status resume(const std::string& node);
-    base::Status restart(const std::string& node);
+    base::Status restart(const std::string& node, const std::vector<std::string>& flags = {});  // for this start alone
+
+    const std::string& program() const { return m_program; }
 
     // Gives a member that hears of its removal the time to end by itself; then it is stopped.
     base::Status awaitLeave(const std::string& node, std::chrono::milliseconds within);
@@ -50,7 +52,7 @@ public:
 private:
     using Running = std::vector<std::pair<std::size_t, NodeEntry>>;
 
-    base::Status launch(std::size_t index);
+    base::Status launch(std::size_t index, const std::vector<std::string>& flags = {});
     base::Result<Command> prepare(std::size_t index, const NodeEntry& node) const;
     base::Result<Running> runningOne(const std::string& node);
     void terminate(const NodeEntry& node);

@@ -4,6 +4,7 @@
 #include "cluster/observe/checks/checker.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/observe/new_beginning.h"
 
 #include <algorithm>
 
@@ -167,6 +168,7 @@ struct Checker::Visitor {
 
 void Checker::add(const Event& event) {
     m_nowNs = std::max(m_nowNs, event.atNs);
+    if (isNewBeginning(event)) beginAnew();
     if (m_violation || event.node == 0) return;
     if (const auto* boxed = std::get_if<Boxed<FullState>>(&event.kind)) {
         const FullState& full = **boxed;

@@ -3,6 +3,7 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/observe/cluster_state.h"
+#include "cluster/observe/new_beginning.h"
 #include "cluster/observe/reduce/reducers.h"
 
 #include <algorithm>
@@ -11,7 +12,26 @@ namespace raftarium::observe {
 
 namespace {
 constexpr TimeNs kSweepPeriod = 100'000'000;
+
+// Names and processes stay.
+void forgetData(ClusterState& state) {
+    ClusterState fresh;
+    fresh.nowNs = state.nowNs;
+    fresh.sweptNs = state.sweptNs;
+    // Until the new members tell theirs, at any index.
+    fresh.configuration = state.configuration;
+    for (const auto& [id, was] : state.nodes) {
+        NodeState& node = fresh.nodes[id];
+        node.id = id;
+        node.name = was.name;
+        node.processText = was.processText;
+        node.exitSignal = was.exitSignal;
+        node.left = was.left;
+    }
+    state = std::move(fresh);
 }
+
+}  // namespace
 
 const LogEntry* LogView::find(std::uint64_t index) const {
     if (entries.empty() || index < entries.front().index || index > entries.back().index) return nullptr;
@@ -63,6 +83,7 @@ void findLeader(ClusterState& state) {
 
 void reduce(ClusterState& state, const Event& event) {
     state.nowNs = std::max(state.nowNs, event.atNs);
+    if (isNewBeginning(event)) forgetData(state);
     // What came of an action is told by the events that follow; it may be about no node at all.
     if (std::holds_alternative<ActionTaken>(event.kind)) return;
     auto [it, isNew] = state.nodes.try_emplace(event.node);

@@ -108,6 +108,10 @@ std::string lineThatHelps(control::Cluster& cluster, const Action& action) {
     const std::string name = control::actionNode(action);
     if (std::holds_alternative<control::WipeNode>(action) && name.empty())
         return printAction(control::StopAll{}, target);
+    if (std::holds_alternative<control::RestoreCluster>(action) ||
+        std::holds_alternative<control::ForceNewCluster>(action) ||
+        std::holds_alternative<control::DamageStore>(action))
+        return {};  // these want nodes stopped, and say which
     bool anyRuns = false;
     for (const control::NodeStatus& node : status.nodes) {
         anyRuns = anyRuns || (node.process != observe::ProcessState::stopped && !node.spec.isForeign());
@@ -129,6 +133,9 @@ base::Status refused(control::Cluster& cluster, const Action& action, base::Erro
 base::Result<std::unique_ptr<control::Cluster>> clusterFor(Commands& commands, Action& action) {
     const std::string& chosen = commands.global().cluster;
     const auto* wipe = std::get_if<control::WipeNode>(&action);
+    const bool onFiles =
+        std::holds_alternative<control::RestoreCluster>(action) || std::holds_alternative<control::DamageStore>(action);
+    if (onFiles && !chosen.empty()) return control::openCluster(chosen, "");  // it may be stopped
     if (wipe != nullptr && wipe->node == "*") {
         // This is for a cluster that is stopped: it is opened for that.
         if (!chosen.empty()) return control::openCluster(chosen, "");
@@ -207,6 +214,8 @@ void addActionCommands(Commands& commands, CLI::App* cluster) {
             // The line that is kept of it works in any folder.
             if (auto* import = std::get_if<control::ImportKeys>(&*action))
                 import->file = std::filesystem::absolute(import->file);
+            if (auto* restore = std::get_if<control::RestoreCluster>(&*action))
+                restore->file = std::filesystem::current_path() / restore->file;
             return run(commands, std::move(*action));
         });
     }

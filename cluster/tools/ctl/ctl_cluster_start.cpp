@@ -264,6 +264,13 @@ void blockSignals() {
     ::pthread_sigmask(SIG_BLOCK, &signals, nullptr);
 }
 
+bool isSignalWaiting() {
+    sigset_t signals;
+    ::sigpending(&signals);
+    return ::sigismember(&signals, SIGINT) == 1 || ::sigismember(&signals, SIGTERM) == 1 ||
+           ::sigismember(&signals, SIGHUP) == 1;
+}
+
 base::Status superviseHere(const std::string& name, const std::string& nodeProgram) {
     StartArguments arguments;
     arguments.create.name = name;

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The part of Members that changes the stores of nodes that do not run.
+#include "cluster/control/spec/paths.h"
+#include "cluster/control/supervisor/members.h"
+#include "cluster/control/supervisor/store_tool.h"
+#include "cluster/control/why_not.h"
+
+#include <filesystem>
+
+namespace raftarium::control {
+namespace {
+
+constexpr const char* kRestoring = ".restoring";
+
+base::Status takeRestored(const NodeSpec& node) {
+    std::error_code error;
+    std::string kept = node.dataDir + ".before-restore";
+    for (int number = 2; std::filesystem::exists(kept, error); ++number)
+        kept = node.dataDir + ".before-restore-" + std::to_string(number);
+    if (std::filesystem::exists(node.dataDir, error)) std::filesystem::rename(node.dataDir, kept, error);
+    if (!error) std::filesystem::rename(node.dataDir + kRestoring, node.dataDir, error);
+    if (error) return ioError("cannot replace " + node.dataDir, error.value());
+    return {};
+}
+
+void dropRestored(const ClusterSpec& spec) {
+    std::error_code error;
+    for (const NodeSpec& node : spec.nodes) std::filesystem::remove_all(node.dataDir + kRestoring, error);
+}
+
+}  // namespace
+
+// No node's data is touched before the new directories of all are whole.
+base::Status Members::restore(const std::string& snapshot) {
+    const MutexLock lock(m_mutex);
+    ClusterSpec spec = m_table.spec();
+    makeFirstMembers(spec);
+    dropRestored(spec);
+    base::Status status =
+        restoreStores(m_processes.program(), spec, std::filesystem::path(spec.directory) / snapshot, kRestoring);
+    for (const NodeEntry& node : m_table.nodes())
+        if (status && node.state != observe::ProcessState::stopped) status = stillRunning(node.spec.name);
+    for (const NodeSpec& node : spec.nodes)
+        if (status) status = takeRestored(node);
+    dropRestored(spec);
+    return status ? m_table.changeSpec(makeFirstMembers) : status;
+}
+
+base::Status Members::damage(const std::string& name, const std::string& key) {
+    const MutexLock lock(m_mutex);
+    const auto index = m_table.find(name);
+    if (!index) return index.error();
+    return damageStore(m_processes.program(), m_table.at(*index).spec, key);
+}
+
+}  // namespace raftarium::control

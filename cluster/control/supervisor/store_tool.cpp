@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/control/supervisor/store_tool.h"
+
+#include "cluster/control/supervisor/launcher.h"
+#include "cluster/control/supervisor/node_command.h"
+
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/strip.h>
+
+#include <cstdio>
+#include <filesystem>
+#include <future>
+
+namespace raftarium::control {
+namespace {
+
+base::Status runStoreTool(const std::string& nodeProgram, const NodeSpec& node, std::vector<std::string> arguments) {
+    const auto beside = findNodeProgram(nodeProgram);
+    if (!beside) return beside.error();
+    const std::string output = node.dataDir + ".output";
+    std::promise<bool> succeeded;
+    Command command;
+    command.program = std::filesystem::path(*beside).replace_filename("raftariumctl");
+    command.arguments = std::move(arguments);
+    command.environment = nodeEnvironment();
+    std::erase_if(command.environment, [](const std::string& entry) { return entry.starts_with("ETCDCTL_"); });
+    command.outputFile = output;
+    command.onStarted = [](pid_t) {};
+    command.onExited = [&succeeded](int exitCode, int signal) { succeeded.set_value(exitCode == 0 && signal == 0); };
+    Launcher launcher;
+    base::Status status = launcher.launch(std::move(command));
+    if (status && !succeeded.get_future().get())
+        status =
+            base::Error{base::Errc::corruption,
+                        std::string(absl::StripPrefix(absl::StripAsciiWhitespace(readTail(output, 2000)), "Error: "))};
+    std::remove(output.c_str());
+    return status;
+}
+
+}  // namespace
+
+base::Status restoreStores(const std::string& nodeProgram, const ClusterSpec& spec, const std::string& snapshot,
+                           const std::string& suffix) {
+    // Behind a snapshot stands its SHA-256; a database that was copied out of a data directory has none.
+    constexpr std::uintmax_t kPageBytes = 512;
+    std::error_code error;
+    const bool hasHash = std::filesystem::file_size(snapshot, error) % kPageBytes != 0;
+    const std::string members = absl::StrJoin(
+        spec.nodes, ",", [](std::string* out, const NodeSpec& node) { *out += node.name + "=" + node.knownPeerUrl(); });
+    for (const NodeSpec& node : spec.nodes) {
+        std::vector<std::string> arguments{"snapshot",
+                                           "restore",
+                                           std::filesystem::absolute(snapshot, error),
+                                           "--name=" + node.name,
+                                           "--data-dir=" + node.dataDir + suffix,
+                                           "--initial-cluster=" + members,
+                                           "--initial-cluster-token=" + spec.token,
+                                           "--initial-advertise-peer-urls=" + node.knownPeerUrl()};
+        if (!hasHash) arguments.emplace_back("--skip-hash-check");
+        if (auto restored = runStoreTool(nodeProgram, node, std::move(arguments)); !restored)
+            return base::sayError(restored.error().code,
+                                  {RAFTARIUM_TEXT("Opening", "{0} cannot be made into a cluster: {1}"),
+                                   {snapshot, restored.error().text}});
+    }
+    return {};
+}
+
+base::Status damageStore(const std::string& nodeProgram, const NodeSpec& node, const std::string& key) {
+    if (key.find('\0') != std::string::npos)
+        return base::Error{base::Errc::invalidArgument, "a key with a zero byte cannot be damaged: choose another"};
+    return runStoreTool(nodeProgram, node, {"db", "damage", "--", node.dataDir, key});
+}
+
+}  // namespace raftarium::control

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/control/temporary_cluster.h"
+
+#include <atomic>
+#include <unistd.h>
+
+namespace raftarium::control {
+
+base::Result<std::unique_ptr<TemporaryCluster>> TemporaryCluster::create(CreateOptions options,
+                                                                         const std::string& nodeProgram) {
+    static std::atomic<int> count{0};
+    options.name += "-" + std::to_string(::getpid() % 100'000 * 100 + count++ % 100);
+    if (auto created = createCluster(options); !created) return created.error();
+    std::unique_ptr<TemporaryCluster> out(new TemporaryCluster(options.name));
+    auto opened = openCluster(options.name, nodeProgram);
+    if (!opened) return opened.error();
+    out->m_cluster = std::move(*opened);
+    return base::Result<std::unique_ptr<TemporaryCluster>>(std::move(out));
+}
+
+TemporaryCluster::~TemporaryCluster() {
+    stop();
+    (void)destroyCluster(m_name);
+}
+
+void killNodes(Cluster& cluster) {
+    for (const NodeStatus& node : cluster.status().nodes)
+        if (node.process != observe::ProcessState::stopped) (void)cluster.apply(KillNode{node.spec.name});
+}
+
+void TemporaryCluster::stop() {
+    if (!m_cluster) return;
+    killNodes(*m_cluster);
+    (void)m_cluster->apply(StopAll{});
+    m_cluster.reset();
+}
+
+}  // namespace raftarium::control
