@@ -3,7 +3,10 @@
 
 #include "cluster/laboratory/account.h"
 
+#include "cluster/observe/feed/message_names.h"
+
 #include <algorithm>
+#include <csignal>
 #include <optional>
 #include <utility>
 
@@ -33,6 +36,8 @@ Said tell(const observe::RoleChanged& change, const std::string& self, const Clu
     const observe::NodeState* const was = before.node(event.node);
     switch (change.role) {
         case observe::Role::leader:
+            if (change.cause == observe::RoleCause::higherTerm)
+                return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} leads on in term {1}"), {self, change.term}}}};
             return {
                 {kRole, {RAFTARIUM_TEXT("Schedule", "{0} has a majority, and leads term {1}"), {self, change.term}}}};
         case observe::Role::candidate:
@@ -74,8 +79,7 @@ Said tell(const observe::VoteCast& cast, const std::string& self, const ClusterS
     return std::nullopt;
 }
 
-Said tell(const observe::LogAppended& appended, const std::string& self, const ClusterState& before, const Event&) {
-    (void)before;
+Said tell(const observe::LogAppended& appended, const std::string& self, const ClusterState&, const Event&) {
     if (appended.entries.empty()) return std::nullopt;
     const observe::LogEntry& last = appended.entries.back();
     for (auto one = appended.entries.rbegin(); one != appended.entries.rend(); ++one)
@@ -87,7 +91,7 @@ Said tell(const observe::LogAppended& appended, const std::string& self, const C
 
 Said tell(const observe::LogTruncated& cut, const std::string& self, const ClusterState& before, const Event& event) {
     const observe::NodeState* const was = before.node(event.node);
-    for (std::uint64_t index = cut.fromIndex; was != nullptr && index <= cut.toIndex; ++index)
+    for (std::uint64_t index = cut.toIndex; was != nullptr && index > 0 && index >= cut.fromIndex; --index)
         if (const observe::LogEntry* gone = was->log.find(index); gone != nullptr && isOfClient(*gone))
             return {{kCommit, {RAFTARIUM_TEXT("Schedule", "{0} removes {1} from its log"), {self, entryText(*gone)}}}};
     return {{kEntry,
@@ -104,9 +108,16 @@ Said tell(const observe::CommitAdvanced& now, const std::string& self, const Clu
 }
 
 Said tell(const observe::ProcessChanged& change, const std::string& self, const ClusterState&, const Event&) {
-    if (change.state != observe::ProcessState::stopped || change.signal == 9 || change.text.empty())
-        return std::nullopt;
+    if (change.state == observe::ProcessState::running)
+        return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} has what is on its disk"), {self}}}};
+    if (change.state != observe::ProcessState::stopped || change.text.empty()) return std::nullopt;
+    if (change.signal == SIGKILL) return {{kEntry, {RAFTARIUM_TEXT("Schedule", "The memory of {0} is gone"), {self}}}};
     return {{kDeath, {RAFTARIUM_TEXT("Schedule", "{0} finds that its own log cannot be, and ends"), {self}}}};
+}
+
+Said tell(const observe::DiskChanged& change, const std::string& self, const ClusterState&, const Event&) {
+    if (change.faults.syncDelayNs == 0) return std::nullopt;
+    return {{kAside, {RAFTARIUM_TEXT("Schedule", "{0} stores nothing from now on"), {self}}}};
 }
 
 template <typename T>
@@ -120,6 +131,16 @@ void Account::add(const Event& event, const ClusterState& before) {
     const std::string self = before.nameOf(event.node);
     Said said = std::visit([&](const auto& kind) { return tell(kind, self, before, event); }, event.kind);
     if (said) m_acts.push_back({said->first, self, std::move(said->second)});
+    const auto* const sent = std::get_if<observe::MessageSent>(&event.kind);
+    if (sent == nullptr) return;
+    const observe::MessageKind kind = sent->message.kind;
+    if (kind == observe::MessageKind::appendAck || kind == observe::MessageKind::appendReject) {
+        m_confirms = kind == observe::MessageKind::appendAck;
+        if (m_acts.empty()) m_acts.push_back({0, self, {RAFTARIUM_TEXT("Schedule", "{0} keeps its log"), {self}}});
+    } else if (kind == observe::MessageKind::append || kind == observe::MessageKind::heartbeat) {
+        m_acts.push_back(
+            {0, self, {RAFTARIUM_TEXT("Schedule", "{0} sends the next {1}"), {self, observe::nameOf(kind)}}});
+    }
 }
 
 void Account::add(Text answered) { m_acts.push_back({kAnswer, {}, std::move(answered)}); }
@@ -128,11 +149,18 @@ void Account::addWaiting(const std::string& member) {
     m_acts.push_back({kAside, member, {RAFTARIUM_TEXT("Schedule", "{0} does not answer yet"), {member}}});
 }
 
+void Account::addObjection(const std::string& member, Text said) {
+    m_objection = Text{RAFTARIUM_TEXT("Schedule", "{0} keeps the rule ({1})"), {member, std::move(said)}};
+}
+
 Text Account::said() const {
     const auto most =
         std::max_element(m_acts.begin(), m_acts.end(), [](const Act& a, const Act& b) { return a.weight < b.weight; });
+    if (m_objection && (most == m_acts.end() || most->weight == 0)) return *m_objection;
     if (most == m_acts.end()) return {RAFTARIUM_TEXT("Schedule", "Nothing changes"), {}};
-    return most->text;
+    if (!m_confirms) return most->text;
+    if (*m_confirms) return {RAFTARIUM_TEXT("Schedule", "{0}, and confirms the append"), {most->text}};
+    return {RAFTARIUM_TEXT("Schedule", "{0}, and rejects the append"), {most->text}};
 }
 
 std::vector<std::string> Account::members() const {
@@ -147,6 +175,8 @@ std::vector<std::string> Account::acts() const {
     std::vector<std::string> out;
     for (const Act& act : m_acts) out.push_back(act.text.english());
     std::sort(out.begin(), out.end());
+    // How many heartbeats a leader sends until its timer runs out depends on where its clock stood.
+    out.erase(std::unique(out.begin(), out.end()), out.end());
     return out;
 }
 

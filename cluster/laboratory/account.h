@@ -7,6 +7,7 @@
 #include "cluster/base/text.h"
 #include "cluster/observe/cluster_state.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,7 +19,8 @@ public:
     void add(const observe::Event& event, const observe::ClusterState& before);
     // What a client was told.
     void add(base::Text answer);
-    void addWaiting(const std::string& member);  // it gives a client no answer yet
+    void addWaiting(const std::string& member);                     // it gives a client no answer yet
+    void addObjection(const std::string& member, base::Text said);  // of a rule that it keeps
 
     // What matters most of it; "Nothing changes" if nothing happened.
     base::Text said() const;
@@ -32,6 +34,8 @@ private:
         base::Text text;
     };
     std::vector<Act> m_acts;
+    std::optional<base::Text> m_objection;  // said where nothing else is worth it
+    std::optional<bool> m_confirms;         // how an append was answered, if one was
 };
 
 }  // namespace raftarium::laboratory

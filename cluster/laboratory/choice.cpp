@@ -10,7 +10,7 @@
 namespace raftarium::laboratory {
 
 base::Result<schedule::Schedule> findSchedule(const std::string& wanted) {
-    if (wanted.find('/') != std::string::npos || wanted.ends_with(".yaml")) {
+    if (yaml::meansFile(wanted)) {
         const auto text = control::readText(wanted);
         if (!text) return base::Error{base::Errc::notFound, "the schedule " + text.error().text};
         const std::string file = wanted.substr(wanted.rfind('/') + 1);

@@ -57,6 +57,9 @@ std::size_t Clients::waiting(const std::string& node) const {
 
 std::vector<base::Text> Clients::takeAnswers() {
     const std::lock_guard lock(m_shared->mutex);
+    // Whose thread was quicker is chance.
+    std::sort(m_shared->answers.begin(), m_shared->answers.end(),
+              [](const base::Text& a, const base::Text& b) { return a.english() > b.english(); });
     return std::exchange(m_shared->answers, {});
 }
 

@@ -18,8 +18,8 @@ constexpr client::PaceSettings kQuiet{60 * base::kSecond, 1000, 2000, -1, -1};
 
 }  // namespace
 
-Crew::Crew(std::shared_ptr<control::Cluster> cluster, Witness& witness)
-    : m_cluster(std::move(cluster)), m_witness(witness) {
+Crew::Crew(std::shared_ptr<control::Cluster> cluster, Subscriber& subscriber)
+    : m_cluster(std::move(cluster)), m_subscriber(subscriber) {
     look();
 }
 
@@ -65,7 +65,7 @@ std::optional<client::ControlState> Crew::stateOf(const std::string& name) {
 }
 
 base::Status Crew::awaitConnected() {
-    return m_witness.await("the members' connections", [this](const Witness::Events&) {
+    return m_subscriber.await("the members' connections", [this](const Subscriber::Events&) {
         look();
         for (const control::NodeStatus& node : m_status.nodes) {
             if (node.process == ProcessState::stopped) continue;
@@ -85,11 +85,11 @@ base::Status Crew::awaitConnected() {
 bool Crew::rests(const std::string& name) {
     const auto state = stateOf(name);
     const control::NodeSpec* const spec = specOf(name);
-    return state && state->still && spec != nullptr && m_witness.heardOf(spec->id) >= state->lastEvent;
+    return state && state->still && spec != nullptr && m_subscriber.heardOf(spec->id) >= state->lastEvent;
 }
 
 base::Status Crew::awaitRest() {
-    return m_witness.await("rest", [this](const Witness::Events&) {
+    return m_subscriber.await("rest", [this](const Subscriber::Events&) {
         look();  // one may have ended by itself
         const std::vector<std::string> names = running();
         return std::all_of(names.begin(), names.end(), [this](const std::string& name) { return rests(name); });

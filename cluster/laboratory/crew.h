@@ -6,7 +6,7 @@
 
 #include "cluster/client/admin_client.h"
 #include "cluster/control/controller.h"
-#include "cluster/laboratory/witness.h"
+#include "cluster/laboratory/subscriber.h"
 
 #include <map>
 #include <memory>
@@ -18,7 +18,7 @@ namespace raftarium::laboratory {
 
 class Crew {
 public:
-    Crew(std::shared_ptr<control::Cluster> cluster, Witness& witness);
+    Crew(std::shared_ptr<control::Cluster> cluster, Subscriber& subscriber);
 
     // The members as they are now: after any of them has been started, wiped or killed.
     void look();
@@ -44,7 +44,7 @@ private:
     bool rests(const std::string& name);
 
     const std::shared_ptr<control::Cluster> m_cluster;
-    Witness& m_witness;
+    Subscriber& m_subscriber;
     control::ClusterStatus m_status;
     std::map<std::string, std::unique_ptr<client::ControlClient>> m_controls;
 };

@@ -13,7 +13,10 @@ class Lights {
 public:
     void add(const observe::Event& event) {
         m_all.add(event);
-        if (!std::holds_alternative<observe::VoteCast>(event.kind)) m_consequences.add(event);
+        const auto* const sent = std::get_if<observe::MessageSent>(&event.kind);
+        const bool isVote = std::holds_alternative<observe::VoteCast>(event.kind) ||
+                            (sent != nullptr && sent->message.kind == observe::MessageKind::voteGranted);
+        if (!isVote) m_consequences.add(event);
     }
     const observe::MaybeViolation& broken() const {
         return m_consequences.violation() ? m_consequences.violation() : m_all.violation();

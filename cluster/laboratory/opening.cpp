@@ -3,6 +3,7 @@
 
 #include "cluster/laboratory/opening.h"
 
+#include "cluster/base/clock.h"
 #include "cluster/base/version.h"
 
 #include <algorithm>
@@ -16,11 +17,13 @@ constexpr control::PaceSpec kLively{50, 10'000, 0};
 constexpr std::int64_t kSlowHeartbeatMs = 25'000, kSlowElectionMs = 50'000;
 
 // The members have published themselves and agreed on the cluster's version: from now on nobody writes by himself.
-bool isSettled(const observe::ClusterState& state, std::size_t members) {
+bool hasStarted(const observe::ClusterState& state, std::size_t members, bool setsVersion) {
     const std::string version = "cluster version " + base::clusterVersionText(base::kEtcdLevel);
     const observe::NodeState* leader = state.node(state.leader);
     if (leader == nullptr || state.nodes.size() < members) return false;
-    bool hasVersion = false;
+    for (const observe::Progress& follower : leader->progress)
+        if (follower.peer != leader->id && follower.match != leader->log.lastIndex) return false;
+    bool hasVersion = !setsVersion;
     for (std::uint64_t index = leader->log.lastIndex; index > 0 && !hasVersion; --index) {
         const observe::LogEntry* const entry = leader->log.find(index);
         hasVersion = entry != nullptr && entry->text == version;
@@ -58,28 +61,48 @@ base::Status Opening::beginAnew() {
         if (auto done = apply(action); !done) return done;
     if (m_schedule.leader.empty())
         if (auto held = apply(control::HoldLink{"*", "*", false, true}); !held) return held;
-    (void)m_witness.take();  // of the members that were here before
+    m_beganNs = base::SystemClock().monotonicNow();
     if (auto started = apply(control::StartAll{}); !started) return started;
     return m_crew.awaitConnected();
 }
 
+void Opening::takeEvents(const Follow& follow) {
+    Subscriber::Events events = m_subscriber.take();
+    std::erase_if(events, [this](const observe::Event& event) { return event.atNs < m_beganNs; });
+    for (const observe::Event& event : events) {
+        observe::reduce(m_state, event);
+        if (const auto* sent = std::get_if<observe::MessageSent>(&event.kind)) m_sent.insert(sent->message.key);
+        if (const auto* got = std::get_if<observe::MessageReceived>(&event.kind)) m_ended.insert(got->message.key);
+        if (const auto* lost = std::get_if<observe::MessageDropped>(&event.kind)) m_ended.insert(lost->message.key);
+    }
+    follow(events);
+}
+
 base::Status Opening::elect(const Follow& follow) {
+    if (auto heard = m_crew.awaitRest(); !heard) return heard;  // so that no message is missed
     if (auto asked = m_crew.control(m_schedule.leader).runOutTimer(); !asked) return asked.error();
-    observe::ClusterState state;
-    const auto settled = m_witness.await("the leader " + m_schedule.leader, [&](const Witness::Events&) {
-        const Witness::Events now = m_witness.take();
-        for (const observe::Event& event : now) observe::reduce(state, event);
-        follow(now);
-        return isSettled(state, m_crew.nodes().size());
+    // A leader turns to the version when it has applied its empty entry.
+    const bool setsVersion = m_options.withRule || m_schedule.without != schedule::MissingRule::firstEntry;
+    base::Status started = m_subscriber.await("the leader " + m_schedule.leader, [&](const Subscriber::Events&) {
+        takeEvents(follow);
+        return hasStarted(m_state, m_crew.nodes().size(), setsVersion);
     });
-    if (!settled) return settled;
-    const control::PaceSpec slow{kSlowHeartbeatMs, kSlowElectionMs, m_options.messageMs};
-    for (const std::string& name : m_crew.running())
-        if (auto quiet = m_crew.quiet(name); !quiet) return quiet;
-    // What was under way arrives before the links are held.
-    if (auto rest = m_crew.awaitRest(); !rest) return rest;
-    if (auto paced = apply(control::SetPace{slow}); !paced) return paced;
-    return apply(control::HoldLink{"*", "*", false, true});
+    if (!started) return started;
+    if (auto held = apply(control::HoldLink{"*", "*", false, true}); !held) return held;
+    return apply(control::SetPace{{kSlowHeartbeatMs, kSlowElectionMs, m_options.messageMs}});
+}
+
+// The last heartbeats and their answers say nothing new: those on their way arrive, those that are held are dropped.
+base::Status Opening::clearLinks(const Follow& follow) {
+    return m_subscriber.await("the end of the heartbeats", [&](const Subscriber::Events&) {
+        for (const std::string& name : m_crew.running())
+            (void)m_crew.control(name).resolveHeld({}, observe::HeldAction::drop);
+        const std::size_t before = m_sent.size() + m_ended.size();
+        if (!m_crew.awaitRest()) return false;
+        takeEvents(follow);
+        return before == m_sent.size() + m_ended.size() &&
+               std::includes(m_ended.begin(), m_ended.end(), m_sent.begin(), m_sent.end());
+    });
 }
 
 base::Status Opening::begin(const Follow& follow) {
@@ -88,9 +111,7 @@ base::Status Opening::begin(const Follow& follow) {
         if (auto elected = elect(follow); !elected) return elected;
     for (const std::string& name : m_crew.running())
         if (auto quiet = m_crew.quiet(name); !quiet) return quiet;
-    if (auto rest = m_crew.awaitRest(); !rest) return rest;
-    follow(m_witness.take());
-    return {};
+    return clearLinks(follow);
 }
 
 }  // namespace raftarium::laboratory

@@ -7,19 +7,20 @@
 
 #include "cluster/laboratory/crew.h"
 #include "cluster/laboratory/player.h"
-#include "cluster/laboratory/witness.h"
+#include "cluster/laboratory/subscriber.h"
 
 #include <functional>
+#include <set>
 
 namespace raftarium::laboratory {
 
 class Opening {
 public:
-    using Follow = std::function<void(const Witness::Events&)>;
+    using Follow = std::function<void(const Subscriber::Events&)>;
 
-    Opening(control::Cluster& cluster, Crew& crew, Witness& witness, const schedule::Schedule& schedule,
+    Opening(control::Cluster& cluster, Crew& crew, Subscriber& subscriber, const schedule::Schedule& schedule,
             const PlayOptions& options)
-        : m_cluster(cluster), m_crew(crew), m_witness(witness), m_schedule(schedule), m_options(options) {}
+        : m_cluster(cluster), m_crew(crew), m_subscriber(subscriber), m_schedule(schedule), m_options(options) {}
 
     // `follow` gets all that happens meanwhile, in the order of time.
     base::Status begin(const Follow& follow);
@@ -27,13 +28,18 @@ public:
 private:
     base::Status beginAnew();
     base::Status elect(const Follow& follow);
+    base::Status clearLinks(const Follow& follow);
+    void takeEvents(const Follow& follow);
     base::Status apply(const control::Action& action);
 
     control::Cluster& m_cluster;
     Crew& m_crew;
-    Witness& m_witness;
+    Subscriber& m_subscriber;
     const schedule::Schedule& m_schedule;
     const PlayOptions& m_options;
+    observe::TimeNs m_beganNs = 0;  // earlier events are of the members that were here before
+    observe::ClusterState m_state;
+    std::set<observe::MessageKey> m_sent, m_ended;
 };
 
 }  // namespace raftarium::laboratory

@@ -2,49 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // A play in a cluster that is there for it alone.
+#include "cluster/control/temporary_cluster.h"
 #include "cluster/laboratory/player.h"
 
-#include <atomic>
-#include <unistd.h>
-#include <utility>
-
 namespace raftarium::laboratory {
-namespace {
-
-class PassingCluster {
-public:
-    PassingCluster() = default;
-    PassingCluster(PassingCluster&& other) noexcept
-        : m_name(std::exchange(other.m_name, {})), m_cluster(std::move(other.m_cluster)) {}
-    PassingCluster& operator=(PassingCluster&&) = delete;
-    ~PassingCluster() {
-        stop();
-        if (!m_name.empty()) (void)control::destroyCluster(m_name);
-    }
-
-    static base::Result<PassingCluster> create(control::CreateOptions options, const std::string& nodeProgram) {
-        static std::atomic<int> count{0};
-        options.name += "-" + std::to_string(::getpid() % 100'000 * 100 + count++ % 100);  // others may play it, too
-        PassingCluster out;
-        if (auto created = control::createCluster(options); !created) return created.error();
-        out.m_name = options.name;
-        auto opened = control::openCluster(options.name, nodeProgram);
-        if (!opened) return opened.error();
-        out.m_cluster = std::move(*opened);
-        return base::Result<PassingCluster>(std::move(out));
-    }
-    const std::string& name() const { return m_name; }
-    void stop() {
-        if (m_cluster) (void)m_cluster->apply(control::StopAll{});
-        m_cluster.reset();
-    }
-
-private:
-    std::string m_name;
-    std::unique_ptr<control::Cluster> m_cluster;
-};
-
-}  // namespace
 
 control::CreateOptions clusterFor(const schedule::Schedule& schedule) {
     const schedule::RuleWords& rule = schedule::wordsOf(schedule.without);
@@ -62,9 +23,9 @@ control::CreateOptions clusterFor(const schedule::Schedule& schedule) {
 base::Result<PlayResult> playOnce(const schedule::Schedule& schedule, const PlayOptions& options,
                                   const std::string& nodeProgram,
                                   const std::function<bool(const StepReport&)>& onStep) {
-    auto cluster = PassingCluster::create(clusterFor(schedule), nodeProgram);
+    auto cluster = control::TemporaryCluster::create(clusterFor(schedule), nodeProgram);
     if (!cluster) return cluster.error();
-    auto player = Player::create(cluster->name(), schedule, options);
+    auto player = Player::create((*cluster)->name(), schedule, options);
     if (!player) return player.error();
     base::Status played = (*player)->begin();
     PlayResult result;
@@ -77,7 +38,7 @@ base::Result<PlayResult> playOnce(const schedule::Schedule& schedule, const Play
     }
     result.steps = (*player)->reports();
     if (!result.steps.empty()) result.broken = result.steps.back().broken;
-    cluster->stop();  // and with its members the clients' calls that still wait
+    (*cluster)->stop();  // and with its members the clients' calls that still wait
     if (!played) return played.error();
     return result;
 }

@@ -14,6 +14,7 @@
 #include "cluster/telemetry/hanging_disk.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -32,7 +33,9 @@ std::optional<observe::Message> chosenOf(const client::ControlState& sender, con
     int nth = 0;
     for (const observe::Message& one : sender.held)
         if (one.kind == choice.kind && one.to == to && ++nth == choice.nth) return one;
-    return std::nullopt;
+    // With PreVote a member asks for votes in that way first.
+    if (choice.kind != observe::MessageKind::voteRequest) return std::nullopt;
+    return chosenOf(sender, {observe::MessageKind::preVoteRequest, choice.from, choice.to, choice.nth}, to);
 }
 
 class RealPlayer final : public Player {
@@ -41,16 +44,16 @@ public:
         : m_schedule(std::move(schedule)),
           m_options(options),
           m_cluster(std::move(cluster)),
-          m_witness(m_cluster, std::chrono::milliseconds(options.patienceMs)),
-          m_crew(m_cluster, m_witness) {}
+          m_subscriber(m_cluster, std::chrono::milliseconds(options.patienceMs)),
+          m_crew(m_cluster, m_subscriber) {}
 
     base::Status begin() override {
         m_reports.clear();
         m_hanging.clear();
         m_lights = {};
         m_state = {};
-        Opening opening(*m_cluster, m_crew, m_witness, m_schedule, m_options);
-        if (auto begun = opening.begin([this](const Witness::Events& events) { follow(events, nullptr); }); !begun)
+        Opening opening(*m_cluster, m_crew, m_subscriber, m_schedule, m_options);
+        if (auto begun = opening.begin([this](const Subscriber::Events& events) { follow(events, nullptr); }); !begun)
             return begun;
         m_sinceNs = m_clock.monotonicNow();
         return {};
@@ -66,19 +69,20 @@ public:
         if (!prevented) return prevented.error();
         if (auto rest = awaitAnswers(); !rest) return rest.error();
         Account account;
-        follow(m_witness.take(), &account);
+        follow(m_subscriber.take(), &account);
         for (Text& answer : m_clients.takeAnswers()) account.add(std::move(answer));
         if ((step.act == Act::writes || step.act == Act::reads) && m_clients.waiting(step.node) > open)
             account.addWaiting(step.node);
+        if (m_objection && m_options.withRule) account.addObjection(m_objection->member, m_objection->decision.said);
         report.happened = *prevented->pattern.source == '\0';
         report.said = report.happened ? account.said() : *prevented;
         report.members = account.members();
         report.acts = account.acts();
-        for (const observe::Message& message : held()) {
-            ++report.held;
-            report.acts.push_back(m_state.nameOf(message.from) + " has a message for " + m_state.nameOf(message.to) +
-                                  ": " + schedule::kindName(message.kind));
-        }
+        report.held = held();
+        report.objection = std::exchange(m_objection, std::nullopt);
+        for (const schedule::MessageChoice& message : report.held)
+            report.acts.push_back(message.from + " has a message for " + message.to + ": " +
+                                  schedule::kindName(message.kind));
         std::sort(report.acts.begin(), report.acts.end());
         report.broken = m_lights.broken();
         report.toNs = m_sinceNs = m_clock.monotonicNow();
@@ -86,30 +90,50 @@ public:
         return report;
     }
 
-    void cancel() override { m_witness.cancel(); }
+    void append(Step step) override { m_schedule.steps.push_back(std::move(step)); }
+    void cancel() override { m_subscriber.cancel(); }
     const schedule::Schedule& schedule() const override { return m_schedule; }
     const std::vector<StepReport>& reports() const override { return m_reports; }
 
 private:
-    void follow(const Witness::Events& events, Account* account) {
+    void follow(const Subscriber::Events& events, Account* account) {
         for (const observe::Event& event : events) {
-            if (account != nullptr) account->add(event, m_state);
+            if (account != nullptr) {
+                account->add(event, m_state);
+                noteObjection(event);
+            }
             m_lights.add(event);
             observe::reduce(m_state, event);
         }
     }
 
-    std::vector<observe::Message> held() {
-        std::vector<observe::Message> all;
-        for (const std::string& name : m_crew.running())
-            if (const auto state = m_crew.stateOf(name)) all.insert(all.end(), state->held.begin(), state->held.end());
+    void noteObjection(const observe::Event& event) {
+        const auto* const fired = std::get_if<observe::RuleFired>(&event.kind);
+        if (fired == nullptr || fired->rule != schedule::wordsOf(m_schedule.without).inBook) return;
+        observe::RuleDecision decision = observe::decisionOf(fired->rule, fired->values, m_state);
+        // A leader that hears of a higher term has to go: that rule objects by applying.
+        const observe::NodeState* const node = m_state.node(event.node);
+        const bool deposes =
+            fired->rule == observe::Rule::higherTermStepsDown && node != nullptr && node->role == observe::Role::leader;
+        if (decision.outcome != observe::RuleOutcome::passed || deposes)
+            m_objection = {m_state.nameOf(event.node), std::move(decision)};
+    }
+
+    std::vector<schedule::MessageChoice> held() {
+        std::vector<schedule::MessageChoice> all;
+        for (const std::string& name : m_crew.running()) {
+            std::map<std::pair<observe::NodeId, observe::MessageKind>, int> seen;
+            if (const auto state = m_crew.stateOf(name))
+                for (const observe::Message& one : state->held)
+                    all.push_back({one.kind, name, m_state.nameOf(one.to), ++seen[{one.to, one.kind}]});
+        }
         return all;
     }
 
     // All rest, and clients have been told what they were told.
     base::Status awaitAnswers() {
         if (auto rest = m_crew.awaitRest(); !rest) return rest;
-        return m_witness.await("a client's answer", [this](const Witness::Events&) {
+        return m_subscriber.await("a client's answer", [this](const Subscriber::Events&) {
             for (const std::string& name : m_crew.running()) {
                 const auto state = m_crew.stateOf(name);
                 if (state && m_clients.waiting(name) > state->callsWaiting) return false;
@@ -133,7 +157,7 @@ private:
             case Act::lost:
                 return letGo(step, report);
             case Act::dies:
-                return done(m_cluster->apply(control::KillNode{step.node}));
+                return done(kill(step.node));
             case Act::starts:
                 return start(step.node);
             case Act::hangs:
@@ -147,8 +171,23 @@ private:
         return Text();
     }
 
-    template <typename T>
-    static base::Result<Text> done(const base::Result<T>& result) {
+    // The supervisor tells of processes in a stream of its own, for which the members' rest does not wait.
+    base::Status awaitProcess(const std::string& name, observe::ProcessState state) {
+        return m_subscriber.await("news of " + name, [&](const Subscriber::Events& events) {
+            return std::any_of(events.begin(), events.end(), [&](const observe::Event& event) {
+                const auto* const change = std::get_if<observe::ProcessChanged>(&event.kind);
+                return change != nullptr && change->name == name && change->state == state;
+            });
+        });
+    }
+
+    base::Status kill(const std::string& name) {
+        if (auto killed = m_cluster->apply(control::KillNode{name}); !killed) return killed.error();
+        return awaitProcess(name, observe::ProcessState::stopped);
+    }
+
+    template <typename Result>
+    static base::Result<Text> done(const Result& result) {
         if (!result) return result.error();
         return Text();
     }
@@ -164,7 +203,7 @@ private:
         report.message = message->key;
         const auto action = step.act == Act::lost ? observe::HeldAction::drop : observe::HeldAction::deliver;
         if (auto gone = m_crew.control(choice.from).resolveHeld(message->key, action); !gone) return gone.error();
-        const auto come = m_witness.await("the message", [&](const Witness::Events& events) {
+        const auto come = m_subscriber.await("the message", [&](const Subscriber::Events& events) {
             return std::any_of(events.begin(), events.end(), [&](const observe::Event& event) {
                 const auto* const received = std::get_if<observe::MessageReceived>(&event.kind);
                 const auto* const dropped = std::get_if<observe::MessageDropped>(&event.kind);
@@ -182,7 +221,7 @@ private:
         if (!m_crew.runs(name))
             return Text{RAFTARIUM_TEXT("Schedule", "{0} does not start: {1}"), {name, m_crew.reasonOf(name)}};
         if (auto quiet = m_crew.quiet(name); !quiet) return quiet.error();
-        return Text();
+        return done(awaitProcess(name, observe::ProcessState::running));
     }
 
     base::Result<Text> hang(const std::string& name) {
@@ -190,11 +229,11 @@ private:
         if (auto set = m_cluster->apply(hangs); !set) return set.error();
         if (auto noted = noteStored(m_crew.specOf(name)->dataDir); !noted) return noted.error();
         m_hanging.insert(name);
-        return Text();
+        return done(m_crew.quiet(name));  // with the disk its supervisor has told it the pace again
     }
 
     base::Result<Text> forget(const std::string& name) {
-        if (auto killed = m_cluster->apply(control::KillNode{name}); !killed) return killed.error();
+        if (auto killed = kill(name); !killed) return killed.error();
         // A disk that did not hang had stored everything: the members rested.
         if (m_hanging.erase(name) == 0) return Text();
         if (auto healed = m_cluster->apply(control::HealDisk{name}); !healed) return healed.error();
@@ -213,7 +252,7 @@ private:
             m_clients.write(step.node, std::move(options), step.key, step.value, step.bytes);
         else
             m_clients.read(step.node, std::move(options), step.key);
-        const auto come = m_witness.await("the client's call", [&](const Witness::Events&) {
+        const auto come = m_subscriber.await("the client's call", [&](const Subscriber::Events&) {
             if (m_clients.waiting(step.node) <= open) return true;  // it has its answer
             const auto now = m_crew.stateOf(step.node);
             return now && before && now->callsWaiting > before->callsWaiting;
@@ -222,17 +261,18 @@ private:
         return Text();
     }
 
-    const schedule::Schedule m_schedule;
+    schedule::Schedule m_schedule;
     const PlayOptions m_options;
     const std::shared_ptr<control::Cluster> m_cluster;
     const base::SystemClock m_clock;
-    Witness m_witness;
+    Subscriber m_subscriber;
     Crew m_crew;
     Clients m_clients;
     Lights m_lights;
     observe::ClusterState m_state;
     observe::TimeNs m_sinceNs = 0;
-    std::set<std::string> m_hanging;  // members whose disk hangs
+    std::set<std::string> m_hanging;       // members whose disk hangs
+    std::optional<Objection> m_objection;  // in the step that is played
     std::vector<StepReport> m_reports;
 };
 
@@ -248,6 +288,12 @@ base::Result<std::unique_ptr<Player>> Player::create(const std::string& cluster,
                               {RAFTARIUM_TEXT("Schedule", "the schedule is for {0} members, and {1} has {2}"),
                                {schedule.members, cluster, members}});
     return std::unique_ptr<Player>(std::make_unique<RealPlayer>(std::move(*joined), std::move(schedule), options));
+}
+
+std::size_t stepOf(const observe::Fact& fact, const std::vector<StepReport>& steps) {
+    for (const StepReport& one : steps)
+        if (fact.event.atNs <= one.toNs) return fact.event.atNs > one.fromNs ? one.step + 1 : 0;
+    return steps.size();
 }
 
 std::optional<Difference> firstDifference(const std::vector<StepReport>& without, const std::vector<StepReport>& with) {

@@ -14,6 +14,7 @@
 #include "cluster/control/controller.h"
 #include "cluster/observe/checks/violation.h"
 #include "cluster/observe/event.h"
+#include "cluster/observe/rules/rule_book.h"
 #include "cluster/schedule/schedule.h"
 
 #include <cstddef>
@@ -29,10 +30,18 @@ namespace raftarium::laboratory {
 // A cluster for this schedule, whose members lack its rule. Its name says so: "without-one-vote-a-term".
 control::CreateOptions clusterFor(const schedule::Schedule& schedule);
 
+inline constexpr std::int64_t kWatchedMessageMs = 1200;  // on its way, so that eyes can follow
+
 struct PlayOptions {
     bool withRule = false;             // the members have the rule: nothing breaks
     std::int64_t messageMs = 0;        // how long a message is on its way, for those who watch
     std::int64_t patienceMs = 60'000;  // after which a step that does not come to rest is given up
+};
+
+// The schedule's rule spoke against what a member was asked to do. One that lacks the rule did it all the same.
+struct Objection {
+    std::string member;
+    observe::RuleDecision decision;
 };
 
 // What came of a step.
@@ -44,7 +53,8 @@ struct StepReport {
     std::optional<telemetry::MessageKey> message;  // that arrived or was lost
     // Its events lie behind the first and up to the second (CLOCK_MONOTONIC).
     observe::TimeNs fromNs = 0, toNs = 0;
-    std::size_t held = 0;            // so many messages wait now
+    std::vector<schedule::MessageChoice> held;  // the messages that wait now
+    std::optional<Objection> objection;
     observe::MaybeViolation broken;  // the light that is red by now, with its two facts
     // All that members did, without times and ids: equal in two plays where the same happened.
     std::vector<std::string> acts;
@@ -62,6 +72,8 @@ public:
     virtual base::Status begin() = 0;
     // The next step. Blocks until its members rest. Not behind the last step.
     virtual base::Result<StepReport> next() = 0;
+    // One step more at the end of the schedule, for somebody who makes it up as it goes.
+    virtual void append(schedule::Step step) = 0;
     // From any thread: begin() and next() return soon, with Errc::aborted.
     virtual void cancel() = 0;
 
@@ -77,6 +89,9 @@ struct Difference {
     base::Text why;
 };
 std::optional<Difference> firstDifference(const std::vector<StepReport>& without, const std::vector<StepReport>& with);
+
+// The step in which a fact was told, from 1; 0: before the first.
+std::size_t stepOf(const observe::Fact& fact, const std::vector<StepReport>& steps);
 
 // A whole play in a cluster of its own, which is gone afterwards. `onStep` is called after each step; false ends it.
 struct PlayResult {

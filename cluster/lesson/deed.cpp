@@ -35,7 +35,7 @@ constexpr std::array kCallForms{
     CallForm{"hold", Verb::hold, "hold WATCH", false},
     CallForm{"read", Verb::read, "read WATCH", false},
     CallForm{"await", Verb::await, "await WATCH EVENTS as NAME", true},
-    CallForm{"save", Verb::save, "save as NAME", true},
+    CallForm{"save", Verb::save, "save [FILE.db] as NAME", true},
     CallForm{"role", Verb::role, "role NAME read|write|readwrite KEY", false},
     CallForm{"user", Verb::user, "user NAME PASSWORD [ROLE]", false},
     CallForm{"auth", Verb::auth, "auth on|off", false},
@@ -148,10 +148,20 @@ bool takeArguments(Rest& rest, Call& call) {
             return one(call.key) && (call.key == "on" || call.key == "off");
         case Verb::size:
         case Verb::used:
-        case Verb::save:
             return true;
+        case Verb::save:
+            call.key = takeWord(rest).value_or("");
+            return call.key.empty() || (call.key.ends_with(".db") && call.key.find('/') == std::string::npos);
     }
     return false;
+}
+
+// "as NAME" at the end of a line; empty: it has none.
+std::string takeResultName(Rest& rest) {
+    if (rest.size() < 2 || rest[rest.size() - 2] != "as") return {};
+    std::string name = rest.back();
+    rest.resize(rest.size() - 2);
+    return name;
 }
 
 base::Result<Doing> parseCall(Rest rest) {
@@ -168,10 +178,7 @@ base::Result<Doing> parseCall(Rest rest) {
                            "a client cannot \"" + verb + "\" at a member; it can: " + known};
     }
     call.verb = form->verb;
-    if (rest.size() >= 2 && rest[rest.size() - 2] == "as") {
-        call.as = rest.back();
-        rest.resize(rest.size() - 2);
-    }
+    call.as = takeResultName(rest);
     if (!takeCaller(rest, call)) return misformed(*form, "--user wants NAME:PASSWORD");
     if (!takeArguments(rest, call)) return misformed(*form, "a word is missing or wrong");
     if (!rest.empty()) return misformed(*form, "\"" + rest.front() + "\" is too much");
@@ -184,6 +191,7 @@ base::Result<Doing> parsePlay(Rest rest) {
     takeWord(rest);  // play
     Play play;
     play.withRule = takeFlag(rest, "--with-rule");
+    play.as = takeResultName(rest);
     play.schedule = takeWord(rest).value_or("");
     const schedule::Schedule* const found = schedule::scheduleCalled(play.schedule);
     if (found == nullptr)
@@ -193,8 +201,8 @@ base::Result<Doing> parsePlay(Rest rest) {
     const std::int64_t all = steps;
     if ((!rest.empty() && !takeNumber(rest, steps)) || !rest.empty() || steps > all)
         return base::Error{base::Errc::invalidArgument, "it is written: play " + play.schedule +
-                                                            " [STEPS] [--with-rule], with 0 to " + std::to_string(all) +
-                                                            " steps"};
+                                                            " [STEPS] [--with-rule] [as NAME], with 0 to " +
+                                                            std::to_string(all) + " steps"};
     play.steps = static_cast<std::size_t>(steps);
     return Doing(std::move(play));
 }

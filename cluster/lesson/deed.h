@@ -15,6 +15,7 @@
 //     at n1 hold w         at n1 read w      its client reads nothing any more, and goes on
 //     at n1 await w 3 as events              how many events it has got, once there are 3
 //     at n1 save as bytes                    a snapshot of the store, as etcdctl snapshot save reads it; its size
+//     at n1 save all.db as bytes             the same, kept in the cluster's directory: "restore all.db" finds it
 //     at n1 role student read notes/*        the role may read (write, readwrite) these keys; it is made if it is new
 //     at n1 user ada pen student             a user with a password and, if one is named, a role
 //     at n1 auth on                          users are checked from now on. Then calls need --user ada:pen
@@ -24,6 +25,7 @@
 //     play two-leaders 4                     up to its fourth step; "play two-leaders 0" only brings them to where it
 //                                            begins, and without a number it is played to its end
 //     play two-leaders 4 --with-rule         with the rule that the members lack otherwise
+//     play two-leaders as light              the name of the light that is red by then, or ''
 #pragma once
 
 #include "cluster/client/users_client.h"
@@ -79,6 +81,7 @@ struct Play {
     std::string schedule;
     std::size_t steps = 0;
     bool withRule = false;
+    std::string as;
 };
 
 using Doing = std::variant<control::Action, Call, Play>;

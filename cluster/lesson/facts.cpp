@@ -221,6 +221,37 @@ std::int64_t inTouch(const ClusterState& state, const NodeState& node) {
     });
 }
 
+// How many members, dead ones too, have an entry with this text at an index up to `end`.
+Value copiesOf(const ClusterState& state, const Value& text, std::uint64_t observe::LogView::*end) {
+    std::int64_t copies = 0;
+    for (const NodeState* node : members(state)) {
+        const observe::LogEntries& log = node->log.entries;
+        bool has = false;
+        for (std::size_t i = log.size(); i-- > 0 && !has;)
+            has = log[i].index <= node->log.*end && log[i].text == textOf(text);
+        copies += has ? 1 : 0;
+    }
+    return copies;
+}
+
+// A majority has voted in the newest term, and nobody can win it with the votes of those that run and are still free.
+Value votesAreSplit(const ClusterState& state, Arguments) {
+    std::map<observe::NodeId, std::size_t> votes;
+    std::size_t cast = 0, free = 0, most = 0;
+    for (const observe::NodeId id : state.configuration.voters) {
+        const NodeState* const node = state.node(id);
+        if (node == nullptr) continue;
+        if (node->term == state.term && node->votedFor != 0) {
+            ++cast;
+            most = std::max(most, ++votes[node->votedFor]);
+        } else if (runs(*node)) {
+            ++free;
+        }
+    }
+    const std::size_t majority = state.configuration.voters.size() / 2 + 1;
+    return std::int64_t{cast >= majority && most + free < majority};
+}
+
 using S = const ClusterState&;
 using A = Arguments;
 
@@ -299,6 +330,8 @@ constexpr std::array kFacts{
          [](S s, A a) {
              return ofMember(s, a[0], [](auto& n) { return count(n.tally ? n.tally->granted.size() : 0); });
          }},
+    Fact{"votes_are_split", 0, 0, "votes_are_split",
+         "a majority has voted in the newest term, and no candidate can win it", votesAreSplit},
     Fact{"commit", 0, 1, "commit or commit(NODE)", "up to which index the log is committed",
          [](S s, A a) {
              return a.empty() ? number(s.commitIndex) : memberNumber(s, a, &observe::LogView::commitIndex);
@@ -312,6 +345,11 @@ constexpr std::array kFacts{
     Fact{"applied", 1, 1, "applied(NODE)", "up to which index it has applied the log to its store",
          [](S s, A a) { return memberNumber(s, a, &observe::LogView::appliedIndex); }},
     Fact{"entry", 2, 2, "entry(NODE, 'put x = 5')", "the index of the newest entry with this text in its log", entryAt},
+    Fact{"logs_with", 1, 1, "logs_with('put x = 5')",
+         "how many members, dead ones too, have such an entry in their log",
+         [](S s, A a) { return copiesOf(s, a[0], &observe::LogView::lastIndex); }},
+    Fact{"disks_with", 1, 1, "disks_with('put x = 5')", "how many have it on their disk",
+         [](S s, A a) { return copiesOf(s, a[0], &observe::LogView::durableIndex); }},
     Fact{"termat", 2, 2, "termat(NODE, INDEX)", "the term of this entry of its log", termAt},
     Fact{"progress", 1, 1, "progress(NODE)", "how the leader serves it: 'probe', 'replicate' or 'snapshot'",
          progressState},

@@ -51,8 +51,9 @@ struct View {
     std::string select;   // a node; with {EXPRESSION}
     // The index of a log entry, which is marked wherever it is shown; 0: none. Step::entry says which.
     std::int64_t entry = 0;
-    bool pause = false;  // the picture stands still while the caption is read; the cluster runs on
-    std::string disc;    // what stands in the members' discs: value (of the key written last) or term
+    bool pause = false;   // the picture stands still while the caption is read; the cluster runs on
+    std::string disc;     // what stands in the members' discs: value (of the key written last) or term
+    bool timers = false;  // beside the picture, for this step: whose election timer ran out first
     friend bool operator==(const View&, const View&) = default;
 };
 
@@ -103,6 +104,7 @@ struct Lesson {
     Words title, about;
     int minutes = 0;  // for one who takes it alone
     control::CreateOptions cluster;
+    std::string played;          // the schedule that its first line "play" names; empty: it has no such line
     std::vector<PlanPart> plan;  // of a class hour
     std::vector<Misconception> misconceptions;
     std::vector<Step> steps;  // the questions at the end are the last of them

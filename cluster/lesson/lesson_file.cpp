@@ -3,13 +3,11 @@
 
 #include "cluster/lesson/lesson_file.h"
 
-#include "cluster/control/action/action_words.h"
 #include "cluster/control/text_blocks.h"
+#include "cluster/lesson/cluster_reader.h"
 #include "cluster/lesson/step_reader.h"
-#include "cluster/schedule/missing_rule.h"
 
 #include <absl/strings/numbers.h>
-#include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
 
 #include <algorithm>
@@ -19,43 +17,7 @@
 namespace raftarium::lesson {
 namespace {
 
-using control::ClientTls;
-
 constexpr std::array<std::string_view, 2> kLooks{"cells", "sheet"};
-
-void readCluster(YamlReader& yaml, const YAML::Node& node, control::CreateOptions& options) {
-    if (!node ||
-        !yaml.isMap(node, "cluster",
-                    {"nodes", "pace", "pre-vote", "check-quorum", "tls", "quota", "snapshot-count", "without"}))
-        return;
-    options.nodes = static_cast<int>(yaml.number(node, "nodes", 1, static_cast<int>(control::kNodesMax), 5));
-    options.preVote = yaml.flag(node, "pre-vote", true);
-    options.checkQuorum = yaml.flag(node, "check-quorum", true);
-    options.quotaBytes = yaml.number(node, "quota", 0, std::int64_t{1} << 40, 0);
-    options.snapshotCount = yaml.number(node, "snapshot-count", 0, control::kSnapshotCountMax, 0);
-    if (const YAML::Node pace = node["pace"]) {
-        const auto preset = control::pacePreset(yaml.text(pace));
-        if (!preset) yaml.note(pace, "\"pace\" must be classroom, paper or etcd");
-        options.pace = preset.value_or(control::PacePreset::classroom);
-    }
-    if (const YAML::Node without = node["without"]) {
-        const std::string name = yaml.text(without);
-        const auto rule = schedule::missingRule(name);
-        if (!rule || schedule::wordsOf(*rule).isSwitch)
-            yaml.note(without,
-                      "members cannot be without \"" + name + "\"; 'raftariumctl schedule rules' has the names");
-        options.missingRule = name;
-    }
-    if (const YAML::Node tls = node["tls"]) {
-        const std::string word = yaml.text(tls);
-        if (word == "mutual")
-            options.tls = ClientTls::mutual;
-        else if (word == "server")
-            options.tls = ClientTls::server;
-        else if (word != "off" && word != "false")
-            yaml.note(tls, "\"tls\" must be off, server or mutual");
-    }
-}
 
 // "hold: timers": when the step has come to what it says, the members' timers are held, so that all stays as it is
 // however long a class talks. The next step that does something lets them go on, unless it says the same.
@@ -170,6 +132,7 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
             yaml.note(step.fileLine,
                       "a sheet asks nothing, and its captions stand before anything is done: \"say\" is all");
     for (const YAML::Node& item : yaml.list(root, "review")) lesson.steps.push_back(steps.read(item, true));
+    lesson.played = steps.played();
     readExtras(steps, yaml, root, lesson);
     if (!yaml.good()) return yaml.error();
     return lesson;
@@ -189,8 +152,7 @@ base::Result<Lesson> readLesson(const std::string& path) {
                            path +
                                ": a lesson's file has a name of small letters, digits and dashes, such as "
                                "my-lesson.yaml, with at most 29 of them"};
-    // The library knows the line ends of Unix and Windows, but not those of old Macs.
-    return parseLesson(absl::StrReplaceAll(*text, {{"\r\n", "\n"}, {"\r", "\n"}}), path, name, Languages::oneIsEnough);
+    return parseLesson(*text, path, name, Languages::oneIsEnough);
 }
 
 }  // namespace raftarium::lesson

@@ -4,6 +4,7 @@
 #include "cluster/lesson/library.h"
 
 #include "cluster/lesson/lesson_file.h"
+#include "cluster/yaml/embedded_file.h"
 
 #include <algorithm>
 #include <string_view>
@@ -37,7 +38,7 @@ base::Result<std::vector<Lesson>> allLessons() {
 }
 
 base::Result<Lesson> findLesson(const std::string& wanted) {
-    if (wanted.find('/') != std::string::npos || wanted.ends_with(".yaml")) return readLesson(wanted);
+    if (yaml::meansFile(wanted)) return readLesson(wanted);
     auto all = allLessons();
     if (!all) return all.error();
     std::string names;

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <fstream>
 #include <random>
 #include <utility>
 
@@ -83,15 +84,19 @@ base::Result<Performer::Answer> grant(client::EtcdClient& client, const Call& ca
     return Performer::Answer{base::hexId(static_cast<std::uint64_t>(call.lease))};
 }
 
-base::Result<Performer::Answer> save(client::EtcdClient& client) {
+// `path`: empty where nobody needs the file.
+base::Result<Performer::Answer> save(client::EtcdClient& client, const std::string& path) {
+    std::ofstream file(path, std::ios::binary);
     std::size_t bytes = 0;
     const auto saved = client.snapshot(
-        [&bytes](std::string_view piece, std::uint64_t) {
+        [&](std::string_view piece, std::uint64_t) {
             bytes += piece.size();
+            file << piece;
             return base::Status();
         },
         kAnswerWithinMs);
     if (!saved) return saved.error();
+    if (!path.empty() && !file.flush()) return base::Error{base::Errc::ioError, "cannot write " + path};
     return Performer::Answer{static_cast<std::int64_t>(bytes)};
 }
 
@@ -105,7 +110,7 @@ bool isRepeatable(const Doing& doing) {
     if (std::holds_alternative<Play>(doing)) return false;
     if (const auto* action = std::get_if<control::Action>(&doing))
         return !isOneOf<control::AddNode, control::WipeNode, control::RestartNode, control::Checkpoint,
-                        control::Campaign, control::ResolveHeld, control::GrantLease>(*action);
+                        control::Campaign, control::ResolveHeld, control::GrantLease, control::DamageStore>(*action);
     const Call::Verb verb = std::get<Call>(doing).verb;
     return verb != Call::Verb::txn && verb != Call::Verb::await;
 }
@@ -175,7 +180,7 @@ base::Status Performer::play(const Play& play) {
         const control::ClusterStatus status = m_cluster->status();
         laboratory::PlayOptions options;
         options.withRule = play.withRule;
-        options.messageMs = status.spec.timing.linkDelayMs;
+        options.messageMs = status.spec.timing.linkDelayMs == 0 ? 0 : laboratory::kWatchedMessageMs;
         auto player = laboratory::Player::create(status.spec.name, *schedule::scheduleCalled(play.schedule), options);
         if (!player) return player.error();
         // The members begin anew, which ends the calls of the play before.
@@ -189,7 +194,13 @@ base::Status Performer::play(const Play& play) {
 }
 
 Outcome Performer::performOnce(const Doing& doing, std::int64_t withinMs) {
-    if (const auto* const schedule = std::get_if<Play>(&doing)) return {play(*schedule), {}};
+    if (const auto* const played = std::get_if<Play>(&doing)) {
+        Outcome out{play(*played), {}};
+        if (!out.status || played->as.empty()) return out;
+        const auto broken = m_player->reports().empty() ? std::nullopt : m_player->reports().back().broken;
+        out.named[played->as] = broken ? schedule::lightName(broken->property) : "";
+        return out;
+    }
     const auto* const asked = std::get_if<Call>(&doing);
     if (asked == nullptr) {
         const auto applied = m_cluster->apply(std::get<control::Action>(doing));
@@ -235,7 +246,8 @@ Performer::Found Performer::call(const Call& call, std::int64_t withinMs) {
     }
     const auto client = client::EtcdClient::create(*options);
     if (call.verb == Verb::get) return get(*client, call);
-    if (call.verb == Verb::save) return save(*client);
+    if (call.verb == Verb::save)
+        return save(*client, call.key.empty() ? "" : m_cluster->status().spec.directory + "/" + call.key);
     if (call.verb == Verb::grant) return grant(*client, call);
     if (call.verb == Verb::fill) {
         const auto revision = fill(*client, call);

@@ -145,12 +145,14 @@ void StepReader::checkDeed(const YAML::Node& where, const Deed& deed) {
         const auto doing = parseDeed(fillWith(deed.line, stand));
         if (doing) {
             const auto* call = std::get_if<Call>(&*doing);
-            if (call == nullptr || call->as.empty()) return;
-            if (!isAName(call->as))
-                m_yaml.note(where,
-                            "\"" + call->as + "\" cannot be a name: small letters, and no word that has a meaning");
+            const auto* play = std::get_if<Play>(&*doing);
+            if (play != nullptr && m_played.empty()) m_played = play->schedule;
+            const std::string name = call != nullptr ? call->as : play != nullptr ? play->as : std::string();
+            if (name.empty()) return;
+            if (!isAName(name))
+                m_yaml.note(where, "\"" + name + "\" cannot be a name: small letters, and no word that has a meaning");
             if (deed.background) m_yaml.note(where, "what goes on in the background has no result to be named");
-            m_known.insert(call->as);
+            m_known.insert(name);
             return;
         }
         if (problem) problem = doing.error();
@@ -235,13 +237,29 @@ std::string StepReader::oneOf(const YAML::Node& map, const char* key, std::span<
 
 View StepReader::view(const YAML::Node& node) {
     View out;
-    if (!node || !m_yaml.isMap(node, "show", {"picture", "tab", "select", "entry", "pause", "disc"})) return out;
+    if (!node || !m_yaml.isMap(node, "show", {"picture", "tab", "select", "entry", "pause", "disc", "timers"}))
+        return out;
     out.picture = oneOf(node, "picture", kPictures);
     out.tab = oneOf(node, "tab", kTabs);
     out.disc = oneOf(node, "disc", kDiscs);
     std::set<std::string> found;
     if (const YAML::Node select = node["select"]) checkText(select, out.select = m_yaml.text(select), found);
+    out.timers = m_yaml.flag(node, "timers", false);
     out.pause = m_yaml.flag(node, "pause", false);
+    return out;
+}
+
+std::vector<std::pair<std::string, Expression>> StepReader::names(const YAML::Node& node) {
+    std::vector<std::pair<std::string, Expression>> out;
+    if (node && !node.IsMap()) m_yaml.note(node, "\"remember\" has names with what they stand for: old: leader");
+    if (!node || !node.IsMap()) return out;
+    for (const auto& pair : node) {
+        const std::string name = m_yaml.text(pair.first);
+        if (!isAName(name))
+            m_yaml.note(pair.first, "\"" + name + "\" cannot be a name: small letters, and no word that has a meaning");
+        out.emplace_back(name, expression(pair.second));
+        m_known.insert(name);
+    }
     return out;
 }
 
@@ -253,17 +271,7 @@ Step StepReader::read(const YAML::Node& node, bool review) {
                       {"remember", "ask", "choices", "task", "hints", "solution", "first", "do", "wait", "within",
                        "otherwise", "hold", "say", "term", "show"}))
         return step;
-    if (const YAML::Node names = node["remember"]) {
-        if (!names.IsMap()) m_yaml.note(names, "\"remember\" has names with what they stand for: old: leader");
-        for (const auto& pair : names.IsMap() ? names : YAML::Node(YAML::NodeType::Map)) {
-            const std::string name = m_yaml.text(pair.first);
-            if (!isAName(name))
-                m_yaml.note(pair.first,
-                            "\"" + name + "\" cannot be a name: small letters, and no word that has a meaning");
-            step.remember.emplace_back(name, expression(pair.second));
-            m_known.insert(name);
-        }
-    }
+    step.remember = names(node["remember"]);
     readTask(node, step);
     step.first = optionalWords(node, "first", kCaption);
     if (!step.first.empty() && !step.task.empty())

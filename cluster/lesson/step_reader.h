@@ -29,11 +29,15 @@ public:
     Words words(const YAML::Node& node, std::size_t room, std::initializer_list<std::string_view> others = {});
     Words neededWords(const YAML::Node& map, const char* key, std::size_t room);
     std::string oneOf(const YAML::Node& map, const char* key, std::span<const std::string_view> words);  // or empty
+    Expression expression(const YAML::Node& node);
+    // What "remember" gives names to; they are known from then on. `node` may be missing.
+    std::vector<std::pair<std::string, Expression>> names(const YAML::Node& node);
+    const std::string& played() const { return m_played; }  // as Lesson has it
+    void know(const std::string& name) { m_known.insert(name); }
 
 private:
     std::string oneText(const YAML::Node& text, std::size_t room, std::set<std::string>& found);
     Words optionalWords(const YAML::Node& map, const char* key, std::size_t room);
-    Expression expression(const YAML::Node& node);
     void checkText(const YAML::Node& where, const std::string& text, std::set<std::string>& found);
     void checkNames(const YAML::Node& where, const Expression& expression);
     void readQuestion(const YAML::Node& node, Step& step);
@@ -43,6 +47,7 @@ private:
     View view(const YAML::Node& node);
 
     YamlReader& m_yaml;
+    std::string m_played;
     bool m_oneIsEnough = false;
     std::set<std::string, std::less<>> m_known;  // names
 };

@@ -158,6 +158,7 @@ bool Raft::acceptHigherTerm(const Message& message) {
     if (mutated(Mutant::keepLeadingOnHigherTerm)) {
         if (m_role == Role::leader) {
             m_term = message.term;
+            traceRole(RoleCause::higherTerm);
             return true;
         }
     }

@@ -11,7 +11,7 @@ namespace raftarium::schedule {
 const std::vector<Schedule>& schedules() {
     static const std::vector<Schedule> all = [] {
         std::vector<Schedule> out;
-        for (const ScheduleText& one : scheduleTexts()) {
+        for (const yaml::EmbeddedFile& one : embeddedFiles()) {
             auto read = parseSchedule(one.text, std::string(one.name) + ".yaml", one.name);
             RAFTARIUM_CHECK_MSG(read.ok(), read.error().text);
             out.push_back(std::move(*read));

@@ -5,17 +5,14 @@
 #pragma once
 
 #include "cluster/schedule/schedule.h"
+#include "cluster/yaml/embedded_file.h"
 
 #include <string_view>
 #include <vector>
 
 namespace raftarium::schedule {
 
-struct ScheduleText {
-    const char* name = "";
-    const char* text = "";
-};
-const std::vector<ScheduleText>& scheduleTexts();  // made while building
+const std::vector<yaml::EmbeddedFile>& embeddedFiles();  // made while building
 
 const std::vector<Schedule>& schedules();               // all of them; sorted by name
 const Schedule* scheduleCalled(std::string_view name);  // null: there is none

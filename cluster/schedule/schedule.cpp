@@ -5,6 +5,7 @@
 
 #include "cluster/observe/feed/message_names.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace raftarium::schedule {
@@ -74,6 +75,11 @@ std::string lineOf(const Step& step) {
             return "reads: " + step.key + " at " + step.node;
     }
     return {};
+}
+
+bool hasWrites(const Schedule& schedule) {
+    return std::any_of(schedule.steps.begin(), schedule.steps.end(),
+                       [](const Step& step) { return step.act == Act::writes; });
 }
 
 base::Text textOf(const Step& step) {

@@ -62,7 +62,9 @@ struct Step {
 
 struct Schedule {
     std::string name;  // of its file, without the ending
-    Words title, about;
+    Words title;
+    Words about, with;  // what comes of it without the rule, and with it
+    Words costs;        // what the cluster pays for having the rule
     MissingRule without = MissingRule::none;
     // The light that is red at the end, and at no time with the rule; none: what the rule saves is no safety.
     std::optional<observe::Property> breaks;
@@ -80,6 +82,9 @@ inline constexpr std::size_t kStepsMax = 100;
 std::string lineOf(const Step& step);
 // "The vote request of n1 reaches n3", for people.
 base::Text textOf(const Step& step);
+
+// Whether a client writes in it: then it is about the logs, else about votes.
+bool hasWrites(const Schedule& schedule);
 
 // "vote request"; the names in files, and what is no such name.
 std::string kindName(telemetry::MessageKind kind);

@@ -41,12 +41,14 @@ public:
     explicit ScheduleReader(YamlReader& yaml) : m_yaml(yaml) {}
 
     void read(const YAML::Node& root, Schedule& out) {
-        if (!m_yaml.isMap(
-                root, "a schedule",
-                {"title", "about", "without", "breaks", "members", "leader", "pre-vote", "check-quorum", "steps"}))
+        if (!m_yaml.isMap(root, "a schedule",
+                          {"title", "about", "with", "costs", "without", "breaks", "members", "leader", "pre-vote",
+                           "check-quorum", "steps"}))
             return;
         out.title = words(root["title"]);
         out.about = words(root["about"]);
+        out.with = words(root["with"]);
+        out.costs = words(root["costs"]);
         out.members = static_cast<int>(m_yaml.number(root, "members", 1, kMembersMax, 3));
         m_members = out.members;
         readRule(root, out);
@@ -185,7 +187,7 @@ std::string textsOf(const Words& words) {
 
 base::Result<Schedule> parseSchedule(const std::string& text, const std::string& file, const std::string& name) {
     YamlReader yaml(file);
-    const auto root = yaml.load(absl::StrReplaceAll(text, {{"\r\n", "\n"}, {"\r", "\n"}}));
+    const auto root = yaml.load(text);
     if (!root) return yaml.error();
     Schedule schedule;
     schedule.name = name;
@@ -200,6 +202,8 @@ std::string writeSchedule(const Schedule& schedule) {
     std::string out;
     if (!schedule.title.empty()) out += "title: " + textsOf(schedule.title) + "\n";
     if (!schedule.about.empty()) out += "about: " + textsOf(schedule.about) + "\n";
+    if (!schedule.with.empty()) out += "with: " + textsOf(schedule.with) + "\n";
+    if (!schedule.costs.empty()) out += "costs: " + textsOf(schedule.costs) + "\n";
     const RuleWords& rule = wordsOf(schedule.without);
     if (schedule.without != MissingRule::none) out += std::string("without: ") + rule.name + "\n";
     if (schedule.breaks != rule.keeps)

@@ -1,2 +1,14 @@
-raftarium_layer(yaml DEPS raftarium_base yaml-cpp PRIVATE_DEPS absl::strings)
-target_precompile_headers(raftarium_yaml PRIVATE ${RAFTARIUM_COMMON_HEADERS})
+raftarium_layer(yaml PRECOMPILED base DEPS raftarium_base yaml-cpp PRIVATE_DEPS absl::strings)
+
+# raftarium_embed_files(LAYER FOLDER): the YAML files of resources/FOLDER become raftarium::LAYER::embeddedFiles(). They are compiled on
+# their own, so that a change costs a second.
+function(raftarium_embed_files layer folder)
+  set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/embed_files.cmake)
+  set(output ${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp)
+  file(GLOB files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/${folder}/*.yaml)
+  add_custom_command(OUTPUT ${output}
+    COMMAND ${CMAKE_COMMAND} -DFOLDER=${PROJECT_SOURCE_DIR}/resources/${folder} -DLAYER=${layer} -DOUTPUT=${output} -P ${script}
+    DEPENDS ${files} ${script} VERBATIM)
+  set_source_files_properties(${output} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+  target_sources(raftarium_${layer} PRIVATE ${output})
+endfunction()

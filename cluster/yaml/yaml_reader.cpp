@@ -6,6 +6,7 @@
 #include "cluster/yaml/yaml_characters.h"
 
 #include <absl/strings/numbers.h>
+#include <absl/strings/str_replace.h>
 
 #include <algorithm>
 #include <set>
@@ -13,12 +14,13 @@
 namespace raftarium::yaml {
 
 std::optional<YAML::Node> YamlReader::load(const std::string& text) {
-    m_text = text;
+    // The library knows the line ends of Unix and Windows, but not those of old Macs.
+    m_text = absl::StrReplaceAll(text, {{"\r\n", "\n"}, {"\r", "\n"}});
     try {
-        return YAML::Load(text);
+        return YAML::Load(m_text);
     } catch (const YAML::Exception& exception) {
         // What looks right and is not often shows at a later place only.
-        const auto odd = oddCharactersOf(text);
+        const auto odd = oddCharactersOf(m_text);
         if (odd.empty() || odd.front().first > exception.mark.line + 1)
             note(exception.mark.line + 1, "this is no YAML: " + exception.msg);
         return std::nullopt;

@@ -2,6 +2,12 @@ title: {en: "A read from yesterday", zh_CN: "读到昨天的值"}
 about:
   en: "n2 leads and has written x = 1. n1 does not know that, and answers from what it has."
   zh_CN: "n2 已是领导者，并写入了 x = 1。n1 还不知道，就用自己手里的旧数据应答。"
+with:
+  en: "n1 first asks whether a majority still follows it. None does, so it gives no old answer."
+  zh_CN: "n1 先问多数派是否还跟随它。已经没有了，所以它不会给出旧的应答。"
+costs:
+  en: "a round of heartbeats for each batch of reads."
+  zh_CN: "每批读请求都要多一轮心跳。"
 without: reads-ask-a-majority
 leader: n1
 steps:

@@ -3,10 +3,13 @@
 
 // Every schedule that comes with the program, on real processes: without its rule the light turns red that it names,
 // with the rule all stay as they should. RAFTARIUM_LONG=1 plays each 20 times.
+#include "cluster/laboratory/choice.h"
 #include "cluster/laboratory/player.h"
 #include "cluster/schedule/library.h"
+#include "cluster/schedule/schedule_file.h"
 #include "tests/runner/test_class.h"
 
+#include <QProcess>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -49,11 +52,45 @@ private slots:
             QVERIFY2(!with.broken, with.broken ? with.broken->rule.english().c_str() : "");
             const auto differs = laboratory::firstDifference(without.steps, with.steps);
             QVERIFY2(differs.has_value(), "the rule changes something");
-            qInfo("differs at step %zu: %s", differs->step + 1, differs->why.english().c_str());
+            const auto& [step, why] = m_differences.at(one.name);
+            QCOMPARE(differs->step + 1, step);
+            QCOMPARE(QString::fromStdString(differs->why.english()).left(why.size()), why);
+        }
+    }
+
+    void oneIsRecordedWhileItIsTyped() {
+        const QString file = m_directory.filePath("typed.yaml");
+        const QByteArray said = ctl({"record", file, "--without", "one-vote-a-term"},
+                                    "timer: n1\r\ntimer: n9\n77\narrives: vote from n2 to n1\n timer: n2 \narrives: "
+                                    "vote request from n1 to n3\n4\n"
+                                    "arrives: vote request from n2 to n3\narrives: vote from n3 to n2");
+        QVERIFY2(said.contains("no member \"n9\"") && said.contains("no message with the number 77"), said);
+        const auto read = laboratory::findSchedule(file.toStdString());
+        QVERIFY2(read.ok() && read->steps == schedule::scheduleCalled("two-leaders")->steps, said);
+    }
+
+    void theFinderIsAsShortAsAPerson() {
+        for (const char* name : {"two-leaders", "older-log", "leads-on"}) {
+            const Schedule& written = *schedule::scheduleCalled(name);
+            const QByteArray text = ctl({"find", schedule::wordsOf(written.without).name, "--tries", "1000"});
+            const auto found = schedule::parseSchedule(text.toStdString(), "found", "found");
+            QVERIFY2(found.ok(), text);
+            QCOMPARE(found->steps.size(), written.steps.size());
+            const auto broken = play(*found, false).broken;
+            QVERIFY2(broken && broken->property == written.breaks, text);
         }
     }
 
 private:
+    static QByteArray ctl(const QStringList& arguments, const QByteArray& typed = {}) {
+        QProcess process;
+        process.setProcessChannelMode(QProcess::MergedChannels);
+        process.start(qEnvironmentVariable("RAFTARIUM_BIN") + "/raftariumctl", QStringList{"schedule"} + arguments);
+        process.write(typed);
+        process.closeWriteChannel();
+        process.waitForFinished(300'000);
+        return process.readAll();
+    }
     static PlayResult play(const Schedule& one, bool withRule) {
         PlayOptions options;
         options.withRule = withRule;
@@ -63,6 +100,22 @@ private:
         return {};
     }
     QTemporaryDir m_directory;
+    // The first step that comes out otherwise with the rule, and how its sentence begins.
+    const std::map<std::string, std::pair<std::size_t, QString>> m_differences{
+        {"applied-too-early", {1, "n1 has x = 1 in its log"}},
+        {"check-quorum", {2, "n1 leads no more"}},
+        {"figure-8", {12, "n1 keeps the rule"}},
+        {"first-entry", {7, "n2 has a majority"}},
+        {"forgotten-vote", {7, "n3 refuses n2"}},
+        {"late-append", {7, "n2 keeps its log"}},
+        {"leads-on", {4, "n1 leads no more"}},
+        {"lost-write", {3, "n2 has x = 1 in its log"}},
+        {"mixed-logs", {9, "n1 leads no more, and rejects the append"}},
+        {"new-leader-reads", {7, "n2 does not answer yet"}},
+        {"older-log", {5, "n2 refuses n3"}},
+        {"pre-vote", {3, "n3 asks first"}},
+        {"read-from-yesterday", {9, "n1 does not answer yet"}},
+        {"two-leaders", {5, "n3 refuses n2"}}};
 };
 
 RAFTARIUM_TEST_CLASS(TestPlays)

@@ -2,5 +2,5 @@ raftarium_tests(lesson LABEL unit SOURCES test_advice.cpp test_expression.cpp te
 
 # Every lesson to its end, on real processes.
 raftarium_tests(lessons LABEL e2e TIMEOUT 1800 WAITS SOURCES test_lessons.cpp DEPS raftarium_lesson)
-add_dependencies(test_lessons raftarium-node)
+add_dependencies(test_lessons raftarium-node raftarium-node-mutant raftariumctl)
 set_property(TEST test_lessons APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1700000)

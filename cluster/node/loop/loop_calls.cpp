@@ -122,7 +122,7 @@ base::Status Loop::resolveHeld(const MessageId& id, HeldAction action) {
 Rest Loop::rest() {
     publishEvents(true);
     std::vector<std::uint64_t> connected;
-    for (const auto& [id, member] : m_start.known.members)
+    for (const auto& [id, member] : m_members.membership().members)
         if (id != m_start.nodeId && m_transport.connectedSince(id) != 0) connected.push_back(id);
     const bool stored = m_logWrites.nothingNeeded() || telemetry::hangs(diskFaults());
     return {stored && !m_raft.hasReady() && m_raft.traceSize() == 0 && m_outgoing.idle(),

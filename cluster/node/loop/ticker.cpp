@@ -39,7 +39,9 @@ void Ticker::setTimer(bool held, base::Nanoseconds apartNs) {
 void Ticker::runOut() {
     m_raft.core().holdElectionTimer(false);
     const std::size_t told = m_raft.traceSize();
-    for (std::uint32_t ticks = 0; ticks < 2 * m_pace.electionTicks && m_raft.traceSize() == told; ++ticks)
+    // A leader checks its majority once in an election timeout; the others have drawn up to twice that.
+    const bool leads = m_raft.status().softState.role == raft::Role::leader;
+    for (std::uint32_t ticks = 0; ticks < (leads ? 1 : 2) * m_pace.electionTicks && m_raft.traceSize() == told; ++ticks)
         m_raft.tick();
     m_raft.core().holdElectionTimer(m_held);
 }

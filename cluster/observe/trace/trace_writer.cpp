@@ -79,12 +79,6 @@ private:
     std::string m_record;
 };
 
-void putFrame(std::string& out, const std::string& record) {
-    base::putFixed32Le(out, static_cast<std::uint32_t>(record.size()));
-    base::putFixed32Le(out, base::crc32c(0, record));
-    out += record;
-}
-
 // A recording's beginning. It is not packed, so that a program knows a version that it cannot read.
 std::string beginning(const TraceHead& head) {
     pb::TraceRecord record;

@@ -130,7 +130,8 @@ void addClusterStartCommand(Commands& commands, CLI::App* cluster);
 base::Status startInBackground(const std::string& name, const std::string& nodeProgram);
 // Starts the nodes of a cluster that exists, and keeps them until Ctrl-C, a signal, or somebody stops the cluster.
 base::Status superviseHere(const std::string& name, const std::string& nodeProgram);
-void blockSignals();  // those that end superviseHere(): from now on they wait for it
+void blockSignals();     // those that end superviseHere(): from now on they wait for it
+bool isSignalWaiting();  // one of those has come
 // In a cluster of others that was joined (control/join): keeps the learner there, and takes it out at the end.
 base::Status stayInJoined(const control::ClusterSpec& spec, const std::string& nodeProgram);
 void addJoinCommands(Commands& commands, CLI::App* cluster);
@@ -164,6 +165,8 @@ void addTraceCommands(Commands& commands);
 void addBenchCommands(Commands& commands);
 void addLessonCommands(Commands& commands);
 void addScheduleCommands(Commands& commands);
+void addScheduleRecordCommand(Commands& commands, CLI::App* schedules);
+void addExerciseCommands(Commands& commands);
 void addCommandsCommand(Commands& commands);
 void addCompletionCommand(Commands& commands);
 

@@ -91,6 +91,7 @@ void addOwn(Commands& commands) {
     addBenchCommands(commands);
     addLessonCommands(commands);
     addScheduleCommands(commands);
+    addExerciseCommands(commands);
     addCommandsCommand(commands);
 }
 

@@ -71,13 +71,6 @@ base::Status checkSchedules(const std::vector<std::string>& names) {
     return print(out);
 }
 
-// The step in which a fact was told; 0: before the first.
-std::size_t stepOf(const observe::Fact& fact, const std::vector<StepReport>& steps) {
-    for (const StepReport& one : steps)
-        if (fact.event.atNs <= one.toNs) return fact.event.atNs > one.fromNs ? one.step + 1 : 0;
-    return steps.size();
-}
-
 ordered_json toJson(const observe::MaybeViolation& broken, const std::vector<StepReport>& steps) {
     if (!broken) return nullptr;
     auto facts = ordered_json::array();
@@ -93,14 +86,14 @@ ordered_json toJson(const Schedule& played, const laboratory::PlayResult& result
                          {"does", schedule::textOf(played.steps[one.step]).english()},
                          {"happened", one.happened},
                          {"said", one.said.english()},
-                         {"held", one.held},
+                         {"held", one.held.size()},
                          {"broken", one.broken.has_value()}});
     return {{"steps", steps}, {"broken", toJson(result.broken, result.steps)}};
 }
 
 void printStep(const Schedule& played, const StepReport& one, bool differs) {
     const char* const mark = !one.happened ? "-" : one.broken ? "!" : differs ? "*" : " ";
-    std::printf("%3zu %s %-44s %s\n", one.step + 1, mark, schedule::textOf(played.steps[one.step]).english().c_str(),
+    std::printf("%3zu %s %s. %s.\n", one.step + 1, mark, schedule::textOf(played.steps[one.step]).english().c_str(),
                 one.said.english().c_str());
     std::fflush(stdout);
 }
@@ -127,6 +120,7 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
     const auto found = laboratory::findSchedule(arguments.name);
     if (!found) return found.error();
     const bool plain = *format != Format::json;
+    blockSignals();  // so that the cluster is deleted
     laboratory::PlayOptions options;
     options.messageMs = arguments.messageMs;
     const schedule::RuleWords& rule = schedule::wordsOf(found->without);
@@ -134,7 +128,7 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
         std::printf("Without the rule \"%s\":\n", rule.title.source);
     const auto without = laboratory::playOnce(*found, options, arguments.nodeProgram, [&](const StepReport& one) {
         if (plain) printStep(*found, one, false);
-        return true;
+        return !isSignalWaiting();
     });
     if (!without) return without.error();
     if (plain && without->broken) std::printf("%s", brokenText(*without).c_str());
@@ -143,7 +137,8 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
     if (arguments.withRule) {
         if (plain) std::printf("\nThe same with the rule:\n");
         options.withRule = true;
-        const auto with = laboratory::playOnce(*found, options, arguments.nodeProgram);
+        const auto with = laboratory::playOnce(*found, options, arguments.nodeProgram,
+                                               [](const StepReport&) { return !isSignalWaiting(); });
         if (!with) return with.error();
         const auto differs = laboratory::firstDifference(without->steps, with->steps);
         out["with"] = toJson(*found, *with);
@@ -153,6 +148,7 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
         if (plain && with->broken) std::printf("%s", brokenText(*with).c_str());
         if (plain && !with->broken && differs)
             std::printf("nothing breaks: step %zu differs. %s\n", differs->step + 1, differs->why.english().c_str());
+        if (plain && !found->costs.empty()) std::printf("What the rule costs: %s\n", found->costs.en.c_str());
         if (good) good = asExpected(*found, *with, true);
     }
     if (!plain)
@@ -168,6 +164,7 @@ base::Status runFinder(const ScheduleArguments& arguments, std::vector<std::stri
     if (!program) return program.error();
     words.insert(words.begin(), {*program, "find-schedule"});
     std::vector<char*> pointers;
+    pointers.reserve(words.size() + 1);
     for (std::string& word : words) pointers.push_back(word.data());
     pointers.push_back(nullptr);
     ::execv(program->c_str(), pointers.data());
@@ -202,6 +199,8 @@ void addScheduleCommands(Commands& commands) {
         ->check(CLI::Range(0, 60'000));
     addScheduleProgram(play, *played);
     commands.onRun(play, [&commands, played] { return playSchedule(commands, *played); });
+
+    addScheduleRecordCommand(commands, schedules);
 
     auto* find = schedules->add_subcommand("find", "Searches for the shortest schedule that breaks without a rule");
     auto sought = std::make_shared<ScheduleArguments>();

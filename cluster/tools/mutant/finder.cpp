@@ -34,6 +34,12 @@ public:
 
 const Step& oneOf(const Steps& steps, base::Rng& rng) { return steps[rng.below(steps.size())]; }
 
+// What the last step has sent. Going on with that finishes elections and commits, which chance alone seldom does.
+Steps sentSince(const Steps& before, Steps now) {
+    std::erase_if(now, [&](const Step& one) { return std::find(before.begin(), before.end(), one) != before.end(); });
+    return now;
+}
+
 // A walk through what can happen. Messages move most of the time, or nothing would come of anything. Where nobody has
 // led yet, new leaders write more than the model knows of (their own entries): so there are elections only.
 std::optional<Steps> walk(const Schedule& begin, const FinderOptions& options, std::size_t longest,
@@ -42,18 +48,30 @@ std::optional<Steps> walk(const Schedule& begin, const FinderOptions& options, s
     Model model(begin);
     Steps steps;
     int writes = 0;
-    while (steps.size() < longest) {
+    // Each walk has habits of its own, in percent: what one bug needs often, another needs seldom.
+    const std::uint64_t timers = 3 + rng.below(25), calls = 3 + rng.below(30), replies = 40 + rng.below(55);
+    Steps waited;
+    for (std::size_t turn = 0; steps.size() < longest && turn < 100 * longest; ++turn) {
         const Model::Choices now = model.choices(writes);
         const std::uint64_t dice = rng.below(100);
         const bool reads = begin.breaks == observe::Property::linearizability;
         const Steps* from = &now.messages;
-        if (dice < 15 || now.messages.empty()) from = &now.timers;
-        if (options.faults && dice >= 15 && dice < 25) from = &now.faults;
-        if (dice >= 90 && !begin.leader.empty()) from = reads && dice >= 95 ? &now.reads : &now.writes;
+        if (dice < timers || now.messages.empty()) from = &now.timers;
+        if (options.faults && dice >= timers && dice < timers + 15) from = &now.faults;
+        if (dice >= 100 - calls && !begin.leader.empty()) from = reads && dice % 2 == 0 ? &now.reads : &now.writes;
+        const Steps fresh = sentSince(waited, now.messages);
+        if (!fresh.empty() && rng.below(100) < replies) from = &fresh;
         if (from->empty()) continue;
         Step step = oneOf(*from, rng);
         if (step.act == Act::writes && step.bytes != 0 && !options.large) continue;
         if (!model.perform(step)) continue;
+        waited = now.messages;
+        // Messages of one kind and way are numbered: the highest number is free again.
+        const auto gone = std::find_if(waited.rbegin(), waited.rend(), [&](const Step& one) {
+            return one.message.kind == step.message.kind && one.message.from == step.message.from &&
+                   one.message.to == step.message.to;
+        });
+        if (gone != waited.rend()) waited.erase(std::next(gone).base());
         writes += step.act == Act::writes;
         steps.push_back(std::move(step));
         if (model.broke(*begin.breaks)) return steps;

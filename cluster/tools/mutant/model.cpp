@@ -17,8 +17,11 @@ using schedule::Act;
 using schedule::Step;
 using telemetry::MessageKind;
 
-// Of a whole entry, so that two large writes do not go in one message, as with real members.
-constexpr std::uint64_t kBytesPerMessage = 1 << 20;
+// Real members put 1 MiB into a message. Here messages and values are that much smaller, or copying them would be all
+// the work.
+constexpr std::size_t kSmaller = 1024;
+constexpr std::uint64_t kBytesPerMessage = (1 << 20) / kSmaller;
+constexpr std::size_t kLargeBytes = 1'100'000;  // such a write goes in a message of its own
 
 MessageKind kindOf(const raft::Message& message) {
     return telemetry::messageKindOf(static_cast<std::uint32_t>(message.type), message.reject);
@@ -87,7 +90,7 @@ void Model::start(Member& member) {
     member.config.applied = 1;
     member.applied.clear();
     member.node = std::make_unique<raft::RawNode>(member.config);
-    settle(member);
+    drain(member);
 }
 
 void Model::stop(Member& member) {
@@ -128,7 +131,7 @@ bool Model::perform(const Step& step) {
             return true;
         case Act::writes: {
             std::string data = step.value;
-            data.resize(std::max(data.size(), step.bytes), '.');
+            data.resize(std::max(data.size(), step.bytes / kSmaller), '.');
             member->writes.push_back(data);
             member->node->propose(base::Bytes(std::move(data)));
             break;
@@ -143,7 +146,7 @@ bool Model::perform(const Step& step) {
         case Act::lost:
             break;
     }
-    settle(*member);
+    drain(*member);
     judge();
     return true;
 }
@@ -158,14 +161,14 @@ bool Model::deliver(const schedule::MessageChoice& choice, bool arrives) {
         from->held.erase(it);
         if (arrives) {
             to->node->receive(std::move(message));
-            settle(*to);
+            drain(*to);
         }
         return true;
     }
     return false;
 }
 
-void Model::settle(Member& member) {
+void Model::drain(Member& member) {
     while (member.node->hasReady()) {
         raft::Ready ready = member.node->ready();
         for (const raft::ReadState& state : ready.readStates)
@@ -265,7 +268,7 @@ Model::Choices Model::choices(int writes) const {
             write.key = "x";
             write.value = std::to_string(writes + 1);
             out.writes.push_back(write);
-            write.bytes = kBytesPerMessage;
+            write.bytes = kLargeBytes;
             out.writes.push_back(write);
             out.reads.push_back(step(Act::reads, name));
             out.reads.back().key = "x";

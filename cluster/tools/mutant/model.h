@@ -42,7 +42,7 @@ private:
     void start(Member& member);
     void stop(Member& member);
     // Until it has nothing more to do by itself.
-    void settle(Member& member);
+    void drain(Member& member);
     void send(Member& member, raft::Message message);
     void store(Member& member, raft::Message work);
     void apply(Member& member, raft::Message work);

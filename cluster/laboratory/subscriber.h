@@ -18,11 +18,11 @@
 
 namespace raftarium::laboratory {
 
-class Witness {
+class Subscriber {
 public:
     using Events = std::vector<observe::Event>;
 
-    Witness(std::shared_ptr<control::Cluster> cluster, std::chrono::milliseconds patience);
+    Subscriber(std::shared_ptr<control::Cluster> cluster, std::chrono::milliseconds patience);
 
     // Until the condition holds, which is asked anew with each event, and a few times a second for what no event tells.
     // It sees the events that nobody has taken yet. Errc::timeout (with `what`) after the patience, Errc::aborted after

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/laboratory/witness.h"
+#include "cluster/laboratory/subscriber.h"
 
 #include <algorithm>
 #include <iterator>
@@ -15,13 +15,14 @@ constexpr std::chrono::milliseconds kLookEvery{10};  // for what no event tells
 
 }  // namespace
 
-Witness::Witness(std::shared_ptr<control::Cluster> cluster, std::chrono::milliseconds patience) : m_patience(patience) {
+Subscriber::Subscriber(std::shared_ptr<control::Cluster> cluster, std::chrono::milliseconds patience)
+    : m_patience(patience) {
     control::LiveFeed::Observer observer;
     observer.onEvents = [this](Events events) { hear(std::move(events)); };
     m_feed = std::make_unique<control::LiveFeed>(std::move(cluster), std::move(observer));
 }
 
-void Witness::hear(Events events) {
+void Subscriber::hear(Events events) {
     {
         const std::lock_guard lock(m_mutex);
         for (const observe::Event& event : events) {
@@ -36,7 +37,7 @@ void Witness::hear(Events events) {
     m_changed.notify_all();
 }
 
-base::Status Witness::await(const std::string& what, const std::function<bool(const Events&)>& condition) {
+base::Status Subscriber::await(const std::string& what, const std::function<bool(const Events&)>& condition) {
     const auto deadline = std::chrono::steady_clock::now() + m_patience;
     std::unique_lock lock(m_mutex);
     while (true) {
@@ -53,13 +54,13 @@ base::Status Witness::await(const std::string& what, const std::function<bool(co
     }
 }
 
-std::uint64_t Witness::heardOf(observe::NodeId member) const {
+std::uint64_t Subscriber::heardOf(observe::NodeId member) const {
     const std::lock_guard lock(m_mutex);
     const auto heard = m_heard.find(member);
     return heard == m_heard.end() ? 0 : heard->second;
 }
 
-Witness::Events Witness::take() {
+Subscriber::Events Subscriber::take() {
     Events out;
     {
         const std::lock_guard lock(m_mutex);
@@ -70,7 +71,7 @@ Witness::Events Witness::take() {
     return out;
 }
 
-void Witness::cancel() {
+void Subscriber::cancel() {
     {
         const std::lock_guard lock(m_mutex);
         m_cancelled = true;

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/exercise/exercise_file.h"
+
+#include "cluster/control/action/action_words.h"
+#include "cluster/control/spec/paths.h"
+#include "cluster/control/text_blocks.h"
+#include "cluster/exercise/digest.h"
+#include "cluster/lesson/cluster_reader.h"
+#include "cluster/lesson/step_reader.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <filesystem>
+#include <set>
+
+namespace raftarium::exercise {
+namespace {
+
+using lesson::StepReader;
+using yaml::YamlReader;
+
+constexpr std::size_t kTaskColumns = 2000;
+constexpr std::size_t kClusterNameRoom = 30;  // a number follows it
+
+// Each list of steps has its own names.
+Steps readSteps(YamlReader& yaml, const YAML::Node& list) {
+    Steps out;
+    if (!list) return out;
+    if (!list.IsSequence()) {
+        yaml.note(list, "a list of steps stands here, such as: - do: [\"kill n1\"]");
+        return out;
+    }
+    StepReader reader(yaml);
+    for (const YAML::Node& item : list)
+        if (yaml.isMap(item, "a step of an exercise", {"remember", "do", "wait", "within"}))
+            out.push_back(reader.read(item, false));
+    return out;
+}
+
+lesson::Expression readCondition(YamlReader& yaml, StepReader& reader, const YAML::Node& item) {
+    if (item["when"]) return reader.expression(item["when"]);
+    yaml.note(item, "\"when\" is missing: the condition, such as \"running == 3\"");
+    return lesson::Expression::constant(false);
+}
+
+void readGoals(YamlReader& yaml, StepReader& reader, const YAML::Node& root, Exercise& out) {
+    reader.know(kSnapshots);
+    out.remember = reader.names(root["remember"]);
+    for (const YAML::Node& item : yaml.list(root, "goals"))
+        if (yaml.isMap(item, "a goal", {"say", "when", "points"}))
+            out.goals.push_back({reader.neededWords(item, "say", StepReader::kProse), readCondition(yaml, reader, item),
+                                 static_cast<int>(yaml.number(item, "points", 0, 1000, 1))});
+    if (out.goals.empty()) yaml.note(root, "an exercise needs \"goals\"");
+    for (const YAML::Node& item : yaml.list(root, "never"))
+        if (yaml.isMap(item, "what must never be", {"say", "when"}))
+            out.never.push_back(
+                {reader.neededWords(item, "say", StepReader::kProse), readCondition(yaml, reader, item)});
+    std::set<std::string> verbs;
+    for (const control::Action& action : control::actionPrototypes())
+        verbs.insert(control::actionWords(action).front());
+    for (const YAML::Node& item : yaml.list(root, "forbidden")) {
+        out.forbidden.push_back(yaml.text(item));
+        if (!verbs.contains(out.forbidden.back()))
+            yaml.note(item, "\"" + out.forbidden.back() + "\" is none of " + absl::StrJoin(verbs, ", "));
+    }
+}
+
+// Of what the file means, so that its layout, comments and line ends do not count.
+std::string fingerprintOf(const Exercise& exercise) {
+    const control::CreateOptions& cluster = exercise.cluster;
+    Digest digest;
+    digest.add(absl::StrJoin(
+        std::tuple(cluster.nodes, cluster.preVote, cluster.checkQuorum, static_cast<int>(cluster.tls),
+                   cluster.quotaBytes, cluster.snapshotCount, cluster.corruptCheckMs, cluster.missingRule),
+        " "));
+    for (const lesson::Step& step : exercise.preparation)
+        for (const lesson::Deed& deed : step.deeds) digest.add(deed.line);
+    return digest.finish();
+}
+
+}  // namespace
+
+base::Result<Exercise> parseExercise(const std::string& text, const std::string& file, const std::string& name) {
+    YamlReader yaml(file);
+    const auto loaded = yaml.load(text);
+    if (!loaded || !yaml.isMap(*loaded, "an exercise",
+                               {"title", "task", "hints", "cluster", "prepare", "remember", "goals", "never",
+                                "forbidden", "solutions", "mistakes"}))
+        return yaml.error();
+    const YAML::Node& root = *loaded;
+    Exercise out;
+    out.name = name;
+    out.cluster.name = "exercise-" + name;
+    if (out.cluster.name.size() > kClusterNameRoom || !control::checkClusterName(out.cluster.name))
+        out.cluster.name = "exercise";
+    lesson::readCluster(yaml, root["cluster"], out.cluster);
+    StepReader reader(yaml);
+    reader.chooseLanguages(root["title"]);
+    out.title = reader.neededWords(root, "title", StepReader::kTitle);
+    readGoals(yaml, reader, root, out);
+    out.task = reader.neededWords(root, "task", kTaskColumns);
+    for (const YAML::Node& item : yaml.list(root, "hints")) out.hints.push_back(reader.words(item, StepReader::kProse));
+    out.preparation = readSteps(yaml, root["prepare"]);
+    for (const YAML::Node& way : yaml.list(root, "solutions")) out.solutions.push_back(readSteps(yaml, way));
+    for (const YAML::Node& way : yaml.list(root, "mistakes")) out.mistakes.push_back(readSteps(yaml, way));
+    if (!yaml.good()) return yaml.error();
+    out.fingerprint = fingerprintOf(out);
+    return out;
+}
+
+base::Result<Exercise> exerciseCalled(const std::string& name) {
+    std::vector<std::string> names;
+    for (const yaml::EmbeddedFile& file : embeddedFiles()) {
+        if (name == file.name) return parseExercise(file.text, name + ".yaml", name);
+        names.emplace_back(file.name);
+    }
+    return base::Error{base::Errc::notFound, "there is no exercise \"" + name + "\"; there are " +
+                                                 absl::StrJoin(names, ", ") + ", and files such as ./mine.yaml"};
+}
+
+base::Result<Exercise> findExercise(const std::string& wanted) {
+    if (!yaml::meansFile(wanted)) return exerciseCalled(wanted);
+    const auto text = control::readText(wanted);
+    if (!text) return base::Error{base::Errc::notFound, "the exercise " + text.error().text};
+    return parseExercise(*text, wanted, std::filesystem::path(wanted).stem());
+}
+
+}  // namespace raftarium::exercise

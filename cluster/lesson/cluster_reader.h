@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The key "cluster" of a lesson or an exercise.
+#pragma once
+
+#include "cluster/lesson/yaml_reader.h"
+
+namespace raftarium::lesson {
+
+void readCluster(YamlReader& yaml, const YAML::Node& node, control::CreateOptions& options);  // `node` may be missing
+
+}  // namespace raftarium::lesson

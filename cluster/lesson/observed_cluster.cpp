@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/lesson/observed_cluster.h"
+
+#include "cluster/base/clock.h"
+
+#include <chrono>
+#include <utility>
+
+namespace raftarium::lesson {
+namespace {
+
+constexpr std::chrono::milliseconds kLookEvery{50};
+constexpr std::int64_t kTriesForMs = 60'000;
+
+}  // namespace
+
+base::Result<std::unique_ptr<ObservedCluster>> ObservedCluster::start(const Options& options) {
+    std::unique_ptr<ObservedCluster> out(new ObservedCluster());
+    ObservedCluster& self = *out;
+    auto own = control::TemporaryCluster::create(options.cluster, options.nodeProgram);
+    if (!own) return own.error();
+    self.m_own = std::move(*own);
+    if (!options.recording.empty()) {
+        const base::SystemClock clock;
+        auto writer =
+            observe::TraceWriter::create(options.recording, options.title, clock.wallNow(), clock.monotonicNow());
+        if (!writer) return writer.error();
+        self.m_recording = std::make_shared<control::Recording>(
+            std::move(*writer), [&self](const base::Error& error) { self.m_written = error; });
+    }
+    const std::shared_ptr<control::Cluster>& cluster = self.m_own->cluster();
+    if (auto set = cluster->apply(control::SetPace{options.pace}); !set) return set.error();
+    if (auto started = cluster->apply(control::StartAll{}); !started) return started.error();
+    control::LiveFeed::Observer observer;
+    observer.onEvents = [&self](std::vector<observe::Event> events) { self.m_order.push(std::move(events)); };
+    observer.onEnded = [&self] { self.m_stopped = true; };
+    self.m_feed.emplace(cluster, std::move(observer), self.m_recording);
+    self.m_performer.emplace(cluster, kTriesForMs);
+    return base::Result<std::unique_ptr<ObservedCluster>>(std::move(out));
+}
+
+const observe::ClusterState& ObservedCluster::look(const std::function<void(const observe::Event&)>& each) {
+    for (const observe::Event& event : m_order.take(kLookEvery)) {
+        observe::reduce(m_state, event);
+        if (each) each(event);
+    }
+    return m_state;
+}
+
+base::Status ObservedCluster::end() {
+    m_feed.reset();
+    m_recording.reset();
+    if (m_own) m_own->stop();
+    m_performer.reset();  // its calls at members that hung have ended with them
+    return m_written;
+}
+
+}  // namespace raftarium::lesson

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// raftariumctl schedule record: somebody chooses step after step on real processes, and the file follows.
+#include "cluster/control/spec/paths.h"
+#include "cluster/control/temporary_cluster.h"
+#include "cluster/laboratory/player.h"
+#include "cluster/schedule/schedule_file.h"
+#include "cluster/tools/ctl/ctl_command.h"
+
+#include <absl/strings/ascii.h>
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_cat.h>
+
+#include <filesystem>
+#include <fstream>
+#include <poll.h>
+#include <unistd.h>
+
+namespace raftarium::tools {
+namespace {
+
+struct RecordArguments {
+    std::string file, without, leader, nodeProgram;
+    int members = 3;
+};
+
+// Nothing at the end of the input, and after Ctrl-C.
+std::optional<std::string> typedLine() {
+    std::string line;
+    while (!isSignalWaiting()) {
+        pollfd input{STDIN_FILENO, POLLIN, 0};
+        if (::poll(&input, 1, 100) <= 0) continue;
+        char letter = 0;
+        const bool more = ::read(STDIN_FILENO, &letter, 1) == 1;
+        if (!more && line.empty()) break;
+        if (!more || letter == '\n') return std::string(absl::StripAsciiWhitespace(line));
+        line += letter;
+    }
+    return std::nullopt;
+}
+
+schedule::Step arrivalOf(const schedule::MessageChoice& message) {
+    schedule::Step step;
+    step.act = schedule::Act::arrives;
+    step.message = message;
+    return step;
+}
+
+// The number of a message that waits, or a step as files have it. It is checked as the file's next line.
+base::Result<schedule::Step> typedStep(const std::string& line, const schedule::Schedule& before,
+                                       const std::vector<schedule::MessageChoice>& held) {
+    schedule::Schedule longer = before;
+    std::size_t number = 0;
+    const bool isNumber = absl::SimpleAtoi(line, &number);
+    if (isNumber && (number < 1 || number > held.size())) return usage("no message with the number " + line + " waits");
+    if (isNumber) longer.steps.push_back(arrivalOf(held[number - 1]));
+    const auto read =
+        schedule::parseSchedule(schedule::writeSchedule(longer) + (isNumber ? "" : "  - " + line + "\n"), "line", "");
+    if (!read) return read.error();
+    return read->steps.back();
+}
+
+std::string stepOutcome(const laboratory::StepReport& report) {
+    std::string out = report.said.english() + "\n";
+    if (report.broken) out += "broken: " + report.broken->rule.english() + "\n";
+    for (std::size_t i = 0; i < report.held.size(); ++i)
+        absl::StrAppend(&out, "  ", i + 1, "  ", schedule::lineOf(arrivalOf(report.held[i])), "\n");
+    return out;
+}
+
+base::Status recordSteps(laboratory::Player& player, const std::string& file) {
+    if (auto begun = player.begin(); !begun) return begun;
+    (void)print(
+        std::string("Type a step (timer: n1, writes: x = 1 at n1, dies: n2 ...) or the number of a message that waits. "
+                    "Ctrl-D ends.\n"));
+    schedule::Schedule written = player.schedule();  // without the steps that could not happen
+    std::vector<schedule::MessageChoice> held;
+    while (const auto line = typedLine()) {
+        if (line->empty()) continue;
+        const auto step = typedStep(*line, written, held);
+        if (!step) {
+            std::fprintf(stderr, "%s\n", step.error().text.c_str());
+            continue;
+        }
+        player.append(*step);
+        const auto report = player.next();
+        if (!report) return report.error();
+        held = report->held;
+        (void)print(stepOutcome(*report));
+        if (!report->happened) continue;
+        written.steps.push_back(*step);
+        written.breaks = report->broken ? std::optional(report->broken->property) : std::nullopt;
+        if (!(std::ofstream(file) << schedule::writeSchedule(written)).flush())
+            return control::ioError("cannot write " + file, errno);
+    }
+    if (written.steps.empty()) return usage("no step has happened, so " + file + " was not written");
+    return print(absl::StrCat(file, ": ", written.steps.size(), " steps\n"));
+}
+
+base::Status recordSchedule(const RecordArguments& arguments) {
+    if (std::error_code error; std::filesystem::exists(arguments.file, error))
+        return usage(arguments.file + " exists: name another file");
+    schedule::Schedule begin;
+    begin.members = arguments.members;
+    for (int number = 1; number <= begin.members; ++number)
+        if (arguments.leader == absl::StrCat("n", number)) begin.leader = arguments.leader;
+    if (begin.leader != arguments.leader)
+        return usage(absl::StrCat("--leader ", arguments.leader, ": the members are n1 to n", begin.members));
+    begin.without = schedule::missingRule(arguments.without).value_or(schedule::MissingRule::none);
+    if (!arguments.without.empty() && begin.without == schedule::MissingRule::none)
+        return usage("--without " + arguments.without + ": 'raftariumctl schedule rules' lists the rules");
+    blockSignals();
+    const auto cluster = control::TemporaryCluster::create(laboratory::clusterFor(begin), arguments.nodeProgram);
+    if (!cluster) return cluster.error();
+    const auto player = laboratory::Player::create((*cluster)->name(), begin);
+    if (!player) return player.error();
+    base::Status recorded = recordSteps(**player, arguments.file);
+    (*cluster)->stop();  // before the player, which waits for its clients
+    return recorded;
+}
+
+}  // namespace
+
+void addScheduleRecordCommand(Commands& commands, CLI::App* schedules) {
+    auto* command = schedules->add_subcommand("record", "You choose each step on real processes; a file keeps them");
+    auto arguments = std::make_shared<RecordArguments>();
+    command->add_option("file", arguments->file, "File to write")->required();
+    command->add_option("--without", arguments->without, "The rule that the members lack");
+    command->add_option("--leader", arguments->leader, "Who leads at the beginning (default: nobody)");
+    command->add_option("--members", arguments->members, "How many")
+        ->check(CLI::Range(1, schedule::kMembersMax))
+        ->capture_default_str();
+    command->add_option("--node-program", arguments->nodeProgram,
+                        "raftarium-node to run (default: the one beside this)");
+    commands.onRun(command, [arguments] { return recordSchedule(*arguments); });
+}
+
+}  // namespace raftarium::tools

@@ -1,0 +1,18 @@
+title: {en: "One member deposes a healthy leader", zh_CN: "一个成员赶走了健康的领导者"}
+about:
+  en: "n3 could not win, but its higher term has ended the lead of n1. x = 1 waits for an election."
+  zh_CN: "n3 当选不了，但它的任期更高，n1 只好下台。x = 1 要等下一次选举。"
+with:
+  en: "n3 asks first, without raising the term. n1 leads on, and x = 1 is committed."
+  zh_CN: "n3 先询问，不提高任期。n1 仍是领导者，x = 1 提交了。"
+costs:
+  en: "one more round trip in every election."
+  zh_CN: "每次选举都多一次往返。"
+without: pre-vote
+leader: n1
+steps:
+  - writes: x = 1 at n1
+  - arrives: append from n1 to n2
+  - timer: n3
+  - arrives: vote request from n3 to n1
+  - arrives: acknowledgement from n2 to n1
