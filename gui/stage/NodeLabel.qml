@@ -58,6 +58,7 @@ Item {
         width: root.words.width
         height: root.words.height
         text: root.line
+        horizontalAlignment: root.scene.logsFolded && root.words.x + root.words.width < root.centre.x ? Text.AlignRight : Text.AlignLeft
         font.pixelSize: root.scene.textSize
         color: root.alarmed && !root.dim ? Theme.color.danger : root.dim ? Theme.color.dim : Theme.color.text
         font.weight: Font.Medium

@@ -15,7 +15,7 @@ namespace {
 
 using observe::NodeState;
 
-enum class Vote { none, cast, refused };
+enum class Vote { none, cast, castAgain, refused };
 struct Ballot {
     Vote vote = Vote::none;
     observe::NodeId candidate = 0;
@@ -31,7 +31,8 @@ Ballot ballotOf(const observe::ClusterState& state, const NodeState& voter) {
     return {};
 }
 
-void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, const Ballot& ballot) {
+// `aside`: by how much of its width it stands right of the middle.
+void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, const Ballot& ballot, qreal aside = 0) {
     const Palette& p = *frame.palette;
     const StageLayout& layout = *frame.layout;
     const int letters = std::max(frame.bodySize, static_cast<int>(layout.discRadius * 0.23));
@@ -40,11 +41,11 @@ void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, con
     const qreal below = centre.y() + layout.ringRadius + 6 * layout.unit;
     // Where there is no room under the ring, it lies on the disc's lower edge.
     const qreal lowest = (layout.legend.height() > 0 ? layout.legend.top() : layout.size.height()) - size.height();
-    const QRectF slip({centre.x() - size.width() / 2, std::min(below, lowest - 2 * layout.unit)}, size);
+    const QRectF slip({centre.x() + size.width() * (aside - 0.5), std::min(below, lowest - 2 * layout.unit)}, size);
     const QString name = QString::fromStdString(frame.state->nameOf(ballot.candidate));
     const qreal corner = 5 * layout.unit;
-    if (ballot.vote == Vote::cast) {
-        shapes.roundRect(slip, corner, p.grant);
+    if (ballot.vote == Vote::cast || ballot.vote == Vote::castAgain) {
+        shapes.roundRect(slip, corner, ballot.vote == Vote::cast ? p.grant : p.danger);
         shapes.text(slip, QCoreApplication::translate("StageModel", "✓ voted %1").arg(name),
                     {.color = p.stage, .pixels = letters, .weight = QFont::DemiBold, .shrinks = true, .isData = false});
         return;
@@ -68,7 +69,12 @@ void drawBallots(ShapeList& shapes, const StageFrame& frame) {
         const NodeState* node = frame.node(place);
         const auto& voters = frame.state->configuration.voters;
         if (isDown(node) || !node->known || std::find(voters.begin(), voters.end(), node->id) == voters.end()) continue;
-        drawSlip(shapes, frame, place, ballotOf(*frame.state, *node));
+        if (const auto first = frame.firstVotes.find(node->id); first != frame.firstVotes.end()) {
+            drawSlip(shapes, frame, place, {Vote::cast, first->second}, -0.53);
+            drawSlip(shapes, frame, place, {Vote::castAgain, node->votedFor}, 0.53);
+        } else {
+            drawSlip(shapes, frame, place, ballotOf(*frame.state, *node));
+        }
     }
 }
 

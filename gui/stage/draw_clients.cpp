@@ -43,7 +43,7 @@ void drawWords(ShapeList& shapes, const StageFrame& frame, std::size_t place, co
     const ClientCall& call = *shown.call;
     const bool failed = !call.error.empty();
     const qreal r = frame.layout->clientRadius;
-    shapes.text({at.client.x() - r, at.client.y() - r, 2 * r, 2 * r},
+    shapes.text({at.client.x() - 0.85 * r, at.client.y() - r, 1.7 * r, 2 * r},
                 failed                ? QStringLiteral("✕")
                 : call.answeredNs > 0 ? QStringLiteral("✓")
                 : frame.looks.values  ? QCoreApplication::translate("StageModel", "client")

@@ -73,13 +73,17 @@ void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, c
         const std::uint64_t last = cell.folded ? std::clamp(node.log.lastIndex, cell.first, cell.last) : cell.last;
         EntryLook look = entryLook(node.log, last);
         look.applied = false;
-        if (cell.folded && look.state == EntryState::compacted) look.state = EntryState::committed;
+        // On a sheet it is no news that a member which has just started does not know yet what is committed.
+        const bool old = frame.looks.sheet && look.state == EntryState::onDisk && last <= frame.state->commitIndex;
+        if (cell.folded && (old || look.state == EntryState::compacted)) look.state = EntryState::committed;
         drawEntry(shapes, look, rect, p, down ? 0.42F : 1.0F);
         if (last == frame.selectedIndex)
             shapes.roundFrame(rect.adjusted(-3, -3, 3, 3), 8, 2 * frame.layout->unit, p.accent);
         if (look.state == EntryState::missing) continue;
         const observe::LogEntry* entry = node.log.find(last);
-        const QString said = cell.folded ? QStringLiteral("…") : entry ? valueWords(entry->text) : QString();
+        QString said = cell.folded ? QStringLiteral("…") : entry ? valueWords(entry->text) : QString();
+        // Another member has a write at this index.
+        if (entry && said.isEmpty()) said = QCoreApplication::translate("StageModel", "term %1").arg(entry->term);
         const bool filled = isFilled(look.state) && !down;
         shapes.text(rect.adjusted(rect.height() * 0.1, 0, -rect.height() * 0.1, 0), said,
                     {.color = filled ? p.termText(look.term) : p.text,
@@ -154,6 +158,8 @@ void drawLogs(ShapeList& shapes, const StageFrame& frame) {
         if (!node || silent) continue;
         if (!folded && frame.looks.values) drawValues(shapes, frame, place, *node);
         if (!folded && !frame.looks.values) drawLog(shapes, frame, place, *node, window);
+        if (folded && node->role == observe::Role::leader)
+            continue;  // its count of disks would be read as one of votes
         QRectF meter = frame.layout->places[place].meter;
         if (frame.looks.sheet && !folded && !meter.isNull())
             meter.translate(0, 1.7 * frame.bodySize);  // under the words

@@ -70,7 +70,7 @@ std::optional<PlannedLayout> best(const Limits& limits, qreal discLeast, const Q
     for (const int columns : {12, 10, 8, 7, 6, 5, 4, 3, 0}) {
         const int least = m.values ? std::min(limits.columnsLeast, 4) : limits.columnsLeast;
         if (limits.columnsLeast == 0 ? columns > 0 : columns < least) continue;
-        if (nodes > 1 && columns > 8) continue;
+        if (nodes > 1 && columns > (m.values ? 6 : 8)) continue;
         for (LayoutPlan& plan : plans) {
             plan.columns = columns;
             // For many nodes most plans hold with no disc at all: a few are tried first.
@@ -129,6 +129,7 @@ StageLayout layOut(const QSizeF& size, int nodes, const StageMetrics& metrics) {
     StageMetrics used = metrics;
     // In a large stage all of it gets larger, as long as nothing has to go for it.
     for (const qreal factor : kEnlarged) {
+        if (factor > metrics.enlargedMost) continue;
         StageMetrics large = metrics;
         large.unit *= factor;
         large.text *= 1 + (factor - 1) * 0.7;

@@ -86,7 +86,9 @@ std::vector<StageLink> stageLinks(const observe::ClusterState& state, std::span<
 }
 
 void hideHolds(std::vector<StageLink>& links) {
-    const auto heldAtMost = [](LaneKind kind) { return kind == LaneKind::plain || kind == LaneKind::holding; };
+    const auto heldAtMost = [](LaneKind kind) {
+        return kind == LaneKind::plain || kind == LaneKind::open || kind == LaneKind::holding;
+    };
     for (StageLink& link : links)
         if (heldAtMost(link.forth) && heldAtMost(link.back))
             link = {link.a, link.b, LaneKind::plain, LaneKind::plain, {}};

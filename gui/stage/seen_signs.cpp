@@ -141,10 +141,11 @@ void SeenSigns::lookAtLogs(const StageFrame& frame) {
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const observe::NodeState* node = frame.node(place);
         if (!node) continue;
-        if (node->known && node->deadline.deadlineNs > 0 && node->role != observe::Role::leader) see("deadline");
+        if (!frame.looks.quiet && node->known && node->deadline.deadlineNs > 0 && node->role != observe::Role::leader)
+            see("deadline");
         if (node->role == observe::Role::learner) see("learner");
         if (!node->alarms.empty()) see("alarm");
-        if (isSilent(*node)) continue;
+        if (isSilent(*node) || frame.looks.ballots) continue;
         for (std::uint64_t index = window.first; index <= window.highest && frame.layout->columns > 0; ++index) {
             const EntryLook look = entryLook(node->log, index);
             states[static_cast<std::size_t>(look.state)] = true;
@@ -155,7 +156,7 @@ void SeenSigns::lookAtLogs(const StageFrame& frame) {
                                               "onDisk",  "committed", "committedElsewhere"};
     for (std::size_t state = 0; state < states.size(); ++state)
         if (states[state]) see(kStates[state]);
-    if (applied) see("applied");
+    if (applied && !frame.looks.values) see("applied");
 }
 
 bool SeenSigns::look(const StageFrame& frame, bool blurred) {

@@ -38,12 +38,13 @@ std::optional<ShownFlight> shownFlight(const StageFrame& frame, const Flight& fl
                                      layout.places[static_cast<std::size_t>(to)].centre, layout.ringRadius + 2,
                                      layout.laneOffset);
     FlightTiming timing;
+    bool hasRoom = true;  // to wait; one that is let go is seen in any case
     if (const auto waits = frame.held.find(flight.message.key); waits != frame.held.end()) {
-        if (waits->second >= kHeldShown) return {};
         const QPointF way = shown.path.to - shown.path.from;
         const qreal step = layout.messageRadius * 3.2 / std::max(1.0, std::hypot(way.x(), way.y()));
         timing.holdShare = std::max(0.0, kGateShare - (waits->second + 0.65) * step);
-        if (waits->second > 0 && timing.holdShare * std::hypot(way.x(), way.y()) < layout.messageRadius) return {};
+        hasRoom = waits->second == 0 || (waits->second < kHeldShown &&
+                                         timing.holdShare * std::hypot(way.x(), way.y()) >= layout.messageRadius);
     }
     const observe::TimeNs delay = faultsOf(*frame.state, flight.message.from, flight.message.to).delayNs;
     timing.expectedNs = delay > 0 ? delay : frame.typicalFlightNs;
@@ -56,7 +57,10 @@ std::optional<ShownFlight> shownFlight(const StageFrame& frame, const Flight& fl
     const double speed = std::min(1.0, frame.speed);
     shown.lingerS = (static_cast<double>(timing.expectedNs) / 1e9 > 0.2 * speed ? 1.2 : 0.4) * speed;
     const auto instant = instantOf(flight, frame.now, timing, shown.lingerS);
-    if (!instant) return {};
+    if (!instant || (instant->held && !hasRoom)) return {};
+    // A schedule holds everything. Of that only votes are shown, where it is about them; the rest is counted.
+    const bool isVote = frame.looks.ballots && flight.message.kind <= MessageKind::voteRefused;
+    if (frame.looks.scripted && instant->held && !isVote) return {};
     shown.instant = *instant;
     // A store comes in pieces: it is as far as they are.
     const observe::Transfer* transfer = frame.transferOf(flight.message);

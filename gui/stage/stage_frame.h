@@ -35,13 +35,15 @@ struct StageLooks {
     bool ballots = false;    // whom each member voted for stands at it, while there is no leader
     bool sheet = false;      // nothing but the picture: words stand under the newest cells
     bool quiet = false;      // no election rings: nothing of the sentence is about them
+    bool scripted = false;   // a schedule holds all links and timers, which is no news
     friend bool operator==(const StageLooks&, const StageLooks&) = default;
 };
 
 struct StageFrame {
     StageLooks looks;
-    std::vector<ValueCell> cells;     // with `values`
-    std::set<observe::NodeId> fresh;  // whose value has just changed
+    std::map<observe::NodeId, observe::NodeId> firstVotes;  // of members that voted twice in their term
+    std::vector<ValueCell> cells;                           // with `values`
+    std::set<observe::NodeId> fresh;                        // whose value has just changed
     const observe::ClusterState* state = nullptr;
     observe::TimeNs now = 0;
     double speed = 1;

@@ -31,11 +31,12 @@ struct NodePlace {
 enum class NodeDetail { full, shortWords, noRuler, logOnly, noLog, discOnly };
 
 struct StageMetrics {
-    qreal unit = 1;       // Theme::u
-    qreal text = 15;      // Theme::bodySize
-    QSizeF corner{0, 0};  // kept free at the top left, for the switches
-    qreal bottom = 0;     // kept free, for the legend
-    bool values = false;  // cells say values: fewer and no ruler
+    qreal unit = 1;          // Theme::u
+    qreal text = 15;         // Theme::bodySize
+    QSizeF corner{0, 0};     // kept free at the top left, for the switches
+    qreal bottom = 0;        // kept free, for the legend
+    bool values = false;     // cells say values: fewer and no ruler
+    qreal enlargedMost = 2;  // in a large stage; less leaves messages a longer way
     qreal line() const { return text * 1.3; }
 };
 

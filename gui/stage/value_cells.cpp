@@ -25,10 +25,11 @@ bool isWrite(const observe::ClusterState& state, std::uint64_t index) {
 }  // namespace
 
 QString valueWords(std::string_view entry) {
-    const auto rest = [entry](std::string_view verb) {
+    const auto rest = [&entry](std::string_view verb) {
         return QString::fromUtf8(entry.data() + verb.size(), static_cast<qsizetype>(entry.size() - verb.size()));
     };
     if (entry.starts_with("put ")) {
+        entry = entry.substr(0, entry.find("................"));  // what a schedule fills a large value with
         const QString said = rest("put ");
         const auto lease = said.lastIndexOf(QLatin1String(" lease "));
         return lease > 0 ? said.left(lease) : said;
@@ -93,12 +94,14 @@ std::vector<ValueCell> valueCells(const observe::ClusterState& state, const Stag
         cell.left = left;
         left += cell.width + gap;
     }
+    for (ValueCell& cell : cells) cell.unused = room - (left - gap);
     return cells;
 }
 
 QRectF placeOf(const ValueCell& cell, const StageLayout& layout, std::size_t place) {
     const QRectF& strip = layout.places[place].strip;
-    return {strip.left() + cell.left, strip.top(), cell.width, layout.cell};
+    const bool leftOfDisc = strip.right() < layout.places[place].centre.x();
+    return {strip.left() + cell.left + (leftOfDisc ? cell.unused : 0), strip.top(), cell.width, layout.cell};
 }
 
 }  // namespace raftarium::gui

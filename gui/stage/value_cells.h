@@ -21,6 +21,7 @@ struct ValueCell {
     std::uint64_t first = 0, last = 0;  // indexes
     qreal left = 0, width = 0;          // in the strip of a node
     bool folded = false;
+    qreal unused = 0;  // of the strip: left of their disc the cells stand so much nearer to it
 };
 std::vector<ValueCell> valueCells(const observe::ClusterState& state, const StageLayout& layout);
 QRectF placeOf(const ValueCell& cell, const StageLayout& layout, std::size_t place);

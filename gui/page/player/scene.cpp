@@ -102,6 +102,7 @@ void Scene::takeLooks() {
     m_frame.cells.clear();
     m_frame.fresh.clear();
     if (!m_view.values) return;
+    gui::hideHolds(m_frame.links);
     m_frame.cells = gui::valueCells(state, m_layout);
     const auto asks = [&state](const auto& node) {
         return node.second.role == observe::Role::candidate && node.second.term == state.term && node.second.tally &&
@@ -111,8 +112,10 @@ void Scene::takeLooks() {
     const observe::ClusterState& before = m_session.history().seek(m_frame.now - kReadNs);
     const bool elects = gui::isDown(leader) || before.term != state.term || before.leader != state.leader ||
                         std::any_of(state.nodes.begin(), state.nodes.end(), asks);
-    m_frame.looks.ballots = elects && state.term > 0 && before.term != state.term &&
-                            static_cast<double>(m_frame.typicalFlightNs) > kSeenNs * std::min(1.0, m_frame.speed);
+    const bool readable =
+        !m_frame.held.empty() || static_cast<double>(m_frame.typicalFlightNs) > kSeenNs * std::min(1.0, m_frame.speed);
+    m_frame.looks.ballots =
+        readable && (before.term != state.term || std::any_of(state.nodes.begin(), state.nodes.end(), asks));
     m_frame.looks.discValue = !elects;
     m_frame.looks.quiet = !elects;
     for (const auto& [id, node] : before.nodes) {
@@ -177,7 +180,7 @@ void Scene::drawNames() {
                                                  : palette.text,
                        .pixels = letters,
                        .weight = QFont::Medium,
-                       .across = Qt::AlignLeft,
+                       .across = m_view.values && words.right() < centre.x() ? Qt::AlignRight : Qt::AlignLeft,
                        .shrinks = true});
     }
 }
