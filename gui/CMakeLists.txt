@@ -4,13 +4,14 @@ option(RAFTARIUM_QML_COMPILED "Compile the QML files; else they are read when th
 set(QT_QML_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/qml)
 get_target_property(RAFTARIUM_WARNING_OPTIONS raftarium_warnings INTERFACE_COMPILE_OPTIONS)
 
-# What nearly all sources of the areas include, those generated from QML too.
+# What nearly all sources of the areas include, those generated from QML too. The session alone takes each of them 2 s otherwise.
 add_library(raftarium_gui_precompiled STATIC ${RAFTARIUM_EMPTY_SOURCE})
 target_link_libraries(raftarium_gui_precompiled PRIVATE Qt6::Quick raftarium_warnings)
 target_precompile_headers(raftarium_gui_precompiled PRIVATE <QAbstractListModel> <QGuiApplication> <QPainterPath> <QPointer> <QQmlEngine>
   <QQuickItem> <QQuickWindow> <QSGGeometryNode> <QStringList> <QTimer> <QVariant> <QtQml/qqmlextensionplugin.h> <QtQml/qqmlprivate.h>
   <algorithm> <array> <chrono> <cstdint> <deque> <functional> <map> <memory> <mutex> <optional> <set> <string> <string_view> <thread>
-  <utility> <variant> <vector>)
+  <utility> <variant> <vector> <gui/models/session.h>)
+target_include_directories(raftarium_gui_precompiled PRIVATE ${PROJECT_SOURCE_DIR})
 
 # CMake compiles no sources together that have options of their own, as those of an area have: this does. The sources stay in the
 # target, where moc finds them.
@@ -79,6 +80,7 @@ add_subdirectory(timeline)
 add_subdirectory(panels)
 add_subdirectory(export)
 add_subdirectory(lessons)
+add_subdirectory(laboratory)
 add_subdirectory(guide)
 add_subdirectory(app)
 

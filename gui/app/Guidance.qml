@@ -30,6 +30,7 @@ Item {
     signal openAsked(int page)
     signal snapshotAsked()
     signal exportAsked(int kind)
+    signal laboratoryAsked()
     signal lessonAsked(string name)
     signal wipeAsked(string node)
     signal removeAsked(string node)
@@ -77,6 +78,7 @@ Item {
         onSnapshotAsked: root.snapshotAsked()
         onExportAsked: kind => root.exportAsked(kind)
         onLessonAsked: name => root.lessonAsked(name)
+        onLaboratoryAsked: root.laboratoryAsked()
         onTermAsked: id => page.explain([id])
         onPageAsked: mistakes => { page.explain([]); page.mistakes = mistakes }
         onTourAsked: root.showTour()

@@ -6,6 +6,7 @@
 // and steps alone: a value comes with the first sentence that names it.
 import QtQuick
 import Raftarium.App
+import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
@@ -17,7 +18,10 @@ Item {
     required property Caption caption  // knows who leads
     property LessonPlayer lessons: null
     readonly property bool teaching: lessons !== null && lessons.active
-    readonly property var named: teaching ? lessons.named : ["term", "leader", "commit", "revision", "lights"]
+    readonly property var named: breaking ? ["lights"] : teaching ? lessons.named : ["term", "leader", "commit", "revision", "lights"]
+    property Laboratory laboratory: null
+    readonly property bool breaking: laboratory !== null && laboratory.active
+    readonly property bool guided: teaching || breaking
     property bool controlsShown
     property bool inspectorShown
     property bool feedShown
@@ -57,7 +61,7 @@ Item {
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
             anchors.verticalCenterOffset: 2 * Theme.u
-            visible: root.room > 1220 && !root.teaching
+            visible: root.room > 1220 && !root.guided
             // It gives way to the values, which may not lie under the lights.
             readonly property real free: buttons.x - values.width - 2 * Theme.gapLarge - x - (tls.visible ? tls.width + Theme.gap : 0)
             width: Math.max(0, Math.min(implicitWidth, (root.room > 1500 ? 240 : 150) * Theme.u, free))
@@ -71,7 +75,7 @@ Item {
             objectName: "tls"
             anchors.verticalCenter: parent.verticalCenter
             anchors.verticalCenterOffset: 2 * Theme.u
-            visible: root.session.roster.tls && root.room > 1220 && !root.teaching
+            visible: root.session.roster.tls && root.room > 1220 && !root.guided
             text: qsTr("TLS")
             font.pixelSize: Theme.smallSize
             font.weight: Font.DemiBold
@@ -81,16 +85,19 @@ Item {
         }
     }
     Loader {
-        active: root.teaching
+        active: root.guided
         anchors { left: names.right; leftMargin: Theme.gapLarge; right: values.left; rightMargin: Theme.gapLarge; verticalCenter: parent.verticalCenter }
-        sourceComponent: LessonHead { lessons: root.lessons; session: root.session }  // qmllint disable unqualified
+        sourceComponent: root.breaking ? ofLaboratory : ofLesson
+        Component { id: ofLesson; LessonHead { lessons: root.lessons; session: root.session } }  // qmllint disable unqualified
+        Component { id: ofLaboratory; LaboratoryHead { laboratory: root.laboratory; session: root.session } }  // qmllint disable unqualified
     }
     // Centred where there is room for it, else behind the name.
     Row {
         id: values
-        x: root.teaching ? buttons.x - width - Theme.gapLarge : Math.max(names.x + names.width + Theme.gapLarge, Math.min((root.width - width) / 2, buttons.x - width - Theme.gapLarge))
+        x: root.guided ? buttons.x - width - Theme.gapLarge : Math.max(names.x + names.width + Theme.gapLarge, Math.min((root.width - width) / 2, buttons.x - width - Theme.gapLarge))
         anchors.verticalCenter: parent.verticalCenter
         spacing: Theme.gap
+        TextLabel { anchors.verticalCenter: parent.verticalCenter; visible: root.lessons?.ruleOff ?? false; text: qsTr("A rule can be off here"); color: Theme.color.danger }
         Chip { visible: root.named.includes("term"); name: qsTr("term"); value: root.caption.term; dot: Theme.termFill(root.caption.term); widest: "000" }
         Chip {
             visible: root.named.includes("leader")
@@ -110,12 +117,12 @@ Item {
             anchors.verticalCenter: parent.verticalCenter
             visible: root.named.includes("lights") || root.session.invariants.broken
             session: root.session
-            named: root.room > 1380 && !root.teaching
+            named: root.room > 1380 && !root.guided
             onSaveAsked: root.saveAsked()
         }
         PushButton {
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.room > 1160 && !root.teaching
+            visible: root.room > 1160 && !root.guided
             text: qsTr("Inspect")
             hint: qsTr("Room for the inspector, up to two tabs side by side (X)")
             checked: root.inspecting
@@ -127,10 +134,10 @@ Item {
         IconButton { text: "?"; hint: qsTr("Keys (?)"); onClicked: root.sheetAsked() }
         IconButton {
             objectName: "lessonLeave"
-            visible: root.teaching
+            visible: root.guided
             text: "✕"
-            hint: qsTr("Leave the lesson. Your own cluster comes back; the lesson remembers this step.")
-            onClicked: root.lessons.leave()
+            hint: root.breaking ? qsTr("Leave the laboratory. Your own cluster comes back.") : qsTr("Leave the lesson. Your own cluster comes back; the lesson remembers this step.")
+            onClicked: root.breaking ? root.laboratory.leave() : root.lessons.leave()
         }
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The window while a lesson is open: the picture has the room, and what a step is about is turned to. When the lesson is
+// The window while a lesson or the laboratory is open: the picture has the room, and what a step is about is turned to. When the lesson is
 // left, all parts are as they were before.
 import QtQuick
 import Raftarium.Lessons
@@ -14,6 +14,8 @@ Item {
     required property Pictures pictures
     required property Inspector inspector
     readonly property bool teaching: lessons !== null && lessons.active
+    property bool breaking: false
+    readonly property bool guided: teaching || breaking
     readonly property var names: ["ring", "logs", "space-time"]  // as --view has them, in the order of Pictures
     property int picture: 0
     property int tab: 0
@@ -22,8 +24,8 @@ Item {
     readonly property string word: teaching ? lessons.terms[0] ?? "" : ""
     readonly property bool heartbeats: word === "heartbeats" || word === "心跳" || word === "election timeout" || word === "选举超时"
 
-    onTeachingChanged: {
-        if (teaching) {
+    onGuidedChanged: {
+        if (guided) {
             picture = pictures.current
             tab = inspector.current
             panes.clear()

@@ -7,6 +7,7 @@ import QtQuick
 import QtQuick.Templates as T
 import Raftarium.App
 import Raftarium.Export
+import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
@@ -20,6 +21,8 @@ T.ApplicationWindow {
     property SecondCluster second: null  // a copy that runs beside it
     property LessonPlayer lessons: null
     property ClusterVisit visit: null
+    property Laboratory laboratory: null
+    readonly property bool breaking: laboratory !== null && laboratory.active
     readonly property bool teaching: lessons !== null && lessons.active
     readonly property bool sheet: teaching && lessons.sheet  // nothing but the sentence, the picture and the way on
     property bool presenting: false  // the class has a window of its own
@@ -45,7 +48,7 @@ T.ApplicationWindow {
     title: session.clusterName.length > 0 ? qsTr("%1 – Raftarium").arg(session.clusterName) : "Raftarium"
     color: window.sheet ? Theme.color.stage : Theme.color.window
 
-    Awake { on: window.presenting || window.teaching }
+    Awake { on: window.presenting || window.teaching || window.breaking }
     FramePulse { id: pulse; session: window.session }
     Binding { target: Theme; property: "room"; value: Math.min(window.width / 900, window.height / 600) }
     FrameAnimation {
@@ -62,6 +65,7 @@ T.ApplicationWindow {
         session: window.session
         caption: caption.story
         lessons: window.lessons
+        laboratory: window.laboratory
         controlsShown: panes.controlsShown
         inspectorShown: panes.inspectorShown
         feedShown: panes.feedShown
@@ -111,15 +115,16 @@ T.ApplicationWindow {
                 color: window.color
                 Pictures {
                     id: stage
-                    anchors { left: parent.left; top: caption.bottom; topMargin: Theme.gap; bottom: why.top; bottomMargin: window.space }
-                    width: beside.active ? (parent.width - window.space) / 2 : lesson.active ? lesson.x - window.space : parent.width
+                    anchors { left: parent.left; leftMargin: broken.before; top: caption.bottom; topMargin: Theme.gap; bottom: why.top; bottomMargin: window.space }
+                    width: beside.active ? (parent.width - window.space) / 2 : lesson.active ? lesson.x - window.space : parent.width - broken.before - broken.after
                     session: window.session
                     visible: !blank.visible
                     bare: window.bare || exportDialog.working
-                    teaching: window.teaching
+                    second: broken.before > 0
+                    teaching: window.teaching || window.breaking
                     valuesShown: panes.valuesShown
                     onValuesAsked: shown => panes.valuesShown = shown
-                    looks: window.teaching ? window.lessons.looks : panes.valuesShown ? ["values", "value"] : []
+                    looks: window.breaking ? window.laboratory.looks : window.teaching ? window.lessons.looks : panes.valuesShown ? ["values", "value"] : []
                     onWipeAsked: node => questions.askWipe(node)
                     onRemoveAsked: node => questions.askRemove(node)
                 }
@@ -142,12 +147,26 @@ T.ApplicationWindow {
                     id: lesson
                     readonly property bool ended: window.teaching && window.lessons.standing === LessonPlayer.Ended
                     readonly property bool hasRoom: scene.width >= 1180 * Theme.u
-                    active: window.teaching && !window.sheet && !beside.active && (ended || (hasRoom && window.lessons.question.length > 0))
+                    active: window.teaching && !window.sheet && !beside.active && (ended || (hasRoom && (window.lessons.question.length > 0 || window.lessons.timersShown)))
                     anchors { right: parent.right; top: stage.top; bottom: stage.bottom }
                     width: Math.min(418 * Theme.u, parent.width * 0.5)
-                    sourceComponent: ended ? sheetOfMarks : questionOfLesson
+                    sourceComponent: ended ? sheetOfMarks : window.lessons?.timersShown ? timersOfLesson : questionOfLesson
+                    Component { id: timersOfLesson; LessonTimers { session: window.session } }  // qmllint disable unqualified
                     Component { id: questionOfLesson; LessonQuestion { lessons: window.lessons } }  // qmllint disable unqualified
                     Component { id: sheetOfMarks; LessonEnd { lessons: window.lessons } }  // qmllint disable unqualified
+                }
+                Loader {
+                    id: broken
+                    readonly property real before: (item as LaboratoryScene)?.before ?? 0
+                    readonly property real after: (item as LaboratoryScene)?.after ?? 0
+                    active: window.breaking && !blank.visible
+                    anchors { left: parent.left; right: parent.right; top: stage.top; bottom: stage.bottom }
+                    sourceComponent: LaboratoryScene { laboratory: window.laboratory; pictures: stage }  // qmllint disable unqualified
+                }
+                Loader {
+                    active: window.breaking
+                    anchors.fill: caption
+                    sourceComponent: LaboratoryCaption { laboratory: window.laboratory; low: window.low }  // qmllint disable unqualified
                 }
                 Loader {
                     id: lessonCaption
@@ -166,7 +185,7 @@ T.ApplicationWindow {
                 }
                 Loader {
                     z: 1
-                    active: window.lessons !== null && window.lessons.offering && !window.teaching && caption.wide && !caption.noticing
+                    active: window.lessons !== null && window.lessons.offering && !window.teaching && !window.breaking && caption.wide && !caption.noticing
                     anchors { right: caption.right; top: caption.top; bottom: caption.bottom; margins: Theme.gap }
                     width: 400 * Theme.u
                     sourceComponent: LessonOffer { lessons: window.lessons; onTourAsked: guidance.showTour() }  // qmllint disable unqualified
@@ -176,7 +195,7 @@ T.ApplicationWindow {
                     anchors { left: parent.left; right: parent.right; top: parent.top }
                     low: window.low
                     height: (lessonCaption.item as LessonCaption)?.implicitHeight ?? implicitHeight
-                    visible: !window.teaching
+                    visible: !window.teaching && !window.breaking
                     session: window.session
                     instruction: stage.partitionTool ? qsTr("Drag a line across the stage: it divides the nodes on its two sides.") : ""
                 }
@@ -193,10 +212,12 @@ T.ApplicationWindow {
             // The inspector is as high as the window: what happened stands here.
             Loader {
                 id: under
-                anchors { left: parent.left; right: parent.right; bottom: foot.top; bottomMargin: active ? window.space : 0 }
-                height: active ? Math.min(250 * Theme.u, parent.height * 0.3) : 0
-                active: panes.inspecting && panes.feedShown && !panes.stageAlone
-                sourceComponent: Feed { session: window.session }  // qmllint disable unqualified
+                anchors { left: parent.left; right: parent.right; bottom: foot.top; bottomMargin: active && !window.breaking ? window.space : 0 }
+                height: (item as LaboratorySteps)?.implicitHeight ?? (active ? Math.min(250 * Theme.u, parent.height * 0.3) : 0)
+                active: window.breaking || (panes.inspecting && panes.feedShown && !panes.stageAlone)
+                sourceComponent: window.breaking ? scheduled : happened
+                Component { id: happened; Feed { session: window.session } }  // qmllint disable unqualified
+                Component { id: scheduled; LaboratorySteps { laboratory: window.laboratory; low: window.height < 860 * Theme.u } }  // qmllint disable unqualified
             }
             Item {
                 id: foot  // the place of the timeline
@@ -245,10 +266,10 @@ T.ApplicationWindow {
         id: timeline
         x: parts.x
         y: window.height - (window.sheet ? Theme.gapLarge : parts.margin) - height
-        visible: !window.sheet
+        visible: !window.sheet && !window.breaking
         width: window.spread ? parts.width : pictureSide.width
         thin: !panes.lanesShown || panes.stageAlone || window.spread
-        height: window.sheet ? 80 * Theme.u : implicitHeight
+        height: window.breaking ? 0 : window.sheet ? 80 * Theme.u : implicitHeight
         room: window.height * 0.3
         hits: stage.hits
         session: window.session
@@ -261,9 +282,10 @@ T.ApplicationWindow {
         session: window.session
         caption: caption.story
         lessons: window.lessons
+        laboratory: window.breaking ? window.laboratory : null
         brief: timeline.width < 1020 * Theme.u
         asksBeside: lesson.active
-        visible: !window.sheet || window.lessons.standing !== LessonPlayer.Ended
+        visible: !window.breaking && (!window.sheet || window.lessons.standing !== LessonPlayer.Ended)
     }
     Loader {
         active: window.sheet
@@ -275,12 +297,22 @@ T.ApplicationWindow {
         target: window.session.selection
         function onTabAsked() { panes.showInspector() }
     }
-    MainMenu { id: menu; rights: openRoom.rights; session: window.session; opener: window.opener; panes: panes; onSheetAsked: sheet.open(); onLessonsAsked: lessonList.open(); onGuidanceAsked: what => guidance.show(what); onExportAsked: kind => exportDialog.ask(kind); onOpenAsked: page => openRoom.show(page); onSnapshotAsked: openRoom.saveSnapshot(); onWritingAsked: openRoom.askToWrite() }
+    MainMenu { id: menu; rights: openRoom.rights; session: window.session; opener: window.opener; panes: panes; onSheetAsked: sheet.open(); onLessonsAsked: lessonList.open(); onLaboratoryAsked: laboratoryList.open(); onGuidanceAsked: what => guidance.show(what); onExportAsked: kind => exportDialog.ask(kind); onOpenAsked: page => openRoom.show(page); onSnapshotAsked: openRoom.saveSnapshot(); onWritingAsked: openRoom.askToWrite() }
     OpenRoom { id: openRoom; anchors.fill: parent; session: window.session; opener: window.opener; panes: panes; inspector: inspector }
     ExportDialog { id: exportDialog; lessons: window.lessons; session: window.session; picture: stage; scene: scene }
     KeySheet { id: sheet }
     VisitQuestion { visit: window.visit }
-    LessonRoom { lessons: window.lessons; panes: panes; pictures: stage; inspector: inspector }
+    Binding { target: window.session.invariants; property: "expected"; value: window.breaking || (window.teaching && window.lessons.ruleOff) }
+    Loader {
+        id: laboratoryList
+        active: false
+        sourceComponent: LaboratoryList { laboratory: window.laboratory }  // qmllint disable unqualified
+        function open() {
+            active = window.laboratory !== null
+            item?.open()
+        }
+    }
+    LessonRoom { lessons: window.lessons; breaking: window.breaking; panes: panes; pictures: stage; inspector: inspector }
     Loader {
         id: lessonList
         active: false
@@ -293,7 +325,7 @@ T.ApplicationWindow {
     Loader {
         id: presenter
         active: window.presenting
-        sourceComponent: PresenterWindow { session: window.session; mirrored: stage; lessons: window.lessons; onLeft: window.presenting = false }  // qmllint disable unqualified
+        sourceComponent: PresenterWindow { session: window.session; mirrored: stage; lessons: window.lessons; laboratory: window.laboratory; onLeft: window.presenting = false }  // qmllint disable unqualified
     }
     Guidance {
         id: guidance
@@ -312,6 +344,7 @@ T.ApplicationWindow {
         onOpenAsked: page => openRoom.show(page)
         onSnapshotAsked: openRoom.saveSnapshot()
         onExportAsked: kind => exportDialog.ask(kind)
+        onLaboratoryAsked: laboratoryList.open()
         onLessonAsked: name => window.lessons.open(name)
         onWipeAsked: node => questions.askWipe(node)
         onRemoveAsked: node => questions.askRemove(node)
@@ -327,7 +360,7 @@ T.ApplicationWindow {
         timeline: timeline
         inspector: inspector
         ways: wayOn
-        teaching: window.teaching
+        teaching: window.teaching || window.breaking
         asking: window.teaching && window.lessons.standing === LessonPlayer.Asking
         onSheetAsked: sheet.open()
     }

@@ -19,6 +19,7 @@ PopupMenu {
     required property GuestRights rights
     signal sheetAsked()
     signal lessonsAsked()
+    signal laboratoryAsked()
     signal guidanceAsked(string what)  // as Guidance.show() has it
     signal exportAsked(int kind)
     signal openAsked(int page)
@@ -26,6 +27,7 @@ PopupMenu {
     signal writingAsked()
 
     MenuEntry { text: qsTr("Lessons…"); onTriggered: root.lessonsAsked() }
+    MenuEntry { text: qsTr("Break Raft…"); onTriggered: root.laboratoryAsked() }
     MenuLine {}
     MenuEntry { text: qsTr("New cluster…"); onTriggered: root.openAsked(OpenDialog.NewCluster) }
     MenuEntry { text: qsTr("Open…"); keys: "Ctrl+O"; onTriggered: root.openAsked(OpenDialog.File) }

@@ -26,6 +26,7 @@ QtObject {
     signal openAsked(int page)
     signal snapshotAsked()
     signal exportAsked(int kind)
+    signal laboratoryAsked()
     signal lessonAsked(string name)
     signal termAsked(string id)
     signal pageAsked(bool mistakes)
@@ -64,6 +65,7 @@ QtObject {
         const lately = Array.from(opener.lately(), thing => ({kind: qsTr("Opened lately"), title: thing.title, isData: true, words: thing.place, run: () => opener.openThing(thing)}))
         return lately.concat([
             offer(part, qsTr("New five-node cluster"), () => opener.openNew(5), ""),
+            {kind: part, title: qsTr("Break Raft…"), words: qsTr("laboratory rule schedule bug"), run: () => laboratoryAsked()},
             offer(part, qsTr("New cluster…"), () => openAsked(OpenDialog.NewCluster), ""),
             offer(part, qsTr("A saved cluster…"), () => openAsked(OpenDialog.Saved), ""),
             offer(part, qsTr("A recording, a log or a snapshot…"), () => openAsked(OpenDialog.File), "Ctrl+O"),

@@ -6,6 +6,7 @@
 import QtQuick
 import QtQuick.Window
 import Raftarium.App
+import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
@@ -17,6 +18,8 @@ Window {
     required property Session session
     required property Pictures mirrored
     required property LessonPlayer lessons  // may be null
+    property Laboratory laboratory: null
+    readonly property bool breaking: laboratory !== null && laboratory.active
     readonly property bool teaching: lessons !== null && lessons.active
     readonly property bool asking: teaching && lessons.question.length > 0 && lessons.standing !== LessonPlayer.Ended
     readonly property bool full: visibility === Window.FullScreen
@@ -77,8 +80,8 @@ Window {
 
         Pictures {
             id: picture
-            anchors { left: parent.left; top: caption.bottom; bottom: time.top; leftMargin: Theme.gapLarge; topMargin: Theme.gapSmall; bottomMargin: Theme.gap }
-            width: (window.asking ? question.x : parent.width) - 2 * Theme.gapLarge
+            anchors { left: parent.left; top: caption.bottom; bottom: time.top; leftMargin: Theme.gapLarge + broken.before; topMargin: Theme.gapSmall; bottomMargin: Theme.gap }
+            width: (question.active ? question.x : parent.width) - 2 * Theme.gapLarge - broken.before - broken.after
             session: window.session
             current: window.mirrored.current
             messageFocus: window.mirrored.messageFocus
@@ -87,19 +90,29 @@ Window {
             bare: true
         }
         Loader {
+            id: broken
+            readonly property real before: (item as LaboratoryScene)?.before ?? 0
+            readonly property real after: (item as LaboratoryScene)?.after ?? 0
+            active: window.breaking
+            anchors { left: time.left; right: time.right; top: picture.top; bottom: picture.bottom }
+            sourceComponent: LaboratoryScene { laboratory: window.laboratory; pictures: picture }  // qmllint disable unqualified
+        }
+        Loader {
             id: question
-            active: window.asking
+            active: window.asking || (window.teaching && window.lessons.timersShown)
             x: parent.width - width - Theme.gapLarge
             width: 400 * Theme.u
             anchors { top: picture.top; bottom: picture.bottom }
-            sourceComponent: PresentedQuestion { lessons: window.lessons }  // qmllint disable unqualified
+            sourceComponent: window.asking ? asked : timers
+            Component { id: asked; PresentedQuestion { lessons: window.lessons } }  // qmllint disable unqualified
+            Component { id: timers; LessonTimers { session: window.session } }  // qmllint disable unqualified
         }
         Text {
             id: caption
             objectName: "presentedCaption"
             anchors { left: parent.left; right: parent.right; top: parent.top; leftMargin: 1.5 * Theme.gapLarge; rightMargin: 1.5 * Theme.gapLarge; topMargin: Theme.gap }
             height: 2 * Math.ceil(1.28 * Theme.captionSize)
-            text: window.teaching ? window.lessons.caption : news.event.length > 0 ? news.event : news.standing
+            text: window.breaking ? window.laboratory.sentence : window.teaching ? window.lessons.caption : news.event.length > 0 ? news.event : news.standing
             textFormat: Text.PlainText
             color: Theme.color.text
             font.family: Theme.sans
@@ -145,6 +158,8 @@ Window {
     // A remote may be heard here: it goes on in the lesson, as in the first window.
     Shortcut { sequences: ["Right", "PgDown"]; enabled: window.teaching; onActivated: window.lessons.standing === LessonPlayer.Asking ? window.lessons.reveal() : window.lessons.goOn() }
     Shortcut { sequences: ["Left", "PgUp"]; enabled: window.teaching; onActivated: window.lessons.goBack() }
+    Shortcut { sequences: ["Right", "PgDown"]; enabled: window.breaking; onActivated: window.laboratory.next() }
+    Shortcut { sequences: ["Left", "PgUp"]; enabled: window.breaking; onActivated: window.laboratory.back() }
     Shortcut { sequence: "F11"; onActivated: window.toggleFull() }
     Shortcut { sequences: ["Escape", "F5"]; onActivated: window.full && !window.otherScreen() ? window.toggleFull() : window.close() }
 }

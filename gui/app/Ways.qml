@@ -7,6 +7,7 @@ pragma ComponentBehavior: Bound
 
 import QtQuick
 import Raftarium.App
+import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
@@ -17,6 +18,7 @@ Row {
     required property Session session
     required property Caption caption
     property LessonPlayer lessons: null
+    property Laboratory laboratory: null  // while it is open
     property bool brief: false         // signs alone
     property bool asksBeside: false    // the question has its own button for the reveal
     readonly property bool teaching: lessons !== null && lessons.active
@@ -28,7 +30,9 @@ Row {
 
     onSheetChanged: paused = false
     function togglePlay() {
-        if (sheet)
+        if (laboratory)
+            laboratory.playOn()
+        else if (sheet)
             paused = !paused
         else
             session.player.togglePlay()
@@ -44,7 +48,7 @@ Row {
         else
             lessons.goOn()
     }
-    function repeat() { teaching ? caption.tell(lessons.storyBegin(), lessons.storyEnd()) : caption.again() }
+    function repeat() { if (!laboratory) teaching ? caption.tell(lessons.storyBegin(), lessons.storyEnd()) : caption.again() }
 
     spacing: Theme.gap
 

@@ -47,9 +47,7 @@ QString standingOf(const Session& session) {
 }  // namespace
 
 void Caption::setSession(Session* session) {
-    if (m_session == session) return;
-    if (m_session) m_session->disconnect(this);
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     m_seen = 0;
     m_teller.setSession(session);
     if (m_session) {

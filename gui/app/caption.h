@@ -7,10 +7,9 @@
 #pragma once
 
 #include "gui/app/teller.h"
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QObject>
-#include <QPointer>
 #include <QString>
 #include <QtQml/qqmlregistration.h>
 
@@ -65,7 +64,7 @@ private:
     int rowAfter(observe::TimeNs time) const;
     void tellRow(int row, double speed);
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     std::uint64_t m_seen = 0;  // Session::viewCount() of m_standing
     QString m_event, m_standing, m_leader;
     std::uint64_t m_term = 0;

@@ -3,40 +3,65 @@
 
 #include "gui/app/lesson_cluster.h"
 
+#include "cluster/control/temporary_cluster.h"
 #include "gui/models/text/say.h"
 
 #include <utility>
 
 namespace raftarium::gui {
 
-LessonCluster::LessonCluster(LessonPlayer& lessons, ClusterLink& link, Session& session, OpenRequest home,
-                             QObject* parent)
-    : QObject(parent), m_lessons(lessons), m_link(link), m_session(session), m_home(std::move(home)) {
-    connect(&m_lessons, &LessonPlayer::clusterAsked, this, &LessonCluster::open);
+LessonCluster::LessonCluster(LessonPlayer& lessons, Laboratory& laboratory, ClusterLink& link, Session& session,
+                             OpenRequest home, QObject* parent)
+    : QObject(parent),
+      m_lessons(lessons),
+      m_laboratory(laboratory),
+      m_link(link),
+      m_session(session),
+      m_home(std::move(home)) {
+    connect(&m_lessons, &LessonPlayer::clusterAsked, this,
+            [this](control::CreateOptions cluster) { open(Guest::lesson, std::move(cluster)); });
+    connect(&m_laboratory, &Laboratory::clusterAsked, this,
+            [this](control::CreateOptions cluster) { open(Guest::laboratory, std::move(cluster)); });
     connect(&m_link, &ClusterLink::opened, this, [this] {
         if (m_name.empty()) return;
         if (m_session.clusterName().toStdString() == m_name) {
-            m_lessons.start();
+            start();
         } else {  // something else was opened in its place
-            m_lessons.drop();
+            drop();
             destroy();
         }
     });
-    connect(&m_lessons, &LessonPlayer::left, this, [this] {
-        takeAway();
-        m_link.open(m_home);
-    });
+    connect(&m_lessons, &LessonPlayer::left, this, &LessonCluster::leave);
+    connect(&m_laboratory, &Laboratory::left, this, &LessonCluster::leave);
+}
+
+void LessonCluster::leave() {
+    m_guest = Guest::none;
+    takeAway();
+    m_link.open(m_home);
+}
+
+void LessonCluster::start() {
+    if (m_guest == Guest::lesson) m_lessons.start();
+    if (m_guest == Guest::laboratory) m_laboratory.start();
+}
+
+void LessonCluster::drop() {
+    const Guest guest = std::exchange(m_guest, Guest::none);
+    if (guest == Guest::lesson) m_lessons.drop();
+    if (guest == Guest::laboratory) m_laboratory.drop();
 }
 
 OpenRequest LessonCluster::end() {
     if (m_name.empty()) return m_link.request();
-    m_lessons.drop();
+    drop();
     takeAway();
     return m_home;
 }
 
 void LessonCluster::takeAway() {
     m_link.close();
+    if (const auto cluster = control::joinCluster(m_name)) control::killNodes(**cluster);
     // The session holds it, too. Its nodes end when nobody does any more.
     m_session.opening({}, tr("The lesson's cluster is taken away"));
     destroy();
@@ -47,7 +72,9 @@ void LessonCluster::destroy() {
         m_session.actions()->say(say(gone.error()), {}, true);
 }
 
-void LessonCluster::open(control::CreateOptions cluster) {
+void LessonCluster::open(Guest guest, control::CreateOptions cluster) {
+    if (guest != m_guest) drop();
+    m_guest = guest;
     OpenRequest request;
     if (!m_name.empty()) {
         takeAway();

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Gives each lesson a new cluster of its own, and brings back the one from before when the lesson is left. GUI thread.
+// Gives each lesson, and each play of the laboratory, a new cluster of its own, and brings back the one from before
+// when it is left. GUI thread.
 #pragma once
 
 #include "gui/app/cluster_link.h"
+#include "gui/laboratory/laboratory.h"
 #include "gui/lessons/lesson_player.h"
 
 #include <QObject>
@@ -17,8 +19,8 @@ class LessonCluster : public QObject {
     Q_OBJECT
 
 public:
-    // `home`: what to open when a lesson is left before anything else was open. All three must outlive this.
-    LessonCluster(LessonPlayer& lessons, ClusterLink& link, Session& session, OpenRequest home,
+    // `home`: what to open when a lesson is left before anything else was open. The others must outlive this.
+    LessonCluster(LessonPlayer& lessons, Laboratory& laboratory, ClusterLink& link, Session& session, OpenRequest home,
                   QObject* parent = nullptr);
 
     // Ends the lesson, should one be open, and opens nothing: something else comes next, or the program ends. Returns
@@ -27,15 +29,21 @@ public:
     bool teaches(const QString& cluster) const { return !m_name.empty() && cluster.toStdString() == m_name; }
 
 private:
-    void open(control::CreateOptions cluster);
+    enum class Guest { none, lesson, laboratory };
+    void open(Guest guest, control::CreateOptions cluster);
+    void leave();
+    void start();
+    void drop();
     void takeAway();
     void destroy();
 
     LessonPlayer& m_lessons;
+    Laboratory& m_laboratory;
     ClusterLink& m_link;
     Session& m_session;
     OpenRequest m_home;
-    std::string m_name;  // of the lesson's cluster; empty: none is open
+    Guest m_guest = Guest::none;  // who has the cluster
+    std::string m_name;           // of the guest's cluster; empty: none is open
 };
 
 }  // namespace raftarium::gui

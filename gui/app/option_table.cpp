@@ -43,6 +43,11 @@ constexpr KnownOption kOptions[] = {
     {"peer-key", QT_TRANSLATE_NOOP("Options", "For --join: its key."), "file"},
     {"lesson", QT_TRANSLATE_NOOP("Options", "Begin a lesson: its name, its number, or a file."), "lesson"},
     {"step", QT_TRANSLATE_NOOP("Options", "The step of the lesson to begin at (1)."), "number"},
+    {"schedule",
+     QT_TRANSLATE_NOOP("Options",
+                       "Break Raft: play a schedule on processes that lack a rule. Its name, or a file (raftariumctl "
+                       "schedule list)."),
+     "schedule"},
     {"wal",
      QT_TRANSLATE_NOOP("Options", "Show the write-ahead log in a folder, of ours or etcd's; no cluster is opened."),
      "folder"},

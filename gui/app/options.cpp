@@ -96,6 +96,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.peerUrl = parser.value(QStringLiteral("peer-url"));
     options.yes = parser.isSet(QStringLiteral("yes"));
     options.lesson = parser.value(QStringLiteral("lesson"));
+    options.schedule = parser.value(QStringLiteral("schedule"));
     options.wal = parser.value(QStringLiteral("wal"));
     options.record = parser.value(QStringLiteral("record"));
     options.screenshot = parser.value(QStringLiteral("screenshot"));

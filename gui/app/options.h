@@ -22,6 +22,7 @@ struct Options {
     QString open;                     // cluster name; empty: the last one, or a new one
     QString replay;                   // trace file
     QString lesson;                   // name, number or file of a lesson to begin with
+    QString schedule;                 // one to play in the laboratory
     int lessonStep = 1;               // and its step to begin at
     QString wal;                      // folder with a write-ahead log, to look at without a cluster
     QString join;                     // URL of a member of a running cluster, to look at it from inside

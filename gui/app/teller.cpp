@@ -17,9 +17,7 @@ Teller::Teller(QObject* parent) : QObject(parent) {
 }
 
 void Teller::setSession(Session* session) {
-    if (m_session) m_session->disconnect(this);
-    if (m_session) m_session->player()->disconnect(this);
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (!m_session) return;
     connect(m_session, &Session::frameAdvanced, this, &Teller::goAlong);
     connect(m_session, &Session::phaseChanged, this, &Teller::stop);

@@ -6,10 +6,9 @@
 // where only time passes; at the end it stands still. The cluster goes on meanwhile. GUI thread.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QObject>
-#include <QPointer>
 #include <QTimer>
 
 #include <vector>
@@ -40,7 +39,7 @@ private:
     void goAlong();
     void stop();
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     QTimer m_reading;
     std::vector<Part> m_busy;    // in the order of time
     observe::TimeNs m_toNs = 0;  // 0: nothing is told

@@ -39,11 +39,11 @@ LessonPlayer::LessonPlayer(Session& session, Session::Clock clock, std::unique_p
     m_worker.setMaxThreadCount(1);  // lines are done in their order
     m_timer.setInterval(kLookEveryMs);
     connect(&m_timer, &QTimer::timeout, this, &LessonPlayer::look);
-    m_session.actions()->setObjection([this] { return whyNoAction(); });
+    m_session.actions()->setObjection(this, [this] { return whyNoAction(); });
 }
 
 LessonPlayer::~LessonPlayer() {
-    m_session.actions()->setObjection({});
+    m_session.actions()->setObjection(this, {});
     m_performer.reset();
     m_worker.waitForDone();
 }
@@ -85,7 +85,7 @@ base::Status LessonPlayer::tryOpen(const QString& wanted, int step) {
     m_earlier = m_progress.of(found->name).marks;
     m_hurryTo = static_cast<std::size_t>(std::clamp(step, 1, static_cast<int>(found->steps.size())) - 1);
     control::CreateOptions cluster = found->cluster;
-    if (m_hurryTo > 0) cluster.pace = control::PacePreset::etcd;
+    if (m_hurryTo > 0 && found->played.empty()) cluster.pace = control::PacePreset::etcd;
     m_run.emplace(std::move(*found));
     m_run->setHurried(m_hurryTo > 0);
     m_progress.setOffered();
@@ -158,7 +158,9 @@ void LessonPlayer::look() {
     if (m_hurryTo > 0 && (m_run->step() >= m_hurryTo || m_run->phase() == Phase::failed)) {
         m_hurryTo = 0;
         m_run->setHurried(false);
-        perform("pace " + std::string(control::paceName(m_run->lesson().cluster.pace)));
+        // A schedule keeps the pace that it has set.
+        if (m_run->lesson().played.empty())
+            perform("pace " + std::string(control::paceName(m_run->lesson().cluster.pace)));
         emit changed();
     }
     work();
@@ -277,6 +279,8 @@ void LessonPlayer::again() {
 QString LessonPlayer::whyNoAction() const {
     if (!m_run) return {};
     if (m_hurryTo > 0) return tr("The lesson is still on its way to the step where you left it.");
+    if (!m_run->lesson().played.empty())
+        return tr("A schedule is being played: nothing else may happen to its members.");
     if (m_run->phase() == Phase::asking) return tr("First answer the question. After the reveal the cluster is yours.");
     return {};
 }

@@ -52,8 +52,10 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(bool lasting READ lasting NOTIFY changed)  // the cluster is at work for longer than one overlooks
     // Of the cluster's figures, those that this lesson has spoken of: "term", "leader", "commit", "revision", "lights".
     Q_PROPERTY(QStringList named READ named NOTIFY changed)
-    Q_PROPERTY(bool sheet READ sheet NOTIFY changed)         // nothing but the sentence, the picture and the way on
-    Q_PROPERTY(QStringList looks READ looks NOTIFY changed)  // of the stage, as StageItem has them
+    Q_PROPERTY(bool sheet READ sheet NOTIFY changed)      // nothing but the sentence, the picture and the way on
+    Q_PROPERTY(bool ruleOff READ ruleOff NOTIFY changed)  // its members were made to lack a rule of Raft
+    Q_PROPERTY(bool timersShown READ timersShown NOTIFY changed)  // the caption is about whose timer ran out first
+    Q_PROPERTY(QStringList looks READ looks NOTIFY changed)       // of the stage, as StageItem has them
     // The caption, and the new words in it. A question is not the caption: that stays as it was, until the reveal.
     Q_PROPERTY(QString caption READ caption NOTIFY changed)
     Q_PROPERTY(bool announcing READ announcing NOTIFY changed)  // the caption says what the cluster is doing for it
@@ -140,6 +142,8 @@ public:
     QStringList named() const;
     bool sheet() const { return m_run && m_run->lesson().looks == "sheet"; }
     QStringList looks() const;
+    bool ruleOff() const;
+    bool timersShown() const { return standing() == Told && m_run->view().timers; }
     QString question() const;
     int questionNumber() const;
     int questions() const;

@@ -3,8 +3,10 @@
 
 // What LessonPlayer has to show.
 #include "cluster/lesson/library.h"
+#include "cluster/schedule/library.h"
 #include "gui/lessons/lesson_player.h"
 #include "gui/lessons/mark_sheet.h"
+#include "gui/lessons/play_looks.h"
 #include "gui/models/text/say.h"
 
 #include <QRegularExpression>
@@ -108,12 +110,17 @@ double LessonPlayer::storyEnd() const { return shownCaption() ? static_cast<doub
 
 QStringList LessonPlayer::looks() const {
     QStringList out;
-    if (!m_run || m_run->lesson().looks.empty()) return out;
+    if (!m_run) return out;
+    if (const schedule::Schedule* played = schedule::scheduleCalled(m_run->lesson().played))
+        return looksOfPlay(*played);
+    if (m_run->lesson().looks.empty()) return out;
     out.append(QStringLiteral("values"));
     if (sheet()) out << QStringLiteral("sheet") << QStringLiteral("quiet");
     if (m_disc == "value" || (m_disc.empty() && sheet())) out.append(QStringLiteral("value"));
     return out;
 }
+
+bool LessonPlayer::ruleOff() const { return m_run && !m_run->lesson().cluster.missingRule.empty(); }
 
 QStringList LessonPlayer::named() const {
     static const std::pair<const char*, QRegularExpression> kFigures[] = {

@@ -39,13 +39,7 @@ MatrixItem::MatrixItem(QQuickItem* parent) : ShapeItem(parent) {
 }
 
 void MatrixItem::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->roster()->disconnect(this);
-        m_session->selection()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (m_session) {
         const auto refresh = [this] {
             m_stale = true;

@@ -9,7 +9,7 @@
 #include "gui/logs/matrix_layout.h"
 #include "gui/logs/matrix_texts.h"
 #include "gui/logs/matrix_view.h"
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 #include "gui/theme/shape_item.h"
 
 #include <QElapsedTimer>
@@ -99,7 +99,7 @@ private:
     std::uint64_t wantedAtHand() const;
     QStringList signsInView() const;
 
-    Session* m_session = nullptr;
+    FollowedSession m_session;
     MatrixTexts m_members;
     QStringList m_signs;
     MatrixFrame m_frame;

@@ -51,12 +51,16 @@ void Invariants::setDetailed(bool detailed) {
 }
 
 void Invariants::refresh(bool stop) {
+    if (m_stopped && !m_checker.violation()) {  // the cluster has begun anew
+        m_stopped = false;
+        emit changed();
+    }
     if (!m_checker.violation() || m_stopped) return;
     m_stopped = true;
     emit changed();
     const int row = static_cast<int>(violation()->property);
     emit broke(violation()->later.event.atNs, tr("%1 is broken").arg(data(index(row), NameRole).toString()));
-    if (!stop) return;
+    if (!stop || m_expected) return;
     showLater();
     emit justBroken();
 }

@@ -32,6 +32,8 @@ class Invariants : public QAbstractListModel {
     Q_PROPERTY(QString laterTime READ laterTime NOTIFY changed)
     // Somebody reads what was checked: the texts are kept up to date.
     Q_PROPERTY(bool detailed READ detailed WRITE setDetailed NOTIFY changed)
+    // A rule is off on purpose: a light that turns red neither stops the view nor opens anything.
+    Q_PROPERTY(bool expected MEMBER m_expected NOTIFY changed)
 
 public:
     enum Roles { NameRole = Qt::UserRole, MeaningRole, StateRole, DetailRole };
@@ -91,6 +93,7 @@ private:
     observe::LightHistory m_past;
     observe::Lights m_lights;  // as shown
     bool m_detailed = false;
+    bool m_expected = false;
     bool m_stopped = false;  // a property is broken, and that was told
 };
 

@@ -127,6 +127,13 @@ void Session::startLive(const QString& clusterName, std::shared_ptr<control::Clu
     emit phaseChanged();
 }
 
+void Session::release(const QObject* follower) {
+    for (const QObject* part : std::initializer_list<const QObject*>{
+             this, &m_player, &m_marks, &m_roster, &m_selection, &m_links, &m_why, &m_summary, &m_feed, &m_invariants,
+             &m_api, &m_actions, &m_faults, &m_load, &m_chaos})
+        part->disconnect(follower);
+}
+
 void Session::setEndpoints(std::vector<Roster::Endpoint> endpoints) {
     if (m_phase != Live) return;
     m_roster.setEndpoints(std::move(endpoints));

@@ -101,6 +101,9 @@ public:
     // what comes in has to be taken from its queue.
     int frameWaitMs() const;
 
+    // Neither the session nor any of its parts signals to `follower` any more.
+    void release(const QObject* follower);
+
     // --- what there is to show ---
     Phase phase() const { return m_phase; }
     QString phaseText() const { return m_phaseText; }

@@ -30,12 +30,7 @@ SpaceTimeItem::SpaceTimeItem(QQuickItem* parent) : ShapeItem(parent) {
 }
 
 void SpaceTimeItem::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->selection()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (m_session) {
         connect(m_session, &Session::frameAdvanced, this, &SpaceTimeItem::frame);
         connect(m_session->selection(), &Selection::changed, this, [this] {

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/observe/busy_times.h"
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 #include "gui/spacetime/draw_spacetime.h"
 #include "gui/spacetime/event_search.h"
 #include "gui/spacetime/trail_view.h"
@@ -96,7 +96,7 @@ private:
     void drawAll();
     bool standsStill() const;
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     QPointer<TrailView> m_trail;
     observe::BusyTimes m_busy;
     const observe::History* m_readFrom = nullptr;

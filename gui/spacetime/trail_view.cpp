@@ -23,11 +23,7 @@ constexpr int kSteps = 6;
 }  // namespace
 
 void TrailView::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->links()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (m_session) {
         connect(m_session->links(), &CrossLinks::changed, this, [this] {
             if (!m_held) find();

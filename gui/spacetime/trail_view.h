@@ -7,10 +7,9 @@
 
 #include "cluster/observe/causes/election_trail.h"
 #include "cluster/observe/causes/put_trail.h"
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QObject>
-#include <QPointer>
 #include <QVariantList>
 #include <QtQml/qqmlregistration.h>
 
@@ -69,7 +68,7 @@ private:
     QString electionText(const observe::TrailInstant& instant) const;
     QString nameOf(observe::NodeId id) const;
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     std::optional<observe::PutTrail> m_write;
     std::optional<observe::ElectionTrail> m_election;
     bool m_held = false;

@@ -17,12 +17,7 @@
 namespace raftarium::gui {
 
 void PastMessageItem::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->links()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (session) {
         connect(session, &Session::frameAdvanced, this, &PastMessageItem::frame);
         connect(session->links(), &CrossLinks::changed, this, &PastMessageItem::frame);

@@ -5,7 +5,7 @@
 // sent. While it flies, the stage itself shows it.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 #include "gui/stage/stage_item.h"
 #include "gui/theme/shape_item.h"
 
@@ -43,7 +43,7 @@ private:
     QString say(const observe::Flight& flight) const;
     int placeOf(observe::NodeId id) const;
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     QPointer<StageItem> m_scene;
     std::optional<observe::Flight> m_flight;  // that is drawn
     QPointF m_from, m_to;

@@ -3,6 +3,7 @@
 
 #include "gui/stage/stage_item.h"
 
+#include "cluster/observe/new_beginning.h"
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/layout_search.h"
 #include "gui/stage/partition_shape.h"
@@ -31,12 +32,7 @@ StageItem::StageItem(QQuickItem* parent) : ShapeItem(parent), m_labels(this) {
 }
 
 void StageItem::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->selection()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     m_frame.ids.clear();
     m_laidOut = 0;
     if (m_session) {
@@ -68,6 +64,7 @@ void StageItem::setLooks(const QStringList& looks) {
     m_frame.looks.values = has("values");
     m_frame.looks.discValue = has("value");
     m_frame.looks.sheet = has("sheet");
+    m_frame.looks.scripted = has("scripted");
     m_laidOut = 0;
     emit looksChanged();
     frame();
@@ -91,8 +88,9 @@ void StageItem::relayout() {
     const Theme& theme = *Theme::instance();
     const StageLooks& looks = m_frame.looks;
     const qreal larger = looks.sheet ? 1.5 : 1;  // it is read from the back row
-    const StageMetrics metrics{larger * theme.u(), (looks.sheet ? 1.3 : 1) * theme.bodySize(), m_corner,
-                               m_bottomReserve, looks.values};
+    const StageMetrics metrics{larger * theme.u(), (looks.sheet ? 1.3 : 1) * theme.bodySize(),
+                               m_corner,           m_bottomReserve,
+                               looks.values,       looks.scripted ? 1.3 : 2};
     const bool sameRoom = m_layout.size == size() && qFuzzyCompare(m_layout.unit, theme.u());
     m_layout = layOut(size(), static_cast<int>(ids.size()), metrics);
     if (ids.empty()) m_layout.places.clear();
@@ -122,7 +120,9 @@ void StageItem::frame() {
     takeSession();
     takeFlights();
     takeValues();
+    const bool wereFolded = logsFolded();
     takeElection();
+    if (logsFolded() != wereFolded) emit looksChanged();
     takeWalls();
     m_labels.refresh(*m_session, m_shown, *m_frame.palette, m_frame.looks);
     tell();
@@ -142,8 +142,8 @@ void StageItem::takeSession() {
     m_frame.transfers = m_session->timeline().transfers().at(m_frame.now);
     m_frame.names = m_session->roster()->names();
     m_frame.links = stageLinks(*m_frame.state, m_frame.ids, m_frame.names);
-    if (m_frame.looks.sheet) hideHolds(m_frame.links);
-    m_frame.selected = m_frame.placeOf(m_session->roster()->selectedId());
+    if (m_frame.looks.sheet || m_frame.looks.scripted) hideHolds(m_frame.links);
+    m_frame.selected = m_frame.looks.sheet ? -1 : m_frame.placeOf(m_session->roster()->selectedId());
     const observe::Subject& subject = m_session->selection()->subject();
     const auto* message = std::get_if<telemetry::MessageKey>(&subject);
     const auto* entry = std::get_if<observe::EntryRef>(&subject);
@@ -154,7 +154,8 @@ void StageItem::takeSession() {
 void StageItem::takeFlights() {
     m_frame.takeFlights(m_session->history());
     const double takesS = static_cast<double>(m_frame.typicalFlightNs) / 1e9;
-    const bool blurred = !m_frame.flights.empty() && takesS < kSeenS * std::min(1.0, m_frame.speed);
+    const bool blurred =
+        !m_frame.looks.scripted && !m_frame.flights.empty() && takesS < kSeenS * std::min(1.0, m_frame.speed);
     // A round number, so that it does not change with every message.
     const double slow = blurred ? std::pow(10, std::round(std::log10(takesS / kWatchableS) * 2) / 2) : 0;
     if (qFuzzyCompare(1 + slow, 1 + m_slowMotion)) return;
@@ -184,6 +185,8 @@ void StageItem::takeValues() {
 // The slips stay for a moment after the election is won.
 void StageItem::takeElection() {
     constexpr observe::TimeNs kReadNs = 3'000'000'000;
+    m_frame.firstVotes.clear();
+    if (m_frame.looks.scripted) return takeScriptedVotes();
     const observe::ClusterState& state = *m_frame.state;
     const bool asks = std::any_of(state.nodes.begin(), state.nodes.end(), [&state](const auto& node) {
         return node.second.role == observe::Role::candidate && node.second.term == state.term && node.second.tally &&
@@ -197,7 +200,24 @@ void StageItem::takeElection() {
     // Not where all is over before anybody could read it.
     const bool readable =
         m_slowMotion == 0 && static_cast<double>(m_frame.typicalFlightNs) / 1e9 > kSeenS * std::min(1.0, m_frame.speed);
-    m_frame.looks.ballots = readable && (asks || recent);
+    m_frame.looks.ballots = (readable || !m_frame.held.empty()) && (asks || recent);
+}
+
+// A schedule is about votes from its beginning to its end, or not at all. Without a rule a member may vote twice.
+void StageItem::takeScriptedVotes() {
+    constexpr std::size_t kLookedAt = 5000;
+    m_frame.looks.quiet = true;
+    m_frame.looks.ballots = m_looks.contains(QLatin1String("ballots"));
+    if (!m_frame.looks.ballots) return;
+    const auto kinds = observe::kindSet<observe::VoteCast, observe::ActionTaken>();
+    m_session->history().visitBack(m_frame.now, kinds, kLookedAt, [this](const observe::Event& event) {
+        const auto* vote = std::get_if<observe::VoteCast>(&event.kind);
+        const observe::NodeState* voter = m_frame.state->node(event.node);
+        if (vote && voter && !vote->preVote && vote->result == observe::VoteResult::granted &&
+            vote->term == voter->term && voter->votedFor != 0 && vote->candidate != voter->votedFor)
+            m_frame.firstVotes[event.node] = vote->candidate;
+        return !observe::isNewBeginning(event);
+    });
 }
 
 void StageItem::takeWalls() {
@@ -218,7 +238,8 @@ void StageItem::draw(ShapeList& shapes) {
     if (!m_frame.state || !m_frame.layout || m_shown.places.size() != m_frame.ids.size()) return;
     drawLinks(shapes, m_frame);
     drawWalls(shapes, m_frame);
-    if (const QVariantMap& card = m_card.shown(); !card.isEmpty() && card.value(QStringLiteral("held")).toBool()) {
+    if (const QVariantMap& card = m_card.shown(); !m_frame.looks.sheet && !m_frame.looks.scripted && !card.isEmpty() &&
+                                                  card.value(QStringLiteral("held")).toBool()) {
         const QPointF from = card.value(QStringLiteral("anchor")).toPointF();
         const QRectF place = m_card.place();
         // It ends under the card, which may be less high than its place.

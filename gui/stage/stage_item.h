@@ -5,7 +5,7 @@
 // under the pointer.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 #include "gui/stage/glide.h"
 #include "gui/stage/seen_signs.h"
 #include "gui/stage/stage_card.h"
@@ -38,6 +38,7 @@ class StageItem : public raftarium::gui::ShapeItem {
     // What the picture leaves out or adds: "values" in the cells and on messages, the "value" in the discs, a "sheet"
     // without anything beside it, "quiet": no election rings.
     Q_PROPERTY(QStringList looks READ looks WRITE setLooks NOTIFY looksChanged)
+    Q_PROPERTY(bool logsFolded READ logsFolded NOTIFY looksChanged)  // they do not fill their strips
     Q_PROPERTY(bool valueShown READ valueShown NOTIFY looksChanged)
     Q_PROPERTY(int textSize READ textSize NOTIFY layoutChanged)  // of what is written on the stage
     Q_PROPERTY(bool divided READ divided NOTIFY sceneChanged)
@@ -59,6 +60,7 @@ public:
     void setMessageFocus(int focus);
     const QStringList& looks() const { return m_looks; }
     void setLooks(const QStringList& looks);
+    bool logsFolded() const { return m_frame.looks.values || m_frame.looks.ballots; }
     bool valueShown() const { return m_frame.looks.discValue; }
     int textSize() const { return m_layout.text; }
     bool divided() const { return !m_frame.walls.empty(); }
@@ -103,13 +105,14 @@ private:
     void takeFlights();
     void takeValues();
     void takeElection();
+    void takeScriptedVotes();
     void takeWalls();
     void tell();
     QVariantMap cellAt(QPointF point) const;
     QVariantMap linkAt(QPointF point) const;
     QString nameAt(std::size_t place) const;
 
-    Session* m_session = nullptr;
+    FollowedSession m_session;
     StageModel m_labels;
     StageLayout m_layout;  // where nodes are going to stand
     StageLayout m_shown;   // where they are drawn now

@@ -45,12 +45,7 @@ TimelineItem::TimelineItem(QQuickItem* parent) : ShapeItem(parent) {
 }
 
 void TimelineItem::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->roster()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (m_session) {
         connect(m_session, &Session::frameAdvanced, this, &TimelineItem::frame);
         connect(m_session->roster(), &Roster::changed, this, &TimelineItem::layoutChanged);

@@ -5,7 +5,7 @@
 // recording. Thin it is the tape and its notes alone.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 #include "gui/theme/shape_item.h"
 #include "gui/timeline/label_model.h"
 #include "gui/timeline/time_axis.h"
@@ -99,7 +99,7 @@ private:
     QString clientsText(observe::TimeNs time) const;
     qreal mapTop() const;
 
-    Session* m_session = nullptr;
+    FollowedSession m_session;
     TimeScale m_scale;
     TimeAxis m_axis;
     Axis m_kind = Time;

@@ -1529,6 +1529,34 @@
         <source>this cluster belongs to others, and is only looked at from here: allow writing in the menu of the app, or change it with etcdctl</source>
         <translation>这个集群属于别人，从这里只能查看：请在应用的菜单中允许写入，或者用 etcdctl 更改它</translation>
     </message>
+    <message>
+        <source>{0} was made to lack a rule of Raft: its data is of no use elsewhere</source>
+        <translation>{0} 特意少了 Raft 的一条规则：它的数据不能用在别处</translation>
+    </message>
+    <message>
+        <source>{0} has no data to go on with: choose another node</source>
+        <translation>{0} 没有数据，无法继续：请选择另一个节点</translation>
+    </message>
+    <message>
+        <source>members that lack a rule need the program {0}, which is not there: install it</source>
+        <translation>缺少规则的成员需要程序 {0}，但找不到它：请先安装</translation>
+    </message>
+    <message>
+        <source>{0} has all rules of Raft, and keeps them</source>
+        <translation>{0} 具备 Raft 的全部规则，不能去掉</translation>
+    </message>
+    <message>
+        <source>{0} was made to lack a rule of Raft: it takes nobody&apos;s data</source>
+        <translation>{0} 特意少了 Raft 的一条规则：它不接收任何数据</translation>
+    </message>
+    <message>
+        <source>{0} was made to lack a rule of Raft: nobody can join it</source>
+        <translation>{0} 特意少了 Raft 的一条规则：不能加入新成员</translation>
+    </message>
+    <message>
+        <source>{0} is still running: stop it first</source>
+        <translation>{0} 还在运行：请先停止它</translation>
+    </message>
 </context>
 <context>
     <name>ControlGroup</name>
@@ -2545,6 +2573,14 @@
         <source>Leave the lesson. Your own cluster comes back; the lesson remembers this step.</source>
         <translation>离开课程。你自己的集群会回来；课程会记住这一步。</translation>
     </message>
+    <message>
+        <source>A rule can be off here</source>
+        <translation>本课会关掉一条规则</translation>
+    </message>
+    <message>
+        <source>Leave the laboratory. Your own cluster comes back.</source>
+        <translation>离开实验室，回到你自己的集群。</translation>
+    </message>
 </context>
 <context>
     <name>Inspector</name>
@@ -3387,6 +3423,133 @@
     </message>
 </context>
 <context>
+    <name>LaboratoryHead</name>
+    <message>
+        <source>Break Raft</source>
+        <translation>破坏 Raft</translation>
+    </message>
+    <message>
+        <source>Real processes, with the rule</source>
+        <translation>真实进程，规则齐全</translation>
+    </message>
+    <message>
+        <source>Real processes, one rule off</source>
+        <translation>真实进程，关掉了一条规则</translation>
+    </message>
+</context>
+<context>
+    <name>LaboratoryList</name>
+    <message>
+        <source>Break Raft</source>
+        <translation>破坏 Raft</translation>
+    </message>
+    <message>
+        <source>What is a rule good for? Real processes run without it, step by step. Your cluster is kept, and comes back afterwards.</source>
+        <translation>一条规则有什么用？让真实进程去掉它，一步一步地运行。你的集群会保留，结束后再回来。</translation>
+    </message>
+    <message>
+        <source>Without: %1. Nothing is lost, but it costs time.</source>
+        <translation>去掉：%1。不丢数据，但会耽误时间。</translation>
+    </message>
+    <message>
+        <source>Without: %1</source>
+        <translation>去掉：%1</translation>
+    </message>
+</context>
+<context>
+    <name>LaboratoryScene</name>
+    <message>
+        <source>✕ %1 is broken</source>
+        <translation>✕ 已被破坏：%1</translation>
+    </message>
+    <message>
+        <source>✓ Nothing is broken</source>
+        <translation>✓ 各项保证都成立</translation>
+    </message>
+    <message>
+        <source>Without the rule</source>
+        <translation>没有这条规则</translation>
+    </message>
+    <message>
+        <source>With the rule</source>
+        <translation>有这条规则</translation>
+    </message>
+</context>
+<context>
+    <name>LaboratorySide</name>
+    <message>
+        <source>%1 is broken</source>
+        <translation>已被破坏：%1</translation>
+    </message>
+    <message>
+        <source>Nothing is broken</source>
+        <translation>各项保证都成立</translation>
+    </message>
+    <message>
+        <source>step %1</source>
+        <translation>第 %1 步</translation>
+    </message>
+    <message>
+        <source>Shows the cluster after this step</source>
+        <translation>显示这一步之后的集群</translation>
+    </message>
+    <message>
+        <source>Switched off: %1 at step %2</source>
+        <translation>已关掉：%1，第 %2 步</translation>
+    </message>
+    <message>
+        <source>This rule is switched off</source>
+        <translation>这条规则已关掉</translation>
+    </message>
+    <message>
+        <source>The rule says “%1”</source>
+        <translation>按规则应当是“%1”</translation>
+    </message>
+    <message>
+        <source>Instead: %1</source>
+        <translation>实际却是：%1</translation>
+    </message>
+</context>
+<context>
+    <name>LaboratorySteps</name>
+    <message>
+        <source>What the rule costs: %1</source>
+        <translation>规则的代价：%1</translation>
+    </message>
+    <message>
+        <source>%1 · messages held: %2</source>
+        <translation>%1 · 扣住的消息：%2</translation>
+    </message>
+    <message>
+        <source>← Step</source>
+        <translation>← 上一步</translation>
+    </message>
+    <message>
+        <source>Step →</source>
+        <translation>下一步 →</translation>
+    </message>
+    <message>
+        <source>Again</source>
+        <translation>重来</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Without the rule</source>
+        <translation>没有这条规则</translation>
+    </message>
+    <message>
+        <source>The same with the rule →</source>
+        <translation>加上规则再来一次 →</translation>
+    </message>
+</context>
+<context>
     <name>LatencyPlots</name>
     <message>
         <source>%1: median %2, 99 % under %3</source>
@@ -4046,6 +4209,33 @@
     </message>
 </context>
 <context>
+    <name>LessonTimers</name>
+    <message>
+        <source>Whose timer ran out first?</source>
+        <translation>谁的计时器最先走完？</translation>
+    </message>
+    <message>
+        <source>Seconds without a word from the leader</source>
+        <translation>没有收到领导者消息的秒数</translation>
+    </message>
+    <message>
+        <source>✓ voted</source>
+        <translation>✓ 已投票</translation>
+    </message>
+    <message>
+        <source>ran out</source>
+        <translation>走完了</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1&#xa0;秒</translation>
+    </message>
+    <message>
+        <source>With less than a message’s way, the votes could split. At the classroom’s pace the timeouts are drawn further apart than that.</source>
+        <translation>领先的时间要是不够送一条消息，选票就可能分散。课堂节奏下，各个超时特意拉得比这更开。</translation>
+    </message>
+</context>
+<context>
     <name>LessonVotes</name>
     <message>
         <source>after talking</source>
@@ -4515,6 +4705,10 @@
     <message>
         <source>It belongs to others: Raftarium only looks, until you allow more</source>
         <translation>它属于别人：在你允许之前，Raftarium 只是查看</translation>
+    </message>
+    <message>
+        <source>Break Raft…</source>
+        <translation>破坏 Raft…</translation>
     </message>
 </context>
 <context>
@@ -5028,6 +5222,153 @@
     <message>
         <source>%1 more held</source>
         <translation>还有&#xa0;%1&#xa0;条被扣下</translation>
+    </message>
+</context>
+<context>
+    <name>MissingRule</name>
+    <message>
+        <source>One vote a term</source>
+        <translation>一个任期一张选票</translation>
+    </message>
+    <message>
+        <source>A member votes for everybody who asks in a term.</source>
+        <translation>同一个任期里，谁来请求，成员就投给谁。</translation>
+    </message>
+    <message>
+        <source>The candidate’s log must be as new</source>
+        <translation>候选人的日志不能比自己的旧</translation>
+    </message>
+    <message>
+        <source>A member votes for candidates that lack entries which it has.</source>
+        <translation>候选人缺少自己已有的条目，成员也照样投票。</translation>
+    </message>
+    <message>
+        <source>Only copies of the own term’s entries count</source>
+        <translation>只统计自己任期的条目</translation>
+    </message>
+    <message>
+        <source>A leader commits an entry of an older term as soon as a majority has it.</source>
+        <translation>旧任期的条目只要多数派有了，领导者就提交。</translation>
+    </message>
+    <message>
+        <source>Only entries that differ are cut off</source>
+        <translation>只截掉不一致的条目</translation>
+    </message>
+    <message>
+        <source>An append removes whatever stands behind its last entry.</source>
+        <translation>每次追加都会删掉它后面的所有条目。</translation>
+    </message>
+    <message>
+        <source>Learners do not count</source>
+        <translation>学习者不算在内</translation>
+    </message>
+    <message>
+        <source>A learner’s copy counts towards the majority.</source>
+        <translation>学习者的副本也计入多数派。</translation>
+    </message>
+    <message>
+        <source>Committed first, then applied</source>
+        <translation>先提交，再应用</translation>
+    </message>
+    <message>
+        <source>A member applies what it has stored, committed or not.</source>
+        <translation>不管是否提交，成员存下条目就应用。</translation>
+    </message>
+    <message>
+        <source>Before a read a majority confirms the leader (ReadIndex)</source>
+        <translation>读之前由多数派确认领导者（ReadIndex）</translation>
+    </message>
+    <message>
+        <source>Whoever believes that it leads answers reads at once.</source>
+        <translation>谁自认为是领导者，就立刻应答读请求。</translation>
+    </message>
+    <message>
+        <source>A vote is on disk before it is told</source>
+        <translation>选票先写进磁盘再发出</translation>
+    </message>
+    <message>
+        <source>A member that starts again has forgotten its vote.</source>
+        <translation>成员重启后就忘了自己投过票。</translation>
+    </message>
+    <message>
+        <source>Answer after the disk</source>
+        <translation>磁盘存好再应答</translation>
+    </message>
+    <message>
+        <source>A member confirms entries that its disk does not have yet.</source>
+        <translation>磁盘还没存下条目，成员就确认。</translation>
+    </message>
+    <message>
+        <source>A higher term ends the lead</source>
+        <translation>遇到更高的任期就下台</translation>
+    </message>
+    <message>
+        <source>A leader that hears of a higher term leads on in that term.</source>
+        <translation>领导者得知有更高的任期，就接着当那个任期的领导者。</translation>
+    </message>
+    <message>
+        <source>A new leader commits an entry before it answers reads</source>
+        <translation>新领导者先提交一个条目，再应答读请求</translation>
+    </message>
+    <message>
+        <source>A new leader answers reads before it knows what is committed.</source>
+        <translation>新领导者还不知道提交到了哪里，就应答读请求。</translation>
+    </message>
+    <message>
+        <source>Only what matches the leader’s log is committed</source>
+        <translation>只提交与领导者日志一致的部分</translation>
+    </message>
+    <message>
+        <source>A follower commits up to the leader’s index, whatever stands there.</source>
+        <translation>不管那里是什么条目，跟随者都提交到领导者给的索引。</translation>
+    </message>
+    <message>
+        <source>A majority of both configurations</source>
+        <translation>新旧配置都要有多数派</translation>
+    </message>
+    <message>
+        <source>While members change, a majority of the new ones decides alone.</source>
+        <translation>成员变更期间，新配置的多数派独自决定。</translation>
+    </message>
+    <message>
+        <source>The entry before an append must match</source>
+        <translation>追加位置的前一个条目必须一致</translation>
+    </message>
+    <message>
+        <source>A follower takes an append behind any entry at all.</source>
+        <translation>不管前一个条目是什么，跟随者都接受追加。</translation>
+    </message>
+    <message>
+        <source>Each read has an id of its own</source>
+        <translation>每次读都有自己的 ID</translation>
+    </message>
+    <message>
+        <source>The answer to an older question confirms a newer read.</source>
+        <translation>旧询问的应答也能确认新的读请求。</translation>
+    </message>
+    <message>
+        <source>A new leader writes an empty entry</source>
+        <translation>新领导者先写一个空条目</translation>
+    </message>
+    <message>
+        <source>What an earlier leader left uncommitted waits until somebody writes.</source>
+        <translation>前任领导者没提交的条目，要等下一次写入。</translation>
+    </message>
+    <message>
+        <source>PreVote: ask first, then raise the term</source>
+        <translation>PreVote：先询问，再提高任期</translation>
+    </message>
+    <message>
+        <source>A member that was cut off comes back and ends the lead of a healthy leader.</source>
+        <translation>被隔开的成员一回来，就会赶走健康的领导者。</translation>
+    </message>
+    <message>
+        <source>CheckQuorum: a leader without a majority steps down</source>
+        <translation>CheckQuorum：失去多数派的领导者主动下台</translation>
+    </message>
+    <message>
+        <source>A leader that was cut off goes on believing that it leads.</source>
+        <translation>被隔开的领导者一直以为自己还是领导者。</translation>
     </message>
 </context>
 <context>
@@ -5680,6 +6021,14 @@
         <source>Opened lately</source>
         <translation>最近打开</translation>
     </message>
+    <message>
+        <source>Break Raft…</source>
+        <translation>破坏 Raft…</translation>
+    </message>
+    <message>
+        <source>laboratory rule schedule bug</source>
+        <translation>实验室 规则 剧本 缺陷</translation>
+    </message>
 </context>
 <context>
     <name>OpenDialog</name>
@@ -6010,6 +6359,10 @@
     <message>
         <source>Save a stretch of time as a moving picture (.webp), a film (.mp4, .webm; needs ffmpeg) or a folder of pictures, and exit.</source>
         <translation>将一段时间保存为动图（.webp）、影片（.mp4、.webm，需要 ffmpeg）或图片文件夹，然后退出。</translation>
+    </message>
+    <message>
+        <source>Break Raft: play a schedule on processes that lack a rule. Its name, or a file (raftariumctl schedule list).</source>
+        <translation>破坏 Raft：让缺少一条规则的进程按剧本运行。给出名称或文件（raftariumctl schedule list）。</translation>
     </message>
 </context>
 <context>
@@ -7190,6 +7543,193 @@
     </message>
 </context>
 <context>
+    <name>Schedule</name>
+    <message>
+        <source>{0} leads on in term {1}</source>
+        <translation>{0} 接着当任期 {1} 的领导者</translation>
+    </message>
+    <message>
+        <source>{0} has a majority, and leads term {1}</source>
+        <translation>{0} 得到多数票，成了任期 {1} 的领导者</translation>
+    </message>
+    <message>
+        <source>{0} votes for itself in term {1}</source>
+        <translation>{0} 在任期 {1} 投给自己</translation>
+    </message>
+    <message>
+        <source>{0} asks first whether it could win</source>
+        <translation>{0} 先询问自己能否当选</translation>
+    </message>
+    <message>
+        <source>{0} leads no more</source>
+        <translation>{0} 下台了</translation>
+    </message>
+    <message>
+        <source>{0} gives up its election</source>
+        <translation>{0} 放弃竞选</translation>
+    </message>
+    <message>
+        <source>{0} follows {1}</source>
+        <translation>{0} 跟随 {1}</translation>
+    </message>
+    <message>
+        <source>{0} would vote for {1}</source>
+        <translation>{0} 愿意投给 {1}</translation>
+    </message>
+    <message>
+        <source>{0} votes for {1}</source>
+        <translation>{0} 投给 {1}</translation>
+    </message>
+    <message>
+        <source>{0} refuses {1}: it voted for {2} in this term</source>
+        <translation>{0} 拒绝 {1}：本任期已投给 {2}</translation>
+    </message>
+    <message>
+        <source>{0} refuses {1}, whose log is older</source>
+        <translation>{0} 拒绝 {1}：对方的日志比较旧</translation>
+    </message>
+    <message>
+        <source>{0} refuses {1}: it has a leader</source>
+        <translation>{0} 拒绝 {1}：已有领导者</translation>
+    </message>
+    <message>
+        <source>{0} refuses {1}, whose term is over</source>
+        <translation>{0} 拒绝 {1}：对方的任期已过</translation>
+    </message>
+    <message>
+        <source>{0} has {1} in its log</source>
+        <translation>{0} 的日志里有了 {1}</translation>
+    </message>
+    <message>
+        <source>{0} has entry {1} of term {2} in its log</source>
+        <translation>{0} 的日志里有了任期 {2} 的条目 {1}</translation>
+    </message>
+    <message>
+        <source>{0} removes {1} from its log</source>
+        <translation>{0} 从日志里删掉 {1}</translation>
+    </message>
+    <message>
+        <source>{0} removes entry {1} of term {2}</source>
+        <translation>{0} 删掉任期 {2} 的条目 {1}</translation>
+    </message>
+    <message>
+        <source>{0} commits {1}</source>
+        <translation>{0} 提交 {1}</translation>
+    </message>
+    <message>
+        <source>{0} commits entry {1}</source>
+        <translation>{0} 提交条目 {1}</translation>
+    </message>
+    <message>
+        <source>{0} has what is on its disk</source>
+        <translation>{0} 只有磁盘上的内容</translation>
+    </message>
+    <message>
+        <source>The memory of {0} is gone</source>
+        <translation>{0} 的内存没有了</translation>
+    </message>
+    <message>
+        <source>{0} finds that its own log cannot be, and ends</source>
+        <translation>{0} 发现自己的日志自相矛盾，于是退出</translation>
+    </message>
+    <message>
+        <source>{0} stores nothing from now on</source>
+        <translation>{0} 从此存不下任何内容</translation>
+    </message>
+    <message>
+        <source>{0} keeps its log</source>
+        <translation>{0} 保持日志不变</translation>
+    </message>
+    <message>
+        <source>{0} sends the next {1}</source>
+        <translation>{0} 发出下一条{1}</translation>
+    </message>
+    <message>
+        <source>{0} does not answer yet</source>
+        <translation>{0} 暂不应答</translation>
+    </message>
+    <message>
+        <source>{0} keeps the rule ({1})</source>
+        <translation>{0} 遵守规则（{1}）</translation>
+    </message>
+    <message>
+        <source>Nothing changes</source>
+        <translation>没有变化</translation>
+    </message>
+    <message>
+        <source>{0}, and confirms the append</source>
+        <translation>{0}，并确认这次追加</translation>
+    </message>
+    <message>
+        <source>{0}, and rejects the append</source>
+        <translation>{0}，并驳回这次追加</translation>
+    </message>
+    <message>
+        <source>The client is told that {1} = {2} is written</source>
+        <translation>客户端得知 {1} = {2} 已写入</translation>
+    </message>
+    <message>
+        <source>{0} answers that there is no {1}</source>
+        <translation>{0} 应答说没有 {1}</translation>
+    </message>
+    <message>
+        <source>{0} answers {1} = {2}</source>
+        <translation>{0} 应答 {1} = {2}</translation>
+    </message>
+    <message>
+        <source>{0} does not run any more</source>
+        <translation>{0} 已不在运行</translation>
+    </message>
+    <message>
+        <source>{0} has not sent {2} any {1}</source>
+        <translation>{0} 没有向 {2} 发出{1}</translation>
+    </message>
+    <message>
+        <source>{0} does not start: {1}</source>
+        <translation>{0} 无法启动：{1}</translation>
+    </message>
+    <message>
+        <source>the schedule is for {0} members, and {1} has {2}</source>
+        <translation>剧本需要 {0} 个成员，而 {1} 有 {2} 个</translation>
+    </message>
+    <message>
+        <source>{0}’s timer runs out</source>
+        <translation>{0} 的计时器走完</translation>
+    </message>
+    <message>
+        <source>{0}’s {1} reaches {2}</source>
+        <translation>{0} 的{1}到达 {2}</translation>
+    </message>
+    <message>
+        <source>{0}’s {1} to {2} is lost</source>
+        <translation>{0} 发给 {2} 的{1}丢失</translation>
+    </message>
+    <message>
+        <source>{0} is killed</source>
+        <translation>{0} 被杀死</translation>
+    </message>
+    <message>
+        <source>{0} starts again</source>
+        <translation>{0} 重新启动</translation>
+    </message>
+    <message>
+        <source>{0}’s disk hangs</source>
+        <translation>{0} 的磁盘卡住</translation>
+    </message>
+    <message>
+        <source>{0} loses its power, and what its disk had not stored</source>
+        <translation>{0} 断电，丢掉了未落盘的内容</translation>
+    </message>
+    <message>
+        <source>A client writes {1} = {2} at {0}</source>
+        <translation>客户端在 {0} 写入 {1} = {2}</translation>
+    </message>
+    <message>
+        <source>A client reads {1} at {0}</source>
+        <translation>客户端向 {0} 读 {1}</translation>
+    </message>
+</context>
+<context>
     <name>SearchBar</name>
     <message>
         <source>Find a message, key or word</source>
@@ -7815,11 +8355,11 @@
     </message>
     <message>
         <source>%1 of %2 votes</source>
-        <translation>%2 票中的 %1 票</translation>
+        <translation>%2 票里有 %1 票</translation>
     </message>
     <message>
         <source>%1 of %2 disks</source>
-        <translation>%2 个磁盘中的 %1 个</translation>
+        <translation>%2 块磁盘里有 %1 块</translation>
     </message>
     <message>
         <source>no %1</source>
@@ -7828,6 +8368,10 @@
     <message>
         <source>transaction</source>
         <translation>事务</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期&#xa0;%1</translation>
     </message>
 </context>
 <context>
@@ -7877,6 +8421,13 @@
     <message>
         <source>A cluster, a recording, a log, a running etcd (Ctrl+O)</source>
         <translation>集群、录像、日志、运行中的 etcd（Ctrl+O）</translation>
+    </message>
+</context>
+<context>
+    <name>StepCard</name>
+    <message>
+        <source>Step %1: %2</source>
+        <translation>第 %1 步：%2</translation>
     </message>
 </context>
 <context>
@@ -10018,6 +10569,49 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::Laboratory</name>
+    <message>
+        <source>A schedule is being played: nothing else may happen to its members.</source>
+        <translation>正在按剧本运行：不能对这些成员做别的操作。</translation>
+    </message>
+    <message>
+        <source>New processes start, with the rule.</source>
+        <translation>正在启动新进程，这次规则齐全。</translation>
+    </message>
+    <message>
+        <source>The processes start. They lack a rule.</source>
+        <translation>正在启动进程。它们少了一条规则。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>The rule is back. The same steps follow, on new processes.</source>
+        <translation>规则回来了。换一批新进程，步骤不变。</translation>
+    </message>
+    <message>
+        <source>These members lack a rule. %1</source>
+        <translation>这些成员少了一条规则。%1</translation>
+    </message>
+    <message>
+        <source>This step cannot happen: %1.</source>
+        <translation>这一步不会发生：%1。</translation>
+    </message>
+    <message>
+        <source>%1. %2.</source>
+        <translation>%1。%2。</translation>
+    </message>
+    <message>
+        <source>%1: term %2, index %3</source>
+        <translation>%1：任期 %2，索引 %3</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::LeaseView</name>
     <message>
         <source>%1 → %2</source>
@@ -10070,6 +10664,10 @@
     <message>
         <source>First answer the question. After the reveal the cluster is yours.</source>
         <translation>请先回答问题。揭晓之后，集群就交给你了。</translation>
+    </message>
+    <message>
+        <source>A schedule is being played: nothing else may happen to its members.</source>
+        <translation>正在按剧本运行：不能对这些成员做别的操作。</translation>
     </message>
 </context>
 <context>
@@ -10685,6 +11283,13 @@
     <message>
         <source>calls of clients: %1 waiting</source>
         <translation>客户端调用：%1&#xa0;次在等待</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::TimerRace</name>
+    <message>
+        <source>%1 was %2 s ahead of %3.</source>
+        <translation>%1 比 %3 早了 %2&#xa0;秒。</translation>
     </message>
 </context>
 <context>

@@ -11,7 +11,7 @@ target_link_libraries(show_synthetic PRIVATE raftarium_gui raftarium_synthetic r
 add_library(raftarium_test_gui STATIC ${RAFTARIUM_EMPTY_SOURCE})
 target_link_libraries(raftarium_test_gui PRIVATE Qt6::Quick Qt6::Test raftarium_test_flags raftarium_warnings)
 target_precompile_headers(raftarium_test_gui PRIVATE ${TEST_HEADERS} <QGuiApplication> <QJsonDocument> <QJsonObject> <QQmlEngine> <QQuickItem>
-  <QQuickWindow> <QSignalSpy>)
+  <QQuickWindow> <QSignalSpy> <gui/models/session.h>)
 
 raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   fake_cluster.h
@@ -35,6 +35,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_gui_window.cpp
   test_keyboard.cpp
   test_keys.cpp
+  test_laboratory.cpp
   test_lesson_player.cpp
   test_lettering.cpp
   test_log_matrix.cpp
@@ -58,14 +59,14 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   window_test.h
   DEPS raftarium_gui raftarium_synthetic)
 set_tests_properties(test_cluster_link test_cross_links PROPERTIES TIMEOUT 600)
-set_tests_properties(test_copied_commands test_gui_smoke test_lesson_player PROPERTIES TIMEOUT 900)
+set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player PROPERTIES TIMEOUT 900)
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 set_tests_properties(test_gui_translation PROPERTIES TIMEOUT 600)
 list(JOIN RAFTARIUM_LUPDATE | RAFTARIUM_LUPDATE_COMMAND)
 target_compile_definitions(test_gui PRIVATE RAFTARIUM_GUI_SOURCES="${PROJECT_SOURCE_DIR}/gui"
   RAFTARIUM_TRANSLATIONS="${RAFTARIUM_TRANSLATIONS}" RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"
   RAFTARIUM_LRELEASE="$<TARGET_FILE:Qt6::lrelease>")
-add_dependencies(test_gui raftarium raftarium-node raftariumctl)
+add_dependencies(test_gui raftarium raftarium-node raftarium-node-mutant raftariumctl)
 
 add_test(NAME test_two_screens COMMAND test_gui TestGuidance theClassHasItsWindow
   -platform offscreen:configfile=${CMAKE_CURRENT_SOURCE_DIR}/two_screens.json)

@@ -120,6 +120,7 @@ private:
     std::unique_ptr<ClusterLink> m_link;
     std::unique_ptr<MainWindow> m_window;
     std::unique_ptr<LessonPlayer> m_lessons;
+    std::unique_ptr<Laboratory> m_laboratory;
     std::unique_ptr<LessonCluster> m_clusters;
 };
 
@@ -147,7 +148,8 @@ void TestLessonPlayer::init() {
     m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1500, 900));
     QVERIFY(m_window->window());
     m_lessons = std::make_unique<LessonPlayer>(*m_session, clock, store());
-    m_clusters = std::make_unique<LessonCluster>(*m_lessons, *m_link, *m_session, home);
+    m_laboratory = std::make_unique<Laboratory>(*m_session, clock);
+    m_clusters = std::make_unique<LessonCluster>(*m_lessons, *m_laboratory, *m_link, *m_session, home);
     m_window->window()->setProperty("lessons", QVariant::fromValue(m_lessons.get()));
     QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
 }
@@ -157,6 +159,7 @@ void TestLessonPlayer::cleanup() {
     m_link->close();
     m_window.reset();
     m_clusters.reset();
+    m_laboratory.reset();
     m_lessons.reset();
     m_link.reset();
     m_session.reset();

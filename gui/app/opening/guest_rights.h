@@ -5,10 +5,9 @@
 #pragma once
 
 #include "cluster/control/spec/guest_writes.h"
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QObject>
-#include <QPointer>
 #include <QtQml/qqmlregistration.h>
 
 #include <algorithm>
@@ -27,9 +26,7 @@ public:
 
     Session* session() const { return m_session; }
     void setSession(Session* session) {
-        if (session == m_session) return;
-        if (m_session) m_session->disconnect(this);
-        m_session = session;
+        if (!m_session.follow(session, this)) return;
         if (session) {
             connect(session, &Session::phaseChanged, this, &GuestRights::changed);
             connect(session->roster(), &Roster::changed, this, &GuestRights::changed);
@@ -53,7 +50,7 @@ signals:
     void changed();
 
 private:
-    QPointer<Session> m_session;
+    FollowedSession m_session;
 };
 
 }  // namespace raftarium::gui

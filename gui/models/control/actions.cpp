@@ -79,7 +79,9 @@ void Actions::act(control::Action action, Done done) {
         emit toast(tr("This is a recording: there is no cluster to act on."), {}, true);
         return;
     }
-    if (const QString objection = m_objection ? m_objection() : QString(); !objection.isEmpty()) {
+    for (const auto& [owner, objects] : m_objections) {
+        const QString objection = objects ? objects() : QString();
+        if (objection.isEmpty()) continue;
         emit toast(objection, {}, true);
         return;
     }

@@ -23,6 +23,7 @@
 #include <QtQml/qqmlregistration.h>
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -48,7 +49,10 @@ public:
     LongWork* work() { return &m_work; }
 
     // Says why nothing may be done now: a lesson has an open question, say. An empty text: nothing speaks against it.
-    void setObjection(std::function<QString()> objection) { m_objection = std::move(objection); }
+    // Each `owner` has one; null takes it back.
+    void setObjection(const QObject* owner, std::function<QString()> objection) {
+        m_objections[owner] = std::move(objection);
+    }
     // Applies the action on a worker thread. A toast shows its command line, or the error.
     void act(control::Action action) { act(std::move(action), {}); }
     using Outcome = base::Result<control::ActionOutcome>;
@@ -125,7 +129,7 @@ private:
     bool m_both = false;
     std::optional<control::Action> m_pending;  // until confirmPast()
     Done m_pendingDone;
-    std::function<QString()> m_objection;  // may be null
+    std::map<const QObject*, std::function<QString()>> m_objections;  // each may be null
     LongWork m_work;
     QThreadPool m_workers;
     int m_running = 0;

@@ -17,12 +17,7 @@ FramePulse::FramePulse(QObject* parent) : QObject(parent) {
 }
 
 void FramePulse::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->player()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (m_session) {
         connect(m_session, &Session::awakened, this, &FramePulse::plan);
         // The playhead begins to move now, not at the last beat, which may be long ago.

@@ -8,7 +8,7 @@
 //   FrameAnimation { running: pulse.smooth; onTriggered: pulse.beat() }
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
@@ -36,7 +36,7 @@ signals:
 private:
     void plan();
 
-    Session* m_session = nullptr;
+    FollowedSession m_session;
     QTimer m_timer;
     QElapsedTimer m_since;  // the last beat
     bool m_smooth = false;

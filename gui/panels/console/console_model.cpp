@@ -98,8 +98,7 @@ QHash<int, QByteArray> ConsoleModel::roleNames() const {
 }
 
 void ConsoleModel::setSession(Session* session) {
-    if (session == m_session) return;
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     emit sessionChanged();
     if (session && m_tree.empty()) readTree();
 }

@@ -7,13 +7,12 @@
 // GUI thread, and never waits.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 #include "gui/panels/console/command_tree.h"
 #include "gui/panels/console/console_text.h"
 
 #include <QAbstractListModel>
 #include <QElapsedTimer>
-#include <QPointer>
 #include <QProcess>
 #include <QStringDecoder>
 #include <QVariantList>
@@ -86,7 +85,7 @@ private:
     void finish(bool failed, const QString& note);
     void show(const ConsoleText::Change& change);
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     ConsoleText m_text;
     int m_rows = 0;  // of its blocks, those that the view was told of
     CommandTree m_tree;

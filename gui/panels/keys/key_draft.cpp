@@ -10,8 +10,7 @@
 namespace raftarium::gui {
 
 void KeyDraft::setSession(Session* session) {
-    if (session == m_session) return;
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     emit changed();
 }
 

@@ -6,11 +6,10 @@
 // does.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QByteArray>
 #include <QObject>
-#include <QPointer>
 #include <QQmlEngine>
 #include <QString>
 
@@ -46,7 +45,7 @@ signals:
     void written(const QByteArray& key);
 
 private:
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     QByteArray m_key;
     std::int64_t m_modRevision = 0;
     QString m_lease, m_refusal;

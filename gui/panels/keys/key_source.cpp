@@ -47,13 +47,7 @@ std::string KeySource::adminSocket() const {
 }
 
 void KeySource::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->api()->disconnect(this);
-        m_session->selection()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (session) {
         connect(session, &Session::phaseChanged, this, &KeySource::enterPhase);
         connect(session, &Session::frameAdvanced, this, &KeySource::lookForCompaction);

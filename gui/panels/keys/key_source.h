@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/client/key_past.h"
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 #include "gui/panels/keys/key_page.h"
 #include "gui/panels/keys/key_search.h"
 
@@ -97,7 +97,7 @@ private:
     void lookForCompaction();
     void gather();
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     std::shared_ptr<RecordedStore> m_store;  // shared, and not changed any more, once it is gathered
     std::size_t m_gathered = 0;              // events of the recording
     std::int64_t m_compacted = 0;

@@ -4,10 +4,9 @@
 // How long a lease lasts at the playhead, as the member that counts it says. It changes once a second.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QObject>
-#include <QPointer>
 #include <QQmlEngine>
 #include <QString>
 
@@ -25,9 +24,7 @@ public:
     using QObject::QObject;
     Session* session() const { return m_session; }
     void setSession(Session* session) {
-        if (session == m_session) return;
-        if (m_session) m_session->disconnect(this);
-        m_session = session;
+        if (!m_session.follow(session, this)) return;
         if (session) connect(session, &Session::frameAdvanced, this, &LeaseClock::read);
         read();
         emit changed();
@@ -69,7 +66,7 @@ private:
         emit changed();
     }
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     QString m_lease;
     double m_seconds = -1, m_whole = 0;
 };

@@ -37,12 +37,7 @@ QString progressText(const telemetry::Configuration& configuration, const std::v
 }  // namespace
 
 void EntryView::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->links()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (session) {
         connect(session, &Session::frameAdvanced, this, &EntryView::frame);
         connect(session->links(), &CrossLinks::changed, this, &EntryView::follow);

@@ -4,11 +4,10 @@
 // The selected log entry in full: what it asks for, how far it has come, and why it is not committed. GUI thread.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QElapsedTimer>
 #include <QObject>
-#include <QPointer>
 #include <QtQml/qqmlregistration.h>
 
 #include <optional>
@@ -61,7 +60,7 @@ private:
     void refresh();
     Shown shownAt(const observe::ClusterState& view) const;
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     bool m_active = true;
     std::optional<observe::EntryRef> m_entry;
     Shown m_shown;

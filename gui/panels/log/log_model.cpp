@@ -68,13 +68,7 @@ QVariant LogModel::data(const QModelIndex& index, int role) const {
 }
 
 void LogModel::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->roster()->disconnect(this);
-        m_session->links()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (session) {
         connect(session, &Session::frameAdvanced, this, &LogModel::frame);
         connect(session, &Session::phaseChanged, this, &LogModel::refresh);

@@ -4,11 +4,10 @@
 // The log of the selected member at the playhead: its entries, how far each has come, and who else has it. GUI thread.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QAbstractListModel>
 #include <QElapsedTimer>
-#include <QPointer>
 #include <QStringList>
 #include <QtQml/qqmlregistration.h>
 
@@ -87,7 +86,7 @@ private:
     bool fits(const observe::LogEntry& entry) const;
     void take(std::vector<Row> rows);
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     bool m_active = true;
     QString m_search, m_member;
     QStringList m_members;

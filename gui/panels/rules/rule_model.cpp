@@ -73,12 +73,7 @@ QVariant RuleModel::data(const QModelIndex& index, int role) const {
 }
 
 void RuleModel::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->roster()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (session) {
         connect(session, &Session::frameAdvanced, this, &RuleModel::frame);
         connect(session, &Session::phaseChanged, this, &RuleModel::refresh);

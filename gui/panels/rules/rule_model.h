@@ -6,11 +6,10 @@
 #pragma once
 
 #include "cluster/observe/rules/rule_book.h"
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QAbstractListModel>
 #include <QElapsedTimer>
-#include <QPointer>
 #include <QVariantList>
 #include <QtQml/qqmlregistration.h>
 
@@ -73,7 +72,7 @@ private:
     Row rowOf(const observe::RuleEntry& entry, const observe::NodeState* node,
               const std::vector<observe::Rule>& last) const;
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     std::vector<Row> m_rows;
     QString m_member;
     int m_decided = -1;

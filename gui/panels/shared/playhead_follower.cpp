@@ -15,12 +15,7 @@ PlayheadFollower::PlayheadFollower(QObject* parent) : QObject(parent) {
 }
 
 void PlayheadFollower::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->disconnect(this);
-        m_session->roster()->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (session) {
         connect(session, &Session::frameAdvanced, this, &PlayheadFollower::frame);
         connect(session->roster(), &Roster::selectionChanged, this, &PlayheadFollower::refreshNow);

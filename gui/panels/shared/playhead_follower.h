@@ -6,11 +6,10 @@
 // jump in time they are refreshed at once.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 
 #include <QElapsedTimer>
 #include <QObject>
-#include <QPointer>
 #include <QTimer>
 #include <QtQml/qqmlregistration.h>
 
@@ -45,7 +44,7 @@ protected:
 private:
     void frame();
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     std::uint64_t m_seen = 0;  // the session's view count that is shown
     std::uint64_t m_jumps = 0;
     observe::TimeNs m_shownNs = 0;  // where the playhead was

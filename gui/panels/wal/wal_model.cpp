@@ -22,13 +22,7 @@ WalModel::WalModel(QObject* parent) : QAbstractListModel(parent), m_soon(new QTi
 }
 
 void WalModel::setSession(Session* session) {
-    if (session == m_session) return;
-    if (m_session) {
-        m_session->links()->disconnect(this);
-        m_session->roster()->disconnect(this);
-        m_session->disconnect(this);
-    }
-    m_session = session;
+    if (!m_session.follow(session, this)) return;
     if (session) {
         connect(session->links(), &CrossLinks::changed, this, &WalModel::follow);
         connect(session->roster(), &Roster::selectionChanged, this, &WalModel::findSource);

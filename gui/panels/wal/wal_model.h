@@ -5,12 +5,11 @@
 // row is shown. One record is chosen: the one that is selected in the window, if this log has it.
 #pragma once
 
-#include "gui/models/session.h"
+#include "gui/models/followed_session.h"
 #include "gui/panels/wal/wal_log.h"
 #include "gui/panels/wal/wal_rows.h"
 
 #include <QAbstractListModel>
-#include <QPointer>
 #include <QVariant>
 #include <QtQml/qqmlregistration.h>
 
@@ -109,7 +108,7 @@ private:
     QString textOf(std::size_t record) const;
     void readPage();
 
-    QPointer<Session> m_session;
+    FollowedSession m_session;
     QString m_folder, m_member;
     WalLog m_log;
     WalRows m_rows;

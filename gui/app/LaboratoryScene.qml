@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// Around the picture of the laboratory: at its right the light and the missing rule; once the rule is back, at its left the
+// play without it, at the same step. It fills the room of both.
+import QtQuick
+import Raftarium.Laboratory
+import Raftarium.Models
+import Raftarium.Theme
+
+Item {
+    id: root
+
+    required property Laboratory laboratory
+    required property Pictures pictures
+    // What the picture has to leave free.
+    readonly property real before: laboratory.ruled ? recorded.width + Theme.gap : 0
+    readonly property real after: laboratory.ruled ? 0 : side.width + Theme.gap
+
+    component Verdict: TextLabel {
+        required property string light
+        required property string future
+        y: Theme.gapLarge
+        text: future + "\n" + (light.length > 0 ? qsTr("✕ %1 is broken").arg(light) : qsTr("✓ Nothing is broken"))
+        color: light.length > 0 ? Theme.color.danger : Theme.color.text
+        font.weight: Font.DemiBold
+    }
+
+    LaboratorySide {
+        id: side
+        anchors { right: parent.right; top: parent.top; bottom: parent.bottom }
+        width: Math.min(450 * Theme.u, parent.width * 0.4)
+        visible: !root.laboratory.ruled
+        laboratory: root.laboratory
+    }
+    FramePulse { id: pulse; session: root.laboratory.recorded }
+    FrameAnimation { running: pulse.smooth; onTriggered: pulse.beat() }
+    Pictures {
+        id: recorded
+        objectName: "laboratoryRecorded"
+        width: (parent.width - Theme.gap) / 2
+        height: parent.height
+        visible: root.laboratory.ruled
+        session: root.laboratory.recorded
+        current: root.pictures.current
+        messageFocus: root.pictures.messageFocus
+        looks: root.pictures.looks
+        teaching: true
+        bare: true
+        Verdict { x: Theme.gapLarge; future: qsTr("Without the rule"); light: root.laboratory.recordedLight }
+        Verdict { x: root.before + Theme.gapLarge; future: qsTr("With the rule"); light: root.laboratory.light }
+    }
+}

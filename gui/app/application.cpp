@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/app/application.h"
+
+#include "cluster/base/clock.h"
+#include "gui/app/opening/typed_addresses.h"
+#include "gui/models/text/say.h"
+#include "gui/theme/theme.h"
+
+#include <QDir>
+#include <QSettings>
+#include <QStandardPaths>
+
+namespace raftarium::gui {
+namespace {
+
+observe::TimeNs machineNow() { return base::SystemClock().monotonicNow(); }
+
+// On the disk, not in /tmp, which may be memory. Empty: there is none.
+std::string cacheFolder() {
+    const QString cache = QStandardPaths::writableLocation(QStandardPaths::CacheLocation);
+    return QDir().mkpath(cache) ? cache.toStdString() : std::string();
+}
+
+OpenRequest requestFrom(const Options& options, const Settings& settings) {
+    OpenRequest request;
+    request.name = (options.open.isEmpty() ? settings.cluster() : options.open).toStdString();
+    request.create.nodes = options.nodes;
+    if (options.pace == QLatin1String("paper")) request.create.pace = control::PacePreset::paper;
+    if (options.pace == QLatin1String("etcd")) request.create.pace = control::PacePreset::etcd;
+    if (options.tls) request.create.tls = control::ClientTls::server;
+    if (options.clientCertAuth) request.create.tls = control::ClientTls::mutual;
+    request.recordFile = options.record;
+    request.recordValues = !options.redactValues;
+    return request;
+}
+
+// The theme as the command line or the settings have it; the settings follow what is changed by hand.
+void joinTheme(const Options& options, Settings& settings) {
+    Theme* theme = Theme::instance();
+    const bool projector =
+        options.theme.isEmpty() ? settings.look() == Settings::Projector : options.theme == QLatin1String("projector");
+    theme->setName(projector ? Theme::Projector : Theme::Night);
+    theme->setScale(options.scale > 0 ? options.scale : settings.scale());
+    if (settings.reducedMotion()) theme->setReducedMotion(true);
+    QObject::connect(theme, &Theme::changed, &settings, [&settings, theme] {
+        settings.setLook(theme->dark() ? Settings::Night : Settings::Projector);
+        settings.setScale(theme->scale());
+        // The software renderer reduces motion by itself; that is not a choice to remember.
+        if (QQuickWindow::graphicsApi() != QSGRendererInterface::Software)
+            settings.setReducedMotion(theme->reducedMotion());
+    });
+}
+
+std::vector<control::JoinRequest> visitFrom(const Options& options) {
+    const auto addresses = addressesOfTyped(options.join);
+    std::vector<control::JoinRequest> all;
+    for (const std::string& url : addresses ? *addresses : std::vector{options.join.toStdString()})
+        all.push_back({url, options.credentials, options.peerFiles, options.peerCaFile.toStdString(),
+                       options.peerUrl.toStdString()});
+    return all;
+}
+
+// What the command line says of the view; again whenever something was opened.
+void showAsAsked(const Options& options, Session& session) {
+    if (!options.select.isEmpty()) session.roster()->select(options.select);
+    if (options.seek < 0) return;
+    session.player()->pause();
+    session.player()->seek(session.player()->beginNs() + static_cast<observe::TimeNs>(options.seek * 1e9));
+}
+
+}  // namespace
+
+Application::Application(Options options, Language& language)
+    : m_options(std::move(options)),
+      m_language(language),
+      m_historyFolder(cacheFolder()),
+      m_settings(store()),
+      m_session(machineNow, &m_settings),
+      m_link(&m_session),
+      m_second(m_session, machineNow, m_historyFolder),
+      m_lessons(m_session, machineNow, store()),
+      m_laboratory(m_session, machineNow),
+      m_lessonCluster(m_lessons, m_laboratory, m_link, m_session, requestFrom(m_options, m_settings)) {
+    useLanguage(m_options.language.isEmpty() ? m_settings.language() : m_options.language);
+    connect(&m_settings, &Settings::languageChanged, this, [this] { useLanguage(m_settings.language()); });
+    joinTheme(m_options, m_settings);
+    m_session.setHistoryFolder(m_historyFolder);
+    m_opening.emplace(Opening::Parts{m_session, m_settings, m_opener, m_link, m_visit, m_lessonCluster},
+                      requestFrom(m_options, m_settings), store());
+    connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
+    connect(&m_link, &ClusterLink::opened, this, [this] {
+        if (!m_lessons.active() && !m_laboratory.active()) showAsAsked(m_options, m_session);
+    });
+
+    // A picture has its size, whatever screen there is.
+    const bool isPicture = PictureRun::isAsked(m_options);
+    m_window = std::make_unique<MainWindow>(&m_session, &m_opener,
+                                            isPicture && !m_options.size.isValid() ? kWindowSize : m_options.size);
+    if (window() == nullptr) return;
+    for (const auto& [name, value] : windowProperties()) window()->setProperty(name, value);
+    if (!m_options.frameStats.isEmpty()) m_stats.emplace(window());
+    if (isPicture) preparePicture();
+}
+
+// A picture shows what the command line says, and changes no setting.
+std::unique_ptr<QSettings> Application::store() const {
+    return PictureRun::isAsked(m_options) ? nullptr : std::make_unique<QSettings>();
+}
+
+void Application::useLanguage(const QString& name) {
+    m_language.use(name);
+    m_lessons.setLanguage(m_language.name());
+    m_laboratory.setLanguage(m_language.name());
+}
+
+Application::Properties Application::windowProperties() {
+    Properties all{{"second", QVariant::fromValue(&m_second)},
+                   {"lessons", QVariant::fromValue(&m_lessons)},
+                   {"laboratory", QVariant::fromValue(&m_laboratory)},
+                   {"visit", QVariant::fromValue(&m_visit)},
+                   {"picture", m_options.view}};
+    const bool wal = !m_options.wal.isEmpty();
+    if (m_options.tab >= 0) all.insert(all.end(), {{"tab", m_options.tab}, {"tabBeside", m_options.tabBeside}});
+    if (wal)
+        all.insert(all.end(), {{"walFolder", QDir(m_options.wal).absolutePath()},
+                               {"tab", static_cast<int>(tabNames().indexOf(QStringLiteral("wal")))}});
+    if (m_options.tab >= 0 || m_options.inspect || wal) all.emplace_back("inspectorShown", true);
+    if (m_options.inspect || wal) all.emplace_back("inspecting", true);
+    return all;
+}
+
+void Application::preparePicture() {
+    PictureRun* const picture = &m_picture.emplace(m_options, m_session, *m_window);
+    const auto fail = [picture](const QString& text) { picture->fail({base::Errc::internal, text.toStdString()}); };
+    if (m_options.lesson.isEmpty() && m_options.schedule.isEmpty())
+        connect(&m_link, &ClusterLink::opened, picture, &PictureRun::begin);
+    connect(&m_lessons, &LessonPlayer::arrived, picture, &PictureRun::begin);
+    connect(&m_laboratory, &Laboratory::arrived, picture, &PictureRun::begin);
+    if (m_options.schedule.isEmpty()) connect(&m_link, &ClusterLink::failed, picture, fail);
+    connect(&m_laboratory, &Laboratory::failed, picture, fail);
+    m_laboratory.setHurried(true);
+}
+
+base::Status Application::open() {
+    if (!m_options.wal.isEmpty()) {
+        if (m_picture) m_picture->begin();
+    } else if (!m_options.lesson.isEmpty()) {
+        return m_lessons.tryOpen(m_options.lesson, m_options.lessonStep);
+    } else if (!m_options.schedule.isEmpty()) {
+        if (auto opened = m_laboratory.tryOpen(m_options.schedule); !opened) return opened;
+        if (m_picture) m_laboratory.playOn();
+    } else if (!m_options.join.isEmpty()) {
+        m_opening->join(visitFrom(m_options), m_options.yes);
+    } else if (!m_options.replay.isEmpty()) {
+        return openRecording();
+    } else {
+        m_opening->openCluster(requestFrom(m_options, m_settings));
+        if (!m_picture) m_visit.lookBehind();
+    }
+    return {};
+}
+
+base::Status Application::openRecording() {
+    if (base::Status shown = m_opening->openRecording(m_options.replay); !shown) {
+        if (m_picture) return shown;  // nothing to make a picture of
+        m_session.fail(say(shown.error()));
+        return {};
+    }
+    if (!m_options.select.isEmpty()) m_session.roster()->select(m_options.select);
+    connect(&m_session, &Session::recordingRead, this, [this] {
+        showAsAsked(m_options, m_session);
+        if (m_picture) m_picture->begin();
+    });
+    return {};
+}
+
+base::Status Application::close() {
+    m_second.close();
+    (void)m_lessonCluster.end();
+    m_link.close();
+    if (m_stats) {
+        window()->hide();  // the render thread is done with it then
+        if (auto written = m_stats->write(m_options.frameStats); !written) return written;
+    }
+    if (m_picture && !m_picture->done())
+        return base::sayError(base::Errc::internal,
+                              {RAFTARIUM_TEXT("Main", "The app ended before the picture was taken."), {}});
+    return {};
+}
+
+}  // namespace raftarium::gui

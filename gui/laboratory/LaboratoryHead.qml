@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// In the header: that a rule is off, and why a click did nothing.
+import QtQuick
+import Raftarium.Laboratory
+import Raftarium.Lessons
+import Raftarium.Models
+import Raftarium.Theme
+
+Item {
+    id: root
+
+    required property Laboratory laboratory
+    required property Session session
+
+    implicitHeight: title.implicitHeight
+    TextLabel { id: title; text: qsTr("Break Raft"); font.weight: Font.DemiBold }
+    TextLabel {
+        objectName: "laboratoryHead"
+        anchors.fill: notice
+        visible: !notice.shown
+        text: root.laboratory.ruled ? qsTr("Real processes, with the rule") : qsTr("Real processes, one rule off")
+        color: root.laboratory.ruled ? Theme.color.dim : Theme.color.danger
+    }
+    LessonNotice {
+        id: notice
+        anchors { left: title.right; leftMargin: Theme.gapLarge; right: parent.right }
+        session: root.session
+    }
+}

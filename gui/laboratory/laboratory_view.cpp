@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// What the laboratory shows: lists and sentences in the language of the window.
+#include "cluster/schedule/library.h"
+#include "gui/laboratory/laboratory.h"
+#include "gui/lessons/play_looks.h"
+#include "gui/models/text/say.h"
+
+#include <algorithm>
+
+namespace raftarium::gui {
+
+QString Laboratory::inLanguage(const schedule::Words& words) const {
+    return QString::fromStdString(m_chinese && !words.zh.empty() ? words.zh : words.en);
+}
+
+void Laboratory::list() {
+    std::vector<ScheduleRow> rows;
+    for (const schedule::Schedule& one : schedule::schedules()) {
+        const schedule::RuleWords& rule = schedule::wordsOf(one.without);
+        rows.push_back({QString::fromStdString(one.name), inLanguage(one.title), inLanguage(one.about),
+                        say(base::Text{rule.title, {}}), !one.breaks});
+    }
+    // What breaks comes first.
+    std::stable_partition(rows.begin(), rows.end(), [](const ScheduleRow& row) { return !row.safe; });
+    m_schedules.show(std::move(rows));
+}
+
+void Laboratory::listSteps() {
+    m_steps.show(rowsOf(m_without, false));
+    m_ruledSteps.show(m_ruled ? rowsOf(m_with, true) : std::vector<StepRow>());
+}
+
+std::vector<StepRow> Laboratory::rowsOf(const Reports& reports, bool ruled) const {
+    std::vector<StepRow> rows;
+    for (std::size_t at = 0; at < m_schedule.steps.size(); ++at) {
+        StepRow row;
+        row.number = static_cast<int>(at) + 1;
+        row.asked = say(schedule::textOf(m_schedule.steps[at]));
+        row.decides = m_difference && m_difference->step == at;
+        if (at < reports.size()) {
+            row.played = true;
+            row.came = say(reports[at].said);
+            row.prevented = !reports[at].happened;
+            row.breaks = reports[at].broken && laboratory::stepOf(reports.back().broken->later, reports) == at + 1;
+            if (!m_difference && !ruled) row.decides = reports[at].objection.has_value();
+        }
+        rows.push_back(std::move(row));
+    }
+    return rows;
+}
+
+const laboratory::StepReport* Laboratory::shownReport() const {
+    return m_shown == 0 || m_shown > played() ? nullptr : &reports()[static_cast<std::size_t>(m_shown) - 1];
+}
+
+QString Laboratory::sentence() const {
+    if (m_standing == Failed) return m_error;
+    if (m_standing == Preparing)
+        return m_ruled ? tr("New processes start, with the rule.") : tr("The processes start. They lack a rule.");
+    // The step that is under way is told before anything moves.
+    if (m_standing == Moving) {
+        const schedule::Step& coming = m_schedule.steps[reports().size()];
+        return coming.say.empty() || m_ruled ? tr("%1.").arg(say(schedule::textOf(coming))) : inLanguage(coming.say);
+    }
+    const laboratory::StepReport* report = shownReport();
+    if (!report)
+        return m_ruled ? tr("The rule is back. The same steps follow, on new processes.")
+                       : tr("These members lack a rule. %1").arg(without());
+    const schedule::Words& ending = m_ruled ? m_schedule.with : m_schedule.about;
+    const bool asWritten = report->broken.has_value() == (!m_ruled && m_schedule.breaks.has_value());
+    if (report->step + 1 == m_schedule.steps.size() && asWritten && !ending.empty()) return inLanguage(ending);
+    if (!report->happened) return tr("This step cannot happen: %1.").arg(say(report->said));
+    return tr("%1. %2.").arg(say(schedule::textOf(m_schedule.steps[report->step])), say(report->said));
+}
+
+QStringList Laboratory::looks() const { return looksOfPlay(m_schedule); }
+
+int Laboratory::held() const {
+    const laboratory::StepReport* report = shownReport();
+    return report ? static_cast<int>(report->held.size()) : 0;
+}
+
+QString Laboratory::rule() const { return say(base::Text{schedule::wordsOf(m_schedule.without).title, {}}); }
+QString Laboratory::without() const { return say(base::Text{schedule::wordsOf(m_schedule.without).without, {}}); }
+
+ObjectionRow Laboratory::objection() const {
+    for (auto at = std::min(static_cast<std::size_t>(m_shown), m_without.size()); at-- > 0;) {
+        const std::optional<laboratory::Objection>& found = m_without[at].objection;
+        if (!found) continue;
+        QStringList values;
+        for (const observe::RuleDecision::Side& side : found->decision.sides) {
+            const QString who = say(side.who), value = QString::number(side.value);
+            values << (side.second ? tr("%1: term %2, index %3").arg(who, value).arg(*side.second)
+                                   : tr("%1: %2").arg(who, value));
+        }
+        return {static_cast<int>(at) + 1, QString::fromStdString(found->member), values.join(u'\n'),
+                say(found->decision.said), say(m_without[at].said)};
+    }
+    return {};
+}
+
+QString Laboratory::lightOf(const Reports& reports) const {
+    const auto shown = static_cast<std::size_t>(m_shown);
+    const laboratory::StepReport* report = shown == 0 || shown > reports.size() ? nullptr : &reports[shown - 1];
+    if (!report || !report->broken) return {};
+    const Invariants& lights = *m_session.invariants();
+    return lights.data(lights.index(static_cast<int>(report->broken->property)), Invariants::NameRole).toString();
+}
+
+QList<FactRow> Laboratory::facts() const {
+    const laboratory::StepReport* report = shownReport();
+    if (!report || !report->broken) return {};
+    QList<FactRow> rows;
+    for (const observe::Fact* fact : {&report->broken->earlier, &report->broken->later})
+        rows.append({say(fact->text), static_cast<int>(laboratory::stepOf(*fact, reports()))});
+    return rows;
+}
+
+}  // namespace raftarium::gui

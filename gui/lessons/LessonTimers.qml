@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// Beside the picture of an election: a bar for each member's timer, the shortest first.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import Raftarium.Lessons
+import Raftarium.Models
+import Raftarium.Theme
+
+Card {
+    id: root
+
+    required property Session session
+    readonly property string title: qsTr("Whose timer ran out first?")
+
+    objectName: "lessonTimers"
+    clip: true
+    onTitleChanged: race.look(session)  // another language
+    Component.onCompleted: race.look(session)
+    TimerRace { id: race }
+
+    Column {
+        id: page
+        anchors { fill: parent; margins: Theme.gapLarge }
+        spacing: Theme.gap
+        TextLabel { width: page.width; text: root.title; font.pixelSize: Theme.titleSize; font.weight: Font.DemiBold }
+        TextLabel { width: page.width; text: qsTr("Seconds without a word from the leader"); quiet: true }
+        Repeater {
+            model: race.rows
+            Item {
+                id: timer
+                required property int index
+                required property timerRow row
+                readonly property real second: (width - name.width - figure.width) / race.longestS
+                width: page.width
+                height: Math.min(64 * Theme.u, 0.42 * page.height / race.rows.count)
+                TextLabel { id: name; width: 2.4 * Theme.titleSize; height: timer.height; text: timer.row.name; isData: true; font.pixelSize: Theme.titleSize; font.weight: Font.DemiBold }
+                DashedFrame { x: name.width; y: waited.y; width: timer.row.timeoutS * timer.second; height: waited.height; color: Theme.color.dim }
+                Rectangle {
+                    id: waited
+                    x: name.width
+                    anchors.verticalCenter: parent.verticalCenter
+                    width: timer.row.waitedS * timer.second
+                    height: Math.min(30 * Theme.u, timer.height)
+                    radius: Theme.radiusSmall
+                    color: timer.index === 0 ? Theme.color.warning : Theme.color.dim
+                    TextLabel {
+                        anchors { fill: parent; rightMargin: Theme.gap }
+                        horizontalAlignment: Text.AlignRight
+                        text: timer.row.voted ? qsTr("✓ voted") : timer.row.waitedS >= timer.row.timeoutS ? qsTr("ran out") : ""
+                        color: Theme.color.panel
+                        font.weight: Font.DemiBold
+                    }
+                }
+                TextLabel { id: figure; anchors.right: parent.right; width: 3.8 * Theme.bodySize; height: timer.height; horizontalAlignment: Text.AlignRight; text: qsTr("%1 s").arg(timer.row.timeoutS.toFixed(1)) }
+            }
+        }
+        TextLabel { objectName: "lessonTimersLead"; width: page.width; text: race.lead; font.pixelSize: Theme.titleSize; wrapMode: Text.Wrap }
+        TextLabel {
+            width: page.width
+            text: qsTr("With less than a message’s way, the votes could split. At the classroom’s pace the timeouts are drawn further apart than that.")
+            quiet: true
+            wrapMode: Text.Wrap
+        }
+    }
+}

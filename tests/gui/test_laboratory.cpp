@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The laboratory in the whole app, on real processes and by keys alone; and a lesson in which a rule comes back.
+#include "gui/app/application.h"
+#include "tests/gui/scene.h"
+#include "tests/runner/test_class.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace raftarium;
+using namespace raftarium::gui;
+
+class TestLaboratory : public QObject {
+    Q_OBJECT
+private slots:
+    void initTestCase() {
+        for (const char* name : {"XDG_DATA_HOME", "XDG_RUNTIME_DIR", "XDG_CACHE_HOME", "XDG_CONFIG_HOME"})
+            qputenv(name, m_directory.path().toUtf8());
+    }
+    void init() { QTest::failOnWarning(QRegularExpression(QStringLiteral("\\.qml"))); }
+    void cleanup() {
+        QVERIFY(m_app->close().ok());
+        m_app.reset();
+        const auto clusters = control::listClusters();
+        for (const control::ClusterStatus& one : *clusters) QCOMPARE(one.spec.name, std::string("home"));
+    }
+
+    void breaksAndThenHolds() {
+        QVERIFY(open("--schedule", "two-leaders").ok());
+        auto& lab = part<Laboratory>("laboratory");
+        auto& session = part<Session>("session");
+        lab.setHurried(true);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Waiting, kPatienceMs);
+        QCOMPARE(shown("laboratoryHead"), "Real processes, one rule off");
+        session.actions()->node(Actions::Kill, QStringLiteral("n1"));
+        QTRY_VERIFY(shown("lessonNotice").contains("nothing else may happen"));
+
+        press(Qt::Key_Right);
+        QCOMPARE(shown("laboratorySentence"), "n1’s timer runs out.");
+        QTRY_COMPARE_WITH_TIMEOUT(lab.played(), 1, kPatienceMs);
+        QCOMPARE(lab.held(), 2);
+        press(Qt::Key_Space);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Ended, kPatienceMs);
+        QCOMPARE(shown("laboratoryLight"), "Election safety is broken");
+        QCOMPARE(lab.facts(), (QList<FactRow>{{"n1 leads in term 2.", 4}, {"n2 leads in term 2.", 6}}));
+        QCOMPARE(lab.objection().step, 5);
+        QVERIFY(shown("laboratoryObjection").contains("refused"));
+        QTRY_COMPARE(leadersOf(session), 2);  // the red light did not stop the picture at the second vote
+
+        press(Qt::Key_Left);
+        press(Qt::Key_Left);
+        QCOMPARE(shown("laboratoryLight"), "Nothing is broken");
+        QTRY_COMPARE(leadersOf(session), 1);
+
+        for (int times = 0; times < 3; ++times) press(Qt::Key_PageDown);
+        QVERIFY(lab.ruled());
+        press(Qt::Key_Space);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Ended, kPatienceMs);
+        QCOMPARE(lab.light(), QString());
+        QTRY_COMPARE(leadersOf(session), 1);
+        QTRY_COMPARE(leadersOf(*lab.recorded()), 2);
+        QVERIFY(shown("laboratoryTitle").startsWith("What the rule costs"));
+
+        lab.leave();
+        QTRY_VERIFY_WITH_TIMEOUT(session.controllable() && session.clusterName() == "home", kPatienceMs);
+    }
+
+    void isLeftWhileAClientWaits() {
+        QVERIFY(open("--schedule", "lost-write").ok());
+        auto& lab = part<Laboratory>("laboratory");
+        lab.setHurried(true);
+        for (int step = 0; step < 3; ++step) {
+            QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Waiting, kPatienceMs);
+            lab.next();
+        }
+        lab.leave();
+        QTRY_COMPARE_WITH_TIMEOUT(QThreadPool::globalInstance()->activeThreadCount(), 0, kPatienceMs);
+    }
+
+    void anUnknownScheduleNamesThoseThereAre() {
+        const base::Status opened = open("--schedule", "three-leaders");
+        QVERIFY(!opened && opened.error().text.find("two-leaders") != std::string::npos);
+    }
+
+    void theLightOfALessonIsRedUntilTheRuleIsBack() {
+        QFile file(m_directory.filePath(QStringLiteral("mine.yaml")));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(
+            "title: Mine\nabout: Mine\ncluster: {nodes: 3, pace: etcd, without: one-vote-a-term}\nsteps:\n"
+            "  - {do: [play two-leaders], say: Two}\n  - {do: [play two-leaders --with-rule], say: One}\n");
+        file.close();
+        QVERIFY(open("--lesson", file.fileName()).ok());
+        auto& lessons = part<LessonPlayer>("lessons");
+        auto& session = part<Session>("session");
+        QTRY_COMPARE_WITH_TIMEOUT(lessons.caption(), "Two", kPatienceMs);
+        QTRY_VERIFY(session.invariants()->isBroken() && leadersOf(session) == 2);
+        press(Qt::Key_Right);
+        QTRY_COMPARE_WITH_TIMEOUT(lessons.caption(), "One", kPatienceMs);
+        QTRY_VERIFY(!session.invariants()->broken() && leadersOf(session) == 1);
+    }
+
+private:
+    static constexpr int kPatienceMs = 90'000;
+
+    base::Status open(const QString& option, const QString& value) {
+        const auto options = parseOptions({"raftarium", "--lang=en", "--size=1400x900", option, value});
+        if (!options) return options.error();
+        Options chosen = *options;
+        chosen.open = QStringLiteral("home");
+        chosen.nodes = 1;
+        chosen.pace = QStringLiteral("etcd");
+        m_app = std::make_unique<Application>(chosen, m_language);
+        if (!m_app->window() || !QTest::qWaitForWindowActive(m_app->window()))
+            return base::Error{base::Errc::internal, "no window"};
+        return m_app->open();
+    }
+    template <typename Part>
+    Part& part(const char* name) const {
+        return *m_app->window()->property(name).value<Part*>();
+    }
+    void press(Qt::Key key) const { QTest::keyClick(m_app->window(), key); }
+    QString shown(const char* name) const {
+        const QQuickItem* found = shownItem(m_app->window()->contentItem(), name);
+        return found == nullptr ? QString() : found->property("text").toString();
+    }
+    static int leadersOf(const Session& session) {
+        int leaders = 0;
+        for (const auto& [id, node] : session.view().nodes) leaders += node.role == observe::Role::leader ? 1 : 0;
+        return leaders;
+    }
+
+    QTemporaryDir m_directory;
+    Language m_language;
+    std::unique_ptr<Application> m_app;
+};
+
+RAFTARIUM_TEST_CLASS(TestLaboratory)
+#include "test_laboratory.moc"
