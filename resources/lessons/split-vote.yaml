@@ -17,9 +17,10 @@ steps:
     do: ["kill {first_one}"]
     wait: "leader != '' and leader != first_one and calm"
     say:
-      en: "{leader}’s timer ran out first. It voted for itself, asked the others, and had three votes before they woke up."
-      zh_CN: "{leader} 的计时器最先走完。它投给自己一票，再请求其他成员；别人还没醒来，它已经有了三张选票。"
+      en: "{leader}’s timer ran out first. It voted for itself and asked the others, and three votes made it the leader."
+      zh_CN: "{leader} 的计时器最先走完。它投给自己一票，再请求其他成员；有了三张选票，它就当选了。"
     term: {en: "votes", zh_CN: "选票"}
+    show: {timers: on}
   - first: {en: "{first_one} comes back. Then some links between the followers are cut.", zh_CN: "{first_one} 回来了。然后切断跟随者之间的几条链路。"}
     do: ["start --node {first_one}"]
     wait: "running == 5 and calm"
