@@ -20,7 +20,7 @@ add_custom_command(OUTPUT ${MANUAL}/written
   DEPENDS raftariumctl write_manual ${MANUAL_TEMPLATES} COMMENT "Writing the manual pages and completions" VERBATIM)
 
 # All that `cmake --install` takes, and no test.
-add_custom_target(programs ALL DEPENDS ${RAFTARIUM_PROGRAMS} ${MANUAL}/written)
+add_custom_target(programs ALL DEPENDS ${RAFTARIUM_PROGRAMS} raftarium-node-mutant ${MANUAL}/written)
 
 foreach(program IN LISTS RAFTARIUM_PROGRAMS)
   install(FILES ${MANUAL}/man/${program}.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)

@@ -56,7 +56,8 @@ print(f"try_deb: {state['leader']} leads five nodes, in a picture of {width} x {
 CHECK
 step "an ordinary user made a picture"
 inside --user raftariumctl lesson run election > /dev/null
-step "and ran a lesson"
+inside --user raftariumctl schedule play two-leaders > /dev/null
+step "and ran a lesson and a schedule"
 inside apt-get purge -y -qq -o Dpkg::Use-Pty=0 raftarium >/dev/null
 [[ ! -e $root/opt/raftarium && ! -e $root/usr/bin/raftarium ]] || fail "the package left files when it was removed"
 [[ -d $root/home/student/.local/share/raftarium/clusters ]] || fail "the clusters were removed with the package"
