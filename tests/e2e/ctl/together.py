@@ -54,8 +54,9 @@ def faults(real: str, ours: str, host: str) -> list[str]:
             wrong.append(f"number {place + 1} holds the lock, but {keys('queue/')} keys are there")
         if code := holder.interrupt():
             wrong.append(f"number {place + 1} ends with {code}")
-    gives_up = [Running(real, host, "lock", "queue"), Running(ours, host, "lock", "queue")]
+    gives_up = [Running(real, host, "lock", "queue")]
     gives_up[0].line()
+    gives_up.append(Running(ours, host, "lock", "queue"))
     until(lambda: keys("queue/") == 2)
     if (code := gives_up[1].interrupt()) != 1 or keys("queue/") != 1:
         wrong.append(f"who gives up waiting ends with {code} and leaves {keys('queue/') - 1} keys")
