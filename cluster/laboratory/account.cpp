@@ -175,8 +175,6 @@ std::vector<std::string> Account::acts() const {
     std::vector<std::string> out;
     for (const Act& act : m_acts) out.push_back(act.text.english());
     std::sort(out.begin(), out.end());
-    // How many heartbeats a leader sends until its timer runs out depends on where its clock stood.
-    out.erase(std::unique(out.begin(), out.end()), out.end());
     return out;
 }
 

@@ -6,8 +6,9 @@
 #pragma once
 
 #include "cluster/laboratory/crew.h"
-#include "cluster/laboratory/player.h"
+#include "cluster/laboratory/play_options.h"
 #include "cluster/laboratory/subscriber.h"
+#include "cluster/schedule/schedule.h"
 
 #include <functional>
 #include <set>

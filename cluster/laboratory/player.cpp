@@ -84,6 +84,8 @@ public:
             report.acts.push_back(message.from + " has a message for " + message.to + ": " +
                                   schedule::kindName(message.kind));
         std::sort(report.acts.begin(), report.acts.end());
+        // How many heartbeats a leader sends until its timer runs out depends on where its clock stood.
+        report.acts.erase(std::unique(report.acts.begin(), report.acts.end()), report.acts.end());
         report.broken = m_lights.broken();
         report.toNs = m_sinceNs = m_clock.monotonicNow();
         m_reports.push_back(report);

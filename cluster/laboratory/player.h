@@ -12,6 +12,7 @@
 #include "cluster/base/result.h"
 #include "cluster/base/text.h"
 #include "cluster/control/controller.h"
+#include "cluster/laboratory/play_options.h"
 #include "cluster/observe/checks/violation.h"
 #include "cluster/observe/event.h"
 #include "cluster/observe/rules/rule_book.h"
@@ -29,14 +30,6 @@ namespace raftarium::laboratory {
 
 // A cluster for this schedule, whose members lack its rule. Its name says so: "without-one-vote-a-term".
 control::CreateOptions clusterFor(const schedule::Schedule& schedule);
-
-inline constexpr std::int64_t kWatchedMessageMs = 1200;  // on its way, so that eyes can follow
-
-struct PlayOptions {
-    bool withRule = false;             // the members have the rule: nothing breaks
-    std::int64_t messageMs = 0;        // how long a message is on its way, for those who watch
-    std::int64_t patienceMs = 60'000;  // after which a step that does not come to rest is given up
-};
 
 // The schedule's rule spoke against what a member was asked to do. One that lacks the rule did it all the same.
 struct Objection {

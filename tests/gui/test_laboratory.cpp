@@ -3,7 +3,9 @@
 
 // The laboratory in the whole app, on real processes and by keys alone; and a lesson in which a rule comes back.
 #include "gui/app/application.h"
+#include "gui/lessons/timer_race.h"
 #include "tests/gui/scene.h"
+#include "tests/gui/shown_item.h"
 #include "tests/runner/test_class.h"
 
 #include <QTemporaryDir>
@@ -99,6 +101,25 @@ private slots:
         press(Qt::Key_Right);
         QTRY_COMPARE_WITH_TIMEOUT(lessons.caption(), "One", kPatienceMs);
         QTRY_VERIFY(!session.invariants()->broken() && leadersOf(session) == 1);
+    }
+
+    void aLessonShowsTheTimersOfThoseThatRan() {
+        QFile file(m_directory.filePath(QStringLiteral("timers.yaml")));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(
+            "title: Mine\nabout: Mine\ncluster: {nodes: 3, pre-vote: off}\nsteps:\n  - {wait: calm}\n"
+            "  - {remember: {old: leader}, do: ['kill {old}'], wait: running == 2 and calm, say: '{old} died',\n"
+            "     show: {timers: on}}\n");
+        file.close();
+        QVERIFY(open("--lesson", file.fileName()).ok());
+        auto& lessons = part<LessonPlayer>("lessons");
+        QTRY_VERIFY_WITH_TIMEOUT(lessons.caption().endsWith("died"), kPatienceMs);
+        const observe::History& history = part<Session>("session").history();
+        const std::vector<TimerRow> rows = timersOfElection(history, history.endNs());
+        QCOMPARE(rows.size(), 2U);
+        for (const TimerRow& row : rows) QVERIFY(!lessons.caption().startsWith(row.name));
+        QCOMPARE(rows[0].waitedS, rows[0].timeoutS);
+        QVERIFY(!rows[0].voted);
     }
 
 private:

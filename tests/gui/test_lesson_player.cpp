@@ -8,6 +8,7 @@
 #include "gui/app/window.h"
 #include "gui/theme/theme.h"
 #include "tests/gui/scene.h"
+#include "tests/gui/shown_item.h"
 #include "tests/runner/test_class.h"
 
 #include <QDir>
@@ -61,14 +62,6 @@ misconceptions:
 QStringList qmlWarnings;
 void keepQmlWarning(QtMsgType type, const QMessageLogContext&, const QString& text) {
     if (type != QtDebugMsg && type != QtInfoMsg && text.contains(QLatin1String(".qml"))) qmlWarnings.append(text);
-}
-
-QQuickItem* shownItem(QQuickItem* from, const char* name) {
-    if (!from->isVisible()) return nullptr;
-    if (from->objectName() == QLatin1String(name)) return from;
-    for (QQuickItem* child : from->childItems())
-        if (QQuickItem* found = shownItem(child, name)) return found;
-    return nullptr;
 }
 
 }  // namespace
