@@ -48,6 +48,18 @@ steps:
     say:
       en: "{bad} has built a new store from the leader’s log, and answers {mended}. Writes are taken again."
       zh_CN: "{bad} 用领导者的日志重建了存储，应答是 {mended}。写入恢复了。"
+  - remember: {mark: "revision"}
+    task:
+      en: "Write a key, to see that the cluster serves again."
+      zh_CN: "写一个键，看看集群是否恢复了服务。"
+    hints:
+      - {en: "Two of three must run, and reach each other.", zh_CN: "三个里要有两个在运行，并且能互相联系。", when: "in_touch < majority"}
+      - {en: "The controls (C) have “Write a key”, and the tab “Keys” has “Put…”.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“写入…”。"}
+    solution: ["put price 250"]
+    wait: "revision > mark and alarms == 0"
+    say:
+      en: "It is written. The leader goes on comparing the hashes, and no alarm is on."
+      zh_CN: "写入成功。领导者继续比较哈希，没有告警。"
 review:
   - ask: {en: "How do you find the member that differs?", zh_CN: "怎样找出不一致的成员？"}
     choices:

@@ -36,6 +36,18 @@ steps:
     say:
       en: "It finds {again}. Each row has its key, too: at its start a member reads all rows, and builds the index anew."
       zh_CN: "它找到了 {again}。每一行里也存着键：成员启动时读遍所有行，重建索引。"
+  - task:
+      en: "Add a row to the file."
+      zh_CN: "给文件添一行。"
+    hints:
+      - {en: "n1 must run: click it, and bring it back.", zh_CN: "n1 必须在运行：点击它，让它回来。", when: "running == 0"}
+      - {en: "The tab “Keys” has “Put…”. A delete makes a row, too.", zh_CN: "“键”标签页里有“写入…”。删除也会添一行。"}
+    show: {tab: "keys"}
+    solution: ["put x c"]
+    wait: "calm and revision > 4"
+    say:
+      en: "The store is at revision {revision}. No row was overwritten: the index leads to the old ones and to the new one."
+      zh_CN: "存储到了修订版本 {revision}。没有哪一行被覆盖：旧行和新行都能通过索引找到。"
 review:
   - ask: {en: "Why does a member with many old versions start slowly?", zh_CN: "旧版本很多的成员，为什么启动得慢？"}
     choices:

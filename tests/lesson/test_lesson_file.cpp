@@ -260,8 +260,9 @@ private slots:
                 std::count_if(lesson.steps.begin(), lesson.steps.end(), [](const Step& step) { return step.review; }));
             QVERIFY2(review == 3, name);                       // questions at the end
             QVERIFY2(lesson.questions() >= review + 2, name);  // predictions
-            QVERIFY2(std::any_of(lesson.steps.begin(), lesson.steps.end(),
-                                 [](const Step& step) { return !step.task.empty(); }),
+            // A schedule decides all that happens, and leaves no room for a task.
+            QVERIFY2(!lesson.played.empty() || std::any_of(lesson.steps.begin(), lesson.steps.end(),
+                                                           [](const Step& step) { return !step.task.empty(); }),
                      name);
             int minutes = 0;
             for (const PlanPart& part : lesson.plan) minutes += part.minutes;
