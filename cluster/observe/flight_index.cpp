@@ -214,7 +214,9 @@ Motion FlightIndex::motion(TimeNs from, TimeNs to, TimeNs least, TimeNs effect) 
 std::vector<Flight> FlightIndex::overlapping(TimeNs from, TimeNs to, TimeNs now) const {
     std::vector<const Flight*> found;  // put in order before they are copied: a flight is large
     const auto take = [&](const Flight& flight) {
-        if (flight.sentNs != 0 && flight.sentNs <= to && lastInstant(flight, now) >= from) found.push_back(&flight);
+        // One that is held waits beyond the newest event, too: where all is held, nothing is reported for a long time.
+        if (flight.sentNs != 0 && flight.sentNs <= to && (flight.held || lastInstant(flight, now) >= from))
+            found.push_back(&flight);
     };
     const std::int64_t first = bucketOf(from - kLookBack), last = bucketOf(to + kLookBack);
     for (auto it = m_buckets.lower_bound(first); it != m_buckets.end() && it->first <= last; ++it) {

@@ -35,7 +35,9 @@ Ballot ballotOf(const observe::ClusterState& state, const NodeState& voter) {
 void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, const Ballot& ballot, qreal aside = 0) {
     const Palette& p = *frame.palette;
     const StageLayout& layout = *frame.layout;
-    const int letters = std::max(frame.bodySize, static_cast<int>(layout.discRadius * 0.23));
+    // Small discs stand close together, and their slips shrink with them.
+    const int least = std::min(frame.bodySize, std::max(12, static_cast<int>(layout.discRadius * 0.34)));
+    const int letters = std::max(least, static_cast<int>(layout.discRadius * 0.23));
     const QSizeF size(letters * 7.4, letters * 2.0);
     const QPointF centre = layout.places[place].centre;
     const qreal below = centre.y() + layout.ringRadius + 6 * layout.unit;
@@ -70,8 +72,11 @@ void drawBallots(ShapeList& shapes, const StageFrame& frame) {
         const auto& voters = frame.state->configuration.voters;
         if (isDown(node) || !node->known || std::find(voters.begin(), voters.end(), node->id) == voters.end()) continue;
         if (const auto first = frame.firstVotes.find(node->id); first != frame.firstVotes.end()) {
-            drawSlip(shapes, frame, place, {Vote::cast, first->second}, -0.53);
-            drawSlip(shapes, frame, place, {Vote::castAgain, node->votedFor}, 0.53);
+            // Both lie away from the middle, where the neighbour's is.
+            const qreal fromMiddle = frame.layout->places[place].centre.x() - frame.layout->places.front().centre.x();
+            const qreal away = std::clamp(fromMiddle, -0.3, 0.3);
+            drawSlip(shapes, frame, place, {Vote::cast, first->second}, away - 0.53);
+            drawSlip(shapes, frame, place, {Vote::castAgain, node->votedFor}, away + 0.53);
         } else {
             drawSlip(shapes, frame, place, ballotOf(*frame.state, *node));
         }

@@ -3,6 +3,8 @@
 
 #include "gui/stage/shown_calls.h"
 
+#include "cluster/observe/open_call.h"
+
 namespace raftarium::gui {
 
 namespace {
@@ -15,6 +17,7 @@ constexpr observe::TimeNs kServerPatienceNs =
 bool isOver(const observe::ClusterState& state, const observe::ClientCall& call, observe::TimeNs now) {
     const observe::NodeState* node = state.node(call.node);
     if (!node || node->process == observe::ProcessState::stopped) return true;
+    if (observe::awaitsCommit(state, call)) return false;
     const observe::TimeNs waitedNs = now - call.receivedNs;
     if (call.index > 0 && call.index <= node->log.appliedIndex && waitedNs > kAnswerShownNs) return true;
     return waitedNs > kServerPatienceNs + 2 * node->pace.tickNs * node->pace.electionTicks;

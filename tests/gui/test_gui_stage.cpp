@@ -366,6 +366,11 @@ void TestStage::deadClientsGo() {
     state.calls[7] = {.requestId = 7, .node = 1, .text = "put x = 5", .receivedNs = 10 * kSecond, .error = {}};
     QCOMPARE(callsShown(state, 11 * kSecond).size(), std::size_t{1});
     QVERIFY(callsShown(state, 18 * kSecond).empty());
+    node.role = observe::Role::leader;
+    node.log.entries.pushBack({.index = 5, .text = {}, .requestId = 7});
+    node.log.lastIndex = 5;
+    QCOMPARE(callsShown(state, 600 * kSecond).size(), std::size_t{1});
+    node.log.commitIndex = 5;
     state.calls[7].index = 5;
     node.log.appliedIndex = 5;
     QVERIFY(callsShown(state, 13 * kSecond).empty());

@@ -277,6 +277,11 @@ void TestHistory::flightsEndAsTold() {
     QVERIFY(!flights[3].held);
     QCOMPARE(flights[3].endNs, 1500 * kMs);
     QCOMPARE(flights[4].sentNs, 1007 * kMs);
+
+    history.append({{1008 * kMs, 1, 7, MessageDelayed{message(5), 0, false}}});
+    const std::vector<Flight> afterAMinuteOfSilence = history.flights(60'000 * kMs, 61'000 * kMs);
+    QCOMPARE(afterAMinuteOfSilence.size(), 1U);
+    QVERIFY(afterAMinuteOfSilence.front().held);
 }
 
 // A member of real etcd (2) runs, but reports nothing: what is known of one end stands for the other, and says so.

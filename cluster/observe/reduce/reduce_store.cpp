@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Store, watchers, leases, alarms and the calls of clients.
+#include "cluster/observe/open_call.h"
 #include "cluster/observe/reduce/reducers.h"
 
 #include <algorithm>
@@ -91,7 +92,8 @@ void sweepCalls(ClusterState& state) {
     }
     // An answer that was lost or sampled away: nothing will end this call.
     std::erase_if(state.calls, [&](const auto& call) {
-        return call.second.answeredNs == 0 && state.nowNs - call.second.receivedNs > kCallLife;
+        return call.second.answeredNs == 0 && state.nowNs - call.second.receivedNs > kCallLife &&
+               !awaitsCommit(state, call.second);
     });
 }
 

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#pragma once
+
+#include "cluster/observe/cluster_state.h"
+
+#include <algorithm>
+
+namespace raftarium::observe {
+
+// The leader that took this call still leads, and has not committed it. Where timers are held, that lasts any time.
+// A call learns its index with its answer, so it is looked for among the oldest entries that wait.
+inline bool awaitsCommit(const ClusterState& state, const ClientCall& call) {
+    constexpr std::uint64_t kEntriesLookedAt = 64;
+    const NodeState* node = state.node(call.node);
+    if (node == nullptr || node->role != Role::leader) return false;
+    const std::uint64_t last = std::min(node->log.lastIndex, node->log.commitIndex + kEntriesLookedAt);
+    for (std::uint64_t index = node->log.commitIndex + 1; index <= last; ++index) {
+        const LogEntry* entry = node->log.find(index);
+        if (entry != nullptr && entry->requestId == call.requestId) return entry->term == node->term;
+    }
+    return false;
+}
+
+}  // namespace raftarium::observe
