@@ -7642,7 +7642,7 @@
     </message>
     <message>
         <source>{0} sends the next {1}</source>
-        <translation>{0} 发出下一条{1}</translation>
+        <translation>{0} 发出下一条 {1}</translation>
     </message>
     <message>
         <source>{0} does not answer yet</source>
@@ -7682,7 +7682,7 @@
     </message>
     <message>
         <source>{0} has not sent {2} any {1}</source>
-        <translation>{0} 没有向 {2} 发出{1}</translation>
+        <translation>{0} 没有向 {2} 发出 {1}</translation>
     </message>
     <message>
         <source>{0} does not start: {1}</source>
@@ -7698,11 +7698,11 @@
     </message>
     <message>
         <source>{0}’s {1} reaches {2}</source>
-        <translation>{0} 的{1}到达 {2}</translation>
+        <translation>{0} 的 {1} 到达 {2}</translation>
     </message>
     <message>
         <source>{0}’s {1} to {2} is lost</source>
-        <translation>{0} 发给 {2} 的{1}丢失</translation>
+        <translation>{0} 发给 {2} 的 {1} 丢失</translation>
     </message>
     <message>
         <source>{0} is killed</source>
