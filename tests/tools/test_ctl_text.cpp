@@ -120,6 +120,8 @@ private slots:
 
     void columnsAreLinedUp() {
         QCOMPARE(columns({{"A", "B"}, {"long", ""}, {"x", "y"}}), std::string("A     B\nlong\nx     y\n"));
+        QCOMPARE(columns({{"节点", "1"}, {"it’s", "2"}, {"\xff", "3"}}), std::string("节点  1\nit’s  2\n\xff     3\n"));
+        QCOMPARE(table({"NAME"}, {{"节点"}}), std::string("+------+\n| NAME |\n+------+\n| 节点 |\n+------+\n"));
     }
 };
 

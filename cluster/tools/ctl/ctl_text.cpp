@@ -6,8 +6,10 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <clocale>
 #include <cmath>
 #include <cstdio>
+#include <cwchar>
 
 namespace raftarium::tools {
 namespace {
@@ -63,6 +65,23 @@ std::string withoutTrailingZeros(std::string text) {
 
 std::string padded(const std::string& text, std::size_t left, std::size_t right) {
     return std::string(left, ' ') + text + std::string(right, ' ');
+}
+
+// The cells of a terminal that this takes: two for a Chinese character, one for a byte that is no character.
+std::size_t widthOf(std::string_view text) {
+    static const auto kUtf8 = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
+    const auto before = ::uselocale(kUtf8);
+    std::size_t width = 0;
+    while (!text.empty()) {
+        const std::size_t length = std::max<std::size_t>(utf8Length(text), 1);
+        std::mbstate_t state{};
+        wchar_t character = 0;
+        const int cells = std::mbrtowc(&character, text.data(), length, &state) == length ? ::wcwidth(character) : -1;
+        width += cells < 0 ? 1 : static_cast<std::size_t>(cells);
+        text.remove_prefix(length);
+    }
+    ::uselocale(before);
+    return width;
 }
 
 }  // namespace
@@ -235,22 +254,22 @@ std::optional<std::string> goUnquoted(std::string_view text) {
 std::string table(const std::vector<std::string>& headings, const std::vector<std::vector<std::string>>& rows) {
     std::vector<std::size_t> widths;
     for (std::size_t column = 0; column < headings.size(); ++column) {
-        widths.push_back(headings[column].size());
-        for (const auto& row : rows) widths[column] = std::max(widths[column], row[column].size());
+        widths.push_back(widthOf(headings[column]));
+        for (const auto& row : rows) widths[column] = std::max(widths[column], widthOf(row[column]));
     }
     std::string line = "+";
     for (const std::size_t width : widths) line += std::string(width + 2, '-') + "+";
     line += "\n";
     std::string out = line + "|";
     for (std::size_t column = 0; column < headings.size(); ++column) {
-        const std::size_t gap = widths[column] - headings[column].size();
+        const std::size_t gap = widths[column] - widthOf(headings[column]);
         out += " " + padded(headings[column], gap / 2, gap - gap / 2) + " |";
     }
     out += "\n" + line;
     for (const auto& row : rows) {
         out += "|";
         for (std::size_t column = 0; column < row.size(); ++column) {
-            out += " " + padded(row[column], widths[column] - row[column].size(), 0) + " |";
+            out += " " + padded(row[column], widths[column] - widthOf(row[column]), 0) + " |";
         }
         out += "\n";
     }
@@ -262,14 +281,14 @@ std::string columns(const std::vector<std::vector<std::string>>& rows) {
     for (const auto& row : rows) {
         widths.resize(std::max(widths.size(), row.size()));
         for (std::size_t column = 0; column < row.size(); ++column) {
-            widths[column] = std::max(widths[column], row[column].size());
+            widths[column] = std::max(widths[column], widthOf(row[column]));
         }
     }
     std::string out;
     for (const auto& row : rows) {
         std::string line;
         for (std::size_t column = 0; column < row.size(); ++column) {
-            line += padded(row[column], 0, widths[column] - row[column].size() + 2);
+            line += padded(row[column], 0, widths[column] - widthOf(row[column]) + 2);
         }
         line.erase(line.find_last_not_of(' ') + 1);
         out += line + "\n";
