@@ -80,6 +80,15 @@ void learn(Run& run, const RehearsalOptions& options) {
     }
 }
 
+// A member that has ended by itself is often why a step fails, and its log goes with the cluster.
+std::string lastWords(const observe::ClusterState& state) {
+    std::string out;
+    for (const auto& [id, node] : state.nodes)
+        if (!node.left && node.process == observe::ProcessState::stopped && !node.processText.empty())
+            out += "; " + node.name + ": " + node.processText;
+    return out;
+}
+
 }  // namespace
 
 base::Result<std::vector<Mark>> rehearse(const Lesson& lesson, const RehearsalOptions& asked) {
@@ -106,9 +115,10 @@ base::Result<std::vector<Mark>> rehearse(const Lesson& lesson, const RehearsalOp
             run.performed(cluster.perform(*deed));
         }
     }
+    const std::string stopped = lastWords(cluster.look());
     const base::Status written = cluster.end();
     if (!untrue.empty()) return base::Error{base::Errc::aborted, untrue};
-    if (run.phase() == Run::Phase::failed) return base::Error{base::Errc::aborted, run.problem()};
+    if (run.phase() == Run::Phase::failed) return base::Error{base::Errc::aborted, run.problem() + stopped};
     if (!written) return written.error();
     return run.marks();
 }
