@@ -4,6 +4,7 @@
 // raftariumctl beside the real etcdctl, on the same members: errors, endings and streams of output are the same, and
 // what it does with dead and frozen members.
 #include "tests/e2e/node_cluster.h"
+#include "tests/e2e/peers.h"
 #include "tests/runner/test_class.h"
 
 #include <QRegularExpression>

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// What the programs of commit c8712e6 left on a disk: three members with snapshots, a compacted history and a lease,
+// and a recording of them. n2 was killed before the last write, n1 after it; n3 was stopped in good order.
+#include "cluster/control/spec/copy_cluster.h"
+#include "cluster/control/spec/paths.h"
+#include "cluster/control/spec/spec_file.h"
+#include "cluster/observe/trace/trace_file.h"
+#include "tests/e2e/cluster_fixture.h"
+#include "tests/e2e/peers.h"
+#include "tests/runner/test_class.h"
+
+#include <QProcess>
+
+using namespace raftarium;
+
+class ClusterEarlier : public QObject {
+    Q_OBJECT
+private slots:
+    void initTestCase() {
+        const QString archive = e2e::sourcePath("tests/e2e/testdata/made_by_c8712e6.tar.gz");
+        QCOMPARE(QProcess::execute("tar", {"-xzf", archive, "-C", m_unpacked.path()}), 0);
+    }
+
+    void itsClusterGoesOn() {
+        e2e::ClusterFixture fixture;
+        const auto spec = control::readSpec(m_unpacked.filePath("earlier").toStdString());
+        VERIFY_OK(spec);
+        VERIFY_OK(control::makeDirectory(control::clustersDirectory()));
+        VERIFY_OK(control::copyCluster(*spec, "demo"));  // the same files, on ports that are free
+        auto opened = control::openCluster("demo", fixture.program);
+        VERIFY_OK(opened);
+        fixture.cluster = std::move(*opened);
+        VERIFY_OK(fixture.cluster->apply(control::StartAll{}));
+        const std::string leader = fixture.awaitLeader(fixture.names());
+        QVERIFY(!leader.empty());
+        for (int i = 0; i <= 20; ++i) fixture.remember("key-" + std::to_string(i), "value-" + std::to_string(i));
+        VERIFY_EMPTY(fixture.verify());
+
+        const auto client = fixture.clientOf(leader);
+        const auto hash = client->hashKv(0);
+        VERIFY_OK(hash);
+        QCOMPARE(hash->header.revision, 27);
+        QCOMPARE(hash->hash, 3632341083U);  // as that version said
+        const auto leases = client->leases();
+        VERIFY_OK(leases);
+        QCOMPARE(leases->size(), 1U);
+        const auto lease = client->leaseTimeToLive(leases->front(), true);
+        VERIFY_OK(lease);
+        QCOMPARE(lease->keys, std::vector<std::string>{"leased"});
+
+        QVERIFY(fixture.putSome(leader, 25));
+        VERIFY_EMPTY(fixture.verify());
+    }
+
+    void itsRecordingIsReadWhole() {
+        const auto read = observe::readTrace(m_unpacked.filePath("earlier.raftrace").toStdString());
+        VERIFY_OK(read);
+        QVERIFY(!read->cut);
+        QCOMPARE(read->cluster, std::string("earlier"));
+        QCOMPARE(read->events.size(), 1976U);  // as that version said
+    }
+
+private:
+    QTemporaryDir m_unpacked;
+};
+
+RAFTARIUM_TEST_CLASS(ClusterEarlier)
+#include "cluster_earlier.moc"
