@@ -158,7 +158,12 @@ void TestReduce::process() {
     QCOMPARE(int(feed(ProcessChanged{ProcessState::paused, "n1", 0, 0, ""}).role), int(Role::leader));
     // What was said before the pause does not wake it.
     QCOMPARE(int(feed(Lifecycle{LifecyclePhase::ready}).process), int(ProcessState::paused));
+    ClientRequest unanswered;
+    unanswered.requestId = 7;
+    feed(unanswered);
+    QCOMPARE(feed.state.calls.size(), 1U);
     const NodeState& node = feed(ProcessChanged{ProcessState::stopped, "n1", 3, 0, "disk full"});
+    QVERIFY(feed.state.calls.empty());  // nobody waits at the process that comes after it
     QCOMPARE(int(node.role), int(Role::follower));
     QCOMPARE(node.term, 2U);  // it is on its disk
     QVERIFY(node.progress.empty() && !node.ready);

@@ -112,6 +112,8 @@ void reducePart(ClusterState& state, NodeState& node, const Event&, const Proces
         node.faults.clear();
         node.inboundFaults.clear();
         node.disk = {};
+        std::erase_if(state.calls,
+                      [&](const auto& call) { return call.second.node == node.id && call.second.answeredNs == 0; });
     }
     findLeader(state);
 }
