@@ -25,7 +25,7 @@ SentenceBand {
 
     implicitHeight: Math.max(plainHeight, asking ? questionHere.height + 3 * Theme.gap : 0)
 
-    function safe(text: string): string { return text.replace(/&/g, "&amp;").replace(/</g, "&lt;") }
+    function safe(text: string): string { return text.replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/\u00a0/g, "&nbsp;") }
     // A line does not end inside a Chinese word, nor at a hyphen: U+2060 joins.
     function together(term: string): string { return HanLine.has(term) ? Array.from(term).join("\u2060") : safe(term).replace(/-/g, "\u2060-\u2060") }
     // As styled text, with the new words as links.

@@ -116,7 +116,8 @@ QStringList LessonPlayer::looks() const {
     if (m_run->lesson().looks.empty()) return out;
     out.append(QStringLiteral("values"));
     if (sheet()) out << QStringLiteral("sheet") << QStringLiteral("quiet");
-    if (m_disc == "value" || (m_disc.empty() && sheet())) out.append(QStringLiteral("value"));
+    if (m_disc != "term") out.append(QStringLiteral("value"));
+    if (m_run->phase() != Phase::letting) out.append(QStringLiteral("arranged"));
     return out;
 }
 

@@ -104,7 +104,7 @@ Rectangle {
             onWallClicked: (x, y) => root.openBeside(wallMenu, x, y, Theme.gapLarge)
         }
         MessageCard {
-            card: root.sheet || root.looks.includes("scripted") ? ({}) : stage.card
+            card: root.sheet || root.looks.includes("scripted") || (root.looks.includes("arranged") && stage.card.held) ? ({}) : stage.card
             canAct: root.session.controllable && !root.bare
             x: card.x ?? 0
             y: card.y ?? 0

@@ -31,19 +31,17 @@ Ballot ballotOf(const observe::ClusterState& state, const NodeState& voter) {
     return {};
 }
 
-// `aside`: by how much of its width it stands right of the middle.
+// Small discs stand close together, and their slips shrink with them.
+int slipLetters(const StageLayout& layout) {
+    const int least = std::min(layout.text, std::max(12, static_cast<int>(layout.discRadius * 0.34)));
+    return std::max(least, static_cast<int>(layout.discRadius * 0.23));
+}
+
 void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, const Ballot& ballot, qreal aside = 0) {
     const Palette& p = *frame.palette;
     const StageLayout& layout = *frame.layout;
-    // Small discs stand close together, and their slips shrink with them.
-    const int least = std::min(frame.bodySize, std::max(12, static_cast<int>(layout.discRadius * 0.34)));
-    const int letters = std::max(least, static_cast<int>(layout.discRadius * 0.23));
-    const QSizeF size(letters * 7.4, letters * 2.0);
-    const QPointF centre = layout.places[place].centre;
-    const qreal below = centre.y() + layout.ringRadius + 6 * layout.unit;
-    // Where there is no room under the ring, it lies on the disc's lower edge.
-    const qreal lowest = (layout.legend.height() > 0 ? layout.legend.top() : layout.size.height()) - size.height();
-    const QRectF slip({centre.x() + size.width() * (aside - 0.5), std::min(below, lowest - 2 * layout.unit)}, size);
+    const int letters = slipLetters(layout);
+    const QRectF slip = slipPlace(layout, place, aside);
     const QString name = QString::fromStdString(frame.state->nameOf(ballot.candidate));
     const qreal corner = 5 * layout.unit;
     if (ballot.vote == Vote::cast || ballot.vote == Vote::castAgain) {
@@ -65,6 +63,25 @@ void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, con
 }
 
 }  // namespace
+
+QRectF slipPlace(const StageLayout& layout, std::size_t place, qreal aside) {
+    const int letters = slipLetters(layout);
+    const QSizeF size(letters * 7.4, letters * 2.0);
+    const QPointF centre = layout.places[place].centre;
+    const qreal below = centre.y() + layout.ringRadius + 6 * layout.unit;
+    // Where there is no room under the ring, it lies on the disc's lower edge.
+    const qreal lowest = (layout.legend.height() > 0 ? layout.legend.top() : layout.size.height()) - size.height();
+    return {QPointF(centre.x() + size.width() * (aside - 0.5), std::min(below, lowest - 2 * layout.unit)), size};
+}
+
+QRectF wordsPlace(const StageLayout& layout, std::size_t place, const StageLooks& looks) {
+    const NodePlace& own = layout.places[place];
+    QRectF words = own.words;
+    if (!looks.ballots || words.isNull() || own.strip.isNull()) return words;
+    if (words.bottom() < own.centre.y() - layout.ringRadius || words.intersects(slipPlace(layout, place)))
+        words.translate(0, own.strip.bottom() - words.bottom());
+    return words;
+}
 
 void drawBallots(ShapeList& shapes, const StageFrame& frame) {
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {

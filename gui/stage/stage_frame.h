@@ -36,6 +36,7 @@ struct StageLooks {
     bool sheet = false;      // nothing but the picture: words stand under the newest cells
     bool quiet = false;      // no election rings: nothing of the sentence is about them
     bool scripted = false;   // a schedule holds all links and timers, which is no news
+    bool arranged = false;   // a lesson lets held messages go, so no card offers to
     friend bool operator==(const StageLooks&, const StageLooks&) = default;
 };
 
@@ -80,6 +81,11 @@ struct StageFrame {
 };
 // Where stores on their way are drawn: lines, signs and numbers.
 std::vector<QRectF> transferPlaces(const StageFrame& frame);
+
+// Where a member's ballot lies. `aside`: by how much of its width it stands right of the middle.
+QRectF slipPlace(const StageLayout& layout, std::size_t place, qreal aside = 0);
+// Where its role is written: while ballots take the place of the logs, near its disc and clear of its ballot.
+QRectF wordsPlace(const StageLayout& layout, std::size_t place, const StageLooks& looks);
 
 // From back to front; what changes with every frame stands apart from what does not.
 void drawLinks(ShapeList& shapes, const StageFrame& frame);

@@ -65,6 +65,7 @@ void StageItem::setLooks(const QStringList& looks) {
     m_frame.looks.discValue = has("value");
     m_frame.looks.sheet = has("sheet");
     m_frame.looks.scripted = has("scripted");
+    m_frame.looks.arranged = has("arranged");
     m_laidOut = 0;
     emit looksChanged();
     frame();
@@ -238,7 +239,8 @@ void StageItem::draw(ShapeList& shapes) {
     if (!m_frame.state || !m_frame.layout || m_shown.places.size() != m_frame.ids.size()) return;
     drawLinks(shapes, m_frame);
     drawWalls(shapes, m_frame);
-    if (const QVariantMap& card = m_card.shown(); !m_frame.looks.sheet && !m_frame.looks.scripted && !card.isEmpty() &&
+    if (const QVariantMap& card = m_card.shown(); !m_frame.looks.sheet && !m_frame.looks.scripted &&
+                                                  !m_frame.looks.arranged &&
                                                   card.value(QStringLiteral("held")).toBool()) {
         const QPointF from = card.value(QStringLiteral("anchor")).toPointF();
         const QRectF place = m_card.place();

@@ -117,7 +117,7 @@ void StageModel::refresh(const Session& session, const StageLayout& layout, cons
         Row row;
         row.name = ref.name;
         row.centre = place.centre;
-        row.words = place.words;
+        row.words = wordsPlace(layout, i, looks);
         const auto found = state.nodes.find(ref.id);
         if (found == state.nodes.end()) {
             row.dim = true;

@@ -44,7 +44,7 @@ QString valueOf(const observe::LogView& log) {
     for (std::uint64_t index = last; index > 0 && last - index < kLookedAt; --index) {
         const observe::LogEntry* entry = log.find(index);
         if (!entry) break;
-        if (entry->text.starts_with("txn ")) continue;
+        if (entry->text.starts_with("txn ")) break;  // the log does not say what it has changed
         if (QString said = valueWords(entry->text); !said.isEmpty()) return said;
     }
     return {};

@@ -4,6 +4,7 @@ about:
   en: "The majority is gone for good, and there is no backup. One member can go on, at a price."
   zh_CN: "多数派永远没有了，也没有备份。剩下的一个成员可以继续，但有代价。"
 minutes: 6
+looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"

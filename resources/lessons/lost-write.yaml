@@ -15,8 +15,8 @@ steps:
     do: ["play lost-write 4"]
     wait: "commit(n1) >= entry(n1, 'put x = 1') and disks_with('put x = 1') == 1"
     say:
-      en: "n2 has confirmed, so the client is told that x = 1 is written. One disk has it."
-      zh_CN: "n2 确认了，客户端于是收到“已写入”。可是只有一块磁盘存了 x = 1。"
+      en: "n2 has confirmed: n1 counts two disks, and tells the client that x = 1 is written. One disk has it."
+      zh_CN: "n2 确认了：n1 算作两块磁盘，告诉客户端“已写入”。可是只有一块磁盘存了 x = 1。"
   - ask: {en: "n2 loses its power and starts again. Can n3, which lacks x = 1, be elected?", zh_CN: "n2 断电后重新启动。没有 x = 1 的 n3 能当选吗？"}
     choices:
       - {en: "No: x = 1 is committed.", zh_CN: "不能：x = 1 已经提交。", right: "role(n3) != 'leader'"}

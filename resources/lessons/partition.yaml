@@ -5,6 +5,7 @@ about:
   en: "A broken network splits five members. Which side may write, and what CheckQuorum and PreVote add."
   zh_CN: "网络故障把五个成员分成两边。哪一边可以写入？CheckQuorum 和 PreVote 又带来了什么？"
 minutes: 10
+looks: cells
 cluster: {nodes: 5}
 steps:
   - wait: "calm"
@@ -16,6 +17,7 @@ steps:
       - {en: "Both", zh_CN: "两边都可以"}
     do: ["partition {boss},{a} {b},{c},{d}"]
     wait: "leader != '' and leader != boss and term > old and role(boss) != 'leader'"
+    show: {disc: term}
     hold: timers
     say:
       en: "The three elected {leader}. {boss} heard from no majority and stepped down: that is CheckQuorum."
@@ -26,6 +28,7 @@ steps:
       en: "A client on each side writes: x = 3 at {a}, and x = 8 at {now}."
       zh_CN: "两边各有一个客户端在写入：向 {a} 写 x = 3，向 {now} 写 x = 8。"
     do: [{background: "at {a} put x 3"}, "at {now} put x 8"]
+    show: {disc: value}
     wait: "entry(now, 'put x = 8') > 0 and commit(now) >= entry(now, 'put x = 8') and entry(a, 'put x = 3') == 0"
     hold: timers
     say:
@@ -37,6 +40,7 @@ steps:
       - {en: "It begins a new term, and another, and another.", zh_CN: "一个接一个地开始新任期。", right: "term(a) > since"}
       - {en: "It asks whether it could win, and stays in its term.", zh_CN: "先问别人会不会投票给自己，任期不变。", right: "term(a) == since"}
     do: ["campaign {a}"]
+    show: {disc: term}
     wait: "role(a) == 'pre-candidate'"
     hold: timers
     say:

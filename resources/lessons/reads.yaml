@@ -6,6 +6,7 @@ about:
   zh_CN: "失去多数派的领导者仍以为自己是领导者。它可以应答什么，不可以应答什么？"
 minutes: 8
 # CheckQuorum would make the old leader step down, and end what is to be seen.
+looks: cells
 cluster: {nodes: 3, check-quorum: off}
 steps:
   - wait: "calm"

@@ -5,6 +5,7 @@ about:
   zh_CN: "客户端没有收到应答，就再写一次。什么时候会惹祸？怎样才安全？"
 minutes: 7
 # The followers are frozen while the class talks: the leader must not step down.
+looks: cells
 cluster: {nodes: 3, check-quorum: off}
 steps:
   - wait: "calm"

@@ -5,6 +5,7 @@ about:
   en: "All processes die at once, in the middle of a write. What is there when they start again, and why?"
   zh_CN: "写到一半，所有进程同时被杀死。重新启动后还剩下什么？为什么？"
 minutes: 8
+looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"

@@ -88,6 +88,8 @@ private slots:
         QVERIFY(cells.front().folded && cells.front().first == 1 && cells.back().last == 25);
         for (std::size_t place = 0; place < 3; ++place)
             QVERIFY(placeOf(cells.back(), layout, place).right() <= layout.places[place].strip.right() + 1);
+        write(state, {"txn 1 compare"});
+        QCOMPARE(valueOf(state.nodes[1].log), QString());
     }
 
     // One that is cut off may be in a later term.

@@ -168,7 +168,7 @@ void Scene::drawNames() {
                           QCoreApplication::translate("raftarium::gui::StageModel", "term %1").arg(node->term),
                           {.color = ink, .pixels = small, .weight = QFont::Medium, .shrinks = true});
         }
-        const QRectF& words = m_layout.places[place].words;
+        const QRectF words = gui::wordsPlace(m_layout, place, m_frame.looks);
         if (words.width() <= 0) continue;
         const QString line =
             node ? gui::lineOf(*node, *m_frame.state, m_layout.detail == gui::NodeDetail::full && !m_view.values)
