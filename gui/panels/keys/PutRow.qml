@@ -95,6 +95,7 @@ Item {
             id: keyField
             width: root.large ? form.width - actions.width - Theme.gap : form.keyWidth
             placeholderText: qsTr("key")
+            after: area
             onAccepted: area.begin()
             Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape  // else it is the window's
             Keys.onEscapePressed: root.leave()

@@ -40,6 +40,7 @@ Rectangle {
     color: Theme.color.sunken
     border.width: area.activeFocus ? 2 : 1
     border.color: area.activeFocus ? Theme.color.accent : Theme.color.strongLine
+    onActiveFocusChanged: if (activeFocus) area.forceActiveFocus()
 
     ValueText { id: value; document: area.textDocument }
 

@@ -15,6 +15,9 @@ Field {
     readonly property bool readable: problem.length === 0
     property bool written: false  // by a person, since it was shown
 
+    // Tab leads on to the next field, where people go on typing; Shift+Tab reaches the sign.
+    property Item after: null
+
     function bytes(): var {
         return TypedBytes.bytes(text, form)
     }
@@ -31,6 +34,7 @@ Field {
 
     rightPadding: sign.width + Theme.gapSmall
     onTextEdited: written = true
+    Keys.onTabPressed: (after ?? sign.nextItemInFocusChain()).forceActiveFocus(Qt.TabFocusReason)
 
     FormSign {
         id: sign

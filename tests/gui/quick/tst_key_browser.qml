@@ -176,6 +176,12 @@ Item {
             tryVerify(() => valueOf("leased/key") === "mine", patience)
             press("Put…")
         }
+        function test_2_tabLeadsFromKeyToValue() {
+            put("tabbed", "1")
+            Find.field(panel, "key").forceActiveFocus()
+            keyClick(Qt.Key_Tab)
+            verify(Find.field(panel, "value").activeFocus)
+        }
         function test_2_aLongValueHasRoom() {
             put("long", Array.from({length: 40}, (_, i) => "line " + i).join("\n"))
             click("long")
