@@ -158,6 +158,11 @@ void HandOut::takeMoments() {
                 m_moments.push_back({feed.data(index, FeedModel::TimeRole).toLongLong(),
                                      feed.data(index, FeedModel::TextRole).toString()});
         }
+        // How the processes started is worth no picture, unless nothing else has happened.
+        const auto& terms = m_session->timeline().terms();
+        const auto led = std::find_if(terms.begin(), terms.end(), [](const auto& term) { return term.leader != 0; });
+        const auto early = [&](const Moment& moment) { return led != terms.end() && moment.atNs < led->fromNs; };
+        if (!std::all_of(m_moments.begin(), m_moments.end(), early)) std::erase_if(m_moments, early);
     }
     std::stable_sort(m_moments.begin(), m_moments.end(),
                      [](const Moment& a, const Moment& b) { return a.atNs < b.atNs; });
