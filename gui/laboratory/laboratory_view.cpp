@@ -17,13 +17,14 @@ QString Laboratory::inLanguage(const schedule::Words& words) const {
 
 void Laboratory::list() {
     std::vector<ScheduleRow> rows;
-    for (const schedule::Schedule& one : schedule::schedules()) {
+    // In the order of the rules, which begins with votes and ends with those without which nothing breaks.
+    std::vector<schedule::Schedule> all(schedule::schedules().begin(), schedule::schedules().end());
+    std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.without < b.without; });
+    for (const schedule::Schedule& one : all) {
         const schedule::RuleWords& rule = schedule::wordsOf(one.without);
         rows.push_back({QString::fromStdString(one.name), inLanguage(one.title), inLanguage(one.about),
                         say(base::Text{rule.title, {}}), !one.breaks});
     }
-    // What breaks comes first.
-    std::stable_partition(rows.begin(), rows.end(), [](const ScheduleRow& row) { return !row.safe; });
     m_schedules.show(std::move(rows));
 }
 
