@@ -104,7 +104,8 @@ Rectangle {
             onWallClicked: (x, y) => root.openBeside(wallMenu, x, y, Theme.gapLarge)
         }
         MessageCard {
-            card: root.sheet || root.looks.includes("scripted") || (root.looks.includes("arranged") && stage.card.held) ? ({}) : stage.card
+            card: root.sheet || root.looks.includes("scripted") ? ({}) : stage.card
+            heldShown: !root.looks.includes("arranged")
             canAct: root.session.controllable && !root.bare
             x: card.x ?? 0
             y: card.y ?? 0

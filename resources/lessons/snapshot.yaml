@@ -64,8 +64,8 @@ steps:
     solution: ["kill {b}", "at {boss} fill more/ 40 20"]
     wait: "leader != '' and leader != b and first(leader) > last(b) + 1"
     say:
-      en: "The log of {b} ends at {last(b)}, that of {leader} begins at {first(leader)}: they no longer meet."
-      zh_CN: "{b} 的日志停在 {last(b)}，{leader} 的日志从 {first(leader)} 开始：两者已经接不上了。"
+      en: "The log of {b} ends at {last(b)}, that of {leader} begins further on: they no longer meet."
+      zh_CN: "{b} 的日志停在 {last(b)}，{leader} 的日志从更后面才开始：两者已经接不上了。"
     show: {picture: "logs"}
   - first: {en: "{b} comes back.", zh_CN: "{b} 回来了。"}
     do: ["heal", "start --node {b}"]

@@ -4145,8 +4145,8 @@
         <translation>它们在菜单 ☰ 里。</translation>
     </message>
     <message>
-        <source>New here? Watch it happen first: there is nothing to answer.</source>
-        <translation>第一次来？先看一遍，不用回答问题。</translation>
+        <source>New here? Watch it happen first.</source>
+        <translation>第一次来？先看一遍。</translation>
     </message>
     <message>
         <source>Raft in two minutes</source>
