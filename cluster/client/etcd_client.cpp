@@ -28,8 +28,8 @@ class GrpcEtcdClient final : public EtcdClient {
 public:
     explicit GrpcEtcdClient(ClientOptions options)
         : m_options(std::move(options)),
-          m_endpoints(std::make_shared<Endpoints>(Servers{m_options.endpoints, m_options.credentials}, Probe::yes,
-                                                  m_options.dialTimeoutMs)) {}
+          m_endpoints(std::make_shared<Endpoints>(Servers{m_options.endpoints, m_options.credentials},
+                                                  m_options.pings ? Probe::yes : Probe::no, m_options.dialTimeoutMs)) {}
 
     base::Result<RangeResult> range(const std::string& key, const RangeOptions& options) override {
         const auto answer = call<pb::KV>(Retry::reads, &pb::KV::Stub::Range, rangeRequestOf(key, options));

@@ -117,6 +117,7 @@ struct ClientOptions {
     std::int64_t dialTimeoutMs = 2000;
     std::int64_t requestTimeoutMs = 5000;
     Credentials credentials = {};
+    bool pings = true;  // an EtcdClient asks a silent server for a sign of life
 };
 
 }  // namespace raftarium::client

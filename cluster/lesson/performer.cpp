@@ -266,7 +266,10 @@ Performer::Found Performer::call(const Call& call, std::int64_t withinMs) {
 
 Performer::Found Performer::watch(const Call& call, const client::ClientOptions& options) {
     auto watch = std::make_unique<Watch>();
-    watch->client = client::EtcdClient::create(options);
+    // With a ping gRPC grants more room, and a watcher that is held would catch up while people talk about it.
+    client::ClientOptions silent = options;
+    silent.pings = false;
+    watch->client = client::EtcdClient::create(silent);
     client::WatchOptions range;
     range.startRevision = call.revision;
     std::string key = call.key;
