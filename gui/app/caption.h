@@ -19,7 +19,7 @@ class Caption : public QObject {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
-    Q_PROPERTY(QString event READ event NOTIFY changed)  // empty once its moment is over
+    Q_PROPERTY(QString event READ eventText NOTIFY changed)  // empty once its moment is over
     Q_PROPERTY(
         QString standing READ standing NOTIFY changed)  // "n2 leads in term 4. 4 of 5 members run; 3 are needed."
 
@@ -39,7 +39,7 @@ public:
 
     Session* session() const { return m_session; }
     void setSession(Session* session);
-    QString event() const { return m_event; }
+    QString eventText() const { return m_event; }
     QString standing() const { return m_standing; }
     QString leader() const { return m_leader; }
     double term() const { return static_cast<double>(m_term); }

@@ -132,8 +132,8 @@ QStringList LessonPlayer::named() const {
         {"lights", QRegularExpression(QStringLiteral("\\blights?\\b"))}};
     QStringList out;
     for (const auto& [figure, words] : kFigures)
-        if (std::any_of(m_told.begin(), m_told.end(), [&words](const Caption& caption) {
-                return words.match(QString::fromStdString(caption.text.en)).hasMatch();
+        if (std::any_of(m_told.begin(), m_told.end(), [&pattern = words](const Caption& caption) {
+                return pattern.match(QString::fromStdString(caption.text.en)).hasMatch();
             }))
             out.append(QString::fromLatin1(figure));
     return out;

@@ -43,15 +43,15 @@ private slots:
         Player* const player = m_session->player();
         QTest::keyClick(window(), Qt::Key_Left);
         frame();
-        const QString last = caption->event();
+        const QString last = caption->eventText();
         const observe::TimeNs there = player->atNs();
         QVERIFY(!last.isEmpty() && player->mode() == Player::Paused);
         QTest::keyClick(window(), Qt::Key_Left);
         frame();
-        QVERIFY(caption->event() != last && player->atNs() < there);
+        QVERIFY(caption->eventText() != last && player->atNs() < there);
         // The next one stands there before anything moves, and the picture rests where it is true.
         QTest::keyClick(window(), Qt::Key_Right);
-        QCOMPARE(caption->event(), last);
+        QCOMPARE(caption->eventText(), last);
         const observe::TimeNs from = player->atNs();
         QVERIFY(from < there && player->mode() == Player::Paused);
         const auto rests = [&] {
@@ -59,10 +59,10 @@ private slots:
             return player->atNs() == there && player->mode() == Player::Paused;
         };
         QTRY_VERIFY_WITH_TIMEOUT(rests(), kWithinMs);
-        QCOMPARE(caption->event(), last);
+        QCOMPARE(caption->eventText(), last);
         QTest::keyClick(window(), Qt::Key_S);
         QVERIFY(caption->slowly());
-        QCOMPARE(caption->event(), last);
+        QCOMPARE(caption->eventText(), last);
         QTest::keyClick(window(), Qt::Key_L);
         QVERIFY(!caption->slowly() && player->mode() == Player::Following);
     }
