@@ -196,12 +196,17 @@ void TestPage::theBrowserSaysTheSame() {
     }
     expressions.append(QStringLiteral("document.title"));
     expressions.append(QStringLiteral("document.querySelectorAll('img').length"));
+    // A hundred faults, each with its end: none is left out.
+    expressions.append(
+        QStringLiteral("sentencesOf({captions: [], marks: []}, Array.from({length: 200}, "
+                       "(_, i) => ({at: i * 1e9, severity: 2 - i % 2, text: ''}))).length"));
     const QJsonObject said = browse(path("demo.html"), expressions);
     const QJsonArray results = said[QStringLiteral("results")].toArray();
     QCOMPARE(results.size(), expressions.size());
     QCOMPARE(said[QStringLiteral("requests")].toArray().size(), 0);
     QCOMPARE(said[QStringLiteral("problems")].toArray(), QJsonArray());
     QCOMPARE(results[101].toInt(), 0);
+    QCOMPARE(results[102].toInt(), 200);
 
     std::string bytes;
     auto reader = TraceReader::open(recording());

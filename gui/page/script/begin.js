@@ -101,7 +101,9 @@ function offerLinks(page) {
 function fillPrinted(page) {
   const recording = page.recording
   if (!recording) return
-  part("printed", HTMLElement).replaceChildren(...page.timeline.sentences.map((sentence, place) => {
+  // Of a long session without a lesson, evenly chosen ones.
+  const all = page.timeline.sentences, each = page.session.captions.length > 0 ? 1 : Math.ceil(all.length / SENTENCES_MOST)
+  part("printed", HTMLElement).replaceChildren(...all.filter((_, place) => place % each === 0).map((sentence, place) => {
     const at = Math.min(sentence.at, page.session.lasts), figure = made("figure"), caption = made("figcaption"), picture = made("img")
     const canvas = document.createElement("canvas")
     recording.draw(canvas, at, { width: 900, height: 520, sharpness: 2, speed: 1, dark: false, still: true, values: page.session.values })

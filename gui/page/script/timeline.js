@@ -14,11 +14,11 @@ function sentencesOf(session, happened) {
   /** @type {Caption[]} */
   const told = [...session.captions, ...session.marks.map(mark => ({ at: mark.at, text: { en: mark.text, zh: mark.text } }))]
   if (told.length === 0) {
-    let severe = happened
-    for (let least = 0; severe.length > SENTENCES_MOST && least <= 2; ++least) severe = happened.filter(line => line.severity >= least)
-    let last = -APART_NS, count = 0
+    // A long session goes without its writes. The end of a fault always stays: else the fault's sentence would outlast it.
+    const severe = happened.length > SENTENCES_MOST ? happened.filter(line => line.severity > 0) : happened
+    let last = -APART_NS
     for (const line of severe) {
-      if (line.at < 0 || (line.at - last < APART_NS && line.severity === 0) || ++count > SENTENCES_MOST) continue
+      if (line.at < 0 || (line.at - last < APART_NS && line.severity === 0)) continue
       last = line.at
       told.push({ at: line.at, text: { en: line.text, zh: line.text } })
     }
