@@ -41,6 +41,7 @@ base::Result<std::int64_t> Store::renewLease(std::int64_t id, base::Nanoseconds 
 std::vector<LeaseCheckpointOp::Item> Store::dueLeaseCheckpoints(base::Nanoseconds now, std::size_t limit) {
     return m_impl->lessor.dueCheckpoints(now, limit);
 }
+bool Store::isLeaseCheckpointDue(base::Nanoseconds now) const { return m_impl->lessor.isCheckpointDue(now); }
 std::vector<LeaseCheckpointOp::Item> Store::checkpointsToTakeBack(std::size_t limit) const {
     return m_impl->lessor.checkpointsToTakeBack(limit);
 }

@@ -62,6 +62,7 @@ public:
     base::Result<std::int64_t> renewLease(std::int64_t id, base::Nanoseconds now);
     // Remaining TTLs that the leader should now propose as checkpoints: every 300 s, of leases with more time left.
     std::vector<LeaseCheckpointOp::Item> dueLeaseCheckpoints(base::Nanoseconds now, std::size_t limit);
+    bool isLeaseCheckpointDue(base::Nanoseconds now) const;
     // For each lease that has a checkpoint the one (of 0) that removes it.
     std::vector<LeaseCheckpointOp::Item> checkpointsToTakeBack(std::size_t limit) const;
 

@@ -53,9 +53,20 @@ private slots:
             const auto differs = laboratory::firstDifference(without.steps, with.steps);
             QVERIFY2(differs.has_value(), "the rule changes something");
             const auto& [step, why] = m_differences.at(one.name);
-            QCOMPARE(differs->step + 1, step);
+            QVERIFY2(differs->step + 1 == step, ("step " + std::to_string(differs->step + 1) +
+                                                 ", without the rule:" + actsOf(without.steps[differs->step]) +
+                                                 "\nwith it:" + actsOf(with.steps[differs->step]))
+                                                    .c_str());
             QCOMPARE(QString::fromStdString(differs->why.english()).left(why.size()), why);
         }
+    }
+
+    // Each step lasts longer than a leader's round over its leases.
+    void nobodySendsWhatNoStepAskedFor() {
+        const auto slow = laboratory::playOnce(*schedule::scheduleCalled("leads-on"), {.messageMs = 600});
+        QVERIFY(slow.ok());
+        for (const auto& step : slow->steps)
+            QVERIFY2(actsOf(step).find("heartbeat") == std::string::npos, actsOf(step).c_str());
     }
 
     void oneIsRecordedWhileItIsTyped() {
@@ -82,6 +93,11 @@ private slots:
     }
 
 private:
+    static std::string actsOf(const laboratory::StepReport& step) {
+        std::string out;
+        for (const std::string& act : step.acts) out += "\n  " + act;
+        return out;
+    }
     static QByteArray ctl(const QStringList& arguments, const QByteArray& typed = {}) {
         QProcess process;
         process.setProcessChannelMode(QProcess::MergedChannels);

@@ -142,6 +142,7 @@ private slots:
         (void)f.get<LeaseGrantResult>(LeaseGrantOp{1, 1000});
         (void)f.get<LeaseGrantResult>(LeaseGrantOp{2, 200});
         f.store->promoteLeases(0, 0);
+        QVERIFY(!f.store->isLeaseCheckpointDue(299 * kSecond) && f.store->isLeaseCheckpointDue(300 * kSecond));
         QVERIFY(f.store->dueLeaseCheckpoints(299 * kSecond, 10).empty());
         const auto due = f.store->dueLeaseCheckpoints(300 * kSecond + 500 * kMillisecond, 10);
         QCOMPARE(due.size(), 1U);

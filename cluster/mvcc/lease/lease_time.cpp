@@ -129,7 +129,7 @@ base::Result<std::int64_t> Lessor::renew(std::int64_t id, base::Nanoseconds now)
 std::vector<LeaseCheckpointOp::Item> Lessor::dueCheckpoints(base::Nanoseconds now, std::size_t limit) {
     advance(now);
     std::vector<LeaseCheckpointOp::Item> items;
-    while (items.size() < limit && !m_checkpoints.empty() && m_checkpoints.begin()->first <= now) {
+    while (items.size() < limit && isCheckpointDue(now)) {
         const std::int64_t id = m_checkpoints.begin()->second;
         Lease& lease = m_leases.at(id);
         // The next checkpoint is planned from now. Applying the entry plans it again, from that time.

@@ -43,6 +43,9 @@ public:
     std::vector<std::int64_t> expired(base::Nanoseconds now, std::size_t limit);
     base::Result<std::int64_t> renew(std::int64_t id, base::Nanoseconds now);
     std::vector<LeaseCheckpointOp::Item> dueCheckpoints(base::Nanoseconds now, std::size_t limit);
+    bool isCheckpointDue(base::Nanoseconds now) const {
+        return !m_checkpoints.empty() && m_checkpoints.begin()->first <= now;
+    }
     std::vector<LeaseCheckpointOp::Item> checkpointsToTakeBack(std::size_t limit) const;
     // The time of leases granted since the last call begins now. apply() knows no time, and a lease may end late but
     // never early.

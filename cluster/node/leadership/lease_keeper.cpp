@@ -142,7 +142,9 @@ void LeaseKeeper::step(base::Nanoseconds now) {
 void LeaseKeeper::check() {
     if (m_confirming) return;
     std::vector<std::int64_t> expired = m_store.expiredLeases(m_host.now(), kRevokesPerRoundMax);
-    if (expired.empty() && !m_checkpoints && m_store.checkpointsToTakeBack(1).empty()) return;
+    // A confirmation is a round of heartbeats: none without work.
+    const bool due = m_checkpoints && m_store.isLeaseCheckpointDue(m_host.now());
+    if (expired.empty() && !due && m_store.checkpointsToTakeBack(1).empty()) return;
     m_confirming = true;
     confirmLeadership([this, expired = std::move(expired)](const base::Status& leads) {
         m_confirming = false;
