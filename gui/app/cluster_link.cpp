@@ -42,7 +42,7 @@ public:
         if (!m_asked) {
             const auto there = m_client->range("greeting");
             if (!there.ok()) return true;
-            if (!there->kvs.empty()) return false;
+            if (there->header.revision > 1) return false;  // somebody has written to it
             m_asked = true;
         }
         if (m_client->put(kKeys[m_written].first, kKeys[m_written].second).ok()) ++m_written;
@@ -210,6 +210,8 @@ void ClusterLink::run(OpenRequest request) {
         m_session->startLive(name, cluster);
         emit opened();
     });
+    // Whoever runs it has arranged it so: in an exercise a stopped member may be the task.
+    if (status.running && !status.ownedHere) return;
     if (const auto started = m_cluster->apply(control::StartAll{}); !started.ok()) {
         onGuiThread(m_session, [session = m_session, text = gui::say(started.error())] {
             session->actions()->say(text, {}, true);

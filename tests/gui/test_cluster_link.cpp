@@ -23,6 +23,7 @@ class TestClusterLink : public QObject {
 
 private slots:
     void membersComeAndGo();
+    void aClusterThatRunsIsLeftAsItIs();
 };
 
 void TestClusterLink::membersComeAndGo() {
@@ -87,6 +88,24 @@ void TestClusterLink::membersComeAndGo() {
                                  session.view().node(session.roster()->idOf(QStringLiteral("n2")))->known,
                              kWithinMs);
     link.close();
+}
+
+void TestClusterLink::aClusterThatRunsIsLeftAsItIs() {
+    const QTemporaryDir directory;
+    qputenv("XDG_DATA_HOME", directory.path().toUtf8());
+    qputenv("XDG_RUNTIME_DIR", directory.path().toUtf8());
+    QVERIFY(control::createCluster({.name = "theirs", .nodes = 2}).ok());
+    const auto owner = control::openCluster("theirs", {});
+    QVERIFY(owner.ok() && (*owner)->apply(control::StartNode{"n1"}).ok());
+
+    Session session([] { return base::SystemClock().monotonicNow(); });
+    gui::ClusterLink link(&session);
+    gui::OpenRequest request;
+    request.name = "theirs";
+    link.open(request);
+    QTRY_COMPARE_WITH_TIMEOUT(session.phase(), Session::Live, kWithinMs);
+    link.close();
+    QVERIFY((*owner)->status().nodes.at(1).process == observe::ProcessState::stopped);
 }
 
 RAFTARIUM_TEST_CLASS(TestClusterLink)
