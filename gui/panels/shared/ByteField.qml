@@ -34,7 +34,12 @@ Field {
 
     rightPadding: sign.width + Theme.gapSmall
     onTextEdited: written = true
-    Keys.onTabPressed: (after ?? sign.nextItemInFocusChain()).forceActiveFocus(Qt.TabFocusReason)
+    Keys.onTabPressed: {
+        if (root.after)
+            root.after.forceActiveFocus(Qt.TabFocusReason)
+        else
+            sign.nextItemInFocusChain(true).forceActiveFocus(Qt.TabFocusReason)
+    }
 
     FormSign {
         id: sign
