@@ -14,6 +14,7 @@
 #include <QTimer>
 
 using namespace raftarium;
+using gui::kWithinMs;
 using gui::Session;
 
 namespace {}
