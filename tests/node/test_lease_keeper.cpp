@@ -257,6 +257,11 @@ private slots:
         QCOMPARE(op.items.size(), 1U);
         QCOMPARE(op.items[0].id, std::int64_t{7});
         QVERIFY(op.items[0].remainingTtlSeconds > 690 && op.items[0].remainingTtlSeconds <= 701);
+        // Until the next one is due, the others hear nothing of it.
+        f.applyProposal();
+        f.host.advance(kRound);
+        f.step();
+        QVERIFY(f.host.reads.empty());
     }
     void nothingIsLoggedBesideMembersOfEtcd() {
         for (const OtherMembers others : {OtherMembers::mixed, OtherMembers::notKnown}) {
@@ -265,7 +270,8 @@ private slots:
             f.grant(7, 1000);
             f.lead();
             f.host.advance(301 * base::kSecond);
-            f.round();
+            f.step();
+            QVERIFY(f.host.reads.empty());
             QVERIFY(f.host.proposals.empty());
         }
     }

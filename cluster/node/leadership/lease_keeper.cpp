@@ -119,11 +119,15 @@ void LeaseKeeper::takeCheckpointsBack() {
     if (!items.empty()) proposeCheckpoint(items, [](const base::Result<Applied>&) {});
 }
 
+bool LeaseKeeper::hasCheckpointWork() const {
+    if (others() == OtherMembers::mixed) return !m_store.checkpointsToTakeBack(1).empty();
+    return m_checkpoints && others() == OtherMembers::ours && m_store.isLeaseCheckpointDue(m_host.now());
+}
+
 // If an entry gets lost, its leases are due again one interval later.
 void LeaseKeeper::checkpoint() {
-    const OtherMembers others = m_others ? m_others() : OtherMembers::ours;
-    if (others == OtherMembers::mixed) return takeCheckpointsBack();
-    if (!m_checkpoints || others == OtherMembers::notKnown) return;
+    if (!hasCheckpointWork()) return;
+    if (others() == OtherMembers::mixed) return takeCheckpointsBack();
     for (int i = 0; i < kCheckpointEntriesPerRound; ++i) {
         const auto items = m_store.dueLeaseCheckpoints(m_host.now(), kCheckpointsPerEntry);
         if (!items.empty()) proposeCheckpoint(items, [](const base::Result<Applied>&) {});
@@ -143,8 +147,7 @@ void LeaseKeeper::check() {
     if (m_confirming) return;
     std::vector<std::int64_t> expired = m_store.expiredLeases(m_host.now(), kRevokesPerRoundMax);
     // A confirmation is a round of heartbeats: none without work.
-    const bool due = m_checkpoints && m_store.isLeaseCheckpointDue(m_host.now());
-    if (expired.empty() && !due && m_store.checkpointsToTakeBack(1).empty()) return;
+    if (expired.empty() && !hasCheckpointWork()) return;
     m_confirming = true;
     confirmLeadership([this, expired = std::move(expired)](const base::Status& leads) {
         m_confirming = false;

@@ -57,6 +57,8 @@ private:
     void answerEnded();
     void check();
     void revoke(const std::vector<std::int64_t>& expired);
+    OtherMembers others() const { return m_others ? m_others() : OtherMembers::ours; }
+    bool hasCheckpointWork() const;
     void checkpoint();
     void takeCheckpointsBack();
     void proposeCheckpoint(const std::vector<mvcc::LeaseCheckpointOp::Item>& items, ProposalDone done);
