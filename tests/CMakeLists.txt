@@ -16,7 +16,7 @@ add_library(raftarium_test_flags INTERFACE)
 target_compile_options(raftarium_test_flags INTERFACE $<$<CONFIG:Release>:-O0> $<$<CONFIG:Release>:-g0>)
 target_include_directories(raftarium_test_flags INTERFACE ${PROJECT_SOURCE_DIR})
 
-add_library(raftarium_test_runner STATIC runner/test_class.cpp)
+add_library(raftarium_test_runner STATIC runner/claims.cpp runner/test_class.cpp)
 target_link_libraries(raftarium_test_runner PUBLIC Qt6::Test PRIVATE raftarium_test_flags raftarium_warnings)
 target_precompile_headers(raftarium_test_runner PRIVATE ${TEST_HEADERS})
 

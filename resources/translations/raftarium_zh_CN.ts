@@ -1557,6 +1557,10 @@
         <source>{0} is still running: stop it first</source>
         <translation>{0} 还在运行：请先停止它</translation>
     </message>
+    <message>
+        <source>RAFTARIUM_PORTS={0}: give the first and the last port, from 1024 on, as in 21000-21199</source>
+        <translation>RAFTARIUM_PORTS={0}：请给出第一个和最后一个端口（不小于 1024），例如 21000-21199</translation>
+    </message>
 </context>
 <context>
     <name>ControlGroup</name>

@@ -5,16 +5,34 @@
 
 #include "cluster/base/check.h"
 #include "cluster/control/spec/ports.h"
+#include "tests/runner/claims.h"
 
+#include <deque>
+#include <mutex>
 #include <random>
 
 namespace raftarium::test {
 
+// tests/e2e/frames/server.py draws and claims in the same way.
 std::vector<int> freePorts(int count) {
-    std::random_device random;  // tests run beside each other: each looks somewhere else
-    const auto ports = control::choosePorts(static_cast<std::size_t>(count), {}, random());
-    RAFTARIUM_CHECK_MSG(ports.ok(), ports.error().text);
-    return {ports->begin(), ports->end()};
+    constexpr int kFirst = 12000;
+    constexpr int kSpan = 8000;
+    constexpr std::size_t kClaimsMax = 200;  // each takes a descriptor
+    static std::mutex drawing;
+    static std::deque<control::Fd> claims;
+    static int next = static_cast<int>(std::random_device()() % kSpan);
+    const std::lock_guard lock(drawing);
+    std::vector<int> ports;
+    for (int tried = 0; std::ssize(ports) < count; ++tried) {
+        RAFTARIUM_CHECK_MSG(tried < kSpan, "no port is free for a test");
+        const int port = kFirst + next++ % kSpan;
+        control::Fd held(claim("port-" + std::to_string(port)));
+        if (!held || !control::portIsFree(static_cast<std::uint16_t>(port))) continue;
+        ports.push_back(port);
+        claims.push_back(std::move(held));
+        if (claims.size() > kClaimsMax) claims.pop_front();
+    }
+    return ports;
 }
 
 }  // namespace raftarium::test

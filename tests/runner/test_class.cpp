@@ -3,6 +3,8 @@
 
 #include "tests/runner/test_class.h"
 
+#include "tests/runner/claims.h"
+
 #include <QTest>
 
 #include <algorithm>
@@ -30,6 +32,7 @@ void printClasses(std::FILE* to) {
 bool registerTestClass(const char* name, MakeTest make) { return testClasses().emplace(name, std::move(make)).second; }
 
 int runTestClasses(int argc, char** argv) {
+    claimPortsForClusters();
     std::vector<char*> arguments(argv, argv + argc);
     const std::string chosen = argc > 1 && argv[1][0] != '-' ? argv[1] : "";
     if (chosen.empty()) {

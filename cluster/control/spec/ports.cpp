@@ -3,11 +3,13 @@
 
 #include "cluster/control/spec/ports.h"
 
+#include "cluster/base/numbers.h"
 #include "cluster/base/rng.h"
 #include "cluster/control/fd.h"
 
 #include <algorithm>
 #include <arpa/inet.h>
+#include <cstdlib>
 #include <fstream>
 #include <netinet/in.h>
 #include <string>
@@ -26,6 +28,28 @@ std::uint16_t highestUsable() {
     return static_cast<std::uint16_t>(std::clamp<unsigned>(first, kLowest + 1000U, kHighest));
 }
 
+struct PortRange {
+    std::uint16_t first = 0;
+    std::uint16_t last = 0;
+};
+
+base::Result<PortRange> usablePorts() {
+    const char* set = std::getenv("RAFTARIUM_PORTS");
+    std::string text = set != nullptr ? set : "";
+    std::erase_if(text, [](char c) { return c == ' ' || c == '\t' || c == '\r'; });
+    if (text.empty()) return PortRange{kLowest, static_cast<std::uint16_t>(highestUsable() - 1)};
+    if (const std::size_t dash = text.find('-'); dash != std::string::npos) {
+        const auto first = base::parseNumber<std::uint16_t>(text.substr(0, dash));
+        const auto last = base::parseNumber<std::uint16_t>(text.substr(dash + 1));
+        if (first && last && *first >= 1024 && *first <= *last) return PortRange{*first, *last};
+    }
+    return base::sayError(
+        base::Errc::invalidArgument,
+        {RAFTARIUM_TEXT("Control",
+                        "RAFTARIUM_PORTS={0}: give the first and the last port, from 1024 on, as in 21000-21199"),
+         {text}});
+}
+
 }  // namespace
 
 bool portIsFree(std::uint16_t port) {
@@ -38,20 +62,21 @@ bool portIsFree(std::uint16_t port) {
     address.sin_family = AF_INET;
     address.sin_port = htons(port);
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    return ::bind(socket.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
-           ::listen(socket.get(), 1) == 0;
+    // It does not listen: that would keep a starting node from its port, also through a child that is forked meanwhile.
+    return ::bind(socket.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
 }
 
 base::Result<std::vector<std::uint16_t>> choosePorts(std::size_t count, const std::set<std::uint16_t>& taken,
                                                      std::uint64_t seed) {
-    const std::uint16_t highest = highestUsable();
-    const auto span = static_cast<std::uint64_t>(highest - kLowest);
+    const auto range = usablePorts();
+    if (!range) return range.error();
+    const std::uint64_t span = std::uint64_t{range->last} - range->first + 1;
     base::Rng rng(seed);
     const std::uint64_t start = rng.below(span);
     std::vector<std::uint16_t> ports;
-    for (std::uint64_t step = 0; step < span && ports.size() < count; ++step) {
-        const auto port = static_cast<std::uint16_t>(kLowest + (start + step) % span);
-        if (port == kLowest) ports.clear();  // wrapped around
+    for (std::uint64_t step = 0; step < span + count && ports.size() < count; ++step) {
+        const auto port = static_cast<std::uint16_t>(range->first + (start + step) % span);
+        if (port == range->first) ports.clear();  // wrapped around
         if (taken.count(port) == 0 && portIsFree(port)) {
             ports.push_back(port);
         } else {
@@ -64,7 +89,7 @@ base::Result<std::vector<std::uint16_t>> choosePorts(std::size_t count, const st
         {RAFTARIUM_TEXT(
              "Control",
              "no {0} consecutive free ports between {1} and {2} on 127.0.0.1: stop programs that listen there"),
-         {count, kLowest, highest}});
+         {count, range->first, range->last}});
 }
 
 }  // namespace raftarium::control

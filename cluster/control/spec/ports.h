@@ -18,7 +18,7 @@ bool portIsFree(std::uint16_t port);
 
 // Consecutive ports below the range the kernel draws outgoing ports from (so that a stopped node's port is not taken by
 // somebody's connection), free now and not in `taken` (ports of clusters that are not running). `seed` spreads the
-// choices of users who create at the same moment.
+// choices of users who create at the same moment. RAFTARIUM_PORTS=FIRST-LAST names another range.
 base::Result<std::vector<std::uint16_t>> choosePorts(std::size_t count, const std::set<std::uint16_t>& taken,
                                                      std::uint64_t seed);
 

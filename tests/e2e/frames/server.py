@@ -14,19 +14,25 @@ import time
 from etcd_messages import PUT, framed, put
 from wire import Address, Connection, WITHIN_S
 
-_port = random.Random(os.getpid()).randrange(12000, 30000)
+_port = random.Random(os.getpid()).randrange(12000, 20000)
+_claims: list[socket.socket] = []
 _drawing = threading.Lock()  # some start several servers at once
 
 
 def free_port():
-    """Below the range from which the kernel draws the ports of outgoing connections."""
+    """Below the range from which the kernel draws the ports of outgoing connections; claimed as in tests/ports/free_ports.cpp."""
     global _port
     with _drawing:
         while True:
-            _port = _port + 1 if _port < 30000 else 12000
-            with socket.socket() as probe:
+            _port = _port + 1 if _port < 19999 else 12000
+            with socket.socket(socket.AF_UNIX) as claim, socket.socket() as probe:
                 try:
+                    claim.bind(f"\0raftarium-test-port-{_port}")
+                    probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
                     probe.bind(("127.0.0.1", _port))
+                    _claims.append(claim.dup())
+                    if len(_claims) > 200:
+                        _claims.pop(0).close()
                     return _port
                 except OSError:
                     continue

@@ -4,6 +4,7 @@
 // Runs the tst_*.qml of this folder, without a display and with the plain renderer.
 #include "gui/app/window.h"
 #include "tests/gui/quick/bench.h"
+#include "tests/runner/claims.h"
 
 #include <QGuiApplication>
 #include <QQmlContext>
@@ -31,6 +32,7 @@ int main(int argc, char** argv) {
     qunsetenv("DISPLAY");
     qunsetenv("WAYLAND_DISPLAY");
     qputenv("QT_QPA_PLATFORM", "offscreen");
+    raftarium::test::claimPortsForClusters();
     QTEST_SET_MAIN_SOURCE_PATH
     Setup setup;
     return quick_test_main_with_setup(argc, argv, "quick", QUICK_TEST_SOURCE_DIR, &setup);
