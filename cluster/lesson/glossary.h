@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/lesson/lesson.h"
+#include "cluster/yaml/embedded_file.h"
 
 #include <string>
 #include <string_view>
@@ -23,7 +24,8 @@ struct Term {
     friend bool operator==(const Term&, const Term&) = default;
 };
 
-const char* glossaryText();
+const std::vector<yaml::EmbeddedFile>& glossaryFiles();  // made while building: terms.yaml
+inline const char* glossaryText() { return glossaryFiles().front().text; }
 
 // Errc::invalidArgument with all that is wrong, one line each: "FILE:12: ...". A term without one of the languages is
 // wrong, and so is a related term that there is not.

@@ -15,7 +15,7 @@ namespace {
 
 base::Result<std::vector<Lesson>> readAll() {
     std::vector<Lesson> out;
-    for (const LessonText& one : lessonTexts()) {
+    for (const yaml::EmbeddedFile& one : lessonFiles()) {
         auto lesson = parseLesson(one.text, std::string(one.name) + ".yaml", one.name);
         if (!lesson) return lesson.error();
         out.push_back(std::move(*lesson));

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/base/result.h"
+#include "cluster/yaml/embedded_file.h"
 
 #include <string>
 #include <vector>
@@ -13,11 +14,7 @@ namespace raftarium::lesson {
 
 struct Lesson;
 
-struct LessonText {
-    const char* name;
-    const char* text;
-};
-const std::vector<LessonText>& lessonTexts();
+const std::vector<yaml::EmbeddedFile>& lessonFiles();  // made while building
 
 // In the order of the course. The first error of a file ends it: they are checked by the tests.
 base::Result<std::vector<Lesson>> allLessons();

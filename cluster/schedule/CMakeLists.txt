@@ -1,2 +1,2 @@
 raftarium_layer(schedule PRECOMPILED messages DEPS raftarium_observe raftarium_base PRIVATE_DEPS raftarium_yaml absl::strings)
-raftarium_embed_files(schedule schedules)
+raftarium_embed_files(schedule schedules embeddedFiles)

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-# Writes all YAML files of a folder into one C++ source. Usage: cmake -DFOLDER=dir -DLAYER=name -DOUTPUT=file.cpp -P embed_files.cmake
+# Writes all YAML files of a folder into one C++ source. Usage: cmake -DFOLDER=dir -DLAYER=name -DFUNCTION=name -DOUTPUT=file.cpp -P embed_files.cmake
 cmake_minimum_required(VERSION 3.25)
 file(GLOB files ${FOLDER}/*.yaml)
 list(SORT files)
 set(out "#include \"cluster/yaml/embedded_file.h\"\n\n#include <vector>\n\nnamespace raftarium::${LAYER} {\n\n")
-string(APPEND out "const std::vector<yaml::EmbeddedFile>& embeddedFiles() {\n    static const std::vector<yaml::EmbeddedFile> files{\n")
+string(APPEND out "const std::vector<yaml::EmbeddedFile>& ${FUNCTION}() {\n    static const std::vector<yaml::EmbeddedFile> files{\n")
 foreach(path IN LISTS files)
   get_filename_component(name ${path} NAME_WE)
   file(READ ${path} text)
