@@ -14,11 +14,10 @@ Rectangle {
     readonly property bool held: card.held ?? false
     readonly property bool flat: card.flat ?? false
     property bool canAct: true
-    property bool heldShown: true
     property bool inside: false
     signal resolved(string how)
 
-    visible: card.heading !== undefined && (heldShown || !held)
+    visible: card.heading !== undefined
     onCardChanged: if (!held) inside = false
     height: column.height + 1.5 * Theme.gapLarge
     color: Theme.color.panel

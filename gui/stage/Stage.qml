@@ -104,8 +104,7 @@ Rectangle {
             onWallClicked: (x, y) => root.openBeside(wallMenu, x, y, Theme.gapLarge)
         }
         MessageCard {
-            card: root.sheet || root.looks.includes("scripted") ? ({}) : stage.card
-            heldShown: !root.looks.includes("arranged")
+            card: stage.card
             canAct: root.session.controllable && !root.bare
             x: card.x ?? 0
             y: card.y ?? 0

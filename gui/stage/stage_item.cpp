@@ -239,9 +239,7 @@ void StageItem::draw(ShapeList& shapes) {
     if (!m_frame.state || !m_frame.layout || m_shown.places.size() != m_frame.ids.size()) return;
     drawLinks(shapes, m_frame);
     drawWalls(shapes, m_frame);
-    if (const QVariantMap& card = m_card.shown(); !m_frame.looks.sheet && !m_frame.looks.scripted &&
-                                                  !m_frame.looks.arranged &&
-                                                  card.value(QStringLiteral("held")).toBool()) {
+    if (const QVariantMap& card = m_card.shown(); card.value(QStringLiteral("held")).toBool()) {
         const QPointF from = card.value(QStringLiteral("anchor")).toPointF();
         const QRectF place = m_card.place();
         // It ends under the card, which may be less high than its place.
