@@ -123,7 +123,8 @@ base::Status LmdbEnvironment::openOwn(const LmdbOptions& options) {
     int result = 0;
     for (;; mapBytes = std::max(mapBytes / 2, least)) {
         result = openFile(mapBytes, options.fsync ? 0U : MDB_NOSYNC);
-        if (result != ENOMEM || mapBytes <= least) break;
+        // mmap(2) may call a length that is too large invalid, as it does under Valgrind.
+        if ((result != ENOMEM && result != EINVAL) || mapBytes <= least) break;
         mdb_env_close(std::exchange(m_environment, nullptr));
     }
     if (result == 0) return checkLength();
