@@ -80,6 +80,12 @@ public:
         return call(&controlpb::Control::Stub::Campaign, request);
     }
 
+    base::Result<ControlState> setVoters(const std::vector<std::uint64_t>& voters) override {
+        controlpb::SetVotersRequest request;
+        for (const std::uint64_t id : voters) request.add_voters(id);
+        return call(&controlpb::Control::Stub::SetVoters, request);
+    }
+
     base::Result<ControlState> transferLeadership(std::uint64_t target) override {
         controlpb::TransferRequest request;
         request.set_target(target);

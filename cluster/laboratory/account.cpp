@@ -3,6 +3,7 @@
 
 #include "cluster/laboratory/account.h"
 
+#include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"
 
 #include <algorithm>
@@ -107,6 +108,21 @@ Said tell(const observe::CommitAdvanced& now, const std::string& self, const Clu
     return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} commits entry {1}"), {self, now.index}}}};
 }
 
+Said tell(const observe::ConfigurationChanged& change, const std::string& self, const ClusterState& before,
+          const Event& event) {
+    const observe::NodeState* const node = before.node(event.node);
+    const observe::Configuration& now = change.configuration;
+    if (node == nullptr || node->configuration.members.size() != now.members.size()) return std::nullopt;  // it starts
+    if (now.voters == node->configuration.voters && now.votersOutgoing == node->configuration.votersOutgoing)
+        return std::nullopt;
+    const std::string voters = observe::namesOf(before, now.voters);
+    if (now.votersOutgoing.empty())
+        return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} now counts only {1}"), {self, voters}}}};
+    return {{kCommit,
+             {RAFTARIUM_TEXT("Schedule", "{0} has two sets of voters: old {1}, new {2}"),
+              {self, observe::namesOf(before, now.votersOutgoing), voters}}}};
+}
+
 Said tell(const observe::ProcessChanged& change, const std::string& self, const ClusterState&, const Event&) {
     if (change.state == observe::ProcessState::running)
         return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} has what is on its disk"), {self}}}};
@@ -174,7 +190,6 @@ std::vector<std::string> Account::members() const {
 std::vector<std::string> Account::acts() const {
     std::vector<std::string> out;
     for (const Act& act : m_acts) out.push_back(act.text.english());
-    std::sort(out.begin(), out.end());
     return out;
 }
 

@@ -25,7 +25,7 @@ public:
     // What matters most of it; "Nothing changes" if nothing happened.
     base::Text said() const;
     std::vector<std::string> members() const;  // that did something, in this order
-    std::vector<std::string> acts() const;     // all of it, the same for the same, whoever was first
+    std::vector<std::string> acts() const;     // all of it, in English
 
 private:
     struct Act {

@@ -101,4 +101,12 @@ base::Status Crew::quiet(const std::string& name) {
     return set ? base::Status() : base::Status(set.error());
 }
 
+base::Status Crew::setVoters(const std::string& leader, const std::vector<std::string>& voters) {
+    std::vector<std::uint64_t> ids;
+    for (const std::string& name : voters)
+        if (const control::NodeSpec* const spec = specOf(name)) ids.push_back(spec->id);
+    const auto asked = control(leader).setVoters(ids);
+    return asked ? base::Status() : base::Status(asked.error());
+}
+
 }  // namespace raftarium::laboratory

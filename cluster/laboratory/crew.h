@@ -39,6 +39,8 @@ public:
     base::Status awaitRest();
     // No heartbeat and no timer for hours.
     base::Status quiet(const std::string& name);
+    // The leader proposes that these vote, and all others learn.
+    base::Status setVoters(const std::string& leader, const std::vector<std::string>& voters);
 
 private:
     bool rests(const std::string& name);

@@ -35,6 +35,14 @@ bool hasStarted(const observe::ClusterState& state, std::size_t members, bool se
            });
 }
 
+// All members know of so many voters, and of no change that is under way.
+bool allCount(const observe::ClusterState& state, std::size_t voters) {
+    return std::all_of(state.nodes.begin(), state.nodes.end(), [voters](const auto& node) {
+        const observe::Configuration& known = node.second.configuration;
+        return known.voters.size() == voters && known.votersOutgoing.empty();
+    });
+}
+
 }  // namespace
 
 base::Status Opening::apply(const control::Action& action) {
@@ -83,11 +91,17 @@ base::Status Opening::elect(const Follow& follow) {
     if (auto asked = m_crew.control(m_schedule.leader).runOutTimer(); !asked) return asked.error();
     // A leader turns to the version when it has applied its empty entry.
     const bool setsVersion = m_options.withRule || m_schedule.without != schedule::MissingRule::firstEntry;
-    base::Status started = m_subscriber.await("the leader " + m_schedule.leader, [&](const Subscriber::Events&) {
-        takeEvents(follow);
-        return hasStarted(m_state, m_crew.nodes().size(), setsVersion);
-    });
-    if (!started) return started;
+    const auto awaitVoters = [&](std::size_t voters) {
+        return m_subscriber.await("the leader " + m_schedule.leader, [&](const Subscriber::Events&) {
+            takeEvents(follow);
+            return hasStarted(m_state, m_crew.nodes().size(), setsVersion) && allCount(m_state, voters);
+        });
+    };
+    if (auto started = awaitVoters(m_crew.nodes().size()); !started) return started;
+    if (!m_schedule.voters.empty()) {
+        if (auto asked = m_crew.setVoters(m_schedule.leader, m_schedule.voters); !asked) return asked;
+        if (auto changed = awaitVoters(m_schedule.voters.size()); !changed) return changed;
+    }
     if (auto held = apply(control::HoldLink{"*", "*", false, true}); !held) return held;
     return apply(control::SetPace{{kSlowHeartbeatMs, kSlowElectionMs, m_options.messageMs}});
 }

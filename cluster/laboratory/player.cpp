@@ -117,7 +117,8 @@ private:
         const observe::NodeState* const node = m_state.node(event.node);
         const bool deposes =
             fired->rule == observe::Rule::higherTermStepsDown && node != nullptr && node->role == observe::Role::leader;
-        if (decision.outcome != observe::RuleOutcome::passed || deposes)
+        const bool leavesOut = fired->rule == observe::Rule::learnerNotCounted;
+        if (decision.outcome != observe::RuleOutcome::passed || deposes || leavesOut)
             m_objection = {m_state.nameOf(event.node), std::move(decision)};
     }
 
@@ -169,6 +170,8 @@ private:
             case Act::writes:
             case Act::reads:
                 return call(step);
+            case Act::voters:
+                return setVoters(step);
         }
         return Text();
     }
@@ -241,6 +244,13 @@ private:
         if (auto healed = m_cluster->apply(control::HealDisk{name}); !healed) return healed.error();
         if (auto cut = forgetUnstored(m_crew.specOf(name)->dataDir); !cut) return cut.error();
         return Text();
+    }
+
+    base::Result<Text> setVoters(const Step& step) {
+        const observe::NodeState* const node = m_state.node(m_crew.specOf(step.node)->id);
+        if (node == nullptr || node->role != observe::Role::leader)
+            return Text{RAFTARIUM_TEXT("Schedule", "{0} does not lead"), {step.node}};
+        return done(m_crew.setVoters(step.node, step.voters));
     }
 
     base::Result<Text> call(const Step& step) {

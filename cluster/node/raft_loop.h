@@ -89,6 +89,8 @@ public:
     virtual void campaign() = 0;
     // The election timer runs out now, also one that is held: a leader checks its quorum then.
     virtual void runOutTimer() = 0;
+    // Proposes that these members vote, and all others learn. Errc::invalidArgument says why it does not.
+    virtual base::Status setVoters(const std::vector<std::uint64_t>& voters) = 0;
     virtual Rest rest() = 0;
 };
 

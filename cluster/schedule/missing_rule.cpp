@@ -58,7 +58,7 @@ const RuleWords kRules[] = {
      Rule::followLeadersCommit, Property::stateMachineSafety},
     {MissingRule::bothMajorities, "both-majorities", RAFTARIUM_TEXT("MissingRule", "A majority of both configurations"),
      RAFTARIUM_TEXT("MissingRule", "While members change, a majority of the new ones decides alone."),
-     Rule::majorityElects, Property::electionSafety},
+     Rule::majorityCommits, Property::leaderCompleteness},
     {MissingRule::previousMustMatch, "previous-must-match",
      RAFTARIUM_TEXT("MissingRule", "The entry before an append must match"),
      RAFTARIUM_TEXT("MissingRule", "A follower takes an append behind any entry at all."), Rule::logMatching,

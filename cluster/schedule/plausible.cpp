@@ -44,6 +44,7 @@ std::vector<std::pair<int, std::string>> implausibleIn(const Schedule& schedule)
             case Act::timer:
             case Act::writes:
             case Act::reads:
+            case Act::voters:
                 needsLife(step.node);
                 break;
         }

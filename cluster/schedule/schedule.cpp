@@ -5,6 +5,8 @@
 
 #include "cluster/observe/feed/message_names.h"
 
+#include <absl/strings/str_join.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -73,6 +75,8 @@ std::string lineOf(const Step& step) {
             return "writes: " + step.key + " = " + step.value + " at " + step.node;
         case Act::reads:
             return "reads: " + step.key + " at " + step.node;
+        case Act::voters:
+            return "voters: " + absl::StrJoin(step.voters, ", ") + " at " + step.node;
     }
     return {};
 }
@@ -103,6 +107,9 @@ base::Text textOf(const Step& step) {
             return {RAFTARIUM_TEXT("Schedule", "A client writes {1} = {2} at {0}"), {step.node, step.key, step.value}};
         case Act::reads:
             return {RAFTARIUM_TEXT("Schedule", "A client reads {1} at {0}"), {step.node, step.key}};
+        case Act::voters:
+            return {RAFTARIUM_TEXT("Schedule", "{0} is asked to let only {1} vote"),
+                    {step.node, absl::StrJoin(step.voters, ", ")}};
     }
     return {};
 }

@@ -36,6 +36,7 @@ enum class Act : std::uint8_t {
     forgets,  // it dies by a power cut: its disk has only what it had stored for certain
     writes,   // a client writes a key at this member
     reads,    // a client reads a key at this member (linearizable)
+    voters,   // this member, a leader, is asked to make some members the voters, and all others learners
 };
 
 // One of the messages that wait.
@@ -48,15 +49,16 @@ struct MessageChoice {
 
 struct Step {
     Act act = Act::timer;
-    std::string node;        // not of arrives and lost
-    MessageChoice message;   // of arrives and lost
-    std::string key, value;  // of writes; reads has the key
-    std::size_t bytes = 0;   // of writes: the value is filled up to so many
-    Words say;               // what people read at it; may be empty
+    std::string node;                 // not of arrives and lost
+    MessageChoice message;            // of arrives and lost
+    std::string key, value;           // of writes; reads has the key
+    std::size_t bytes = 0;            // of writes: the value is filled up to so many
+    std::vector<std::string> voters;  // of voters
+    Words say;                        // what people read at it; may be empty
     int fileLine = 0;
     friend bool operator==(const Step& a, const Step& b) {
         return a.act == b.act && a.node == b.node && a.message == b.message && a.key == b.key && a.value == b.value &&
-               a.bytes == b.bytes && a.say == b.say;
+               a.bytes == b.bytes && a.voters == b.voters && a.say == b.say;
     }
 };
 
@@ -71,6 +73,7 @@ struct Schedule {
     int members = 3;  // n1, n2 ...
     // Who leads when it begins: then all have the same log, and know that it is committed. Empty: nobody has led yet.
     std::string leader;
+    std::vector<std::string> voters;  // when it begins, the leader among them; the others learn. Empty: all
     bool preVote = false, checkQuorum = false;
     std::vector<Step> steps;
 };

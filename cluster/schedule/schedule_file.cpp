@@ -8,6 +8,7 @@
 
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_replace.h>
+#include <absl/strings/str_split.h>
 
 #include <algorithm>
 #include <utility>
@@ -21,13 +22,14 @@ constexpr std::size_t kValueBytesMax = 1'400'000;  // what a member takes as one
 constexpr std::size_t kNameMax = 60;
 
 constexpr std::pair<Act, const char*> kActs[] = {
-    {Act::timer, "timer"},     {Act::arrives, "arrives"}, {Act::lost, "lost"},
-    {Act::dies, "dies"},       {Act::starts, "starts"},   {Act::hangs, "hangs"},
-    {Act::forgets, "forgets"}, {Act::writes, "writes"},   {Act::reads, "reads"}};
+    {Act::timer, "timer"},   {Act::arrives, "arrives"}, {Act::lost, "lost"},       {Act::dies, "dies"},
+    {Act::starts, "starts"}, {Act::hangs, "hangs"},     {Act::forgets, "forgets"}, {Act::writes, "writes"},
+    {Act::reads, "reads"},   {Act::voters, "voters"}};
 
 constexpr const char* kStepHelp =
     "a step is one of: \"timer: n1\", \"arrives: vote request from n1 to n2\", \"lost: append from n1 to n2\", \"dies: "
-    "n1\", \"starts: n1\", \"hangs: n1\", \"forgets: n1\", \"writes: x = 1 at n1\", \"reads: x at n1\"";
+    "n1\", \"starts: n1\", \"hangs: n1\", \"forgets: n1\", \"writes: x = 1 at n1\", \"reads: x at n1\", \"voters: n1, "
+    "n2 at n1\"";
 
 std::string kinds() {
     std::string out;
@@ -42,8 +44,8 @@ public:
 
     void read(const YAML::Node& root, Schedule& out) {
         if (!m_yaml.isMap(root, "a schedule",
-                          {"title", "about", "with", "costs", "without", "breaks", "members", "leader", "pre-vote",
-                           "check-quorum", "steps"}))
+                          {"title", "about", "with", "costs", "without", "breaks", "members", "leader", "voters",
+                           "pre-vote", "check-quorum", "steps"}))
             return;
         out.title = words(root["title"]);
         out.about = words(root["about"]);
@@ -55,6 +57,7 @@ public:
         out.preVote = m_yaml.flag(root, "pre-vote", false);
         out.checkQuorum = m_yaml.flag(root, "check-quorum", false);
         if (const YAML::Node leader = root["leader"]) out.leader = member(leader, m_yaml.text(leader));
+        if (const YAML::Node voters = root["voters"]) readFirstVoters(voters, out);
         for (const YAML::Node& item : m_yaml.list(root, "steps")) out.steps.push_back(step(item));
         if (out.steps.empty()) m_yaml.note(root, "a schedule needs \"steps\"");
         if (out.steps.size() > kStepsMax)
@@ -107,6 +110,38 @@ private:
                                    (m_members == 1 ? std::string("the only one is n1")
                                                    : "they are n1 to n" + std::to_string(m_members)));
         return {};
+    }
+
+    // "n1, n2", also with the commas of Chinese.
+    std::vector<std::string> members(const YAML::Node& where, const std::string& text) {
+        const std::string spaced = absl::StrReplaceAll(text, {{",", " "}, {"，", " "}, {"、", " "}});
+        std::vector<std::string> out = absl::StrSplit(spaced, ' ', absl::SkipEmpty());
+        for (std::string& name : out) name = member(where, name);
+        if (out.empty()) m_yaml.note(where, "name at least one voter");
+        std::sort(out.begin(), out.end());
+        out.erase(std::unique(out.begin(), out.end()), out.end());
+        return out;
+    }
+
+    void readFirstVoters(const YAML::Node& node, Schedule& out) {
+        std::string text;
+        if (node.IsSequence()) {
+            for (const YAML::Node& item : node) text += m_yaml.text(item) + " ";
+        } else {
+            text = m_yaml.text(node);
+        }
+        out.voters = members(node, text);
+        if (std::find(out.voters.begin(), out.voters.end(), out.leader) == out.voters.end())
+            m_yaml.note(node, "\"voters\" needs a \"leader\" who is one of them");
+    }
+
+    // "n1, n2 at n1"
+    void readVoters(const YAML::Node& where, const std::string& text, Step& out) {
+        const std::size_t at = text.rfind(" at ");
+        if (at == std::string::npos)
+            return m_yaml.note(where, "a change says who votes, and which leader is asked: n1, n2 at n1");
+        out.voters = members(where, text.substr(0, at));
+        out.node = member(where, text.substr(at + 4));
     }
 
     // "vote request from n1 to n2"
@@ -164,6 +199,8 @@ private:
         } else if (out.act == Act::writes || out.act == Act::reads) {
             readCall(value, text, out);
             out.bytes = static_cast<std::size_t>(m_yaml.number(node, "bytes", 0, kValueBytesMax, 0));
+        } else if (out.act == Act::voters) {
+            readVoters(value, text, out);
         } else {
             out.node = member(value, text);
         }
@@ -210,6 +247,7 @@ std::string writeSchedule(const Schedule& schedule) {
         out += std::string("breaks: ") + (schedule.breaks ? lightName(*schedule.breaks) : "nothing") + "\n";
     if (schedule.members != 3) out += "members: " + std::to_string(schedule.members) + "\n";
     if (!schedule.leader.empty()) out += "leader: " + schedule.leader + "\n";
+    if (!schedule.voters.empty()) out += "voters: " + absl::StrJoin(schedule.voters, ", ") + "\n";
     if (schedule.preVote) out += "pre-vote: on\n";
     if (schedule.checkQuorum) out += "check-quorum: on\n";
     out += "steps:\n";

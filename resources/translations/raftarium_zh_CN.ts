@@ -7732,6 +7732,22 @@
         <source>A client reads {1} at {0}</source>
         <translation>客户端向 {0} 读 {1}</translation>
     </message>
+    <message>
+        <source>{0} now counts only {1}</source>
+        <translation>{0} 现在只把 {1} 算作投票成员</translation>
+    </message>
+    <message>
+        <source>{0} has two sets of voters: old {1}, new {2}</source>
+        <translation>{0} 有两组投票成员：旧的是 {1}，新的是 {2}</translation>
+    </message>
+    <message>
+        <source>{0} does not lead</source>
+        <translation>{0} 不是领导者</translation>
+    </message>
+    <message>
+        <source>{0} is asked to let only {1} vote</source>
+        <translation>有人请 {0} 把投票成员改为 {1}</translation>
+    </message>
 </context>
 <context>
     <name>SearchBar</name>

@@ -73,6 +73,7 @@ private:
         State campaign() override {
             return write([](Told& told) { told.campaigns++; });
         }
+        State setVoters(const std::vector<std::uint64_t>&) override { return client::ControlState{}; }
         State runOutTimer() override { return client::ControlState{}; }
         State transferLeadership(std::uint64_t target) override {
             return write([&](Told& told) { told.transferTarget = target; });

@@ -69,6 +69,14 @@ private slots:
             QVERIFY2(actsOf(step).find("heartbeat") == std::string::npos, actsOf(step).c_str());
     }
 
+    void onlyALeaderChangesTheVoters() {
+        const auto asked = schedule::parseSchedule("leader: n1\nsteps:\n  - voters: n2 at n2\n", "asked", "asked");
+        QVERIFY(asked.ok());
+        const auto steps = play(*asked, false).steps;
+        QVERIFY(steps.size() == 1 && !steps[0].happened);
+        QCOMPARE(steps[0].said.english(), "n2 does not lead");
+    }
+
     void oneIsRecordedWhileItIsTyped() {
         const QString file = m_directory.filePath("typed.yaml");
         const QByteArray said = ctl({"record", file, "--without", "one-vote-a-term"},
@@ -81,7 +89,7 @@ private slots:
     }
 
     void theFinderIsAsShortAsAPerson() {
-        for (const char* name : {"two-leaders", "older-log", "leads-on"}) {
+        for (const char* name : {"two-leaders", "older-log", "leads-on", "two-majorities"}) {
             const Schedule& written = *schedule::scheduleCalled(name);
             const QByteArray text = ctl({"find", schedule::wordsOf(written.without).name, "--tries", "1000"});
             const auto found = schedule::parseSchedule(text.toStdString(), "found", "found");
@@ -120,6 +128,7 @@ private:
     const std::map<std::string, std::pair<std::size_t, QString>> m_differences{
         {"applied-too-early", {1, "n1 has x = 1 in its log"}},
         {"check-quorum", {2, "n1 leads no more"}},
+        {"counted-learners", {3, "n1 keeps the rule"}},
         {"figure-8", {12, "n1 keeps the rule"}},
         {"first-entry", {7, "n2 has a majority"}},
         {"forgotten-vote", {7, "n3 refuses n2"}},
@@ -131,7 +140,8 @@ private:
         {"older-log", {5, "n2 refuses n3"}},
         {"pre-vote", {3, "n3 asks first"}},
         {"read-from-yesterday", {9, "n1 does not answer yet"}},
-        {"two-leaders", {5, "n3 refuses n2"}}};
+        {"two-leaders", {5, "n3 refuses n2"}},
+        {"two-majorities", {3, "n1 has two sets of voters"}}};
 };
 
 RAFTARIUM_TEST_CLASS(TestPlays)

@@ -113,6 +113,7 @@ private:
     base::Status resolveHeld(const node::MessageId& id, node::HeldAction action) override;
     void campaign() override {}
     void runOutTimer() override {}
+    base::Status setVoters(const std::vector<std::uint64_t>&) override { return {}; }
     node::Rest rest() override { return {}; }
 
     void run(std::function<void()> work);

@@ -58,6 +58,15 @@ private slots:
         QCOMPARE(writeSchedule(*read), writeSchedule(*parseSchedule(plain, "f", "f")));
     }
 
+    void votersAsPeopleListThem() {
+        for (const std::string list : {"n1, n2", "n2,n1", "n1，n2", "n1、n2 n2", "[n1, n2]"}) {
+            const auto read = parseSchedule("leader: n1\nvoters: " + list + "\nsteps:\n  - timer: n2\n", "f", "f");
+            QVERIFY2(read.ok(), list.c_str());
+            QCOMPARE(read->voters, (std::vector<std::string>{"n1", "n2"}));
+            QCOMPARE(parseSchedule(writeSchedule(*read), "f", "f")->voters, read->voters);
+        }
+    }
+
     void mistakes_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("message");
@@ -82,6 +91,9 @@ private slots:
             "f:3: this step has no \"dies\"; it can have timer, say");
         row("nth of nothing", "steps:\n  - arrives: vote from n1 to n2\n    nth: 0\n",
             "f:3: \"nth\" must be a number from 1 to 100");
+        row("voters without a leader", "voters: n1\nsteps:\n  - timer: n1\n", "f:1: \"voters\" needs a \"leader\"");
+        row("an unknown voter", "steps:\n  - voters: n1, n4 at n1\n", "f:2: there is no member \"n4\"");
+        row("nobody is asked", "steps:\n  - voters: n1, n2\n", "f:2: a change says who votes");
         row("the dead", "steps:\n  - dies: n2\n  - timer: n2\n", "f:3: n2 is dead then: start it before");
         row("messages of the dead", "steps:\n  - timer: n1\n  - dies: n1\n  - arrives: vote request from n1 to n2\n",
             "f:4: n1 is dead then, and the messages that it still had to send are gone with it");

@@ -131,6 +131,9 @@ public:
     base::Status resolveHeld(const MessageId& id, HeldAction action) override;
     void campaign() override { static_cast<void>(m_raft.campaign()); }
     void runOutTimer() override { m_ticker.runOut(); }
+    base::Status setVoters(const std::vector<std::uint64_t>& voters) override {
+        return m_reconfiguration.setVoters(voters);
+    }
     Rest rest() override;
 
 private:

@@ -8,6 +8,7 @@
 #include "cluster/node/members/membership_rules.h"
 #include "cluster/node/telemetry/telemetry_values.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -41,12 +42,17 @@ void AppliedMembers::readDowngrade() {
 AppliedMembers::Outcome AppliedMembers::applyConfChange(const raft::Entry& entry) {
     const bool fresh = entry.index > m_parts.store.consistentIndex();
     if (entry.type == raft::EntryType::confChangeV2) {
-        // etcd proposes none of these; the core itself makes one to leave a joint configuration.
+        // etcd proposes none of these. They come from setVoters, and from the core when it leaves a joint
+        // configuration.
         const auto change = raft::decodeConfChangeV2(entry.data.view());
         if (!change) return m_host.fail(malformedChange(entry)), Outcome{};
         if (const std::string fault = m_parts.raft.confChangeFault(*change); !fault.empty())
             m_parts.log.warn("conf change in entry {} has no effect: {}", entry.index, fault);
         m_conf = m_parts.raft.applyConfChange(*change);
+        for (auto& [id, member] : m_membership.members) {
+            const bool learns = std::find(m_conf.learners.begin(), m_conf.learners.end(), id) != m_conf.learners.end();
+            if (std::exchange(member.learner, learns) != learns && fresh) storeMember(member);
+        }
         storeConf();
         announce();
         if (fresh) m_parts.store.setConsistent(entry.index, entry.term);

@@ -5,6 +5,8 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/mvcc/txn/api_error.h"
+#include "cluster/node/leadership/member_programs.h"
+#include "cluster/raft/conf/conf_changer.h"
 
 #include <algorithm>
 #include <utility>
@@ -126,6 +128,20 @@ void Reconfiguration::promote(std::uint64_t id, MembersDone done) {
         if (auto safe = checkStrictPromote(m_view.membership); !safe) return done(safe.error());
     }
     propose(std::move(change), context, answerWithMembers(std::move(done)));
+}
+
+base::Status Reconfiguration::setVoters(const std::vector<std::uint64_t>& voters) {
+    const auto refused = [](std::string why) { return base::Error{base::Errc::invalidArgument, std::move(why)}; };
+    if (!m_host.isLeader()) return refused("this member does not lead: ask the leader");
+    if (voters.empty()) return refused("name at least one voter");
+    for (const std::uint64_t id : voters)
+        if (!m_view.membership.members.contains(id))
+            return refused(base::hexId(id) + " is not a member of this cluster");
+    if (otherMembers(m_view.self, m_view.conf, m_view.transport) != OtherMembers::ours)
+        return refused("a member may be one of etcd, which cannot apply such a change: change members one at a time");
+    const raft::ConfChangeV2 change = raft::changeToVoters(m_view.conf, voters);
+    if (change.changes.empty() || m_raft.proposeConfChange(change) == raft::StepError::none) return {};
+    return mvcc::makeError(mvcc::ApiError::proposalDropped);
 }
 
 Reconfiguration::Done Reconfiguration::takeWaiting(std::uint64_t changeId) {

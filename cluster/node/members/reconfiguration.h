@@ -43,6 +43,7 @@ public:
     void remove(std::uint64_t id, MembersDone done);
     void update(std::uint64_t id, std::vector<std::string> peerUrls, MembersDone done);
     void promote(std::uint64_t id, MembersDone done);
+    base::Status setVoters(const std::vector<std::uint64_t>& voters);
 
     using Done = std::function<void(base::Status)>;
     // The entry with the change's id is applied: who waits for it; null if nobody here does.

@@ -182,4 +182,14 @@ std::string configurationFault(const Configuration& configuration, const Progres
     return "";
 }
 
+ConfChangeV2 changeToVoters(const ConfState& now, const std::vector<NodeId>& voters) {
+    const auto votes = [&voters](NodeId id) { return std::find(voters.begin(), voters.end(), id) != voters.end(); };
+    ConfChangeV2 change;
+    for (const NodeId id : now.learners)
+        if (votes(id)) change.changes.push_back({ConfChangeType::addNode, id});
+    for (const NodeId id : now.voters)
+        if (!votes(id)) change.changes.push_back({ConfChangeType::addLearnerNode, id});
+    return change;
+}
+
 }  // namespace raftarium::raft

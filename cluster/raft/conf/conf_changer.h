@@ -53,4 +53,7 @@ std::string configurationFault(const Configuration& configuration, const Progres
 // A change without changes and transition: it leaves a joint configuration.
 bool isLeaveJoint(const ConfChangeV2& change);
 
+// The change after which these members of `now` vote, and its others learn. It has no changes if they do already.
+ConfChangeV2 changeToVoters(const ConfState& now, const std::vector<NodeId>& voters);
+
 }  // namespace raftarium::raft

@@ -33,6 +33,7 @@ void ControlService::registerMethods(MethodTable& table) {
     add("ResolveHeld", &ControlService::resolveHeld);
     add("Campaign", &ControlService::campaign);
     add("TransferLeadership", &ControlService::transferLeadership);
+    add("SetVoters", &ControlService::setVoters);
     add("GetState", &ControlService::getState);
 }
 
@@ -99,6 +100,13 @@ void ControlService::campaign(UnaryCall& call) {
         timer ? raft.runOutTimer() : raft.campaign();
         return base::Status();
     });
+}
+
+void ControlService::setVoters(UnaryCall& call) {
+    controlpb::SetVotersRequest request;
+    if (!call.parse(request)) return;
+    std::vector<std::uint64_t> voters(request.voters().begin(), request.voters().end());
+    change(call, [voters = std::move(voters)](node::RaftLoop& raft) { return raft.setVoters(voters); });
 }
 
 void ControlService::transferLeadership(UnaryCall& call) {

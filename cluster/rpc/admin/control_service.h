@@ -22,6 +22,7 @@ private:
     void setPace(UnaryCall& call);
     void resolveHeld(UnaryCall& call);
     void campaign(UnaryCall& call);
+    void setVoters(UnaryCall& call);
     void transferLeadership(UnaryCall& call);
     void getState(UnaryCall& call);
     // Runs `work` on the raft loop, and answers with the state that is there after it, or with its error.

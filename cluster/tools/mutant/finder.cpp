@@ -59,6 +59,7 @@ std::optional<Steps> walk(const Schedule& begin, const FinderOptions& options, s
         if (dice < timers || now.messages.empty()) from = &now.timers;
         if (options.faults && dice >= timers && dice < timers + 15) from = &now.faults;
         if (dice >= 100 - calls && !begin.leader.empty()) from = reads && dice % 2 == 0 ? &now.reads : &now.writes;
+        if (options.changes && from == &now.writes && dice % 2 == 0) from = &now.changes;
         const Steps fresh = sentSince(waited, now.messages);
         if (!fresh.empty() && rng.below(100) < replies) from = &fresh;
         if (from->empty()) continue;
@@ -135,8 +136,10 @@ Schedule named(const Schedule& begin, Steps steps) {
     };
     Schedule out = begin;
     rename(out.leader);
+    for (std::string& voter : out.voters) rename(voter);
     for (Step& step : steps) {
         rename(step.node);
+        for (std::string& voter : step.voters) rename(voter);
         rename(step.message.from);
         rename(step.message.to);
     }

@@ -13,10 +13,11 @@ namespace raftarium::tools {
 
 struct FinderOptions {
     std::uint64_t seed = 1;
-    int tries = 20'000;   // walks through what can happen, each a schedule of its own
-    int longest = 40;     // steps of a walk
-    bool faults = false;  // members die and disks forget
-    bool large = false;   // clients also write what fills a message of its own
+    int tries = 20'000;    // walks through what can happen, each a schedule of its own
+    int longest = 40;      // steps of a walk
+    bool faults = false;   // members die and disks forget
+    bool large = false;    // clients also write what fills a message of its own
+    bool changes = false;  // leaders make themselves the only voter
 };
 
 // From where `begin` begins; its steps are not looked at. Nothing: no walk broke anything.

@@ -32,6 +32,7 @@ FinderOptions optionsFor(MissingRule rule) {
     FinderOptions options;
     options.faults = rule == MissingRule::votesAreStored || rule == MissingRule::answerAfterDisk;
     options.large = rule == MissingRule::ownTermCommits || rule == MissingRule::commitWhatMatches;
+    options.changes = rule == MissingRule::bothMajorities;
     return options;
 }
 
@@ -39,6 +40,12 @@ std::optional<Schedule> shortest(MissingRule rule, const FinderOptions& options)
     Schedule begin;
     begin.without = rule;
     begin.breaks = schedule::wordsOf(rule).keeps;
+    if (rule == MissingRule::learnersDoNotCount) {
+        begin.members = 4;
+        begin.leader = "n1";
+        begin.voters = {"n1", "n2", "n3"};
+        return findShortest(begin, options);
+    }
     std::optional<Schedule> best;
     for (const char* leader : {"", "n1"}) {
         begin.leader = leader;

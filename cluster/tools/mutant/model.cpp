@@ -3,6 +3,8 @@
 
 #include "cluster/tools/mutant/model.h"
 
+#include "cluster/raft/conf/conf_change_codec.h"
+#include "cluster/raft/conf/conf_changer.h"
 #include "cluster/raft/raft.h"
 #include "cluster/telemetry/message.h"
 
@@ -37,6 +39,7 @@ struct Model::Member {
     std::vector<raft::Message> held;                // in the order sent
     std::map<raft::NodeId, raft::Message> notices;  // appends without entries, which the next append makes needless
     bool hangs = false;
+    raft::ConfState conf;
     std::map<raft::Index, raft::Term> applied;
     std::map<std::string, std::size_t> reads;                    // by context: how many writes had been answered before
     std::vector<std::pair<raft::Index, std::size_t>> confirmed;  // reads that wait for this index
@@ -49,8 +52,11 @@ struct Model::Member {
 Model::Model(const schedule::Schedule& begin) {
     auto snapshot = std::make_shared<raft::Snapshot>();
     snapshot->metadata.index = snapshot->metadata.term = 1;
-    for (int id = 1; id <= begin.members; ++id)
-        snapshot->metadata.confState.voters.push_back(static_cast<raft::NodeId>(id));
+    for (raft::NodeId id = 1; id <= static_cast<raft::NodeId>(begin.members); ++id) {
+        const bool votes = begin.voters.empty() || std::count(begin.voters.begin(), begin.voters.end(), nameOf(id)) > 0;
+        (votes ? m_first.voters : m_first.learners).push_back(id);
+    }
+    snapshot->metadata.confState = m_first;
     for (int id = 1; id <= begin.members; ++id) {
         auto member = std::make_unique<Member>();
         member->config.id = static_cast<raft::NodeId>(id);
@@ -89,6 +95,7 @@ Model::Member* Model::find(const std::string& name) const {
 void Model::start(Member& member) {
     member.config.applied = 1;
     member.applied.clear();
+    member.conf = m_first;
     member.node = std::make_unique<raft::RawNode>(member.config);
     drain(member);
 }
@@ -142,6 +149,9 @@ bool Model::perform(const Step& step) {
             member->node->readIndex(base::Bytes(std::move(context)));
             break;
         }
+        case Act::voters:
+            if (!setVoters(*member, step.voters)) return false;
+            break;
         case Act::arrives:
         case Act::lost:
             break;
@@ -149,6 +159,15 @@ bool Model::perform(const Step& step) {
     drain(*member);
     judge();
     return true;
+}
+
+bool Model::setVoters(Member& leader, const std::vector<std::string>& voters) {
+    std::vector<raft::NodeId> ids;
+    ids.reserve(voters.size());
+    for (const std::string& name : voters) ids.push_back(find(name)->config.id);
+    const raft::ConfChangeV2 change = raft::changeToVoters(leader.conf, ids);
+    return leader.core().role() == raft::Role::leader && !change.changes.empty() &&
+           leader.node->proposeConfChange(change) == raft::StepError::none;
 }
 
 bool Model::deliver(const schedule::MessageChoice& choice, bool arrives) {
@@ -223,6 +242,8 @@ void Model::apply(Member& member, raft::Message work) {
     for (const raft::Entry& entry : work.entries) {
         member.applied[entry.index] = entry.term;
         m_judge.applied(entry);
+        if (entry.type == raft::EntryType::confChangeV2)
+            member.conf = member.node->applyConfChange(raft::decodeConfChangeV2(entry.data.view()).value());
         const auto waits = std::find(member.writes.begin(), member.writes.end(), std::string(entry.data.view()));
         if (waits == member.writes.end()) continue;
         member.writes.erase(waits);
@@ -272,6 +293,8 @@ Model::Choices Model::choices(int writes) const {
             out.writes.push_back(write);
             out.reads.push_back(step(Act::reads, name));
             out.reads.back().key = "x";
+            out.changes.push_back(step(Act::voters, name));
+            out.changes.back().voters = {name};
         } else {
             out.timers.push_back(step(Act::timer, name));
         }

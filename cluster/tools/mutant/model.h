@@ -29,7 +29,7 @@ public:
     bool broke(observe::Property property) const { return m_judge.broke(property); }
 
     struct Choices {
-        std::vector<schedule::Step> messages, timers, writes, reads, faults;
+        std::vector<schedule::Step> messages, timers, writes, reads, faults, changes;
     };
     // All that can happen now, but for losses: a message that waits for ever is lost, too.
     Choices choices(int writes) const;
@@ -39,6 +39,7 @@ private:
 
     Member* find(const std::string& name) const;
     bool deliver(const schedule::MessageChoice& choice, bool arrives);
+    bool setVoters(Member& leader, const std::vector<std::string>& voters);
     void start(Member& member);
     void stop(Member& member);
     // Until it has nothing more to do by itself.
@@ -50,6 +51,7 @@ private:
     void judge();
 
     std::vector<std::unique_ptr<Member>> m_members;
+    raft::ConfState m_first;
     Judge m_judge;
     int m_reads = 0;
 };

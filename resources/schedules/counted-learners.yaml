@@ -1,0 +1,21 @@
+title: {en: "A learner fills the majority", zh_CN: "靠学习者凑成的多数派"}
+about:
+  en: "n1 committed x = 1 because a learner had it. But learners have no vote: n2 is elected without it."
+  zh_CN: "一个学习者存了 x = 1，n1 就提交了它。可学习者没有投票权：n2 没有它也照样当选。"
+with:
+  en: "n2 is elected here, too. But only one of three voters had x = 1: nothing was promised."
+  zh_CN: "这里 n2 同样当选。但三个投票成员中只有一个存了 x = 1：没有任何承诺被打破。"
+costs:
+  en: "a learner’s copy makes no write faster."
+  zh_CN: "学习者的副本不会让写入更快。"
+without: learners-do-not-count
+members: 4
+leader: n1
+voters: n1, n2, n3
+steps:
+  - writes: x = 1 at n1
+  - arrives: append from n1 to n4
+  - arrives: acknowledgement from n4 to n1
+  - timer: n2
+  - arrives: vote request from n2 to n3
+  - arrives: vote from n3 to n2
