@@ -2,11 +2,14 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What is remembered comes back; what is not a value of a setting counts as not remembered.
+#include "gui/lessons/lesson_progress.h"
 #include "gui/models/settings.h"
 #include "tests/runner/test_class.h"
 
+#include <QFile>
 #include <QSettings>
 #include <QSignalSpy>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <limits>
@@ -18,6 +21,7 @@ class TestSettings : public QObject {
 
 private slots:
     void comesBack();
+    void thoseOfAnEarlierVersionComeBack();
     void badValuesFallBack_data();
     void badValuesFallBack();
     void badValuesAreNotTaken();
@@ -58,6 +62,30 @@ void TestSettings::comesBack() {
     QCOMPARE(again.look(), Settings::Night);
     QCOMPARE(again.reducedMotion(), false);
     QCOMPARE(again.language(), QString());
+}
+
+// The file was written by the classes of commit c8712e6.
+void TestSettings::thoseOfAnEarlierVersionComeBack() {
+    const QString file = m_folder.filePath(QStringLiteral("earlier.ini"));
+    QVERIFY(QFile::copy(QStringLiteral(RAFTARIUM_GUI_SOURCES "/../tests/gui/made_by_c8712e6.ini"), file));
+    const Settings settings(std::make_unique<QSettings>(file, QSettings::IniFormat));
+    QCOMPARE(settings.look(), Settings::Projector);
+    QCOMPARE(settings.scale(), 1.21);
+    QVERIFY(settings.reducedMotion());
+    QCOMPARE(settings.language(), "zh_CN");
+    QCOMPARE(settings.cluster(), "lecture");
+    QCOMPARE(settings.panes(), (QStringList{"controls", "feed"}));
+    QCOMPARE(settings.tabs(), (QStringList{"keys", "wal"}));
+    QCOMPARE(settings.typed(), (QStringList{"put a \"b, c\"", "get a"}));
+    QCOMPARE(settings.notes(), "多数派\nC:\\new");
+    const raftarium::gui::LessonProgress progress(std::make_unique<QSettings>(file, QSettings::IniFormat));
+    QVERIFY(progress.offered());
+    const auto place = progress.of("split-vote");
+    QVERIFY(place.done);
+    QCOMPARE(place.step, 3);
+    QCOMPARE(place.marks.size(), 1U);
+    QCOMPARE(place.marks[0].chosen, std::optional<std::size_t>(1));
+    QCOMPARE(place.marks[0].after, (std::vector{4, 36}));
 }
 
 void TestSettings::badValuesFallBack_data() {
