@@ -112,6 +112,9 @@ private:
     void noteObjection(const observe::Event& event) {
         const auto* const fired = std::get_if<observe::RuleFired>(&event.kind);
         if (fired == nullptr || fired->rule != schedule::wordsOf(m_schedule.without).inBook) return;
+        if (m_schedule.without == schedule::MissingRule::bothMajorities &&
+            !observe::onlyOldVotersLack(fired->rule, fired->values))
+            return;
         observe::RuleDecision decision = observe::decisionOf(fired->rule, fired->values, m_state);
         // A leader that hears of a higher term has to go: that rule objects by applying.
         const observe::NodeState* const node = m_state.node(event.node);

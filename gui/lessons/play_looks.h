@@ -8,10 +8,16 @@
 
 #include <QStringList>
 
+#include <algorithm>
+
 namespace raftarium::gui {
 
 inline QStringList looksOfPlay(const schedule::Schedule& played) {
-    QStringList looks{QStringLiteral("scripted"), QStringLiteral("values")};
+    QStringList looks{QStringLiteral("scripted")};
+    // Cells with values fold away all that no client wrote, a change of the voters too.
+    const bool changes = std::any_of(played.steps.begin(), played.steps.end(),
+                                     [](const schedule::Step& step) { return step.act == schedule::Act::voters; });
+    if (!changes) looks << QStringLiteral("values");
     if (played.leader.empty() && !schedule::hasWrites(played)) looks << QStringLiteral("ballots");
     return looks;
 }

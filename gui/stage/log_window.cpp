@@ -17,25 +17,26 @@ LogWindow logWindow(const observe::ClusterState& state, int columns) {
     return window;
 }
 
-std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Configuration& configuration) {
+std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Configuration& ofCluster) {
     if (!node.known || node.process != observe::ProcessState::running) return std::nullopt;
-    Quorum quorum;
-    quorum.voters = static_cast<int>(configuration.voters.size());
-    quorum.needed = quorum.voters / 2 + 1;
-    if (quorum.voters < 1) return std::nullopt;
-    const bool asks = node.role == observe::Role::candidate || node.role == observe::Role::preCandidate;
-    if (asks && node.tally) {
-        quorum.agreed = static_cast<int>(node.tally->granted.size());
-        return quorum;
-    }
-    if (node.role != observe::Role::leader || node.log.lastIndex == 0) return std::nullopt;
-    for (const observe::NodeId voter : configuration.voters) {
-        std::uint64_t has = voter == node.id ? node.log.durableIndex : 0;
-        for (const observe::Progress& progress : node.progress)
-            if (progress.peer == voter && voter != node.id) has = progress.match;
-        quorum.agreed += has >= node.log.lastIndex;
-    }
-    return quorum;
+    const observe::Configuration& configuration = node.configuration.voters.empty() ? ofCluster : node.configuration;
+    if (configuration.voters.empty()) return std::nullopt;
+    const bool asks = (node.role == observe::Role::candidate || node.role == observe::Role::preCandidate) && node.tally;
+    if (!asks && (node.role != observe::Role::leader || node.log.lastIndex == 0)) return std::nullopt;
+    const auto agrees = [&](observe::NodeId voter) {
+        if (asks) return std::count(node.tally->granted.begin(), node.tally->granted.end(), voter) > 0;
+        if (voter == node.id) return node.log.durableIndex >= node.log.lastIndex;
+        return std::any_of(node.progress.begin(), node.progress.end(), [&](const observe::Progress& progress) {
+            return progress.peer == voter && progress.match >= node.log.lastIndex;
+        });
+    };
+    const auto among = [&](const std::vector<observe::NodeId>& voters) {
+        const int all = static_cast<int>(voters.size());
+        return Quorum{static_cast<int>(std::count_if(voters.begin(), voters.end(), agrees)), all, all / 2 + 1};
+    };
+    const Quorum quorum = among(configuration.voters);
+    return quorum.agreed < quorum.needed || configuration.votersOutgoing.empty() ? quorum
+                                                                                 : among(configuration.votersOutgoing);
 }
 
 }  // namespace raftarium::gui

@@ -23,6 +23,8 @@ LogWindow logWindow(const observe::ClusterState& state, int columns);
 struct Quorum {
     int agreed = 0, voters = 0, needed = 0;
 };
-std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Configuration& configuration);
+// Among the voters that the node itself knows, where it tells them. In a joint configuration: among the old ones,
+// once the new ones agree.
+std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Configuration& ofCluster);
 
 }  // namespace raftarium::gui

@@ -62,6 +62,13 @@ const observe::Transfer* StageFrame::transferOf(const observe::Message& message)
 
 void StageFrame::takeFlights(const observe::History& history) {
     flights = history.flights(now - lookBackNs, now);
+    // A schedule begins by dropping the last heartbeats, which is none of its steps.
+    if (looks.scripted)
+        std::erase_if(flights, [](const observe::Flight& one) {
+            return one.dropReason == observe::DropReason::byHand &&
+                   (one.message.kind == observe::MessageKind::heartbeat ||
+                    one.message.kind == observe::MessageKind::heartbeatAck);
+        });
     lineUpHeld();
     // Under load ends are shown for a shorter while, so that a frame's work stays bounded.
     if (flights.size() > kFlightsComfortable)

@@ -2328,8 +2328,8 @@
         <translation>PreVote：{0}，CheckQuorum：{1}</translation>
     </message>
     <message>
-        <source>The links between {0} are not as they were</source>
-        <translation>{0} 之间的链路变了</translation>
+        <source>The network between {0} has changed</source>
+        <translation>{0} 之间的网络变了</translation>
     </message>
 </context>
 <context>
@@ -7533,6 +7533,10 @@
     <message>
         <source>too much is not committed yet</source>
         <translation>未提交的内容太多</translation>
+    </message>
+    <message>
+        <source>old voters that have entry {0}</source>
+        <translation>存有条目 {0} 的旧投票成员</translation>
     </message>
 </context>
 <context>

@@ -47,6 +47,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_row_model.cpp
   test_sentences.cpp
   test_session_parts.cpp
+  test_quorum_meter.cpp
   test_settings.cpp
   test_spacetime.cpp
   test_stage_scene.cpp

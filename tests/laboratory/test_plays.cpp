@@ -69,6 +69,13 @@ private slots:
             QVERIFY2(actsOf(step).find("heartbeat") == std::string::npos, actsOf(step).c_str());
     }
 
+    void theOldVotersAreMissedAtOneStep() {
+        const auto steps = play(*schedule::scheduleCalled("two-majorities"), false).steps;
+        QCOMPARE(steps.size(), 6U);
+        for (const auto& step : steps) QCOMPARE(step.objection.has_value(), step.step == 2);
+        QCOMPARE(steps[2].objection->decision.comparison, "1 < 2");
+    }
+
     void onlyALeaderChangesTheVoters() {
         const auto asked = schedule::parseSchedule("leader: n1\nsteps:\n  - voters: n2 at n2\n", "asked", "asked");
         QVERIFY(asked.ok());

@@ -51,7 +51,7 @@ private slots:
         row("figure 8", Rule::commitOwnTermOnly, {3, 2, 4}, waits, "2 < 4");
         row("two of three", Rule::majorityCommits, {9, 2, 2}, passed, "2 = 2");
         row("one of three", Rule::majorityCommits, {9, 1, 2}, waits, "1 < 2");
-        row("joint: the old voters lack it", Rule::majorityCommits, {9, 2, 2, 1, 2}, waits, "2 = 2");
+        row("joint: the old voters lack it", Rule::majorityCommits, {9, 2, 2, 1, 2}, waits, "1 < 2");
         row("election pending", Rule::majorityElects, {4, 2, 1, 3, 5, 0}, waits, "2 < 3");
         row("election lost", Rule::majorityElects, {4, 2, 3, 3, 5, 0}, refused, "2 < 3");
         row("election won", Rule::majorityElects, {4, 3, 0, 3, 5, 0}, passed, "3 = 3");

@@ -131,7 +131,7 @@ constexpr std::array kSentences = {
     Sentence{Say::slow, RAFTARIUM_TEXT("Feed", "Messages from {0} to {1} take {2} ms longer"), 3},
     Sentence{Say::allSlow, RAFTARIUM_TEXT("Feed", "All messages take {0} ms longer"), 1},
     Sentence{Say::linkWorks, RAFTARIUM_TEXT("Feed", "Messages from {0} to {1} arrive as usual again"), 2},
-    Sentence{Say::linksChanged, RAFTARIUM_TEXT("Feed", "The links between {0} are not as they were"), 1, Tone::aside},
+    Sentence{Say::linksChanged, RAFTARIUM_TEXT("Feed", "The network between {0} has changed"), 1, Tone::aside},
     Sentence{Say::paceSet,
              RAFTARIUM_TEXT("Feed",
                             "The pace is now: a heartbeat every {0} ms, an election after {1} to {2} ms without one"),

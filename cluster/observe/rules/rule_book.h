@@ -49,6 +49,8 @@ struct RuleDecision {
     std::string comparison;   // "2 < 3": what decided it
     base::Text said;
 };
+// In a joint configuration a majority of the new voters has an entry, but too few of the old ones.
+bool onlyOldVotersLack(Rule rule, std::span<const std::uint64_t> values);
 // `names` are those of the members in `state`.
 RuleDecision decisionOf(Rule rule, std::span<const std::uint64_t> values, const ClusterState& state);
 

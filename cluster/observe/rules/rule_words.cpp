@@ -359,6 +359,10 @@ RuleOutcome outcomeOf(Rule rule, Values v) {
     }
 }
 
+bool onlyOldVotersLack(Rule rule, Values values) {
+    return rule == Rule::majorityCommits && at(values, 1) >= at(values, 2) && at(values, 3) < at(values, 4);
+}
+
 RuleDecision decisionOf(Rule rule, Values values, const ClusterState& state) {
     RuleDecision out;
     out.outcome = outcomeOf(rule, values);
@@ -376,6 +380,10 @@ RuleDecision decisionOf(Rule rule, Values values, const ClusterState& state) {
         RuleDecision::Side shown{{side.who, filled}, at(values, static_cast<std::size_t>(side.value)), {}};
         if (side.second >= 0) shown.second = at(values, static_cast<std::size_t>(side.second));
         out.sides.push_back(std::move(shown));
+    }
+    if (onlyOldVotersLack(rule, values)) {
+        out.sides[0] = {{RAFTARIUM_TEXT("Rules", "old voters that have entry {0}"), filled}, at(values, 3), {}};
+        out.sides[1].value = at(values, 4);
     }
     if (out.sides.size() == 2) out.comparison = comparisonOf(out.sides);
     filled.emplace_back(detailOf(rule, values));
