@@ -68,8 +68,7 @@ private slots:
         const auto arguments = cluster.host.argumentsOf(cluster.table.at(3).pid);
         QVERIFY(std::find(arguments.begin(), arguments.end(), "--initial-cluster-state=existing") != arguments.end());
         QVERIFY(cluster.members.promote("n4").ok());
-        QVERIFY(
-            std::none_of(cluster.api.now().begin(), cluster.api.now().end(), [](auto& one) { return one.learner; }));
+        QVERIFY(std::ranges::none_of(cluster.api.now(), &client::MemberInfo::learner));
         // Its name is not used again.
         QVERIFY(cluster.members.remove("n4").ok());
         QVERIFY(cluster.agrees());
