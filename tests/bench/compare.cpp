@@ -236,7 +236,7 @@ int compareOpening(const std::string& node, const std::string& etcd, const std::
 int main(int argc, char** argv) {
     if (argc > 1 && std::string_view(argv[1]) == "--subscribe") return bench::runSubscriber({argv + 2, argv + argc});
     CLI::App app("Our node beside real etcd under the same load");
-    std::string node, etcd = "/usr/bin/etcd", etcd35,
+    std::string node, etcd = "/usr/bin/etcd", etcd35, earlier,
                       directory = std::filesystem::temp_directory_path() / "raftarium-bench", filter;
     int rounds = 3;
     std::uint64_t scale = 1;
@@ -244,6 +244,8 @@ int main(int argc, char** argv) {
     app.add_option("--node", node, "path of raftarium-node")->required()->check(CLI::ExistingFile);
     app.add_option("--etcd", etcd, "path of etcd 3.4");
     app.add_option("--etcd35", etcd35, "path of etcd 3.5 (default: in the folder RAFTARIUM_ETCD35)");
+    app.add_option("--earlier", earlier, "path of an earlier raftarium-node, which is measured instead of etcd")
+        ->check(CLI::ExistingFile);
     app.add_option("--directory", directory, "where the data directories go (the disk that is measured)");
     app.add_option("--only", filter, "only rows whose name contains this");
     app.add_option("--rounds", rounds, "rounds a row; the median counts")->check(CLI::Range(1, 100));
@@ -272,6 +274,7 @@ int main(int argc, char** argv) {
     std::vector<Peer> peers = {{"ours", node}};
     if (!alone) peers.push_back({"etcd 3.4", etcd});
     if (!alone && std::filesystem::exists(etcd35)) peers.push_back({"etcd 3.5", etcd35});
+    if (!earlier.empty()) peers = {peers.front(), {"earlier", earlier}};
     bench::TlsFiles tls;
     if (const std::string error = bench::TlsFiles::make(directory + "-tls", tls); !error.empty()) {
         std::fprintf(stderr, "no certificates: %s\n", error.c_str());
