@@ -109,16 +109,28 @@ function(raftarium_layer name)
   endif()
 endfunction()
 
-# moc reads <compare> wrongly if no other header of the standard library stands before it. The header is named by its whole path: moc
-# hands the name on to ninja, which would build the app anew each time if it found no such file.
-file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/moc_first.h CONTENT "#include <cstddef>\n")
-set(RAFTARIUM_MOC_OPTIONS --include ${PROJECT_BINARY_DIR}/moc_first.h)
+# raftarium_cool(TARGET...): code in which no time is spent is optimised less, and compiles in two thirds of the time. Members,
+# the observer and the drawing are not among it.
+function(raftarium_cool)
+  foreach(target IN LISTS ARGN)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+  endforeach()
+endfunction()
+
+# raftarium_moc(TARGET): its classes are read by moc.
+if(TARGET Qt6::moc)
+  get_target_property(RAFTARIUM_QT_MOC Qt6::moc LOCATION)
+  configure_file(gui/moc.sh.in moc.sh @ONLY FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
+endif()
+function(raftarium_moc target)
+  set_target_properties(${target} PROPERTIES AUTOMOC ON AUTOMOC_EXECUTABLE ${PROJECT_BINARY_DIR}/moc.sh)
+endfunction()
 
 add_subdirectory(proto)
-# Sources of one library are compiled several at a time, which halves a whole build: so names in anonymous namespaces differ within a
+# Sources of one library are compiled several at a time, which takes a third of the time: so names in anonymous namespaces differ within a
 # folder. -DRAFTARIUM_UNITY=OFF compiles each alone, which finds a missing include.
 set(CMAKE_UNITY_BUILD ${RAFTARIUM_UNITY})
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 8)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 add_subdirectory(cluster)
 if(RAFTARIUM_GUI)
   add_subdirectory(gui)

@@ -13,6 +13,12 @@ target_precompile_headers(raftarium_gui_precompiled PRIVATE <QAbstractListModel>
   <utility> <variant> <vector> <gui/models/session.h>)
 target_include_directories(raftarium_gui_precompiled PRIVATE ${PROJECT_SOURCE_DIR})
 
+# The same for the areas' plugins, whose macros change what Qt's headers say.
+add_library(raftarium_gui_plugin_precompiled STATIC ${RAFTARIUM_EMPTY_SOURCE})
+target_link_libraries(raftarium_gui_plugin_precompiled PRIVATE Qt6::Quick)
+target_compile_definitions(raftarium_gui_plugin_precompiled PRIVATE QT_DEPRECATED_WARNINGS QT_PLUGIN QT_STATICPLUGIN)
+target_precompile_headers(raftarium_gui_plugin_precompiled PRIVATE <QtPlugin> <QtQml/qqmlextensionplugin.h>)
+
 # CMake compiles no sources together that have options of their own, as those of an area have: this does. The sources stay in the
 # target, where moc finds them.
 function(raftarium_compile_together target sources options)
@@ -44,7 +50,9 @@ function(raftarium_gui_area name)
   list(REMOVE_ITEM ARG_SOURCES main.cpp)
   file(GLOB_RECURSE ARG_QML CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.qml)
   qt_add_library(raftarium_gui_${name} STATIC ${ARG_SOURCES})
-  set_target_properties(raftarium_gui_${name} PROPERTIES AUTOMOC ON AUTOMOC_MOC_OPTIONS "${RAFTARIUM_MOC_OPTIONS}")
+  raftarium_moc(raftarium_gui_${name})
+  # Bindings become byte code and no C++, which would be a tenth of a whole build.
+  set_target_properties(raftarium_gui_${name} PROPERTIES QT_QMLCACHEGEN_ARGUMENTS --only-bytecode)
   set(cache)
   if(NOT RAFTARIUM_QML_COMPILED)
     set(cache NO_CACHEGEN)
@@ -63,7 +71,18 @@ function(raftarium_gui_area name)
   list(REMOVE_DUPLICATES rooms)
   target_include_directories(raftarium_gui_${name} PRIVATE ${rooms})
   target_link_libraries(raftarium_gui_${name} PUBLIC Qt6::Quick ${ARG_DEPS})
-  target_precompile_headers(raftarium_gui_${name} REUSE_FROM raftarium_gui_precompiled)
+  # Qt makes further targets of a few lines each; which of them depends on its version.
+  foreach(part "" _qmlcache)
+    if(TARGET raftarium_gui_${name}${part})
+      target_precompile_headers(raftarium_gui_${name}${part} REUSE_FROM raftarium_gui_precompiled)
+    endif()
+  endforeach()
+  foreach(part plugin plugin_init)
+    if(TARGET raftarium_gui_${name}${part})
+      target_precompile_headers(raftarium_gui_${name}${part} REUSE_FROM raftarium_gui_plugin_precompiled)
+    endif()
+  endforeach()
+  raftarium_moc(raftarium_gui_${name}plugin)
   if(ARG_QML)
     set_property(GLOBAL APPEND PROPERTY RAFTARIUM_QML_AREAS ${name})  # that tests/gui checks
   endif()
@@ -83,6 +102,8 @@ add_subdirectory(lessons)
 add_subdirectory(laboratory)
 add_subdirectory(guide)
 add_subdirectory(app)
+raftarium_cool(raftarium_gui_app raftarium_gui_export raftarium_gui_files raftarium_gui_guide raftarium_gui_laboratory
+  raftarium_gui_lessons raftarium_gui_panels)
 
 # Translations (gui/models/text/language.h). The target update_translations takes the texts of all sources into the .ts files: those of
 # gui/ and, where RAFTARIUM_TEXT marks them, of cluster/. English has entries only for plural forms.

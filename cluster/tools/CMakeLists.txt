@@ -9,6 +9,7 @@ target_precompile_headers(raftarium_ctl PRIVATE ${RAFTARIUM_COMMON_HEADERS} <CLI
 
 add_executable(raftariumctl ctl/ctl_main.cpp)
 target_link_libraries(raftariumctl PRIVATE raftarium_ctl raftarium_warnings)
+target_precompile_headers(raftariumctl REUSE_FROM raftarium_ctl)
 install(TARGETS raftariumctl RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
 add_library(raftarium_node_program STATIC node_program.cpp)

@@ -16,8 +16,8 @@ using mvcc::ApiError;
 
 namespace {
 
-constexpr base::Nanoseconds kNow = 100 * base::kSecond;
-constexpr std::int64_t kLong = kNow - 5 * base::kSecond;  // connected for just long enough
+constexpr base::Nanoseconds kAskedAt = 100 * base::kSecond;
+constexpr std::int64_t kLong = kAskedAt - 5 * base::kSecond;  // connected for just long enough
 constexpr std::int64_t kJustNow = kLong + 1;
 
 std::string urlOf(std::uint64_t id) { return "http://127.0.0.1:" + std::to_string(20000 + id); }
@@ -64,7 +64,7 @@ struct RulesFixture {
     }
 
     Surroundings seen() const {
-        return {membership, kSelf, kNow, [this](std::uint64_t id) {
+        return {membership, kSelf, kAskedAt, [this](std::uint64_t id) {
                     const auto it = connected.find(id);
                     return it == connected.end() ? 0 : it->second;
                 }};

@@ -18,7 +18,7 @@ using namespace raftarium::node;
 
 namespace {
 
-telemetry::MessageSent message(std::uint64_t counter) {
+telemetry::MessageSent sentMessage(std::uint64_t counter) {
     telemetry::MessageSent sent;
     sent.message.key = {7, 1, counter};
     return sent;
@@ -52,7 +52,7 @@ public:
                 received.requestId = id;
                 publisher.add(std::move(received), now);
             }
-            if (publisher.admits(MessageId{7, 1, id})) publisher.add(message(id), now);
+            if (publisher.admits(MessageId{7, 1, id})) publisher.add(sentMessage(id), now);
         }
         const std::uint64_t first = index + 1;
         index += static_cast<std::uint64_t>(puts);

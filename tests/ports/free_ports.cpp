@@ -9,7 +9,10 @@
 
 #include <deque>
 #include <mutex>
+#include <netinet/in.h>
 #include <random>
+#include <sys/socket.h>
+#include <unistd.h>
 
 namespace raftarium::test {
 
@@ -33,6 +36,16 @@ std::vector<int> freePorts(int count) {
         if (claims.size() > kClaimsMax) claims.pop_front();
     }
     return ports;
+}
+
+bool hasIpv6() {
+    sockaddr_in6 address{};
+    address.sin6_family = AF_INET6;
+    address.sin6_addr = in6addr_loopback;
+    const int descriptor = socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    const bool has = descriptor >= 0 && bind(descriptor, reinterpret_cast<sockaddr*>(&address), sizeof address) == 0;
+    if (descriptor >= 0) close(descriptor);
+    return has;
 }
 
 }  // namespace raftarium::test

@@ -14,4 +14,7 @@ namespace raftarium::test {
 std::vector<int> freePorts(int count);
 inline int freePort() { return freePorts(1).front(); }
 
+// Whether one can listen on ::1 here.
+bool hasIpv6();
+
 }  // namespace raftarium::test

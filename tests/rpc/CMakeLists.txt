@@ -37,5 +37,3 @@ raftarium_tests(rpc LABEL unit PRECOMPILED services SOURCES
   test_watch_items.cpp
   test_write_admission.cpp
   DEPS raftarium_rpc raftarium_proto_services raftarium_test_ports)
-# Several sources have their own put() and get().
-set_target_properties(test_rpc PROPERTIES UNITY_BUILD OFF)

@@ -107,3 +107,7 @@ struct FakeEdge {
 };
 
 }  // namespace raftarium::test
+
+namespace raftarium::rpc {
+inline bool operator==(const CallStatus& a, const CallStatus& b) { return a.code == b.code && a.text == b.text; }
+}  // namespace raftarium::rpc

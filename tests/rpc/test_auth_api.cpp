@@ -93,7 +93,6 @@ struct Api : test::FakeApi {
 }  // namespace
 
 namespace raftarium::rpc {
-static bool operator==(const CallStatus& a, const CallStatus& b) { return a.code == b.code && a.text == b.text; }
 static char* toString(const CallStatus& status) {
     return qstrdup((std::string(statusCodeName(status.code)) + ": " + status.text).c_str());
 }

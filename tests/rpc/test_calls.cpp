@@ -27,7 +27,7 @@ std::string create(const std::string& key) {
     return request.SerializeAsString();
 }
 
-std::string put(const std::string& key, const std::string& value) {
+std::string putBytes(const std::string& key, const std::string& value) {
     pb::PutRequest request;
     request.set_key(key);
     request.set_value(value);
@@ -114,7 +114,7 @@ private slots:
         QVERIFY(next<pb::WatchResponse>(stream).created());
         stream.hold(true);
         constexpr int kPuts = 1'000;
-        for (int i = 0; i < kPuts; ++i) QVERIFY(api.call("/etcdserverpb.KV/Put", put("k", "v")).status.ok());
+        for (int i = 0; i < kPuts; ++i) QVERIFY(api.call("/etcdserverpb.KV/Put", putBytes("k", "v")).status.ok());
         settle(api);
         QVERIFY(stream.waiting() <= 1);
         stream.hold(false);
@@ -193,7 +193,7 @@ private slots:
         stream.send(create("k"));
         stream.halfClose();
         QVERIFY(next<pb::WatchResponse>(stream).created());
-        QVERIFY(api.call("/etcdserverpb.KV/Put", put("k", "v")).status.ok());
+        QVERIFY(api.call("/etcdserverpb.KV/Put", putBytes("k", "v")).status.ok());
         QCOMPARE(next<pb::WatchResponse>(stream).events_size(), 1);
     }
 
@@ -244,7 +244,7 @@ private slots:
     // A client that does not read gets no further large answer prepared; others need not wait for it.
     void largeRangesWaitForTheirClientAlone() {
         test::FakeApi api;
-        QVERIFY(api.call("/etcdserverpb.KV/Put", put("k", "v")).status.ok());
+        QVERIFY(api.call("/etcdserverpb.KV/Put", putBytes("k", "v")).status.ok());
         test::FakeCall behind(api.served.edge, everything()), gone(api.served.edge, everything());
         for (test::FakeCall* each : {&behind, &gone}) {
             each->fallBehind();

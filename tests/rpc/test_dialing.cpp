@@ -81,14 +81,6 @@ private:
     rpc::Dialer m_dialer;
 };
 
-bool hasIpv6() {
-    const auto address = rpc::SocketAddress::ofIp("::1", 0);
-    const int descriptor = socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    const bool has = descriptor >= 0 && bind(descriptor, address->get(), address->length) == 0;
-    if (descriptor >= 0) close(descriptor);
-    return has;
-}
-
 }  // namespace
 
 class TestDialing : public QObject {
@@ -193,7 +185,7 @@ private slots:
         QVERIFY(!rpc::SocketAddress::ofIp("::1", 5)->isAny());
     }
     void ipv6IsReached() {
-        if (!hasIpv6()) QSKIP("this machine has no ::1");
+        if (!test::hasIpv6()) QSKIP("this machine has no ::1");
         const Listening server("::1");
         RunningDialer dialer([](const std::string&) { return Strings{"127.0.0.1", "::1"}; });
         QCOMPARE(dialer.dial(server.url("name")), QByteArray("connected"));

@@ -38,14 +38,6 @@ bool connects(const char* ip, int port) {
     return connected;
 }
 
-bool hasIpv6() {
-    const auto address = rpc::SocketAddress::ofIp("::1", 0);
-    const int descriptor = socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    const bool has = descriptor >= 0 && bind(descriptor, address->get(), address->length) == 0;
-    if (descriptor >= 0) close(descriptor);
-    return has;
-}
-
 }  // namespace
 
 class TestListening : public QObject {
@@ -127,14 +119,14 @@ private slots:
             config.listenClientUrls.erase(config.listenClientUrls.begin());  // the default
         });
         QVERIFY(connects("127.0.0.1", port));
-        if (!hasIpv6()) QSKIP("this machine has no ::1");
+        if (!test::hasIpv6()) QSKIP("this machine has no ::1");
         QVERIFY(connects("::1", port));
     }
     // Clients would reach one program or the other by the same name.
     void halfOfLocalhostIsTaken() {
         const std::string fault = test::replaceSystemFile("/etc/hosts", "::1 localhost\n127.0.0.1 localhost\n");
         const auto names = rpc::addressesOf("localhost");
-        if (!hasIpv6() || !names || std::count(names->begin(), names->end(), "::1") == 0)
+        if (!test::hasIpv6() || !names || std::count(names->begin(), names->end(), "::1") == 0)
             QSKIP(("localhost has no address of IPv6 here; " + fault).c_str());
         const int port = test::freePort();
         const auto half = rpc::SocketAddress::ofIp("::1", port);

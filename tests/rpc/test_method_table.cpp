@@ -105,8 +105,6 @@ const rpc::CallStatus kLearnerSays = rpc::toStatus(mvcc::ApiError::notSupportedF
 const rpc::CallStatus kNoLeader = rpc::toStatus(mvcc::ApiError::noLeader);
 const rpc::CallStatus kNoSpace = rpc::toStatus(mvcc::ApiError::noSpace);
 
-bool operator==(const rpc::CallStatus& a, const rpc::CallStatus& b) { return a.code == b.code && a.text == b.text; }
-
 // A request that the method would do, if it can be done on an empty store; else an empty one.
 std::string requestFor(const std::string& path) {
     if (path == "/etcdserverpb.KV/Put") {

@@ -102,7 +102,7 @@ struct Usage {
 
 // Walks through a description twice: first the options are taken out of the words, then come the words in their order.
 // Keeps the first problem.
-struct LineReader {
+struct ActionReader {
     Words words;  // after the verb
     bool options = true;
     std::size_t next = 0;
@@ -312,7 +312,7 @@ base::Error unknownVerb(const std::string& word) {
 }
 
 // One kind with these words; the words stand in `reader`.
-std::optional<Action> read(Action action, LineReader& reader, std::optional<Text>& problem) {
+std::optional<Action> read(Action action, ActionReader& reader, std::optional<Text>& problem) {
     walk(action, reader);
     reader.finishOptions();
     if (!reader.problem) walk(action, reader);
@@ -334,7 +334,7 @@ base::Result<Action> readWords(const Words& words, std::size_t flagsEnd) {
     for (Action& prototype : actionPrototypes()) {
         VerbOf each;
         if (walk(prototype, each).verb != words.front()) continue;
-        LineReader reader;
+        ActionReader reader;
         reader.words.assign(words.begin() + 1, words.end());
         reader.flagsEnd = flagsEnd - 1;
         std::optional<Text> problem;
@@ -350,7 +350,7 @@ base::Result<Action> readWords(const Words& words, std::size_t flagsEnd) {
 
 // --cluster NAME among the options; its value.
 base::Result<std::string> takeCluster(Words& words, std::size_t& flagsEnd) {
-    LineReader reader;
+    ActionReader reader;
     reader.words = words;
     reader.flagsEnd = flagsEnd;
     const auto cluster = reader.takeOption("--cluster", true);

@@ -26,7 +26,7 @@ struct RecordArguments {
 };
 
 // Nothing at the end of the input, and after Ctrl-C.
-std::optional<std::string> typedLine() {
+std::optional<std::string> answeredLine() {
     std::string line;
     while (!isSignalWaiting()) {
         pollfd input{STDIN_FILENO, POLLIN, 0};
@@ -76,7 +76,7 @@ base::Status recordSteps(laboratory::Player& player, const std::string& file) {
                     "Ctrl-D ends.\n"));
     schedule::Schedule written = player.schedule();  // without the steps that could not happen
     std::vector<schedule::MessageChoice> held;
-    while (const auto line = typedLine()) {
+    while (const auto line = answeredLine()) {
         if (line->empty()) continue;
         const auto step = typedStep(*line, written, held);
         if (!step) {
