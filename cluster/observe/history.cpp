@@ -28,7 +28,7 @@ constexpr std::size_t kCheckpointsMax = 512;
 constexpr std::size_t kOldEntries = 128;
 
 // To reduce so many events costs less than to copy a state.
-constexpr std::uint64_t kCopyWorth = 300;
+constexpr std::uint64_t kCopyWorth = 1000;
 
 // Events are large: their places are sorted, and then each is moved once.
 void putInOrder(std::vector<Event>& events) {
@@ -105,6 +105,7 @@ struct History::Impl {
 
     void anchor() {
         if (!anchors.empty() && live.state.nowNs - anchors.back().state.nowNs < kAnchorSpacing) return;
+        if (!anchors.empty() && live.position - anchors.back().position < kCopyWorth / 4) return;
         anchors.push_back(live);
         if (anchors.size() > kAnchorsMax) anchors.pop_front();
     }

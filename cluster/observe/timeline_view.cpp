@@ -38,6 +38,7 @@ void go(std::vector<RoleSpan>& spans, TimeNs at, RoleSpan changed) {
 void TimelineView::tick(const Event& event, TickKind kind) {
     auto& ticks = m_ticks[event.node];
     const Tick tick{event.atNs, kind};
+    if (kind == TickKind::election || kind == TickKind::crash || kind == TickKind::lost) m_signs.push_back(tick);
     auto at = ticks.end();  // late ones are milliseconds late
     while (at != ticks.begin() && std::prev(at)->atNs > tick.atNs) --at;
     ticks.insert(at, tick);

@@ -50,6 +50,8 @@ public:
     const std::map<NodeId, std::vector<RoleSpan>>& lanes() const { return m_lanes; }
     // In the order of time; of long ago only some of the syncs and commits, so that their number stays bounded.
     const std::map<NodeId, std::vector<Tick>>& ticks() const { return m_ticks; }
+    // The few of them that tell of an election, a crash or lost events, of all members.
+    const std::vector<Tick>& signs() const { return m_signs; }
     static constexpr std::size_t kTicksMax = 16'384;
     // Spans during which at least one link was cut.
     const std::vector<TermSpan>& faults() const { return m_faults; }
@@ -71,6 +73,7 @@ private:
     std::vector<TermSpan> m_terms;
     std::map<NodeId, std::vector<RoleSpan>> m_lanes;
     std::map<NodeId, std::vector<Tick>> m_ticks;
+    std::vector<Tick> m_signs;
     std::vector<TermSpan> m_faults;
     std::vector<ActionMark> m_actions;
     std::map<NodeId, std::size_t> m_cut;  // links cut, by the node that says so; only those with some

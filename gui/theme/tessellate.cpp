@@ -50,11 +50,14 @@ public:
     Builder(Mesh& mesh, qreal pixel) : m_mesh(mesh), m_half(pixel / 2) {}
 
     std::uint32_t vertex(QPointF at, Ink ink) {
-        m_mesh.vertices.push_back({static_cast<float>(at.x()), static_cast<float>(at.y()), ink.r, ink.g, ink.b, ink.a});
+        MeshVertex& made = m_mesh.vertices.emplace_back();
+        made = {static_cast<float>(at.x()), static_cast<float>(at.y()), ink.r, ink.g, ink.b, ink.a};
         return static_cast<std::uint32_t>(m_mesh.vertices.size() - 1);
     }
     void triangle(std::uint32_t a, std::uint32_t b, std::uint32_t c) {
-        m_mesh.indices.insert(m_mesh.indices.end(), {a, b, c});
+        m_mesh.indices.push_back(a);
+        m_mesh.indices.push_back(b);
+        m_mesh.indices.push_back(c);
     }
     // Rows of `columns` vertices each, joined to strips.
     void joinRows(std::uint32_t first, std::uint32_t rows, std::uint32_t columns) {
@@ -160,7 +163,7 @@ private:
     }
     static QPointF normalOf(QPointF a, QPointF b) {
         const QPointF d = b - a;
-        const qreal length = std::hypot(d.x(), d.y());
+        const qreal length = std::sqrt(QPointF::dotProduct(d, d));
         return length > 1e-9 ? QPointF(d.y() / length, -d.x() / length) : QPointF();
     }
     static QPointF corner(QPointF before, QPointF at, QPointF after) {

@@ -141,19 +141,18 @@ void drawClients(ShapeList& shapes, const TimelineFrame& frame, qreal y, qreal h
 void drawSigns(ShapeList& shapes, const TimelineFrame& frame, qreal y, qreal height) {
     const qreal middle = y + height / 2, half = 5 * frame.unit;
     const TimeNs first = frame.at(0), last = frame.at(frame.size.width());
-    for (const auto& [id, ticks] : frame.timeline.ticks())
-        for (const Tick& tick : ticks) {
-            if (isPlain(tick.kind) || tick.kind == TickKind::start || tick.atNs < first || tick.atNs > last) continue;
-            const qreal x = std::round(frame.x(tick.atNs));
-            if (tick.kind == TickKind::election) {
-                const QPointF sign[] = {{x, middle - half}, {x + half, middle}, {x, middle + half}, {x - half, middle}};
-                shapes.convex(sign, frame.palette.vote);
-            } else if (tick.kind == TickKind::crash) {
-                drawCross(shapes, frame, {x, middle}, 4 * frame.unit);
-            } else {
-                shapes.rect({x, y, 2 * frame.unit, height}, frame.palette.warning);
-            }
+    for (const Tick& tick : frame.timeline.signs()) {
+        if (tick.atNs < first || tick.atNs > last) continue;
+        const qreal x = std::round(frame.x(tick.atNs));
+        if (tick.kind == TickKind::election) {
+            const QPointF sign[] = {{x, middle - half}, {x + half, middle}, {x, middle + half}, {x - half, middle}};
+            shapes.convex(sign, frame.palette.vote);
+        } else if (tick.kind == TickKind::crash) {
+            drawCross(shapes, frame, {x, middle}, 4 * frame.unit);
+        } else {
+            shapes.rect({x, y, 2 * frame.unit, height}, frame.palette.warning);
         }
+    }
 }
 
 }  // namespace raftarium::gui

@@ -62,6 +62,7 @@ void TestTimelineView::lanesFollowTheNode() {
     view.add({2, 2, 0, ProcessChanged{ProcessState::running, "n2", 0, 0, ""}});
     view.add({3, 2, 0, ProcessChanged{ProcessState::stopped, "n2", 0, 9, ""}});
     QCOMPARE(int(view.ticks().at(2).back().kind), int(TickKind::crash));
+    QCOMPARE(view.signs().back().atNs, view.ticks().at(2).back().atNs);
     const auto& lane = view.lanes().at(1);
     QCOMPARE(lane.size(), 5U);
     QCOMPARE(int(lane[0].role), int(Role::candidate));
