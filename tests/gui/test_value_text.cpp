@@ -85,6 +85,9 @@ private slots:
             m_text->show("ab");
             m_text->paste(1, 1, false);
             QCOMPARE(m_text->read(), "a" + value + "b");
+            m_text->show(value);
+            m_text->paste(0, m_edit->property("length").toInt(), false);
+            QCOMPARE(m_text->read(), value);
         }
     }
 

@@ -22,6 +22,7 @@ Item {
     readonly property real asOf: held > 0 ? held : replay || session.player.past ? Math.max(1, session.summary.revision) : 0
     readonly property real newest: Math.max(session.summary.newestRevision, tree.shownRevision)
     property real share: height < 620 * Theme.u ? 0.4 : 0.46  // of the height, for the tree
+    clip: detail.visible && detail.y + detail.height > height
     onNewestChanged: history.refreshSoon()
 
     function hold(revision: real) {
@@ -151,7 +152,8 @@ Item {
     KeyList {
         id: list
         anchors { left: parent.left; right: parent.right; top: top.bottom; topMargin: Theme.gapSmall }
-        height: (history.keyText.length > 0 ? root.height * root.share : root.height) - y - foot.height - Theme.gapSmall
+        // Its head and one row stay, however high the form above it grows: what is below gives way.
+        height: Math.max(2 * rowHeight, (detail.visible ? root.height * root.share : root.height) - y - foot.height - Theme.gapSmall)
         session: root.session
         tree: tree
         ready: keySource.ready
@@ -204,7 +206,8 @@ Item {
     }
     KeyDetail {
         id: detail
-        anchors { left: parent.left; right: parent.right; top: border.bottom; bottom: parent.bottom }
+        anchors { left: parent.left; right: parent.right; top: border.bottom }
+        height: Math.max(240 * Theme.u, root.height - y)
         visible: history.keyText.length > 0
         session: root.session
         source: keySource

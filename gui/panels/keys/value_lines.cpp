@@ -17,6 +17,18 @@ namespace raftarium::gui {
 
 namespace {
 constexpr std::size_t kValueMax = 3 << 19;  // bytes that a request of etcd may have, unless it is told otherwise
+
+// With a sign for each character at which Qt would begin a new line.
+QString inOneLine(QString text) {
+    for (QChar& each : text) {
+        if (each == u'\r')
+            each = u'␍';
+        else if (each == QChar::LineSeparator || each == QChar::ParagraphSeparator || each == u'\uFDD0' ||
+                 each == u'\uFDD1')
+            each = u'␤';
+    }
+    return text;
+}
 }  // namespace
 
 ValueLines::ValueLines(QObject* parent) : QAbstractListModel(parent) {}
@@ -31,7 +43,7 @@ QVariant ValueLines::data(const QModelIndex& index, int role) const {
     switch (role) {
         case Qt::DisplayRole:
         case TextRole:
-            return line.text;
+            return inOneLine(line.text);
         case SignRole:
             return line.sign == ' ' ? QString() : QString(QLatin1Char(line.sign));
         case FoldedRole:
@@ -176,9 +188,7 @@ QString ValueLines::textBetween(int firstRow, int firstColumn, int lastRow, int 
         const Line& line = m_shown.lines[static_cast<std::size_t>(row)];
         if (row > firstRow && !line.wrapped) out += QLatin1Char('\n');
         const int from = row == firstRow ? firstColumn : 0;
-        QString text = line.text.mid(from, row == lastRow ? lastColumn - from : -1);
-        if (text.endsWith(kCarriageReturn)) text.back() = QLatin1Char('\r');
-        out += text;
+        out += line.text.mid(from, row == lastRow ? lastColumn - from : -1);
     }
     return out;
 }

@@ -20,8 +20,6 @@
 
 namespace raftarium::gui {
 
-inline constexpr QChar kCarriageReturn(u'␍');  // is shown for one at the end of a line
-
 class ValueLines : public QAbstractListModel {
     Q_OBJECT
     QML_ELEMENT

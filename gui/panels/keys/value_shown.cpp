@@ -15,8 +15,7 @@ constexpr int kHexWide = 76;            // columns that sixteen bytes take
 
 // A line in pieces of `columns` characters, of which a tab takes up to four.
 void wrapValueLine(std::vector<ValueLines::Line>& out, const std::string& line, char sign, int columns) {
-    QString text = QString::fromStdString(line);
-    text.replace(QLatin1Char('\r'), kCarriageReturn);
+    const QString text = QString::fromStdString(line);
     qsizetype from = 0;
     do {
         qsizetype end = from;

@@ -130,6 +130,9 @@ void ValueText::paste(int from, int to, bool selected) {
 void ValueText::insert(const QString& typed, int from, int to) {
     if (!text()) return;
     const QString before = text()->toRawText();
+    // A value that is shown in hex, pasted over itself as the text that it is.
+    const bool all = from == 0 && to >= before.size();
+    if (all && !TypedBytes::read(typed, m_form) && typed.toUtf8() == read()) return;
     const LineEnds ends = lineEndsOf(typed);
     if (m_form == TypedBytes::Text && ends == LineEnds::other) {
         // The text around it keeps its bytes, too.

@@ -385,6 +385,29 @@ Item {
             tryVerify(() => Find.label(panel, "The newest 3 versions are kept.") !== null, patience)
         }
 
+        function test_7_lowWindowLaysNothingOverTheForm() {
+            bench.session.actions.put("low", "1\n2\n3\n4\n5\n6")
+            click("low")
+            panel.height = 580
+            tryVerify(() => Find.beginning(panel, "Now: version 1") !== null, patience)
+            press("Edit")
+            const topOf = item => item.mapToItem(panel, 0, 0).y
+            const last = Find.button(panel, "Import…")
+            tryVerify(() => topOf(last) > 150, patience, "the form has grown")
+            tryVerify(() => topOf(Find.label(panel, "As of revision")) > topOf(last) + last.height, patience)
+            verify(topOf(Find.button(panel, "Edit")) > topOf(Find.label(panel, "As of revision")))
+            press("Put…")
+            panel.height = 1360
+        }
+        function test_7_separatorsAreSignsAndCopiedAsTheyAre() {
+            bench.session.actions.put("signs", "4\r5\u20286")
+            click("signs")
+            tryVerify(() => Find.beginning(panel, "4␍5␤6") !== null, patience)
+            const list = Find.first(panel, item => item.selectedText !== undefined && item.lines !== undefined)
+            mouseClick(list, 1, 4)
+            keyClick(Qt.Key_A, Qt.ControlModifier)
+            compare(list.selectedText, "4\r5\u20286")
+        }
         function test_8_withoutTheLeader() {
             const old = bench.session.summary.leaderName
             bench.session.actions.node(Actions.Kill, old)
