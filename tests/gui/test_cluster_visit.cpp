@@ -6,6 +6,7 @@
 #include "cluster/control/controller.h"
 #include "gui/app/cluster_link.h"
 #include "gui/app/cluster_visit.h"
+#include "gui/panels/storage/store_poll.h"
 #include "tests/gui/scene.h"
 #include "tests/runner/test_class.h"
 
@@ -79,6 +80,37 @@ private slots:
         link.close();
         QCOMPARE(members(), std::size_t{1});
         QVERIFY(control::abandonedJoins().empty());
+    }
+
+    // To look at the store of a member of etcd adds nothing to its log, and shows its alarms all the same.
+    void lookingWritesNothing() {
+        control::CreateOptions create{.name = "full", .nodes = 1, .pace = control::PacePreset::etcd};
+        create.quotaBytes = 1 << 20;
+        QVERIFY(control::createCluster(create).ok());
+        const auto full = control::openCluster("full", {});
+        QVERIFY(full.ok() && (*full)->apply(control::StartAll{}).ok());
+        const control::NodeSpec node = (*full)->status().nodes.front().spec;
+        client::ClientOptions options;
+        options.endpoints = {node.clientUrl()};
+        const auto client = client::EtcdClient::create(options);
+        const auto raised = [&] {
+            (void)(*full)->apply(control::Put{"k", std::string(300'000, 'v')});
+            const auto alarms = client->alarms();
+            return alarms && !alarms->empty();
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(raised(), gui::kWithinMs);
+        const std::uint64_t before = client->status()->raftIndex;
+
+        std::optional<gui::StorePoll> seen;
+        gui::StorePoller poller([&seen](gui::StorePoll poll) { seen = std::move(poll); });
+        const QString name = QStringLiteral("n1");
+        poller.ask(name,
+                   {{node.id, name, QString::fromStdString(node.clientUrl()), {}, {}, control::EngineKind::etcd}});
+        QTRY_VERIFY_WITH_TIMEOUT(seen, gui::kWithinMs);
+        QCOMPARE(seen->alarms.size(), std::size_t{1});
+        QCOMPARE(seen->alarms.front().member, node.id);
+        QCOMPARE(seen->alarms.front().type, 1);
+        QCOMPARE(client->status()->raftIndex, before);
     }
 
     void declined() {

@@ -81,7 +81,7 @@ private slots:
         QCOMPARE(change.groups.size(), std::size_t{1});
         QCOMPARE(change.groups[0].needed, std::size_t{2});
         QVERIFY(change.groups[0].have == std::vector<observe::NodeId>({1, 2}));
-        QCOMPARE(groupText(change, change.groups[0]), QStringLiteral("2 run, 2 needed"));
+        QCOMPARE(groupText(change, change.groups[0]), QStringLiteral("2 running, 2 needed"));
         QCOMPARE(changeTitle(change, {}), QStringLiteral("3 members vote"));
         QVERIFY(changeSteps(change, {}).isEmpty());
     }

@@ -76,12 +76,14 @@ MemberLine MembersView::lineOf(const observe::Member& member, const LastHeard& h
     if (!member.peerUrls.empty()) line.peerUrl = QString::fromStdString(member.peerUrls.front());
     if (!member.clientUrls.empty()) line.clientUrl = QString::fromStdString(member.clientUrls.front());
     const auto ago = heard.ago(member.id);
+    const observe::NodeState* leader = state.node(state.leader);  // who alone can tell whom it hears
     line.heard = node && node->process == ProcessState::stopped  ? tr("stopped")
                  : node && node->process == ProcessState::paused ? tr("paused")
                  : state.leader == 0                             ? tr("nobody leads")
                  : member.id == state.leader                     ? tr("leads")
                  : ago                                           ? agoText(*ago)
-                                                                 : tr("silent");
+                 : leader && leader->known                       ? tr("silent")
+                                                                 : tr("unknown");
     std::uint64_t index = node && node->known ? node->log.lastIndex : 0;
     // What they are now; nobody knows what they were.
     if (const auto* figures = showsNow() ? m_figures.of(line.name) : nullptr) {

@@ -8,6 +8,7 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QThreadPool>
 
 #include <map>
@@ -21,6 +22,17 @@ constexpr std::int64_t kSizeWithinMs = 1000;
 
 std::uint64_t storeFileBytes(const QString& dataDir) {  // 0: there is none
     return static_cast<std::uint64_t>(QFileInfo(dataDir + QStringLiteral("/member/snap/backend.lmdb")).size());
+}
+
+// A member's status names them, as "memberID:7 alarm:NOSPACE". To ask for their list would put an entry into the
+// cluster's log each time.
+std::vector<client::AlarmInfo> alarmsAmong(const std::vector<std::string>& errors) {
+    const QRegularExpression alarm(QStringLiteral("^(?:memberID: *(\\d+) +)?alarm: *(NOSPACE|CORRUPT)"));
+    std::vector<client::AlarmInfo> out;
+    for (const std::string& error : errors)
+        if (const auto found = alarm.match(QString::fromStdString(error)); found.hasMatch())
+            out.push_back({found.captured(1).toULongLong(), found.captured(2) == u"NOSPACE" ? 1 : 2});
+    return out;
 }
 }  // namespace
 
@@ -64,7 +76,7 @@ struct StorePoller::Clients {
                 }
             } else if (status) {
                 out.foreign = true;
-                if (auto alarms = apiOf(member).alarms()) out.alarms = std::move(*alarms);
+                out.alarms = alarmsAmong(status->errors);
                 out.figures.size = static_cast<std::uint64_t>(status->dbSize);
                 out.figures.sizeInUse = static_cast<std::uint64_t>(status->dbSizeInUse);
                 out.figures.revision = status->header.revision;

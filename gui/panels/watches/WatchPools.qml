@@ -43,7 +43,7 @@ Item {
             border.width: warns ? 1.5 : 1
             border.color: warns ? Theme.color.warning : Theme.color.line
             Accessible.role: Accessible.Grouping
-            Accessible.name: qsTr("%1: %2").arg(root.titles[index]).arg(pool.count)
+            Accessible.name: qsTr("%1: %2").arg(root.titles[index]).arg(root.view.hidden ? "?" : pool.count)
 
             Column {
                 x: Theme.gap
@@ -53,7 +53,7 @@ Item {
                     width: parent.width
                     height: Theme.bodySize * 1.35
                     TextLabel { width: parent.width - number.width; text: root.titles[box.index]; font.weight: Font.DemiBold }
-                    TextLabel { id: number; anchors.right: parent.right; text: box.pool.count; isData: true; fixed: true; quiet: box.pool.count === 0 }
+                    TextLabel { id: number; anchors.right: parent.right; text: root.view.hidden ? "?" : box.pool.count; isData: true; fixed: true; quiet: box.pool.count === 0 }
                 }
                 TextLabel { width: parent.width; text: root.meanings[box.index]; quiet: true; font.pixelSize: Theme.smallSize }
             }

@@ -50,9 +50,9 @@ Item {
                             leftPadding: 0
                             rightPadding: 0
                             implicitWidth: contentItem.implicitWidth + 2 * Theme.gap
-                            text: qsTr("%1: %2").arg(row.name).arg(row.watches)
+                            text: qsTr("%1: %2").arg(row.name).arg(row.watches < 0 ? "?" : row.watches)
                             checked: row.name === service.member
-                            hint: qsTr("%1 serves %n watches", "", row.watches).arg(row.name)
+                            hint: row.watches < 0 ? "" : qsTr("%1 serves %n watches", "", row.watches).arg(row.name)
                             onClicked: root.session.roster.select(row.name)
                         }
                     }

@@ -22,7 +22,7 @@ struct WatchMemberRow {
 
 public:
     QString name;
-    int watches = 0;
+    int watches = 0;  // -1: it does not tell
     const QString& key() const { return name; }
     friend bool operator==(const WatchMemberRow&, const WatchMemberRow&) = default;
 };

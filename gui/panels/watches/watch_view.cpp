@@ -75,7 +75,8 @@ void WatchView::refresh() {
     std::vector<WatchMemberRow> members;
     for (const Roster::Node& node : roster.nodes()) {
         const observe::NodeState* state = view.node(node.id);
-        members.push_back({node.name, state ? static_cast<int>(state->watchers.size()) : 0});
+        const bool tells = roster.engineOf(node.name) == control::EngineKind::raftarium;
+        members.push_back({node.name, !tells ? -1 : state ? static_cast<int>(state->watchers.size()) : 0});
     }
     m_members.show(std::move(members));
     readTimes();

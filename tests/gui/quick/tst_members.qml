@@ -46,7 +46,7 @@ Item {
 
         function test_1_aLearnerJoins() {
             says("3 members vote")
-            says("3 run, 2 needed")
+            says("3 running, 2 needed")
             press("Add a learner")
             says("learner, does not count")
             tryVerify(() => Find.beginning(panel, "One learner at a time: n4 is one.") !== null, patience)
@@ -83,7 +83,7 @@ Item {
             mouseClick(Find.button(Find.top(panel), "Change it"))
             tryVerify(() => url() !== before, patience)
             tryVerify(() => !bench.session.actions.busy, patience)
-            says("4 run, 3 needed")
+            says("4 running, 3 needed")
         }
         function test_5_itLeaves() {
             Find.first(panel, item => item.name === "n4" && item.removeAsked !== undefined).removeAsked("n4")
