@@ -69,7 +69,7 @@ QtObject {
             offer(part, qsTr("New cluster…"), () => openAsked(OpenDialog.NewCluster), ""),
             offer(part, qsTr("A saved cluster…"), () => openAsked(OpenDialog.Saved), ""),
             offer(part, qsTr("A recording, a log or a snapshot…"), () => openAsked(OpenDialog.File), "Ctrl+O"),
-            offer(part, qsTr("A running etcd…"), () => openAsked(OpenDialog.Address), "")])
+            offer(part, qsTr("Join a running etcd…"), () => openAsked(OpenDialog.Address), "")])
     }
     function windowOffers(): var {
         const offers = pictures.names.map((name, place) => offer(qsTr("Picture"), name, () => pictures.current = place, ""))

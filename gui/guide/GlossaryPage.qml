@@ -12,7 +12,7 @@ import Raftarium.Theme
 T.Popup {
     id: root
 
-    property var lessons: []  // {name, number, title, misconceptions: [{wrong, right}]}
+    property var lessons: []  // {name, label, title, misconceptions: [{wrong, right}]}
     property string term      // id of the one that is explained
     property var given: []    // ids: only these are listed; empty: all
     property bool mistakes: false  // the other page
@@ -60,7 +60,7 @@ T.Popup {
     component LessonButton: PushButton {
         property var lesson: null
         visible: Boolean(lesson)
-        text: lesson ? qsTr("Lesson %1: %2").arg(lesson.number).arg(lesson.title) : ""
+        text: lesson ? qsTr("Lesson %1: %2").arg(lesson.label).arg(lesson.title) : ""
         isData: true
         hint: qsTr("The lesson that shows it")
         onClicked: { root.close(); root.lessonAsked(lesson.name) }
@@ -169,7 +169,7 @@ T.Popup {
         Flickable {
             id: page
             anchors { left: list.right; leftMargin: 2 * Theme.gapLarge; right: parent.right; top: list.top; bottom: parent.bottom }
-            visible: !root.mistakes
+            visible: !root.mistakes && root.shown.length > 0
             contentHeight: words.height
             boundsBehavior: Flickable.StopAtBounds
             clip: true

@@ -4933,7 +4933,7 @@
         <translation>将需要&#xa0;%1&#xa0;个</translation>
     </message>
     <message>
-        <source>%1 run, %2 needed</source>
+        <source>%1 running, %2 needed</source>
         <translation>%1&#xa0;个在运行，需要&#xa0;%2&#xa0;个</translation>
     </message>
     <message>
@@ -6014,8 +6014,8 @@
         <translation>录像、日志或快照…</translation>
     </message>
     <message>
-        <source>A running etcd…</source>
-        <translation>运行中的 etcd…</translation>
+        <source>Join a running etcd…</source>
+        <translation>加入运行中的 etcd…</translation>
     </message>
     <message>
         <source>Save a snapshot…</source>
@@ -10828,6 +10828,10 @@
     <message>
         <source>silent</source>
         <translation>无音讯</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
     <message>
         <source>A member</source>

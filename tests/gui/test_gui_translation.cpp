@@ -201,6 +201,7 @@ void TestTranslation::walkFindsABadText_data() {
         << window("Text { text: '⟦ɓý raftariumctl cluster start --node n2 --cluster walk⟧' }") << false;
     QTest::newRow("word of a command elsewhere") << window("Text { text: '⟦Ĥéľľó start⟧' }") << true;
     QTest::newRow("data") << window("TextLabel { text: 'some/key'; isData: true }") << false;
+    QTest::newRow("hole in data") << window("TextLabel { text: '⟦Ĥéľľó⟧ ' + ({}).number; isData: true }") << true;
     QTest::newRow("label") << window("TextLabel { text: 'Stop' }") << true;
     QTest::newRow("name for screen readers")
         << window("Rectangle { width: 9; height: 9; Accessible.role: Accessible.Button; Accessible.name: 'Stop' }")

@@ -74,6 +74,10 @@ public:
     void item(QQuickItem* item) {
         if (!item->isVisible()) return;
         const bool isData = item->property("isData").toBool();
+        // What a script makes of a value that is not there.
+        static const QRegularExpression kHole(QStringLiteral("\\bundefined\\b|\\bNaN\\b|\\[object "));
+        if (const QString text = item->property("text").toString(); text.contains(kHole))
+            m_findings.append(QStringLiteral("a hole in \"%1\"").arg(text));
         if (!isData) {
             if (item->inherits("QQuickText")) check(item, "text", item->property("text").toString());
             for (const char* name : {"placeholderText", "hint"}) check(item, name, item->property(name).toString());
