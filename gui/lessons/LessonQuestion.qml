@@ -65,6 +65,8 @@ Card {
                 width: parent.width
                 visible: root.asking && (root.predicting || root.lessons.urged)
                 text: root.lessons.urged ? qsTr("First choose an answer. “Reveal” once more goes on without one.") : qsTr("Nothing is done before you reveal it.")
+                onTextChanged: if (root.lessons.urged) toEnd.ask()
+                Later { id: toEnd; onDue: room.contentY = Math.max(0, page.implicitHeight - room.height) }
                 color: root.lessons.urged ? Theme.color.warning : Theme.color.dim
                 wrapMode: Text.Wrap
                 elide: Text.ElideNone

@@ -62,6 +62,17 @@ void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, con
                 {.color = refused ? p.danger : p.dim, .pixels = letters, .shrinks = true, .isData = false});
 }
 
+constexpr qreal kPairApart = 0.53;  // in widths of a slip: each of two from their common middle
+
+// How far aside two slips lie, if neither is to cross the picture's edge.
+qreal withinPicture(const StageLayout& layout, std::size_t place, qreal aside) {
+    const QRectF pair =
+        slipPlace(layout, place, aside - kPairApart).united(slipPlace(layout, place, aside + kPairApart));
+    const qreal margin = 4 * layout.unit;
+    const qreal over = std::max(0.0, margin - pair.left()) - std::max(0.0, pair.right() + margin - layout.size.width());
+    return aside + over / slipPlace(layout, place).width();
+}
+
 }  // namespace
 
 QRectF slipPlace(const StageLayout& layout, std::size_t place, qreal aside) {
@@ -91,9 +102,9 @@ void drawBallots(ShapeList& shapes, const StageFrame& frame) {
         if (const auto first = frame.firstVotes.find(node->id); first != frame.firstVotes.end()) {
             // Both lie away from the middle, where the neighbour's is.
             const qreal fromMiddle = frame.layout->places[place].centre.x() - frame.layout->places.front().centre.x();
-            const qreal away = std::clamp(fromMiddle, -0.3, 0.3);
-            drawSlip(shapes, frame, place, {Vote::cast, first->second}, away - 0.53);
-            drawSlip(shapes, frame, place, {Vote::castAgain, node->votedFor}, away + 0.53);
+            const qreal away = withinPicture(*frame.layout, place, std::clamp(fromMiddle, -0.3, 0.3));
+            drawSlip(shapes, frame, place, {Vote::cast, first->second}, away - kPairApart);
+            drawSlip(shapes, frame, place, {Vote::castAgain, node->votedFor}, away + kPairApart);
         } else {
             drawSlip(shapes, frame, place, ballotOf(*frame.state, *node));
         }

@@ -5,6 +5,7 @@
 // it fits wherever the English one does.
 #include "gui/app/window.h"
 #include "gui/models/text/language.h"
+#include "gui/models/text/say.h"
 #include "gui/theme/theme.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
@@ -93,6 +94,7 @@ private slots:
     void everyTextIsTranslated();
     void misprintsAreFound();
     void textsAreTypesetInOneWay();
+    void wordsInASentenceHaveNoBlanks();
     void lettersHaveTheirMainlandForms();
     void labelsOfARowStandOnOneLine();
     void textsFitWhereEnglishDoes();
@@ -133,6 +135,16 @@ void TestChinese::textsAreTypesetInOneWay() {
     for (const ChineseText& text : chineseTexts())
         QVERIFY2(misprint(text.translation).isEmpty(),
                  qPrintable(misprint(text.translation) + QStringLiteral(" in ") + text.translation));
+}
+
+void TestChinese::wordsInASentenceHaveNoBlanks() {
+    Language language;
+    language.use(QStringLiteral("zh_CN"));
+    const base::TextTemplate reaches{"Schedule", "{0}’s {1} reaches {2}"};
+    const base::Text kind{{"Message", "vote request"}, {}};
+    QCOMPARE(say(base::Text{reaches, {"n2", kind, "n3"}}), QStringLiteral("n2 的投票请求到达 n3"));
+    QCOMPARE(say(base::Text{reaches, {"n2", "键", "n3"}}),
+             QStringLiteral("n2 的 键 到达 n3"));  // a user's stands apart
 }
 
 void TestChinese::lettersHaveTheirMainlandForms() {
@@ -201,8 +213,13 @@ void TestChinese::textsFitWhereEnglishDoes() {
         awaitFrame();
         const QSet<QQuickItem*> before = cutTexts(window.window()->contentItem());
         language.use(QStringLiteral("zh_CN"));
-        awaitFrame();
-        for (QQuickItem* item : cutTexts(window.window()->contentItem()) - before)
+        // Rows of a list get their widths some frames after their texts.
+        QSet<QQuickItem*> cut;
+        for (int frame = 0; frame == 0 || (frame < 30 && !cut.isEmpty()); ++frame) {
+            awaitFrame();
+            cut = cutTexts(window.window()->contentItem()) - before;
+        }
+        for (QQuickItem* item : std::as_const(cut))
             faults.append(QStringLiteral("%1: %2").arg(QString::fromLatin1(tab), item->property("text").toString()));
     }
     Theme::instance()->setName(themeBefore);
