@@ -43,7 +43,8 @@ def faults(real: str, ours: str, servers: list[str]) -> list[str]:
         revision = int(re.findall(r'"revision":(\d+)', lane.run_plain("get a -w json").stdout.decode())[0])
     finally:
         lane.stop()
-    wrong, served = [], {}
+    wrong: list[str] = []
+    served: dict[str, str] = {}
     client, peer = free_port(), free_port()
     for tools in (real, ours):
         for server in servers:

@@ -261,10 +261,10 @@ class Server:
                 curl.kill()
         text = b"".join(lines).decode()
         if row.keep:
-            value = json.loads(text)
+            kept = json.loads(text)
             for step in row.keep:
-                value = value[step]
-            self.kept[row.keep[-1]] = str(value)
+                kept = kept[step]
+            self.kept[row.keep[-1]] = str(kept)
         shown = [f"{name}: {head[name]}" for name in ("content-type", "access-control-allow-origin") if name in head]
         body = "\n".join(comparable(line, level) for line in text.split("\n"))
         status = status.replace("412 Precondition Failed", "400 Bad Request")
