@@ -66,6 +66,7 @@ private slots:
     void valuesAreLeftOutUnlessAskedFor();
     void whatIsTooLargeIsRefused();
     void theBrowserSaysTheSame();
+    void noAnswerStandsBeforeItsQuestion();
     void theOpenerPlays();
 
 private:
@@ -220,6 +221,28 @@ void TestPage::theBrowserSaysTheSame() {
     const QList<QByteArray> lines = native.readAllStandardOutput().trimmed().split('\n');
     QCOMPARE(lines.size(), 100);
     for (int i = 0; i < lines.size(); ++i) QCOMPARE(results[i].toString().toUtf8(), lines[i]);
+}
+
+void TestPage::noAnswerStandsBeforeItsQuestion() {
+    if (QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty()) QSKIP("needs chromium");
+    const std::string file = path("asked.raftrace").toStdString();
+    auto writer = TraceWriter::create(file, "asked");
+    QVERIFY(writer.ok());
+    Caption first = captionAt(m_beginNs + 9'000'000'000, "The larger side.", "first");
+    first.askedNs = m_beginNs + 4'000'000'000;
+    first.question = {"Who writes?", "Who writes?"};
+    first.choices = {{"The larger", "The larger"}, {"Both", "Both"}};
+    first.right = 1;
+    QVERIFY(addCaption(**writer, first).ok());
+    EventWriter events(std::move(*writer));
+    for (const Event& event : m_events) QVERIFY(events.write(event).ok());
+    QVERIFY(events.finish().ok());
+    const auto page = page::pageOfFile(file, from(0, true));
+    QVERIFY(page.ok() && save(path("asked.html"), *page));
+    const QString at = QStringLiteral("raftarium.go(%1e9), document.getElementById('sentence').textContent");
+    const QJsonObject said =
+        browse(path("asked.html"), {at.arg(5), at.arg(10), QStringLiteral("raftarium.answer(0), ") + at.arg(10)});
+    QCOMPARE(said[QStringLiteral("results")].toArray(), QJsonArray({"Who writes?", "Who writes?", "The larger side."}));
 }
 
 // The page that stands first in the README opens with today's browser and reader.

@@ -150,7 +150,8 @@ class Page {
     // Until a question is answered its answer is not said.
     const before = sentence && this.at < sentence.at ? this.timeline.sentences[place - 1] : sentence
     const text = before && this.at >= before.at ? said(before.text) : place === 0 && sentence ? said(sentence.text) : ""
-    const hidden = sentence?.question && before === sentence && this.answers.of(sentence.question) === undefined
+    // Nor is it said before it has happened, where no earlier sentence can stand.
+    const hidden = sentence?.question && (!before || (before === sentence && this.answers.of(sentence.question) === undefined))
     const shown = hidden && sentence.question ? said(sentence.question.text) : text
     if (element.textContent !== shown) {
       element.textContent = shown
