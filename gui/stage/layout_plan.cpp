@@ -267,7 +267,8 @@ void placeClients(StageLayout& layout, const StageMetrics& m) {
         place.client = place.centre + QPointF(out > 0 ? 0.9 : -0.9, -0.45) * layout.ringRadius;
         for (const qreal wide : {m.text * 16, m.text * 11.5, m.text * 8, qreal(0)}) {
             for (int turn = 0; turn <= 22 && !found; ++turn) {
-                const qreal degrees = out + (turn % 2 ? 1 : -1) * (turn + 1) / 2 * 10;
+                const int tens = (turn % 2 ? 1 : -1) * (turn + 1) / 2;  // 0, 1, -1, 2, -2 …
+                const qreal degrees = out + 10 * tens;
                 for (const qreal far : {26.0, 44.0, 12.0, 72.0}) {
                     const qreal radians = qDegreesToRadians(degrees);
                     const QPointF at = place.centre + QPointF(std::sin(radians), -std::cos(radians)) *

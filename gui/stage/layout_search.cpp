@@ -63,7 +63,7 @@ std::optional<PlannedLayout> best(const Limits& limits, qreal discLeast, const Q
     const std::size_t nodes = ways.size();
     const qreal most = (nodes == 1 ? 130 : nodes == 2 ? 80 : 62) * m.unit;
     std::vector<qreal> discs;
-    for (qreal disc = std::max(discLeast, most); disc > discLeast; disc -= 4 * m.unit) discs.push_back(disc);
+    for (int less = 0; most - less * m.unit > discLeast; less += 4) discs.push_back(most - less * m.unit);
     discs.push_back(discLeast);
     std::optional<PlannedLayout> found;
     std::vector<LayoutPlan> plans = plansFor(limits.detail, ways);

@@ -176,7 +176,8 @@ void ShapeList::dashedFrame(const QRectF& rect, qreal width, const QColor& color
 
 void ShapeList::hatchedDisc(QPointF centre, qreal radius, qreal width, qreal spacing, const QColor& color) {
     const qreal s = std::sqrt(0.5);
-    for (qreal d = -radius + spacing / 2; d < radius; d += spacing) {
+    for (int stroke = 0; (stroke + 0.5) * spacing < 2 * radius; ++stroke) {
+        const qreal d = (stroke + 0.5) * spacing - radius;
         const qreal half = std::sqrt(std::max(0.0, radius * radius - d * d));
         const QPointF middle = centre + QPointF(d * s, d * s);
         line(middle + QPointF(-half * s, half * s), middle + QPointF(half * s, -half * s), width, color);

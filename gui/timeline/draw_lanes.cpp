@@ -35,8 +35,9 @@ void drawSpans(ShapeList& shapes, const TimelineFrame& frame, const std::vector<
             shapes.rect({bar.left(), bar.top(), bar.width(), 1}, p.termEdge(span->term));
             shapes.rect({bar.left(), bar.bottom() - 1, bar.width(), 1}, p.termEdge(span->term));
         } else if (span->role == observe::Role::candidate || span->role == observe::Role::preCandidate) {
-            for (qreal x = bar.left(); x < bar.right(); x += 5)
-                shapes.rect({x, bar.top(), std::min(3.0, bar.right() - x), height}, withAlpha(p.vote, strength));
+            for (int x = 0; x < bar.width(); x += 5)
+                shapes.rect({bar.left() + x, bar.top(), std::min(3.0, bar.width() - x), height},
+                            withAlpha(p.vote, strength));
         } else {
             const qreal thin = std::max(2.0, std::round(height * 0.45));
             shapes.rect({bar.left(), std::round(y + (height - thin) / 2), bar.width(), thin},

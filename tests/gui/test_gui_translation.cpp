@@ -257,7 +257,8 @@ void TestTranslation::everyStateOfTheWindow() {
     m_session->opening(QStringLiteral("walk"), {});
     verifyTranslated("opening");
     // The model elects, is killed, comes back and is divided: each of it is in the feed and on the stage.
-    for (double seconds = 0.5; seconds < 18; seconds += 0.5) {
+    for (int halves = 1; halves < 36; ++halves) {
+        const double seconds = halves / 2.0;
         show(seconds);
         verifyTranslated(qPrintable(QStringLiteral("at %1 s").arg(seconds)));
     }
@@ -317,10 +318,10 @@ void TestTranslation::whatThePointerShows() {
     auto* tape = findItem<TimelineItem>(m_window->window()->contentItem());
     QVERIFY(stage && tape);
     QSet<QString> texts;
-    for (qreal x = 0; x < stage->width(); x += 7)
-        for (qreal y = 0; y < stage->height(); y += 7) texts.insert(stage->at(x, y)[QStringLiteral("text")].toString());
-    for (qreal x = 0; x < tape->width(); x += 25)
-        for (qreal y = 0; y < tape->height(); y += 5) texts.insert(tape->textAt(x, y));
+    for (int x = 0; x < stage->width(); x += 7)
+        for (int y = 0; y < stage->height(); y += 7) texts.insert(stage->at(x, y)[QStringLiteral("text")].toString());
+    for (int x = 0; x < tape->width(); x += 25)
+        for (int y = 0; y < tape->height(); y += 5) texts.insert(tape->textAt(x, y));
     QVERIFY2(texts.size() > 20, "cells and lanes");
     for (const QString& text : texts) {
         const QString part = testing::untranslatedPart(text, kData);

@@ -30,8 +30,7 @@ const QList<QByteArray>& values() {
                                        "old\rmac",
                                        "mixed\r\nlines\n",
                                        "\xEF\xBB\xBFwith a mark",
-                                       "no\xC2\xA0"
-                                       "break",
+                                       "no\u00A0break",
                                        "line\xE2\x80\xA8separator\xE2\x80\xA9paragraph",
                                        " blanks ",
                                        "键 é e\xCC\x81",

@@ -5,6 +5,8 @@
 #include "cluster/schedule/schedule_file.h"
 #include "tests/runner/test_class.h"
 
+#include <QTest>
+
 #include <set>
 
 using namespace raftarium;

@@ -29,7 +29,7 @@ unsigned char* bytesOf(std::string& text) { return reinterpret_cast<unsigned cha
 std::string toSideBySide(std::string_view der, int numberBytes) {
     const unsigned char* at = bytesOf(der);
     const SignaturePtr signature(d2i_ECDSA_SIG(nullptr, &at, static_cast<long>(der.size())));
-    std::string out(static_cast<std::size_t>(2 * numberBytes), '\0');
+    std::string out(2 * static_cast<std::size_t>(numberBytes), '\0');
     if (signature == nullptr || BN_bn2binpad(ECDSA_SIG_get0_r(signature.get()), bytesOf(out), numberBytes) < 0 ||
         BN_bn2binpad(ECDSA_SIG_get0_s(signature.get()), bytesOf(out) + numberBytes, numberBytes) < 0)
         return {};
@@ -37,7 +37,7 @@ std::string toSideBySide(std::string_view der, int numberBytes) {
 }
 
 std::string toDer(std::string_view sideBySide, int numberBytes) {
-    if (sideBySide.size() != static_cast<std::size_t>(2 * numberBytes)) return {};
+    if (sideBySide.size() != 2 * static_cast<std::size_t>(numberBytes)) return {};
     const SignaturePtr signature(ECDSA_SIG_new());
     BIGNUM* r = BN_bin2bn(bytesOf(sideBySide), numberBytes, nullptr);
     BIGNUM* s = BN_bin2bn(bytesOf(sideBySide) + numberBytes, numberBytes, nullptr);

@@ -111,9 +111,9 @@ std::vector<nghttp2_nv> headersOf(const std::string& status, const HttpResponse&
 
 void ExchangeStream::send(HttpResponse response) {
     if (m_session == nullptr || std::exchange(m_answered, true)) return;
+    const std::string length = std::to_string(response.body.size());
     if (m_exchange->request().method != "HEAD") m_body = std::move(response.body);
     const std::string status = std::to_string(response.status);
-    const std::string length = std::to_string(std::max(m_body.size(), response.body.size()));
     std::vector<nghttp2_nv> headers = headersOf(status, response);
     headers.push_back(copiedHeader("content-length", length));
     if (m_body.empty()) return m_session->submitOnlyHeaders(m_id, headers.data(), headers.size());

@@ -12,7 +12,9 @@ namespace raftarium::gui {
 namespace {
 
 void hatch(ShapeList& shapes, const QRectF& area, qreal spacing, qreal thickness, const QColor& ink) {
-    for (qreal x = area.left() - area.height() + spacing / 2; x < area.right(); x += spacing) {
+    const qreal first = area.left() - area.height() + spacing / 2;
+    for (int line = 0; first + line * spacing < area.right(); ++line) {
+        const qreal x = first + line * spacing;
         // From the lower edge up to the right, cut at both sides.
         const qreal from = std::max(x, area.left()), to = std::min(x + area.height(), area.right());
         if (to > from) shapes.line({from, area.bottom() - (from - x)}, {to, area.bottom() - (to - x)}, thickness, ink);
