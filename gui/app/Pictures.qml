@@ -49,13 +49,13 @@ Item {
         Loader {
             anchors.fill: parent
             active: root.current === 1
-            sourceComponent: LogMatrix { session: root.session }  // qmllint disable unqualified
+            sourceComponent: LogMatrix { session: root.session; teaching: root.teaching }  // qmllint disable unqualified
         }
         Loader {
             id: spaceTime
             anchors.fill: parent
             active: root.current === 2
-            sourceComponent: SpaceTime { session: root.session; bare: root.bare }  // qmllint disable unqualified
+            sourceComponent: SpaceTime { session: root.session; bare: root.bare; teaching: root.teaching }  // qmllint disable unqualified
         }
     }
     Segments {

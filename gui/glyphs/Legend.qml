@@ -14,7 +14,7 @@ Item {
 
     // What is on screen now, in the order to show it: names of `texts`.
     property var kinds: []
-    property int most: kinds.length  // signs at a time
+    property bool few: false  // at most four signs at a time
     property int term: 4  // whose colour entries and members have
     // Most telling first.
     readonly property var texts: ({
@@ -35,7 +35,7 @@ Item {
         let left = width
         for (const kind of kinds.filter(one => ranked.includes(one)).sort((a, b) => ranked.indexOf(a) - ranked.indexOf(b))) {
             left -= room(kind)
-            if (left < 0 || fitting.size >= most)
+            if (left < 0 || (few && fitting.size >= 4))
                 break
             fitting.add(kind)
         }

@@ -16,6 +16,7 @@ FocusScope {
     objectName: "logMatrix"
 
     required property Session session
+    property bool teaching: false  // a few signs are enough
 
     activeFocusOnTab: true
     Accessible.role: Accessible.Table
@@ -147,6 +148,7 @@ FocusScope {
             id: legend
             anchors { left: parent.left; right: parent.right; bottom: parent.bottom }
             kinds: matrix.signs
+            few: root.teaching
             term: matrix.term
         }
     }

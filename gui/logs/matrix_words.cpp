@@ -124,10 +124,12 @@ void Writer::member(std::size_t place) {
     const qreal left = 14 * u + layout.discs + 4 * u, width = layout.names - left - 4 * u;
     const qreal line = std::min(body * 1.3, layout.rowHeight / 2 - u);
     const qreal middle = top + layout.cellTop + layout.cellHeight / 2 + 2 * u;
-    MatrixText& first = put({left, middle - line, width, line}, nameBeside ? row.name : role, body, palette.text);
+    const bool twoLines = line >= body;
+    MatrixText& first = put({left, middle - (twoLines ? line : line / 2), width, line}, nameBeside ? row.name : role,
+                            body, palette.text);
     first.data = nameBeside;
     first.strong = true;
-    put({left, middle, width, line}, state, std::min(body, line * 0.8), palette.dim).data = false;
+    if (twoLines) put({left, middle, width, line}, state, std::min(body, line * 0.8), palette.dim).data = false;
 }
 
 void Writer::content(const MatrixRow& row, const QRectF& cell, const EntryLook& look, const observe::LogEntry* entry) {
@@ -222,6 +224,7 @@ void Writer::progress(std::size_t place) {
         state = MatrixItem::tr("in flight %1–%2").arg(QString::number(seen.match + 1), QString::number(seen.next - 1));
     else if (seen.next > seen.match + 1)
         state = MatrixItem::tr("in flight %1").arg(seen.next - 1);
+    if (line < body) state.clear();  // the row is too low for two lines
     const qreal first = state.isEmpty() ? middle - line / 2 : middle - line;
     MatrixText& numbers =
         put({left, first, width, line}, QStringLiteral("%1 → %2").arg(seen.match).arg(seen.next), body, palette.text);

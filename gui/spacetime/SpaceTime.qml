@@ -15,6 +15,7 @@ Item {
     id: root
 
     required property Session session
+    property bool teaching: false  // a few signs are enough
     property bool comparing: false
     property bool bare: false  // without search and buttons, for pictures to keep
     readonly property var hits: picture.hitTimes
@@ -110,5 +111,6 @@ Item {
         id: legend
         anchors { left: parent.left; right: parent.right; bottom: parent.bottom; margins: Theme.gapLarge; topMargin: 0; bottomMargin: Theme.gap }
         kinds: picture.kinds
+        few: root.teaching
     }
 }

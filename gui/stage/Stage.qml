@@ -137,7 +137,7 @@ Rectangle {
         anchors { left: parent.left; right: slow.visible ? slow.left : parent.right; bottom: parent.bottom; margins: Theme.gapLarge; bottomMargin: Theme.gap }
         visible: !root.sheet
         kinds: stage.kinds
-        most: root.teaching ? 4 : kinds.length
+        few: root.teaching
         term: root.session.summary.term
     }
     PushButton {

@@ -38,6 +38,20 @@ Item {
             verify(Find.label(logs, "committed") !== null)  // the legend
         }
 
+        function test_aLessonHasFourSigns() {
+            const legend = Find.first(logs, item => item.few !== undefined)
+            verify(legend.shown.length > 4)
+            logs.teaching = true
+            compare(legend.shown.length, 4)
+        }
+
+        function test_lowRowsHaveOneLine() {
+            verify(Find.beginning(logs, "term ") !== null)
+            logs.height = 240
+            tryVerify(() => Find.beginning(logs, "term ") === null)
+            verify(Find.label(logs, "Leader") !== null)
+        }
+
         function test_clickSelectsForTheWindow() {
             const row = Find.label(logs, "n2")
             mouseClick(logs, 30, row.mapToItem(logs, 0, row.height / 2).y)
