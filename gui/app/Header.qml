@@ -18,7 +18,8 @@ Item {
     required property Caption caption  // knows who leads
     property LessonPlayer lessons: null
     readonly property bool teaching: lessons !== null && lessons.active
-    readonly property var named: breaking ? ["lights"] : teaching ? lessons.named : ["term", "leader", "commit", "revision", "lights"]
+    readonly property bool empty: session.phase === Session.Empty  // no cluster is open, of which anything could be said
+    readonly property var named: empty ? [] : breaking ? ["lights"] : teaching ? lessons.named : ["term", "leader", "commit", "revision", "lights"]
     property Laboratory laboratory: null
     readonly property bool breaking: laboratory !== null && laboratory.active
     readonly property bool guided: teaching || breaking
@@ -61,7 +62,7 @@ Item {
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
             anchors.verticalCenterOffset: 2 * Theme.u
-            visible: root.room > 1220 && !root.guided
+            visible: root.room > 1220 && !root.guided && !root.empty
             // It gives way to the values, which may not lie under the lights.
             readonly property real free: buttons.x - values.width - 2 * Theme.gapLarge - x - (tls.visible ? tls.width + Theme.gap : 0)
             width: Math.max(0, Math.min(implicitWidth, (root.room > 1500 ? 240 : 150) * Theme.u, free))
