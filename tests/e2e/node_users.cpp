@@ -227,7 +227,8 @@ private slots:
         QVERIFY2(added.exitCode == 0, added.err);
         QCOMPARE(cluster->ctl(0, {"auth", "enable"}).exitCode, 0);
         cluster->start(joined);
-        const QString id = QString::fromLatin1(added.out.split(' ').value(1));
+        // etcdctl fills a short id up with blanks.
+        const QString id = QString::fromLatin1(added.out.simplified().split(' ').value(1));
         QVERIFY2(waitUntil(
                      [&] { return cluster->ctl(0, as("root:top", "member promote") + QStringList{id}).exitCode == 0; }),
                  logsOf(*cluster));
