@@ -22,8 +22,9 @@ Item {
         spacing: Theme.gap * 1.5
         TextLabel {
             objectName: "lessonTitle"
-            // The steps stand beside it in every window.
-            width: Math.min(implicitWidth, root.width - steps.implicitWidth - Theme.gapLarge)
+            // The steps stand beside it in every window; it gives half of the rest to what the lesson waits for.
+            readonly property real room: root.width - steps.implicitWidth - Theme.gapLarge
+            width: Math.min(implicitWidth, Math.max(room / 2, room - (waits.visible ? waits.implicitWidth + where.spacing : 0)))
             text: root.lessons.label.length > 0 ? qsTr("Lesson %1 · %2").arg(root.lessons.label).arg(root.lessons.title) : root.lessons.title
             font.weight: Font.DemiBold
         }
@@ -35,7 +36,9 @@ Item {
             steps: root.lessons.steps
         }
         TextLabel {
+            id: waits
             objectName: "lessonStanding"
+            width: Math.max(0, Math.min(implicitWidth, root.width - x))
             visible: text.length > 0 && root.width > 420 * Theme.u
             text: root.standing === LessonPlayer.Returning ? qsTr("Bringing the cluster to this step …")
                 : root.standing === LessonPlayer.Working ? (root.lessons.lasting ? qsTr("The cluster is at work …") : "")
