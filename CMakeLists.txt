@@ -127,8 +127,8 @@ function(raftarium_moc target)
 endfunction()
 
 add_subdirectory(proto)
-# Sources of one library are compiled several at a time, which takes a third of the time: so names in anonymous namespaces differ within a
-# folder. -DRAFTARIUM_UNITY=OFF compiles each alone, which finds a missing include.
+# Sources of one library are compiled several at a time, which more than halves a whole build: so names in anonymous namespaces differ
+# within a folder. -DRAFTARIUM_UNITY=OFF compiles each alone, which finds a missing include.
 set(CMAKE_UNITY_BUILD ${RAFTARIUM_UNITY})
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 add_subdirectory(cluster)
