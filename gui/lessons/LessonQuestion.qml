@@ -19,6 +19,8 @@ Card {
         id: room
         anchors { left: parent.left; right: parent.right; top: parent.top; bottom: foot.visible ? foot.top : parent.bottom; margins: Theme.gapLarge }
         contentHeight: page.height
+        // The line that urges stands last, and is brought into view.
+        onContentHeightChanged: if (root.lessons.urged) contentY = Math.max(0, contentHeight - height)
         clip: true
         interactive: contentHeight > height
         boundsBehavior: Flickable.StopAtBounds
@@ -65,8 +67,7 @@ Card {
                 width: parent.width
                 visible: root.asking && (root.predicting || root.lessons.urged)
                 text: root.lessons.urged ? qsTr("First choose an answer. “Reveal” once more goes on without one.") : qsTr("Nothing is done before you reveal it.")
-                onTextChanged: if (root.lessons.urged) toEnd.ask()
-                Later { id: toEnd; onDue: room.contentY = Math.max(0, page.implicitHeight - room.height) }
+                onTextChanged: room.contentY = 0
                 color: root.lessons.urged ? Theme.color.warning : Theme.color.dim
                 wrapMode: Text.Wrap
                 elide: Text.ElideNone
