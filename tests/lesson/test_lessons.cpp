@@ -50,13 +50,7 @@ private slots:
             options.pace = {50, 500, 0};
             options.talksForMs = 1100;
         }
-        auto marks = lesson::rehearse(*found, options);
-        // Elections are random, and a busy machine is slow: how often a lesson fails is counted by "raftariumctl lesson
-        // soak".
-        if (!marks) {
-            qWarning("%s; once more", marks.error().text.c_str());
-            marks = lesson::rehearse(*found, options);
-        }
+        const auto marks = lesson::rehearse(*found, options);
         QVERIFY2(marks.ok(), marks ? "" : marks.error().text.c_str());
         QCOMPARE(marks->size(), found->questions());
         QVERIFY(std::all_of(marks->begin(), marks->end(),
