@@ -56,12 +56,19 @@ private:
         return named.isEmpty() ? QStringLiteral(RAFTARIUM_SOURCE_DIR "/../shared/conformance") : named;
     }
 
+    // A checkout of etcd-io/raft keeps transcripts in testdata/, quorum/testdata/ and confchange/testdata/. Any other
+    // directory has them in raft/, quorum/ and confchange/.
+    static QDir folderOf(const QString& directory, const QString& kind) {
+        const QDir upstream(directory + (kind == "raft" ? QString() : '/' + kind) + "/testdata");
+        return upstream.exists() ? upstream : QDir(directory + '/' + kind);
+    }
+
     void addRows(const QString& directory) {
         QTest::addColumn<QString>("kind");
         QTest::addColumn<QString>("path");
         int count = 0;
         for (const char* kind : {"raft", "quorum", "confchange"}) {
-            const QDir folder(directory + '/' + kind);
+            const QDir folder = folderOf(directory, kind);
             for (const QFileInfo& file : folder.entryInfoList({"*.txt"}, QDir::Files, QDir::Name)) {
                 QTest::newRow(qPrintable(QString(kind) + '/' + file.fileName())) << QString(kind) << file.filePath();
                 ++count;
@@ -97,7 +104,8 @@ private:
     void replayRow() {
         QFETCH(QString, kind);
         QFETCH(QString, path);
-        if (kind.isEmpty()) QSKIP("no transcripts there; set RAFTARIUM_CONFORMANCE_DIR to a folder that has some");
+        if (kind.isEmpty())
+            QSKIP("no upstream transcripts: set RAFTARIUM_CONFORMANCE_DIR to a checkout of etcd-io/raft");
         QFile file(path);
         QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(path));
         const ParsedTranscript parsed = parseTranscript(file.readAll().toStdString());
