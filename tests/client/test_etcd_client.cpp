@@ -229,10 +229,10 @@ std::unique_ptr<EtcdClient> TestEtcdClient::etcd() {
 
 void TestEtcdClient::cleanupTestCase() { m_etcd.reset(); }
 
-#define NEED_ETCD(client)                                                            \
-    if (fixture::program("etcd").isEmpty() || fixture::program("etcdctl").isEmpty()) \
-        QSKIP("needs etcd and etcdctl (packages etcd-server and etcd-client)");      \
-    const auto client = etcd();                                                      \
+#define NEED_ETCD(client)                                                                                 \
+    RAFTARIUM_SKIP_WITHOUT(!fixture::program("etcd").isEmpty() && !fixture::program("etcdctl").isEmpty(), \
+                           "needs etcd and etcdctl (packages etcd-server and etcd-client)");              \
+    const auto client = etcd();                                                                           \
     QVERIFY2(client, "etcd does not answer")
 
 void TestEtcdClient::prefixEnds_data() {

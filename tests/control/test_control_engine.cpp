@@ -166,7 +166,7 @@ private slots:
 
     // Started with the engine's arguments; seen to serve by the engine; killed, paused and written to like ours.
     void realEtcdNodes() {
-        if (!findProgram(engineOf(EngineKind::etcd).program)) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(findProgram(engineOf(EngineKind::etcd).program), "etcd is not installed");
         QTemporaryDir directory;
         qputenv("XDG_DATA_HOME", directory.path().toUtf8());
         qputenv("XDG_RUNTIME_DIR", directory.path().toUtf8());

@@ -184,7 +184,7 @@ private slots:
 
     // Clients and members use TLS, each with files of their own.
     void byTls() {
-        if (!control::findProgram("etcd")) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(control::findProgram("etcd"), "etcd is not installed");
         VERIFY_EMPTY(m_fixture->start({.name = "theirs",
                                        .nodes = 3,
                                        .pace = control::PacePreset::etcd,

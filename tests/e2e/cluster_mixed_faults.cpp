@@ -16,7 +16,7 @@ class ClusterMixedFaults : public QObject {
     Q_OBJECT
 private slots:
     void init() {
-        if (!control::findProgram("etcd")) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(control::findProgram("etcd"), "etcd is not installed");
         m_fixture = std::make_unique<e2e::ClusterFixture>();
         auto spec = control::createCluster({.name = "demo", .nodes = 3, .pace = control::PacePreset::etcd});
         VERIFY_OK(spec);

@@ -70,7 +70,7 @@ private slots:
     void reachedWithItsFilesOnly() {
         QFETCH(EngineKind, engine);
         QFETCH(ClientTls, tls);
-        if (engine == EngineKind::etcd && !control::findProgram("etcd")) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(engine != EngineKind::etcd || control::findProgram("etcd"), "etcd is not installed");
         VERIFY_EMPTY(start(engine, tls, 3));
         const std::vector<std::string> names = m_fixture->names();
         QVERIFY(!m_fixture->awaitLeader(names).empty());
@@ -129,7 +129,7 @@ private slots:
     void growsAndRestarts() {
         QFETCH(EngineKind, engine);
         QFETCH(ClientTls, tls);
-        if (engine == EngineKind::etcd && !control::findProgram("etcd")) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(engine != EngineKind::etcd || control::findProgram("etcd"), "etcd is not installed");
         VERIFY_EMPTY(start(engine, tls, 1));
         QVERIFY(m_fixture->putSome("n1", 5));
         const auto added = m_fixture->cluster->apply(control::AddNode{});

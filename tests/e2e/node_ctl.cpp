@@ -52,7 +52,7 @@ class TestNodeCtl : public QObject {
     Q_OBJECT
 private slots:
     void initTestCase() {
-        if (!etcdIsInstalled()) QSKIP("needs etcdctl and etcd (packages etcd-client and etcd-server)");
+        RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(), "needs etcdctl and etcd (packages etcd-client and etcd-server)");
     }
     void cleanupTestCase() { m_shared.reset(); }
 

@@ -135,7 +135,7 @@ private slots:
 
     // Total is what the file takes, in use what of it is no free page: both as etcd counts, whose pages hold less.
     void sizesAsEtcdCounts() {
-        if (!etcdIsInstalled()) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(), "etcd is not installed");
         NodeCluster ours(Engine::raftarium, findPorts(1)), etcd(Engine::etcd, findPorts(1));
         for (NodeCluster* cluster : {&ours, &etcd}) {
             cluster->startAll();

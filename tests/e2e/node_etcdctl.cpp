@@ -261,7 +261,7 @@ class TestNodeEtcdctl : public QObject {
     Q_OBJECT
 private slots:
     void initTestCase() {
-        if (!etcdIsInstalled()) QSKIP("needs etcdctl and etcd (packages etcd-client and etcd-server)");
+        RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(), "needs etcdctl and etcd (packages etcd-client and etcd-server)");
     }
 
     void sameOutputAsEtcd_data() {

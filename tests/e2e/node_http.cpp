@@ -101,7 +101,7 @@ private slots:
     // Every family that a real etcd writes, with its type, but for what is left out on purpose
     // (tests/rpc/test_metrics).
     void metricsBesideARealEtcd() {
-        if (!etcdIsInstalled()) QSKIP("needs etcdctl and etcd (packages etcd-client and etcd-server)");
+        RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(), "needs etcdctl and etcd (packages etcd-client and etcd-server)");
         const std::vector<Ports> ports = findPorts(6);
         NodeCluster ours(Engine::raftarium, {ports.begin(), ports.begin() + 3});
         NodeCluster theirs(Engine::etcd, {ports.begin() + 3, ports.end()});

@@ -28,7 +28,8 @@ class TestNodeMix : public QObject {
     Q_OBJECT
 private slots:
     void sameAsEtcd() {
-        if (!etcdIsInstalled()) QSKIP("etcd is not installed: nothing to compare with (apt-get install etcd-server)");
+        RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(),
+                               "etcd is not installed: nothing to compare with (apt-get install etcd-server)");
         const int count = numberOf("RAFTARIUM_MIX_COUNT", 2000);
         m_mix = std::make_unique<RandomRequests>(static_cast<std::uint64_t>(numberOf("RAFTARIUM_MIX_SEED", 1)));
         NodeCluster ours(Engine::raftarium, findPorts(1), {QStringLiteral("--unsafe-no-fsync")});

@@ -160,7 +160,7 @@ private slots:
     }
     void automaticCompaction() {
         QFETCH(bool, etcd);
-        if (etcd && !etcdIsInstalled()) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(!etcd || etcdIsInstalled(), "etcd is not installed");
         NodeCluster cluster(etcd ? Engine::etcd : Engine::raftarium, findPorts(1),
                             {"--auto-compaction-mode=periodic", "--auto-compaction-retention=2s"});
         cluster.startAll();
@@ -277,7 +277,7 @@ private slots:
     }
     void quotaOfOneMember() {
         QFETCH(bool, etcd);
-        if (etcd && !etcdIsInstalled()) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(!etcd || etcdIsInstalled(), "etcd is not installed");
         NodeCluster cluster(etcd ? Engine::etcd : Engine::raftarium, findPorts(3));
         cluster.setEnvironment("ETCD_QUOTA_BACKEND_BYTES", "400000");
         cluster.start(0);
@@ -314,7 +314,7 @@ private slots:
     }
     void defragmentWhileServing() {
         QFETCH(bool, etcd);
-        if (etcd && !etcdIsInstalled()) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(!etcd || etcdIsInstalled(), "etcd is not installed");
         NodeCluster cluster(etcd ? Engine::etcd : Engine::raftarium, findPorts(1));
         cluster.startAll();
         QVERIFY2(cluster.waitHealthy(), cluster.log(0));

@@ -176,7 +176,7 @@ private slots:
     }
     void progress() {
         QFETCH(bool, etcd);
-        if (etcd && !etcdIsInstalled()) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(!etcd || etcdIsInstalled(), "etcd is not installed");
         NodeCluster cluster(etcd ? Engine::etcd : Engine::raftarium, findPorts(1),
                             {"--experimental-watch-progress-notify-interval=200ms"});
         cluster.startAll();

@@ -4,6 +4,8 @@
 // Programs of others that end-to-end tests run beside ours or against ours. `./dev test` installs them.
 #pragma once
 
+#include "tests/runner/test_class.h"
+
 #include <QString>
 #include <QStringList>
 
@@ -26,12 +28,3 @@ QString sourcePath(const QString& relative);
 bool runScript(const QString& interpreter, const QString& script, const QStringList& arguments, QByteArray& output);
 
 }  // namespace raftarium::e2e
-
-// Skips a test function whose peer is not there; with CI=true that is a failure.
-#define RAFTARIUM_SKIP_WITHOUT(condition, text)                                                    \
-    do {                                                                                           \
-        if (!(condition)) {                                                                        \
-            if (qEnvironmentVariable("CI") == QLatin1String("true")) QFAIL("with CI=true: " text); \
-            QSKIP(text);                                                                           \
-        }                                                                                          \
-    } while (false)

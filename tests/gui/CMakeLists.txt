@@ -81,7 +81,7 @@ target_link_libraries(test_quick PRIVATE raftarium_gui raftarium_synthetic Qt6::
 target_compile_options(test_quick PRIVATE -fPIC)
 target_precompile_headers(test_quick REUSE_FROM raftarium_test_gui)
 target_compile_definitions(test_quick PRIVATE QUICK_TEST_SOURCE_DIR="${CMAKE_CURRENT_SOURCE_DIR}/quick")
-add_dependencies(test_quick raftarium-node)
+add_dependencies(test_quick raftarium-node raftariumctl)
 add_test(NAME test_quick COMMAND test_quick)
 set_tests_properties(test_quick PROPERTIES LABELS gui TIMEOUT 300 PROCESSORS 2 COST 300
   ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};QT_QPA_PLATFORM=offscreen")

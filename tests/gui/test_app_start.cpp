@@ -33,7 +33,7 @@ private slots:
         QVERIFY(ownFontsFolder().endsWith("/share/raftarium/fonts") && !ownFontsFolder().contains(".."));
         QCOMPARE(loadOwnFonts("/nowhere"), 0);
         const QString font = QStringLiteral("/usr/share/fonts/truetype/jetbrains-mono/JetBrainsMono-Medium.ttf");
-        if (!QFile::exists(font)) QSKIP("JetBrains Mono is not installed");
+        RAFTARIUM_SKIP_WITHOUT(QFile::exists(font), "JetBrains Mono is not installed");
         QTemporaryDir folder;
         QVERIFY(QFile::copy(font, folder.filePath("Medium.ttf")));
         QVERIFY(QFile::copy(font, folder.filePath("notes.txt")));

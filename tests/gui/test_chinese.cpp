@@ -149,7 +149,7 @@ void TestChinese::wordsInASentenceHaveNoBlanks() {
 
 void TestChinese::lettersHaveTheirMainlandForms() {
     const QString font = QStringLiteral("Noto Sans CJK SC");
-    if (!QFontDatabase::families().contains(font)) QSKIP("fonts-noto-cjk is not installed");
+    RAFTARIUM_SKIP_WITHOUT(QFontDatabase::families().contains(font), "fonts-noto-cjk is not installed");
     for (const QString& family : {Theme::instance()->sans(), Theme::instance()->mono()}) {
         QTextLayout layout(QStringLiteral("直"), QFont(family));
         layout.beginLayout();

@@ -98,8 +98,8 @@ private slots:
 
     // Only while somebody watches; on a bus of its own.
     void awakeWhileAClassWatches() {
-        if (QStandardPaths::findExecutable(QStringLiteral("dbus-daemon")).isEmpty())
-            QSKIP("dbus-daemon is not installed");
+        RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("dbus-daemon")).isEmpty(),
+                               "dbus-daemon is not installed");
         QProcess daemon;
         daemon.start(QStringLiteral("dbus-daemon"),
                      {QStringLiteral("--session"), QStringLiteral("--nofork"), QStringLiteral("--print-address")});

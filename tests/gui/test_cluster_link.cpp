@@ -28,8 +28,8 @@ private slots:
 };
 
 void TestClusterLink::membersComeAndGo() {
-    if (!QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")))
-        QSKIP("raftarium-node is not built");
+    RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")),
+                           "raftarium-node is not built");
     const QTemporaryDir directory;
     QVERIFY(directory.isValid());
     qputenv("XDG_DATA_HOME", directory.filePath(QStringLiteral("data")).toUtf8());

@@ -26,8 +26,9 @@ class TestClusterVisit : public QObject {
 
 private slots:
     void init() {
-        if (!QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")))
-            QSKIP("raftarium-node is not built");
+        RAFTARIUM_SKIP_WITHOUT(
+            QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")),
+            "raftarium-node is not built");
         m_directory = std::make_unique<QTemporaryDir>();
         qputenv("XDG_DATA_HOME", m_directory->filePath(QStringLiteral("data")).toUtf8());
         qputenv("XDG_RUNTIME_DIR", m_directory->path().toUtf8());

@@ -56,7 +56,7 @@ private:
 };
 
 void TestConsole::init() {
-    if (!QFileInfo::exists(controlProgram())) QSKIP("raftariumctl is not built");
+    RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(controlProgram()), "raftariumctl is not built");
     qputenv("XDG_DATA_HOME", m_folder.path().toUtf8());
     qputenv("XDG_RUNTIME_DIR", m_folder.path().toUtf8());
 }
@@ -130,7 +130,8 @@ void TestConsole::printsWhatTheProgramPrints() {
 }
 
 void TestConsole::whatOnlyEtcdctlHas() {
-    if (QStandardPaths::findExecutable(QStringLiteral("etcdctl")).isEmpty()) QSKIP("etcdctl is not installed");
+    RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("etcdctl")).isEmpty(),
+                           "etcdctl is not installed");
     Session session([] { return observe::TimeNs{0}; });
     ConsoleModel console;
     console.setSession(&session);

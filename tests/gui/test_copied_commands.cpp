@@ -79,7 +79,7 @@ private:
 
 void TestCopiedCommands::initTestCase() {
     const QString bin = qEnvironmentVariable("RAFTARIUM_BIN");
-    if (!QFileInfo::exists(bin + QStringLiteral("/raftarium-node"))) QSKIP("raftarium-node is not built");
+    RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(bin + QStringLiteral("/raftarium-node")), "raftarium-node is not built");
     m_directory = std::make_unique<QTemporaryDir>();
     QVERIFY(m_directory->isValid());
     qputenv("XDG_DATA_HOME", m_directory->filePath(QStringLiteral("data")).toUtf8());
@@ -265,7 +265,8 @@ void TestCopiedCommands::members() {
 }
 
 void TestCopiedCommands::keys() {
-    if (QStandardPaths::findExecutable(QStringLiteral("etcdctl")).isEmpty()) QSKIP("etcdctl is not installed");
+    RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("etcdctl")).isEmpty(),
+                           "etcdctl is not installed");
     m_session->setEndpoints(gui::Roster::endpointsOf(m_cluster->status()));
     const std::vector<std::string> nasty{"plain/key",
                                          "two words",
@@ -311,7 +312,8 @@ void TestCopiedCommands::keys() {
 }
 
 void TestCopiedCommands::setup() {
-    if (QStandardPaths::findExecutable(QStringLiteral("etcdctl")).isEmpty()) QSKIP("etcdctl is not installed");
+    RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("etcdctl")).isEmpty(),
+                           "etcdctl is not installed");
     gui::ProcessView view;
     view.setSession(m_session.get());
     m_session->roster()->select(QStringLiteral("n2"));

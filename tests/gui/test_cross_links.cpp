@@ -107,8 +107,8 @@ void TestCrossLinks::whatHasNoFactSaysWhy() {
 // From a message to the entry it carried, its record in the file, its revision, the event of a watcher, and back: by
 // the chips in the window, with real files.
 void TestCrossLinks::onALivingCluster() {
-    if (!QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")))
-        QSKIP("raftarium-node is not built");
+    RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")),
+                           "raftarium-node is not built");
     const QTemporaryDir directory;
     QVERIFY(directory.isValid());
     qputenv("XDG_DATA_HOME", directory.filePath(QStringLiteral("data")).toUtf8());

@@ -99,7 +99,7 @@ private slots:
 
 void TestSmoke::showsALivingCluster() {
     const QString bin = qEnvironmentVariable("RAFTARIUM_BIN");
-    if (!QFileInfo::exists(bin + QStringLiteral("/raftarium-node"))) QSKIP("raftarium-node is not built");
+    RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(bin + QStringLiteral("/raftarium-node")), "raftarium-node is not built");
     QTemporaryDir directory;
     QVERIFY(directory.isValid());
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -179,7 +179,7 @@ void TestSmoke::noPictureOfABadRecording() {
 // Ctrl-C in the terminal: the nodes are gone, and the recording is whole.
 void TestSmoke::aSignalEndsItAsAClosedWindow() {
     const QString bin = qEnvironmentVariable("RAFTARIUM_BIN");
-    if (!QFileInfo::exists(bin + QStringLiteral("/raftarium-node"))) QSKIP("raftarium-node is not built");
+    RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(bin + QStringLiteral("/raftarium-node")), "raftarium-node is not built");
     QTemporaryDir directory;
     const QString recording = directory.filePath(QStringLiteral("session.trace"));
     const QProcessEnvironment environment = environmentIn(directory);
@@ -215,7 +215,7 @@ void TestSmoke::aKilledAppLeavesItsRecording_data() {
 void TestSmoke::aKilledAppLeavesItsRecording() {
     QFETCH(QString, program);
     const QString bin = qEnvironmentVariable("RAFTARIUM_BIN") + QLatin1Char('/');
-    if (!QFileInfo::exists(bin + QStringLiteral("raftarium-node"))) QSKIP("raftarium-node is not built");
+    RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(bin + QStringLiteral("raftarium-node")), "raftarium-node is not built");
     QTemporaryDir directory;
     const QString recording = directory.filePath(QStringLiteral("session.trace"));
     const QProcessEnvironment environment = environmentIn(directory);

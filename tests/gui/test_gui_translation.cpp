@@ -331,8 +331,8 @@ void TestTranslation::whatThePointerShows() {
 
 // Keys, their history, a watch, a lease and the store, as they come from a real member.
 void TestTranslation::everyPanelOfARealNode() {
-    if (!QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")))
-        QSKIP("raftarium-node is not built");
+    RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")),
+                           "raftarium-node is not built");
     qputenv("XDG_DATA_HOME", m_folder.filePath(QStringLiteral("data")).toUtf8());
     qputenv("XDG_RUNTIME_DIR", m_folder.path().toUtf8());
     m_window.reset();

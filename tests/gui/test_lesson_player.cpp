@@ -118,8 +118,8 @@ private:
 };
 
 void TestLessonPlayer::initTestCase() {
-    if (!QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")))
-        QSKIP("raftarium-node is not built");
+    RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")),
+                           "raftarium-node is not built");
     QVERIFY(m_directory.isValid());
     for (const char* name : {"XDG_DATA_HOME", "XDG_RUNTIME_DIR", "HOME"}) qputenv(name, m_directory.path().toUtf8());
     QFile lesson(file());

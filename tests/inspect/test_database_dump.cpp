@@ -132,7 +132,7 @@ private slots:
         QVERIFY(!QFile::exists(file.fileName() + "-lock"));
     }
     void etcdsDirectory() {
-        if (program("etcd").isEmpty()) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(!program("etcd").isEmpty(), "etcd is not installed");
         QTemporaryDir temporary;
         EtcdProcess etcd(temporary.filePath("data"));
         QVERIFY(etcd.start());

@@ -65,7 +65,7 @@ class TestEtcdWal : public QObject {
     Q_OBJECT
 private slots:
     void etcdsLogIsReadAndContinued() {
-        if (program("etcd").isEmpty()) QSKIP("etcd is not installed");
+        RAFTARIUM_SKIP_WITHOUT(!program("etcd").isEmpty(), "etcd is not installed");
         QTemporaryDir temporary;
         const QString data = temporary.filePath("data");
         EtcdProcess etcd(data);

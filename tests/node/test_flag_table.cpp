@@ -86,10 +86,7 @@ private slots:
     void itHasAllOfEtcd() {
         QFETCH(QString, help);
         QFETCH(int, atLeast);
-        if (help.isEmpty()) {
-            if (qEnvironmentVariable("CI") == QLatin1String("true")) QFAIL("with CI=true: etcd is not there");
-            QSKIP("this etcd is not there");
-        }
+        RAFTARIUM_SKIP_WITHOUT(!help.isEmpty(), "this version of etcd is not installed");
         static const QRegularExpression line("^  --([a-z0-9-]+)(?: ('[^\\n]*'|[^\\s]+))?\\s*$",
                                              QRegularExpression::MultilineOption);
         const Config plain = parseConfig({}, {})->config;

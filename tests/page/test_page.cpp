@@ -180,10 +180,7 @@ QJsonObject TestPage::browse(const QString& page, const QStringList& expressions
 }
 
 void TestPage::theBrowserSaysTheSame() {
-    if (QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty()) {
-        if (qEnvironmentVariable("CI") == QLatin1String("true")) QFAIL("needs chromium");
-        QSKIP("needs chromium");
-    }
+    RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty(), "needs chromium");
     const auto page = page::pageOfFile(recording(), from(0, true));
     QVERIFY(page.ok());
     QVERIFY(save(path("demo.html"), *page));
@@ -224,7 +221,7 @@ void TestPage::theBrowserSaysTheSame() {
 }
 
 void TestPage::noAnswerStandsBeforeItsQuestion() {
-    if (QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty()) QSKIP("needs chromium");
+    RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty(), "needs chromium");
     const std::string file = path("asked.raftrace").toStdString();
     auto writer = TraceWriter::create(file, "asked");
     QVERIFY(writer.ok());
@@ -251,7 +248,7 @@ void TestPage::theOpenerPlays() {
     const QByteArray page = readAll(opener);
     QVERIFY(!page.isEmpty());
     QVERIFY(page.size() <= 2 << 20);
-    if (QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty()) QSKIP("needs chromium");
+    RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty(), "needs chromium");
     const QJsonObject said =
         browse(opener, {QStringLiteral("raftarium.session.captions.length"),
                         QStringLiteral("raftarium.recording.stateAt(raftarium.session.lasts).nodes.length"),

@@ -28,3 +28,13 @@ int runTestClasses(int argc, char** argv);
     [[maybe_unused]] const bool registered##Class = raftarium::test::registerTestClass( \
         #Class, [] { return std::unique_ptr<QObject>(std::make_unique<Class>()); });    \
     }
+
+// Skips a test function when a program, package or font that `./dev test` provides is missing. With CI=true the test
+// fails instead, so a green CI run has left none of these tests out.
+#define RAFTARIUM_SKIP_WITHOUT(condition, text)                                                    \
+    do {                                                                                           \
+        if (!(condition)) {                                                                        \
+            if (qEnvironmentVariable("CI") == QLatin1String("true")) QFAIL("with CI=true: " text); \
+            QSKIP(text);                                                                           \
+        }                                                                                          \
+    } while (false)

@@ -189,7 +189,8 @@ private slots:
         QVERIFY(!fs.exists(target) && !fs.exists(target + ".import"));
     }
     void etcdsSnapshotThroughOursAndBack() {
-        if (program("etcd").isEmpty() || program("etcdctl").isEmpty()) QSKIP("etcd and etcdctl are not installed");
+        RAFTARIUM_SKIP_WITHOUT(!program("etcd").isEmpty() && !program("etcdctl").isEmpty(),
+                               "etcd and etcdctl are not installed");
         QTemporaryDir temporary;
         base::FileSystem& fs = posixFileSystem();
         EtcdProcess etcd(temporary.filePath("data"));

@@ -98,7 +98,8 @@ private slots:
 
     // Whether zsh takes it; what it offers can be asked only in a terminal.
     void zshReadsIt() {
-        if (QStandardPaths::findExecutable(QStringLiteral("zsh")).isEmpty()) QSKIP("zsh is not installed");
+        RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("zsh")).isEmpty(),
+                               "zsh is not installed");
         const Said said = run(QStringLiteral("zsh"), {"-n", scriptOf("zsh")});
         QVERIFY2(said.code == 0 && said.error.isEmpty(), qPrintable(said.error));
     }

@@ -145,8 +145,7 @@ Item {
         function test_theConsoleByKeyboard() {
             const panel = createTemporaryObject(consoleComponent, root)
             const input = Find.field(panel, "command")
-            if (!input.enabled)
-                skip("raftariumctl is not built")
+            verify(input.enabled, "raftariumctl is not built")
             input.forceActiveFocus()
             keySequence("m,e")
             tryVerify(() => input.found.length > 0, 60000)

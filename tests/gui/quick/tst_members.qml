@@ -26,8 +26,7 @@ Item {
         property Item panel
 
         function initTestCase() {
-            if (!bench.nodeProgramIsBuilt())
-                skip("raftarium-node is not built")
+            verify(bench.nodeProgramIsBuilt(), "raftarium-node is not built")
             verify(bench.real(3))
             tryVerify(() => bench.session.phase === Session.Live && bench.session.summary.leaderName.length > 0, patience)
             panel = membersComponent.createObject(root)  // for all tests

@@ -33,8 +33,7 @@ Item {
         readonly property int quotaMib: 4
 
         function initTestCase() {
-            if (!bench.nodeProgramIsBuilt())
-                skip("raftarium-node is not built")
+            verify(bench.nodeProgramIsBuilt(), "raftarium-node is not built")
             verify(bench.real(1, quotaMib))
             tryVerify(() => bench.session.phase === Session.Live && bench.session.summary.leaderName.length > 0, patience)
         }

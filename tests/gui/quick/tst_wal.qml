@@ -27,8 +27,7 @@ Item {
         property Item log
 
         function initTestCase() {
-            if (!bench.nodeProgramIsBuilt())
-                skip("raftarium-node is not built")
+            verify(bench.nodeProgramIsBuilt(), "raftarium-node is not built")
             verify(bench.real())
             tryVerify(() => bench.session.phase === Session.Live && bench.session.summary.leaderName.length > 0, patience)
             bench.session.roster.select("n1")
