@@ -180,8 +180,9 @@ base::Status WalFiles::continueSegment(const WalSegmentEnd& end) {
     if (const auto status = tail().sync(); !status) return status;
     m_offset = m_filled = end.offset;
     m_encoder = WalEncoder(end.crc);
+    // Frames must be aligned for torn writes to be recognized, so an unpadded segment of etcd 2 isn't continued.
+    if (end.records >= 2) return end.offset % 8 == 0 ? base::Status() : cut();
     // A repair may have left less than the head of a segment.
-    if (end.records >= 2) return {};
     if (end.records == 0) m_encoder.addCrc();
     m_encoder.addMetadata(m_metadata);
     if (!m_state.empty()) m_encoder.addState(m_state);

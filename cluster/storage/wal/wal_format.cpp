@@ -60,6 +60,37 @@ bool readLengthWord(std::uint64_t word, WalFrame& frame) {
            frame.length >= kRecordBytesMin;
 }
 
+// etcd 2 wrote a plain length and no padding, so its records can have any length and start at any offset.
+bool isUnpaddedLength(std::uint64_t word) { return word <= kLengthMask && word >= kRecordBytesMin; }
+
+// True if the record of a frame at `offset` starts like a record: 08 type 10.
+base::Result<bool> hasRecordHead(WalBytes& bytes, std::uint64_t offset) {
+    const auto head = bytes.read(offset + 8, 3);
+    if (!head) return head.error();
+    return head->size() == 3 && (*head)[0] == '\x08' && (*head)[2] == '\x10';
+}
+
+// True if `frame`, whose length word is `word`, was written by etcd 2. Damage can produce the same kind of word, and
+// must not pass for a torn write. So the word counts only after another unpadded frame, or if a record of exactly this
+// length follows and the next frame doesn't start where padding would have put it.
+base::Result<bool> isUnpaddedFrame(WalBytes& bytes, std::uint64_t word, const WalFrame& frame) {
+    if (!isUnpaddedLength(word)) return false;
+    if (frame.offset % 8 != 0) return true;
+    if (frame.length > bytes.size() - frame.offset - 8) return false;
+    auto plausible = hasRecordHead(bytes, frame.offset);
+    if (!plausible || !*plausible) return plausible;
+    const auto body = bytes.read(frame.offset + 8, static_cast<std::size_t>(frame.length));
+    if (!body) return body.error();
+    WalFrame parsed = frame;
+    std::size_t size = 0;
+    if (!parseRecord(*body, parsed, size) || size != frame.length) return false;
+    auto adjacent = hasRecordHead(bytes, frame.end());
+    if (!adjacent || *adjacent) return adjacent;
+    const auto padded = hasRecordHead(bytes, (frame.end() + 7) / 8 * 8);
+    if (!padded) return padded.error();
+    return !*padded;
+}
+
 // True if a whole sector of the frame's body is zero: a write of several sectors lost one.
 bool hasZeroSector(std::string_view body, std::uint64_t bodyOffset) {
     std::size_t start = 0;
@@ -114,7 +145,8 @@ base::Result<WalFrameState> brokenLength(WalBytes& bytes, const WalFrame& frame,
 // If the word is the last of its sector, that sector alone may be lost; this cannot be told from damage.
 base::Result<WalFrameState> checkEnd(WalBytes& bytes, std::uint64_t offset, std::uint32_t crc,
                                      WalFrameProblem& problem) {
-    const std::uint64_t sectorEnd = (offset / kWalSectorBytes + 1) * kWalSectorBytes;
+    // After unpadded frames the word can span two sectors; its last byte decides.
+    const std::uint64_t sectorEnd = ((offset + 7) / kWalSectorBytes + 1) * kWalSectorBytes;
     const auto rest = bytes.read(offset + 8, static_cast<std::size_t>(sectorEnd - offset - 8));
     if (!rest) return rest.error();
     if (!allZero(*rest)) {
@@ -161,8 +193,12 @@ base::Result<WalFrameState> parseWalFrame(WalBytes& bytes, std::uint64_t offset,
     if (word == 0) return checkEnd(bytes, offset, crc, problem);
 
     if (!readLengthWord(word, frame)) {
-        problem.text = {RAFTARIUM_TEXT("Wal", "the length word {0} is not one"), {base::hexDigits(word, 16)}};
-        return WalFrameState::damaged;
+        const auto unpadded = isUnpaddedFrame(bytes, word, frame);
+        if (!unpadded) return unpadded.error();
+        if (!*unpadded) {
+            problem.text = {RAFTARIUM_TEXT("Wal", "the length word {0} is not one"), {base::hexDigits(word, 16)}};
+            return WalFrameState::damaged;
+        }
     }
     if (frame.length + frame.padding > left - 8) {
         return brokenLength(
@@ -194,12 +230,13 @@ base::Result<bool> parseUncheckedWalFrame(WalBytes& bytes, std::uint64_t offset,
     frame.offset = offset;
     const auto wordBytes = bytes.read(offset, 8);
     if (!wordBytes) return wordBytes.error();
-    if (wordBytes->size() < 8 || !readLengthWord(base::readFixed64Le(wordBytes->data()), frame)) return false;
+    if (wordBytes->size() < 8) return false;
+    const std::uint64_t word = base::readFixed64Le(wordBytes->data());
+    if (!readLengthWord(word, frame) && !isUnpaddedLength(word)) return false;
     if (frame.length + frame.padding > bytes.size() - offset - 8) return false;
     // Numbers in a value may look like length words. The body is read only if the head of a record follows.
-    const auto head = bytes.read(offset + 8, 3);
-    if (!head) return head.error();
-    if (head->size() < 3 || (*head)[0] != '\x08' || (*head)[2] != '\x10') return false;
+    auto plausible = hasRecordHead(bytes, offset);
+    if (!plausible || !*plausible) return plausible;
     const auto body = bytes.read(offset + 8, static_cast<std::size_t>(frame.length + frame.padding));
     if (!body) return body.error();
     std::size_t size = 0;
