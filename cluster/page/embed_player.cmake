@@ -1,7 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-# Writes the player into a C++ source, in pieces that a compiler takes. Usage: cmake -DPLAYER=file.html -DOUTPUT=file.cpp -P embed_player.cmake
+# Writes the player into a C++ source, in pieces that a compiler takes. Usage: cmake -DPLAYER=file.html -DLICENSE=LICENSE -DOUTPUT=file.cpp -P embed_player.cmake
 cmake_minimum_required(VERSION 3.25)
 file(READ ${PLAYER} hex HEX)
+# A saved page is passed on by itself, so it carries the license notices of the code in it.
+file(READ ${CMAKE_CURRENT_LIST_DIR}/license_notice.txt notice)
+file(READ ${LICENSE} license)
+string(HEX "<!--\n${notice}\n${license}-->\n" comment)
+string(APPEND hex "${comment}")
 string(LENGTH "${hex}" digits)
 math(EXPR bytes "${digits} / 2")
 string(REGEX REPLACE "(................................................................)" "\\1\n" hex "${hex}")

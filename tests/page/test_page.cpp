@@ -68,6 +68,7 @@ private slots:
     void theBrowserSaysTheSame();
     void noAnswerStandsBeforeItsQuestion();
     void theOpenerPlays();
+    void pagesCarryLicenseNotices();
 
 private:
     QString path(const char* name) const { return m_folder.filePath(QLatin1String(name)); }
@@ -157,6 +158,16 @@ void TestPage::valuesAreLeftOutUnlessAskedFor() {
     QVERIFY(!values(from(0, false)));
     QVERIFY(!values(from(14'000'000'000, {})));  // no lesson was taken then
     QVERIFY(values(from(14'000'000'000, true)));
+}
+
+void TestPage::pagesCarryLicenseNotices() {
+    const auto page = page::pageOf({});
+    QVERIFY(page.ok());
+    const std::size_t begin = page->find("<!--\nLicense notices");
+    QVERIFY(begin != std::string::npos);
+    const std::string comment = page->substr(begin, page->find("-->", begin) - begin);
+    for (const char* text : {"The Raftarium authors", "Emscripten", "Permission is hereby granted", "END OF TERMS"})
+        QVERIFY2(comment.find(text) != std::string::npos, text);
 }
 
 void TestPage::whatIsTooLargeIsRefused() {
