@@ -23,7 +23,7 @@ QString runTool(const QString& program, const QStringList& arguments) {
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(program, arguments);
-    if (!process.waitForFinished(120'000)) return program + QStringLiteral(" does not runTool");
+    if (!process.waitForFinished(120'000)) return program + QStringLiteral(" did not finish");
     return process.exitCode() == 0 ? QString() : QString::fromUtf8(process.readAll());
 }
 

@@ -59,7 +59,7 @@ base::Status checkPeerUrl(const std::string& url) {
     if (colon == std::string::npos || (!bracketed && rest.find(':') != colon))
         return cannotRestore("URL address does not have the form \"host:port\": " + url);
     if (rest.find_first_not_of("0123456789", colon + 1) != std::string::npos)
-        return cannotRestore("cannotRestore port in URL: " + url);
+        return cannotRestore("invalid port in URL: " + url);
     return {};
 }
 
