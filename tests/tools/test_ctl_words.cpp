@@ -32,6 +32,18 @@ private slots:
         row("txn -i=true", "txn --interactive=true");
         row("help lease grant", "lease grant --help");
         row("help", "--help");
+        row("--rev 2 get a", "get --rev 2 a", false);
+        row("--prefix=true get b", "get --prefix=true b", false);
+        row("--prefix --limit 1 -w json get a", "-w json get --prefix --limit 1 a", false);
+        row("--prefix get c", "get --prefix c");
+        row("--prefix /a make-mirror b", "make-mirror --prefix /a b", false);
+        row("--data-dir get snapshot restore f", "snapshot restore --data-dir get f");
+        row("snap --name n1 rest f --name n2", "snapshot restore --name n1 f --name n2");
+        row("-i=true txn", "txn --interactive=true");
+        row("--cluster endpoint status", "endpoint status --cluster", false);
+        row("--nodes 3 --detach cluster start a", "cluster start --nodes 3 --detach a");
+        row("--no-such-flag get a", "--no-such-flag get a");
+        row("--rev", "--rev");
         row("endpoint --cluster health", "endpoint --cluster health");
         row("endpoint --cluster demo health", "--cluster=demo endpoint health");
         row("endpoint health --cluster", "endpoint health --cluster");

@@ -10,6 +10,7 @@
 #include "cluster/control/join/learner.h"
 #include "cluster/control/join/peer_address.h"
 #include "cluster/control/join/way_check.h"
+#include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/ports.h"
@@ -82,7 +83,7 @@ base::Error staysBehind(const ClusterSpec& spec, const base::Error& why) {
 }  // namespace
 
 base::Result<ClusterSpec> join(const JoinPlan& plan, std::chrono::seconds foundWithin) {
-    if (auto made = makeDirectory(clustersDirectory()); !made) return made.error();
+    if (auto made = makeClustersDirectory(); !made) return made.error();
     auto reserved = reservePorts(2, memberId(plan.request.url, std::to_string(plan.clusterId)));
     if (!reserved) return reserved.error();
     std::vector<std::string> peerUrls;

@@ -5,6 +5,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/spec/copy_cluster.h"
+#include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/spec_file.h"
@@ -112,7 +113,7 @@ base::Result<PortReservation> reservePort(std::uint16_t port) {
 
 base::Result<ClusterSpec> createCluster(const CreateOptions& options) {
     if (auto checked = checkOptions(options); !checked) return checked.error();
-    if (auto made = makeDirectory(clustersDirectory()); !made) return made.error();
+    if (auto made = makeClustersDirectory(); !made) return made.error();
     const std::uint64_t random = randomNumber();
     const auto reserved = reservePorts(static_cast<std::size_t>(options.nodes) * 2, random);
     if (!reserved) return reserved.error();
@@ -169,12 +170,14 @@ base::Result<ClusterSpec> createCluster(const CreateOptions& options) {
 }
 
 base::Result<std::vector<ClusterStatus>> listClusters() {
+    if (auto checked = checkDataHome(); !checked) return checked.error();
     std::vector<ClusterStatus> out;
     for (const std::string& name : clusterNames()) out.push_back(statusOf(name));
     return out;
 }
 
 base::Status forkCluster(const std::string& from, const std::string& to) {
+    if (auto checked = checkDataHome(); !checked) return checked;
     if (auto checked = checkClusterName(from); !checked) return checked;
     const auto spec = readSpec(clusterDirectory(from));
     if (!spec) return spec.error();
@@ -192,6 +195,7 @@ base::Status forkCluster(const std::string& from, const std::string& to) {
 }
 
 base::Status destroyCluster(const std::string& name) {
+    if (auto checked = checkDataHome(); !checked) return checked;
     if (auto checked = checkClusterName(name); !checked) return checked;
     const std::string directory = clusterDirectory(name);
     std::error_code error;

@@ -5,6 +5,7 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/control/fd.h"
+#include "cluster/control/spec/data_home.h"
 
 #include <openssl/sha.h>
 
@@ -86,6 +87,22 @@ std::string clustersDirectory() {
     std::string data = environment("XDG_DATA_HOME");
     if (data.empty() || data.front() != '/') data = environment("HOME") + "/.local/share";
     return data + "/raftarium/clusters";
+}
+
+base::Status checkDataHome() {
+    if (environment("XDG_DATA_HOME").starts_with('/') || !environment("HOME").empty()) return {};
+    // Earlier versions created /.local/share when root ran them without HOME. Those clusters remain usable.
+    if (::access(clustersDirectory().c_str(), W_OK) == 0) return {};
+    return base::sayError(base::Errc::unavailable,
+                          {RAFTARIUM_TEXT("Control",
+                                          "cannot locate the cluster directory because HOME is not set: set HOME or "
+                                          "XDG_DATA_HOME to the absolute path of a writable directory"),
+                           {}});
+}
+
+base::Status makeClustersDirectory() {
+    if (auto checked = checkDataHome(); !checked) return checked;
+    return makeDirectory(clustersDirectory());
 }
 
 base::Status checkClusterName(const std::string& name) {

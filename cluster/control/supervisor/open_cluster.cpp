@@ -4,6 +4,7 @@
 #include "cluster/control/supervisor/open_cluster.h"
 
 #include "cluster/control/socket/remote_cluster.h"
+#include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/cluster_lock.h"
@@ -21,6 +22,7 @@ constexpr std::chrono::seconds kSettleWithin{5};
 constexpr std::chrono::milliseconds kLookEvery{20};
 
 base::Result<ClusterSpec> specOf(const std::string& name) {
+    if (auto checked = checkDataHome(); !checked) return checked.error();
     if (auto checked = checkClusterName(name); !checked) return checked.error();
     auto spec = readSpec(clusterDirectory(name));
     if (!spec && spec.error().code == base::Errc::notFound) {

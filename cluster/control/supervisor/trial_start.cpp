@@ -7,6 +7,7 @@
 #include "cluster/control/controller.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/spec/copy_cluster.h"
+#include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/ports.h"
 #include "cluster/control/supervisor/launcher.h"
@@ -98,7 +99,7 @@ base::Status launchCopy(const TrialRequest& request, const std::string& name, La
     if (::getrandom(&random, sizeof random, 0) != sizeof random) return ioError("cannot draw a number", errno);
     const auto sockets = socketDirectory(request.folder);
     if (!sockets) return sockets.error();
-    if (auto made = makeDirectory(clustersDirectory()); !made) return made;  // reservations are kept there
+    if (auto made = makeClustersDirectory(); !made) return made;  // reservations are kept there
     const auto reserved = reservePorts(3, random);
     if (!reserved) return reserved.error();
     auto program = findNodeProgram({});

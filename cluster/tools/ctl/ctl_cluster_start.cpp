@@ -5,6 +5,7 @@
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/socket/supervisor_protocol.h"
+#include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/cluster_lock.h"
@@ -26,6 +27,7 @@
 #include <sys/signalfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <utility>
 
 namespace raftarium::tools {
 
@@ -36,6 +38,7 @@ using control::ClusterStatus;
 using observe::ProcessState;
 
 constexpr std::chrono::seconds kUpWithin{20};
+constexpr const char* kDefaultCluster = "demo";
 
 struct StartArguments : CreateArguments {
     std::string node, nodeProgram;
@@ -226,13 +229,65 @@ base::Status findNode(Commands& commands, StartArguments& arguments) {
     return {};
 }
 
+// The cluster that a node belongs to when no cluster is named: the running one, as for `kill`. If none is running, it
+// is the default cluster or the only one.
+base::Result<std::string> clusterForNode(const Commands& commands, const std::string& node) {
+    auto chosen = commands.chosenCluster();
+    if (chosen || isUsage(chosen.error())) return chosen;
+    const auto all = control::listClusters();
+    if (!all) return all.error();
+    std::vector<std::string> names;
+    for (const ClusterStatus& status : *all) names.push_back(status.spec.name);
+    if (names.empty() || std::find(names.begin(), names.end(), kDefaultCluster) != names.end())
+        return std::string(kDefaultCluster);
+    if (names.size() == 1) return names.front();
+    return usage("cannot start node " + node + ": no cluster is running; choose one of " + absl::StrJoin(names, ", ") +
+                 " with --cluster NAME");
+}
+
+// True for names such as "n3", which Raftarium gives to nodes.
+bool looksLikeNodeName(const std::string& name) {
+    return name.size() > 1 && name.front() == 'n' && name.find_first_not_of("0123456789", 1) == std::string::npos;
+}
+
+// Sets the cluster's name if the command line has none, or has a node's name in its place.
+base::Status chooseCluster(const Commands& commands, const std::string& flagValue, StartArguments& arguments) {
+    std::string& name = arguments.create.name;
+    if (looksLikeNodeName(name) && name != flagValue && arguments.node.empty() && !arguments.newGiven) {
+        const auto all = control::listClusters();
+        if (!all) return all.error();
+        const auto isNamed = [&](const ClusterStatus& status) { return status.spec.name == name; };
+        const auto runsNode = [&](const ClusterStatus& status) { return status.running && hasNode(status.spec, name); };
+        // findNode() handles the nodes of running clusters.
+        if (!all->empty() && std::none_of(all->begin(), all->end(), isNamed) &&
+            (!flagValue.empty() || std::none_of(all->begin(), all->end(), runsNode)))
+            arguments.node = std::exchange(name, {});
+    }
+    if (!name.empty()) return {};
+    if (arguments.node.empty()) {
+        name = flagValue.empty() ? kDefaultCluster : flagValue;
+        return {};
+    }
+    auto chosen = clusterForNode(commands, arguments.node);
+    if (!chosen) return chosen.error();
+    name = std::move(*chosen);
+    return {};
+}
+
 base::Status start(Commands& commands, StartArguments& arguments) {
+    if (auto checked = control::checkDataHome(); !checked) return checked;
+    if (auto chosen = chooseCluster(commands, commands.global().cluster, arguments); !chosen) return chosen;
     if (auto checked = control::checkClusterName(arguments.create.name); !checked) return usage(checked.error().text);
     auto known = control::readSpec(control::clusterDirectory(arguments.create.name));
     const auto isNew = [&] { return !known && known.error().code == base::Errc::notFound; };
     if (isNew() && !arguments.newGiven && arguments.node.empty()) {
         if (auto found = findNode(commands, arguments); !found) return found;
         if (!arguments.node.empty()) known = control::readSpec(control::clusterDirectory(arguments.create.name));
+    }
+    if (isNew() && !arguments.newGiven && !arguments.node.empty()) {
+        return base::Error{base::Errc::notFound,
+                           "cannot start node " + arguments.node + ": there is no cluster \"" + arguments.create.name +
+                               "\"; create it with 'raftariumctl cluster create " + arguments.create.name + "'"};
     }
     if (isNew()) {
         auto created = control::createCluster(createOptions(arguments));
@@ -290,7 +345,7 @@ void addClusterStartCommand(Commands& commands, CLI::App* cluster) {
     auto arguments = std::make_shared<StartArguments>();
     command->add_option("name", arguments->create.name, "Name of the cluster (default: --cluster, or demo)");
     addCreateOptions(command, *arguments);
-    command->add_option("--node", arguments->node, "Start only this node");
+    command->add_option("--node", arguments->node, "Start only this node (default cluster: the running one)");
     command->add_flag("--detach", arguments->detach, "Leave a supervisor in the background");
     command->add_option("--node-program", arguments->nodeProgram,
                         "Path of raftarium-node (default: beside this program)");
@@ -300,8 +355,6 @@ void addClusterStartCommand(Commands& commands, CLI::App* cluster) {
         arguments->tlsGiven = arguments->tls || arguments->clientCertAuth;
         arguments->newGiven = arguments->nodesGiven || arguments->paceGiven || arguments->tlsGiven ||
                               command->count("--quota-backend-bytes") > 0 || command->count("--snapshot-count") > 0;
-        if (arguments->create.name.empty()) arguments->create.name = commands.global().cluster;
-        if (arguments->create.name.empty()) arguments->create.name = "demo";
         return start(commands, *arguments);
     });
 }

@@ -72,9 +72,64 @@ bool moveClusterName(const CLI::App& group, TypedWords& words, std::size_t at, s
     return true;
 }
 
+// Collects the options named `flag` that belong to `command` or to any of its subcommands.
+void collectOptions(const CLI::App& command, const std::string& flag, std::vector<const CLI::Option*>& found) {
+    for (const CLI::Option* option : command.get_options())
+        if (!option->get_positional() && option->check_name(flag)) found.push_back(option);
+    for (const CLI::App* subcommand : command.get_subcommands({})) collectOptions(*subcommand, flag, found);
+}
+
+// The number of words, from `at` on, that form a flag of a subcommand of `group` and its value; 0 if it isn't one.
+std::size_t earlyFlagLength(const CLI::App& group, const TypedWords& words, std::size_t at, std::size_t flagsEnd) {
+    const std::string& word = words[at];
+    const std::string flag = word.substr(0, word[1] == '-' ? word.find('=') : 2);
+    if (optionCalled(&group, flag) != nullptr) return 0;
+    std::vector<const CLI::Option*> options;
+    collectOptions(group, flag, options);
+    if (options.empty()) return 0;
+    if (flag != word || at + 1 == flagsEnd) return 1;
+    const auto isSwitch = [](const CLI::Option* option) { return option->get_items_expected_max() == 0; };
+    if (std::all_of(options.begin(), options.end(), isSwitch)) return 1;
+    // A name can be a switch in one command and take a value in another (--prefix), so the next word decides.
+    const std::string& next = words[at + 1];
+    if (!next.starts_with('-')) {
+        options.clear();
+        if (const CLI::App* const command = commandCalled(group, next)) collectOptions(*command, flag, options);
+    }
+    return std::any_of(options.begin(), options.end(), isSwitch) ? 1 : 2;
+}
+
+// Moves flags that were typed before their command to just after it: `--rev 2 get a` becomes `get --rev 2 a`.
+void moveEarlyFlags(const CLI::App& program, TypedWords& words, std::size_t flagsEnd) {
+    const auto position = [&words](std::size_t index) { return words.begin() + static_cast<std::ptrdiff_t>(index); };
+    const CLI::App* command = &program;
+    // The early flags are kept together in the `early` words before `at`; other words are rotated in front of them.
+    std::size_t at = 0, early = 0;
+    while (at < flagsEnd && !command->get_subcommands({}).empty()) {
+        const std::string& word = words[at];
+        std::size_t length = 1;
+        if (word.size() > 1 && word.front() == '-') {
+            if (const std::size_t taken = earlyFlagLength(*command, words, at, flagsEnd); taken > 0) {
+                early += taken;
+                at += taken;
+                continue;
+            }
+            const CLI::Option* const option = optionCalled(command, word);
+            if (option != nullptr && option->get_items_expected_max() > 0 && at + 1 < flagsEnd) length = 2;
+        } else if (const CLI::App* const found = commandCalled(*command, word)) {
+            command = found;
+        } else {
+            return;
+        }
+        std::rotate(position(at - early), position(at), position(at + length));
+        at += length;
+    }
+}
+
 }  // namespace
 
 void spellOut(const CLI::App& program, TypedWords& words, std::size_t& flagsEnd) {
+    moveEarlyFlags(program, words, flagsEnd);
     const CLI::App* command = &program;
     bool named = false;  // what comes now are its arguments
     for (std::size_t i = 0; i < flagsEnd; ++i) {
