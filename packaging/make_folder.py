@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Makes the folder that runs on Debian 12, Ubuntu 22.04 and whatever is newer: programs, libraries, Qt's plugins and modules, fonts.
+"""Builds a relocatable folder with the programs, libraries, Qt plugins and modules, and fonts.
 
   make_folder.py BUILD FOLDER [--quick]
 
-BUILD is a build folder with the target `programs` built. --quick takes the Chinese font whole (17 MB more, 30 s less).
-Nothing in the folder names a place: it can be moved.
+BUILD is a build directory in which the target `programs` is built. The folder runs on Debian 12, Ubuntu 22.04 and newer.
+--quick includes the whole Chinese font, which adds 17 MB and saves 30 s.
 """
 
 from __future__ import annotations
@@ -19,6 +19,9 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
+
+sys.dont_write_bytecode = True  # keeps __pycache__ out of the source tree
+from licenses import write_licenses
 
 SOURCE = Path(__file__).resolve().parent.parent
 
@@ -35,7 +38,8 @@ PLUGINS = (
     "xcbglintegrations/libqxcb-egl-integration.so xcbglintegrations/libqxcb-glx-integration.so "
     "wayland-shell-integration/libxdg-shell.so wayland-decoration-client/libbradient.so "
     "wayland-graphics-integration-client/libqt-plugin-wayland-egl.so "
-    "platforminputcontexts/libcomposeplatforminputcontextplugin.so platforminputcontexts/libibusplatforminputcontextplugin.so"
+    "platforminputcontexts/libcomposeplatforminputcontextplugin.so platforminputcontexts/libibusplatforminputcontextplugin.so "
+    "platforminputcontexts/libfcitx5platforminputcontextplugin.so"
 ).split()
 
 FONTS = ["opentype/inter/Inter-%s.otf", "truetype/jetbrains-mono/JetBrainsMono-%s.ttf"]
@@ -43,8 +47,12 @@ WEIGHTS = ["Regular", "Medium", "SemiBold", "Bold"]
 CHINESE = "opentype/noto/NotoSansCJK-%s.ttc"
 SIMPLIFIED = "2"  # of the fonts in that file
 
-# Headers that are compiled into the programs.
-HEADERS = ["libcli11-dev", "nlohmann-json3-dev", "libboost-dev"]
+NOTICE = """\
+Raftarium uses Qt under the GNU Lesser General Public License, version 3 (LGPL); see LGPL-3 and GPL-3.
+Qt is linked dynamically. You may replace its files in lib/, plugins/ and qml/ with a compatible build.
+
+The bundled libraries and fonts come from the distribution. They are unmodified, except that the library search
+path (RUNPATH) is changed, and ICU's data and the Chinese font are reduced to subsets."""
 
 
 def run(*command: str | Path, cwd: Path | None = None) -> str:
@@ -60,7 +68,7 @@ def resolved(file: Path) -> dict[str, Path]:
     found = re.findall(r"^\s*(\S+) => (/\S+)", run("ldd", file), re.MULTILINE)
     missing = re.findall(r"^\s*(\S+) => not found", run("ldd", file), re.MULTILINE)
     if missing:
-        sys.exit(f"make_folder: {file} needs {', '.join(missing)}, which this system does not have")
+        sys.exit(f"make_folder: {file} needs {', '.join(missing)}, which is not installed; run ./dev need build run package")
     return {name: Path(path) for name, path in found}
 
 
@@ -80,6 +88,8 @@ def copy_qt(folder: Path) -> dict[Path, Path]:
         library = f"lib{module['plugin']}.so"
         copies[place / library] = Path(module["path"]) / library
     for copy, original in copies.items():
+        if not original.is_file():
+            sys.exit(f"make_folder: {original} is missing; run ./dev need build run package")
         copy.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(original, copy)
     (folder / "bin" / "qt.conf").write_text("[Paths]\nPrefix = ..\nPlugins = plugins\nQmlImports = qml\n")
@@ -156,34 +166,6 @@ def copy_fonts(folder: Path, quick: bool) -> list[Path]:
     return originals + chinese
 
 
-def copy_licences(folder: Path, originals: list[Path]) -> None:
-    """What Debian's packages say of each library and font, and the general licences that these texts refer to."""
-    place = folder / "share/doc/raftarium/licences"
-    place.mkdir(parents=True, exist_ok=True)
-    # dpkg may know a library by its place from before /lib became a link.
-    places = sorted({place for each in originals for place in (str(each), str(each).removeprefix("/usr"))})
-    said = subprocess.run(["dpkg", "-S", *places], check=False, capture_output=True, text=True).stdout
-    owners = {path.removeprefix("/usr"): package for package, path in re.findall(r"^([^:,\s]+)(?::\w+)?: (/.*)$", said, re.MULTILINE)}
-    unknown = [str(each) for each in originals if str(each).removeprefix("/usr") not in owners]
-    if unknown:
-        sys.exit(f"make_folder: no package owns {', '.join(unknown)}, so their licences are not known")
-    packages = {*HEADERS, *owners.values()}
-    versions = []
-    common: set[str] = set()
-    for package in sorted(packages):
-        text = Path("/usr/share/doc", package, "copyright").read_text(encoding="utf-8", errors="replace")
-        (place / f"{package}.txt").write_text(text, encoding="utf-8")
-        common.update(re.findall(r"/usr/share/common-licenses/([A-Za-z0-9.-]*[A-Za-z0-9])", text))
-        versions.append(run("dpkg-query", "-W", "-f", "${source:Package} ${source:Version}: ${Package}\n", package))
-    for name in sorted(common):
-        if Path("/usr/share/common-licenses", name).is_file():
-            shutil.copy(Path("/usr/share/common-licenses", name), place)
-    (place / "SOURCES.txt").write_text(
-        "The libraries and fonts in this folder are Debian's, unchanged but for the path where they look for each other, and for ICU's\n"
-        "data and the Chinese font, of which parts were left out. Debian has their sources: source package, its version, binary package.\n\n"
-        + "".join(sorted(set(versions))), encoding="utf-8")
-
-
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("build", type=Path)
@@ -205,7 +187,7 @@ def main() -> None:
         to_libraries = os.path.relpath(folder / "lib", file.parent)
         run("patchelf", "--set-rpath", "$ORIGIN" if to_libraries == "." else f"$ORIGIN/{to_libraries}", file)
     fonts = copy_fonts(folder, options.quick)
-    copy_licences(folder, [*copies.values(), *libraries.values(), *fonts])
+    write_licenses(folder / "share/doc/raftarium/licences", [*copies.values(), *libraries.values(), *fonts], NOTICE, ("LGPL-3", "GPL-3"))
 
 
 if __name__ == "__main__":

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Makes the image of the node for `docker load`, without a container engine:
+# Builds the node's image for `docker load`, without a container engine:
 #   make_image.sh BUILD WORK VERSION OUTPUT.tar.gz
-# It is laid out as etcd's own image is: no shell, /usr/local/bin/etcd and etcdctl, and the first of them as command, not as entry
-# point. So whoever starts etcd with docker changes the image's name alone.
+# The layout matches etcd's image: no shell, etcd and etcdctl in /usr/local/bin, and etcd as the command rather than the entry point.
+# A docker command for etcd therefore needs only a different image name.
 set -euo pipefail
 build=$1 work=$2 version=$3 output=$4
+here=$(dirname "$(readlink -f "$0")")
 files=$work/files
 mkdir -p "$files"/{usr/local/bin,etc/ssl/certs,tmp,var/lib/etcd}
 chmod 1777 "$files/tmp"
@@ -18,17 +19,18 @@ mkdir -p "$files/usr/share/doc"
 cp -r "$work/installed/usr/share/doc/raftarium" "$files/usr/share/doc/"
 
 # All libraries, the C library too, where the loader looks for them.
-for program in raftarium-node raftariumctl; do ldd "$files/usr/local/bin/$program"; done |
-  grep -oE '/[^ ]+' | sort -u | while read -r library; do
-    install -D -m 755 "$(readlink -f "$library")" "$files$library"
-    package=$(dpkg -S "$(readlink -f "$library")" 2>/dev/null || dpkg -S "$library")
-    install -D -m 644 "/usr/share/doc/${package%%:*}/copyright" "$files/usr/share/doc/${package%%:*}/copyright"
-  done
+originals=(/usr/sbin/update-ca-certificates)  # identifies the package behind the generated CA bundle
+while read -r library; do
+  originals+=("$(readlink -f "$library")")
+  install -D -m 755 "${originals[-1]}" "$files$library"
+done < <(for program in raftarium-node raftariumctl; do ldd "$files/usr/local/bin/$program"; done | grep -oE '/[^ ]+' | sort -u)
+"$here/licenses.py" "$files/usr/share/doc/raftarium/licences" "${originals[@]}"
 cp /etc/ssl/certs/ca-certificates.crt "$files/etc/ssl/certs/"
 echo 'hosts: files dns' > "$files/etc/nsswitch.conf"
 echo '127.0.0.1 localhost' > "$files/etc/hosts"  # engines put their own in its place
 echo 'root:x:0:0:root:/root:/sbin/nologin' > "$files/etc/passwd"
 echo 'root:x:0:' > "$files/etc/group"
+"$here/check_contents.sh" image "$files"
 
 layout=$work/layout
 umoci init --layout "$layout"

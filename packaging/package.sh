@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Makes what people install, from a build folder with the target `programs` built:
-#   package.sh BUILD OUTPUT [--quick] [archive] [deb] [image]      all three if none is named
-# --quick compresses less and takes the Chinese font whole: for a test of the packages.
+# Builds the packages from a build directory in which the target `programs` is built:
+#   package.sh BUILD OUTPUT [--quick] [archive] [deb] [image]      (default: all three)
+# --quick compresses less and includes the whole Chinese font. Use it for testing.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 build=$(readlink -f "$1") output=$2
@@ -12,7 +12,7 @@ for word in "$@"; do
   case $word in
     --quick) quick=$word ;;
     archive | deb | image) kinds+=("$word") ;;
-    *) echo "package: $word: choose archive, deb or image" >&2; exit 2 ;;
+    *) echo "package: unknown package type \"$word\"; choose archive, deb or image" >&2; exit 2 ;;
   esac
 done
 ((${#kinds[@]})) || kinds=(archive deb image)
@@ -32,15 +32,21 @@ made() { printf '%s: %s\n' "$1" "$(du -h --apparent-size "$1" | cut -f1)"; }
 
 make_archive() {
   cat > "$folder/README.txt" <<TEXT
-Raftarium $version: watch a real Raft cluster at work.
+Raftarium $version: watch a real Raft cluster in action.
 
   bin/raftarium               opens a window with five nodes
-  bin/raftarium --lesson 1    begins the first lesson
-  bin/raftariumctl --help     the same from the command line
+  bin/raftarium --lesson 1    starts the first lesson
+  bin/raftariumctl --help     lists the command-line tools
 
-The folder may lie anywhere, and needs no installation: with bin on your PATH, the manual pages are found as well (man raftarium).
-share/doc/raftarium has the licences. Clusters are kept in ~/.local/share/raftarium; to remove Raftarium, delete both folders.
+No installation is needed, and you can move this folder anywhere. Add bin to your PATH to also get the manual pages (man raftarium).
+Clusters are stored in ~/.local/share/raftarium. To uninstall Raftarium, delete that folder and this one.
+
+Raftarium is licensed under the Apache License 2.0 (share/doc/raftarium/LICENSE).
+It uses Qt under the GNU Lesser General Public License, version 3 (LGPL). You may replace Qt's files in lib, plugins and qml
+with a compatible build. The licenses of Qt and the other bundled software are in share/doc/raftarium/licences, and
+SOURCES.txt there says where to download their source code.
 TEXT
+  "$here/check_contents.sh" archive "$folder"
   local compressor='xz -6 -T0' kind=xz
   [[ -z $quick ]] || compressor='gzip -1' kind=gz
   tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" -I "$compressor" \
@@ -58,11 +64,18 @@ make_deb() {
   cp -a "$folder" "$root/opt/raftarium"
   find "$root/opt/raftarium/share" -mindepth 1 -maxdepth 1 ! -name raftarium -exec rm -r {} +
   cp -a "$folder/share/doc/raftarium/." "$root/usr/share/doc/raftarium/"
-  cp "$root/usr/share/doc/raftarium/LICENSE" "$root/usr/share/doc/raftarium/copyright"
+  {
+    echo "Raftarium is licensed under the Apache License 2.0, below. It uses Qt under the GNU LGPL, version 3."
+    echo "See licences/SOURCES.txt in this directory for the licenses and source code of bundled software."
+    cat "$root/usr/share/doc/raftarium/LICENSE"
+  } > "$root/usr/share/doc/raftarium/copyright"
+  # Debian's zsh searches site-functions only under /usr/local.
+  mv "$root/usr/share/zsh/site-functions" "$root/usr/share/zsh/vendor-completions"
   gzip -9n "$root"/usr/share/man/man1/*
   install -m 644 "$here/deb/raftarium-node.service" "$root/usr/lib/systemd/system/"
   install -m 644 "$here/deb/raftarium-node.default" "$root/etc/default/raftarium-node"
   echo /etc/default/raftarium-node > "$work/conffiles"
+  "$here/check_contents.sh" deb "$root"
   chmod -R go+rX,go-w "$root"
   (cd "$work" && ROOT=$root OUTPUT=$work VERSION=$version ARCHITECTURE=$architecture COMPRESSION=$([[ $quick ]] && echo gzip || echo xz) \
     cpack -G DEB --config "$here/deb/cpack.cmake" >"$work/cpack.log") || { cat "$work/cpack.log" >&2; exit 1; }

@@ -1,25 +1,25 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Installs a package into a fresh minimal Debian in a folder, and does there what people do first: an ordinary user makes a picture of
-# five nodes with a leader, and runs a lesson. Then the package is removed. Needs root, mmdebstrap and the archive that apt uses.
+# Installs the package into a fresh minimal Debian chroot and tests it as an ordinary user: takes a screenshot of five nodes with a
+# leader and runs a lesson. Then tests an upgrade and removal. Requires root, mmdebstrap and access to apt's repository.
 #   try_deb.sh PACKAGE.deb [SUITE]
 set -euo pipefail
 package=$(readlink -f "$1")
 fail() { echo "try_deb: $*" >&2; exit 1; }
-[[ $EUID == 0 ]] || fail "only root can make a fresh system in a folder"
-command -v mmdebstrap >/dev/null || fail "mmdebstrap is missing: apt-get install mmdebstrap"
+[[ $EUID == 0 ]] || fail "creating a chroot requires root; run this script with sudo"
+command -v mmdebstrap >/dev/null || fail "mmdebstrap is missing; run apt-get install mmdebstrap"
 # shellcheck source=/dev/null
 . /etc/os-release
 suite=${2:-$VERSION_CODENAME}
 # shellcheck disable=SC2016
 archive=$(apt-get indextargets --format '$(REPO_URI)' "Origin: ${ID^}" "Label: ${ID^}" | head -n 1)
-[[ -n $archive ]] || fail "apt knows no archive of ${ID^}: apt-get update"
+[[ -n $archive ]] || fail "apt has no ${ID^} repository; run apt-get update"
 
 root=$(mktemp -d /var/tmp/raftarium-try-XXXXXX) log=$(mktemp)
 # All mounts are made in namespaces that end with their command. Should one be left over, nothing behind it is deleted.
 clean() {
   if grep -q " $root/" /proc/self/mountinfo; then
-    grep " $root/" /proc/self/mountinfo | awk '{ print $5 }' | sort -r | xargs -r umount || fail "$root is still in use, and stays"
+    grep " $root/" /proc/self/mountinfo | awk '{ print $5 }' | sort -r | xargs -r umount || fail "cannot remove $root because it is still in use"
   fi
   rm -rf --one-file-system "$root" "$log"
 }
@@ -37,9 +37,9 @@ started=$SECONDS
 step() { printf 'try_deb: %s (%d s)\n' "$*" $((SECONDS - started)); }
 hooks=/usr/share/mmdebstrap/hooks/file-mirror-automount  # by which --include takes a file
 unshare --mount mmdebstrap --variant=minbase --aptopt='APT::Install-Recommends "false"' --dpkgopt=force-unsafe-io \
-  --include="$package" --hook-dir=$hooks "$suite" "$root" "$archive" >"$log" 2>&1 || { tail -n 20 "$log" >&2; fail "it cannot be installed"; }
+  --include="$package" --hook-dir=$hooks "$suite" "$root" "$archive" >"$log" 2>&1 || { tail -n 20 "$log" >&2; fail "cannot install $package; see the log above"; }
 chmod 755 "$root"
-step "installed in a minimal $suite"
+step "installed on a minimal $suite system"
 
 install -d -o 1000 -g 1000 "$root/home/student"
 install -d -m 700 -o 1000 -g 1000 "$root/home/student/run"
@@ -52,13 +52,32 @@ assert state["leader"] and [node["process"] for node in state["nodes"]] == ["run
 picture = (home / "five.png").read_bytes()
 assert picture.startswith(b"\x89PNG") and len(picture) > 20_000, len(picture)
 width, height = struct.unpack(">II", picture[16:24])
-print(f"try_deb: {state['leader']} leads five nodes, in a picture of {width} x {height} pixels")
+print(f"try_deb: {state['leader']} is the leader of five nodes; the screenshot is {width} x {height} pixels")
 CHECK
-step "an ordinary user made a picture"
+step "took a screenshot as an ordinary user"
 inside --user raftariumctl lesson run election > /dev/null
 inside --user raftariumctl schedule play two-leaders > /dev/null
-step "and ran a lesson and a schedule"
+step "ran a lesson and a schedule"
+
+inside --user env QT_IM_MODULE=fcitx QT_DEBUG_PLUGINS=1 raftarium --version >"$log" 2>&1
+grep -q 'fcitx5platforminputcontextplugin.*loaded library' "$log" || fail "the app doesn't load the Fcitx input method plugin"
+for command in "raftariumctl cluster start" "raftarium --screenshot /home/student/none.png"; do
+  # shellcheck disable=SC2086
+  if inside --user env -u HOME timeout 60 $command >"$log" 2>&1 || ! grep -q 'set HOME' "$log"; then
+    fail "without HOME, $command doesn't say what to set: $(cat "$log")"
+  fi
+done
+step "loaded the Fcitx plugin and reported a missing HOME"
+
+# This systemctl fails where the real one would wait for a node that has no quorum.
+mkdir -p "$root/run/systemd/system" "$root/mock"
+printf '#!/bin/sh\ncase "$*" in *--no-block*) ;; *start*) exit 1 ;; esac\n' > "$root/mock/systemctl"
+chmod 755 "$root/mock/systemctl"
+inside env PATH=/mock:/usr/sbin:/usr/bin /var/lib/dpkg/info/raftarium.postinst configure || fail "postinst waits for the node to start"
+rm -r "$root/run/systemd/system" "$root/mock"
+step "checked that an upgrade doesn't wait for a quorum"
+
 inside apt-get purge -y -qq -o Dpkg::Use-Pty=0 raftarium >/dev/null
-[[ ! -e $root/opt/raftarium && ! -e $root/usr/bin/raftarium ]] || fail "the package left files when it was removed"
-[[ -d $root/home/student/.local/share/raftarium/clusters ]] || fail "the clusters were removed with the package"
-step "removed; the clusters stay"
+[[ ! -e $root/opt/raftarium && ! -e $root/usr/bin/raftarium ]] || fail "files remain after the package was purged"
+[[ -d $root/home/student/.local/share/raftarium/clusters ]] || fail "purging the package deleted the user's clusters"
+step "purged the package; the clusters remain"

@@ -10,10 +10,10 @@ set(CPACK_PACKAGE_VENDOR "The Raftarium authors")
 set(CPACK_PACKAGE_CONTACT "The Raftarium authors")
 set(CPACK_PACKAGE_DIRECTORY $ENV{OUTPUT})
 set(CPACK_PACKAGE_FILE_NAME raftarium_$ENV{VERSION}_$ENV{ARCHITECTURE})
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "watch a real Raft cluster at work")
-set(CPACK_PACKAGE_DESCRIPTION "Raftarium starts real node processes, each with the full stack of a distributed
-key-value store with etcd's API, and animates what they do. With raftariumctl for
-the command line, and raftarium-node, which takes etcd's flags.")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "watch a real Raft cluster in action")
+set(CPACK_PACKAGE_DESCRIPTION "Raftarium starts real node processes, each a complete etcd-compatible distributed
+key-value store, and animates what they do. The package also includes the
+raftariumctl command-line tool and raftarium-node, which accepts etcd's flags.")
 set(CPACK_DEBIAN_PACKAGE_ARCHITECTURE $ENV{ARCHITECTURE})
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_PRIORITY optional)
