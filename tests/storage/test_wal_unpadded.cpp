@@ -24,7 +24,7 @@ raft::Entry growingEntry(raft::Index index) {
 std::string paddedSegment(raft::Index entries) {
     WalEncoder encoder;
     encoder.addCrc();
-    encoder.addMetadata(fixture::kMetadata);
+    encoder.addMetadata(storage::fixture::kMetadata);
     encoder.addSnapshotMark({});
     for (raft::Index index = 1; index <= entries; ++index) encoder.addEntry(growingEntry(index));
     return encoder.buffer();
@@ -50,15 +50,15 @@ std::string withoutPadding(const std::string& segment) {
 // A WAL directory in memory that starts with one given segment.
 struct SingleSegmentWal {
     explicit SingleSegmentWal(const std::string& segment) {
-        if (!fs.createDirectories(fixture::kDirectory)) qFatal("cannot create the WAL directory");
-        const auto file = fs.open(fixture::kDirectory + "/" + walSegmentName({}), base::OpenMode::createNew);
+        if (!fs.createDirectories(storage::fixture::kDirectory)) qFatal("cannot create the WAL directory");
+        const auto file = fs.open(storage::fixture::kDirectory + "/" + walSegmentName({}), base::OpenMode::createNew);
         if (!file || !(*file)->writeAt(0, segment)) qFatal("cannot write the segment");
     }
     base::Result<std::unique_ptr<Wal>> open() {
         WalOptions options;
         options.segmentBytes = 1 << 17;
         content = {};
-        return Wal::open(fs, fixture::kDirectory, {}, options, content);
+        return Wal::open(fs, storage::fixture::kDirectory, {}, options, content);
     }
 
     MemoryFileSystem fs;
@@ -75,7 +75,7 @@ private slots:
             for (const std::size_t zeros : {0U, 1024U}) {
                 SingleSegmentWal log(withoutPadding(paddedSegment(entries)) + std::string(zeros, '\0'));
                 const auto wal = log.open();
-                QVERIFY2(wal.ok(), wal.error().text.c_str());
+                QVERIFY2(wal.ok(), wal.ok() ? "" : wal.error().text.c_str());
                 QCOMPARE(log.content.entries.size(), entries);
                 QVERIFY(!log.content.repaired);
             }

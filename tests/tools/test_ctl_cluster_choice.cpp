@@ -54,7 +54,7 @@ private slots:
         if (QDir("/.local/share/raftarium/clusters").exists()) QSKIP("this machine has clusters in /.local/share");
         m_environment.clear();
         for (const char* line : {"cluster start --detach", "cluster create a", "cluster list", "cluster status",
-                                 "cluster destroy a", "cluster kill n1 --cluster a", "lesson run election"}) {
+                                 "cluster leave a", "cluster kill n1 --cluster a", "lesson run election"}) {
             QVERIFY2(ctl(line) == 1, line);
             QVERIFY2(m_output.contains("set HOME or XDG_DATA_HOME"), qPrintable(line + (": " + m_output)));
         }

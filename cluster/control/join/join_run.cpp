@@ -128,6 +128,7 @@ base::Result<ClusterSpec> join(const JoinPlan& plan, std::chrono::seconds foundW
 }
 
 base::Status leave(const std::string& cluster, bool forget) {
+    if (auto checked = checkDataHome(); !checked) return checked;
     if (auto checked = checkClusterName(cluster); !checked) return checked;
     const std::string directory = clusterDirectory(cluster);
     const auto spec = readSpec(directory);

@@ -251,7 +251,8 @@ bool looksLikeNodeName(const std::string& name) {
 }
 
 // Sets the cluster's name if the command line has none, or has a node's name in its place.
-base::Status chooseCluster(const Commands& commands, const std::string& flagValue, StartArguments& arguments) {
+base::Status chooseCluster(Commands& commands, StartArguments& arguments) {
+    const std::string& flagValue = commands.global().cluster;
     std::string& name = arguments.create.name;
     if (looksLikeNodeName(name) && name != flagValue && arguments.node.empty() && !arguments.newGiven) {
         const auto all = control::listClusters();
@@ -276,7 +277,7 @@ base::Status chooseCluster(const Commands& commands, const std::string& flagValu
 
 base::Status start(Commands& commands, StartArguments& arguments) {
     if (auto checked = control::checkDataHome(); !checked) return checked;
-    if (auto chosen = chooseCluster(commands, commands.global().cluster, arguments); !chosen) return chosen;
+    if (auto chosen = chooseCluster(commands, arguments); !chosen) return chosen;
     if (auto checked = control::checkClusterName(arguments.create.name); !checked) return usage(checked.error().text);
     auto known = control::readSpec(control::clusterDirectory(arguments.create.name));
     const auto isNew = [&] { return !known && known.error().code == base::Errc::notFound; };
