@@ -44,7 +44,7 @@ private slots:
 
     // Each turn it reads the same: one client waits for each answer.
     void clientsThatOnlyWaitLongerAreLeftInPeace() {
-        const Load load{.connections = 1, .waitsForAnswers = true};
+        const Load load{.connections = 2, .waitsForAnswers = true};
         base::Nanoseconds paused = 0;
         run(TurnPause::kLook, load);
         QVERIFY(m_pause->length() > 0);
@@ -65,7 +65,8 @@ private slots:
         const auto pause = [](int connections) {
             return TurnPause::kShortest + connections * TurnPause::kEachConnection;
         };
-        QTest::newRow("a client alone") << 1 << 25 << pause(1);
+        QTest::newRow("a client alone") << 1 << 50 << base::Nanoseconds{0};
+        QTest::newRow("two") << 2 << 25 << pause(2);
         QTest::newRow("ten") << 10 << 25 << pause(10);
         QTest::newRow("ten, and processors very short") << 10 << 50 << 2 * pause(10);
         QTest::newRow("a thousand") << 1000 << 25 << TurnPause::kLongest;

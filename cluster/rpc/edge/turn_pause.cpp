@@ -67,6 +67,13 @@ base::Nanoseconds TurnPause::phaseLength() const {
 }
 
 void TurnPause::endLook(base::Nanoseconds took) {
+    // A single connection gains nothing: its waiting requests are read together anyway, and a client that waits for
+    // each response would pay for two pauses per write.
+    if (m_connections <= 1) {
+        m_phase = Phase::keep;
+        m_trialsFailed = 0;
+        return;
+    }
     const base::Nanoseconds pause = std::min(kShortest + kEachConnection * m_connections, kLongest);
     // How short processors are: from 1 on, more and more of the thread's time goes into waiting for one.
     const double shortage =
