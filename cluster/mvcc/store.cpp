@@ -4,14 +4,20 @@
 #include "cluster/mvcc/store.h"
 
 #include "cluster/mvcc/key_rows.h"
-#include "cluster/mvcc/store_hash.h"
 #include "cluster/mvcc/store_impl.h"
+#include "cluster/mvcc/store_scanner.h"
 #include "cluster/mvcc/store_survey.h"
 #include "cluster/mvcc/txn/request_check.h"
 
 #include <utility>
 
 namespace raftarium::mvcc {
+namespace {
+// For callers that keep the writer out themselves.
+StoreScanner scannerWithoutGate(const Store& store) {
+    return StoreScanner([&store](const std::function<void(const Store&)>& step) { step(store); });
+}
+}  // namespace
 
 Store::Store(Backend& backend, const StoreOptions& options) : m_impl(std::make_unique<StoreImpl>(backend, options)) {}
 Store::~Store() = default;
@@ -103,11 +109,7 @@ base::Status Store::checkQuota(const Request& request) const {
 }
 
 base::Result<HashKvResult> Store::hashKv(std::int64_t revision) const {
-    // 0 asks for the newest revision, also in a store that was compacted at 0.
-    if (const auto stored = m_impl->compactor.hashes().at(revision); stored && revision != 0)
-        return HashKvResult{stored->hash, m_impl->core.revision, stored->compactRevision, revision};
-    const auto view = m_impl->core.backend.readView();
-    return hashKeyBucket(m_impl->core, Rows(*view), revision);
+    return scannerWithoutGate(*this).hashKv(revision);
 }
 std::vector<HashKvResult> Store::compactionHashes() const {
     std::vector<HashKvResult> out;
@@ -115,10 +117,7 @@ std::vector<HashKvResult> Store::compactionHashes() const {
         out.push_back({stored.hash, m_impl->core.revision, stored.compactRevision, stored.revision});
     return out;
 }
-std::uint32_t Store::hashAll() const {
-    const auto view = m_impl->core.backend.readView();
-    return hashBuckets(Rows(*view));
-}
+std::uint32_t Store::hashAll() const { return scannerWithoutGate(*this).hashAll(); }
 
 std::vector<LeaseView> Store::leases(base::Nanoseconds now) const { return m_impl->lessor.views(now); }
 base::Result<LeaseView> Store::lease(std::int64_t id, base::Nanoseconds now, bool keys) const {

@@ -87,6 +87,7 @@ public:
     void setKeyTracing(bool on);
 
     // --- Readers (any thread, under the node's gate) --------------------------------------------------------------
+    // The Raft loop waits for the gate, so reads that can be large go through StoreScanner (store_scanner.h).
     std::int64_t revision() const;
     std::int64_t compactRevision() const;  // 0 = never
     base::Result<RangeResult> range(const RangeOp& op) const;
@@ -122,6 +123,8 @@ public:
     std::vector<KeyValue> history(std::string_view key) const;
 
 private:
+    friend class StoreScanner;
+
     std::unique_ptr<StoreImpl> m_impl;
 };
 

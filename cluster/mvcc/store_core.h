@@ -38,6 +38,7 @@ struct StoreCore {
     Backend& backend;
     const StoreOptions options;
     KeyIndex index;
+    std::uint64_t indexGeneration = 0;  // grows whenever the index is rebuilt
     KeyBounds bounds;
     std::int64_t revision = 1;
     std::int64_t compactRevision = kNeverCompacted;

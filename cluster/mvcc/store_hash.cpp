@@ -8,6 +8,9 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
+#include <string>
+#include <vector>
 
 namespace raftarium::mvcc {
 namespace {
@@ -18,40 +21,71 @@ bool kept(const KeyHistory* history, const DecodedRevision& row, std::int64_t re
     return change != nullptr && change->revision() == row.revision;
 }
 
-bool anyLiveAt(const KeyIndex& index, std::int64_t revision) {
+bool anyLiveAt(ReadSnapshot& snapshot, std::int64_t revision) {
     bool any = false;
-    index.visit({std::string_view("\0", 1), std::string_view("\0", 1)}, [&](const KeyHistory& history) {
-        any = history.at(revision) != nullptr;
-        return !any;
+    snapshot.visit(kEveryKey, revision, [&any](const Change&) {
+        any = true;
+        return false;
     });
     return any;
 }
+
+// A row at or below the compact revision. The index decides whether the hash includes it.
+struct CompactedRow {
+    DecodedRevision decoded;
+    std::string rowKey;
+    std::string_view record;
+    std::optional<std::string_view> key;  // none if the record does not decode
+    bool included = true;
+};
+
+// Only the index lookups hold the gate. Empties `rows`.
+void hashCompactedRows(ReadSnapshot& snapshot, std::int64_t keepAt, std::vector<CompactedRow>& rows,
+                       std::uint32_t& hash) {
+    if (rows.empty()) return;
+    snapshot.withIndex(kEveryKey, keepAt, [&](const KeyIndex& index) {
+        for (CompactedRow& row : rows) row.included = !row.key || kept(index.find(*row.key), row.decoded, keepAt);
+    });
+    for (const CompactedRow& row : rows)
+        if (row.included) hash = base::crc32c(base::crc32c(hash, row.rowKey), row.record);
+    rows.clear();
+}
 }  // namespace
 
-base::Result<HashKvResult> hashKeyBucket(const StoreCore& core, const Rows& rows, std::int64_t revision) {
+base::Status checkHashRevision(const StoreCore& core, std::int64_t revision) {
     if (revision > 0 && revision < core.compactRevision) return makeError(ApiError::compacted);
     if (revision > core.revision) return makeError(ApiError::futureRevision);
     const std::int64_t at = revision > 0 ? revision : core.revision;
     // A member that is further ahead may have dropped rows for a version bound, and could not compute this hash.
     if (at < core.bounds.newestDropRevision()) return makeError(ApiError::compacted);
+    return {};
+}
 
+HashKvResult hashKeyBucket(ReadSnapshot& snapshot, std::int64_t revision) {
+    const std::int64_t at = revision > 0 ? revision : snapshot.revision();
     // As in etcd: rows that a compaction at this revision would not keep are skipped, but only if it would keep any
     // row. Rows that the last compaction has not deleted yet are always skipped: other members may have deleted them.
-    const std::int64_t keepAt = anyLiveAt(core.index, at) ? at : core.compactRevision;
-    HashKvResult result{0, core.revision, core.compactRevision, at};
+    const std::int64_t keepAt = anyLiveAt(snapshot, at) ? at : snapshot.compactRevision();
+    HashKvResult result{0, snapshot.revision(), snapshot.compactRevision(), at};
     result.hash = base::crc32c(0, bucketName(Bucket::key));
-    rows.scan(Bucket::key, {}, {}, [&](std::string_view key, std::string_view value) {
+    std::vector<CompactedRow> batch;
+    snapshot.rows().scan(Bucket::key, {}, {}, [&](std::string_view key, std::string_view value) {
         const auto row = decodeRevision(key);
         if (!row) return true;
         if (row->revision.main > at) return false;
-        if (row->revision.main <= core.compactRevision) {
+        const bool compacted = row->revision.main <= snapshot.compactRevision();
+        if (!compacted || batch.size() == snapshot.core().options.scanKeysPerStep)
+            hashCompactedRows(snapshot, keepAt, batch, result.hash);
+        if (compacted) {
             KeyValueView kv;
-            if (decodeKeyValue(value, kv) && !kept(core.index.find(kv.key), *row, keepAt)) return true;
+            const bool decoded = decodeKeyValue(value, kv);
+            batch.push_back({*row, std::string(key), value, decoded ? std::optional(kv.key) : std::nullopt});
+        } else {
+            result.hash = base::crc32c(base::crc32c(result.hash, key), value);
         }
-        result.hash = base::crc32c(result.hash, key);
-        result.hash = base::crc32c(result.hash, value);
         return true;
     });
+    hashCompactedRows(snapshot, keepAt, batch, result.hash);
     return result;
 }
 

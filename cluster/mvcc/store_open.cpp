@@ -81,6 +81,7 @@ private:
 
 base::Status StoreImpl::rebuildIndex() {
     core.index.clear();  // frees its memory before the second index is made
+    ++core.indexGeneration;
     core.revision = 1;
     IndexRebuild rebuild;
     RowReader reader(core.backend);
@@ -102,6 +103,7 @@ base::Status StoreImpl::rebuildIndex() {
     }
     if (reader.error()) return *reader.error();
     const StringTable<std::int64_t> leaseOfKey = rebuild.finish(core.index, helper.get());
+    core.figures.liveKeys = rebuild.liveKeys();
     // A compaction may have removed all rows.
     core.revision = std::max(core.revision, core.compactRevision);
     for (const auto& [key, lease] : leaseOfKey) lessor.attach(lease, key);

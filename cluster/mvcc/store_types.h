@@ -26,6 +26,7 @@ struct StoreOptions {
     // Keeps remaining TTLs in the lease rows, so that a restart does not lose them.
     bool persistLeaseCheckpoints = false;
     std::size_t compactionRowsPerStep = 1000;
+    std::size_t scanKeysPerStep = 1000;  // index entries that a StoreScanner examines in one hold of the gate
     std::size_t watchersPerSyncStep = 512;
     std::size_t watchRevisionsPerBatch = 1000;
     base::Nanoseconds watchProgressInterval = 600 * base::kSecond;
@@ -51,6 +52,7 @@ struct StoreFigures {
     std::uint64_t compactedRows = 0;
 
     std::uint64_t keys = 0;  // with a stored history, deleted ones included
+    std::uint64_t liveKeys = 0;
     std::uint64_t watchStreams = 0;
     std::uint64_t watchers = 0;
     std::uint64_t slowWatchers = 0;   // that do not follow the store: unsynced, or refused by their client

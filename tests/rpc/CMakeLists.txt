@@ -15,6 +15,7 @@ raftarium_tests(rpc LABEL unit PRECOMPILED services SOURCES
   test_http_endpoints.cpp
   test_http_routes.cpp
   test_json_messages.cpp
+  test_large_reads.cpp
   test_leader_calls.cpp
   test_listening.cpp
   test_lock_api.cpp

@@ -76,7 +76,7 @@ private slots:
     void sizeIncludesWhatWaitsForItsCommit() {
         QTemporaryDir directory;
         auto backend = mustOpen(directory.filePath("backend.lmdb").toStdString());
-        const std::int64_t empty = backend->size().expected();
+        const std::int64_t empty = backend->size().total;
         for (std::uint64_t revision = 1; revision <= 100; ++revision)
             backend->put(Bucket::key, revisionKey(revision), std::string(20'000, 'v'));
         QVERIFY(backend->size().expected() >= 2'000'000);

@@ -49,12 +49,13 @@ public:
 };
 
 struct BackendSize {
-    std::int64_t total = 0;  // size of the file, bytes
-    std::int64_t inUse = 0;  // without its free pages
-    std::int64_t ahead = 0;  // bytes of rows written, but not in the file yet
+    std::int64_t total = 0;     // size of the file, bytes
+    std::int64_t inUse = 0;     // without its free pages
+    std::int64_t ahead = 0;     // bytes of rows written, but not in the file yet
+    std::int64_t overhead = 0;  // part of `total` that etcd's file would not need; the quota does not count it
 
     // What the quota limits. The file grows with the next commit only; on a fast machine much is written before that.
-    std::int64_t expected() const { return std::max(total, inUse + ahead); }
+    std::int64_t expected() const { return std::max(total, inUse + ahead) - overhead; }
 };
 
 class Backend {

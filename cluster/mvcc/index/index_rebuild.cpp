@@ -61,9 +61,11 @@ void IndexRebuild::add(const StoredRow& row, std::uint64_t hash) {
         slot = {hash, KeyHistory::create(row.key)};
         m_histories.push_back(slot.history);
     }
+    if (slot.history->live()) --m_liveKeys;
     if (row.tombstone) {
         slot.history->tombstone(row.revision);
     } else {
+        ++m_liveKeys;
         slot.history->restore(row.revision, row.createRevision, row.version);
         if (row.lease != 0) {
             m_leaseOfKey.insert_or_assign(std::string(row.key), row.lease);

@@ -39,6 +39,7 @@ public:
     // Replaces the content of `index`. With `help`, its hash table and its ordered tree are built at the same time.
     // Returns the lease of each key that has one.
     StringTable<std::int64_t> finish(KeyIndex& index, SideWork* help);
+    std::uint64_t liveKeys() const { return m_liveKeys; }
 
 private:
     struct Slot {
@@ -56,6 +57,7 @@ private:
     std::vector<KeyHistory*> m_histories;  // in the order of their first rows
     std::vector<std::uint64_t> m_hashes;   // of the batch
     StringTable<std::int64_t> m_leaseOfKey;
+    std::uint64_t m_liveKeys = 0;
 };
 
 }  // namespace raftarium::mvcc

@@ -38,13 +38,15 @@ std::string_view KeyIndex::sharedBeginning() const {
 
 void KeyIndex::clear() {
     m_inOrder.clear();
-    for (KeyHistory* history : m_byKey) KeyHistory::destroy(history);
-    m_byKey.clear();
+    for (Shard& shard : m_byKey) {
+        for (KeyHistory* history : shard) KeyHistory::destroy(history);
+        shard.clear();
+    }
 }
 
 KeyHistory& KeyIndex::findOrAdd(std::string_view key) {
     KeyHistory* history = nullptr;
-    const auto it = m_byKey.lazy_emplace(key, [&](const auto& construct) {
+    const auto it = shardOf(key).lazy_emplace(key, [&](const auto& construct) {
         history = KeyHistory::create(key);
         construct(history);
     });
@@ -54,7 +56,7 @@ KeyHistory& KeyIndex::findOrAdd(std::string_view key) {
 
 void KeyIndex::erase(KeyHistory* history) {
     m_inOrder.erase(history);
-    m_byKey.erase(history);
+    shardOf(history->key()).erase(history);
     KeyHistory::destroy(history);
 }
 
@@ -70,10 +72,13 @@ void KeyIndex::adopt(std::vector<KeyHistory*> histories, SideWork* help) {
 }
 
 void KeyIndex::adoptByKey(const std::vector<KeyHistory*>& histories) {
-    m_byKey.reserve(histories.size());
+    for (Shard& shard : m_byKey) shard.reserve(histories.size() / m_byKey.size());
     for (std::size_t i = 0; i < histories.size(); ++i) {
-        if (i + kLookAhead < histories.size()) m_byKey.prefetch(histories[i + kLookAhead]);
-        m_byKey.insert(histories[i]);
+        if (i + kLookAhead < histories.size()) {
+            const KeyHistory* later = histories[i + kLookAhead];
+            shardOf(later->key()).prefetch(later);
+        }
+        shardOf(histories[i]->key()).insert(histories[i]);
     }
 }
 

@@ -13,7 +13,9 @@
 #include <absl/container/btree_set.h>
 #include <absl/container/flat_hash_set.h>
 
+#include <array>
 #include <cstdint>
+#include <limits>
 #include <string_view>
 #include <vector>
 
@@ -34,15 +36,17 @@ public:
     KeyIndex(const KeyIndex&) = delete;
     KeyIndex& operator=(const KeyIndex&) = delete;
 
-    std::size_t size() const { return m_byKey.size(); }
+    std::size_t size() const { return m_inOrder.size(); }
     // What all keys begin with.
     std::string_view sharedBeginning() const;
     void clear();
 
     // Null if the key has no stored change.
     KeyHistory* find(std::string_view key) const {
-        const auto it = m_byKey.find(key);
-        return it == m_byKey.end() ? nullptr : *it;
+        const std::size_t hash = Hash()(key);
+        const Shard& shard = m_byKey[hash >> kShardShift];
+        const auto it = shard.find(key, hash);
+        return it == shard.end() ? nullptr : *it;
     }
     KeyHistory& findOrAdd(std::string_view key);
     void erase(KeyHistory* history);
@@ -88,10 +92,17 @@ private:
         }
     };
 
+    // A hash table rehashes all its keys when it grows, and the Raft loop waits for that. Many small tables, chosen by
+    // the top bits of the hash, keep each pause short.
+    using Shard = absl::flat_hash_set<KeyHistory*, Hash, Equal>;
+    static constexpr int kShardBits = 8;
+    static constexpr int kShardShift = std::numeric_limits<std::size_t>::digits - kShardBits;
+    Shard& shardOf(std::string_view key) { return m_byKey[Hash()(key) >> kShardShift]; }
+
     void adoptByKey(const std::vector<KeyHistory*>& histories);
     void adoptInOrder(const std::vector<KeyHistory*>& histories);
 
-    absl::flat_hash_set<KeyHistory*, Hash, Equal> m_byKey;
+    std::array<Shard, std::size_t{1} << kShardBits> m_byKey;
     absl::btree_set<KeyHistory*, Less> m_inOrder;
 };
 

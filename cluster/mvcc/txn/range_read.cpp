@@ -4,6 +4,7 @@
 #include "cluster/mvcc/txn/range_read.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/mvcc/index/read_snapshot.h"
 #include "cluster/mvcc/txn/api_error.h"
 
 #include <algorithm>
@@ -118,6 +119,23 @@ base::Result<KeyValueView> Rows::record(const Change& change) const {
     return kv;
 }
 
+RangeRead::RangeRead(ReadSnapshot& snapshot)
+    : m_core(snapshot.core()), m_rows(snapshot.rows()), m_revision(snapshot.revision()), m_snapshot(&snapshot) {}
+
+bool RangeRead::isCompacted(const RangeOp& op, std::int64_t at) const {
+    if (m_snapshot != nullptr) return at < m_snapshot->compactRevision() || m_snapshot->needsDropped(op);
+    return at < m_core.compactRevision || (at > 0 && m_core.bounds.readNeedsDropped(op.range, at));
+}
+
+template <typename Visit>
+void RangeRead::visitLive(const KeyRange& range, std::int64_t at, Visit&& visit) const {
+    if (m_snapshot != nullptr) return m_snapshot->visit(range, at, visit);
+    m_core.index.visit(range, [&](const KeyHistory& history) {
+        const Change* change = history.at(at);
+        return change == nullptr || visit(*change);
+    });
+}
+
 base::Result<RangeResult> RangeRead::run(const RangeOp& op) const {
     std::vector<KeyValue> kvs;
     CopyingSink sink(kvs);
@@ -129,8 +147,7 @@ base::Result<RangeResult> RangeRead::run(const RangeOp& op) const {
 base::Result<RangeResult> RangeRead::run(const RangeOp& op, KeyValueSink& sink) const {
     if (op.revision > m_revision) return makeError(ApiError::futureRevision);
     const std::int64_t at = op.revision > 0 ? op.revision : m_revision;
-    if (at < m_core.compactRevision) return makeError(ApiError::compacted);
-    if (m_core.bounds.readNeedsDropped(op.range, at)) return makeError(ApiError::compacted);
+    if (isCompacted(op, at)) return makeError(ApiError::compacted);
     const bool plain = op.sortOrder == SortOrder::none && op.sortTarget == SortTarget::key && !hasFilter(op);
     return plain || op.countOnly ? stream(op, at, sink) : sorted(op, at, sink);
 }
@@ -139,9 +156,7 @@ base::Result<RangeResult> RangeRead::stream(const RangeOp& op, std::int64_t at, 
     RangeResult result;
     result.revision = m_revision;
     std::optional<base::Error> error;
-    m_core.index.visit(op.range, [&](const KeyHistory& history) {
-        const Change* change = history.at(at);
-        if (change == nullptr) return true;
+    visitLive(op.range, at, [&](const Change& change) {
         if (op.countOnly || (op.limit > 0 && result.count >= op.limit)) {
             ++result.count;
             result.more = !op.countOnly;
@@ -152,7 +167,7 @@ base::Result<RangeResult> RangeRead::stream(const RangeOp& op, std::int64_t at, 
             return false;
         }
         ++result.count;
-        auto kv = m_rows.record(*change);
+        auto kv = m_rows.record(change);
         if (!kv) {
             error = kv.error();
             return false;
@@ -172,12 +187,10 @@ base::Result<RangeResult> RangeRead::sorted(const RangeOp& op, std::int64_t at, 
     result.revision = m_revision;
     std::vector<KeyValueView> pairs;
     std::optional<base::Error> error;
-    m_core.index.visit(op.range, [&](const KeyHistory& history) {
-        const Change* change = history.at(at);
-        if (change == nullptr) return true;
+    visitLive(op.range, at, [&](const Change& change) {
         ++result.count;
         if (!fetchAll && result.count > op.limit + 1) return true;
-        const auto kv = m_rows.record(*change);
+        const auto kv = m_rows.record(change);
         if (!kv) {
             error = kv.error();
             return false;
@@ -201,8 +214,7 @@ base::Result<RangeResult> RangeRead::sorted(const RangeOp& op, std::int64_t at, 
 base::Status RangeRead::check(const RangeOp& op) const {
     if (op.revision == 0) return {};
     if (op.revision > m_revision) return makeError(ApiError::futureRevision);
-    if (op.revision < m_core.compactRevision) return makeError(ApiError::compacted);
-    if (op.revision > 0 && m_core.bounds.readNeedsDropped(op.range, op.revision)) return makeError(ApiError::compacted);
+    if (isCompacted(op, op.revision)) return makeError(ApiError::compacted);
     return {};
 }
 
@@ -213,25 +225,26 @@ base::Result<bool> RangeRead::holds(const Compare& compare) const {
     // The index has version and create revision of the newest state, so that the guard of a lock reads no row.
     const bool fromIndex = compare.target == CompareTarget::version || compare.target == CompareTarget::create ||
                            compare.target == CompareTarget::mod;
-    m_core.index.visit(compare.range, [&](const KeyHistory& history) {
-        if (!history.live()) return true;
-        any = true;
-        KeyValueView kv;
-        if (fromIndex) {
+    if (fromIndex && m_snapshot == nullptr) {
+        m_core.index.visit(compare.range, [&](const KeyHistory& history) {
+            if (!history.live()) return true;
+            any = true;
+            KeyValueView kv;
             kv.version = history.version();
             kv.createRevision = history.createRevision();
             kv.modRevision = history.back().main;
-        } else {
-            const auto record = m_rows.record(history.back());
-            if (!record) {
-                error = record.error();
-                return false;
-            }
-            kv = *record;
-        }
-        all = pairHolds(compare, kv);
-        return all;
-    });
+            all = pairHolds(compare, kv);
+            return all;
+        });
+    } else {
+        visitLive(compare.range, m_revision, [&](const Change& change) {
+            any = true;
+            const auto record = m_rows.record(change);
+            if (!record) error = record.error();
+            all = record && pairHolds(compare, *record);
+            return all;
+        });
+    }
     if (error) return *error;
     if (any) return all;
     // The key does not exist: a value cannot be compared, every number is 0.

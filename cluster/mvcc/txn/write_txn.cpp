@@ -50,6 +50,7 @@ base::Result<PutResult> WriteTxn::put(const PutOp& op) {
     m_core.figures.putBytes += kv.key.size() + kv.value.size();
     const Revision revision{m_core.revision + 1, m_changes};
     history.put(revision);
+    if (!existed) ++m_core.figures.liveKeys;
     ++m_changes;
     kv.createRevision = history.createRevision();
     kv.modRevision = revision.main;
@@ -71,6 +72,7 @@ void WriteTxn::erase(KeyHistory& history) {
     const Revision revision{m_core.revision + 1, m_changes};
     ++m_changes;
     history.tombstone(revision);
+    --m_core.figures.liveKeys;
     KeyValueView kv;
     kv.key = history.key();
     tell(history, kv, true, revision);

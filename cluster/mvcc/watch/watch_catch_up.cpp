@@ -9,6 +9,11 @@
 #include <utility>
 
 namespace raftarium::mvcc {
+namespace {
+// Revisions can be large, so a catch-up step also ends at the first revision boundary after this much data.
+constexpr std::size_t kCatchUpRowsPerStep = 4096;
+constexpr std::size_t kCatchUpBytesPerStep = 4 << 20;
+}  // namespace
 
 bool WatchHub::step(base::Nanoseconds now) {
     m_now = now;
@@ -134,7 +139,7 @@ void WatchHub::catchUp() {
     m_touched.clear();
     for (Watcher* watcher : chosen) {
         m_unsynced.erase({watcher->nextRevision, watcher->serial});
-        watcher->nextRevision = readTo + 1;
+        watcher->nextRevision = std::max(watcher->nextRevision, readTo + 1);
         if (!watcher->pending.empty() && !send(*watcher)) {
             enter(*watcher, WatcherGroup::victim, WatcherCause::queueFull);
         } else {
@@ -149,18 +154,21 @@ std::int64_t WatchHub::readHistory(std::int64_t from, const std::vector<Watcher*
     for (Watcher* watcher : chosen) wanted.add(watcher->range(), watcher);
     std::int64_t readTo = m_core.revision;
     std::int64_t lastSeen = 0;
-    std::size_t revisions = 0;
+    std::size_t revisions = 0, rows = 0, bytes = 0;
     const RowKey begin({from, 0}, false);
     m_core.backend.scan(Bucket::key, begin.view(), {}, [&](std::string_view key, std::string_view value) {
         const auto at = decodeRevision(key);
         if (!at) return true;
         if (at->revision.main != lastSeen) {
-            if (++revisions > m_core.options.watchRevisionsPerBatch) {
+            if (++revisions > m_core.options.watchRevisionsPerBatch || rows >= kCatchUpRowsPerStep ||
+                bytes >= kCatchUpBytesPerStep) {
                 readTo = at->revision.main - 1;
                 return false;
             }
             lastSeen = at->revision.main;
         }
+        ++rows;
+        bytes += value.size();
         KeyValueView kv;
         if (decodeKeyValue(value, kv)) addHistoryEvent(wanted, *at, kv);
         return true;

@@ -75,7 +75,9 @@ void LogSnapshots::send(raft::Message message, const MessageId& id) {
     m_host.emit(begun);
     const auto finished = [this, peer, path](bool sent) {
         m_host.post([this, peer, path, sent] {
-            static_cast<void>(m_parts.fileSystem.remove(path));
+            // Deleting a large file is slow, so the backend's thread does it.
+            m_parts.backend.commitAsync(
+                [&files = m_parts.fileSystem, path](const base::Status&) { static_cast<void>(files.remove(path)); });
             telemetry::SnapshotProgress last = m_sendingTo[peer];
             m_sendingTo.erase(peer);
             m_parts.raft.reportSnapshot(peer, sent);

@@ -3,6 +3,7 @@
 
 #include "cluster/rpc/api/kv_service.h"
 
+#include "cluster/mvcc/store_scanner.h"
 #include "cluster/mvcc/txn/api_error.h"
 #include "cluster/mvcc/txn/request_check.h"
 #include "cluster/rpc/api/range_stream.h"
@@ -19,6 +20,8 @@ constexpr std::int64_t kPutOverheadBytes = 256;
 // The largest read on the edge thread, which serves all clients.
 constexpr std::int64_t kReadHereMax = 1000;  // keys
 constexpr std::size_t kReadHereBytesMax = 1 << 20;
+// A range counts all its keys, whatever its limit. Counting reads only the index, so more keys are allowed.
+constexpr std::size_t kCountHereMax = 10'000;
 
 // Forwards pairs until they are too many bytes; then the answer is not used.
 class ShortRead final : public mvcc::KeyValueSink {
@@ -88,7 +91,7 @@ void KvService::registerMethods(MethodTable& table) {
                .onLearner = OnLearner::reads,
                .permission = Permission::keys,
                .handle = bind(&KvService::range)});
-    registerRangeStream(table, m_context);
+    registerRangeStream(table, m_context, m_streamReads);
     table.add({.path = "/etcdserverpb.KV/Put",
                .permission = Permission::keys,
                .quota = Quota::adds,
@@ -156,7 +159,11 @@ void KvService::readRange(UnaryCall& call) {
     RangeResponseWriter writer;
     ShortRead sink(writer);
     std::optional<base::Result<mvcc::RangeResult>> result;
-    m_context.node().read([&](const mvcc::Store& store) { result.emplace(readKeys(call, op, store, sink)); });
+    m_context.node().read([&](const mvcc::Store& store) {
+        if (op.range.end.empty() || mvcc::StoreScanner::hasAtMost(store, op.range, kCountHereMax))
+            result.emplace(readKeys(call, op, store, sink));
+    });
+    if (!result) return m_largeReads.add(call, [this, &call] { readLargeRange(call); });
     if (!*result) return call.fail(result->error());
     if (sink.tooLong() || (!bounded && (*result)->more))
         return m_largeReads.add(call, [this, &call] { readLargeRange(call); });
@@ -171,10 +178,14 @@ void KvService::readLargeRange(UnaryCall& call) {
     mvcc::RangeOp op;
     if (!readRequest(call, op)) return;
     RangeResponseWriter writer;
-    std::optional<base::Result<mvcc::RangeResult>> result;
-    m_context.node().read([&](const mvcc::Store& store) { result.emplace(readKeys(call, op, store, writer)); });
-    if (!*result) return call.fail(result->error());
-    replyRange(call, writer, **result);
+    const base::Nanoseconds began = monotonicNow();
+    const auto result = mvcc::StoreScanner::of(m_context.node()).range(op, writer, [&](const mvcc::Store&) {
+        return m_context.callers().checkKeys(call.info(), auth::Access::read, op.range);
+    });
+    node::Figures& figures = m_context.node().figures();
+    (result ? figures.ranges : figures.rangesFailed).observeNs(monotonicNow() - began);
+    if (!result) return call.fail(result.error());
+    replyRange(call, writer, *result);
 }
 
 void KvService::replyRange(UnaryCall& call, RangeResponseWriter& writer, const mvcc::RangeResult& found) {
@@ -218,13 +229,27 @@ void KvService::readTxn(UnaryCall& call) {
     if (!readRequest(call, op)) return;
     std::optional<base::Result<mvcc::TxnResult>> result;
     m_context.node().read([&](const mvcc::Store& store) {
+        if (!mvcc::StoreScanner::readsAtMost(store, op, kReadHereMax, kReadHereBytesMax)) return;
         const base::Status allowed = m_context.callers().checkTxn(call.info(), op, store);
         result.emplace(allowed ? store.readOnlyTxn(op) : allowed.error());
     });
-    if (!*result) return call.fail(result->error());
-    const HeaderValues header{m_context.clusterId(), m_context.memberId(), (*result)->revision,
+    if (!result) return m_largeReads.add(call, [this, &call] { readLargeTxn(call); });
+    replyTxn(call, *result);
+}
+
+void KvService::readLargeTxn(UnaryCall& call) {
+    mvcc::TxnOp op;
+    if (!readRequest(call, op)) return;
+    replyTxn(call, mvcc::StoreScanner::of(m_context.node()).readOnlyTxn(op, [&](const mvcc::Store& store) {
+        return m_context.callers().checkTxn(call.info(), op, store);
+    }));
+}
+
+void KvService::replyTxn(UnaryCall& call, const base::Result<mvcc::TxnResult>& result) {
+    if (!result) return call.fail(result.error());
+    const HeaderValues header{m_context.clusterId(), m_context.memberId(), result->revision,
                               m_context.node().status().term};
-    call.reply(encodeTxnResponse(header, **result));
+    call.reply(encodeTxnResponse(header, *result));
 }
 
 void KvService::compact(UnaryCall& call) { m_context.propose(call, wire::RequestField::compaction); }

@@ -17,7 +17,11 @@ public:
     KvService(const ApiContext& context, EdgeThread& edge)
         : m_context(context), m_reports(context.node().telemetry()), m_largeReads(edge) {}
     void registerMethods(MethodTable& table);
-    void stop() { m_largeReads.stop(); }  // any thread but the edge's
+    // Any thread but the edge's.
+    void stop() {
+        m_streamReads.stop();
+        m_largeReads.stop();
+    }
 
 private:
     void range(UnaryCall& call);
@@ -32,12 +36,15 @@ private:
                                              mvcc::KeyValueSink& sink) const;
     void replyRange(UnaryCall& call, RangeResponseWriter& writer, const mvcc::RangeResult& found);
     void readTxn(UnaryCall& call);
+    void readLargeTxn(UnaryCall& call);
+    void replyTxn(UnaryCall& call, const base::Result<mvcc::TxnResult>& result);
     // Calls `next` on the edge thread when a linearizable read may be answered; at once for a serializable read.
     void whenReadable(UnaryCall& call, bool serializable, void (KvService::*next)(UnaryCall&));
 
     const ApiContext& m_context;
     ReadReports m_reports;
     LargeReads m_largeReads;
+    WorkThread m_streamReads;  // for RangeStream
 };
 
 }  // namespace raftarium::rpc

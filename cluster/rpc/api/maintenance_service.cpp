@@ -4,6 +4,7 @@
 #include "cluster/rpc/api/maintenance_service.h"
 
 #include "cluster/base/version.h"
+#include "cluster/mvcc/store_scanner.h"
 #include "cluster/rpc/api/database_snapshot.h"
 
 #include <utility>
@@ -100,12 +101,11 @@ void MaintenanceService::hashKv(UnaryCall& call) {
     pb::HashKVRequest request;
     if (!call.parse(request)) return;
     runLong(m_work, call, [this, &call, revision = request.revision()] {
-        std::optional<base::Result<mvcc::HashKvResult>> result;
         const base::Nanoseconds start = monotonicNow();
-        m_context.node().read([&](const mvcc::Store& store) { result.emplace(store.hashKv(revision)); });
+        const auto result = mvcc::StoreScanner::of(m_context.node()).hashKv(revision);
         m_context.node().figures().hashByRevision.observeNs(monotonicNow() - start);
-        if (!*result) return call.fail(result->error());
-        const mvcc::HashKvResult& hash = **result;
+        if (!result) return call.fail(result.error());
+        const mvcc::HashKvResult& hash = *result;
         pb::HashKVResponse response;
         m_context.fillHeader(*response.mutable_header(), hash.revision);
         response.set_hash(hash.hash);
@@ -121,7 +121,7 @@ void MaintenanceService::hash(UnaryCall& call) {
     runLong(m_work, call, [this, &call] {
         pb::HashResponse response;
         const base::Nanoseconds start = monotonicNow();
-        m_context.node().read([&](const mvcc::Store& store) { response.set_hash(store.hashAll()); });
+        response.set_hash(mvcc::StoreScanner::of(m_context.node()).hashAll());
         m_context.node().figures().hash.observeNs(monotonicNow() - start);
         m_context.fillHeaderNow(*response.mutable_header());
         call.reply(response);

@@ -4,10 +4,13 @@
 #include "cluster/rpc/api/range_stream.h"
 
 #include "cluster/base/protobuf_fields.h"
+#include "cluster/mvcc/store_scanner.h"
 #include "cluster/mvcc/txn/request_check.h"
 #include "cluster/rpc/api/response_encoding.h"
 #include "cluster/wire/request_readers.h"
 
+#include <memory>
+#include <optional>
 #include <utility>
 
 namespace raftarium::rpc {
@@ -43,7 +46,7 @@ CallStatus whyNoStream(const mvcc::RangeOp& op) {
 
 class RangeStream final : public StreamCall {
 public:
-    explicit RangeStream(const ApiContext& context) : m_context(context) {}
+    RangeStream(const ApiContext& context, WorkThread& work) : m_context(context), m_work(work) {}
 
 private:
     void opened() override { read(); }
@@ -81,18 +84,38 @@ private:
             sendPart();
     }
 
-    // The caller's rights are checked once, for the whole range.
-    base::Result<mvcc::RangeResult> readPart(const mvcc::Store& store, RangePart& part) const {
-        if (m_revision == 0)
-            if (auto allowed = m_context.callers().checkKeys(info(), auth::Access::read, m_rest.range); !allowed)
-                return allowed.error();
-        return store.range(m_rest, part);
+    // A part may have to count or skip any number of keys, so the parts of a large range are read on the work thread.
+    void sendPart() {
+        const auto part = std::make_shared<RangePart>();
+        std::optional<base::Result<mvcc::RangeResult>> found;
+        m_context.node().read([&](const mvcc::Store& store) {
+            // The caller's rights are checked once, for the whole range.
+            base::Status allowed;
+            if (m_revision == 0) allowed = m_context.callers().checkKeys(info(), auth::Access::read, m_rest.range);
+            if (!allowed)
+                found.emplace(allowed.error());
+            else if (mvcc::StoreScanner::hasAtMost(store, m_rest.range, RangePart::kKeysMax))
+                found.emplace(store.range(m_rest, *part));
+        });
+        if (found) return writePart(*part, *found);
+        m_waiting = true;
+        m_work.run(
+            [this, part] {
+                auto scanned = mvcc::StoreScanner::of(m_context.node()).range(m_rest, *part);
+                edge().post([this, part, scanned = std::move(scanned)] { partScanned(*part, scanned); });
+            },
+            [this] { edge().post([this] { resume(mvcc::makeError(mvcc::ApiError::stopped)); }); });
     }
 
-    void sendPart() {
-        RangePart part;
-        base::Result<mvcc::RangeResult> found = mvcc::RangeResult();
-        m_context.node().read([&](const mvcc::Store& store) { found = readPart(store, part); });
+    void partScanned(RangePart& part, const base::Result<mvcc::RangeResult>& found) {
+        m_waiting = false;
+        if (m_released)
+            delete this;
+        else if (!finished())
+            writePart(part, found);
+    }
+
+    void writePart(RangePart& part, const base::Result<mvcc::RangeResult>& found) {
         if (!found) return finish(toStatus(found.error()));
         if (m_revision == 0) m_revision = found->revision;
         m_count += found->count;
@@ -115,21 +138,22 @@ private:
     }
 
     const ApiContext& m_context;
+    WorkThread& m_work;
     std::string m_request, m_nextKey;
     mvcc::RangeOp m_rest;         // what is still to be read; its keys are views of the two strings
     std::int64_t m_revision = 0;  // of the store at the first part
     std::int64_t m_count = 0;
-    bool m_waiting = false;  // resume() will be called
+    bool m_waiting = false;  // resume() or partScanned() will be called
     bool m_released = false;
 };
 
 }  // namespace
 
-void registerRangeStream(MethodTable& table, const ApiContext& context) {
+void registerRangeStream(MethodTable& table, const ApiContext& context, WorkThread& work) {
     table.add({.path = "/etcdserverpb.KV/RangeStream",
                .kind = MethodKind::serverStream,
                .permission = Permission::keys,
-               .open = [&context] { return std::make_unique<RangeStream>(context); }});
+               .open = [&context, &work] { return std::make_unique<RangeStream>(context, work); }});
 }
 
 }  // namespace raftarium::rpc

@@ -7,9 +7,10 @@
 #pragma once
 
 #include "cluster/rpc/api/api_context.h"
+#include "cluster/rpc/call/work_thread.h"
 
 namespace raftarium::rpc {
 
-void registerRangeStream(MethodTable& table, const ApiContext& context);
+void registerRangeStream(MethodTable& table, const ApiContext& context, WorkThread& work);
 
 }  // namespace raftarium::rpc

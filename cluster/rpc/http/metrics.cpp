@@ -207,8 +207,8 @@ void addStore(MetricFamilies& out, const node::Node& node, const node::Figures& 
     out.counter("etcd_debugging_mvcc_txn_total", "Transactions of more than one operation.", number(store.txns));
     out.counter("etcd_debugging_mvcc_range_total", "Ranges that this member read.", number(store.ranges));
 
-    out.gauge("etcd_debugging_mvcc_keys_total", "Keys with a history in the store, deleted ones included.",
-              number(store.keys));
+    out.gauge("etcd_debugging_mvcc_keys_total", "Keys in the store, not counting deleted keys.",
+              number(store.liveKeys));
     out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Bytes of keys and values in the puts applied.",
               number(store.putBytes));
     out.gauge("etcd_debugging_auth_revision", "How often users and roles have changed.", number(authRevision));

@@ -4,6 +4,7 @@
 #include "cluster/rpc/peers/initial_check.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/mvcc/store_scanner.h"
 #include "cluster/rpc/peers/member_questions.h"
 #include "cluster/rpc/peers/peer_headers.h"
 #include "cluster/rpc/peers/peer_port.h"
@@ -35,10 +36,9 @@ base::Result<StoreHash> hashOf(MemberQuestions& ask, const node::Member& member,
 }  // namespace
 
 base::Status checkStoreWithOthers(const node::Config& config, node::Node& node) {
-    std::optional<base::Result<mvcc::HashKvResult>> read;
-    node.read([&](const mvcc::Store& store) { read.emplace(store.hashKv(0)); });
-    if (!*read) return read->error();
-    const mvcc::HashKvResult own = **read;
+    const auto read = mvcc::StoreScanner::of(node).hashKv(0);
+    if (!read) return read.error();
+    const mvcc::HashKvResult own = *read;
     const auto tls = peerTls(config, [](const std::string&) {});
     if (!tls) return tls.error();
     MemberQuestions ask(config, tls->client);

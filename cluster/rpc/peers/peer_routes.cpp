@@ -5,6 +5,7 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/base/numbers.h"
+#include "cluster/mvcc/store_scanner.h"
 #include "cluster/node/members/membership_json.h"
 #include "cluster/rpc/http/http_endpoints.h"
 #include "cluster/rpc/peers/leader_requests.h"
@@ -104,17 +105,16 @@ void PeerRoutes::hashKv(const HttpExchangePtr& exchange) {
     const std::int64_t revision = given ? asked->get<std::int64_t>() : 0;
     m_work.run(
         [this, exchange, revision] {
-            std::optional<base::Result<mvcc::HashKvResult>> result;
-            m_context.node().read([&](const mvcc::Store& store) { result.emplace(store.hashKv(revision)); });
-            if (!*result) return exchange->respond(HttpResponse::error(400, result->error().text));
+            const auto result = mvcc::StoreScanner::of(m_context.node()).hashKv(revision);
+            if (!result) return exchange->respond(HttpResponse::error(400, result.error().text));
             const node::NodeStatus self = m_context.node().status();
             const nlohmann::ordered_json answer = {{"header",
                                                     {{"cluster_id", self.clusterId},
                                                      {"member_id", self.nodeId},
-                                                     {"revision", (*result)->revision},
+                                                     {"revision", result->revision},
                                                      {"raft_term", self.term}}},
-                                                   {"hash", (*result)->hash},
-                                                   {"compact_revision", (*result)->compactRevision}};
+                                                   {"hash", result->hash},
+                                                   {"compact_revision", result->compactRevision}};
             exchange->respond(HttpResponse::json(200, answer.dump()));
         },
         [exchange] { exchange->respond(HttpResponse::error(503, "this member stops")); });

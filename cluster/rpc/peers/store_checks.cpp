@@ -4,6 +4,7 @@
 #include "cluster/rpc/peers/store_checks.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/mvcc/store_scanner.h"
 #include "cluster/wire/requests.h"
 
 #include <algorithm>
@@ -57,9 +58,7 @@ void StoreChecks::hashAll() {
 
 void StoreChecks::hashOwn(std::function<void(const Own&)> then) {
     m_work.run([this, then = std::move(then), self = m_self] {
-        std::optional<base::Result<Own>> own;
-        m_node.read([&](const mvcc::Store& store) { own.emplace(store.hashKv(0)); });
-        m_edge.post([self, then, own = std::move(*own)] {
+        m_edge.post([self, then, own = mvcc::StoreScanner::of(m_node).hashKv(0)] {
             if (*self != nullptr && own) then(*own);
         });
     });

@@ -10,11 +10,14 @@
 
 #include <algorithm>
 #include <atomic>
+#include <chrono>
 #include <condition_variable>
 #include <deque>
 #include <limits>
 #include <mutex>
 #include <thread>
+#include <unistd.h>
+#include <utility>
 #include <vector>
 
 namespace raftarium::storage {
@@ -25,6 +28,18 @@ using mvcc::Bucket;
 using Visitor = mvcc::ReadView::Visitor;
 
 constexpr std::uint64_t kEverything = std::numeric_limits<std::uint64_t>::max();
+
+// The commit that waited for a copy, the commit of the writes made during the copy, and the commit of those made since.
+constexpr int kCommitsToCatchUp = 3;
+constexpr std::chrono::seconds kRetiredFileCheckInterval{1};
+
+// A nearly empty store takes up to ten pages more than etcd's: LMDB gives every bucket a page of its own, and keeps the
+// pages of one more commit. Counting them would leave no room under a very small quota, even after a defragmentation.
+std::int64_t fixedOverheadBytes(std::int64_t fileBytes) {
+    constexpr std::int64_t kEmptyEtcdPages = 5, kExtraPages = 10;
+    static const std::int64_t pageBytes = ::sysconf(_SC_PAGESIZE);
+    return std::clamp<std::int64_t>(fileBytes - kEmptyEtcdPages * pageBytes, 0, kExtraPages * pageBytes);
+}
 
 // A view cannot be made without a read transaction; this ends the process.
 [[noreturn]] void readFailed(const base::Error& error) {
@@ -76,11 +91,16 @@ public:
         return makeView(m_active->sequence());
     }
     mvcc::BackendSize size() const override {
-        return {m_sizeTotal.load(), m_sizeInUse.load(), m_frozenRowBytes.load() + m_activeRowBytes.load()};
+        const std::int64_t total = m_sizeTotal.load();
+        return {total, m_sizeInUse.load(), m_frozenRowBytes.load() + m_activeRowBytes.load(),
+                fixedOverheadBytes(total)};
     }
     base::Status defragment() override;
     base::Status replaceWith(const std::string& path) override;
-    base::Status copyTo(const std::string& path) override { return environment()->copyCompact(path); }
+    base::Status copyTo(const std::string& path) override {
+        const CopyInProgress copying(*this);
+        return environment()->copyCompact(path);
+    }
     void releasePages() override { environment()->releasePages(); }
 
 private:
@@ -89,6 +109,28 @@ private:
         std::function<void(base::Status)> done;
     };
 
+    // Commits wait while the file is copied. The writer is the Raft loop and must not wait with them, so the buffer may
+    // exceed its limit until the commits have caught up. The quota still bounds it.
+    class CopyInProgress {
+    public:
+        explicit CopyInProgress(BufferedLmdbBackend& backend) : m_backend(backend) {
+            const std::lock_guard lock(m_backend.m_mutex);
+            ++m_backend.m_copies;
+            m_backend.m_drained.notify_all();
+        }
+        ~CopyInProgress() {
+            const std::lock_guard lock(m_backend.m_mutex);
+            --m_backend.m_copies;
+            m_backend.m_catchUpCommits = kCommitsToCatchUp;
+        }
+        CopyInProgress(const CopyInProgress&) = delete;
+        CopyInProgress& operator=(const CopyInProgress&) = delete;
+
+    private:
+        BufferedLmdbBackend& m_backend;
+    };
+
+    void closeRetiredFiles();
     std::unique_ptr<LayeredView> makeView(std::uint64_t activeSequence);  // m_mutex held
     LayeredView& writerView();
     std::shared_ptr<LmdbEnvironment> environment() {
@@ -112,6 +154,10 @@ private:
     std::shared_ptr<WriteBuffer> m_active;             // replaced by the writer only; its content needs no lock
     std::deque<Frozen> m_frozen;                       // oldest first; they stay until they are on the disk
     std::vector<std::shared_ptr<WriteBuffer>> m_lost;  // buffers of a failed commit, in memory only; oldest first
+    // Files that a defragmentation replaced. Closing a large deleted file is slow, so the last view must not do it.
+    std::vector<std::shared_ptr<LmdbEnvironment>> m_retired;
+    int m_copies = 0;
+    int m_catchUpCommits = 0;
     bool m_stopping = false;
     base::Status m_failure;  // of a commit; no later commit is tried
 
@@ -153,7 +199,15 @@ void BufferedLmdbBackend::waitForRoom() {
     if (m_active->bytes() + m_frozenBytes.load() <= m_options.bufferBytesMax) return;
     m_writerView.reset();
     std::unique_lock lock(m_mutex);
-    m_drained.wait(lock, [this] { return m_frozen.empty() || !m_failure; });
+    m_drained.wait(lock, [this] { return m_frozen.empty() || !m_failure || m_copies > 0 || m_catchUpCommits > 0; });
+}
+
+void BufferedLmdbBackend::closeRetiredFiles() {
+    std::vector<std::shared_ptr<LmdbEnvironment>> unused;  // destroyed after the lock is released
+    const std::lock_guard lock(m_mutex);
+    for (auto& environment : m_retired)
+        if (environment.use_count() == 1) unused.push_back(std::move(environment));
+    std::erase(m_retired, nullptr);
 }
 
 void BufferedLmdbBackend::commitAsync(std::function<void(base::Status)> done) {
@@ -186,9 +240,15 @@ base::Status BufferedLmdbBackend::commit() {
 void BufferedLmdbBackend::run() {
     for (;;) {
         std::vector<Frozen> batch;
+        closeRetiredFiles();
         {
             std::unique_lock lock(m_mutex);
-            m_wake.wait(lock, [this] { return m_stopping || !m_frozen.empty(); });
+            const auto hasWork = [this] { return m_stopping || !m_frozen.empty(); };
+            if (m_retired.empty())
+                m_wake.wait(lock, [&] { return hasWork() || !m_retired.empty(); });
+            else
+                m_wake.wait_for(lock, kRetiredFileCheckInterval, hasWork);
+            if (!hasWork()) continue;
             if (m_frozen.empty()) return;
         }
         const std::lock_guard commitLock(m_commitMutex);
@@ -228,6 +288,7 @@ void BufferedLmdbBackend::commitFrozen(std::vector<Frozen> batch) {
         m_frozen.erase(m_frozen.begin(), m_frozen.begin() + static_cast<std::ptrdiff_t>(batch.size()));
         if (!status) m_lost.insert(m_lost.end(), buffers.begin(), buffers.end());
         m_frozenBytes -= bytes;
+        if (m_catchUpCommits > 0) --m_catchUpCommits;
     }
     m_drained.notify_all();
     for (Frozen& frozen : batch) {
@@ -256,6 +317,7 @@ base::Result<std::shared_ptr<LmdbEnvironment>> BufferedLmdbBackend::installFile(
 }
 
 base::Status BufferedLmdbBackend::defragment() {
+    const CopyInProgress copying(*this);
     const std::lock_guard commitLock(m_commitMutex);
     const std::string copy = m_path + ".defragment";
     (void)removeLmdbFile(copy);
@@ -271,8 +333,9 @@ base::Status BufferedLmdbBackend::defragment() {
     {
         // Views made before keep the old file open until the last of them is destroyed.
         const std::lock_guard lock(m_mutex);
-        m_environment = std::move(*compacted);
+        m_retired.push_back(std::exchange(m_environment, std::move(*compacted)));
     }
+    m_wake.notify_all();
     measure();
     return {};
 }
