@@ -6,6 +6,7 @@
 #include "cluster/load/load.h"
 #include "tests/bench/limits.h"
 #include "tests/bench/long_work.h"
+#include "tests/bench/loop_stalls.h"
 #include "tests/bench/open_keys.h"
 #include "tests/bench/server_process.h"
 #include "tests/bench/subscriber_process.h"
@@ -164,7 +165,7 @@ bool compareRow(const std::vector<Peer>& peers, const Row& row, const std::strin
 
 // Rows in columns of their own.
 int compareLongWork(const std::vector<Peer>& peers, const std::string& filter, const std::string& directory,
-                    std::uint64_t scale) {
+                    std::uint64_t scale, std::uint64_t stallKeys) {
     int failures = 0;
     const auto row = [&](const char* name, const auto& measure) {
         if (std::string(name).find(filter) == std::string::npos) return;
@@ -185,6 +186,8 @@ int compareLongWork(const std::vector<Peer>& peers, const std::string& filter, c
                         cost.quietPerSecond, cost.quietP99Ms);
         return error;
     });
+    row("Raft loop stalls",
+        [&](const std::string& program) { return bench::printLoopStalls(program, directory, stallKeys); });
     row("database size after churn", [&](const std::string& program) {
         bench::Churn churn;
         std::string error = bench::measureChurn(program, directory, churn);
@@ -239,8 +242,8 @@ int main(int argc, char** argv) {
     std::string node, etcd = "/usr/bin/etcd", etcd35, earlier,
                       directory = std::filesystem::temp_directory_path() / "raftarium-bench", filter;
     int rounds = 3;
-    std::uint64_t scale = 1;
-    bool alone = false, telemetry = false, noLimits = false;
+    std::uint64_t scale = 1, stallKeys = 2'000'000;
+    bool alone = false, telemetry = false, noLimits = false, no34 = false;
     app.add_option("--node", node, "path of raftarium-node")->required()->check(CLI::ExistingFile);
     app.add_option("--etcd", etcd, "path of etcd 3.4");
     app.add_option("--etcd35", etcd35, "path of etcd 3.5 (default: in the folder RAFTARIUM_ETCD35)");
@@ -250,7 +253,10 @@ int main(int argc, char** argv) {
     app.add_option("--only", filter, "only rows whose name contains this");
     app.add_option("--rounds", rounds, "rounds a row; the median counts")->check(CLI::Range(1, 100));
     app.add_option("--scale", scale, "multiplies the number of operations")->check(CLI::Range(1, 1000));
+    app.add_option("--stall-keys", stallKeys, "Number of keys for the row \"Raft loop stalls\"")
+        ->check(CLI::Range(1000, 20'000'000));
     app.add_flag("--alone", alone, "only our node");
+    app.add_flag("--no-etcd34", no34, "Compare with etcd 3.5 only");
     app.add_flag("--no-limits", noLimits, "without the machine's limits first");
     app.add_flag("--telemetry", telemetry, "what a subscriber of telemetry costs our node, and nothing else");
     CLI11_PARSE(app, argc, argv);
@@ -272,7 +278,7 @@ int main(int argc, char** argv) {
     if (const char* folder = std::getenv("RAFTARIUM_ETCD35"); etcd35.empty() && folder != nullptr)
         etcd35 = std::string(folder) + "/etcd";
     std::vector<Peer> peers = {{"ours", node}};
-    if (!alone) peers.push_back({"etcd 3.4", etcd});
+    if (!alone && !no34) peers.push_back({"etcd 3.4", etcd});
     if (!alone && std::filesystem::exists(etcd35)) peers.push_back({"etcd 3.5", etcd35});
     if (!earlier.empty()) peers = {peers.front(), {"earlier", earlier}};
     bench::TlsFiles tls;
@@ -292,7 +298,7 @@ int main(int argc, char** argv) {
         if (std::string(row.name).find(filter) == std::string::npos) continue;
         if (!compareRow(peers, row, directory, tls, rounds)) ++failures;
     }
-    failures += compareLongWork(peers, filter, directory, scale);
+    failures += compareLongWork(peers, filter, directory, scale, stallKeys);
     std::filesystem::remove_all(directory + "-tls");
     if (std::string("open 1M keys").find(filter) != std::string::npos)
         for (const int keysPerTxn : {100, 1}) failures += compareOpening(node, etcd, directory, alone, keysPerTxn);
