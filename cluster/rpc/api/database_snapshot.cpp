@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <atomic>
 #include <fcntl.h>
+#include <thread>
 #include <unistd.h>
 #include <utility>
 
@@ -26,7 +27,8 @@ class DatabaseStream final : public StreamCall {
 public:
     DatabaseStream(const ApiContext& context, WorkThread& work) : m_context(context), m_work(work) {}
     ~DatabaseStream() override {
-        if (m_file >= 0) close(m_file);
+        // Closing the deleted file frees all its blocks, which takes too long for the Raft loop's thread.
+        if (m_file >= 0) std::thread([file = m_file] { close(file); }).detach();
     }
 
 private:

@@ -163,7 +163,7 @@ void KvService::readRange(UnaryCall& call) {
         if (op.range.end.empty() || mvcc::StoreScanner::hasAtMost(store, op.range, kCountHereMax))
             result.emplace(readKeys(call, op, store, sink));
     });
-    if (!result) return m_largeReads.add(call, [this, &call] { readLargeRange(call); });
+    if (!result) return (bounded ? m_countingReads : m_largeReads).add(call, [this, &call] { readLargeRange(call); });
     if (!*result) return call.fail(result->error());
     if (sink.tooLong() || (!bounded && (*result)->more))
         return m_largeReads.add(call, [this, &call] { readLargeRange(call); });

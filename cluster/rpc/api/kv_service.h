@@ -15,12 +15,13 @@ namespace raftarium::rpc {
 class KvService {
 public:
     KvService(const ApiContext& context, EdgeThread& edge)
-        : m_context(context), m_reports(context.node().telemetry()), m_largeReads(edge) {}
+        : m_context(context), m_reports(context.node().telemetry()), m_largeReads(edge), m_countingReads(edge) {}
     void registerMethods(MethodTable& table);
     // Any thread but the edge's.
     void stop() {
         m_streamReads.stop();
         m_largeReads.stop();
+        m_countingReads.stop();
     }
 
 private:
@@ -44,7 +45,8 @@ private:
     const ApiContext& m_context;
     ReadReports m_reports;
     LargeReads m_largeReads;
-    WorkThread m_streamReads;  // for RangeStream
+    LargeReads m_countingReads;  // counts and pages of large ranges, which should not wait for whole ranges
+    WorkThread m_streamReads;    // for RangeStream
 };
 
 }  // namespace raftarium::rpc
