@@ -16,6 +16,7 @@
 #include <fcntl.h>
 #include <memory>
 #include <sys/stat.h>
+#include <thread>
 #include <unistd.h>
 #include <utility>
 
@@ -32,8 +33,9 @@ constexpr base::Nanoseconds kAnswerMax = 300 * base::kSecond;  // it has everyth
 class StoreSource {
 public:
     ~StoreSource() {
-        if (m_file >= 0) close(m_file);
         if (!m_converted.empty()) unlink(m_converted.c_str());
+        // Closing a deleted file frees all its blocks, which takes too long for the Raft loop's thread.
+        if (m_file >= 0) std::thread([file = m_file] { close(file); }).detach();
     }
     base::Status open(const std::string& path, bool lmdb) {
         m_hashed = lmdb;
