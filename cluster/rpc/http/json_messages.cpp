@@ -8,6 +8,7 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/escaping.h>
+#include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_replace.h>
 #include <google/protobuf/message.h>
@@ -17,6 +18,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <cmath>
 #include <memory>
 
 namespace raftarium::rpc {
@@ -34,8 +36,18 @@ base::Error bad(std::string text) { return {base::Errc::invalidArgument, std::mo
 
 // --- Values --------------------------------------------------------------------------------------------------------
 
+// The parser rejects numbers beyond a double, which Go accepts in fields that it skips. Such a number is therefore
+// rewritten as an object with this one key, whose value is the number's text.
+constexpr const char* kHugeNumberKey = "#number";
+
+const std::string* hugeNumberIn(const JsonValue& value) {
+    if (!value.is_object() || value.size() != 1 || value.begin().key() != kHugeNumberKey) return nullptr;
+    return value.front().get_ptr<const std::string*>();
+}
+
 base::Error wrongKind(const JsonValue& value, const char* wanted) {
     std::string kind = value.type_name();
+    if (const std::string* number = hugeNumberIn(value)) kind = "number " + *number;
     if (kind == "boolean") kind = "bool";
     if (value.is_number_float()) kind += ' ' + value.dump();
     return bad(absl::StrCat("json: cannot unmarshal ", kind, " into Go value of type ", wanted));
@@ -155,7 +167,7 @@ private:
 
 base::Status readMessage(const JsonValue& in, Message& out) {
     if (in.is_null()) return {};
-    if (!in.is_object()) return wrongKind(in, "map[string]json.RawMessage");
+    if (!in.is_object() || hugeNumberIn(in) != nullptr) return wrongKind(in, "map[string]json.RawMessage");
     const Descriptor& type = *out.GetDescriptor();
     for (int i = 0; i < type.field_count(); ++i) {
         const FieldDescriptor& field = *type.field(i);
@@ -178,29 +190,34 @@ base::Status readMessage(const JsonValue& in, Message& out) {
 
 struct Value {
     std::string_view text;
+    bool complete = false;
     bool tooDeep = false;
+    bool tooManyValues = false;
 };
 
 // The first value of the text, which does not begin with a space.
 Value firstValue(std::string_view text) {
     std::size_t depth = 0;
+    std::size_t values = 1;
     bool quoted = false;
     for (std::size_t i = 0; i < text.size(); ++i) {
         const char c = text[i];
+        if (!quoted && (c == ',' || c == '{' || c == '[') && ++values > JsonRequests::kValuesMax)
+            return {.text = text, .tooManyValues = true};
         if (quoted) {
             if (c == '\\') ++i;
             if (c == '"') quoted = false;
         } else if (c == '"') {
             quoted = true;
         } else if (c == '{' || c == '[') {
-            if (++depth > JsonRequests::kDepthMax) return {text, true};
+            if (++depth > JsonRequests::kDepthMax) return {.text = text, .tooDeep = true};
             continue;
         } else if ((c == '}' || c == ']') && depth > 0) {
             --depth;
         } else if (depth > 0 || kSpaces.find(c) == std::string_view::npos) {
             continue;
         }
-        if (depth == 0 && !quoted) return {text.substr(0, i + 1)};
+        if (depth == 0 && !quoted) return {.text = text.substr(0, i + 1), .complete = true};
     }
     return {text};
 }
@@ -218,20 +235,67 @@ base::Error syntaxError(std::string_view text, std::size_t byte) {
     return bad(absl::StrCat(character, " at byte ", byte, " of the JSON text"));
 }
 
+bool isHugeNumber(std::string_view token) {
+    if (token.starts_with('-')) token.remove_prefix(1);
+    const auto digitAt = [token](std::size_t at) {
+        return at < token.size() && absl::ascii_isdigit(static_cast<unsigned char>(token[at]));
+    };
+    // SimpleAtod also accepts ".1", "01" and "1.", which JSON does not.
+    const std::size_t point = token.find('.');
+    if (!digitAt(0) || (token[0] == '0' && digitAt(1)) || (point != std::string_view::npos && !digitAt(point + 1)))
+        return false;
+    double number = 0;
+    return absl::SimpleAtod({token.data(), token.size()}, &number) && std::isinf(number);
+}
+
+std::string withHugeNumbersWrapped(std::string_view text) {
+    std::string out;
+    for (std::size_t at = 0; at < text.size();) {
+        std::size_t end = at + 1;
+        if (text[at] == '"') {
+            while (end < text.size() && text[end] != '"') end += text[end] == '\\' ? 2U : 1U;
+            ++end;
+        } else {
+            end = std::max(end, std::min(text.find_first_not_of("+-.0123456789eE", at), text.size()));
+        }
+        const std::string_view token = text.substr(at, end - at);
+        if (isHugeNumber(token))
+            absl::StrAppend(&out, "{\"", kHugeNumberKey, "\":\"", std::string(token), "\"}");
+        else
+            out += token;
+        at = end;
+    }
+    return out;
+}
+
+base::Status parseJsonText(std::string_view text, JsonValue& out, bool wrapped = false) {
+    try {
+        out = JsonValue::parse(text);
+        return {};
+    } catch (const JsonValue::parse_error& error) {
+        return syntaxError(text, error.byte);
+    } catch (const JsonValue::out_of_range&) {
+        if (wrapped) return bad("the JSON text has a malformed number");
+    }
+    return parseJsonText(withHugeNumbersWrapped(text), out, true);
+}
+
 }  // namespace
+
+bool JsonRequests::hasNext() const {
+    const Value value = firstValue(m_left.substr(std::min(m_left.find_first_not_of(kSpaces), m_left.size())));
+    return value.complete || value.tooDeep || value.tooManyValues;
+}
 
 base::Result<std::optional<std::string>> JsonRequests::next(const Descriptor& type) {
     m_left.remove_prefix(std::min(m_left.find_first_not_of(kSpaces), m_left.size()));
     if (m_left.empty()) return std::optional<std::string>();
     const Value value = firstValue(m_left);
     if (value.tooDeep) return bad(absl::StrCat("the JSON text is nested deeper than ", kDepthMax, " levels"));
+    if (value.tooManyValues) return bad(absl::StrCat("the JSON text has more than ", kValuesMax, " values"));
     m_left.remove_prefix(value.text.size());
     JsonValue json;
-    try {
-        json = JsonValue::parse(value.text);
-    } catch (const JsonValue::parse_error& error) {
-        return syntaxError(value.text, error.byte);
-    }
+    if (const base::Status parsed = parseJsonText(value.text, json); !parsed) return parsed.error();
     const std::unique_ptr<Message> message(
         google::protobuf::MessageFactory::generated_factory()->GetPrototype(&type)->New());
     if (const base::Status read = readMessage(json, *message); !read) return read.error();

@@ -22,11 +22,16 @@ public:
     // Deeper ones are refused, because protobuf could not write the answer to a transaction that is nested so deep (30
     // levels of transactions).
     static constexpr std::size_t kDepthMax = 96;
+    // Limits the memory that parsing one request takes. The HTTP server limits the size of the text.
+    static constexpr std::size_t kValuesMax = 500'000;
 
     explicit JsonRequests(std::string_view body) : m_left(body) {}
     // The next value as a message of this type, on the wire. Nothing: there is none. Errors have the texts of etcd's
     // gateway where users meet them often.
     base::Result<std::optional<std::string>> next(const google::protobuf::Descriptor& type);
+    // For text that is still arriving: whether more text could no longer change the result of next().
+    bool hasNext() const;
+    std::string_view unread() const { return m_left; }
 
 private:
     std::string_view m_left;
