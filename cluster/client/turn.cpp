@@ -4,6 +4,7 @@
 #include "cluster/client/turn.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/base/lease_id.h"
 
 #include <condition_variable>
 #include <deque>
@@ -97,7 +98,7 @@ base::Result<Header> awaitOlder(EtcdClient& client, const std::string& prefix, s
 
 base::Result<Turn> awaitTurn(EtcdClient& client, const std::string& prefix, std::int64_t lease,
                              const std::string& value, const std::stop_token& stop) {
-    const std::string line = prefix + "/", key = line + base::hexId(static_cast<std::uint64_t>(lease));
+    const std::string line = prefix + "/", key = line + base::leaseIdText(lease);
     PutOptions options;
     options.lease = lease;
     const auto put = client.put(key, value, options);

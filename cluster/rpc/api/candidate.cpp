@@ -3,7 +3,7 @@
 
 #include "cluster/rpc/api/candidate.h"
 
-#include <absl/strings/str_cat.h>
+#include "cluster/base/lease_id.h"
 
 #include <algorithm>
 #include <utility>
@@ -86,7 +86,7 @@ void Candidate::grantLease() {
 
 // A caller who comes again with the same lease has his place already.
 void Candidate::enter() {
-    const std::string key = absl::StrCat(m_prefix, absl::Hex(static_cast<std::uint64_t>(m_place.lease)));
+    const std::string key = m_prefix + base::leaseIdText(m_place.lease);
     pb::TxnRequest txn = ifCreatedAt(key, 0);
     pb::PutRequest& put = *txn.add_success()->mutable_request_put();
     put.set_key(key);
@@ -135,7 +135,7 @@ void Candidate::waitForOlder() {
     older.set_max_create_revision(m_place.createRevision - 1);
     m_as.range(older, [this](const CallStatus& status, const pb::RangeResponse& found) {
         if (!goesOn(status)) return;
-        if (found.kvs().empty()) return m_wants == Wants::lock ? confirm() : end({});
+        if (found.kvs().empty()) return confirm();
         m_watch = m_as.watch(found.kvs(0).key(), false, found.header().revision(), *this);
     });
 }
@@ -154,14 +154,17 @@ void Candidate::received(Payload message) {
 // This member stops.
 void Candidate::ended(const CallStatus& status) { leave(status); }
 
-// The lease may be over, and with it the key.
+// The lease may have expired during the wait, which deletes the key. etcd checks this only for locks, so two of its
+// candidates can both win an election. A key that was created again is a new place at the end of the queue.
 void Candidate::confirm() {
     pb::RangeRequest own;
     own.set_key(m_place.key);
     m_as.range(own, [this](const CallStatus& status, const pb::RangeResponse& found) {
         if (!goesOn(status)) return;
-        if (found.kvs().empty()) return end({StatusCode::unknown, "mutex: session is expired"});
-        m_place.header = found.header();
+        const bool lock = m_wants == Wants::lock;
+        if (found.kvs().empty() || found.kvs(0).create_revision() != m_place.createRevision)
+            return end({StatusCode::unknown, lock ? "mutex: session is expired" : "election: session is expired"});
+        if (lock) m_place.header = found.header();
         end({});
     });
 }

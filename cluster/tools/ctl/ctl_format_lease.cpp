@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/base/lease_id.h"
 #include "cluster/tools/ctl/ctl_format.h"
 #include "cluster/tools/ctl/ctl_format_parts.h"
 #include "cluster/tools/ctl/ctl_format_protobuf.h"
@@ -13,7 +14,7 @@ using client::Header;
 using parts::field, parts::fieldsOf, parts::headerFields, parts::line, parts::noTable, parts::number;
 using parts::Json;
 
-std::string hex(std::int64_t id) { return paddedHex(static_cast<std::uint64_t>(id)); }
+std::string hex(std::int64_t id) { return base::leaseIdText(id, 16); }
 
 std::string idAndTtl(const client::LeaseInfo& lease) {
     return fieldsOf(lease.header) + number("ID", lease.id) + number("TTL", lease.ttl);

@@ -5,6 +5,7 @@
 #include "cluster/tools/ctl/ctl_key.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/base/lease_id.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
@@ -111,9 +112,9 @@ base::Result<client::TxnPut> PutArguments::request() const {
     if (words.hasSecond() && options.ignoreValue)
         return usage("put command needs only 1 argument when 'ignore-value' is set");
     if (lease.empty()) return put;
-    const auto id = base::parseHexId(lease);
+    const auto id = base::parseAnyLeaseId(lease);
     if (!id) return usage("bad lease ID \"" + lease + "\", expecting ID in Hex");
-    put.options.lease = static_cast<std::int64_t>(*id);
+    put.options.lease = *id;
     return put;
 }
 

@@ -3,6 +3,7 @@
 
 // raftariumctl lease grant|revoke|timetolive|list|keep-alive.
 #include "cluster/base/coding.h"
+#include "cluster/base/lease_id.h"
 #include "cluster/base/numbers.h"
 #include "cluster/client/lease_keeper.h"
 #include "cluster/tools/ctl/ctl_command.h"
@@ -16,11 +17,11 @@ namespace {
 using Client = std::unique_ptr<client::EtcdClient>;
 
 base::Result<std::int64_t> leaseId(const std::string& text) {
-    const auto id = base::parseHexId(text);
-    if (!id || *id > INT64_MAX) {
+    const auto id = base::parseLeaseId(text);
+    if (!id) {
         return usage("bad lease ID arg (\"" + text + "\"), expecting ID in Hex");
     }
-    return static_cast<std::int64_t>(*id);
+    return *id;
 }
 
 // The usual frame: formats are checked before the server is asked.
@@ -42,7 +43,7 @@ base::Status keepAliveForEver(client::EtcdClient& client, const Formatter& forma
         [&formatter](const client::LeaseInfo& lease) { return print(formatter.leaseKeptAlive(lease)); }, {});
     if (ended || ended.error().code != base::Errc::notFound) return ended;
     if (!simple) return {};
-    return print("lease " + paddedHex(static_cast<std::uint64_t>(id)) + " expired or revoked.\n");
+    return print("lease " + base::leaseIdText(id, 16) + " expired or revoked.\n");
 }
 
 base::Status keepAlive(const Commands& commands, const std::string& text, bool once) {

@@ -156,12 +156,6 @@ std::string goDuration(std::int64_t ns) {
     return out + withoutTrailingZeros(formatted("%.9f", static_cast<double>(ns % 60'000'000'000) / 1e9)) + "s";
 }
 
-std::string paddedHex(std::uint64_t id) {
-    std::array<char, 20> buffer;
-    std::snprintf(buffer.data(), buffer.size(), "%016llx", static_cast<unsigned long long>(id));
-    return buffer.data();
-}
-
 std::optional<std::int64_t> parseDuration(std::string_view text) {
     static constexpr std::array<std::pair<std::string_view, double>, 7> kUnits{
         {{"ns", 1}, {"us", 1e3}, {"\u00b5s", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"m", 6e10}, {"h", 3.6e12}}};

@@ -21,8 +21,6 @@ std::string hexBytes(std::string_view bytes);
 std::string humanBytes(std::uint64_t bytes);
 // Go's time.Duration: 4432322 ns -> "4.432322ms".
 std::string goDuration(std::int64_t ns);
-// 16 hex digits, as leases are written.
-std::string paddedHex(std::uint64_t id);
 
 // "200ms", "1.5s", "1m30s" in nanoseconds; nullopt for anything else, also without a unit.
 std::optional<std::int64_t> parseDuration(std::string_view text);

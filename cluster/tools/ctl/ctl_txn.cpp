@@ -6,6 +6,7 @@
 #include "cluster/tools/ctl/ctl_txn.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/base/lease_id.h"
 #include "cluster/base/numbers.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_key.h"
@@ -47,9 +48,9 @@ base::Status setValue(client::TxnCompare& compare, const std::string& value) {
         return {};
     }
     if (compare.target == Target::lease) {
-        const auto id = base::parseHexId(value);
+        const auto id = base::parseAnyLeaseId(value);
         if (!id) return usage("bad lease ID \"" + value + "\", expecting ID in Hex");
-        compare.number = static_cast<std::int64_t>(*id);
+        compare.number = *id;
         return {};
     }
     const auto number = base::parseNumber<std::int64_t>(value);
