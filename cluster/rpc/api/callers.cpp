@@ -21,7 +21,13 @@ std::string_view tokenOf(const CallInfo& info) {
 }  // namespace
 
 bool Callers::isAhead(const CallInfo& info) const {
-    if (!checked() || m_signedTokens != nullptr) return false;
+    if (!checked()) return false;
+    if (m_signedTokens != nullptr) {
+        const auto claims = m_signedTokens->read(tokenOf(info), std::chrono::system_clock::now());
+        bool ahead = false;
+        if (claims) m_node.read([&](const mvcc::Store&) { ahead = claims->revision > m_node.users().revision(); });
+        return ahead;
+    }
     const auto index = auth::tokenIndex(tokenOf(info));
     return index && *index > m_node.status().applied;
 }
@@ -32,7 +38,9 @@ base::Result<auth::Caller> Callers::of(const CallInfo& info) const {
     const std::string_view token = tokenOf(info);
     if (!token.empty() && m_signedTokens != nullptr) {
         const auto claims = m_signedTokens->read(token, std::chrono::system_clock::now());
-        if (!claims) return mvcc::makeError(mvcc::ApiError::invalidAuthToken);
+        // A token from the future would survive later changes of passwords and permissions. If this member merely
+        // lagged behind the issuer, it has caught up by now (isAhead).
+        if (!claims || claims->revision > users.revision()) return mvcc::makeError(mvcc::ApiError::invalidAuthToken);
         const auth::User* user = users.user(claims->user);
         return auth::Caller{user == nullptr ? std::string_view() : user->name, claims->revision};
     }

@@ -14,6 +14,7 @@
 #include <openssl/x509.h>
 
 #include <cerrno>
+#include <cmath>
 #include <cstring>
 #include <fstream>
 #include <iterator>
@@ -31,6 +32,9 @@ using Json = nlohmann::json;
 // Verified tokens that are remembered: RSA takes some 30 microseconds each time.
 constexpr std::size_t kRememberedMax = 1024;
 constexpr std::size_t kTokenBytesMax = 16 << 10;
+// Limits for the JSON in a token's header, which is read before the signature is checked, and in its claims.
+constexpr int kTokenDepthMax = 16;
+constexpr int kTokenValuesMax = 1024;
 
 struct FreeKey {
     void operator()(EVP_PKEY* key) const { EVP_PKEY_free(key); }
@@ -89,13 +93,25 @@ std::optional<std::string> unescaped(std::string_view part) {
 
 Json decoded(std::string_view part) {
     const auto text = unescaped(part);
-    return text ? Json::parse(*text, nullptr, false) : Json();
+    if (!text) return {};
+    int values = 0;
+    bool withinLimits = true;
+    const auto count = [&](int depth, Json::parse_event_t event, Json&) {
+        using Event = Json::parse_event_t;
+        if (event == Event::value || event == Event::object_start || event == Event::array_start) ++values;
+        withinLimits = withinLimits && depth <= kTokenDepthMax && values <= kTokenValuesMax;
+        return true;
+    };
+    Json json = Json::parse(*text, count, false);
+    if (!withinLimits) return {};
+    return json;
 }
 
-// A claim that tells a time: may be left out.
-double timeOf(const Json& claims, const char* name, double otherwise) {
+// Reads an optional time claim. Returns nothing if the claim is present but is not a number.
+std::optional<double> timeOf(const Json& claims, const char* name, double otherwise) {
     const auto found = claims.find(name);
-    return found != claims.end() && found->is_number() ? found->get<double>() : otherwise;
+    if (found == claims.end()) return otherwise;
+    return found->is_number() ? std::optional(found->get<double>()) : std::nullopt;
 }
 
 }  // namespace
@@ -216,11 +232,14 @@ std::optional<SignedTokens::Claims> SignedTokens::read(std::string_view token, T
     if (!claims.is_object()) return std::nullopt;
     const Json user = claims.value("username", Json()), revision = claims.value("revision", Json());
     constexpr double kForever = 1e18;
-    Parts::Known known{{}, timeOf(claims, "exp", kForever)};
-    if (!user.is_string() || !revision.is_number() || revision.get<double>() < 0 || revision.get<double>() > kForever ||
-        present > known.until || present < timeOf(claims, "nbf", 0) || present < timeOf(claims, "iat", 0))
+    const auto expires = timeOf(claims, "exp", kForever);
+    const auto notBefore = timeOf(claims, "nbf", 0), issued = timeOf(claims, "iat", 0);
+    if (!expires || !notBefore || !issued || present > *expires || present < *notBefore || present < *issued)
         return std::nullopt;
-    known.claims = {user.get<std::string>(), static_cast<std::uint64_t>(revision.get<double>())};
+    if (!user.is_string() || !revision.is_number()) return std::nullopt;
+    const auto number = revision.get<double>();
+    if (number < 0 || number > kForever || number != std::floor(number)) return std::nullopt;
+    const Parts::Known known{{user.get<std::string>(), static_cast<std::uint64_t>(number)}, *expires};
     const std::lock_guard lock(m_parts->mutex);
     if (m_parts->known.size() >= kRememberedMax) m_parts->known.clear();
     m_parts->known.insert_or_assign(std::string(token), known);
