@@ -74,7 +74,7 @@ private slots:
         settings.autoTls = true;
         QVERIFY(rpc::checkListenable("--listen-client-urls", url, settings).ok());
         const base::Status zero = rpc::checkListenable("--listen-client-urls", "https://127.0.0.1:0", settings);
-        QVERIFY(!zero && QString::fromStdString(zero.error().text).contains(QLatin1String("port 0")));
+        QVERIFY(zero.ok());
     }
 
     // One port may serve both; the files are read only if there is TLS.
@@ -95,6 +95,8 @@ private slots:
         QVERIFY(rpc::checkClientListeners(config).ok());
         for (auto* urls : {&config.listenClientHttpUrls, &config.listenMetricsUrls}) {
             *urls = {"http://127.0.0.1:0"};
+            QVERIFY(rpc::checkClientListeners(config).ok());
+            *urls = {"unix:///nonexistent/socket"};
             const base::Status refused = rpc::checkClientListeners(config);
             QVERIFY(!refused);
             urls->clear();

@@ -65,6 +65,10 @@ base::Status EdgeServer::open(const EdgePort& port, const ListenOptions& options
             own.insert(own.end(), each->listener->addresses().begin(), each->listener->addresses().end());
     auto listener = Listener::open(port.address, options, own);
     if (!listener) return base::Error{listener.error().code, port.flag + " " + port.url + ": " + listener.error().text};
+    if (!port.address.isUnix() && port.address.port == 0 && m_log) {
+        for (const SocketAddress& address : (*listener)->addresses())
+            m_log(port.flag + " " + port.url + ": listening on " + address.text());
+    }
     m_ports.push_back(std::make_unique<Port>(port, context));
     m_ports.back()->listener = std::move(*listener);
     return {};

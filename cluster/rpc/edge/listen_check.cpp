@@ -19,7 +19,6 @@ namespace {
 base::Error cannotListen(const std::string& why) { return {base::Errc::unavailable, "cannot listen: " + why}; }
 
 base::Status checkPort(const base::Url& url, bool reusePort) {
-    if (url.port == 0) return base::Error{base::Errc::invalidArgument, "port 0 cannot be listened on; choose one"};
     const auto sockets = listenOn(url, {.reusePort = reusePort});
     if (!sockets) return sockets.error();
     for (const ListenSocket& each : *sockets) close(each.socket);

@@ -59,6 +59,16 @@ int listenAt(const SocketAddress& address, const ListenOptions& options) {
     return -1;
 }
 
+// For port 0 the system chooses a port, and `address` is updated. All addresses of a URL get the same port if possible.
+int listenAtAnyPort(SocketAddress& address, const ListenOptions& options, const std::vector<ListenSocket>& earlier) {
+    const auto same =
+        earlier.empty() ? std::nullopt : SocketAddress::ofIp(address.ip(), earlier.front().address.port());
+    int made = same ? listenAt(*same, options) : -1;
+    if (made < 0) made = listenAt(address, options);
+    if (made >= 0) getsockname(made, reinterpret_cast<sockaddr*>(&address.bytes), &address.length);
+    return made;
+}
+
 }  // namespace
 
 base::Result<std::vector<ListenSocket>> listenOn(const base::Url& url, const ListenOptions& options,
@@ -68,12 +78,13 @@ base::Result<std::vector<ListenSocket>> listenOn(const base::Url& url, const Lis
     std::vector<ListenSocket> out;
     int missing = 0;
     bool covered = false;
-    for (const SocketAddress& address : *addresses) {
+    for (SocketAddress address : *addresses) {
         if (std::any_of(own.begin(), own.end(), [&](const auto& each) { return covers(each, address); })) {
             covered = true;
             continue;
         }
-        const int socket = listenAt(address, options);
+        const bool anyPort = !url.isUnix() && url.port == 0;
+        const int socket = anyPort ? listenAtAnyPort(address, options, out) : listenAt(address, options);
         if (socket >= 0) {
             out.push_back({socket, address});
         } else if (isMissingHere(errno)) {
