@@ -118,7 +118,10 @@ base::Status ClientPort::start() {
     const EdgeLimits limits = limitsOf(config);
     p.gateway.emplace(p.edge, p.methods, &*p.figures, p.context.callers(),
                       Gateway::Options{limits.receiveMessageBytesMax, config.clientTls.clientCertAuth});
-    p.gateway->addTo(p.clientRoutes);
+    if (config.grpcGateway) {
+        p.gateway->addTo(p.clientRoutes);
+        p.gateway->addWebSocketsTo(p.clientRoutes, p.clientPolicy, httpOptionsOf(limits).maxBodyBytes);
+    }
 
     p.server.emplace(p.edge, &p.methods, &*p.figures, limits, httpOptionsOf(limits), p.log);
     auto ports = listenPorts(config, {&p.clientRoutes, &p.clientPolicy}, {&p.metricsRoutes, &p.metricsPolicy}, p.log);

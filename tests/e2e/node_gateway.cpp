@@ -32,6 +32,17 @@ private:
         QVERIFY2(passed, output);
     }
 
+    // Runs a suite that starts its own members (gateway/members.py).
+    void runSuite(const char* script, const QString& program) {
+        QStringList ports;
+        for (const Ports& each : findPorts(3)) ports << QString::number(each.client) << QString::number(each.peer);
+        QByteArray output;
+        const bool passed = runScript(m_python, QStringLiteral("gateway/") + QLatin1String(script),
+                                      {program, ports.join(QLatin1Char(','))}, output);
+        QVERIFY2(passed, output);
+    }
+    static QString ourNode() { return qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node"); }
+
 private slots:
     void initTestCase() {
         m_python = pythonWith(QStringLiteral("json"));
@@ -47,6 +58,15 @@ private slots:
     void besideEtcd35() {
         RAFTARIUM_SKIP_WITHOUT(!etcd35().isEmpty(), "needs etcd 3.5 (RAFTARIUM_ETCD35)");
         runBeside(Engine::etcd35, {}, "gateway_suite.py", {QStringLiteral("--level"), QStringLiteral("3.5")});
+    }
+
+    void flagsTokensAndElections() { runSuite("member_suite.py", ourNode()); }
+
+    void webSockets() { runSuite("websocket_suite.py", ourNode()); }
+
+    void webSocketsOfEtcd35() {
+        RAFTARIUM_SKIP_WITHOUT(!etcd35().isEmpty(), "needs etcd 3.5 (RAFTARIUM_ETCD35)");
+        runSuite("websocket_suite.py", etcd35());
     }
 
     void signedTokens_data() {

@@ -37,4 +37,6 @@ raftarium_tests(rpc LABEL unit PRECOMPILED services SOURCES
   test_watch_api.cpp
   test_watch_items.cpp
   test_write_admission.cpp
+  test_gateway_limits.cpp
+  test_handler_exceptions.cpp
   DEPS raftarium_rpc raftarium_proto_services raftarium_test_ports)

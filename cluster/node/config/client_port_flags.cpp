@@ -139,6 +139,8 @@ std::vector<Flag> clientPortFlags() {
          [](C& c, S& v) { return setUrlsOrNone(c.listenClientHttpUrls, v); }},
         {"listen-metrics-urls", group, "where only /metrics, /health, /livez and /readyz are answered", false,
          [](C& c, S& v) { return setUrlsOrNone(c.listenMetricsUrls, v); }},
+        {"enable-grpc-gateway", group, "serve the JSON API under /v3, over HTTP and WebSocket (true)", true,
+         [](C& c, S& v) { return setBoolean(c.grpcGateway, v); }},
         {"max-concurrent-streams", group, "calls that one connection may have open (4294967295)", false,
          [](C& c, S& v) -> base::Status {
              if (auto status = setNumber(c.maxConcurrentStreams, v, 0, kUnlimitedStreams); !status) return status;

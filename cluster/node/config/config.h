@@ -89,6 +89,7 @@ struct Config {
     base::Nanoseconds keepaliveMinTimeNs = 5 * base::kSecond;                        // between two pings of a client
     base::Nanoseconds keepaliveIntervalNs = 7200 * base::kSecond;                    // after which the server pings
     base::Nanoseconds keepaliveTimeoutNs = 20 * base::kSecond;                       // for the answer to such a ping
+    bool grpcGateway = true;                                                         // serves the JSON API under /v3
     std::vector<std::string> corsOrigins = {"*"};
     std::vector<std::string> hostWhitelist = {"*"};  // Host values that are answered without TLS
     // Users: how long a token lasts that nobody uses, and how long hashing a password takes (each step twice as long).

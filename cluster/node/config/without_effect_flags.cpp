@@ -60,7 +60,6 @@ std::vector<Flag> missing() {
 // What they set is not there, or it works without.
 std::vector<Flag> unneeded() {
     std::vector<Flag> out = {
-        quiet("enable-grpc-gateway", Value::boolean),
         quiet("v2-deprecation", Value::text),
         quiet("next-cluster-version-compatible", Value::boolean),
         quiet("backend-bbolt-freelist-type", Value::text, kBothNames),

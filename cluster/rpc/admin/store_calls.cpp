@@ -63,7 +63,8 @@ void StoreCalls::registerMethods(MethodTable& table) {
 }
 
 void StoreCalls::run(UnaryCall& call, std::function<void()> work) {
-    m_work.run(std::move(work), [&call] { call.fail(mvcc::makeError(mvcc::ApiError::stopped)); });
+    m_work.run([&call, work = std::move(work)] { UnaryGuard::run(call, work); },
+               [&call] { call.fail(mvcc::makeError(mvcc::ApiError::stopped)); });
 }
 
 void StoreCalls::getStorage(UnaryCall& call) {

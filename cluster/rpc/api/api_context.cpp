@@ -163,7 +163,9 @@ void ApiContext::answer(const ApiContext& context, UnaryCall& call, base::Result
         call.fail(applied.error());
         return;
     }
-    call.reply(std::visit(Encoder{context, applied->term}, std::move(applied->response)));
+    UnaryGuard::run(call, [&] {
+        call.reply(std::visit(Encoder{context, applied->term}, std::move(applied->response)));
+    });
 }
 
 CallStatus ApiContext::admit(const Method& method, const CallInfo& info) const {
@@ -187,7 +189,7 @@ void runLong(WorkThread& thread, UnaryCall& call, std::function<void()> work, st
             if (call.abandoned())
                 call.fail({StatusCode::cancelled, "context canceled"});
             else
-                work();
+                UnaryGuard::run(call, work);
             if (after) after();
         },
         [&call, after] {

@@ -27,15 +27,23 @@ public:
         : m_edge(edge), m_table(table), m_caller(caller) {
         m_caller.deadline = 0;  // is watched over by the caller's own call
     }
+    // If a callback of ask() throws, `call` fails. The call must not be answered while such a request is in flight.
+    AsCaller(EdgeThread& edge, const MethodTable& table, UnaryCall& call) : AsCaller(edge, table, call.info()) {
+        m_call = &call;
+    }
 
     // `done` gets the status and a Response; perhaps before this returns.
     template <typename Response, typename Request, typename Done>
     void ask(const char* path, const Request& request, Done done) const {
         InnerCall::start(m_edge, m_table, *m_table.find(path), request.SerializeAsString(), m_caller,
-                         [done = std::move(done)](const CallStatus& status, Payload&& bytes) {
-                             Response response;
-                             if (status.ok()) response.ParseFromString(std::move(bytes).joined());
-                             done(withoutCode(status), std::move(response));
+                         [call = m_call, done = std::move(done)](const CallStatus& status, Payload&& bytes) {
+                             const auto proceed = [&] {
+                                 Response response;
+                                 if (status.ok()) response.ParseFromString(std::move(bytes).joined());
+                                 done(withoutCode(status), std::move(response));
+                             };
+                             if (call == nullptr) return proceed();
+                             UnaryGuard::run(*call, proceed);
                          });
     }
     template <typename Done>
@@ -59,6 +67,7 @@ private:
     EdgeThread& m_edge;
     const MethodTable& m_table;
     CallInfo m_caller;
+    UnaryCall* m_call = nullptr;
 };
 
 // All keys that begin with `prefix`, the first or the last of them by their creation.

@@ -53,7 +53,8 @@ private:
     void begin() {
         if (const base::Status admitted = m_context.callers().admit(info().method->permission, info()); !admitted)
             return fileWritten(-1, 0, toStatus(admitted.error()));
-        m_work.run([this] { writeFile(); }, [this] { informOf(-1, 0, toStatus(mvcc::ApiError::stopped)); });
+        m_work.run([this] { writeFile(); }, [this] { informOf(-1, 0, toStatus(mvcc::ApiError::stopped)); },
+                   [this](const CallStatus& status) { informOf(-1, 0, status); });
     }
 
     // Work thread.

@@ -196,11 +196,10 @@ private:
 
 void registerElectionMethods(MethodTable& table, EdgeThread& edge) {
     const auto add = [&table, &edge](const char* path, Quota quota, void (*handle)(UnaryCall&, const AsCaller&)) {
-        table.add(
-            {.path = path,
-             .permission = Permission::keys,
-             .quota = quota,
-             .handle = [&table, &edge, handle](UnaryCall& call) { handle(call, AsCaller(edge, table, call.info())); }});
+        table.add({.path = path,
+                   .permission = Permission::keys,
+                   .quota = quota,
+                   .handle = [&table, &edge, handle](UnaryCall& call) { handle(call, AsCaller(edge, table, call)); }});
     };
     add("/v3electionpb.Election/Campaign", Quota::adds, campaign);
     add("/v3electionpb.Election/Proclaim", Quota::adds, proclaim);

@@ -40,7 +40,7 @@ void unlock(UnaryCall& call, const AsCaller& as) {
 }  // namespace
 
 void registerLockMethods(MethodTable& table, EdgeThread& edge) {
-    const auto as = [&table, &edge](const UnaryCall& call) { return AsCaller(edge, table, call.info()); };
+    const auto as = [&table, &edge](UnaryCall& call) { return AsCaller(edge, table, call); };
     table.add({.path = "/v3lockpb.Lock/Lock",
                .permission = Permission::keys,
                .quota = Quota::adds,

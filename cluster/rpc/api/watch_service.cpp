@@ -254,7 +254,7 @@ void WatchStream::run() {
         const std::lock_guard lock(m_mutex);
         m_wakePosted = false;
     }
-    pump();
+    guarded([this] { pump(); });
 }
 
 void WatchStream::encode(const WatchAnswer& answer, HeaderValues header) {

@@ -3,6 +3,7 @@
 
 #include "cluster/rpc/call/call.h"
 
+#include "cluster/rpc/call/handler_guard.h"
 #include "cluster/wire/go_messages.h"
 
 namespace raftarium::rpc {
@@ -16,6 +17,7 @@ bool UnaryCall::parse(google::protobuf::Message& message) {
 }
 
 void UnaryCall::reply(Payload response) {
+    UnaryGuard::release(*this);
     if (m_edge.onThread()) {
         m_whenAbandoned = nullptr;
         return deliver({}, std::move(response));
@@ -30,6 +32,7 @@ void UnaryCall::fail(CallStatus status) {
 }
 
 void UnaryCall::end() {
+    UnaryGuard::release(*this);
     if (m_edge.onThread()) {
         run();
     } else {
@@ -38,6 +41,7 @@ void UnaryCall::end() {
 }
 
 void UnaryCall::resume(std::function<void(UnaryCall&)> work) {
+    UnaryGuard::release(*this);
     m_work = std::move(work);
     m_edge.post(*this);
 }
@@ -61,7 +65,7 @@ bool UnaryCall::keepsUp(std::function<void(UnaryCall&)> work) {
 
 void UnaryCall::continueNow() {
     const auto work = std::exchange(m_work, nullptr);
-    work(*this);
+    UnaryGuard::run(*this, [&] { work(*this); });
 }
 
 void UnaryCall::run() {
@@ -81,20 +85,20 @@ void StreamCall::begin(StreamTransport& transport, EdgeThread& edge, CallInfo in
     m_transport = &transport;
     m_edge = &edge;
     m_info = std::move(info);
-    opened();
+    guarded([this] { opened(); });
 }
 
 void StreamCall::deliverMessage(std::string_view message) {
-    if (!m_finished) received(message);
+    if (!m_finished) guarded([&] { received(message); });
 }
 
 void StreamCall::deliverHalfClose() {
-    if (!m_finished) halfClosed();
+    if (!m_finished) guarded([this] { halfClosed(); });
 }
 
 void StreamCall::deliverWritten() {
     m_writing = false;
-    if (!m_finished) written();
+    if (!m_finished) guarded([this] { written(); });
 }
 
 void StreamCall::end() {

@@ -8,6 +8,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/rpc/call/call_status.h"
+#include "cluster/rpc/call/handler_guard.h"
 #include "cluster/rpc/call/payload.h"
 #include "cluster/rpc/edge/edge_thread.h"
 
@@ -134,6 +135,11 @@ protected:
     void write(Payload message);  // one at a time
     bool writing() const { return m_writing; }
     EdgeThread& edge() { return *m_edge; }
+    // Runs `work`, which must not delete the call, and finishes the call with an internal error if it throws.
+    template <typename Work>
+    void guarded(Work&& work) {
+        if (CallStatus status = runGuarded(std::forward<Work>(work)); !status.ok()) finish(std::move(status));
+    }
 
 private:
     StreamTransport* m_transport = nullptr;

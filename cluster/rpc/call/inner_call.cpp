@@ -41,7 +41,10 @@ InnerStream::InnerStream(EdgeThread& edge, const MethodTable& table, const Metho
         finish(std::move(refused));
         return;
     }
-    m_call = method.open().release();
+    if (CallStatus opened = runGuarded([&] { m_call = method.open().release(); }); !opened.ok()) {
+        finish(std::move(opened));
+        return;
+    }
     m_call->begin(*this, m_edge, std::move(caller));
 }
 
@@ -98,6 +101,7 @@ void InnerStream::step() {
         if (m_toCall.empty()) return m_call->deliverHalfClose();
         const std::string message = std::move(m_toCall.front());
         m_toCall.pop_front();
+        if (m_toCall.empty()) m_client.allRead();
         return m_call->deliverMessage(message);
     }
     if (m_toClient && !m_given) {

@@ -44,6 +44,8 @@ public:
         // Neither is called from within a function of the stream. Either may destroy the stream.
         virtual void received(Payload message) = 0;
         virtual void ended(const CallStatus& status) = 0;
+        // The call has read every message that was sent so far. This function must not destroy the stream.
+        virtual void allRead() {}
     };
     InnerStream(EdgeThread& edge, const MethodTable& table, const Method& method, CallInfo caller, Client& client);
     ~InnerStream() override;  // cancels the call if it has not ended
@@ -51,6 +53,7 @@ public:
     void send(std::string message);
     void halfClose();  // nothing more is sent
     void next();       // after received()
+    bool hasUnread() const { return !m_toCall.empty(); }
 
 private:
     struct Turn;

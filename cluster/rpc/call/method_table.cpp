@@ -34,14 +34,20 @@ bool MethodTable::hasService(std::string_view service) const {
 }
 
 CallStatus MethodTable::admit(const Method& method, const CallInfo& info) const {
-    return m_gate ? m_gate(method, info) : CallStatus();
+    try {
+        return m_gate ? m_gate(method, info) : CallStatus();
+    } catch (...) {
+        return reportCurrentException();
+    }
 }
 
 void MethodTable::handle(UnaryCall& call) const {
-    if (m_runner)
-        m_runner(call);
-    else
-        call.info().method->handle(call);
+    UnaryGuard::run(call, [&] {
+        if (m_runner)
+            m_runner(call);
+        else
+            call.info().method->handle(call);
+    });
 }
 
 std::vector<const Method*> MethodTable::all() const {

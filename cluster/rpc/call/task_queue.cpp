@@ -3,6 +3,8 @@
 
 #include "cluster/rpc/call/task_queue.h"
 
+#include "cluster/rpc/call/handler_guard.h"
+
 namespace raftarium::rpc {
 
 bool TaskQueue::push(Task& task) {
@@ -26,7 +28,7 @@ void TaskQueue::run() {
     while (oldestFirst != nullptr) {
         Task* task = oldestFirst;
         oldestFirst = task->m_next;
-        task->run();
+        runGuarded([task] { task->run(); });
     }
 }
 

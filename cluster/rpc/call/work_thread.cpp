@@ -3,16 +3,19 @@
 
 #include "cluster/rpc/call/work_thread.h"
 
+#include "cluster/rpc/call/handler_guard.h"
+
 #include <utility>
 
 namespace raftarium::rpc {
 
-void WorkThread::run(std::function<void()> work, std::function<void()> dropped) {
+void WorkThread::run(std::function<void()> work, std::function<void()> dropped, Failed failed) {
     {
         const std::lock_guard lock(m_mutex);
         if (!m_stopping) {
-            m_queue.push_back({std::move(work), std::move(dropped)});
+            // The thread starts first, so that nothing stays queued if starting it throws.
             if (!m_thread.joinable()) m_thread = std::thread([this] { loop(); });
+            m_queue.push_back({std::move(work), std::move(dropped), std::move(failed)});
             m_changed.notify_one();
             return;
         }
@@ -46,7 +49,12 @@ void WorkThread::loop() {
         const Item item = std::move(m_queue.front());
         m_queue.pop_front();
         lock.unlock();
-        item.work();
+        if (const CallStatus status = runGuarded(item.work); !status.ok()) {
+            if (item.failed)
+                runGuarded([&] { item.failed(status); });
+            else if (item.dropped)
+                runGuarded(item.dropped);
+        }
         lock.lock();
     }
 }

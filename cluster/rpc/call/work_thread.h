@@ -5,6 +5,8 @@
 // starts with the first piece of work.
 #pragma once
 
+#include "cluster/rpc/call/call_status.h"
+
 #include <condition_variable>
 #include <deque>
 #include <functional>
@@ -17,7 +19,9 @@ class WorkThread {
 public:
     ~WorkThread() { stop(); }
     // `dropped` runs instead of `work` if the thread is stopped before; on the thread that calls stop() or run().
-    void run(std::function<void()> work, std::function<void()> dropped = nullptr);
+    // If `work` throws, `failed` runs on this thread, or `dropped` if there is no `failed`.
+    using Failed = std::function<void(const CallStatus&)>;
+    void run(std::function<void()> work, std::function<void()> dropped = nullptr, Failed failed = nullptr);
     // Waits for the work that has begun; other work is dropped.
     void stop();
 
@@ -25,6 +29,7 @@ private:
     struct Item {
         std::function<void()> work;
         std::function<void()> dropped;
+        Failed failed;
     };
     void loop();
 

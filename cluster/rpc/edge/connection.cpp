@@ -111,7 +111,9 @@ void Connection::readInput() {
         return;
     }
     m_lastActivity = m_context.edge.now();
-    const bool open = m_ssl == nullptr ? readPlain() : readTls();
+    bool open = false;
+    // After an exception the protocol's state is unknown, so the connection cannot continue.
+    if (!runGuarded([&] { open = m_ssl == nullptr ? readPlain() : readTls(); }).ok()) return end();
     if (m_ended) return;
     if (!open) {
         m_inputOver = true;
@@ -199,7 +201,7 @@ void Connection::changed() {
 
 void Connection::run() {
     m_attending = false;
-    if (m_protocol != nullptr) flush();
+    if (m_protocol != nullptr && !runGuarded([this] { flush(); }).ok()) end();
 }
 
 void Connection::flush() {

@@ -4,9 +4,11 @@
 #include "cluster/rpc/edge/edge_thread.h"
 
 #include "cluster/base/check.h"
+#include "cluster/rpc/call/handler_guard.h"
 
 #include <algorithm>
 #include <ctime>
+#include <exception>
 #include <future>
 #include <limits>
 #include <pthread.h>
@@ -109,7 +111,8 @@ void EdgeThread::turn() {
         input = true;
         PolledEntry& entry = *m_polled[descriptor];
         m_pause.arrived(entry.seen);
-        if (entry.polled != nullptr && entry.generation == generation) entry.polled->ready(events[i].events);
+        if (entry.polled != nullptr && entry.generation == generation)
+            runGuarded([&] { entry.polled->ready(events[i].events); });
         keepLoopInTime(static_cast<std::size_t>(i));
     }
     m_posted.run();
@@ -171,7 +174,7 @@ void EdgeThread::atTurnEnd(Task& work) { m_turnEnds.push_back(&work); }
 void EdgeThread::runTurnEnds() {
     // A task may ask for another end, which runs in this one.
     for (std::size_t i = 0; i < m_turnEnds.size(); ++i) {
-        m_turnEnds[i]->run();
+        runGuarded([&] { m_turnEnds[i]->run(); });
         keepLoopInTime(i);
     }
     m_turnEnds.clear();
@@ -195,11 +198,17 @@ void EdgeThread::post(std::function<void()> work) { post(*new FunctionTask(std::
 void EdgeThread::runAndWait(const std::function<void()>& work) {
     if (!m_thread.joinable() || onThread()) return work();
     std::promise<void> done;
+    std::exception_ptr thrown;
     post([&] {
-        work();
+        try {
+            work();
+        } catch (...) {
+            thrown = std::current_exception();
+        }
         done.set_value();
     });
     done.get_future().wait();
+    if (thrown) std::rethrow_exception(thrown);
 }
 
 // --- The raft loop -------------------------------------------------------------------------------------------------
@@ -243,7 +252,7 @@ void EdgeThread::runTimers() {
         m_due.erase(m_due.begin());
         timer.m_due = {0, 0};
         const auto callback = std::exchange(timer.m_callback, nullptr);
-        callback();  // may destroy the timer
+        runGuarded(callback);  // may destroy the timer
     }
 }
 

@@ -44,7 +44,8 @@ void GrpcStream::open() {
             finish({StatusCode::deadlineExceeded, "context deadline exceeded"});
         });
     }
-    m_call = m_info.method->open().release();
+    if (CallStatus opened = runGuarded([this] { m_call = m_info.method->open().release(); }); !opened.ok())
+        return finish(std::move(opened));
     m_call->begin(*this, m_context.edge, m_info);
 }
 

@@ -343,7 +343,13 @@ void Http1Session::takeRequest() {
 void Http1Session::takeOver(const HttpRoutes::Takeover& takeover) {
     // Its response would come before theirs.
     if (m_open.size() > 1 || m_sent < m_sending.size()) return refuse(503, "earlier requests are still open");
-    HttpTakeover outcome = takeover(m_arriving->request(), m_host);
+    HttpTakeover outcome = [&]() -> HttpTakeover {
+        try {
+            return takeover(m_arriving->request(), m_host);
+        } catch (...) {
+            return HttpResponse::error(500, reportCurrentException().text);
+        }
+    }();
     if (outcome.protocol == nullptr) return refuse(std::move(outcome.refusal));
     const std::string rest = std::move(m_input);
     stopReading();

@@ -4,7 +4,7 @@
 // HTTP/1.1 and HTTP/1.0 on one connection: requests are read by Beast, given to the routes in their order, and answered
 // in their order, also if handlers answer in another (pipelining). Stricter than Go's server where a proxy in front
 // could read a request otherwise: Content-Length together with Transfer-Encoding, lines that end without CR. An
-// `Upgrade` is ignored. Edge thread only.
+// `Upgrade` is ignored unless a route takes the connection over. Edge thread only.
 #pragma once
 
 #include "cluster/rpc/edge/http_policy.h"

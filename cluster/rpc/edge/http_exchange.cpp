@@ -113,18 +113,25 @@ void HttpRoutes::add(std::string path, std::vector<std::string> methods, Handler
     m_routes.push_back({std::move(path), std::move(methods), std::move(handler)});
 }
 
-void HttpRoutes::addTakeover(std::string method, std::string path, Takeover begin) {
-    m_takeovers.push_back({std::move(method), std::move(path), std::move(begin)});
+void HttpRoutes::addTakeover(std::string method, std::string path, Takeover begin, Condition applies) {
+    m_takeovers.push_back({std::move(method), std::move(path), std::move(begin), std::move(applies)});
 }
 
 const HttpRoutes::Takeover* HttpRoutes::takeoverFor(const HttpRequest& request) const {
     const auto found = std::find_if(m_takeovers.begin(), m_takeovers.end(), [&](const TakeoverRoute& route) {
-        return route.method == request.method && routeFits(route.path, request.path());
+        return route.method == request.method && routeFits(route.path, request.path()) &&
+               (!route.applies || route.applies(request));
     });
     return found == m_takeovers.end() ? nullptr : &found->begin;
 }
 
 void HttpRoutes::serve(HttpExchangePtr exchange) const {
+    // The exchange ignores this response if the handler has already responded.
+    if (const CallStatus status = runGuarded([&] { dispatch(exchange); }); !status.ok())
+        exchange->respond(HttpResponse::error(500, status.text));
+}
+
+void HttpRoutes::dispatch(const HttpExchangePtr& exchange) const {
     if (m_gate != nullptr)
         if (auto refusal = m_gate(*exchange)) return exchange->respond(std::move(*refusal));
     const std::string path = unescape(exchange->request().path(), false).value_or("");
@@ -139,7 +146,7 @@ void HttpRoutes::serve(HttpExchangePtr exchange) const {
         refusal.headers.emplace_back("allow", absl::StrJoin(methods, ", "));
         return exchange->respond(std::move(refusal));
     }
-    best->handler(std::move(exchange));
+    best->handler(exchange);
 }
 
 }  // namespace raftarium::rpc

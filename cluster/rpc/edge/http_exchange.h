@@ -116,7 +116,8 @@ public:
     // Requests of HTTP/1.1 for streams without end, or with bodies too long to be kept. The path is as in add(). The
     // body is not read yet.
     using Takeover = std::function<HttpTakeover(const HttpRequest&, ProtocolHost&)>;
-    void addTakeover(std::string method, std::string path, Takeover begin);
+    using Condition = std::function<bool(const HttpRequest&)>;  // narrows a takeover to some requests
+    void addTakeover(std::string method, std::string path, Takeover begin, Condition applies = nullptr);
     const Takeover* takeoverFor(const HttpRequest& request) const;  // null: an ordinary request
 
 private:
@@ -129,7 +130,10 @@ private:
         std::string method;
         std::string path;
         Takeover begin;
+        Condition applies;
     };
+    void dispatch(const HttpExchangePtr& exchange) const;
+
     std::vector<Route> m_routes;
     std::vector<TakeoverRoute> m_takeovers;
     Gate m_gate;

@@ -41,15 +41,30 @@ void addCorsHeaders(HttpExchange& exchange, const std::string& origin) {
     exchange.addHeader("access-control-allow-headers", "accept, content-type, authorization");
 }
 
-}  // namespace
-
-void serveHttp(const HttpRoutes& routes, const HttpPolicy& policy, HttpExchangePtr exchange) {
-    const HttpRequest& request = exchange->request();
+std::optional<HttpResponse> rejectHost(const HttpPolicy& policy, const HttpRequest& request) {
     const std::vector<std::string>& hosts = policy.hostWhitelist;
     if (const std::string_view host = hostName(request.host);
         !request.peer->tls && !hosts.empty() && !contains(hosts, "*") && !contains(hosts, host)) {
-        return exchange->respond(HttpResponse::error(421, unknownHostText(host)));
+        return HttpResponse::error(421, unknownHostText(host));
     }
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<HttpResponse> rejectWebSocket(const HttpPolicy& policy, const HttpRequest& request) {
+    if (auto rejection = rejectHost(policy, request)) return rejection;
+    const std::string_view origin = request.header("origin");
+    const std::string ownOrigin = (request.peer->tls ? "https://" : "http://") + request.host;
+    if (origin.empty() || origin == ownOrigin || contains(policy.corsOrigins, "*") ||
+        contains(policy.corsOrigins, origin))
+        return std::nullopt;
+    return HttpResponse::error(403, "origin " + std::string(origin) + " may not open a WebSocket; add it to --cors");
+}
+
+void serveHttp(const HttpRoutes& routes, const HttpPolicy& policy, HttpExchangePtr exchange) {
+    const HttpRequest& request = exchange->request();
+    if (auto rejection = rejectHost(policy, request)) return exchange->respond(std::move(*rejection));
     if (policy.corsOrigins.empty()) return routes.serve(std::move(exchange));
     if (contains(policy.corsOrigins, "*")) {
         addCorsHeaders(*exchange, "*");

@@ -6,6 +6,7 @@
 #include "cluster/rpc/edge/grpc_framing.h"
 #include "cluster/rpc/http/gateway_answers.h"
 #include "cluster/rpc/http/gateway_call.h"
+#include "cluster/rpc/http/gateway_websocket.h"
 #include "cluster/rpc/http/json_messages.h"
 
 #include <absl/strings/str_cat.h>
@@ -125,17 +126,38 @@ void Gateway::addTo(HttpRoutes& routes) {
         routes.add(level, {}, [this](const HttpExchangePtr& exchange) { serve(exchange); });
 }
 
+void Gateway::addWebSocketsTo(HttpRoutes& routes, const HttpPolicy& policy, std::size_t textBytesMax) {
+    const auto upgrade = [this, &policy, textBytesMax](const HttpRequest& request, ProtocolHost& host) -> HttpTakeover {
+        if (auto rejection = rejectWebSocket(policy, request)) return std::move(*rejection);
+        if (auto rejection = rejectCertificate(request)) return std::move(*rejection);
+        const GatewayRoute* route = routeOf(request);
+        return openGatewayWebSocket(host, m_desk, request,
+                                    {route, route != nullptr ? infoOf(request, *route->method) : CallInfo(),
+                                     textBytesMax, m_options.messageBytesMax});
+    };
+    for (const char* level : {"/v3/", "/v3beta/"}) routes.addTakeover("GET", level, upgrade, isWebSocketUpgrade);
+}
+
+std::optional<HttpResponse> Gateway::rejectCertificate(const HttpRequest& request) const {
+    if (!m_options.clientCertAuth || !m_callers.checked() || request.peer->commonName.empty()) return std::nullopt;
+    return HttpResponse::error(
+        400, "CommonName of client sending a request against gateway will be ignored and not used as expected");
+}
+
+const GatewayRoute* Gateway::routeOf(const HttpRequest& request) const {
+    // The path is not decoded, so "/v3%2Fx" gets here without a second slash.
+    const std::string_view path = request.path();
+    const auto found = m_routes.find(path.substr(std::min(path.find('/', 1), path.size())));
+    return found == m_routes.end() ? nullptr : &found->second;
+}
+
 void Gateway::serve(const HttpExchangePtr& exchange) {
     const HttpRequest& request = exchange->request();
-    if (m_options.clientCertAuth && m_callers.checked() && !request.peer->commonName.empty()) {
-        return exchange->respond(HttpResponse::error(
-            400, "CommonName of client sending a request against gateway will be ignored and not used as expected"));
-    }
-    const std::string_view path = request.path();
-    const auto found = m_routes.find(path.substr(path.find('/', 1)));
-    if (found == m_routes.end()) return exchange->respond(HttpResponse::error(404, "Not Found"));
+    if (auto rejection = rejectCertificate(request)) return exchange->respond(std::move(*rejection));
+    const GatewayRoute* found = routeOf(request);
+    if (found == nullptr) return exchange->respond(HttpResponse::error(404, "Not Found"));
     if (request.method != "POST") return exchange->respond(HttpResponse::error(405, "Method Not Allowed"));
-    const GatewayRoute& route = found->second;
+    const GatewayRoute& route = *found;
     CallInfo info = infoOf(request, *route.method);
     if (const std::string_view given = request.header("grpc-timeout"); !given.empty()) {
         const std::optional<base::Nanoseconds> timeout = parseGrpcTimeout(given);
@@ -158,10 +180,8 @@ void Gateway::call(const GatewayRoute& route, const HttpExchangePtr& exchange, C
                 gatewayError({stream ? StatusCode::unknown : StatusCode::invalidArgument, body->status.error().text}));
         }
         for (const std::string& each : body->requests) {
-            if (m_options.messageBytesMax == 0 || each.size() <= m_options.messageBytesMax) continue;
-            return exchange->respond(gatewayError(
-                {StatusCode::resourceExhausted, absl::StrCat("grpc: received message larger than max (", each.size(),
-                                                             " vs. ", m_options.messageBytesMax, ")")}));
+            if (const CallStatus size = checkMessageSize(each.size(), m_options.messageBytesMax); !size.ok())
+                return exchange->respond(gatewayError(size));
         }
         m_desk.onEdge([this, &route, exchange, info, body] {
             if (route.method->kind == MethodKind::unary)
@@ -170,7 +190,7 @@ void Gateway::call(const GatewayRoute& route, const HttpExchangePtr& exchange, C
         });
     };
     m_desk.convert(exchange->request().body.size(), read,
-                   [exchange] { exchange->respond(gatewayError(toStatus(mvcc::ApiError::stopped))); });
+                   [exchange](const CallStatus& failure) { exchange->respond(gatewayError(failure)); });
 }
 
 }  // namespace raftarium::rpc

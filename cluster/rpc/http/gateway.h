@@ -8,6 +8,7 @@
 
 #include "cluster/rpc/api/callers.h"
 #include "cluster/rpc/edge/http_exchange.h"
+#include "cluster/rpc/edge/http_policy.h"
 #include "cluster/rpc/http/gateway_desk.h"
 
 #include <atomic>
@@ -31,12 +32,16 @@ public:
         : m_desk{edge, methods, figures}, m_callers(callers), m_options(options) {}
 
     void addTo(HttpRoutes& routes);  // after all methods were added to the table
+    // Serves the same paths over WebSocket. `policy` must outlive the gateway. `textBytesMax` limits a request's JSON.
+    void addWebSocketsTo(HttpRoutes& routes, const HttpPolicy& policy, std::size_t textBytesMax);
     // Waits for the thread; texts that wait for it are not read or written any more.
     void stop() { m_desk.work.stop(); }
     // Calls whose handler has not ended.
     int live() const { return m_desk.live.load(std::memory_order_acquire); }
 
 private:
+    std::optional<HttpResponse> rejectCertificate(const HttpRequest& request) const;
+    const GatewayRoute* routeOf(const HttpRequest& request) const;  // null for an unknown path
     void serve(const HttpExchangePtr& exchange);
     void call(const GatewayRoute& route, const HttpExchangePtr& exchange, CallInfo info);
 

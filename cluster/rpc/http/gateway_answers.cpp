@@ -45,6 +45,12 @@ int httpStatusOf(StatusCode code) {
     return 500;
 }
 
+CallStatus checkMessageSize(std::size_t bytes, std::size_t bytesMax) {
+    if (bytesMax == 0 || bytes <= bytesMax) return {};
+    return {StatusCode::resourceExhausted,
+            absl::StrCat("grpc: received message larger than max (", bytes, " vs. ", bytesMax, ")")};
+}
+
 HttpResponse gatewayError(const CallStatus& status) {
     const std::string text = jsonText(status.text);
     return HttpResponse::json(

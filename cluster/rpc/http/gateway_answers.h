@@ -12,6 +12,8 @@
 namespace raftarium::rpc {
 
 int httpStatusOf(StatusCode code);
+// Returns gRPC's error for a request above `bytesMax`. A limit of 0 allows any size.
+CallStatus checkMessageSize(std::size_t bytes, std::size_t bytesMax);
 
 // {"error":TEXT,"code":N,"message":TEXT}
 HttpResponse gatewayError(const CallStatus& status);

@@ -80,7 +80,7 @@ void GatewayCall::answer(const CallStatus& status, Payload&& response) {
             const bool written = appendJson(*type, *bytes, answer.body);
             exchange->respond(written ? std::move(answer) : gatewayError(kNoJson));
         },
-        [exchange] { exchange->respond(gatewayError(toStatus(mvcc::ApiError::stopped))); });
+        [exchange](const CallStatus& failure) { exchange->respond(gatewayError(failure)); });
 }
 
 // --- Streams -------------------------------------------------------------------------------------------------------
@@ -89,14 +89,32 @@ GatewayStream::GatewayStream(GatewayDesk& desk, const GatewayRoute& route, HttpE
     : m_desk(desk), m_route(route), m_exchange(exchange), m_began(desk.edge.now()), m_deadline(desk.edge) {}
 
 void GatewayStream::start(const CallInfo& info, std::vector<std::string> requests) {
+    open(info, nullptr);
+    send(std::move(requests));
+    halfClose();
+}
+
+void GatewayStream::open(const CallInfo& info, std::function<void()> onAllRead) {
+    m_onAllRead = std::move(onAllRead);
     const HttpExchangePtr exchange = m_exchange.lock();
     exchange->whenLeft([self = shared_from_this()] { self->end(kLeft); });
     if (m_desk.figures != nullptr) m_desk.figures->started(*m_route.method, info);
     if (info.deadline != 0) m_deadline.start(info.deadline - m_began, [this] { end(kTooLate); });
     m_stream = std::make_unique<InnerStream>(m_desk.edge, m_desk.methods, *m_route.method, info,
                                              static_cast<InnerStream::Client&>(*this));
+}
+
+void GatewayStream::send(std::vector<std::string> requests) {
+    if (!m_stream) return;
     for (std::string& request : requests) m_stream->send(std::move(request));
-    m_stream->halfClose();
+}
+
+void GatewayStream::halfClose() {
+    if (m_stream) m_stream->halfClose();
+}
+
+void GatewayStream::allRead() {
+    if (m_onAllRead) m_onAllRead();
 }
 
 void GatewayStream::received(Payload message) {
@@ -119,10 +137,12 @@ void GatewayStream::received(Payload message) {
                 end(kNoJson);
             });
         },
-        [this] {
-            m_desk.onEdge([this] {
-                const auto self = std::exchange(m_converting, nullptr);
-                end(toStatus(mvcc::ApiError::stopped));
+        [weak = weak_from_this(), &desk = m_desk](const CallStatus& failure) {
+            desk.onEdge([weak, failure] {
+                const auto self = weak.lock();
+                if (self == nullptr) return;
+                self->m_converting = nullptr;
+                self->end(failure);
             });
         });
 }

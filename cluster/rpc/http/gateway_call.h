@@ -34,15 +34,23 @@ private:
     EdgeTimer m_deadline;
 };
 
-// A stream. The client has sent all his messages with the request; each answer is a line. The exchange owns it.
+// A streaming call whose responses are lines of JSON. The exchange owns it.
 class GatewayStream final : public std::enable_shared_from_this<GatewayStream>, private InnerStream::Client {
 public:
     GatewayStream(GatewayDesk& desk, const GatewayRoute& route, HttpExchangePtr exchange);
+    // Starts the call for an HTTP request, whose body holds all of the client's messages.
     void start(const CallInfo& info, std::vector<std::string> requests);
+
+    // These steps replace start() when messages keep arriving. `onAllRead` runs whenever hasUnread() becomes false.
+    void open(const CallInfo& info, std::function<void()> onAllRead);
+    void send(std::vector<std::string> requests);
+    void halfClose();
+    bool hasUnread() const { return m_stream && m_stream->hasUnread(); }
 
 private:
     void received(Payload message) override;
     void ended(const CallStatus& status) override;
+    void allRead() override;
     void writeLine(std::string line);
     void end(const CallStatus& status);
 
@@ -50,6 +58,7 @@ private:
     const GatewayRoute& m_route;
     const std::weak_ptr<HttpExchange> m_exchange;
     std::unique_ptr<InnerStream> m_stream;
+    std::function<void()> m_onAllRead;
     base::Nanoseconds m_began = 0;
     EdgeTimer m_deadline;
     bool m_opened = false;  // the head of the response is sent

@@ -30,11 +30,14 @@ struct GatewayDesk {
     WorkThread work{};
     std::atomic<int> live{0};  // calls whose handler has not ended
 
-    // `what` at once, or on the other thread if it has to do with so many bytes. `dropped`: that thread has stopped.
-    void convert(std::size_t bytes, std::function<void()> what, std::function<void()> dropped) {
+    // `what` at once, or on the other thread if it has to do with so many bytes. `failed` runs if `what` throws or that
+    // thread has stopped.
+    void convert(std::size_t bytes, std::function<void()> what, const WorkThread::Failed& failed) {
         constexpr std::size_t kConvertedHereMax = 16 << 10;  // some 0.1 ms
-        if (bytes <= kConvertedHereMax) return what();
-        work.run(std::move(what), std::move(dropped));
+        if (bytes > kConvertedHereMax)
+            return work.run(
+                std::move(what), [failed] { failed(toStatus(mvcc::ApiError::stopped)); }, failed);
+        if (const CallStatus status = runGuarded(what); !status.ok()) failed(status);
     }
     // Runs on the edge thread; at once if this is it.
     void onEdge(std::function<void()> what) {

@@ -43,7 +43,9 @@ void HttpEndpoints::addBoth(HttpRoutes& routes) {
             response.body = renderMetrics(m_metrics);
             exchange->respond(std::move(response));
         };
-        m_work.run(render, [exchange] { exchange->respond(HttpResponse::error(503, "the server stops")); });
+        m_work.run(
+            render, [exchange] { exchange->respond(HttpResponse::error(503, "the server stops")); },
+            [exchange](const CallStatus& status) { exchange->respond(HttpResponse::error(500, status.text)); });
     });
 }
 

@@ -47,7 +47,10 @@ const std::string* hugeNumberIn(const JsonValue& value) {
 
 base::Error wrongKind(const JsonValue& value, const char* wanted) {
     std::string kind = value.type_name();
-    if (const std::string* number = hugeNumberIn(value)) kind = "number " + *number;
+    if (const std::string* number = hugeNumberIn(value)) {
+        const std::string_view type = wanted;
+        kind = type.starts_with("int") || type.starts_with("uint") ? "number " + *number : "number";
+    }
     if (kind == "boolean") kind = "bool";
     if (value.is_number_float()) kind += ' ' + value.dump();
     return bad(absl::StrCat("json: cannot unmarshal ", kind, " into Go value of type ", wanted));

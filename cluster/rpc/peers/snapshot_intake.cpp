@@ -152,8 +152,12 @@ private:
         m_writing = true;
         m_work.run([store = m_store, self = m_self, &edge = m_host.edge(), last,
                     bytes = std::make_shared<const std::string>(std::exchange(m_unwritten, {}))] {
-            base::Status status = store->write(*bytes);
-            if (status && last) status = store->complete();
+            base::Status status;
+            const CallStatus ran = runGuarded([&] {
+                status = store->write(*bytes);
+                if (status && last) status = store->complete();
+            });
+            if (!ran.ok()) status = base::Error{base::Errc::internal, ran.text};
             edge.post([self, status, last] {
                 if (*self != nullptr) (*self)->written(status, last);
             });

@@ -129,7 +129,9 @@ private:
     void readNext() {
         if (m_left == 0 || std::exchange(m_reading, true)) return;
         m_work.run([source = m_source, self = m_self, &edge = m_host.edge()] {
-            edge.post([self, piece = std::make_shared<std::string>(source->next())] {
+            const auto piece = std::make_shared<std::string>();  // stays empty on failure
+            runGuarded([&] { *piece = source->next(); });
+            edge.post([self, piece] {
                 if (*self != nullptr) (*self)->pieceRead(std::move(*piece));
             });
         });
