@@ -33,7 +33,7 @@ set(DOCUMENTS ${CMAKE_INSTALL_DATADIR}/doc/raftarium)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION ${DOCUMENTS})
 # Of libraries that are headers, and so are in the programs themselves. Where the system has their texts elsewhere, its own package of
 # Raftarium names them.
-foreach(library libcli11-dev nlohmann-json3-dev libboost-dev)
+foreach(library libcli11-dev nlohmann-json3-dev libboost-dev libutfcpp-dev)
   install(FILES /usr/share/doc/${library}/copyright DESTINATION ${DOCUMENTS}/licences RENAME ${library}.txt OPTIONAL)
 endforeach()
 

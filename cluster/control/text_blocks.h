@@ -6,8 +6,10 @@
 #pragma once
 
 #include "cluster/base/result.h"
+#include "cluster/base/text_encoding.h"
 
 #include <istream>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -17,7 +19,6 @@ class TextBlocks {
 public:
     // The stream gives the bytes as they are (std::ios::binary).
     explicit TextBlocks(std::istream& in) : m_in(in) {}
-    ~TextBlocks();
     TextBlocks(const TextBlocks&) = delete;
     TextBlocks& operator=(const TextBlocks&) = delete;
 
@@ -26,18 +27,15 @@ public:
     std::string_view next();
 
 private:
-    void begin();  // finds the encoding by the first bytes
-    std::string_view converted(std::string_view bytes);
-
     std::istream& m_in;
-    bool m_begun = false;
-    void* m_converter = nullptr;  // iconv's; null: the file is UTF-8
+    std::optional<base::TextEncoding> m_encoding;  // known after the first block
     std::string m_bytes, m_text;
 };
 
 // Opens a file for reading, of any kind but a directory. Errc::ioError with its name and the reason.
 base::Status openText(const std::string& path, std::ifstream& in);
-// The whole file.
+// The whole file, or an error if it is larger than kTextFileBytesMax.
+inline constexpr std::size_t kTextFileBytesMax = 16 << 20;
 base::Result<std::string> readText(const std::string& path);
 
 }  // namespace raftarium::control
