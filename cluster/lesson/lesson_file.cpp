@@ -67,7 +67,8 @@ void readExtras(StepReader& steps, YamlReader& yaml, const YAML::Node& root, Les
     for (const YAML::Node& item : yaml.list(root, "plan")) {
         PlanPart part;
         part.minutes = static_cast<int>(yaml.number(item, "minutes", 1, 180, 0));
-        if (part.minutes == 0 && !item["minutes"]) yaml.note(item, "a part of the plan needs \"minutes\"");
+        if (part.minutes == 0 && !YamlReader::field(item, "minutes"))
+            yaml.note(item, "a part of the plan needs \"minutes\"");
         part.text = steps.words(item, StepReader::kProse, {"minutes"});
         lesson.plan.push_back(std::move(part));
     }

@@ -89,12 +89,12 @@ Words StepReader::words(const YAML::Node& node, std::size_t room, std::initializ
 }
 
 Words StepReader::optionalWords(const YAML::Node& map, const char* key, std::size_t room) {
-    const YAML::Node node = map[key];
+    const YAML::Node node = YamlReader::field(map, key);
     return node ? words(node, room) : Words();
 }
 
 Words StepReader::neededWords(const YAML::Node& map, const char* key, std::size_t room) {
-    if (!map[key]) m_yaml.note(map, "\"" + std::string(key) + "\" is missing");
+    if (!YamlReader::field(map, key)) m_yaml.note(map, "\"" + std::string(key) + "\" is missing");
     return optionalWords(map, key, room);
 }
 
@@ -166,7 +166,8 @@ std::vector<Deed> StepReader::deeds(const YAML::Node& map, const char* key) {
         Deed deed;
         deed.fileLine = YamlReader::lineOf(item);
         if (item.IsMap()) {
-            if (!m_yaml.isMap(item, "a deed", {"refused", "background", "until"}) || item.size() != 1) {
+            if (!m_yaml.isMap(item, "a deed", {"refused", "background", "until"}) || item.size() != 1 ||
+                !(item["refused"] || item["background"] || item["until"])) {
                 m_yaml.note(item,
                             "a deed is a line, or \"refused: LINE\", \"background: LINE\" or \"until: CONDITION\"");
                 continue;
@@ -193,7 +194,7 @@ void StepReader::readQuestion(const YAML::Node& node, Step& step) {
     // Which choice was right is asked at the reveal, when the step's own deeds are done: see read().
     for (const YAML::Node& item : m_yaml.list(node, "choices")) {
         Choice choice{words(item, kChoice, {"right"}), Expression::constant(false)};
-        if (const YAML::Node right = item["right"]) {
+        if (const YAML::Node right = YamlReader::field(item, "right")) {
             bool value = false;  // YAML writes it as true, yes or on; one letter may be a name
             const bool isPlain =
                 right.IsScalar() && right.Scalar().size() > 1 && YAML::convert<bool>::decode(right, value);
@@ -226,7 +227,7 @@ void StepReader::readTask(const YAML::Node& node, Step& step) {
 }
 
 std::string StepReader::oneOf(const YAML::Node& map, const char* key, std::span<const std::string_view> words) {
-    if (!map[key]) return {};
+    if (!YamlReader::field(map, key)) return {};
     const std::string out = m_yaml.text(map[key]);
     if (std::find(words.begin(), words.end(), out) != words.end()) return out;
     std::string known;

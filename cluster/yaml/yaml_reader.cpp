@@ -4,9 +4,9 @@
 #include "cluster/yaml/yaml_reader.h"
 
 #include "cluster/yaml/yaml_characters.h"
+#include "cluster/yaml/yaml_document.h"
 
 #include <absl/strings/numbers.h>
-#include <absl/strings/str_replace.h>
 
 #include <algorithm>
 #include <set>
@@ -14,17 +14,23 @@
 namespace raftarium::yaml {
 
 std::optional<YAML::Node> YamlReader::load(const std::string& text) {
-    // The library knows the line ends of Unix and Windows, but not those of old Macs.
-    m_text = absl::StrReplaceAll(text, {{"\r\n", "\n"}, {"\r", "\n"}});
-    try {
-        return YAML::Load(m_text);
-    } catch (const YAML::Exception& exception) {
-        // What looks right and is not often shows at a later place only.
-        const auto odd = oddCharactersOf(m_text);
-        if (odd.empty() || odd.front().first > exception.mark.line + 1)
-            note(exception.mark.line + 1, "this is no YAML: " + exception.msg);
+    YamlDocument document = parseYaml(text);
+    m_text = std::move(document.text);
+    if (document.root) return document.root;
+    if (!document.isSyntaxError) {
+        m_text.clear();  // no odd character is to blame
+        note(document.errorLine, document.error);
         return std::nullopt;
     }
+    // What looks right and is not often shows at a later place only.
+    const auto odd = oddCharactersOf(m_text);
+    if (odd.empty() || odd.front().first > document.errorLine)
+        note(document.errorLine, "this is no YAML: " + document.error);
+    return std::nullopt;
+}
+
+YAML::Node YamlReader::field(const YAML::Node& map, const char* key) {
+    return map && map.IsMap() ? map[key] : YAML::Node(YAML::NodeType::Undefined);
 }
 
 void YamlReader::note(int line, const std::string& problem) { m_problems.emplace_back(line, problem); }
@@ -43,7 +49,7 @@ base::Error YamlReader::error() {
 bool YamlReader::isMap(const YAML::Node& node, std::string_view what, std::initializer_list<std::string_view> keys) {
     std::string known;
     for (const std::string_view key : keys) known += (known.empty() ? "" : ", ") + std::string(key);
-    if (!node.IsMap()) {
+    if (!node || !node.IsMap()) {
         note(node, std::string(what) + " must have keys with values: " + known);
         return false;
     }
@@ -60,7 +66,7 @@ bool YamlReader::isMap(const YAML::Node& node, std::string_view what, std::initi
 
 std::vector<YAML::Node> YamlReader::list(const YAML::Node& map, const char* key) {
     std::vector<YAML::Node> out;
-    const YAML::Node node = map[key];
+    const YAML::Node node = field(map, key);
     if (!node) return out;
     if (!node.IsSequence()) {
         note(node, "\"" + std::string(key) + "\" must be a list, each item after a dash");
@@ -71,14 +77,14 @@ std::vector<YAML::Node> YamlReader::list(const YAML::Node& map, const char* key)
 }
 
 std::string YamlReader::text(const YAML::Node& node) {
-    if (node.IsScalar() && !node.Scalar().empty()) return node.Scalar();
+    if (node && node.IsScalar() && !node.Scalar().empty()) return node.Scalar();
     note(node, "there must be a text here");
     return {};
 }
 
 std::int64_t YamlReader::number(const YAML::Node& map, const char* key, std::int64_t least, std::int64_t most,
                                 std::int64_t otherwise) {
-    const YAML::Node node = map[key];
+    const YAML::Node node = field(map, key);
     if (!node) return otherwise;
     std::int64_t value = 0;
     if (node.IsScalar() && absl::SimpleAtoi(node.Scalar(), &value) && value >= least && value <= most) return value;
@@ -88,7 +94,7 @@ std::int64_t YamlReader::number(const YAML::Node& map, const char* key, std::int
 }
 
 bool YamlReader::flag(const YAML::Node& map, const char* key, bool otherwise) {
-    const YAML::Node node = map[key];
+    const YAML::Node node = field(map, key);
     if (!node) return otherwise;
     bool value = false;
     if (node.IsScalar() && YAML::convert<bool>::decode(node, value)) return value;

@@ -23,7 +23,7 @@ class YamlReader {
 public:
     explicit YamlReader(std::string file) : m_file(std::move(file)) {}
 
-    // Nothing if the text is no YAML: error() says why.
+    // Nothing if the text is no YAML or exceeds a limit (yaml_document.h): error() says why.
     std::optional<YAML::Node> load(const std::string& text);
 
     void note(const YAML::Node& where, const std::string& problem) { note(lineOf(where), problem); }
@@ -31,7 +31,10 @@ public:
     bool good() const { return m_problems.empty(); }
     base::Error error();  // with all that was noted, by line, and the characters that may be the reason
 
-    static int lineOf(const YAML::Node& node) { return std::max(node.Mark().line + 1, 1); }  // an empty file has none
+    // 1 for a missing node or an empty file.
+    static int lineOf(const YAML::Node& node) { return node ? std::max(node.Mark().line + 1, 1) : 1; }
+    // Like map[key], which throws for a scalar. The result converts to false if `map` is not a map or lacks the key.
+    static YAML::Node field(const YAML::Node& map, const char* key);
 
     // Notes what is no map, and the keys that are not among these.
     bool isMap(const YAML::Node& node, std::string_view what, std::initializer_list<std::string_view> keys);
