@@ -3,6 +3,8 @@
 
 #include "cluster/control/json_text.h"
 
+#include "cluster/base/json_limits.h"
+
 #include <algorithm>
 
 namespace raftarium::control {
@@ -37,7 +39,8 @@ JsonText::int_type JsonText::underflow() {
     m_text.clear();
     while (m_text.empty()) {
         const std::string_view block = m_blocks.next();
-        if (block.empty()) {
+        m_bytesRead += block.size();
+        if (block.empty() || tooLarge()) {
             setg(nullptr, nullptr, nullptr);
             return traits_type::eof();
         }
@@ -47,6 +50,8 @@ JsonText::int_type JsonText::underflow() {
     m_counted = m_text.data();
     return traits_type::to_int_type(m_text.front());
 }
+
+bool JsonText::tooLarge() const { return m_bytesRead > base::kKeyFileBytesMax; }
 
 bool JsonText::toNextValue() {
     for (int_type next = sgetc(); next != traits_type::eof(); next = snextc())

@@ -22,6 +22,7 @@ public:
     bool toNextValue();
     std::size_t line() const;       // of the character that was read last, from 1
     std::string_view last() const;  // that character, as far as it is here; empty at the end of the text
+    bool tooLarge() const;          // reading stopped at base::kKeyFileBytesMax
 
 protected:
     int_type underflow() override;
@@ -31,6 +32,7 @@ private:
 
     TextBlocks m_blocks;
     std::string m_text;
+    std::size_t m_bytesRead = 0;
     // Lines are counted on from where they were last asked for: each row asks.
     mutable std::size_t m_lines = 0;
     mutable const char* m_counted = nullptr;

@@ -4,6 +4,7 @@
 #include "cluster/exercise/grader.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/control/action/action.h"
 #include "cluster/lesson/placeholders.h"
 
@@ -24,7 +25,7 @@ Words Grader::filled(const Words& words) const {
 
 void Grader::judge(const observe::ActionTaken& taken) {
     if (taken.outcome != telemetry::ActionOutcome::done) return;
-    const auto action = control::actionFromJson(nlohmann::json::parse(taken.json, nullptr, false));
+    const auto action = control::actionFromJson(base::parseLimitedJson<nlohmann::json>(taken.json));
     if (!action) return;
     const std::string verb = control::actionWords(*action).front();
     if (std::find(m_exercise.forbidden.begin(), m_exercise.forbidden.end(), verb) != m_exercise.forbidden.end())

@@ -5,6 +5,7 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/inspect/database.h"
 #include "proto/etcd/kv.pb.h"
 #include "proto/etcd/lease.pb.h"
@@ -40,7 +41,7 @@ Json leaseRow(std::string_view, std::string_view value) {
 }
 
 Json memberRow(std::string_view key, std::string_view value) {
-    const Json member = Json::parse(value.begin(), value.end(), nullptr, false);
+    const Json member = base::parseLimitedJson<Json>(value);
     return Json{{"id", text(key)}, {"member", member.is_discarded() ? Json(text(value)) : member}};
 }
 

@@ -5,6 +5,7 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/base/protobuf_fields.h"
 
 #include <nlohmann/json.hpp>
@@ -172,9 +173,7 @@ std::string operationText(std::uint32_t number, std::string_view body) {
     return "request of kind " + std::to_string(number);
 }
 
-nlohmann::json parseJson(std::string_view text) {
-    return nlohmann::json::parse(text.begin(), text.end(), nullptr, false);
-}
+nlohmann::json parseJson(std::string_view text) { return base::parseLimitedJson<nlohmann::json>(text); }
 
 std::string stringMember(const nlohmann::json& object, const char* name) {
     if (!object.is_object()) return {};

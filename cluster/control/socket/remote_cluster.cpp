@@ -3,6 +3,7 @@
 
 #include "cluster/control/socket/remote_cluster.h"
 
+#include "cluster/base/json_limits.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/socket/line_socket.h"
 #include "cluster/control/socket/supervisor_protocol.h"
@@ -102,9 +103,12 @@ base::Result<json> RemoteCluster::call(const json& request, std::chrono::seconds
         errno = 0;
         if (!reader.next(line)) return errno == EAGAIN ? unanswered(m_spec.name, within) : gone(m_spec.name);
         if (!line.starts_with("{\"progress\":")) return readAnswer(line);
-        const json told = json::parse(line, nullptr, false).value("progress", json::object());
-        if (!tellProgress(told.value("done", std::int64_t{0}), told.value("all", std::int64_t{0})))
-            ::shutdown(socket->get(), SHUT_WR);
+        const json told = base::parseLimitedJson<json>(line);
+        const auto count = [&told](const char* path) {
+            const json::json_pointer field(path);
+            return told.contains(field) && told[field].is_number_integer() ? told[field].get<std::int64_t>() : 0;
+        };
+        if (!tellProgress(count("/progress/done"), count("/progress/all"))) ::shutdown(socket->get(), SHUT_WR);
     }
 }
 

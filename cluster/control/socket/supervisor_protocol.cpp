@@ -5,6 +5,7 @@
 
 #include "cluster/base/api_error.h"
 #include "cluster/base/coding.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/spec_file.h"
@@ -279,7 +280,7 @@ std::string encodeEvent(const observe::Event& event) {
 }
 
 std::optional<observe::Event> decodeEvent(const std::string& line) {
-    const json object = json::parse(line, nullptr, false);
+    const json object = base::parseLimitedJson<json>(line);
     if (!object.is_object() || !object.contains("event")) return std::nullopt;
     trace::v1::TraceRecord record;
     google::protobuf::util::JsonParseOptions options;
@@ -311,7 +312,7 @@ std::string greeting(const std::string& cluster) {
 }
 
 base::Status checkGreeting(const std::string& line, const std::string& cluster) {
-    const json object = json::parse(line, nullptr, false);
+    const json object = base::parseLimitedJson<json>(line);
     if (!object.is_object() || !object.contains("supervisor") || object.value("cluster", json("")) != cluster) {
         return base::sayError(
             Errc::unavailable,
@@ -327,12 +328,12 @@ base::Status checkGreeting(const std::string& line, const std::string& cluster) 
 }
 
 bool isSubscription(const std::string& request) {
-    const json object = json::parse(request, nullptr, false);
+    const json object = base::parseLimitedJson<json>(request);
     return object.is_object() && object.value("op", json("")) == "subscribe";
 }
 
 std::string answer(Cluster& cluster, const std::string& request, const Asked& asked) {
-    const json object = json::parse(request, nullptr, false);
+    const json object = base::parseLimitedJson<json>(request);
     if (!object.is_object()) return errorLine({Errc::invalidArgument, "a request must be a JSON object"});
     try {
         const auto op = object.at("op").get<std::string>();
@@ -370,9 +371,10 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
 }
 
 base::Result<json> readAnswer(const std::string& line) {
-    json object = json::parse(line, nullptr, false);
+    json object = base::parseLimitedJson<json>(line);
     if (object.is_object() && object.contains("ok")) return object;
-    if (!object.is_object() || !object.contains("error") || !object["error"].is_object()) {
+    if (!object.is_object() || !object.contains("error") || !object["error"].is_object() ||
+        !object["error"].value("text", json("")).is_string() || !object["error"].value("code", json("")).is_string()) {
         return base::sayError(Errc::internal,
                               {RAFTARIUM_TEXT("Control", "the supervisor's answer cannot be read"), {}});
     }

@@ -4,6 +4,7 @@
 #include "cluster/control/spec/spec_file.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/base/member_id.h"
 #include "cluster/base/url.h"
 #include "cluster/control/engine.h"
@@ -11,6 +12,7 @@
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/tls_files.h"
+#include "cluster/control/text_blocks.h"
 
 #include <nlohmann/json.hpp>
 
@@ -287,7 +289,8 @@ std::string encodeSpec(const ClusterSpec& spec) {
 }
 
 base::Result<ClusterSpec> decodeSpec(const std::string& text, const std::string& directory) {
-    const json object = json::parse(text, nullptr, false);
+    if (auto limits = base::checkJsonLimits(text); !limits) return bad(directory, limits.error().text);
+    const json object = base::parseLimitedJson<json>(text);
     if (!object.is_object()) return bad(directory, "not a JSON object");
     Fields fields(object, "");
     if (fields.text("format") != kFormat) return bad(directory, "not the spec of a Raftarium cluster");
@@ -374,9 +377,11 @@ base::Result<ClusterSpec> readSpec(const std::string& directory) {
         }
         return ioError("cannot read " + specFile(directory), errno);
     }
-    std::ostringstream text;
-    text << in.rdbuf();
-    return decodeSpec(text.str(), directory);
+    TextBlocks blocks(in);
+    std::string text;
+    for (auto block = blocks.next(); !block.empty() && text.size() <= base::kJsonBytesMax; block = blocks.next())
+        text += block;
+    return decodeSpec(text, directory);
 }
 
 base::Status writeSpec(const ClusterSpec& spec) {

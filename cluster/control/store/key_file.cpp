@@ -4,6 +4,7 @@
 #include "cluster/control/store/key_file.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/base/odd_characters.h"
 #include "cluster/control/json_text.h"
 
@@ -110,6 +111,7 @@ private:
         return false;
     }
     bool value(Field::Kind kind, std::string text);
+    bool checkDepth();
     bool take(const Row& row);
     bool takeAll(Row& row);
     bool bytesOf(const Row& row, std::string_view name, bool coded, std::optional<std::string>& out);
@@ -137,7 +139,14 @@ bool RowReader::value(Field::Kind kind, std::string text) {
     return true;
 }
 
+bool RowReader::checkDepth() {
+    if (m_levels.size() + m_skipped < std::size_t{base::kJsonDepthMax}) return true;
+    return refuse(m_text.line(),
+                  {RAFTARIUM_TEXT("Control", "the JSON is nested more than {0} levels deep"), {base::kJsonDepthMax}});
+}
+
 bool RowReader::start_object(std::size_t) {
+    if (!checkDepth()) return false;
     const bool isValue = !m_levels.empty() && m_levels.back() == Level::row;
     if (m_skipped > 0 || isValue) {
         if (m_skipped++ == 0) m_rows.back().fields.back().kind = Field::Kind::nested;
@@ -152,11 +161,16 @@ bool RowReader::start_object(std::size_t) {
 }
 
 bool RowReader::key(string_t& name) {
+    if (m_out.size() >= base::kKeyFileKeysMax || m_rows.back().fields.size() >= base::kKeyFileKeysMax)
+        return refuse(m_text.line(),
+                      {RAFTARIUM_TEXT("Control", "the file has more than {0} keys; split it into smaller files"),
+                       {base::kKeyFileKeysMax}});
     if (m_skipped == 0) m_rows.back().fields.push_back({std::move(name), {}, Field::Kind::null});
     return true;
 }
 
 bool RowReader::start_array(std::size_t) {
+    if (!checkDepth()) return false;
     if (m_skipped > 0) {
         ++m_skipped;
     } else if (m_levels.empty()) {
@@ -323,6 +337,10 @@ base::Result<std::vector<StoredKey>> readKeys(std::istream& in, const std::strin
     RowReader rows(text, out);
     bool good = true;
     while (good && text.toNextValue()) good = json::sax_parse(stream, &rows, json::input_format_t::json, false);
+    if (text.tooLarge())
+        return base::sayError(base::Errc::invalidArgument,
+                              {RAFTARIUM_TEXT("Control", "{0} is larger than {1} GiB; split it into smaller files"),
+                               {path, base::kKeyFileBytesMax >> 30}});
     if (!good || !rows.finish())
         return base::sayError(
             base::Errc::invalidArgument,

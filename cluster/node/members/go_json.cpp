@@ -3,6 +3,8 @@
 
 #include "cluster/node/members/go_json.h"
 
+#include "cluster/base/json_limits.h"
+
 namespace raftarium::node {
 
 std::string toGoJson(const Json& json) {
@@ -32,7 +34,7 @@ base::Error malformedJson(const char* what, std::string_view detail) {
 }
 
 base::Result<Json> parseObject(const char* what, std::string_view text) {
-    Json json = Json::parse(text, nullptr, false);
+    Json json = base::parseLimitedJson<Json>(text);
     if (json.is_discarded()) return malformedJson(what, "not JSON");
     if (!json.is_object()) return malformedJson(what, "not a JSON object");
     return json;

@@ -4,6 +4,7 @@
 #include "cluster/node/members/membership_json.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/node/members/go_json.h"
 
 namespace raftarium::node {
@@ -51,7 +52,7 @@ std::string downgradeToJson(const std::string& target) {
 }
 
 std::string downgradeFromJson(std::string_view json) {
-    const auto row = nlohmann::json::parse(json, nullptr, false);
+    const auto row = base::parseLimitedJson<nlohmann::json>(json);
     if (!row.is_object() || row.value("enabled", nlohmann::json()) != true) return {};
     const auto target = row.find("target-version");
     return target != row.end() && target->is_string() ? target->get<std::string>() : std::string();
@@ -83,7 +84,7 @@ std::string membersToJson(const std::vector<Member>& members) {
 }
 
 base::Result<std::vector<Member>> membersFromJson(std::string_view text) {
-    const Json json = Json::parse(text, nullptr, false);
+    const Json json = base::parseLimitedJson<Json>(text);
     if (!json.is_array()) return malformedJson("members", "not a JSON list");
     std::vector<Member> members;
     for (const Json& each : json) {

@@ -4,6 +4,7 @@
 #include "cluster/rpc/peers/member_questions.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/base/url.h"
 #include "cluster/node/members/membership_json.h"
 #include "cluster/rpc/api/api_context.h"
@@ -58,8 +59,10 @@ base::Result<node::Membership> MemberQuestions::membersNow(const std::string& ur
     out.clusterId = base::parseHexId(answer->head.header(kClusterIdHeader)).value_or(0);
     for (const node::Member& member : *members) out.members[member.id] = member;
     if (const auto version = get(url, "/version", within); version && version->head.status == 200) {
-        const auto json = nlohmann::json::parse(version->body, nullptr, false);
-        const std::string cluster = json.is_object() ? json.value("etcdcluster", std::string()) : std::string();
+        const auto json = base::parseLimitedJson<nlohmann::json>(version->body);
+        const std::string cluster = json.contains("etcdcluster") && json["etcdcluster"].is_string()
+                                        ? json["etcdcluster"].get<std::string>()
+                                        : std::string();
         if (cluster != "not_decided") out.clusterVersion = cluster;
     }
     return out;

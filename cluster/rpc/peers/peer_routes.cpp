@@ -4,6 +4,7 @@
 #include "cluster/rpc/peers/peer_routes.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/base/numbers.h"
 #include "cluster/mvcc/store_scanner.h"
 #include "cluster/node/members/membership_json.h"
@@ -97,7 +98,7 @@ void PeerRoutes::hashKv(const HttpExchangePtr& exchange) {
     const std::string_view cluster = exchange->request().header(kClusterIdHeader);
     if (!cluster.empty() && cluster != base::hexId(m_context.node().status().clusterId))
         return exchange->respond(HttpResponse::error(412, kClusterIdMismatch));
-    const nlohmann::json request = nlohmann::json::parse(exchange->request().body, nullptr, false);
+    const nlohmann::json request = base::parseLimitedJson<nlohmann::json>(exchange->request().body);
     const auto asked = request.is_object() ? request.find("revision") : request.end();
     const bool given = request.is_object() && asked != request.end();
     if (!request.is_object() || (given && !asked->is_number_integer()))

@@ -3,6 +3,8 @@
 
 #include "cluster/rpc/peers/store_hash_answer.h"
 
+#include "cluster/base/json_limits.h"
+
 #include <nlohmann/json.hpp>
 
 namespace raftarium::rpc {
@@ -22,7 +24,7 @@ base::Result<StoreHash> storeHashOf(const base::Result<HttpAnswer>& answer) {
     if (!answer) return answer.error();
     if (answer->head.status != 200)
         return base::Error{base::Errc::unavailable, answer->body.substr(0, answer->body.find('\n'))};
-    const nlohmann::json json = nlohmann::json::parse(answer->body, nullptr, false);
+    const nlohmann::json json = base::parseLimitedJson<nlohmann::json>(answer->body);
     if (!json.is_object()) return base::Error{base::Errc::unavailable, "the answer is no JSON"};
     return StoreHash{static_cast<std::uint32_t>(numberIn(json, "hash")),
                      numberIn(json.value("header", nlohmann::json::object()), "revision"),

@@ -4,6 +4,7 @@
 #include "gui/panels/keys/text_lines.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/base/json_limits.h"
 
 #include <nlohmann/json.hpp>
 
@@ -13,8 +14,6 @@
 namespace raftarium::gui {
 
 namespace {
-
-constexpr int kJsonDepthMax = 200;
 
 // The deepest nesting, strings left out.
 int jsonDepth(std::string_view json) {
@@ -136,7 +135,7 @@ bool isPlainText(std::string_view bytes) {
 bool isJson(std::string_view bytes) {
     const std::size_t first = bytes.find_first_not_of(" \t\r\n");
     if (first == std::string_view::npos || (bytes[first] != '{' && bytes[first] != '[')) return false;
-    return jsonDepth(bytes) <= kJsonDepthMax && nlohmann::json::accept(bytes);
+    return jsonDepth(bytes) <= base::kJsonDepthMax && nlohmann::json::accept(bytes);
 }
 
 std::vector<std::string> valueLines(std::string_view bytes, ValueForm form, std::size_t perLine) {
