@@ -319,8 +319,8 @@ private slots:
         row("--proxy on", "--proxy=on: this program is a member, and no proxy");
         row("grpc-proxy start", "this program is a member, and no proxy");
         row("--auth-token signed", "give simple, or jwt and its options");
-        row("--enable-log-rotation", "--log-outputs must be one file");
-        row("--log-rotation-config-json x", "must be JSON such as");
+        row("--enable-log-rotation", "--log-outputs must include exactly one file");
+        row("--enable-log-rotation --log-rotation-config-json x", "must be JSON such as");
         row("--wal-segment-bytes 1", "--wal-segment-bytes=1");
         row("--experimental-compact-hash-check-time soon", "must be a duration");
         row("--experimental-enable-lease-checkpoint=false --experimental-enable-lease-checkpoint-persist",

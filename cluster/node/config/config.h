@@ -108,8 +108,9 @@ struct Config {
     int logFilesKept = 1000;
     int logDaysKept = 0;  // 0: files go by their number alone
     bool logCompressionAsked = false;
-    bool exitWithParent = false;  // PR_SET_PDEATHSIG re-check, set by the controller
-    bool takesMembers = true;     // false: of a program that others must not join (tools/node_program.h); no flag
+    bool logRotationInvalid = false;  // --log-rotation-config-json is malformed, which matters only with rotation
+    bool exitWithParent = false;      // PR_SET_PDEATHSIG re-check, set by the controller
+    bool takesMembers = true;         // false: of a program that others must not join (tools/node_program.h); no flag
 
     friend bool operator==(const Config&, const Config&) = default;
 };

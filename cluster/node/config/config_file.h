@@ -10,6 +10,7 @@
 #include "cluster/node/config/flag.h"
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace raftarium::node {
@@ -22,5 +23,7 @@ struct FileSetting {
 
 // In the order of the file, without settings that have no value. Errors name the file and, if it is no YAML, the line.
 base::Result<std::vector<FileSetting>> readConfigFile(const std::string& path);
+// The same for the content of a file. `path` is only used in errors.
+base::Result<std::vector<FileSetting>> parseConfigFile(std::string_view bytes, const std::string& path);
 
 }  // namespace raftarium::node

@@ -3,6 +3,8 @@
 
 #include "cluster/node/config/log_flags.h"
 
+#include "cluster/base/json_limits.h"
+
 #include <absl/strings/ascii.h>
 #include <nlohmann/json.hpp>
 
@@ -14,10 +16,16 @@ namespace {
 
 constexpr std::int64_t kMegabyte = 1 << 20;
 constexpr int kFilesMax = 1000;
+constexpr std::int64_t kLogDaysMax = 36500;  // much longer ages overflow the file clock
 
 base::Status setOutputs(Config& config, const std::string& value) {
     std::vector<std::string> outputs = splitList(value);
     if (outputs.empty()) return wants("must be default, stderr, stdout or file names, separated by commas");
+    // systemd forwards a service's standard error to the journal.
+    if (std::erase(outputs, "systemd/journal") > 0 &&
+        std::none_of(outputs.begin(), outputs.end(),
+                     [](const std::string& one) { return one == "stderr" || one == "default"; }))
+        outputs.emplace_back("stderr");
     config.logOutputs = std::move(outputs);
     return {};
 }
@@ -42,22 +50,24 @@ base::Status setFormat(Config& config, const std::string& value) {
 }
 
 // {"maxsize": 100, "maxbackups": 0, "maxage": 0, …}: megabytes, files and days, of which 0 means all.
+// As in etcd, the names are case-insensitive, and a malformed value is an error only if rotation is enabled.
 base::Status setRotation(Config& config, const std::string& value) {
-    const auto json = nlohmann::json::parse(value, nullptr, false);
+    const auto json = base::parseLimitedJson<nlohmann::json>(absl::AsciiStrToLower(value));
     const auto numberOf = [&json](const char* key) {
         const auto found = json.find(key);
-        return found == json.end() ? 0 : found->is_number_integer() ? found->get<std::int64_t>() : -1;
+        return found == json.end() || found->is_null() ? 0
+               : found->is_number_integer()            ? found->get<std::int64_t>()
+                                                       : -1;
     };
     const std::int64_t megabytes = json.is_object() ? numberOf("maxsize") : -1;
     const std::int64_t files = json.is_object() ? numberOf("maxbackups") : -1;
     const std::int64_t days = json.is_object() ? numberOf("maxage") : -1;
     constexpr std::int64_t kMost = std::numeric_limits<std::int32_t>::max();
-    if (megabytes < 0 || files < 0 || days < 0 || megabytes > kMost || days > kMost)
-        return wants(
-            R"(must be JSON such as {"maxsize": 100, "maxbackups": 5, "maxage": 30}: megabytes, files and days)");
+    config.logRotationInvalid = megabytes < 0 || files < 0 || days < 0 || megabytes > kMost || days > kMost;
+    if (config.logRotationInvalid) return {};
     config.logFileBytesMax = (megabytes == 0 ? 100 : megabytes) * kMegabyte;
     config.logFilesKept = files == 0 ? kFilesMax : static_cast<int>(std::min<std::int64_t>(files, kFilesMax));
-    config.logDaysKept = static_cast<int>(days);
+    config.logDaysKept = static_cast<int>(std::min(days, kLogDaysMax));
     config.logCompressionAsked = json.value("compress", nlohmann::json(false)) == true;
     return {};
 }
@@ -85,8 +95,13 @@ std::vector<Flag> logFlags() {
 base::Status checkLog(const Config& config, std::vector<std::string>& warnings) {
     if (config.logRotates && config.logCompressionAsked)
         warnings.push_back("--log-rotation-config-json: \"compress\" has no effect: older files stay as they are");
-    if (!config.logRotates || (config.logOutputs.size() == 1 && isFile(config.logOutputs.front()))) return {};
-    return wants("--enable-log-rotation: --log-outputs must be one file");
+    if (!config.logRotates) return {};
+    if (config.logRotationInvalid)
+        return wants(
+            R"(--log-rotation-config-json: must be JSON such as {"maxsize": 100, "maxbackups": 5, "maxage": 30}: )"
+            "megabytes, files and days");
+    if (std::count_if(config.logOutputs.begin(), config.logOutputs.end(), isFile) == 1) return {};
+    return wants("--enable-log-rotation: --log-outputs must include exactly one file");
 }
 
 }  // namespace raftarium::node
