@@ -49,6 +49,18 @@ double TraceRecords::share() const {
     return m_size == 0 ? 1 : static_cast<double>(m_offset) / static_cast<double>(m_size);
 }
 
+// After a power failure, a file can have its full length but zeros in place of the last data.
+base::Result<bool> TraceRecords::onlyZerosFollow(std::uint64_t remaining) {
+    std::string block;
+    while (remaining > 0) {
+        block.resize(static_cast<std::size_t>(std::min<std::uint64_t>(remaining, 1 << 16)));
+        if (!m_in->read(block.data(), block.size())) return cannotRead(m_path);
+        if (block.find_first_not_of('\0') != std::string::npos) return false;
+        remaining -= block.size();
+    }
+    return true;
+}
+
 // At a damaged frame: is it the torn end of an interrupted writer, or damage?
 base::Result<bool> TraceRecords::nextFrame() {
     if (m_offset == m_size || m_cut) return false;
@@ -64,6 +76,14 @@ base::Result<bool> TraceRecords::nextFrame() {
     m_frame.resize(length);
     if (!m_in->read(m_frame.data(), length)) return cannotRead(m_path);
     const std::uint32_t found = base::crc32c(0, m_frame);
+    // A frame of zeros has a valid checksum, but the writer never produces an empty record.
+    if (length == 0 || (found != crc && m_frame.back() == '\0')) {
+        const auto zeros = onlyZerosFollow(m_size - m_offset - kTraceFrameHeader - length);
+        if (!zeros) return zeros;
+        m_cut = *zeros;
+        if (m_cut) return false;
+        if (found == crc) return damaged({RAFTARIUM_TEXT("Recording", "a record of {0} bytes"), {length}});
+    }
     if (found != crc)
         return damaged({RAFTARIUM_TEXT("Recording", "checksum {0} where the file says {1}"),
                         {base::hexId(found), base::hexId(crc)}});

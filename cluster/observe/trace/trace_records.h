@@ -40,6 +40,7 @@ public:
 private:
     TraceRecords(std::unique_ptr<TraceBytes> in, std::string path, std::uint64_t size);
     base::Result<bool> nextFrame();  // into m_frame
+    base::Result<bool> onlyZerosFollow(std::uint64_t remaining);
 
     const std::unique_ptr<TraceBytes> m_in;
     const std::string m_path;
