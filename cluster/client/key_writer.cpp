@@ -13,9 +13,6 @@ namespace raftarium::client {
 
 namespace {
 
-constexpr std::size_t kWritesMax = 100;
-constexpr std::size_t kWriteBytesMax = 1 << 20;
-
 void addWrite(etcdserverpb::TxnRequest& txn, const KeyWrite& write) {
     if (write.modRevision) {
         etcdserverpb::Compare& compare = *txn.add_compare();

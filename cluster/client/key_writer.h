@@ -28,6 +28,10 @@ struct KeyWrite {
 
 class KeyWriter {
 public:
+    // The limits of one transaction. Keys count twice, because a comparison may repeat them.
+    static constexpr std::size_t kWritesMax = 100;
+    static constexpr std::size_t kWriteBytesMax = 1 << 20;
+
     explicit KeyWriter(const ClientOptions& options);
     ~KeyWriter();
 

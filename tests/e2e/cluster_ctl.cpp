@@ -215,6 +215,29 @@ private slots:
         QVERIFY(ctl({"cluster", "list"}).out.startsWith("no clusters yet"));
     }
 
+    void anOversizedKeyStopsAnImportBeforeAnyWrite() {
+        const std::string problem = m_fixture->start(1);
+        QVERIFY2(problem.empty(), problem.c_str());
+        const QTemporaryDir folder;
+        const auto import = [&folder](std::size_t lastValueBytes) {
+            std::ofstream file(folder.filePath("k.json").toStdString());
+            for (int i = 0; i < 250; ++i) file << "{\"in/" << i << "\":\"v\"}\n";
+            file << "{\"in/z\":\"" << std::string(lastValueBytes, 'x') << "\"}" << std::endl;
+            return ctl({"cluster", "import-keys", "k.json"}, folder.path());
+        };
+        const auto keys = [] { return ctl({"get", "in/", "--prefix", "--keys-only"}).out.count("in/"); };
+        QVERIFY(e2e::eventually([] { return ctl({"put", "ready", "yes"}).code == 0; }));
+        for (const std::size_t bytes : {1'700'000, 5'000'000}) {  // above etcd's limit, and above gRPC's
+            const Outcome rejected = import(bytes);
+            QVERIFY2(rejected.error.contains("nothing was imported") && rejected.error.contains("in/z"),
+                     qPrintable(rejected.error));
+            QCOMPARE(keys(), 0);
+        }
+        const Outcome accepted = import(1'400'000);
+        VERIFY_DONE(accepted);
+        QCOMPARE(keys(), 251);
+    }
+
     // Commands as one types them after each other, from other folders and after a logout.
     void whatPeopleTypeNext() {
         auto runtime = std::make_unique<QTemporaryDir>();

@@ -3,11 +3,13 @@
 
 #include "cluster/control/store/import_keys.h"
 
+#include "cluster/base/byte_text.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/store/key_file.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace raftarium::control {
@@ -19,6 +21,59 @@ void keepLast(std::vector<StoredKey>& keys) {
     const auto kept =
         std::unique(keys.rbegin(), keys.rend(), [](const StoredKey& a, const StoredKey& b) { return a.key == b.key; });
     keys.erase(keys.begin(), kept.base());
+}
+
+struct ImportBatch {
+    std::span<StoredKey> keys;
+    std::size_t bytes = 0;  // approximate size of its request
+};
+
+// Splits the keys into transactions. A client cannot read the cluster's --max-request-bytes, so the largest transaction
+// goes first: if the cluster rejects its size, nothing has been written yet.
+std::vector<ImportBatch> planImport(std::span<StoredKey> keys) {
+    constexpr std::size_t kPutOverheadBytes = 10;
+    constexpr std::size_t kSmallRequestBytes = 8 << 10;  // imports of such requests stay in key order
+    std::vector<ImportBatch> batches;
+    std::size_t counted = 0;  // as KeyWriter counts
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        const std::size_t bytes = keys[i].key.size() + keys[i].value.size();
+        counted += keys[i].key.size() + bytes;
+        if (batches.empty() || batches.back().keys.size() == client::KeyWriter::kWritesMax ||
+            counted > client::KeyWriter::kWriteBytesMax) {
+            batches.push_back({keys.subspan(i, 0)});
+            counted = keys[i].key.size() + bytes;
+        }
+        ImportBatch& batch = batches.back();
+        batch = {{batch.keys.data(), batch.keys.size() + 1}, batch.bytes + bytes + kPutOverheadBytes};
+    }
+    const auto largest = std::max_element(batches.begin(), batches.end(),
+                                          [](const auto& a, const auto& b) { return a.bytes < b.bytes; });
+    if (largest != batches.end() && largest->bytes > kSmallRequestBytes)
+        std::rotate(batches.begin(), largest, largest + 1);
+    return batches;
+}
+
+base::Status writeBatch(client::KeyWriter& writer, const ImportBatch& batch) {
+    for (const StoredKey& one : batch.keys)
+        if (auto added = writer.add({one.key, one.value, std::nullopt, false}); !added) return added;
+    return writer.finish();
+}
+
+// Names the largest key if the cluster or gRPC rejected the size of the first transaction.
+base::Error explainFirstFailure(const ImportBatch& batch, const base::Error& error) {
+    if (error.text.find("request is too large") == std::string::npos &&
+        error.text.find("larger than max") == std::string::npos)
+        return error;
+    const auto size = [](const StoredKey& one) { return one.key.size() + one.value.size(); };
+    const StoredKey& largest =
+        *std::max_element(batch.keys.begin(), batch.keys.end(),
+                          [&](const StoredKey& a, const StoredKey& b) { return size(a) < size(b); });
+    return base::sayError(
+        error.code,
+        {RAFTARIUM_TEXT("Control",
+                        "nothing was imported, because the request with the key \"{0}\" ({1} bytes with its value) is "
+                        "too large. Remove the key, or raise --max-request-bytes. The cluster reported: {2}"),
+         {base::byteTextBegin(largest.key, 60), size(largest), textOf(error)}});
 }
 
 }  // namespace
@@ -49,14 +104,14 @@ base::Result<ActionOutcome> importKeys(const std::string& file, const client::Cl
     keepLast(*keys);
     client::KeyWriter writer(servers);
     ActionOutcome outcome;
-    for (StoredKey& one : *keys) {
+    outcome.leasesLost = std::count_if(keys->begin(), keys->end(), [](const StoredKey& one) { return one.hadLease; });
+    for (const ImportBatch& batch : planImport(*keys)) {
         if (!tellProgress(static_cast<std::int64_t>(writer.written()), static_cast<std::int64_t>(keys->size())))
             return stoppedByHand(writer, keys->size());
-        outcome.leasesLost += one.hadLease ? 1 : 0;
-        if (const auto added = writer.add({std::move(one.key), std::move(one.value), std::nullopt, false}); !added)
-            return stoppedAt(writer, keys->size(), added.error());
+        if (const auto written = writeBatch(writer, batch); !written)
+            return writer.written() == 0 ? explainFirstFailure(batch, written.error())
+                                         : stoppedAt(writer, keys->size(), written.error());
     }
-    if (const auto finished = writer.finish(); !finished) return stoppedAt(writer, keys->size(), finished.error());
     outcome.revision = writer.revision();
     outcome.keys = static_cast<std::int64_t>(writer.written());
     return outcome;
