@@ -6,6 +6,7 @@
 #include "cluster/client/channels_internal.h"
 #include "cluster/client/keep_alive.h"
 #include "cluster/client/pem_files_internal.h"
+#include "cluster/client/read_only_internal.h"
 #include "cluster/client/tls_probe_internal.h"
 #include "cluster/tls/system_authorities.h"
 #include "proto/etcd/rpc.grpc.pb.h"
@@ -77,7 +78,7 @@ bool isOnThisMachine(const std::string& target) {
 
 std::shared_ptr<grpc::Channel> openChannel(const std::string& target,
                                            const std::shared_ptr<grpc::ChannelCredentials>& credentials, Probe probe,
-                                           std::int64_t dialTimeoutMs) {
+                                           std::int64_t dialTimeoutMs, bool readOnly) {
     grpc::ChannelArguments arguments;
     arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, 100);
     // Whatever its name says, this is how long an attempt to connect may take at least. A name may have a second
@@ -100,6 +101,7 @@ std::shared_ptr<grpc::Channel> openChannel(const std::string& target,
         arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, probeAnswerMs);
         arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // a watch sends no data while it waits
     }
+    if (readOnly) return openReadOnlyChannel(target, credentials, arguments);
     return grpc::CreateCustomChannel(target, credentials, arguments);
 }
 
@@ -192,6 +194,12 @@ std::string whyUnreachable(const Endpoint& endpoint) {
 }
 
 base::Error errorOf(const grpc::Status& status, const std::string& where) {
+    if (status.error_message() == kReadOnlyMessage)
+        return base::sayError(base::Errc::unimplemented,
+                              {RAFTARIUM_TEXT("Client",
+                                              "the connection to {0} is read-only, so the request was not sent: allow "
+                                              "writes in the app's menu first"),
+                               {where}});
     base::Error error{codeOf(status.error_code()), status.error_message()};
     if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED) error.text = "no answer in time";
     if (status.error_code() == grpc::StatusCode::UNAVAILABLE && saysClosed(error.text))
@@ -222,7 +230,8 @@ base::Result<Endpoint> Dialer::dial(const std::string& address, Probe probe, std
     if (tls) quietHandshakes();
     const std::string target = url->address();
     return Endpoint{target, tls ? m_credentials : nullptr,
-                    openChannel(target, tls ? m_secure : grpc::InsecureChannelCredentials(), probe, dialTimeoutMs)};
+                    openChannel(target, tls ? m_secure : grpc::InsecureChannelCredentials(), probe, dialTimeoutMs,
+                                m_credentials->readOnly)};
 }
 
 Endpoints::Endpoints(const Servers& servers, Probe probe, std::int64_t dialTimeoutMs)

@@ -20,10 +20,15 @@ struct Credentials {
     bool skipVerify = false;
     // TLS also where no file is given (etcdctl's --insecure-transport=false).
     bool tls = false;
+    // Connections send only the RPCs that change nothing, and reject all others (read_only_internal.h).
+    bool readOnly = false;
     // Endpoints without a scheme are reached by TLS then. "http://" never is, "https://" always.
     bool given() const { return tls || !caFile.empty() || !certFile.empty() || !keyFile.empty(); }
     friend bool operator==(const Credentials&, const Credentials&) = default;
 };
+
+// If this environment variable is not empty, raftariumctl makes its connections read-only.
+inline constexpr const char* kReadOnlyVariable = "RAFTARIUM_READ_ONLY";
 
 // Whom a client asks, and with what.
 struct Servers {

@@ -10,6 +10,7 @@
 #include "cluster/control/cluster_status.h"
 #include "cluster/observe/event.h"
 
+#include <atomic>
 #include <cstddef>
 #include <functional>
 #include <memory>
@@ -42,6 +43,14 @@ public:
     virtual void onEnded(std::function<void()> callback) = 0;
     // The end of a node's own output; empty if there is no such node.
     virtual std::string logTail(const std::string& node, std::size_t bytes) = 0;
+
+    // A handle on a remote cluster that was joined is read-only until the user allows writes. This setting belongs to
+    // the handle and ends with it. It has no effect on local clusters.
+    void allowWrites(bool allowed) { m_writesAllowed = allowed; }
+    bool writesAllowed() const { return m_writesAllowed; }
+
+private:
+    std::atomic<bool> m_writesAllowed = false;
 };
 
 struct CreateOptions {

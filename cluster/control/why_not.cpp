@@ -5,7 +5,6 @@
 
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/engine.h"
-#include "cluster/control/spec/guest_writes.h"
 
 #include <absl/strings/str_join.h>
 
@@ -120,7 +119,7 @@ bool writesToStore(const Action& action) {
         action);
 }
 
-std::optional<base::Error> whyNotInJoined(const Action& action, const NodeStatus* node, const std::string& cluster) {
+std::optional<base::Error> whyNotInJoined(const Action& action, const NodeStatus* node, bool writesAllowed) {
     if (node != nullptr && node->spec.isForeign())
         return base::sayError(
             Errc::unimplemented,
@@ -132,7 +131,7 @@ std::optional<base::Error> whyNotInJoined(const Action& action, const NodeStatus
             {RAFTARIUM_TEXT("Control",
                             "this cluster belongs to others, and is only looked at from here: change it with etcdctl"),
              {}});
-    if (GuestWrites::allowed(cluster)) return {};
+    if (writesAllowed) return {};
     return base::sayError(
         Errc::unimplemented,
         {RAFTARIUM_TEXT("Control",
@@ -252,7 +251,7 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
     const bool joined = std::any_of(status.nodes.begin(), status.nodes.end(),
                                     [](const NodeStatus& one) { return one.spec.isForeign(); });
     if (joined)
-        if (auto reason = whyNotInJoined(action, node, status.spec.name)) return reason;
+        if (auto reason = whyNotInJoined(action, node, status.spec.writesAllowed)) return reason;
     if (auto reason = std::visit(LinkJudge{status}, action)) return reason;
     if (needsControl(action)) {
         for (const NodeStatus& one : status.nodes) {

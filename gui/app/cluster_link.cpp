@@ -6,7 +6,6 @@
 #include "cluster/base/clock.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/join/join.h"
-#include "cluster/control/spec/guest_writes.h"
 #include "cluster/observe/trace/without_values.h"
 #include "gui/app/opening/restored_cluster.h"
 #include "gui/models/text/say.h"
@@ -99,7 +98,6 @@ void ClusterLink::close() {
     if (visiting && m_cluster) (void)m_cluster->apply(control::StopAll{});
     m_cluster.reset();
     if (!visiting) return;
-    control::GuestWrites::allow(m_request.name, false);
     if (const base::Status left = control::leave(m_request.name); !left)
         std::fprintf(stderr, "raftarium: %s\n", qPrintable(gui::say(left.error())));
 }

@@ -24,6 +24,8 @@ class ClusterApi : public QObject {
     QML_ELEMENT
     QML_UNCREATABLE("belongs to the session")
     Q_PROPERTY(bool reachable READ reachable NOTIFY endpointsChanged)
+    Q_PROPERTY(bool readOnly READ readOnly NOTIFY endpointsChanged)
+    Q_PROPERTY(bool writable READ writable NOTIFY endpointsChanged)
 
 public:
     using QObject::QObject;
@@ -34,6 +36,8 @@ public:
     const QStringList& endpoints() const { return m_endpoints; }
     const client::Credentials& credentials() const { return m_credentials; }
     bool reachable() const { return m_shared != nullptr; }
+    bool readOnly() const { return m_credentials.readOnly; }  // the connection rejects every write
+    bool writable() const { return reachable() && !readOnly(); }
 
     // GUI thread. Runs `work` on a pool thread and then `done` on the GUI thread, unless `receiver` is gone by then.
     // Neither is called if no member is reachable.

@@ -136,6 +136,11 @@ void Session::release(const QObject* follower) {
 
 void Session::setEndpoints(std::vector<Roster::Endpoint> endpoints) {
     if (m_phase != Live) return;
+    // The list may have been made before the user allowed or disallowed writes.
+    const bool remote =
+        std::ranges::any_of(endpoints, [](const auto& one) { return one.engine == control::EngineKind::foreign; });
+    const bool readOnly = remote && !(m_cluster && m_cluster->writesAllowed());
+    for (Roster::Endpoint& endpoint : endpoints) endpoint.credentials.readOnly = readOnly;
     m_roster.setEndpoints(std::move(endpoints));
     ++m_viewCount;
     m_roster.refresh(m_history->live(), *m_view);
@@ -288,6 +293,7 @@ void Session::refreshEndpoints() {
     const auto isForeign = [](const Roster::Endpoint& one) { return one.engine == control::EngineKind::foreign; };
     const bool visiting = std::any_of(m_roster.endpoints().begin(), m_roster.endpoints().end(), isForeign);
     for (const Roster::Endpoint& member : m_roster.endpoints()) {
+        credentials.readOnly = member.credentials.readOnly;  // also while no node is up
         if (visiting && (!isForeign(member) || member.address.isEmpty()))
             continue;  // ours is a learner: it answers little
         const observe::NodeState* node = now.node(member.id);

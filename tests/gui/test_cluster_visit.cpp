@@ -6,6 +6,8 @@
 #include "cluster/control/controller.h"
 #include "gui/app/cluster_link.h"
 #include "gui/app/cluster_visit.h"
+#include "gui/app/opening/guest_rights.h"
+#include "gui/panels/console/console_model.h"
 #include "gui/panels/storage/store_poll.h"
 #include "tests/gui/scene.h"
 #include "tests/runner/test_class.h"
@@ -77,6 +79,8 @@ private slots:
         QVERIFY(!session.actions()->whyNot(Actions::Kill, QStringLiteral("n1"), {}).isEmpty());
         session.load()->start();
         QVERIFY(!session.load()->running());
+        checkReadOnly(session);
+        if (QTest::currentTestFailed()) return;
 
         link.close();
         QCOMPARE(members(), std::size_t{1});
@@ -147,6 +151,40 @@ private slots:
     }
 
 private:
+    std::int64_t revision() const {
+        client::ClientOptions options;
+        options.endpoints = {m_request.url};
+        const auto found = client::EtcdClient::create(options)->range("k");
+        return found ? found->header.revision : -1;
+    }
+    void checkReadOnly(Session& session) {
+        QVERIFY(session.api()->readOnly());
+        gui::ConsoleModel console;
+        console.setSession(&session);
+        const auto succeeds = [&console](const char* line) {
+            console.clear();
+            console.enter(QString::fromLatin1(line));
+            return QTest::qWaitFor([&console] { return !console.running(); }, gui::kWithinMs) &&
+                   !console.data(console.index(0), gui::ConsoleModel::FailedRole).toBool();
+        };
+        const std::int64_t before = revision();
+        for (const char* line : {"put k x", "compaction 2", "etcdctl lock l true", "lease grant 60", "role add r"})
+            QVERIFY2(!succeeds(line), line);
+        QVERIFY(succeeds("get k"));
+        QVERIFY(!session.actions()->cluster()->apply(control::Put{"k", "x"}).ok());
+        QCOMPARE(revision(), before);
+
+        gui::GuestRights rights;
+        rights.setSession(&session);
+        rights.setWrites(true);
+        QVERIFY(session.api()->writable());
+        QVERIFY(succeeds("put k x"));
+        QVERIFY(session.actions()->cluster()->apply(control::Put{"k", "y"}).ok());
+        rights.setWrites(false);
+        QVERIFY(!succeeds("put k z"));
+        QCOMPARE(revision(), before + 2);
+    }
+
     std::size_t members() const {
         client::ClientOptions options;
         options.endpoints = {m_request.url};

@@ -42,6 +42,7 @@ std::unique_ptr<client::EtcdClient> clientOf(const ClusterSpec& spec, std::vecto
     client::ClientOptions options;
     options.endpoints = std::move(urls);
     options.credentials = spec.credentials();
+    options.credentials.readOnly = false;  // the user agreed to adding and removing our learner
     if (Login joined = Logins::of(joinedAs(spec.name)); !joined.user.empty()) {
         options.credentials.user = std::move(joined.user);
         options.credentials.password = std::move(joined.password);

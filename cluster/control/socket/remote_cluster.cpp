@@ -9,9 +9,8 @@
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
-#include "cluster/control/store/import_keys.h"
 #include "cluster/control/store/node_access.h"
-#include "cluster/control/store/servers.h"
+#include "cluster/control/store/store_actions.h"
 #include "cluster/control/supervisor/node_command.h"
 #include "cluster/control/why_not.h"
 
@@ -119,7 +118,10 @@ base::Result<ClusterStatus> RemoteCluster::askStatus() {
 
 ClusterStatus RemoteCluster::status() {
     auto status = askStatus();
-    if (status) return std::move(*status);
+    if (status) {
+        status->spec.writesAllowed = writesAllowed();
+        return std::move(*status);
+    }
     ClusterStatus out;
     out.spec = m_spec;
     for (const NodeSpec& node : m_spec.nodes) {
@@ -132,15 +134,24 @@ ClusterStatus RemoteCluster::status() {
 
 // The supervisor hears of it afterwards, so that it stands among the actions taken. An older one does not know how to
 // listen to that; the keys are written all the same.
-base::Result<ActionOutcome> RemoteCluster::importHere(const ImportKeys& action) {
-    const auto now = askStatus();
+base::Result<ActionOutcome> RemoteCluster::performHere(const Action& action) {
+    auto now = askStatus();
     if (!now) return now.error();
-    const auto import = [&]() -> base::Result<ActionOutcome> {
+    now->spec.writesAllowed = writesAllowed();
+    const auto perform = [&]() -> base::Result<ActionOutcome> {
         if (const auto refused = whyNot(action, *now)) return *refused;
-        const auto servers = storeServers(*now, realNodeAccess());
-        return servers ? importKeys(action.file, *servers) : base::Result<ActionOutcome>(servers.error());
+        const NodeAccess access = realNodeAccess();
+        const StoreActions store(*now, access);
+        return std::visit(
+            [&]<typename T>(const T& one) -> base::Result<ActionOutcome> {
+                if constexpr (StoreAction<T>)
+                    return store.perform(one);
+                else
+                    return base::Error{base::Errc::internal, "only the supervisor can perform this action"};
+            },
+            action);
     };
-    auto outcome = import();
+    auto outcome = perform();
     json done{{"op", "done"}, {"by", program_invocation_short_name}, {"action", actionToJson(action)}};
     if (!outcome) done["error"] = outcome.error().text;
     (void)call(done);
@@ -148,7 +159,9 @@ base::Result<ActionOutcome> RemoteCluster::importHere(const ImportKeys& action) 
 }
 
 base::Result<ActionOutcome> RemoteCluster::apply(const Action& action) {
-    if (const auto* import = std::get_if<ImportKeys>(&action)) return importHere(*import);
+    // The supervisor's own handle on a joined cluster stays read-only when this one is allowed to write.
+    const bool onStore = std::visit([]<typename T>(const T&) { return StoreAction<T>; }, action);
+    if (std::holds_alternative<ImportKeys>(action) || (onStore && writesAllowed())) return performHere(action);
     json request{{"op", "apply"}, {"by", program_invocation_short_name}, {"action", actionToJson(action)}};
     if (isProgressAsked()) request["progress"] = true;
     if (const Login login = Logins::of(m_spec.name); !login.user.empty()) {

@@ -34,7 +34,7 @@ private:
     RemoteCluster(ClusterSpec spec, std::string socket);
     base::Status subscribe();
     base::Result<ClusterStatus> askStatus();
-    base::Result<ActionOutcome> importHere(const ImportKeys& action);
+    base::Result<ActionOutcome> performHere(const Action& action);
     base::Result<nlohmann::json> call(const nlohmann::json& request);
     base::Result<nlohmann::json> call(const nlohmann::json& request, std::chrono::seconds within);
 

@@ -72,6 +72,9 @@ struct ClusterSpec {
     ClientTls tls = ClientTls::off;
     bool peerTls = false;  // the members reach each other by TLS, each with a certificate of its own
     std::optional<JoinedCluster> joined;
+    // Clients of a joined cluster are read-only unless this is set. It comes from Cluster::allowWrites() and is not
+    // saved.
+    bool writesAllowed = false;
     // What a member's store may hold before it refuses writes (--quota-backend-bytes). 0: etcd's default, 2 GiB.
     std::int64_t quotaBytes = 0;
     // After how many applied entries a member saves a snapshot and forgets what is older (--snapshot-count); our own

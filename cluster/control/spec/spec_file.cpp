@@ -220,6 +220,7 @@ client::Credentials ClusterSpec::credentials() const {
     Login login = Logins::of(name);
     out.user = std::move(login.user);
     out.password = std::move(login.password);
+    out.readOnly = joined && !writesAllowed;
     if (joined) return out;
     if (tls == ClientTls::off) return out;
     out.caFile = caFiles(directory).certFile;

@@ -50,6 +50,12 @@ private:
     const NodeAccess& m_access;
 };
 
+// The actions that StoreActions performs.
+template <typename T>
+concept StoreAction = requires(const StoreActions& store, const T& action) {
+    store.perform(action);
+};
+
 // A lease as people write it: its id in hex.
 base::Result<std::int64_t> leaseOf(const std::string& text);
 base::Result<ActionOutcome> outcomeAt(const base::Result<client::Header>& header);

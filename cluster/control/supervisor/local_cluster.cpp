@@ -106,6 +106,7 @@ ClusterStatus LocalCluster::status() {
 
 ClusterStatus LocalCluster::statusWithoutDisk() {
     ClusterStatus out = m_table.status();
+    out.spec.writesAllowed = writesAllowed();
     out.faults = m_settings.faults();
     for (NodeStatus& node : out.nodes) node.disk = m_settings.diskOf(node.spec.name);
     const MutexLock guard(m_mutex);

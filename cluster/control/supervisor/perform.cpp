@@ -114,7 +114,7 @@ struct LocalCluster::Performer {
     // --- keys and the store
     template <typename T>
     Outcome operator()(const T& action) {
-        return StoreActions(on.m_table.status(), on.m_access).perform(action);
+        return StoreActions(on.statusWithoutDisk(), on.m_access).perform(action);
     }
 
 private:

@@ -90,6 +90,11 @@ base::Result<std::unique_ptr<control::Cluster>> Commands::joined() const {
     return control::joinCluster(*name);
 }
 
+bool Commands::readOnlyRequested() {
+    const char* value = std::getenv(client::kReadOnlyVariable);
+    return value != nullptr && *value != '\0';
+}
+
 base::Result<client::Servers> Commands::servers() const {
     if (!m_servers) {
         if (m_program == Program::etcdctl)
@@ -97,6 +102,7 @@ base::Result<client::Servers> Commands::servers() const {
         auto chosen = chooseServers();
         if (!chosen) return chosen.error();
         if (auto known = identify(chosen->credentials); !known) return known.error();
+        chosen->credentials.readOnly = readOnlyRequested();
         m_servers = std::move(*chosen);
     }
     return *m_servers;
@@ -241,6 +247,7 @@ base::Result<client::ClientOptions> Commands::connection(client::Servers servers
     if (!options) return options;
     options->endpoints = std::move(servers.endpoints);
     options->credentials = std::move(servers.credentials);
+    options->credentials.readOnly = readOnlyRequested();
     return options;
 }
 

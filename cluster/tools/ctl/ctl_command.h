@@ -74,6 +74,7 @@ public:
     base::Result<std::unique_ptr<client::UsersClient>> users() const;
     // Sets name and password as --user and --password say. What is missing is asked for, once.
     base::Status identify(client::Credentials& credentials) const;
+    static bool readOnlyRequested();  // see client::kReadOnlyVariable
     // What is done to this cluster from now on is done as that user.
     base::Status actIn(const std::string& cluster) const;
     // --cluster, else the only one that runs.

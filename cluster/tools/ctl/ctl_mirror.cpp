@@ -165,6 +165,7 @@ base::Status mirror(const Commands& commands, MirrorArguments& arguments) {
     if (!options) return options.error();
     options->endpoints = {arguments.destination};
     options->credentials = arguments.credentials;
+    options->credentials.readOnly = Commands::readOnlyRequested();
     const auto to = client::TxnClient::create(*options);
     const auto from = commands.client();
     if (!from) return from.error();

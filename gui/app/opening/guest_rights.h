@@ -4,7 +4,6 @@
 // What may be done in a cluster of others that is looked at: nothing is written there until a person allows it.
 #pragma once
 
-#include "cluster/control/spec/guest_writes.h"
 #include "gui/models/followed_session.h"
 
 #include <QObject>
@@ -29,6 +28,7 @@ public:
         if (!m_session.follow(session, this)) return;
         if (session) {
             connect(session, &Session::phaseChanged, this, &GuestRights::changed);
+            connect(session->api(), &ClusterApi::endpointsChanged, this, &GuestRights::changed);
             connect(session->roster(), &Roster::changed, this, &GuestRights::changed);
         }
         emit changed();
@@ -39,10 +39,11 @@ public:
         return std::any_of(members.begin(), members.end(),
                            [](const auto& member) { return member.engine == control::EngineKind::foreign; });
     }
-    bool writes() const { return guest() && control::GuestWrites::allowed(m_session->clusterName().toStdString()); }
+    bool writes() const { return guest() && !m_session->api()->readOnly(); }
     void setWrites(bool writes) {
-        if (!guest() || writes == this->writes()) return;
-        control::GuestWrites::allow(m_session->clusterName().toStdString(), writes);
+        if (!guest() || writes == this->writes() || !m_session->controllable()) return;
+        m_session->actions()->cluster()->allowWrites(writes);
+        m_session->setEndpoints(m_session->roster()->endpoints());  // reconnects in the new mode
         emit changed();
     }
 

@@ -222,6 +222,7 @@ QString Actions::whyNot(const control::Action& action, const QString& name, cons
     using observe::ProcessState;
     control::ClusterStatus status = m_roster.status(nullptr);
     status.spec.name = m_clusterName.toStdString();
+    status.spec.writesAllowed = m_cluster && m_cluster->writesAllowed();
     for (control::NodeStatus& node : status.nodes)
         for (const auto state : {ProcessState::stopped, ProcessState::starting, ProcessState::paused})
             if (node.spec.name == name.toStdString() && process == processWord(state)) node.process = state;

@@ -45,6 +45,7 @@ public:
     ~Actions() override;  // waits for what is under way
 
     void setCluster(const QString& name, std::shared_ptr<control::Cluster> cluster);  // null: there is none to act on
+    control::Cluster* cluster() const { return m_cluster.get(); }
     bool busy() const { return m_running > 0; }
     LongWork* work() { return &m_work; }
 

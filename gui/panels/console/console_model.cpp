@@ -42,6 +42,7 @@ QProcessEnvironment environmentFor(Session& session, bool isEtcdctl) {
     for (const QString& name : environment.keys())
         if (name.startsWith(QLatin1String("ETCDCTL_"))) environment.remove(name);
     environment.insert(QStringLiteral("RAFTARIUM_CLUSTER"), session.clusterName());
+    if (session.api()->readOnly()) environment.insert(QLatin1String(client::kReadOnlyVariable), QStringLiteral("1"));
     if (isEtcdctl) {
         const auto words = control::shellWords(control::etcdctlSetup(serversOf(session)));  // "export NAME=value ..."
         for (std::size_t i = 1; words && i < words->size(); ++i) {
@@ -173,7 +174,14 @@ void ConsoleModel::start(const QStringList& words) {
     m_cancelled = false;
     for (QStringDecoder& decoder : m_decoders) decoder.resetState();
     m_process = std::make_unique<QProcess>();
-    const QString etcdctl = etcdctlFor(words.value(0));
+    // The real etcdctl has no read-only mode, so raftariumctl runs every command on a read-only connection.
+    const bool readOnly = m_session->api()->readOnly();
+    const QString etcdctl = readOnly ? QString() : etcdctlFor(words.value(0));
+    if (!readOnly) {  // a command that may write must not outlive the permission
+        connect(m_session->api(), &ClusterApi::endpointsChanged, m_process.get(), [this] {
+            if (m_session && m_session->api()->readOnly()) cancel();
+        });
+    }
     m_process->setProcessEnvironment(environmentFor(*m_session, !etcdctl.isEmpty()));
     connect(m_process.get(), &QProcess::readyReadStandardOutput, this, [this] { read(false); });
     connect(m_process.get(), &QProcess::readyReadStandardError, this, [this] { read(true); });

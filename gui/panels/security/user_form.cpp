@@ -4,7 +4,6 @@
 #include "gui/panels/security/user_form.h"
 
 #include "cluster/client/etcd_client.h"
-#include "cluster/control/spec/guest_writes.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 
@@ -28,14 +27,6 @@ client::KeyPermission keysOf(int access, int reach, const std::string& key) {
     return keys;
 }
 
-// A cluster of others is only looked at until a person allows more.
-bool mayWrite(Session& session) {
-    const auto& members = session.roster()->endpoints();
-    return control::GuestWrites::allowed(session.clusterName().toStdString()) ||
-           std::none_of(members.begin(), members.end(),
-                        [](const auto& member) { return member.engine == control::EngineKind::foreign; });
-}
-
 }  // namespace
 
 UserAct UserForm::value() const {
@@ -53,7 +44,7 @@ UserAct UserForm::value() const {
 }
 
 QString UserForm::wrong() const {
-    if (m_session && !mayWrite(*m_session))
+    if (m_session && m_session->api()->readOnly())
         return tr("This cluster belongs to others: allow writing in the menu first.");
     const bool namesUser = m_act <= RevokeRole, namesRole = m_act >= GrantRole && m_act <= RevokeKeys;
     if (namesUser && m_user.trimmed().isEmpty()) return tr("Whose name is it?");
