@@ -33,6 +33,7 @@ Item {
     signal inspectorAsked()
     signal feedAsked()
     signal inspectAsked()
+    signal writesRequested()
     signal saveAsked()  // the recording of this session
 
     readonly property real room: width / Theme.u / (Theme.dark ? 1 : 1.12)  // Projector's texts are larger
@@ -65,11 +66,23 @@ Item {
             visible: root.room > 1220 && !root.guided && !root.empty
             // It gives way to the values, which may not lie under the lights.
             readonly property real free: buttons.x - values.width - 2 * Theme.gapLarge - x - (tls.visible ? tls.width + Theme.gap : 0)
+                - (access.visible ? access.width + Theme.gap : 0)
             width: Math.max(0, Math.min(implicitWidth, (root.room > 1500 ? 240 : 150) * Theme.u, free))
             text: root.session.readShare < 1 ? qsTr("%1 · recording, %2 % read").arg(root.session.clusterName).arg(Math.floor(100 * root.session.readShare))
                 : root.session.phase === Session.Replay ? qsTr("%1 · recording").arg(root.session.clusterName)
                 : qsTr("%1 · %n nodes", "", root.session.roster.names.length).arg(root.session.clusterName)
             quiet: true
+        }
+        PushButton {
+            id: access
+            objectName: "readOnlyBadge"
+            anchors.verticalCenter: parent.verticalCenter
+            visible: root.session.api.readOnly
+            small: true
+            outlined: true
+            text: qsTr("Read-only")
+            hint: qsTr("Raftarium does not write to this remote cluster. Click to allow writes.")
+            onClicked: root.writesRequested()
         }
         TextLabel {
             id: tls

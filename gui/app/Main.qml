@@ -59,6 +59,7 @@ T.ApplicationWindow {
 
     Header {
         id: header
+        onWritesRequested: openRoom.askToWrite()
         anchors { left: parent.left; right: parent.right; top: parent.top; leftMargin: Theme.gapLarge; rightMargin: Theme.gapLarge }
         height: panes.stageAlone ? 0 : implicitHeight
         visible: !panes.stageAlone && !window.sheet

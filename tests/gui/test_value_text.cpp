@@ -12,6 +12,7 @@
 #include <QQmlEngine>
 #include <QQuickTextDocument>
 #include <QTest>
+#include <QTextCursor>
 
 #include <memory>
 
@@ -161,9 +162,50 @@ private slots:
         value.truncate(3 << 19);
         m_text->show(value);
         QVERIFY(m_text->read() == value);
+        m_text->showPageUpTo(m_text->length());
         const int last = m_text->lines() - 1;
-        QCOMPARE(last, static_cast<int>(value.count('\n')));
+        QCOMPARE(m_text->firstLine() + last, static_cast<int>(value.count('\n')));
         QCOMPARE(m_text->lineAt(m_text->topOfLine(last) + 2), last);
+    }
+
+    void aLongLineIsEditedOnePageAtATime() {
+        const QByteArray half = QByteArray("a😀").repeated(115'000);
+        m_text->show(half + "needle" + half);
+        QByteArray seen;
+        for (int start = 0; start < m_text->length(); start = m_text->pageEnd()) {
+            m_text->showPageFrom(start);
+            QVERIFY(m_edit->property("length").toInt() <= ValueText::kPageLength + 1);
+            seen += m_edit->property("text").toString().toUtf8();
+        }
+        QVERIFY(seen == half + "needle" + half);
+        m_text->setSought(QStringLiteral("needle"));
+        const int at = m_text->nextFound(-1, false);
+        QGuiApplication::clipboard()->setText(QString::fromUtf8(half));
+        m_text->paste(at, at + 6, false);
+        QVERIFY(m_edit->property("length").toInt() <= ValueText::kPageLength + 1);
+        QVERIFY(m_text->read() == half.repeated(3));
+        m_text->setForm(TypedBytes::Hex);
+        QVERIFY(m_text->read() == half.repeated(3));
+        m_text->clear();
+        QCOMPARE(m_text->length(), 0);
+    }
+
+    void automaticHexEndsWithItsValue() {
+        const auto replaceAll = [this](const QString& typed) {
+            QTextCursor all(m_text->document()->textDocument());
+            all.select(QTextCursor::Document);
+            all.insertText(typed);
+        };
+        QGuiApplication::clipboard()->setText(QStringLiteral("mixed\r\nlines\n"));
+        m_text->paste(0, 0, false);
+        QCOMPARE(m_text->form(), int(TypedBytes::Hex));
+        QTextCursor(m_text->document()->textDocument()).insertText(QStringLiteral("41"));
+        QCOMPARE(m_text->read(), QByteArray("Amixed\r\nlines\n"));
+        replaceAll(QStringLiteral("2379"));
+        QCOMPARE(m_text->read(), QByteArray("2379"));
+        m_text->setForm(TypedBytes::Hex);  // the user's choice stays
+        replaceAll(QStringLiteral("41"));
+        QCOMPARE(m_text->read(), QByteArray("A"));
     }
 
 private:

@@ -18,7 +18,7 @@ ControlGroup {
     Row {
         width: parent.width
         spacing: Theme.gapSmall
-        enabled: root.session.roster.names.length < 9 && !root.session.actions.busy
+        enabled: root.session.roster.names.length < 9 && !root.session.actions.busy && !root.session.api.readOnly
         PushButton { width: (parent.width - parent.spacing) / 2; text: qsTr("+ Voter"); hint: qsTr("Adds a node that votes"); onClicked: root.session.actions.addNode(false) }
         PushButton { width: (parent.width - parent.spacing) / 2; text: qsTr("+ Learner"); hint: qsTr("Adds a node that gets the log and has no vote yet"); onClicked: root.session.actions.addNode(true) }
     }

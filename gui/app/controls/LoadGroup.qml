@@ -19,6 +19,7 @@ ControlGroup {
     Toggle {
         width: parent.width
         text: qsTr("Clients write keys")
+        enabled: !root.session.api.readOnly
         checked: root.load.running
         onToggled: {
             if (checked) {

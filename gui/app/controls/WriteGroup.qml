@@ -3,6 +3,7 @@
 
 import QtQuick
 import Raftarium.Models
+import Raftarium.Panels
 import Raftarium.Theme
 
 ControlGroup {
@@ -18,13 +19,16 @@ ControlGroup {
         spacing: Theme.gapSmall
         Field { id: key; width: parent.width * 0.3; placeholderText: qsTr("key"); text: "x"; onAccepted: putButton.clicked() }
         Field { id: value; width: parent.width * 0.36; placeholderText: qsTr("value"); text: "1"; onAccepted: putButton.clicked() }
-        PushButton {
+        WriteButton {
             id: putButton
+            session: root.session
             width: parent.width * 0.34 - 2 * parent.spacing
             text: qsTr("Put")
             primary: true
-            enabled: key.text.length > 0
+            available: key.text.length > 0
             onClicked: {
+                if (!enabled)  // Return in a field also leads here
+                    return
                 root.session.actions.put(key.text, value.text)
                 const number = Number(value.text)
                 if (value.text.length > 0 && Number.isInteger(number))

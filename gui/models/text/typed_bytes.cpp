@@ -19,10 +19,17 @@ base::Result<std::string> unreadable(base::TextTemplate why) {
     return base::sayError(base::Errc::invalidArgument, {why, {}});
 }
 
-base::Result<std::string> readHex(QString typed) {
-    static const QRegularExpression kBetween(QStringLiteral("0[xX]|\\\\x|[\\s,:;]+"));
-    typed.remove(kBetween);
-    const QByteArray digits = typed.toLatin1();  // other letters become "?"
+// One pass without a regular expression, because the hex of a large value has a million separators.
+base::Result<std::string> readHex(const QString& typed) {
+    QByteArray digits;
+    digits.reserve(typed.size());
+    for (qsizetype i = 0; i < typed.size(); ++i) {
+        const QChar c = typed[i], next = i + 1 < typed.size() ? typed[i + 1] : QChar();
+        if ((c == u'0' && (next == u'x' || next == u'X')) || (c == u'\\' && next == u'x'))
+            ++i;
+        else if (!c.isSpace() && c != u',' && c != u':' && c != u';')
+            digits.append(c.toLatin1());  // other letters become NUL
+    }
     const bool all = std::all_of(digits.begin(), digits.end(), [](char c) {
         return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
     });

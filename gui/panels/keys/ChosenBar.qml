@@ -39,8 +39,22 @@ Rectangle {
         anchors { left: number.right; leftMargin: Theme.gap; right: none.left; rightMargin: Theme.gapSmall; verticalCenter: parent.verticalCenter }
         layoutDirection: Qt.RightToLeft
         spacing: Theme.gapSmall
-        Act { text: qsTr("Delete %Ln…", "", root.count); danger: true; enabled: root.session.api.reachable; onClicked: deleteDialog.ask() }
-        Act { visible: root.asOf > 0; text: qsTr("Put back as at %1…").arg(String(root.asOf)); enabled: root.session.api.reachable; onClicked: backDialog.ask() }
+        WriteButton {
+            width: contentItem.implicitWidth + 2 * Theme.gap
+            session: root.session
+            text: qsTr("Delete %Ln…", "", root.count)
+            danger: true
+            available: root.session.api.reachable
+            onClicked: deleteDialog.ask()
+        }
+        WriteButton {
+            width: contentItem.implicitWidth + 2 * Theme.gap
+            session: root.session
+            visible: root.asOf > 0
+            text: qsTr("Put back as at %1…").arg(String(root.asOf))
+            available: root.session.api.reachable
+            onClicked: backDialog.ask()
+        }
         Act { text: qsTr("Copy to…"); onClicked: copyDialog.ask() }
         Act { text: qsTr("Export…"); onClicked: exportDialog.ask() }
     }
@@ -80,7 +94,7 @@ Rectangle {
             root.tree.chooseNone()
         }
         function ask() {
-            command = root.acts.putBackChosen(root.tree, root.asOf)
+            command = root.acts.putBackChosen(root.tree, root.asOf, root.newest)
             open()
         }
     }
@@ -106,7 +120,7 @@ Rectangle {
         property string chosen
         title: qsTr("Copy %Ln keys to another cluster", "", root.count)
         body: root.acts.clusters.length === 0 ? qsTr("No other cluster runs here. Start one, and ask again.")
-            : qsTr("Keys that it has by the same names get these values.")
+            : qsTr("Existing keys with the same names are overwritten and detached from their leases.")
         yes: root.acts.clusters.length === 0 ? "" : qsTr("Copy")
         ready: chosen.length > 0
         onAccepted: {

@@ -46,13 +46,20 @@ Item {
             anchors.right: parent.right
             spacing: Theme.gapSmall
             visible: root.writes
-            PushButton {
+            WriteButton {
+                session: root.session
                 text: qsTr("Edit")
-                enabled: root.source.ready && (value.editable || root.history.b === 0)
-                hint: root.history.b > 0 && !value.editable && !value.reading ? qsTr("The value is too long to be typed. Import it from a file.") : ""
+                available: root.source.ready && (value.editable || root.history.b === 0)
+                purpose: root.history.b > 0 && !value.editable && !value.reading ? qsTr("The value is too long to be typed. Import it from a file.") : ""
                 onClicked: root.edit()
             }
-            PushButton { text: qsTr("Delete"); danger: true; enabled: root.source.ready && root.history.newest > 0; onClicked: deleteDialog.ask() }
+            WriteButton {
+                session: root.session
+                text: qsTr("Delete")
+                danger: true
+                available: root.source.ready && root.history.newest > 0
+                onClicked: deleteDialog.ask()
+            }
         }
     }
     Row {
@@ -108,10 +115,11 @@ Item {
             width: parent.width
             spacing: Theme.gap
             visible: root.restorable > 0
-            PushButton {
+            WriteButton {
                 id: restore
+                session: root.session
                 text: qsTr("Restore %1").arg(root.restorable)
-                enabled: root.source.ready
+                available: root.source.ready
                 onClicked: {
                     // What a compaction kept is found at its revision.
                     root.acts.restore(root.history.key, Math.max(root.restorable, root.history.compactRevision), root.history.lastChange)
@@ -132,6 +140,7 @@ Item {
             width: parent.width
             history: root.history
             acts: root.acts
+            enabled: !root.session.api.readOnly
             visible: root.history.newest > 0 && root.history.keepVersions >= 0 && root.height > 330 * Theme.u
         }
     }
@@ -140,7 +149,14 @@ Item {
         visible: !root.history.written && !root.history.loading && root.history.error.length === 0
         spacing: Theme.gapLarge
         EmptyState { title: qsTr("Never written"); text: qsTr("No version of this key is stored.") }
-        PushButton { anchors.horizontalCenter: parent.horizontalCenter; visible: root.writes; text: qsTr("Put"); primary: true; onClicked: root.edit() }
+        WriteButton {
+            anchors.horizontalCenter: parent.horizontalCenter
+            session: root.session
+            visible: root.writes
+            text: qsTr("Put")
+            primary: true
+            onClicked: root.edit()
+        }
     }
     ErrorBox {
         anchors { left: parent.left; right: parent.right; top: facts.bottom }

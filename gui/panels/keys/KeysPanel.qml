@@ -29,8 +29,7 @@ Item {
         held = revision >= newest ? 0 : revision
     }
     function edit() {
-        putRow.visible = true
-        putRow.open(history.key, detail.shownValue, history.newest, history.lease)
+        putRow.edit(history.key, detail.shownValue, history.newest, history.lease)
     }
 
     // What is chosen belongs to the cluster on the screen.
@@ -39,7 +38,7 @@ Item {
         held = 0
         history.clear()
         tree.chooseNone()
-        putRow.visible = false
+        putRow.close()
     }
 
     KeySource { id: keySource; session: root.session }
@@ -91,18 +90,19 @@ Item {
                 id: how
                 anchors { right: putButton.left; rightMargin: putButton.visible ? Theme.gapSmall : 0 }
             }
-            PushButton {
+            WriteButton {
                 id: putButton
+                session: root.session
                 anchors.right: parent.right
                 visible: !root.replay
                 width: visible ? implicitWidth : 0
-                text: qsTr("Put…")
+                text: qsTr("New Key…")
                 primary: !putRow.visible
                 onClicked: {
-                    if (putRow.visible)
-                        putRow.visible = false
+                    if (putRow.visible && !putRow.editing)
+                        putRow.close()
                     else
-                        root.edit()
+                        putRow.create()
                 }
             }
         }
@@ -111,8 +111,6 @@ Item {
             width: parent.width
             visible: false
             session: root.session
-            history: history
-            onClosed: visible = false
             onWritten: key => history.key = key
             onImportAsked: importDialog.open()
         }
@@ -147,6 +145,12 @@ Item {
             acts.act()
         }
         PathField { id: file; width: parent.width; placeholderText: qsTr("file"); onAccepted: importDialog.accept() }
+        TextLabel {
+            width: parent.width
+            text: qsTr("Existing keys with the same names are overwritten and detached from their leases.")
+            color: Theme.color.warning
+            wrapMode: Text.Wrap
+        }
     }
 
     KeyList {

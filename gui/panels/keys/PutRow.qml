@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Writes one key, in its place above the tree; for a long value the same takes most of the window. Return writes,
+// Creates or edits one key, in its place above the tree; for a long value the same takes most of the window. Return writes,
 // Shift+Return begins a new line of the value; in the large form Return begins a line, and Ctrl+Return writes.
 pragma ComponentBehavior: Bound
 
@@ -15,24 +15,39 @@ Item {
     id: root
 
     required property Session session
-    required property KeyHistory history  // of the key that is shown beside it
+    property bool editing: false  // false when creating; an edit cannot change the key
     property bool large: false
     signal written(key: var)
-    signal closed()
     signal importAsked()
 
-    readonly property bool canWrite: keyField.text.length > 0 && keyField.readable && area.value.problem.length === 0 && session.api.reachable
+    readonly property bool canWrite: keyField.text.length > 0 && keyField.readable && area.value.problem.length === 0 && session.api.writable
 
-    // `modRevision` and `lease` are those of the key that was looked at.
-    function open(key: var, value: var, modRevision: real, lease: string) {
-        draft.begin(key, modRevision, lease)
+    // Starts a new key. The form is empty and in text mode.
+    function create() {
+        reset()
+        visible = true
+        keyField.forceActiveFocus()
+    }
+    // `modRevision` and `lease` are those of the version that the user sees.
+    function edit(key: var, value: var, modRevision: real, lease: string) {
+        visible = true
+        editing = true
         keyField.show(key)
+        draft.beginEdit(key, modRevision, lease)
         area.value.show(value)
         large = area.value.lines > 6 || area.value.bytes > 400
-        if (keyField.text.length > 0)
-            area.begin()
-        else
-            keyField.forceActiveFocus()
+        area.begin()
+    }
+    function reset() {
+        large = false
+        editing = false
+        draft.beginCreate()
+        keyField.reset()
+        area.value.clear()
+    }
+    function close() {
+        visible = false
+        reset()  // releases a large value
     }
     function write() {
         if (canWrite)
@@ -42,7 +57,7 @@ Item {
         if (large)
             large = false
         else
-            closed()
+            close()
     }
 
     implicitHeight: large ? 0 : form.implicitHeight
@@ -53,11 +68,11 @@ Item {
         id: draft
         session: root.session
         onWritten: key => {
-            const was = root.large
-            root.large = false
+            if (root.editing || root.large)
+                root.close()
+            else
+                root.create()
             root.written(key)
-            if (was)
-                root.closed()
         }
     }
 
@@ -96,6 +111,8 @@ Item {
             width: root.large ? form.width - actions.width - Theme.gap : form.keyWidth
             placeholderText: qsTr("key")
             after: area
+            readOnly: root.editing
+            onTextChanged: draft.dismiss()
             onAccepted: area.begin()
             Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape  // else it is the window's
             Keys.onEscapePressed: root.leave()
@@ -104,7 +121,14 @@ Item {
             id: actions
             anchors.right: parent.right
             spacing: Theme.gapSmall
-            PushButton { id: putButton; text: qsTr("Put"); primary: true; enabled: root.canWrite; onClicked: root.write() }
+            WriteButton {
+                id: putButton
+                session: root.session
+                text: root.editing ? qsTr("Save") : qsTr("Create")
+                primary: true
+                available: root.canWrite
+                onClicked: root.write()
+            }
             IconButton { id: closeButton; text: "✕"; hint: qsTr("Close"); onClicked: root.leave() }
         }
         ValueTools {
@@ -128,23 +152,37 @@ Item {
             id: foot
             anchors { left: parent.left; right: parent.right; bottom: parent.bottom }
             spacing: Theme.gapSmall
+            ValuePager {
+                width: parent.width
+                visible: area.value.paged
+                value: area.value
+            }
+            TextLabel {
+                objectName: "encodingNote"
+                width: parent.width
+                visible: area.value.form !== TypedBytes.Text
+                text: area.value.form === TypedBytes.Base64 ? qsTr("Base64 mode: the decoded bytes are stored.")
+                    : area.value.automaticHex
+                      ? qsTr("Hex mode, because this value cannot be edited as text. Every two digits are one byte.")
+                      : qsTr("Hex mode: every two digits are stored as one byte.")
+                color: Theme.color.warning
+                wrapMode: Text.Wrap
+                font.pixelSize: Theme.smallSize
+                font.weight: Font.DemiBold
+            }
             TextLabel {
                 width: parent.width
                 visible: text.length > 0
-                text: area.value.problem.length > 0 ? area.value.problem : draft.refusal
+                text: area.value.problem
                 color: Theme.color.danger
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.smallSize
             }
-            PushButton {
-                visible: draft.overtaken && draft.isOf(root.history.key) && root.history.newest !== draft.modRevision
-                text: root.history.newest > 0 ? qsTr("Write over revision %1").arg(root.history.newest) : qsTr("Make it again")
-                danger: true
-                enabled: root.canWrite
-                onClicked: {
-                    draft.lookAgain(root.history.newest)
-                    root.write()
-                }
+            OverwritePrompt {
+                width: parent.width
+                draft: draft
+                available: root.canWrite
+                onConfirmed: draft.overwrite(keyField.bytes(), area.value.read())
             }
             Item {
                 width: parent.width
@@ -183,7 +221,13 @@ Item {
                     anchors.right: parent.right
                     spacing: Theme.gapSmall
                     IconButton { visible: !root.large; text: "⤢"; hint: qsTr("More room for the value"); onClicked: root.large = true }
-                    PushButton { visible: !root.large; text: qsTr("Import…"); enabled: root.session.api.reachable; onClicked: root.importAsked() }
+                    WriteButton {
+                        session: root.session
+                        visible: !root.large
+                        text: qsTr("Import…")
+                        available: root.session.api.reachable
+                        onClicked: root.importAsked()
+                    }
                 }
             }
             NowNote { width: parent.width; session: root.session }

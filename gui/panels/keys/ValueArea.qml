@@ -7,6 +7,7 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import QtQuick.Controls.Basic as C
 import QtQuick.Templates as T
+import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
 
@@ -22,7 +23,8 @@ Rectangle {
 
     function begin() {
         area.forceActiveFocus()
-        area.selectAll()
+        if (!value.paged)
+            area.selectAll()
     }
     // What is found next is selected, and so brought into view.
     function seek(backward: bool) {
@@ -39,17 +41,22 @@ Rectangle {
     radius: Theme.radiusSmall
     color: Theme.color.sunken
     border.width: area.activeFocus ? 2 : 1
-    border.color: area.activeFocus ? Theme.color.accent : Theme.color.strongLine
+    border.color: value.form !== TypedBytes.Text ? Theme.color.warning
+                : area.activeFocus ? Theme.color.accent : Theme.color.strongLine
     onActiveFocusChanged: if (activeFocus) area.forceActiveFocus()
 
-    ValueText { id: value; document: area.textDocument }
+    ValueText {
+        id: value
+        document: area.textDocument
+        onCursorRequested: position => area.cursorPosition = position
+    }
 
     Item {
         id: numbers
         readonly property int first: visible ? value.lineAt(flick.contentY - area.topPadding) : 0
         readonly property int shown: visible ? Math.min(value.lines - first, Math.ceil(height / (Theme.bodySize * 1.2)) + 1) : 0
         anchors { left: parent.left; top: parent.top; bottom: parent.bottom; margins: 2 }
-        width: visible ? (String(value.lines).length + 1) * Theme.bodySize * 0.62 + Theme.gapSmall : 0
+        width: visible ? (String(value.firstLine + value.lines).length + 1) * Theme.bodySize * 0.62 + Theme.gapSmall : 0
         visible: root.numbered
         clip: true
         Repeater {
@@ -59,7 +66,7 @@ Rectangle {
                 readonly property int line: numbers.first + index
                 y: root.topOf(line, area.contentHeight, area.width) + area.topPadding - flick.contentY
                 width: numbers.width - Theme.gapSmall
-                text: `${line + 1}`
+                text: `${value.firstLine + line + 1}`
                 isData: true
                 fixed: true
                 quiet: true
@@ -95,27 +102,54 @@ Rectangle {
             textFormat: TextEdit.PlainText
             Accessible.name: placeholderText
 
+            // Select All means the whole value, although the field holds only one page of it.
+            property bool allPagesSelected: false
+            onSelectedTextChanged: allPagesSelected = false
+            onPreeditTextChanged: if (allPagesSelected) value.removeAll()
+
+            // Returns true if the key needs no further handling.
+            function applyToAllPages(event: var): bool {
+                const copies = event.matches(StandardKey.Copy)
+                const cuts = event.matches(StandardKey.Cut)
+                const types = event.text >= " " && !(event.modifiers & Qt.ControlModifier)
+                const deletes = event.key === Qt.Key_Backspace || event.key === Qt.Key_Delete
+                if (copies || cuts)
+                    value.copyAll()
+                if (cuts || types || deletes || event.matches(StandardKey.Paste))
+                    value.removeAll()
+                return copies || cuts
+            }
             function writeOr(event: var) {
                 const writes = root.returnWrites ? !(event.modifiers & Qt.ShiftModifier) : event.modifiers & Qt.ControlModifier
                 if (writes) {
                     root.done()
                     return
                 }
+                if (allPagesSelected)
+                    value.removeAll()
                 remove(selectionStart, selectionEnd)
                 insert(cursorPosition, "\n")  // by itself Shift+Return makes another sign than a line's end
             }
             Keys.onReturnPressed: event => writeOr(event)
             Keys.onEnterPressed: event => writeOr(event)
             Keys.onPressed: event => {
-                event.accepted = event.matches(StandardKey.Paste)
-                if (event.accepted)
+                event.accepted = true
+                if (allPagesSelected && applyToAllPages(event))
+                    return
+                if (event.matches(StandardKey.SelectAll)) {
+                    selectAll()
+                    allPagesSelected = value.paged
+                } else if (event.matches(StandardKey.Paste)) {
                     value.paste(selectionStart, selectionEnd, false)
+                } else {
+                    event.accepted = false
+                }
             }
             Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape  // else it is the window's
             Keys.onEscapePressed: root.escaped()
             TextLabel {
                 anchors { fill: parent; leftMargin: Theme.gap }
-                visible: area.text.length === 0
+                visible: area.length === 0
                 text: area.placeholderText
                 quiet: true
                 fixed: true

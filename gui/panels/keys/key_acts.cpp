@@ -23,8 +23,9 @@ QString KeyActs::prepare(control::Action action) {
     return m_source->session()->actions()->commandOf(*m_prepared);
 }
 
-QString KeyActs::putBackChosen(KeyTree* tree, double revision) {
-    return prepare(control::PutBackKeys{tree->choice().sets(), static_cast<std::int64_t>(revision), 0});
+QString KeyActs::putBackChosen(KeyTree* tree, double revision, double unchangedSince) {
+    return prepare(control::PutBackKeys{tree->choice().sets(), static_cast<std::int64_t>(revision),
+                                        static_cast<std::int64_t>(unchangedSince)});
 }
 
 QString KeyActs::deleteChosen(KeyTree* tree, double unchangedSince) {

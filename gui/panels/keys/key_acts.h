@@ -42,7 +42,7 @@ public:
 
     // Each prepares an act and returns its command. Revisions guard: only if nothing has changed since
     // `unchangedSince`.
-    Q_INVOKABLE QString putBackChosen(raftarium::gui::KeyTree* tree, double revision);
+    Q_INVOKABLE QString putBackChosen(raftarium::gui::KeyTree* tree, double revision, double unchangedSince);
     Q_INVOKABLE QString deleteChosen(raftarium::gui::KeyTree* tree, double unchangedSince);
     Q_INVOKABLE QString restore(const QByteArray& key, double revision, double unchangedSince);
     Q_INVOKABLE QString keepVersions(const QByteArray& key, int versions);  // 0: all

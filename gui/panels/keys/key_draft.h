@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A key and its value while a person writes them. Of a key that was looked at first, the write is done only if it is
-// still as it was then, and keeps its lease unless that is changed here; any other key is written as `etcdctl put`
-// does.
+// KeyDraft writes a key that the user creates or edits. Every write is a transaction that compares the key's mod
+// revision: a new key must not exist, and an edited key must be unchanged. Otherwise the draft reports a conflict, and
+// only overwrite() replaces the key. The key keeps its lease unless the user sets `lease`.
 #pragma once
 
 #include "gui/models/followed_session.h"
@@ -13,43 +13,58 @@
 #include <QQmlEngine>
 #include <QString>
 
+#include <optional>
+
 namespace raftarium::gui {
 
 class KeyDraft : public QObject {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY changed)
-    Q_PROPERTY(QByteArray key READ key NOTIFY changed)              // that was looked at; empty: none was
-    Q_PROPERTY(double modRevision READ modRevision NOTIFY changed)  // of its last change; 0: it does not exist
-    Q_PROPERTY(QString lease MEMBER m_lease NOTIFY changed)         // hex, as typed; empty: none
-    Q_PROPERTY(QString refusal READ refusal NOTIFY changed)         // why the last write was not done
-    Q_PROPERTY(bool overtaken READ overtaken NOTIFY changed)        // that is because the key has changed since
+    Q_PROPERTY(double modRevision READ modRevision NOTIFY changed)      // of the edited key; 0 when creating
+    Q_PROPERTY(QString lease READ lease WRITE setLease NOTIFY changed)  // hex, as typed; empty: none
+    Q_PROPERTY(QString refusal READ refusal NOTIFY changed)             // why the last write failed
+    Q_PROPERTY(
+        double conflict READ conflict NOTIFY changed)  // the key's actual mod revision; 0: deleted; -1: no conflict
 
 public:
     using QObject::QObject;
     Session* session() const { return m_session; }
     void setSession(Session* session);
-    QByteArray key() const { return m_key; }
     double modRevision() const { return static_cast<double>(m_modRevision); }
+    QString lease() const { return m_lease; }
+    void setLease(const QString& lease);
     QString refusal() const { return m_refusal; }
-    bool overtaken() const { return m_overtaken; }
+    double conflict() const { return m_conflict ? static_cast<double>(m_conflict->modRevision) : -1; }
 
-    Q_INVOKABLE void begin(const QByteArray& key, double modRevision, const QString& lease);
-    // Somebody has seen that the key, if it is this one, was changed at that revision, and writes over it all the same.
-    Q_INVOKABLE bool isOf(const QByteArray& key) const { return !m_key.isEmpty() && key == m_key; }
-    Q_INVOKABLE void lookAgain(double modRevision);
+    Q_INVOKABLE void beginCreate();
+    Q_INVOKABLE void beginEdit(const QByteArray& key, double modRevision, const QString& lease);
     Q_INVOKABLE void write(const QByteArray& key, const QByteArray& value);
+    // Replaces the version that `conflict` names. For any other key it does the same as write().
+    Q_INVOKABLE void overwrite(const QByteArray& key, const QByteArray& value);
+    Q_INVOKABLE void dismiss();  // forgets the conflict, and the response to any write in flight
 
 signals:
     void changed();
     void written(const QByteArray& key);
 
 private:
+    struct Version {
+        QByteArray key;
+        std::int64_t modRevision = 0;
+    };
+    void writeIfUnchanged(const Version& expected, const QByteArray& value);
+    void readKey(const QByteArray& key, std::function<void(const client::KeyValue&)> done);
+    void commit(const Version& expected, const QByteArray& value, std::int64_t currentLease);
+    void reportConflict(const Version& expected, std::int64_t actual);
+
     FollowedSession m_session;
-    QByteArray m_key;
+    QByteArray m_key;  // empty when creating
     std::int64_t m_modRevision = 0;
     QString m_lease, m_refusal;
-    bool m_overtaken = false;
+    bool m_leaseChosen = false;
+    std::optional<Version> m_conflict;
+    int m_attempt = 0;  // responses to earlier attempts are ignored
 };
 
 }  // namespace raftarium::gui

@@ -48,6 +48,11 @@ bool fitsAField(const QByteArray& bytes) {
            text.toUtf8() == bytes && lineEndsOf(text) != LineEnds::other;
 }
 
+// The line ends that a text field makes of this text.
+QString withLineFeeds(QString text) {
+    return text.replace(QLatin1String("\r\n"), QLatin1String("\n")).replace(u'\r', u'\n');
+}
+
 }  // namespace
 
 ValueText::ValueText(QObject* parent) : QObject(parent) {
@@ -61,7 +66,9 @@ void ValueText::setDocument(QQuickTextDocument* document) {
     if (text()) text()->disconnect(this);
     m_document = document;
     if (text()) {
+        connect(text(), &QTextDocument::contentsChange, this, &ValueText::onEdited);
         connect(text(), &QTextDocument::contentsChanged, this, [this] {
+            if (m_loading) return;
             m_written = true;
             m_soon.start();
             emit changed();
@@ -70,23 +77,35 @@ void ValueText::setDocument(QQuickTextDocument* document) {
     emit documentChanged();
 }
 
+void ValueText::onEdited(int position, int removed, int added) {
+    const int before = std::exchange(m_pageLength, pageEnd() - pageStart());
+    // Qt reports a new layout of unchanged text with equal counts.
+    const bool replaced = position == 0 && removed >= before && removed != added && !paged();
+    if (m_loading || !m_automaticHex || !replaced) return;
+    m_automaticHex = false;
+    m_form = TypedBytes::Text;
+    // Undo would bring the hex digits back as text.
+    QTimer::singleShot(0, this, [this] {
+        if (text()) text()->clearUndoRedoStacks();
+    });
+}
+
 int ValueText::lines() const { return text() ? text()->blockCount() : 1; }
 
 QString ValueText::raw() const {
-    if (!text()) return {};
-    QString out = text()->toRawText();
-    out.replace(QChar(QChar::ParagraphSeparator), m_windowsLines ? QStringLiteral("\r\n") : QStringLiteral("\n"));
+    QString out = whole();
+    if (m_windowsLines) out.replace(u'\n', QLatin1String("\r\n"));
     return out;
 }
 
 void ValueText::write(const QString& typed, bool undoable) {
     if (!text()) return;
-    if (undoable) {
+    if (undoable && !paged() && typed.size() <= kPageLength) {
         QTextCursor all(text());
         all.select(QTextCursor::Document);
         all.insertText(typed);
     } else {
-        text()->setPlainText(typed);
+        load(withLineFeeds(typed), 0, kPageLength);
     }
     m_windowsLines = m_form == TypedBytes::Text && lineEndsOf(typed) == LineEnds::windows;
     check();
@@ -94,10 +113,18 @@ void ValueText::write(const QString& typed, bool undoable) {
 }
 
 void ValueText::show(const QByteArray& bytes) {
-    m_form = fitsAField(bytes) ? TypedBytes::Text : TypedBytes::Hex;
+    m_automaticHex = !fitsAField(bytes);
+    m_form = m_automaticHex ? TypedBytes::Hex : TypedBytes::Text;
     write(TypedBytes::write(bytes, m_form), false);
     m_written = false;
 }
+
+void ValueText::removeAll() {
+    if (std::exchange(m_automaticHex, false)) m_form = TypedBytes::Text;
+    write({}, false);
+}
+
+void ValueText::copyAll() const { QGuiApplication::clipboard()->setText(raw()); }
 
 QByteArray ValueText::read() const {
     const auto read = TypedBytes::read(raw(), m_form);
@@ -105,7 +132,11 @@ QByteArray ValueText::read() const {
 }
 
 void ValueText::setForm(int form) {
-    if (form == m_form) return;
+    m_automaticHex = false;
+    if (form == m_form) {
+        emit changed();
+        return;
+    }
     const int before = std::exchange(m_form, form);
     const QString typed = raw();
     // What a person pasted may be meant as hex; what was shown has the same bytes in each form.
@@ -115,8 +146,12 @@ void ValueText::setForm(int form) {
         return;
     }
     const auto bytes = TypedBytes::read(typed, before);
-    if (bytes && form == TypedBytes::Text && !fitsAField(QByteArray::fromStdString(*bytes))) m_form = before;
-    if (bytes && m_form == form) write(TypedBytes::write(QByteArray::fromStdString(*bytes), form), true);
+    if (bytes && form == TypedBytes::Text && !fitsAField(QByteArray::fromStdString(*bytes))) {
+        m_form = before;
+        m_automaticHex = before == TypedBytes::Hex;
+    }
+    // Undo would restore the text but not its mode.
+    if (bytes && m_form == form) write(TypedBytes::write(QByteArray::fromStdString(*bytes), form), false);
     m_written = false;
     check();
     emit changed();
@@ -129,30 +164,41 @@ void ValueText::paste(int from, int to, bool selected) {
 
 void ValueText::insert(const QString& typed, int from, int to) {
     if (!text()) return;
-    const QString before = text()->toRawText();
-    // A value that is shown in hex, pasted over itself as the text that it is.
-    const bool all = from == 0 && to >= before.size();
-    if (all && !TypedBytes::read(typed, m_form) && typed.toUtf8() == read()) return;
+    const QString all = whole();
+    const QString head = all.left(pageStart() + from), tail = all.mid(pageStart() + to);
+    if (head.isEmpty() && tail.isEmpty()) {
+        // A value that is shown in hex, pasted over itself as the text that it is.
+        if (!TypedBytes::read(typed, m_form) && typed.toUtf8() == read()) return;
+        if (m_automaticHex) {
+            removeAll();
+            from = to = 0;
+        }
+    }
     const LineEnds ends = lineEndsOf(typed);
     if (m_form == TypedBytes::Text && ends == LineEnds::other) {
         // The text around it keeps its bytes, too.
         const QString lineEnd = m_windowsLines ? QStringLiteral("\r\n") : QStringLiteral("\n");
-        const auto around = [&](const QString& part) {
-            return QString(part).replace(QChar(QChar::ParagraphSeparator), lineEnd);
-        };
-        const QString whole = around(before.left(from)) + typed + around(before.mid(to));
+        const auto around = [&](const QString& part) { return QString(part).replace(u'\n', lineEnd); };
+        const QString joined = around(head) + typed + around(tail);
         m_form = TypedBytes::Hex;
-        write(TypedBytes::write(whole.toUtf8(), TypedBytes::Hex), true);
+        m_automaticHex = true;
+        write(TypedBytes::write(joined.toUtf8(), TypedBytes::Hex), false);
+        m_written = false;
         return;
     }
-    const bool hasOtherLines = before.left(from).contains(QChar(QChar::ParagraphSeparator)) ||
-                               before.mid(to).contains(QChar(QChar::ParagraphSeparator));
+    const bool hasOtherLines = head.contains(u'\n') || tail.contains(u'\n');
     if (m_form == TypedBytes::Text && !hasOtherLines && typed.contains(u'\n'))
         m_windowsLines = ends == LineEnds::windows;
-    QTextCursor cursor(text());
-    cursor.setPosition(from);
-    cursor.setPosition(to, QTextCursor::KeepAnchor);
-    cursor.insertText(typed);
+    if (pageEnd() - pageStart() - (to - from) + typed.size() > kPageLength + kPageLength / 2) {
+        const QString pasted = withLineFeeds(typed);
+        loadAround(head + pasted + tail, head.size() + pasted.size());
+        m_written = true;
+    } else {
+        QTextCursor cursor(text());
+        cursor.setPosition(from);
+        cursor.setPosition(to, QTextCursor::KeepAnchor);
+        cursor.insertText(typed);
+    }
     check();
     emit changed();
 }
@@ -161,9 +207,10 @@ void ValueText::formatJson() {
     const QByteArray bytes = read();
     const std::string_view value(bytes.data(), static_cast<std::size_t>(bytes.size()));
     if (m_form != TypedBytes::Text || !isJson(value)) return;
-    std::string whole;
-    for (const std::string& line : valueLines(value, ValueForm::json)) whole += (whole.empty() ? "" : "\n") + line;
-    write(QString::fromStdString(whole), true);
+    std::string formatted;
+    for (const std::string& line : valueLines(value, ValueForm::json))
+        formatted += (formatted.empty() ? "" : "\n") + line;
+    write(QString::fromStdString(formatted), true);
 }
 
 void ValueText::check() {
@@ -189,25 +236,32 @@ void ValueText::setSought(const QString& text) {
 }
 
 void ValueText::look() {
-    m_places.clear();
+    m_places = {};
     if (!text() || m_sought.isEmpty()) return;
-    const QString all = text()->toRawText();
+    const QString all = whole();
     for (qsizetype at = all.indexOf(m_sought, 0, Qt::CaseInsensitive); at >= 0;
          at = all.indexOf(m_sought, at + m_sought.size(), Qt::CaseInsensitive))
         m_places.append(static_cast<int>(at));
 }
 
-int ValueText::nextFound(int position, bool backward) const {
+int ValueText::nextFound(int position, bool backward) {
     if (m_places.isEmpty()) return -1;
+    position += pageStart();
+    int match = 0;
     if (backward) {
         const auto it = std::lower_bound(m_places.begin(), m_places.end(), position);
-        return it == m_places.begin() ? m_places.back() : *std::prev(it);
+        match = it == m_places.begin() ? m_places.back() : *std::prev(it);
+    } else {
+        const auto it = std::upper_bound(m_places.begin(), m_places.end(), position);
+        match = it == m_places.end() ? m_places.front() : *it;
     }
-    const auto it = std::upper_bound(m_places.begin(), m_places.end(), position);
-    return it == m_places.end() ? m_places.front() : *it;
+    if (match < pageStart() || match + m_sought.size() > pageEnd()) loadAround(whole(), match);
+    return match - pageStart();
 }
 
-int ValueText::numberOfFound(int position) const { return static_cast<int>(m_places.indexOf(position)) + 1; }
+int ValueText::numberOfFound(int position) const {
+    return static_cast<int>(m_places.indexOf(pageStart() + position)) + 1;
+}
 
 int ValueText::lineAt(double y) const {
     if (!text()) return 0;

@@ -99,6 +99,7 @@ Rectangle {
             width: parent.width
             spacing: Theme.gap
             visible: root.session.controllable
+            enabled: !root.session.api.readOnly
             PushButton {
                 visible: !root.waits && !root.learner.ready
                 primary: true

@@ -21,10 +21,11 @@ Column {
     Flow {
         width: parent.width
         spacing: Theme.gap
-        PushButton {
+        WriteButton {  // etcdctl in a shell cannot be made read-only
+            session: root.session
             primary: root.process.canOpenTerminal
             text: qsTr("Open terminal")
-            hint: root.process.canOpenTerminal ? "" : qsTr("No terminal program is on the path: the line for a shell is copied instead")
+            purpose: root.process.canOpenTerminal ? "" : qsTr("No terminal program is on the path: the line for a shell is copied instead")
             onClicked: root.process.openTerminal()
         }
         PushButton {

@@ -103,7 +103,7 @@ QString ProcessView::textOf(int pid, const ProcessFigures& now) {
 bool ProcessView::canOpenTerminal() const { return findTerminal().has_value(); }
 
 void ProcessView::openTerminal() {
-    if (!session() || m_variables.isEmpty()) return;
+    if (!session() || m_variables.isEmpty() || session()->api()->readOnly()) return;
     const auto terminal = findTerminal();
     QStringList variables = m_variables;
     variables << QStringLiteral("RAFTARIUM_CLUSTER=") + session()->clusterName();

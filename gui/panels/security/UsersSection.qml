@@ -113,6 +113,7 @@ Column {
         width: parent.width
         spacing: Theme.gap
         visible: root.session.controllable && view.loaded && view.error.length === 0 && (!view.checked || (!root.nobody && view.whole))
+        enabled: !root.session.api.readOnly
         PushButton { text: qsTr("Add a user…"); onClicked: dialog.ask(UserForm.AddUser, {}) }
         PushButton { text: qsTr("Add a role…"); onClicked: dialog.ask(UserForm.AddRole, {}) }
         PushButton { text: view.checked ? qsTr("Check users no more…") : qsTr("Check users…"); onClicked: dialog.ask(view.checked ? UserForm.Disable : UserForm.Enable, {}) }
@@ -134,7 +135,7 @@ Column {
                 IconButton {
                     id: userMore
                     anchors { right: parent.right; verticalCenter: parent.verticalCenter }
-                    visible: root.session.controllable
+                    visible: root.session.controllable && !root.session.api.readOnly
                     text: "⋯"
                     hint: qsTr("What can be done to the user %1").arg(user.row.name)
                     onClicked: userMenu.popup(userMore, userMore.width - userMenu.width, userMore.height)
@@ -175,7 +176,7 @@ Column {
                         IconButton {
                             id: roleMore
                             anchors { right: parent.right; verticalCenter: parent.verticalCenter }
-                            visible: root.session.controllable
+                            visible: root.session.controllable && !root.session.api.readOnly
                             text: "⋯"
                             hint: qsTr("What can be done to the role %1").arg(role.row.name)
                             onClicked: roleMenu.popup(roleMore, roleMore.width - roleMenu.width, roleMore.height)

@@ -26,6 +26,11 @@ Field {
         text = TypedBytes.write(bytes, form)
         written = false
     }
+    function reset() {
+        clear()
+        form = TypedBytes.Text
+        written = false
+    }
     function setForm(next: int) {
         const now = form
         form = next
@@ -46,6 +51,7 @@ Field {
         anchors { right: parent.right; rightMargin: 2; verticalCenter: parent.verticalCenter }
         form: root.form
         problem: root.problem
+        enabled: !root.readOnly
         onNext: form => root.setForm(form)
     }
 }

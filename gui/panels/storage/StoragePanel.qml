@@ -66,7 +66,13 @@ Item {
             StoreBar { width: parent.width; visible: view.known; view: view }
             StoreParts { width: parent.width; view: view }
             Line { visible: steps.visible }
-            BackToWork { id: steps; width: parent.width; visible: view.live && (view.whole || view.foreign); view: view }
+            BackToWork {
+                id: steps
+                width: parent.width
+                visible: view.live && (view.whole || view.foreign)
+                enabled: !root.session.api.readOnly
+                view: view
+            }
             Line { visible: keyRows.visible }
             KeyRows { id: keyRows; width: parent.width; visible: view.whole && view.live; session: root.session; member: view.member }
         }

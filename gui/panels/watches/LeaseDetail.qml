@@ -19,14 +19,21 @@ Column {
     function put() {
         if (!putButton.enabled)
             return
-        view.attach(view.chosen, keyField.bytes(), valueField.bytes())
-        keyField.clear()
-        valueField.clear()
+        draft.lease = view.chosen
+        draft.write(keyField.bytes(), valueField.bytes())
     }
 
     spacing: Theme.gap
     visible: view.chosen.length > 0 && (view.there || view.notes.count > 0)
 
+    KeyDraft {
+        id: draft
+        session: root.session
+        onWritten: {
+            keyField.reset()
+            valueField.reset()
+        }
+    }
     Dialog {
         id: question
         property string lease
@@ -44,8 +51,22 @@ Column {
         title: root.view.chosen
         isData: true
         note: root.view.there ? "" : qsTr("is over")
-        PushButton { visible: root.canAct; text: qsTr("Renew"); onClicked: root.view.renew(root.view.chosen) }
-        PushButton { visible: root.canAct; text: qsTr("Revoke…"); danger: true; onClicked: { question.lease = root.view.chosen; question.open() } }
+        WriteButton {
+            session: root.session
+            visible: root.canAct
+            text: qsTr("Renew")
+            onClicked: root.view.renew(root.view.chosen)
+        }
+        WriteButton {
+            session: root.session
+            visible: root.canAct
+            text: qsTr("Revoke…")
+            danger: true
+            onClicked: {
+                question.lease = root.view.chosen
+                question.open()
+            }
+        }
     }
     Row {
         width: parent.width
@@ -53,7 +74,22 @@ Column {
         visible: root.canAct
         ByteField { id: keyField; width: (parent.width - putButton.width - 2 * Theme.gapSmall) / 2; placeholderText: qsTr("key for it"); onAccepted: root.put() }
         ByteField { id: valueField; width: keyField.width; placeholderText: qsTr("value"); onAccepted: root.put() }
-        PushButton { id: putButton; text: qsTr("Put"); enabled: keyField.text.length > 0 && keyField.readable && valueField.readable; onClicked: root.put() }
+        WriteButton {
+            id: putButton
+            session: root.session
+            text: qsTr("Put")
+            available: keyField.text.length > 0 && keyField.readable && valueField.readable
+            onClicked: root.put()
+        }
+    }
+    OverwritePrompt {
+        width: parent.width
+        draft: draft
+        available: root.canAct && putButton.enabled
+        onConfirmed: {
+            draft.lease = root.view.chosen
+            draft.overwrite(keyField.bytes(), valueField.bytes())
+        }
     }
     SectionTitle { visible: root.view.keyCount > 0; text: qsTr("Its keys") }
     Repeater {

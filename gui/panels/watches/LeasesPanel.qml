@@ -38,11 +38,12 @@ Item {
                     validator: IntValidator { bottom: 1; top: 9000000 }  // the most that etcd grants
                     onAccepted: if (grantButton.enabled) grantButton.clicked()
                 }
-                PushButton {
+                WriteButton {
                     id: grantButton
+                    session: root.session
                     text: qsTr("Grant a lease")
                     primary: true
-                    enabled: root.session.api.reachable && (seconds.text.length === 0 || seconds.acceptableInput)
+                    available: root.session.api.reachable && (seconds.text.length === 0 || seconds.acceptableInput)
                     onClicked: view.grant(seconds.text.length > 0 ? Number(seconds.text) : 60)
                 }
             }

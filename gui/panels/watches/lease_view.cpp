@@ -228,8 +228,4 @@ void LeaseView::grant(int seconds) {
 void LeaseView::renew(const QString& id) { session()->actions()->act(control::RenewLease{id.toStdString()}); }
 void LeaseView::revoke(const QString& id) { session()->actions()->act(control::RevokeLease{id.toStdString()}); }
 
-void LeaseView::attach(const QString& id, const QByteArray& key, const QByteArray& value) {
-    session()->actions()->act(control::PutWithLease{id.toStdString(), key.toStdString(), value.toStdString()});
-}
-
 }  // namespace raftarium::gui

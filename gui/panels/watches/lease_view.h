@@ -45,7 +45,6 @@ public:
     Q_INVOKABLE void grant(int seconds);
     Q_INVOKABLE void renew(const QString& id);
     Q_INVOKABLE void revoke(const QString& id);
-    Q_INVOKABLE void attach(const QString& id, const QByteArray& key, const QByteArray& value);
     Q_INVOKABLE void openKey(const QString& key);  // as shown; in the Keys tab
 
 signals:

@@ -46,13 +46,31 @@ Item {
             tryVerify(() => Find.button(panel, text) !== null && Find.button(panel, text).enabled, patience, text)
             mouseClick(Find.button(panel, text))
         }
-        // Writes it by hand.
-        function put(key, value) {
-            if (!Find.field(panel, "key"))
-                press("Put…")
+        function draft(key, value) {
+            if (!Find.button(panel, "Create"))
+                press("New Key…")
             Find.field(panel, "key").text = key
             Find.field(panel, "value").text = value
-            press("Put")
+        }
+        function overwriteButton() {
+            return Find.first(panel, item => item.clicked !== undefined && String(item.text).startsWith("Overwrite"))
+        }
+        function overwrite() {
+            tryVerify(() => overwriteButton() !== null, patience)
+            overwriteButton().clicked()
+        }
+        function closeForm() {
+            Find.first(panel, item => item.editing !== undefined).close()
+        }
+        // Writes it by hand, and agrees to overwrite an existing key.
+        function put(key, value) {
+            draft(key, value)
+            press("Create")
+            const written = () => Find.field(panel, "key").text === ""
+            tryVerify(() => written() || overwriteButton() !== null, patience)
+            if (!written())
+                overwrite()
+            tryVerify(written, patience)
         }
         // Items that the list keeps to use them again are not its rows.
         function row(fullName) {
@@ -122,7 +140,8 @@ Item {
             compare(sign.text, "0x")
             Find.field(panel, "key").text = "00 1f 69 64 78"
             Find.field(panel, "value").text = "bytes"
-            press("Put")
+            press("Create")
+            tryCompare(sign, "text", "Aa", patience)
             tryVerify(() => row("a\\\\x41") !== null && row("aA") !== null && row("\\x00\\x1fidx") !== null, patience)
             verify(Find.label(panel, "5 bytes, not text") !== null)
             click("a\\\\x41")
@@ -138,8 +157,6 @@ Item {
             answer("Delete aA?", "Delete")
             tryVerify(() => root.said.includes("was not deleted"), patience)
             verify(row("aA") !== null)
-            mouseClick(Find.first(Find.field(panel, "key"), item => item.text === "0x"))
-            mouseClick(Find.first(Find.field(panel, "key"), item => item.text === "64"))
         }
 
         // Of the chosen key: pressed, changed by hand, put.
@@ -159,21 +176,49 @@ Item {
             tryCompare(value, "text", "C:\\new\\table")
             const lease = Find.field(panel, "none").text
             verify(lease.length > 4, lease)
-            press("Put")  // as it was shown
+            verify(Find.field(panel, "key").readOnly)
+            press("Save")  // as it was shown
             tryVerify(() => Find.beginning(panel, "Now: version 2") !== null, patience)
+            tryVerify(() => Find.field(panel, "key") === null, patience)
+            press("Edit")
             compare(Find.field(panel, "none").text, lease)
             tryVerify(() => Find.beginning(panel, "C:\\new\\table") !== null, patience)
             value.text = "mine"
             bench.session.actions.put("leased/key", "theirs")
             tryVerify(() => valueOf("leased/key") === "theirs", patience)
-            press("Put")
-            tryVerify(() => root.said.startsWith("leased/key was not written"), patience, root.said)
+            press("Save")
+            tryVerify(() => Find.beginning(panel, "Nothing was written") !== null, patience)
             compare(valueOf("leased/key"), "theirs")
             compare(value.text, "mine", "nothing typed is lost")
-            tryVerify(() => Find.beginning(panel, "Write over revision") !== null, patience, "once the newer one is on the screen")
-            press(Find.beginning(panel, "Write over revision").text)
+            overwrite()
             tryVerify(() => valueOf("leased/key") === "mine", patience)
-            press("Put…")
+            tryVerify(() => Find.field(panel, "key") === null, patience)
+        }
+        function test_2_newKeyAsksBeforeOverwriting() {
+            bench.lease("leased/other", "theirs", 600)
+            click("leased/other")
+            tryVerify(() => Find.beginning(panel, "Now: version 1") !== null, patience)
+            press("New Key…")
+            compare(Find.field(panel, "key").text, "", "the selected key is not edited")
+            draft("leased/other", "mine")
+            press("Create")
+            tryVerify(() => overwriteButton() !== null, patience)
+            compare(valueOf("leased/other"), "theirs")
+            overwrite()
+            tryVerify(() => valueOf("leased/other") === "mine", patience)
+            tryVerify(() => Find.beginning(panel, "Now: version 2") !== null, patience)
+            tryVerify(() => Find.field(panel, "key").text === "", patience)
+            press("Edit")
+            verify(Find.field(panel, "none").text.length > 4, "the lease is kept")
+            closeForm()
+        }
+        function test_2_newKeyStartsAsText() {
+            draft("inHex", "")
+            mouseClick(Find.first(panel, item => item.text === "Aa" && item.parent.returnWrites !== undefined))
+            verify(Find.beginning(panel, "Hex mode") !== null)
+            put("inHex", "41")
+            put("port", "2379")
+            tryVerify(() => valueOf("inHex") === "A" && valueOf("port") === "2379", patience)
         }
         function test_2_tabLeadsFromKeyToValue() {
             put("tabbed", "1")
@@ -194,7 +239,7 @@ Item {
             keyClick(Qt.Key_Escape)
             tryVerify(() => Find.field(Find.top(panel), "Find in the value …") === null, patience)
             compare(Find.field(panel, "value").text, value.text, "the row has it all")
-            press("Put…")
+            closeForm()
         }
         function test_2_selectedAndCopied() {
             click("long")
@@ -248,7 +293,7 @@ Item {
             tryVerify(() => row("room/") === null, patience)
             tryVerify(() => root.said.startsWith("5 keys were deleted"), patience)
 
-            press("Put…")  // its row closes: there is room for the list
+            closeForm()  // there is room for the list
             panel.hold(then)
             tryVerify(() => row("room/") !== null && row("room/").later, patience, "it is there as it was, and changed later")
             openBranch("room/")
@@ -329,6 +374,7 @@ Item {
             press("Delete 4…")
             answer("Delete 4 keys?", "Delete")
             tryVerify(() => row("room/") === null, patience)
+            draft("", "")
             press("Import…")
             tryVerify(() => Find.field(Find.top(panel), "file") !== null, patience)
             Find.field(Find.top(panel), "file").text = bench.file("none.jsonl")
@@ -395,7 +441,7 @@ Item {
             tryVerify(() => topOf(last) > 150, patience, "the form has grown")
             tryVerify(() => topOf(Find.label(panel, "As of revision")) > topOf(last) + last.height, patience)
             verify(topOf(Find.button(panel, "Edit")) > topOf(Find.label(panel, "As of revision")))
-            press("Put…")
+            closeForm()
             panel.height = 1360
         }
         function test_7_separatorsAreSignsAndCopiedAsTheyAre() {
