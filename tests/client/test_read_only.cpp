@@ -123,3 +123,4 @@ private:
 };
 
 RAFTARIUM_TEST_CLASS(TestReadOnly)
+#include "test_read_only.moc"
