@@ -54,7 +54,7 @@ steps:
       zh_CN: "写一个键，看看集群是否恢复了服务。"
     hints:
       - {en: "Two of three must run, and reach each other.", zh_CN: "三个里要有两个在运行，并且能互相联系。", when: "in_touch < majority"}
-      - {en: "The controls (C) have “Write a key”, and the tab “Keys” has “Put…”.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“写入…”。"}
+      - {en: "The controls (C) have “Write a key”, and the tab “Keys” has “New Key…”.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“新建键…”。"}
     solution: ["put price 250"]
     wait: "revision > mark and alarms == 0"
     say:

@@ -41,7 +41,7 @@ steps:
       zh_CN: "给文件添一行。"
     hints:
       - {en: "n1 must run: click it, and bring it back.", zh_CN: "n1 必须在运行：点击它，让它回来。", when: "running == 0"}
-      - {en: "The tab “Keys” has “Put…”. A delete makes a row, too.", zh_CN: "“键”标签页里有“写入…”。删除也会添一行。"}
+      - {en: "The tab “Keys” has “New Key…”. A delete makes a row, too.", zh_CN: "“键”标签页里有“新建键…”。删除也会添一行。"}
     show: {tab: "keys"}
     solution: ["put x c"]
     wait: "calm and revision > 4"

@@ -54,7 +54,7 @@ steps:
       zh_CN: "写一个键，看看变更后的集群能否服务。"
     hints:
       - {when: "in_touch < majority", en: "Two of three voters must run to write anything. Bring one back.", zh_CN: "三个投票成员里要有两个在运行才能写入。让一个成员回来。"}
-      - {en: "The controls (C) have “Write a key”, and the tab “Keys” has “Put…”.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“写入…”。"}
+      - {en: "The controls (C) have “Write a key”, and the tab “Keys” has “New Key…”.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“新建键…”。"}
     solution: ["put x 2"]
     wait: "revision > mark"
     say:

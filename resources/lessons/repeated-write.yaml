@@ -50,7 +50,7 @@ steps:
       zh_CN: "再写一次 x。然后在“键”标签页里找到它的新修订版本：安全的写入要用它当条件。"
     hints:
       - {when: "in_touch < majority", en: "Two of three must run to write anything. Bring one back.", zh_CN: "三个里要有两个在运行才能写入。让一个成员回来。"}
-      - {en: "The tab “Keys” has “Put…”.", zh_CN: "“键”标签页里有“写入…”。"}
+      - {en: "The tab “Keys” has “Edit”: select x first.", zh_CN: "“键”标签页里有“编辑”：先选中 x。"}
     solution: ["put x 4"]
     wait: "revision > mark"
     say:
