@@ -120,8 +120,8 @@ Item {
             isData: root.caption.leader.length > 0
             widest: qsTr("none")
         }
-        Chip { visible: root.room > 900 && root.named.includes("commit"); name: qsTr("commit"); value: root.session.summary.commitIndex; widest: "00000" }
-        Chip { visible: root.room > 1060 && root.named.includes("revision"); name: qsTr("revision"); value: root.session.summary.revision; widest: "00000" }
+        Chip { visible: root.room > (access.visible ? 1060 : 900) && root.named.includes("commit"); name: qsTr("commit"); value: root.session.summary.commitIndex; widest: "00000" }
+        Chip { visible: root.room > (access.visible ? 1380 : 1060) && root.named.includes("revision"); name: qsTr("revision"); value: root.session.summary.revision; widest: "00000" }
     }
     Row {
         id: buttons

@@ -76,6 +76,11 @@ Item {
         }
     }
 
+    Connections {
+        target: area.value
+        function onChanged() { draft.dismiss() }
+    }
+
     T.Popup {
         id: sheet
         parent: T.Overlay.overlay

@@ -51,64 +51,72 @@ void KeyDraft::overwrite(const QByteArray& key, const QByteArray& value) {
 // The read finds the key's lease, and reports most conflicts without a write. The transaction makes the check atomic.
 void KeyDraft::writeIfUnchanged(const Version& expected, const QByteArray& value) {
     dismiss();
-    readKey(expected.key, [this, expected, value](const client::KeyValue& current) {
-        if (current.modRevision == expected.modRevision)
-            commit(expected, value, current.lease);
+    const Write write{expected, value, m_leaseChosen ? std::optional(m_lease.trimmed()) : std::nullopt, m_attempt};
+    readKey(write, [this, write](const client::KeyValue& current) {
+        if (current.modRevision == write.expected.modRevision)
+            commit(write, current.lease);
         else
-            reportConflict(expected, current.modRevision);
+            reportConflict(write, current.modRevision);
     });
 }
 
-void KeyDraft::readKey(const QByteArray& key, std::function<void(const client::KeyValue&)> done) {
+void KeyDraft::readKey(const Write& write, std::function<void(const client::KeyValue&)> done) {
     if (!m_session) return;
     using Response = base::Result<client::RangeResult>;
     m_session->api()->run<Response>(
         this,
-        [name = key.toStdString()](client::EtcdClient& client) {
+        [key = write.expected.key.toStdString()](client::EtcdClient& client) {
             client::RangeOptions options;
             options.serializable = options.keysOnly = true;
-            return client.range(name, options);
+            return client.range(key, options);
         },
-        [this, attempt = m_attempt, done = std::move(done)](const Response& response) {
-            if (attempt != m_attempt || !m_session) return;
-            if (response) {
+        [this, write, cluster = m_session->clusterName(), done = std::move(done)](const Response& response) {
+            if (!m_session || m_session->clusterName() != cluster) return;
+            if (response)
                 done(response->kvs.empty() ? client::KeyValue() : response->kvs.front());
-                return;
-            }
-            m_refusal = say(response.error());
-            emit changed();
+            else
+                reportFailure(write, say(response.error()));
         });
 }
 
-void KeyDraft::commit(const Version& expected, const QByteArray& value, std::int64_t currentLease) {
+void KeyDraft::commit(const Write& write, std::int64_t currentLease) {
     const QString kept = currentLease == 0 ? QString() : QString::number(static_cast<qulonglong>(currentLease), 16);
-    const std::string lease = (m_leaseChosen ? m_lease.trimmed() : kept).toStdString();
-    control::EditKey action{lease.empty() ? "none" : lease, expected.key.toStdString(), value.toStdString(),
-                            expected.modRevision};
-    const auto done = [guard = QPointer<KeyDraft>(this), attempt = m_attempt, expected](const auto& outcome) {
-        if (!guard || attempt != guard->m_attempt) return;
+    const std::string lease = write.lease.value_or(kept).toStdString();
+    control::EditKey action{lease.empty() ? "none" : lease, write.expected.key.toStdString(), write.value.toStdString(),
+                            write.expected.modRevision};
+    m_session->actions()->act(std::move(action), [guard = QPointer<KeyDraft>(this), write](const auto& outcome) {
+        if (!guard) return;
+        // If the user has kept typing, the next write follows this one.
+        if (outcome && write.expected.key == guard->m_key) guard->m_modRevision = outcome->revision;
+        if (write.attempt != guard->m_attempt) return;  // the action's own toast reports the result
         if (outcome) {
-            emit guard->written(expected.key);
+            emit guard->written(write.expected.key);
             return;
         }
-        guard->m_refusal = say(outcome.error());
-        emit guard->changed();
+        guard->reportFailure(write, say(outcome.error()));
         if (outcome.error().code != base::Errc::aborted) return;
-        guard->readKey(expected.key, [guard, expected](const client::KeyValue& current) {
-            if (current.modRevision != expected.modRevision) guard->reportConflict(expected, current.modRevision);
+        guard->readKey(write, [guard, write](const client::KeyValue& current) {
+            if (current.modRevision != write.expected.modRevision) guard->reportConflict(write, current.modRevision);
         });
-    };
-    m_session->actions()->act(std::move(action), done);
+    });
 }
 
-void KeyDraft::reportConflict(const Version& expected, std::int64_t actual) {
-    m_conflict = Version{expected.key, actual};
+void KeyDraft::reportConflict(const Write& write, std::int64_t actual) {
+    if (write.attempt == m_attempt) m_conflict = Version{write.expected.key, actual};
     if (actual == 0)
-        m_refusal = tr("Nothing was written, because the key has been deleted.");
-    else if (expected.modRevision == 0)
-        m_refusal = tr("Nothing was written, because this key already exists.");
+        reportFailure(write, tr("Nothing was written, because the key has been deleted."));
+    else if (write.expected.modRevision == 0)
+        reportFailure(write, tr("Nothing was written, because this key already exists."));
     else
-        m_refusal = tr("Nothing was written, because the key was changed at revision %1.").arg(actual);
+        reportFailure(write, tr("Nothing was written, because the key was changed at revision %1.").arg(actual));
+}
+
+void KeyDraft::reportFailure(const Write& write, const QString& text) {
+    if (write.attempt != m_attempt) {
+        m_session->actions()->say(text, {}, true);
+        return;
+    }
+    m_refusal = text;
     emit changed();
 }
 

@@ -42,7 +42,7 @@ public:
     Q_INVOKABLE void write(const QByteArray& key, const QByteArray& value);
     // Replaces the version that `conflict` names. For any other key it does the same as write().
     Q_INVOKABLE void overwrite(const QByteArray& key, const QByteArray& value);
-    Q_INVOKABLE void dismiss();  // forgets the conflict, and the response to any write in flight
+    Q_INVOKABLE void dismiss();  // the form has changed: a write in flight no longer affects it
 
 signals:
     void changed();
@@ -53,10 +53,17 @@ private:
         QByteArray key;
         std::int64_t modRevision = 0;
     };
+    struct Write {
+        Version expected;
+        QByteArray value;
+        std::optional<QString> lease;  // nullopt: the key keeps its lease
+        int attempt = 0;
+    };
     void writeIfUnchanged(const Version& expected, const QByteArray& value);
-    void readKey(const QByteArray& key, std::function<void(const client::KeyValue&)> done);
-    void commit(const Version& expected, const QByteArray& value, std::int64_t currentLease);
-    void reportConflict(const Version& expected, std::int64_t actual);
+    void readKey(const Write& write, std::function<void(const client::KeyValue&)> done);
+    void commit(const Write& write, std::int64_t currentLease);
+    void reportConflict(const Write& write, std::int64_t actual);
+    void reportFailure(const Write& write, const QString& text);
 
     FollowedSession m_session;
     QByteArray m_key;  // empty when creating
@@ -64,7 +71,7 @@ private:
     QString m_lease, m_refusal;
     bool m_leaseChosen = false;
     std::optional<Version> m_conflict;
-    int m_attempt = 0;  // responses to earlier attempts are ignored
+    int m_attempt = 0;  // counts the states of the form
 };
 
 }  // namespace raftarium::gui

@@ -8,10 +8,13 @@
 #include <QTextDocument>
 
 #include <algorithm>
+#include <malloc.h>
 
 namespace raftarium::gui {
 
 namespace {
+
+constexpr int kTrimAfterMs = 1500;  // the write and the viewer have freed their copies by then
 
 // Limits a page boundary to the text, and keeps it out of a surrogate pair.
 qsizetype pageBoundary(const QString& all, qsizetype position) {
@@ -49,6 +52,12 @@ void ValueText::loadAround(const QString& all, qsizetype position) {
     const qsizetype from = std::max<qsizetype>(0, position - kPageLength / 2);
     load(all, from, from + kPageLength);
     emit cursorRequested(static_cast<int>(position) - pageStart());
+}
+
+void ValueText::clear() {
+    // glibc keeps large freed blocks for reuse unless it is told to release them.
+    if (paged()) QTimer::singleShot(kTrimAfterMs, this, [] { malloc_trim(0); });
+    show({});
 }
 
 void ValueText::showPageFrom(int start) { load(whole(), start, start + kPageLength); }

@@ -71,8 +71,8 @@ public:
     int found() const { return static_cast<int>(m_places.size()); }
 
     Q_INVOKABLE void show(const QByteArray& bytes);  // nothing can be undone then
-    Q_INVOKABLE void clear() { show({}); }
-    Q_INVOKABLE void removeAll();  // like clear(), but keeps a mode that the user chose
+    Q_INVOKABLE void clear();                        // also returns the memory of a long value to the system
+    Q_INVOKABLE void removeAll();                    // like clear(), but keeps a mode that the user chose
     Q_INVOKABLE void copyAll() const;
     // These take a position in the whole text. Turning the page clears the undo history.
     Q_INVOKABLE void showPageFrom(int start);

@@ -72,7 +72,13 @@ Column {
         width: parent.width
         spacing: Theme.gapSmall
         visible: root.canAct
-        ByteField { id: keyField; width: (parent.width - putButton.width - 2 * Theme.gapSmall) / 2; placeholderText: qsTr("key for it"); onAccepted: root.put() }
+        ByteField {
+            id: keyField
+            width: (parent.width - putButton.width - 2 * Theme.gapSmall) / 2
+            placeholderText: qsTr("key for it")
+            onTextChanged: draft.dismiss()
+            onAccepted: root.put()
+        }
         ByteField { id: valueField; width: keyField.width; placeholderText: qsTr("value"); onAccepted: root.put() }
         WriteButton {
             id: putButton

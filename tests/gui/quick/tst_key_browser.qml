@@ -60,7 +60,7 @@ Item {
             overwriteButton().clicked()
         }
         function closeForm() {
-            Find.first(panel, item => item.editing !== undefined).close()
+            Find.first(panel, item => item.editing !== undefined)?.close()
         }
         // Writes it by hand, and agrees to overwrite an existing key.
         function put(key, value) {
@@ -198,6 +198,7 @@ Item {
             bench.lease("leased/other", "theirs", 600)
             click("leased/other")
             tryVerify(() => Find.beginning(panel, "Now: version 1") !== null, patience)
+            closeForm()
             press("New Key…")
             compare(Find.field(panel, "key").text, "", "the selected key is not edited")
             draft("leased/other", "mine")
