@@ -10,8 +10,6 @@
 namespace raftarium::mvcc {
 namespace {
 
-constexpr std::uint32_t kOldVersionsRead = 16;  // of one key; the others are taken to be as large on average
-
 std::uint64_t rowBytes(const Change& change, const Rows& rows) {
     const RowKey key(change.revision(), change.tombstone);
     const auto record = rows.get(Bucket::key, key.view());
@@ -49,50 +47,46 @@ std::string_view StoreSurvey::partOf(std::string_view key) const {
 bool StoreSurvey::step(const KeyIndex& index, const Rows& rows) {
     if (!m_begun) begin(index);
     const std::string from = std::exchange(m_next, {});
-    std::size_t examinedNow = 0, rowsRead = 0, passed = 0;
+    std::size_t rowsRead = 0;
     m_complete = true;
     index.visit({from, std::string_view("\0", 1)}, [&](const KeyHistory& history) {
-        if (examinedNow == kExaminedPerStep || rowsRead >= kRowsPerStep || passed == kPassedPerStep) {
+        if (history.key() != from) m_countedThrough = 0;
+        if (rowsRead >= kRowsPerStep || !examine(history, rows, rowsRead)) {
             m_next = history.key();
             m_complete = false;
-            return false;
         }
-        ++passed;
-        if (m_skip > 0) {
-            --m_skip;
-            return true;
-        }
-        rowsRead += examine(history, rows);
-        ++examinedNow;
-        m_skip = m_options.every - 1;
-        return true;
+        return m_complete;
     });
     return !m_complete;
 }
 
-std::size_t StoreSurvey::examine(const KeyHistory& history, const Rows& rows) {
+StoragePart& StoreSurvey::partFor(std::string_view key) {
+    const std::string_view prefix = partOf(key);
+    if (prefix.empty()) return m_others;
+    if (m_parts.empty() || m_parts.back().prefix != prefix) {
+        if (m_parts.size() >= 4 * m_options.partsMax + 1) dropSmallParts(2 * m_options.partsMax);
+        m_parts.push_back({std::string(prefix)});
+    }
+    return m_parts.back();
+}
+
+bool StoreSurvey::examine(const KeyHistory& history, const Rows& rows, std::size_t& rowsRead) {
+    std::int64_t newest = history.indexAt(m_options.revision);
+    // A key with a version limit may have dropped the version it had then. Its oldest remaining one replaces it.
+    if (newest < 0 && history.live() && history.createRevision() <= m_options.revision) newest = 0;
+    if (newest < 0) ++rowsRead;  // skipping newer keys takes time, too
+    for (std::int64_t i = history.indexAt(m_countedThrough) + 1; i <= newest; ++i) {
+        const Change& change = history.change(static_cast<std::uint32_t>(i));
+        if (rowsRead >= kRowsPerStep && change.main != m_countedThrough) return false;
+        StoragePart& part = partFor(history.key());
+        const bool current = i == newest && !change.tombstone;
+        ++(current ? part.keys : part.oldVersions);
+        (current ? part.newestBytes : part.oldBytes) += rowBytes(change, rows);
+        m_countedThrough = change.main;
+        ++rowsRead;
+    }
     ++m_examined;
-    const std::string_view prefix = partOf(history.key());
-    StoragePart* part = &m_others;
-    if (!prefix.empty()) {
-        if (m_parts.empty() || m_parts.back().prefix != prefix) {
-            if (m_parts.size() >= 4 * m_options.partsMax + 1) dropSmallParts(2 * m_options.partsMax);
-            m_parts.push_back({std::string(prefix)});
-        }
-        part = &m_parts.back();
-    }
-    const std::uint32_t old = history.size() - (history.live() ? 1 : 0);
-    if (history.live()) {
-        ++part->keys;
-        part->newestBytes += rowBytes(history.back(), rows);
-    }
-    const std::uint32_t read = std::min(old, kOldVersionsRead);
-    std::uint64_t bytes = 0;
-    for (std::uint32_t i = 0; i < read; ++i)
-        bytes += rowBytes(history.change(static_cast<std::uint32_t>(std::uint64_t{i} * old / read)), rows);
-    part->oldVersions += old;
-    if (read > 0) part->oldBytes += bytes * old / read;
-    return read + (history.live() ? 1 : 0);
+    return true;
 }
 
 // Keys come in order, so a part is whole when the next one begins.
@@ -109,15 +103,6 @@ std::vector<StoragePart> StoreSurvey::parts() const {
     copy.dropSmallParts(m_options.partsMax);
     std::vector<StoragePart> out = std::move(copy.m_parts);
     if (copy.m_others.bytes() > 0) out.push_back(copy.m_others);
-    const double share = m_examined == 0 ? 1 : static_cast<double>(m_keys) / static_cast<double>(m_examined);
-    const auto scale = [share](std::uint64_t& value) {
-        value = static_cast<std::uint64_t>(static_cast<double>(value) * share + 0.5);
-    };
-    if (m_examined != m_keys) {
-        for (StoragePart& part : out)
-            for (std::uint64_t* value : {&part.keys, &part.newestBytes, &part.oldVersions, &part.oldBytes})
-                scale(*value);
-    }
     std::sort(out.begin(), out.end(), [](const StoragePart& a, const StoragePart& b) { return a.bytes() > b.bytes(); });
     return out;
 }

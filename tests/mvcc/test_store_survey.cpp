@@ -64,8 +64,7 @@ private slots:
         QCOMPARE(textOf(parts), std::string("load/:4+36 course/:39+2 :1+0 "));
         std::uint64_t bytes = 0;
         for (const StoragePart& part : parts) bytes += part.bytes();
-        // Versions that are not read count as the average of those that are.
-        QVERIFY(std::abs(static_cast<double>(bytes) / static_cast<double>(rowBytesOf(f)) - 1) < 0.02);
+        QCOMPARE(bytes, rowBytesOf(f));
         f.compact(f.store->revision());
         QCOMPARE(textOf(surveyOf(*f.store, {}).parts()), std::string("load/:4+0 course/:39+1 :1+0 "));
     }
@@ -95,23 +94,39 @@ private slots:
         QCOMPARE(textOf(parts), std::string(":297+0 1299/:1+0 1298/:1+0 1297/:1+0 "));
     }
 
-    // Each n-th key stands for n; no step looks at more than a few hundred.
-    void estimatesFromEvenlySpreadKeys() {
+    // A few large values among many deleted keys are what a sample would miss.
+    void countsEveryRow() {
         StoreFixture f;
-        for (int i = 0; i < 6000; ++i)
-            f.put((i % 3 == 0 ? "a/" : "b/") + std::to_string(i), std::string(static_cast<std::size_t>(i % 50), 'x'));
+        for (int i = 0; i < 5000; ++i) f.put("import/" + std::to_string(i), "v");
+        for (int i = 0; i < 5000; ++i) f.del("import/" + std::to_string(i));
+        f.put("course/room", "1");
+        f.put("course/students", "2");
+        for (int i = 0; i < 1000; ++i) f.put("large/value", std::string(i == 501 ? 1'000'000 : 1, 'x'));
+        const auto parts = surveyOf(*f.store, {}).parts();
+        QCOMPARE(textOf(parts), std::string("large/:1+999 import/:0+10000 course/:2+0 "));
+        QCOMPARE(parts[0].bytes() + parts[1].bytes() + parts[2].bytes(), rowBytesOf(f));
+    }
+
+    void oneKeyWithManyVersionsTakesManySteps() {
+        StoreFixture f;
+        for (int i = 0; i < 3000; ++i) f.put("k/a", "v");
         int steps = 0;
-        const auto exact = surveyOf(*f.store, {}, &steps).parts();
-        QVERIFY(steps >= 6000 / 256);
-        const StoreSurvey some = surveyOf(*f.store, {.every = 13});
-        QCOMPARE(some.examined(), 462U);
-        const auto parts = some.parts();
-        QCOMPARE(parts.size(), exact.size());
-        for (std::size_t i = 0; i < parts.size(); ++i) {
-            QCOMPARE(parts[i].prefix, exact[i].prefix);
-            QVERIFY(std::abs(static_cast<double>(parts[i].keys) / static_cast<double>(exact[i].keys) - 1) < 0.02);
-            QVERIFY(std::abs(static_cast<double>(parts[i].bytes()) / static_cast<double>(exact[i].bytes()) - 1) < 0.05);
+        QCOMPARE(textOf(surveyOf(*f.store, {}, &steps).parts()), std::string("k/:1+2999 "));
+        QVERIFY2(steps >= 3000 / 200, QByteArray::number(steps));
+    }
+
+    void writesAfterItsRevisionAreNotCounted() {
+        StoreFixture f;
+        for (int i = 0; i < 2000; ++i) f.put("k/" + std::to_string(1000 + i % 500), "v");
+        const std::uint64_t bytes = rowBytesOf(f);
+        StoreSurvey survey({.revision = f.store->revision()});
+        for (int step = 0; f.store->survey(survey); ++step) {
+            f.del("k/" + std::to_string(1499 - step));
+            f.put("k/" + std::to_string(1300 + step), "a longer value");
+            f.put("z/" + std::to_string(step), "v");
         }
+        QCOMPARE(textOf(survey.parts()), std::string("k/:500+1500 "));
+        QCOMPARE(survey.parts()[0].bytes(), bytes);
     }
 
     // A step reads a bounded number of rows, however many versions the keys have.

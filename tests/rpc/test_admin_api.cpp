@@ -370,8 +370,8 @@ private slots:
         QCOMPARE(found.rows(0).row_key().size(), 17U);
     }
 
-    // On a busy machine the time is over soon. What is then answered is not only the beginning of the keys.
-    void storageInNoTimeIsOfAllKeys() {
+    // On a busy machine the time is over soon. Each call then reports progress, and the last one exact counts.
+    void storageSurveyContinuesAcrossCalls() {
         test::ServedNode served;
         const auto kv = etcdserverpb::KV::NewStub(served.client());
         for (int i = 0; i < 3000; i += 100) {
@@ -390,9 +390,19 @@ private slots:
         request.set_separator("/");
         request.set_time_limit_ns(1);
         controlpb::StorageFigures figures;
-        grpc::ClientContext context;
-        QVERIFY(stub->GetStorage(&context, request, &figures).ok());
-        QCOMPARE(figures.examined_keys(), 1500U);
+        std::uint64_t examined = 0;
+        int calls = 0;
+        do {
+            grpc::ClientContext context;
+            QVERIFY(stub->GetStorage(&context, request, &figures).ok());
+            QVERIFY(figures.examined_keys() > examined);
+            examined = figures.examined_keys();
+            QCOMPARE(figures.keys(), 3000U);
+            QCOMPARE(figures.parts().empty(), examined < 3000);
+            ++calls;
+        } while (figures.parts().empty());
+        QVERIFY(calls > 1);
+        QCOMPARE(figures.revision(), 31);
         QCOMPARE(figures.parts_size(), 2);
         QCOMPARE(figures.parts(0).prefix(), std::string("a/"));
         QCOMPARE(figures.parts(0).keys(), 2000U);

@@ -7,7 +7,6 @@
 #include "proto/raftarium/control.pb.h"
 
 #include <algorithm>
-#include <limits>
 #include <utility>
 
 namespace raftarium::rpc {
@@ -19,41 +18,28 @@ namespace {
 constexpr base::Nanoseconds kSurveyTime = 200 * base::kMillisecond, kSurveyTimeMax = 2 * base::kSecond;
 constexpr std::uint32_t kParts = 12, kPartsMax = 1000;
 constexpr std::uint32_t kKeyRows = 200, kKeyRowsMax = 10'000;
-constexpr std::uint64_t kProbedKeys = 2000;  // examined first, which takes some milliseconds
 
 base::Error outside(const char* field, std::int64_t value, std::int64_t highest) {
     return {base::Errc::invalidArgument,
             std::string(field) + " is " + std::to_string(value) + "; allowed are 0 to " + std::to_string(highest)};
 }
 
-mvcc::StoreSurvey surveyUntil(const node::Node& node, const mvcc::SurveyOptions& options, base::Nanoseconds end) {
-    mvcc::StoreSurvey survey(options);
-    bool more = true;
-    while (more && monotonicNow() < end) node.read([&](const mvcc::Store& store) { more = store.survey(survey); });
-    return survey;
+// An unfinished survey has no parts, and examined_keys < keys is its progress.
+void describeSurvey(const mvcc::StoreSurvey& survey, controlpb::StorageFigures& figures) {
+    figures.set_examined_keys(survey.examined());
+    if (!survey.complete()) return figures.set_keys(std::max(survey.indexedKeys(), survey.examined() + 1));
+    for (const mvcc::StoragePart& part : survey.parts()) {
+        figures.set_keys(figures.keys() + part.keys);
+        auto& out = *figures.add_parts();
+        out.set_prefix(part.prefix);
+        out.set_keys(part.keys);
+        out.set_newest_bytes(part.newestBytes);
+        out.set_old_versions(part.oldVersions);
+        out.set_old_bytes(part.oldBytes);
+    }
 }
 
 }  // namespace
-
-// What a pass has seen when it is broken off is the beginning of the keys, which says nothing of the others. So the
-// first pass, over few keys, always comes to its end; a second one takes its place if the time is enough for it.
-mvcc::StoreSurvey surveyWithin(const node::Node& node, const mvcc::SurveyOptions& options, base::Nanoseconds limit) {
-    const base::Nanoseconds begin = monotonicNow(), end = begin + limit;
-    std::uint64_t keys = 0;
-    node.read([&](const mvcc::Store& store) { keys = store.figures().keys; });
-    mvcc::SurveyOptions chosen = options;
-    chosen.every = std::max<std::uint64_t>(1, (keys + kProbedKeys - 1) / kProbedKeys);
-    mvcc::StoreSurvey probe = surveyUntil(node, chosen, std::numeric_limits<base::Nanoseconds>::max());
-    const base::Nanoseconds now = monotonicNow();
-    if (chosen.every == 1 || now >= end || probe.examined() == 0) return probe;
-    // A quarter of the time is kept back: others may need the processor.
-    const std::uint64_t took = static_cast<std::uint64_t>(now - begin) / probe.examined() + 1;
-    const std::uint64_t affordable = static_cast<std::uint64_t>(end - now) * 3 / 4 / took;
-    if (affordable <= 2 * probe.examined()) return probe;
-    chosen.every = (keys + affordable - 1) / affordable;
-    mvcc::StoreSurvey survey = surveyUntil(node, chosen, end);
-    return survey.complete() ? survey : probe;
-}
 
 void StoreCalls::registerMethods(MethodTable& table) {
     table.add(
@@ -77,29 +63,18 @@ void StoreCalls::getStorage(UnaryCall& call) {
     options.separator = request.separator();
     options.partsMax = request.parts_max() == 0 ? kParts : request.parts_max();
     run(call, [this, &call, options, limit = limit == 0 ? kSurveyTime : limit] {
-        const mvcc::StoreSurvey survey = surveyWithin(m_context.node(), options, limit);
+        const mvcc::StoreSurvey& survey = m_survey.advance(m_context.node(), options, limit);
         controlpb::StorageFigures figures;
         m_context.node().read([&](const mvcc::Store& store) {
             const mvcc::BackendSize size = store.size();
             figures.set_size(static_cast<std::uint64_t>(size.total));
             figures.set_size_in_use(static_cast<std::uint64_t>(size.inUse));
-            figures.set_revision(store.revision());
             figures.set_compact_revision(store.compactRevision());
         });
         const std::int64_t quota = m_context.config().quotaBackendBytes;
         figures.set_quota(quota == 0 ? mvcc::kDefaultQuotaBytes : std::max<std::int64_t>(quota, 0));
-        figures.set_examined_keys(survey.examined());
-        std::uint64_t keys = 0;
-        for (const mvcc::StoragePart& part : survey.parts()) {
-            keys += part.keys;
-            auto& out = *figures.add_parts();
-            out.set_prefix(part.prefix);
-            out.set_keys(part.keys);
-            out.set_newest_bytes(part.newestBytes);
-            out.set_old_versions(part.oldVersions);
-            out.set_old_bytes(part.oldBytes);
-        }
-        figures.set_keys(keys);
+        figures.set_revision(m_survey.revision());
+        describeSurvey(survey, figures);
         call.reply(figures);
     });
 }

@@ -5,7 +5,7 @@
 // a thread of their own, in steps so short that no write waits for them. Served on the admin socket only.
 #pragma once
 
-#include "cluster/mvcc/store_survey.h"
+#include "cluster/rpc/admin/resumable_survey.h"
 #include "cluster/rpc/api/api_context.h"
 #include "cluster/rpc/call/work_thread.h"
 
@@ -23,11 +23,8 @@ private:
     void run(UnaryCall& call, std::function<void()> work);
 
     const ApiContext& m_context;
+    ResumableSurvey m_survey;  // used on the thread of m_work
     WorkThread m_work;
 };
-
-// Looks at all keys, or at evenly spread ones where all would take longer than `limit`: at 2,000 at least, however
-// short that is. Blocks the caller.
-mvcc::StoreSurvey surveyWithin(const node::Node& node, const mvcc::SurveyOptions& options, base::Nanoseconds limit);
 
 }  // namespace raftarium::rpc

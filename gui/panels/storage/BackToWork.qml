@@ -19,7 +19,7 @@ Column {
         id: compactQuestion
         property real revision
         title: qsTr("Compact to revision %1?").arg(String(revision))
-        body: root.view.foreign ? qsTr("All members remove old versions of keys. The newest version of each key stays. Reads at revisions before it, and watches from there, are refused afterwards.")
+        body: !root.view.counted ? qsTr("All members remove old versions of keys. The newest version of each key stays. Reads at revisions before it, and watches from there, are refused afterwards.")
             : qsTr("All members remove old versions of keys, about %1. The newest version of each key stays. Reads at revisions before it, and watches from there, are refused afterwards.")
             .arg(root.view.size(root.view.bar.old))
         yes: qsTr("Compact")
@@ -45,9 +45,9 @@ Column {
     StorageStep {
         width: parent.width
         number: 1
-        title: qsTr("Compact to revision %1").arg(root.view.newest)
-        effect: root.view.foreign ? qsTr("Removes old versions of keys. How much they take is known afterwards.")
-            : possible ? qsTr("In use: %1 → %2. The size stays.").arg(root.view.size(root.view.bar.used)).arg(root.view.size(root.view.afterCompaction.used))
+        title: qsTr("Compact to revision %1").arg(String(root.view.newest))
+        effect: !root.view.counted ? qsTr("Removes old versions of keys. How much they take is known afterwards.")
+            : possible ? qsTr("In use: %1 → %2. The size stays.").arg(root.view.size(root.view.bar.used)).arg("≈" + root.view.size(root.view.afterCompaction.used))
                          : qsTr("Nothing was written since the last compaction.")
         bar: root.view.afterCompaction
         bytes: root.view.scale
@@ -61,7 +61,7 @@ Column {
         width: parent.width
         number: 2
         title: qsTr("Defragment, one member at a time")
-        effect: qsTr("Size: %1 → %2.").arg(root.view.size(root.view.bar.size)).arg(root.view.size(root.view.afterDefragmentation.size))
+        effect: qsTr("Size: %1 → %2.").arg(root.view.size(root.view.bar.size)).arg("≈" + root.view.size(root.view.afterDefragmentation.size))
         bar: root.view.afterDefragmentation
         bytes: root.view.scale
         brought: root.view.defragmentationBrought

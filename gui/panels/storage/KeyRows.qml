@@ -73,6 +73,14 @@ Column {
             width: root.beside ? (root.width - Theme.gapLarge) * 0.44 : root.width
             spacing: Theme.gapSmall
             SectionTitle { text: qsTr("Key index, in memory") }
+            TextLabel {
+                width: parent.width
+                visible: view.truncated
+                text: qsTr("Only the newest %1 revisions are shown.").arg(view.rowsKnown)
+                quiet: true
+                wrapMode: Text.Wrap
+                font.pixelSize: Theme.smallSize
+            }
             Repeater {
                 model: view.generations
                 Column {
@@ -144,7 +152,7 @@ Column {
                     TableCell {
                         at: head.places[1]
                         text: line.row.tombstone.length > 0 ? qsTr("%1 deleted").arg(String(line.row.revision))
-                            : qsTr("%1 version %2").arg(String(line.row.revision)).arg(line.row.version)
+                            : qsTr("%1 version %2").arg(String(line.row.revision)).arg(String(line.row.version))
                         font.pixelSize: Theme.smallSize
                     }
                 }

@@ -51,13 +51,14 @@ Column {
     Flow {
         width: parent.width
         spacing: Theme.gap
-        visible: root.view.whole
+        visible: root.view.counted
         Repeater {
             model: 4
             Row {
                 id: sign
                 required property int index
-                readonly property string bytes: root.view.size([root.bar.newest, root.bar.old, root.bar.other, root.bar.free][index])
+                // Page overhead is shared out in proportion, so only the free pages are exact.
+                readonly property string bytes: (index < 3 ? "≈" : "") + root.view.size([root.bar.newest, root.bar.old, root.bar.other, root.bar.free][index])
                 spacing: Theme.gapSmall
                 FillBar {
                     anchors.verticalCenter: parent.verticalCenter

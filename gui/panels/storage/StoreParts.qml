@@ -13,10 +13,11 @@ Column {
 
     required property StorageView view
 
-    visible: view.parts.count > 0
+    visible: view.parts.count > 0 || view.progress >= 0
 
     TableHead {
         id: head
+        visible: root.view.parts.count > 0
         width: parent.width
         inset: 0
         columns: [{title: qsTr("What fills it")}, {title: "", width: 50, from: 360}, {title: qsTr("keys"), width: 62, right: true, from: 480},
@@ -47,10 +48,38 @@ Column {
                 bytes: root.view.largestPart
                 bar: part.row.bar
             }
-            TableCell { at: head.places[2]; text: part.row.keys; isData: true; fixed: true; quiet: true; font.pixelSize: Theme.smallSize }
+            TableCell { at: head.places[2]; text: part.row.keys.toFixed(0); isData: true; fixed: true; quiet: true; font.pixelSize: Theme.smallSize }
             TableCell { at: head.places[3]; text: root.view.size(part.row.bar.newest); isData: true; fixed: true; font.pixelSize: Theme.smallSize }
             TableCell { at: head.places[4]; text: root.view.size(part.row.bar.old); isData: true; fixed: true; font.pixelSize: Theme.smallSize }
         }
     }
-    TextLabel { width: parent.width; visible: text.length > 0; text: root.view.estimate; quiet: true; font.pixelSize: Theme.smallSize }
+    TextLabel {
+        width: parent.width
+        visible: text.length > 0
+        text: root.view.partsNote
+        quiet: true
+        wrapMode: Text.Wrap
+        font.pixelSize: Theme.smallSize
+    }
+    TextLabel {
+        id: counting
+        width: parent.width
+        visible: root.view.progress >= 0
+        text: qsTr("Counting keys by prefix… %1%").arg(Math.floor(100 * root.view.progress))
+        quiet: true
+        font.pixelSize: Theme.smallSize
+    }
+    Rectangle {
+        width: parent.width
+        height: 4 * Theme.u
+        visible: counting.visible
+        color: Theme.color.track
+        Accessible.role: Accessible.ProgressBar
+        Accessible.name: counting.text
+        Rectangle {
+            width: parent.width * Math.max(0, root.view.progress)
+            height: parent.height
+            color: Theme.color.accent
+        }
+    }
 }

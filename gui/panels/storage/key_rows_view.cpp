@@ -66,6 +66,8 @@ void KeyRowsView::setMember(const QString& member) {
 
 QString KeyRowsView::key() const { return textOfBytes(m_shownKey); }
 
+bool KeyRowsView::truncated() const { return m_found.rows.size() >= kRowsShown; }
+
 void KeyRowsView::type(const QByteArray& key) {
     m_typed = !key.isEmpty();
     m_error.clear();
@@ -158,7 +160,11 @@ void KeyRowsView::fill() {
         } while (end > 0 && !placeOf(found[end - 1].key).tombstone);
         std::reverse(revisions.begin(), revisions.end());
         m_revisions[left - 1].show(std::move(revisions));
-        generations.push_back({tr("generation %1").arg(left), &m_revisions[left - 1]});
+        // If older generations were left out, the number of this one is unknown.
+        const QString name = m_found.generations.size() < kRowsShown
+                                 ? tr("generation %1").arg(left)
+                                 : tr("created at %1").arg(m_found.generations[left - 1].createdMain);
+        generations.push_back({name, &m_revisions[left - 1]});
     }
     std::reverse(generations.begin(), generations.end());
     std::reverse(rows.begin(), rows.end());

@@ -28,6 +28,7 @@ class KeyRowsView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(raftarium::gui::Rows* generations READ generations CONSTANT)      // of generationRow, the oldest first
     Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)                    // of backendRow, ascending
     Q_PROPERTY(int rowsKnown READ rowsKnown NOTIFY changed)                      // of which `rows` are a part
+    Q_PROPERTY(bool truncated READ truncated NOTIFY changed)                     // the key may have older rows
     Q_PROPERTY(int keepVersions READ keepVersions NOTIFY changed)
     Q_PROPERTY(QString error READ error NOTIFY changed)
 
@@ -40,6 +41,7 @@ public:
     RowModel<GenerationRow>* generations() { return &m_generations; }
     RowModel<BackendRow>* rows() { return &m_rows; }
     int rowsKnown() const { return m_rowsKnown; }
+    bool truncated() const;
     int keepVersions() const { return static_cast<int>(m_found.keepVersions); }
     QString error() const { return m_error; }
 

@@ -49,6 +49,8 @@ void StorageView::opened(Session*) {
 void StorageView::forget() {
     m_poll = {};
     m_bar = {};
+    m_progress = -1;
+    m_counted = false;
     m_usedBefore = 0;
     m_compactionBrought.clear();
     m_defragmentationBrought.clear();
@@ -100,11 +102,32 @@ AlarmRow StorageView::alarmRow(const observe::Alarm& alarm) const {
                   : tr("Its data differs from that of the others: this member answers no more.")};
 }
 
+// While the node is still counting, the previous count stays on screen with its revision, unless a compaction has made
+// it wrong.
+void StorageView::trackCount(StorePoll& poll) {
+    client::StorageFigures& figures = poll.figures;
+    if (!poll.whole || !figures.parts.empty() || figures.examinedKeys >= figures.keys) {
+        m_progress = -1;
+        m_counted = poll.whole;
+        return;
+    }
+    m_progress = static_cast<double>(figures.examinedKeys) / static_cast<double>(figures.keys);
+    m_counted = m_counted && figures.compactRevision == m_poll.figures.compactRevision;
+    if (!m_counted) return;
+    figures.parts = m_poll.figures.parts;
+    figures.revision = m_poll.figures.revision;
+    figures.keys = m_poll.figures.keys;
+    figures.examinedKeys = m_poll.figures.examinedKeys;
+}
+
 void StorageView::take(StorePoll poll) {
     if (poll.member != m_member) {
         ask();
         return;
     }
+    trackCount(poll);
+    // Only the first count runs at full speed. A recount advances once a second, which spares a busy node.
+    if (m_progress >= 0 && !m_counted && active()) ask();
     const StorageBar bar = barOf(poll.figures);
     const bool comparable = known() && !m_poll.silent && !poll.silent && poll.figures.size > 0;
     if (comparable && poll.figures.compactRevision > m_poll.figures.compactRevision) {
@@ -126,7 +149,7 @@ void StorageView::take(StorePoll poll) {
 }
 
 FillParts StorageView::bar() const { return partsOf(m_bar); }
-FillParts StorageView::afterCompaction() const { return m_poll.foreign ? FillParts() : partsOf(compacted(m_bar)); }
+FillParts StorageView::afterCompaction() const { return !m_counted ? FillParts() : partsOf(compacted(m_bar)); }
 FillParts StorageView::afterDefragmentation() const { return partsOf(defragmented(compacted(m_bar))); }
 
 FillParts StorageView::sample(int part) {
@@ -148,12 +171,17 @@ bool StorageView::nearlyFull() const {
 }
 
 void StorageView::listStores() {
-    const double share = bytesInFile(m_poll.figures);
+    const std::vector<client::StoragePart>& found = m_poll.figures.parts;
     std::vector<StorePartRow> parts;
-    for (const client::StoragePart& part : m_poll.figures.parts)
-        parts.push_back({textOfBytes(part.prefix),
+    for (const client::StoragePart& part : found) {
+        // The remaining keys come under the prefix that all keys share, but they are not all keys with that prefix.
+        const bool remainder = std::any_of(found.begin(), found.end(), [&](const client::StoragePart& other) {
+            return &other != &part && other.prefix.starts_with(part.prefix);
+        });
+        parts.push_back({remainder ? QString() : textOfBytes(part.prefix),
                          static_cast<double>(part.keys),
-                         {share * static_cast<double>(part.newestBytes), share * static_cast<double>(part.oldBytes)}});
+                         {static_cast<double>(part.newestBytes), static_cast<double>(part.oldBytes)}});
+    }
     m_parts.show(std::move(parts));
     std::vector<StoreSizeRow> members;
     for (const StoreSize& size : m_poll.sizes)
@@ -173,14 +201,17 @@ bool StorageView::anyFull() const {
     return std::any_of(rows.begin(), rows.end(), [](const StoreSizeRow& row) { return row.full; });
 }
 
-QString StorageView::estimate() const {
+QString StorageView::partsNote() const {
     const client::StorageFigures& figures = m_poll.figures;
-    if (figures.examinedKeys == 0 || figures.examinedKeys >= figures.keys) return {};
-    return tr("Estimated from %1 of %2 keys, evenly spread.").arg(figures.examinedKeys).arg(figures.keys);
+    if (figures.parts.empty()) return {};
+    // A node of an earlier release samples large stores.
+    if (figures.examinedKeys < figures.keys)
+        return tr("Estimated from %1 of %2 keys, evenly spread.").arg(figures.examinedKeys).arg(figures.keys);
+    return tr("Counted at revision %1. These sizes exclude page overhead.").arg(figures.revision);
 }
 
 int StorageView::next() const {
-    if (!m_poll.whole) return 0;
+    if (!m_counted) return 0;
     const std::uint64_t quota = m_poll.figures.quota;
     const StorageStep step = nextStep(m_bar, quota, m_alarms.count() > 0);
     // Each member has its own quota: one that is still full would raise the alarm again.
@@ -188,6 +219,7 @@ int StorageView::next() const {
 }
 
 bool StorageView::crowded() const {
+    if (m_poll.whole && !m_counted) return false;
     return quota() > 0 && static_cast<double>(m_bar.newest + m_bar.other) >= kNearlyFull * quota();
 }
 

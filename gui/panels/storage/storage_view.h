@@ -37,7 +37,9 @@ class StorageView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(bool nearlyFull READ nearlyFull NOTIFY changed)      // from 80 % of the quota on
     Q_PROPERTY(raftarium::gui::Rows* parts READ parts CONSTANT)     // of storePartRow, the largest first
     Q_PROPERTY(double largestPart READ largestPart NOTIFY changed)  // bytes
-    Q_PROPERTY(QString estimate READ estimate NOTIFY changed)       // that not all keys were examined; else empty
+    Q_PROPERTY(QString partsNote READ partsNote NOTIFY changed)     // the revision at which `parts` were counted
+    Q_PROPERTY(double progress READ progress NOTIFY changed)        // of a running count, 0 to 1; -1: none is running
+    Q_PROPERTY(bool counted READ counted NOTIFY changed)            // `parts` and the bar are from a finished count
     Q_PROPERTY(int next READ next NOTIFY changed)                   // the step to do next, 1 to 3; 0: none is needed
     Q_PROPERTY(bool crowded READ crowded NOTIFY changed)            // by newest versions: only deletions make room
     Q_PROPERTY(double revision READ revision NOTIFY changed)
@@ -70,7 +72,9 @@ public:
     bool nearlyFull() const;
     RowModel<StorePartRow>* parts() { return &m_parts; }
     double largestPart() const;
-    QString estimate() const;
+    QString partsNote() const;
+    double progress() const { return m_progress; }
+    bool counted() const { return m_counted; }
     int next() const;
     bool crowded() const;
     double revision() const { return static_cast<double>(m_revision); }
@@ -103,10 +107,13 @@ private:
     void forget();
     AlarmRow alarmRow(const observe::Alarm& alarm) const;
     void listStores();
+    void trackCount(StorePoll& poll);
 
     StorePoller m_poller;
     StorePoll m_poll;
     StorageBar m_bar;
+    double m_progress = -1;
+    bool m_counted = false;
     QString m_member, m_compactionBrought, m_defragmentationBrought;
     std::uint64_t m_usedBefore = 0;  // the last compaction that was seen
     RowModel<AlarmRow> m_alarms;
