@@ -27,8 +27,10 @@ struct Collect {
             scene.clients.push_back({way, event.node, event.atNs, std::move(text), refOf(event)});
         };
         if (request.phase == RequestPhase::received) add(Scene::Way::call, request.text);
-        if (request.phase == RequestPhase::answered) add(Scene::Way::answer, std::to_string(request.revision));
-        if (request.phase == RequestPhase::failed) add(Scene::Way::failure, request.error);
+        if (request.phase == RequestPhase::failed || !request.error.empty())  // includes a failed compare
+            add(Scene::Way::failure, request.error);
+        else if (request.phase == RequestPhase::answered)
+            add(Scene::Way::answer, std::to_string(request.revision));
     }
     void operator()(const WatchDelivered& seen) const {
         scene.clients.push_back(

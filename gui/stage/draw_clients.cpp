@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Clients outside the ring: what the newest of each node's asks for, and what became of it.
+#include "cluster/telemetry/compare_failed.h"
 #include "gui/stage/flight_path.h"
 #include "gui/stage/stage_frame.h"
 
@@ -16,10 +17,14 @@ namespace {
 
 using observe::ClientCall;
 
+bool isRejected(const ClientCall& call) { return !call.error.empty() || call.phase == observe::RequestPhase::failed; }
+
 QString phaseOf(const StageFrame& frame, const ShownCall& shown) {
     const ClientCall& call = *shown.call;
     QString phase;
-    if (!call.error.empty())
+    if (call.error == telemetry::kCompareFailed)
+        phase = QCoreApplication::translate("StageModel", "compare failed");
+    else if (isRejected(call))
         phase = QString::fromStdString(call.error);
     else if (frame.looks.values)
         return call.answeredNs > 0 ? QCoreApplication::translate("StageModel", "done")
@@ -41,7 +46,7 @@ void drawWords(ShapeList& shapes, const StageFrame& frame, std::size_t place, co
                const QColor& ink) {
     const NodePlace& at = frame.layout->places[place];
     const ClientCall& call = *shown.call;
-    const bool failed = !call.error.empty();
+    const bool failed = isRejected(call);
     const qreal r = frame.layout->clientRadius;
     shapes.text({at.client.x() - 0.85 * r, at.client.y() - r, 1.7 * r, 2 * r},
                 failed                ? QStringLiteral("✕")
@@ -69,7 +74,7 @@ void drawWords(ShapeList& shapes, const StageFrame& frame, std::size_t place, co
                 {.color = failed ? frame.palette->danger : frame.palette->dim,
                  .pixels = frame.bodySize,
                  .across = side,
-                 .isData = failed,  // the server's own words
+                 .isData = failed && call.error != telemetry::kCompareFailed,  // the server's own words
                  .halo = frame.palette->stage});
 }
 
@@ -82,7 +87,7 @@ void drawRequest(ShapeList& shapes, const StageFrame& frame, std::size_t place, 
     const QPointF node =
         FlightPath::between(frame.layout->places[place].centre, client, frame.layout->ringRadius, 0).from;
     const bool answered = call->answeredNs > 0 && call->answeredNs <= frame.now;
-    const QColor ink = !call->error.empty() && answered ? p.danger : p.client;
+    const QColor ink = isRejected(*call) && answered ? p.danger : p.client;
     shapes.dashedLine(way.from, node, 1.6 * u, 4, 4, withAlpha(ink, answered ? 0.6F : 1.0F));
     if (const int other = frame.placeOf(call->forwardedTo); other >= 0 && !answered) {
         const FlightPath on = FlightPath::between(frame.layout->places[place].centre,

@@ -4,6 +4,7 @@
 #include "cluster/node/requests/answers.h"
 
 #include "cluster/mvcc/txn/api_error.h"
+#include "cluster/telemetry/compare_failed.h"
 #include "cluster/wire/requests.h"
 
 #include <iterator>
@@ -22,6 +23,11 @@ std::int64_t revisionOf(const mvcc::Response& response) {
                 return 0;
         },
         response);
+}
+
+bool compareFailed(const mvcc::Response& response) {
+    const auto* txn = std::get_if<mvcc::TxnResult>(&response);
+    return txn != nullptr && !txn->succeeded;
 }
 
 template <typename T>
@@ -49,6 +55,7 @@ void Answers::send() {
                 if (answer.result) {
                     step.index = answer.result->index;
                     step.revision = revisionOf(answer.result->response);
+                    if (compareFailed(answer.result->response)) step.error = telemetry::kCompareFailed;
                 } else {
                     step.error = answer.result.error().text;
                 }

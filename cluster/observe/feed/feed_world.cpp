@@ -8,6 +8,7 @@
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/telemetry/app_watch.h"
+#include "cluster/telemetry/compare_failed.h"
 
 #include <string_view>
 
@@ -259,6 +260,10 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const ClientRe
         case RequestPhase::forwarded:
             return feedLine(event, Say::requestForwarded, {self, before.nameOf(request.forwardedTo), asked});
         case RequestPhase::answered:
+            if (request.error == telemetry::kCompareFailed) {
+                const base::Text rejected{RAFTARIUM_TEXT("Feed", "{0} (compare failed)"), {asked}};
+                return feedLine(event, Say::requestAnswered, {self, rejected, text(request.revision)});
+            }
             return feedLine(event, Say::requestAnswered, {self, asked, text(request.revision)});
         case RequestPhase::failed:
             return feedLine(event, Say::requestFailed, {self, asked, orNone(request.error)}, 2);
