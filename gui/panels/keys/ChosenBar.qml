@@ -77,7 +77,7 @@ Rectangle {
             root.tree.chooseNone()
         }
         function ask() {
-            body = qsTr("All go in one step, and only if none of them has changed since revision %1. Their history can be read until the store is compacted.").arg(root.newest)
+            body = qsTr("All go in one step, and only if none of them has changed since revision %1. Their history can be read until the store is compacted.").arg(String(root.newest))
             command = root.acts.deleteChosen(root.tree, root.newest)
             open()
         }

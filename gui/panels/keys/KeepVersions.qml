@@ -20,6 +20,9 @@ Row {
             return qsTr("Every version stays until the store is compacted.")
         const kept = history.keptWith(versions)
         const gone = stored - kept.length
+        if (history.truncated && gone > 0)
+            return qsTr("At least %1 versions will be removed. Revisions before %2 can no longer be read.")
+                .arg(gone).arg(String(kept.length > 0 ? kept[kept.length - 1] : history.newest))
         return gone <= 0 ? qsTr("Nothing goes now: %Ln versions are stored.", "", stored)
                          : qsTr("%Ln versions go. What was before revision %1 cannot be read any more.", "", gone).arg(kept.length > 0 ? kept[kept.length - 1] : history.newest)
     }

@@ -18,6 +18,17 @@ Item {
     readonly property real badge: Theme.smallSize * 1.5
     signal moved(real revision)  // the flag
 
+    // An argument is 0 if it is unknown, or if the key has not been deleted.
+    function generationLabel(number: int, created: real, deleted: real): string {
+        const from = String(created), to = String(deleted)
+        if (created === 0)
+            return deleted === 0 ? "" : qsTr("deleted at revision %1").arg(to)
+        if (number === 0)
+            return deleted === 0 ? qsTr("created at %1").arg(from) : qsTr("revisions %1 to %2").arg(from).arg(to)
+        return deleted === 0 ? qsTr("generation %1 · from %2").arg(number).arg(from)
+                             : qsTr("generation %1 · %2 to %3").arg(number).arg(from).arg(to)
+    }
+
     implicitHeight: middle + 14 * Theme.u + Theme.smallSize * 1.7 + 6
     activeFocusOnTab: true
     Accessible.role: Accessible.Slider
@@ -70,8 +81,7 @@ Item {
                 x: Math.max(Math.min(band.modelData.from - 10 * Theme.u, least), free)
                 width: Math.max(0, band.modelData.to - x - Theme.gapSmall)
                 visible: width > 5 * Theme.smallSize
-                text: band.modelData.last === 0 ? qsTr("generation %1 · from %2").arg(band.modelData.number).arg(band.modelData.first)
-                                                : qsTr("generation %1 · %2 to %3").arg(band.modelData.number).arg(band.modelData.first).arg(band.modelData.last)
+                text: root.generationLabel(band.modelData.number, band.modelData.first, band.modelData.last)
                 quiet: band.modelData.last !== 0
                 font.pixelSize: Theme.smallSize
             }
@@ -161,7 +171,14 @@ Item {
     Row {  // what does not fit
         anchors { right: parent.right; top: parent.top }
         visible: root.history.older > 0 || root.history.shift > 0
-        IconButton { size: Theme.smallSize * 1.6; text: "‹"; enabled: root.history.older > 0; hint: qsTr("%Ln older changes", "", root.history.older); onClicked: root.history.scroll(5) }
+        IconButton {
+            size: Theme.smallSize * 1.6
+            text: "‹"
+            enabled: root.history.older > 0
+            hint: root.history.truncated ? qsTr("Older changes. Only the most recent history is loaded.")
+                                         : qsTr("%Ln older changes", "", root.history.older)
+            onClicked: root.history.scroll(5)
+        }
         IconButton { size: Theme.smallSize * 1.6; text: "›"; enabled: root.history.shift > 0; hint: qsTr("%Ln newer changes", "", root.history.shift); onClicked: root.history.scroll(-5) }
     }
     WheelHandler { onWheel: event => root.history.scroll(event.angleDelta.y > 0 ? 1 : -1) }

@@ -120,11 +120,12 @@ Item {
             visible: tree.searches && tree.toSearch > 0
             TextLabel {
                 height: Theme.controlHeight
-                text: tree.where === KeyTree.Deleted ? (tree.searching ? qsTr("Looked through revisions up to %1 of %2").arg(tree.searched).arg(tree.toSearch)
-                                                       : tree.searched < tree.toSearch ? qsTr("Stopped at revision %1 of %2").arg(tree.searched).arg(tree.toSearch)
+                text: tree.where === KeyTree.Deleted ? (tree.searching ? qsTr("Looked through revisions up to %1 of %2").arg(String(tree.searched)).arg(String(tree.toSearch))
+                                                       : tree.searched < tree.toSearch ? qsTr("Stopped at revision %1 of %2").arg(String(tree.searched)).arg(String(tree.toSearch))
+                                                       : tree.foundKeys > tree.listedRows ? qsTr("Showing the first %1 of %2 deleted keys").arg(tree.listedRows).arg(String(tree.foundKeys))
                                                        : qsTr("What was deleted since the last compaction"))
-                    : tree.searching ? qsTr("Searched %1 of %Ln keys", "", tree.toSearch).arg(tree.searched)
-                    : tree.searched < tree.toSearch ? qsTr("Stopped after %1 of %Ln keys", "", tree.toSearch).arg(tree.searched)
+                    : tree.searching ? qsTr("Searched %1 of %Ln keys", "", tree.toSearch).arg(String(tree.searched))
+                    : tree.searched < tree.toSearch ? qsTr("Stopped after %1 of %Ln keys", "", tree.toSearch).arg(String(tree.searched))
                     : qsTr("All %Ln keys were searched", "", tree.toSearch)
                 quiet: true
                 font.pixelSize: Theme.smallSize

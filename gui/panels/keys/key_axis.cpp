@@ -30,7 +30,7 @@ std::vector<Mark> keyMarksOf(const client::KeyPast& past, std::size_t shift, std
         out.push_back(mark);
     }
     // A version above 1 had one before it: that of its creation, whose revision it names.
-    if (older == 0 && !out.empty() && out.front().version > 1) {
+    if (older == 0 && past.whole && !out.empty() && out.front().version > 1) {
         Mark gone;
         gone.kind = Mark::Kind::gone;
         gone.revision = past.changes[behind - 1].createRevision;
@@ -68,6 +68,18 @@ std::vector<int> generationNumbers(const client::KeyPast& past) {
     return numbers;
 }
 
+// Every put carries the revision that created the key. For a delete, the put before it does. 0: unknown.
+std::int64_t generationCreatedAt(const client::KeyPast& past, std::size_t change) {
+    if (past.changes[change].version == 0) ++change;
+    return change < past.changes.size() ? past.changes[change].createRevision : 0;
+}
+
+std::int64_t generationDeletedAt(const client::KeyPast& past, std::size_t change) {
+    for (std::size_t i = change + 1; i-- > 0;)
+        if (past.changes[i].version == 0) return past.changes[i].modRevision;
+    return 0;
+}
+
 void addGenerations(KeyAxis& axis, const client::KeyPast& past, double end) {
     const std::vector<int> numbers = generationNumbers(past);
     for (auto mark = axis.marks.rbegin(); mark != axis.marks.rend(); ++mark) {
@@ -75,13 +87,14 @@ void addGenerations(KeyAxis& axis, const client::KeyPast& past, double end) {
         if (ends || axis.generations.empty()) {
             KeyAxis::Generation one;
             one.to = ends ? mark->x : end;
-            one.last = ends ? mark->revision : 0;
-            one.number = numbers[static_cast<std::size_t>(std::max(0, mark->change))];
+            const auto change = static_cast<std::size_t>(std::max(0, mark->change));
+            one.first = generationCreatedAt(past, change);
+            one.last = generationDeletedAt(past, change);
+            one.number = past.whole ? numbers[change] : 0;
             axis.generations.push_back(one);
         }
         KeyAxis::Generation& open = axis.generations.back();
         open.from = mark->x;
-        open.first = mark->revision;
         open.begunEarlier = mark->version != 1;
     }
     std::reverse(axis.generations.begin(), axis.generations.end());

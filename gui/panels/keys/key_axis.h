@@ -28,8 +28,8 @@ struct KeyAxis {
     };
     struct Generation {
         double from = 0, to = 0;
-        int number = 0;                    // 1: the oldest that is known
-        std::int64_t first = 0, last = 0;  // revisions; last 0: it goes on
+        int number = 0;                    // 1: the oldest that is stored; 0: unknown
+        std::int64_t first = 0, last = 0;  // created (0: unknown) and deleted (0: it goes on), shown or not
         bool begunEarlier = false;         // its first versions are not shown
         friend bool operator==(const Generation&, const Generation&) = default;
     };

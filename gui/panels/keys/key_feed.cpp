@@ -35,7 +35,7 @@ void KeyFeed::stop() {
     m_waiting.reset();
 }
 
-void KeyFeed::start(ClusterApi& api, std::int64_t fromRevision) {
+void KeyFeed::start(ClusterApi& api, std::int64_t fromRevision, const std::string& valueFilter) {
     stop();
     m_waiting = std::make_shared<Waiting>();
     const auto tell = [waiting = m_waiting, guard = QPointer<KeyFeed>(this)] {
@@ -51,11 +51,12 @@ void KeyFeed::start(ClusterApi& api, std::int64_t fromRevision) {
     options.rangeEnd = std::string(1, '\0');
     m_handle = api.watch(
         std::string(1, '\0'), options,
-        [waiting = m_waiting, tell](client::WatchUpdate update) {
+        [waiting = m_waiting, tell, valueFilter](client::WatchUpdate update) {
             const std::lock_guard lock(waiting->mutex);
             for (client::WatchEvent& event : update.events) {
                 if (waiting->events.size() >= kWaitingMax) waiting->lost = true;
                 if (waiting->lost) break;
+                if (event.kv.value.find(valueFilter) == std::string::npos) event.deleted = true;
                 if (event.kv.value.size() > kBeginningMax) {
                     // One more than is shown, so that it is known to be longer.
                     event.kv.value.resize(kBeginningMax + 1);

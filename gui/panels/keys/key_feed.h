@@ -26,7 +26,8 @@ public:
     explicit KeyFeed(QObject* parent = nullptr);
     ~KeyFeed() override;
 
-    void start(ClusterApi& api, std::int64_t fromRevision);
+    // A put whose value does not contain `valueFilter` is delivered as a delete, because the key leaves the results.
+    void start(ClusterApi& api, std::int64_t fromRevision, const std::string& valueFilter = {});
     void stop();
     bool running() const { return m_handle != nullptr; }
 

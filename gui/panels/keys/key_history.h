@@ -41,6 +41,8 @@ class KeyHistory : public QObject {
     Q_PROPERTY(QString lease READ lease NOTIFY stateChanged)                     // hex; empty: none
     Q_PROPERTY(double compactRevision READ compactRevision NOTIFY stateChanged)  // 0: nothing is compacted
     Q_PROPERTY(int keepVersions READ keepVersions NOTIFY stateChanged)  // so many are kept; 0: all; -1: not known
+    // Only the newest changes are loaded, so counts of versions are lower bounds.
+    Q_PROPERTY(bool truncated READ truncated NOTIFY stateChanged)
 
     // A and B: revisions; 0: none.
     Q_PROPERTY(double a READ a NOTIFY pairChanged)
@@ -89,6 +91,7 @@ public:
     double compactRevision() const { return static_cast<double>(m_past.compactRevision); }
 
     int keepVersions() const { return m_keepVersions; }
+    bool truncated() const { return !m_past.whole; }
 
     double a() const { return static_cast<double>(m_a); }
     double b() const { return static_cast<double>(m_b); }

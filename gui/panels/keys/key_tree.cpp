@@ -33,7 +33,12 @@ void KeyTree::setSource(KeySource* source) {
     if (source == m_source) return;
     if (m_source) m_source->disconnect(this);
     m_source = source;
-    if (source) connect(source, &KeySource::changed, this, &KeyTree::reload);
+    if (source) {
+        connect(source, &KeySource::changed, this, &KeyTree::reload);
+        connect(source, &KeySource::compacted, this, [this] {
+            if (m_where == Deleted) reload();
+        });
+    }
     emit sourceChanged();
     reload();
 }
@@ -77,7 +82,7 @@ void KeyTree::reload() {
     if (!m_active || !m_source) return;
     m_retry.stop();
     ++m_round;
-    m_searching = false;
+    m_searching = m_partInFlight = false;
     m_levelsAsked.clear();
     m_meanwhile.clear();
     m_feed.stop();
@@ -185,18 +190,17 @@ void KeyTree::fail(const base::Error& error, std::int64_t compactRevision) {
 }
 
 void KeyTree::follow() {
-    if (m_revision != 0 || m_where == Values || m_where == Deleted || !m_source || m_source->recorded() ||
-        !m_source->ready())
-        return;
-    m_feed.start(*m_source->session()->api(), m_seen + 1);
+    if (m_revision != 0 || !m_source || m_source->recorded() || !m_source->ready()) return;
+    m_feed.start(*m_source->session()->api(), m_seen + 1, searches() && m_where == Values ? m_bytes : std::string());
 }
 
 void KeyTree::apply(const std::vector<client::WatchEvent>& events) {
+    if (m_where == Deleted) return applyToDeleted(events);
     for (const client::WatchEvent& event : events) {
         m_seen = std::max(m_seen, event.kv.modRevision);
         change(event.kv, event.deleted);
     }
-    if (!m_levelsAsked.isEmpty()) m_meanwhile.insert(m_meanwhile.end(), events.begin(), events.end());
+    if (!m_levelsAsked.isEmpty() || m_partInFlight) m_meanwhile.insert(m_meanwhile.end(), events.begin(), events.end());
     m_shownRevision = m_seen;
     emit stateChanged();
     revealOn();

@@ -44,6 +44,7 @@ class KeyTree : public raftarium::gui::KeyRows {
     Q_PROPERTY(bool denied READ denied NOTIFY stateChanged)
     Q_PROPERTY(bool searching READ searching NOTIFY stateChanged)  // it goes on
     Q_PROPERTY(double foundKeys READ foundKeys NOTIFY stateChanged)
+    Q_PROPERTY(int listedRows READ rowCount NOTIFY stateChanged)
     Q_PROPERTY(double searched READ searched NOTIFY stateChanged)          // so many keys, or revisions, of
     Q_PROPERTY(double toSearch READ toSearch NOTIFY stateChanged)          // so many
     Q_PROPERTY(double changedLater READ changedLater NOTIFY stateChanged)  // keys, since `revision`; -1: not known
@@ -77,7 +78,7 @@ public:
     double compactRevision() const { return static_cast<double>(m_compactRevision); }
     bool denied() const { return m_denied; }
     bool searching() const { return m_searching; }
-    double foundKeys() const { return rowCount() - (unreadFrom({}).empty() ? 0 : 1); }
+    double foundKeys() const;  // may be more than are listed
     double searched() const { return static_cast<double>(m_searched); }
     double toSearch() const { return static_cast<double>(m_toSearch); }
     double changedLater() const { return static_cast<double>(m_changedLater); }
@@ -120,6 +121,9 @@ private:
     void showFound(const KeyPage& page);
     void takeChanges(base::Result<KeyChanges> found, quint64 round);
     void takeMatches(base::Result<KeyMatches> found, quint64 round);
+    void noteChange(const std::string& key, std::int64_t revision, bool deleted);
+    void showDeleted(std::int64_t revision);
+    void applyToDeleted(const std::vector<client::WatchEvent>& events);
     void follow();
     void apply(const std::vector<client::WatchEvent>& events);
     std::string prefix() const { return m_where == Beginning ? m_bytes : std::string(); }
@@ -139,6 +143,7 @@ private:
     std::int64_t m_revision = 0, m_shownRevision = 0, m_compactRevision = 0, m_seen = 0, m_changedLater = -1;
     std::int64_t m_searched = 0, m_toSearch = 0;
     bool m_denied = false, m_reading = false, m_again = false, m_searching = false, m_detailing = false;
+    bool m_partInFlight = false;                  // of a search through keys or values
     quint64 m_round = 0;                          // of the question; answers to older ones are dropped
     QSet<QByteArray> m_levelsAsked;               // whose next page is on its way
     std::vector<client::WatchEvent> m_meanwhile;  // changes while pages are on their way

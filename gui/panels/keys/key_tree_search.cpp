@@ -20,6 +20,8 @@ void KeyTree::beginSearch() {
     m_search.revision = m_revision;
     m_deletedKeys.clear();
     m_changesFrom = 1;
+    m_feed.stop();
+    m_meanwhile.clear();
     searchOn();
 }
 
@@ -29,7 +31,7 @@ void KeyTree::searchOn() {
             this, [from = m_changesFrom](const KeySource::Store& store) { return store.changes(from, kChangesAtOnce); },
             [this, round = m_round](base::Result<KeyChanges> found) { takeChanges(std::move(found), round); });
     else
-        m_searching = m_source->run<base::Result<KeyMatches>>(
+        m_searching = m_partInFlight = m_source->run<base::Result<KeyMatches>>(
             this, [search = m_search](const KeySource::Store& store) { return searchKeys(store.range, search); },
             [this, round = m_round](base::Result<KeyMatches> found) { takeMatches(std::move(found), round); });
     emit stateChanged();
@@ -38,7 +40,7 @@ void KeyTree::searchOn() {
 // The rows that were found, in place of those that are there.
 void KeyTree::showFound(const KeyPage& page) {
     KeyRows fresh;
-    fresh.begin({}, m_bytes);
+    fresh.begin({}, m_where == Values ? std::string() : m_bytes);  // the feed filters by value
     fresh.take({}, page);
     adopt(fresh);
     m_shownRevision = m_seen = page.revision;
@@ -49,6 +51,7 @@ void KeyTree::showFound(const KeyPage& page) {
 
 void KeyTree::takeMatches(base::Result<KeyMatches> found, quint64 round) {
     if (round != m_round) return;
+    m_partInFlight = false;
     if (!found) {
         m_searching = false;
         fail(found.error(), 0);
@@ -63,7 +66,10 @@ void KeyTree::takeMatches(base::Result<KeyMatches> found, quint64 round) {
         follow();
     } else {
         take({}, page);
+        for (const client::WatchEvent& event : m_meanwhile)
+            changeInPage(event.kv, event.deleted, {}, m_search.from, page);
     }
+    m_meanwhile.clear();
     m_searched += found->searched;
     m_toSearch = m_searched + found->left;
     m_search = std::move(found->next);
@@ -81,6 +87,36 @@ void KeyTree::takeMatches(base::Result<KeyMatches> found, quint64 round) {
 }
 
 // A key that was deleted and written again is not deleted.
+void KeyTree::noteChange(const std::string& key, std::int64_t revision, bool deleted) {
+    if (!deleted)
+        m_deletedKeys.erase(key);
+    else if (key.find(m_bytes) != std::string::npos)
+        m_deletedKeys[key] = {.key = key, .modified = revision};
+}
+
+void KeyTree::showDeleted(std::int64_t revision) {
+    KeyPage page;
+    page.revision = revision;
+    for (const auto& [key, item] : m_deletedKeys) {
+        if (page.items.size() == static_cast<std::size_t>(kFoundMax)) break;
+        page.items.push_back(item);
+    }
+    showFound(page);
+}
+
+void KeyTree::applyToDeleted(const std::vector<client::WatchEvent>& events) {
+    if (events.empty()) return;
+    for (const client::WatchEvent& event : events) noteChange(event.kv.key, event.kv.modRevision, event.deleted);
+    showDeleted(events.back().kv.modRevision);
+    emit stateChanged();
+    readDetails();
+}
+
+double KeyTree::foundKeys() const {
+    if (m_where == Deleted) return static_cast<double>(m_deletedKeys.size());
+    return rowCount() - (unreadFrom({}).empty() ? 0 : 1);
+}
+
 void KeyTree::takeChanges(base::Result<KeyChanges> found, quint64 round) {
     if (round != m_round) return;
     if (!found) {
@@ -93,18 +129,10 @@ void KeyTree::takeChanges(base::Result<KeyChanges> found, quint64 round) {
             found->next = 0;
             break;
         }
-        if (kv.version != 0)
-            m_deletedKeys.erase(kv.key);
-        else if (kv.key.find(m_bytes) != std::string::npos)
-            m_deletedKeys[kv.key] = {.key = kv.key, .modified = kv.modRevision};
+        noteChange(kv.key, kv.modRevision, kv.version == 0);
     }
-    KeyPage page;
-    page.revision = found->newest;
-    for (const auto& [key, item] : m_deletedKeys) {
-        if (page.items.size() == static_cast<std::size_t>(kFoundMax)) break;
-        page.items.push_back(item);
-    }
-    showFound(page);
+    showDeleted(found->newest);
+    if (found->next == 0) follow();
     m_changesFrom = found->next;
     m_toSearch = found->newest;
     m_searched = found->next != 0 ? found->next - 1 : found->newest;
