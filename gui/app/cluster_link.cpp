@@ -6,9 +6,12 @@
 #include "cluster/base/clock.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/join/join.h"
+#include "cluster/control/spec/paths.h"
 #include "cluster/observe/trace/without_values.h"
 #include "gui/app/opening/restored_cluster.h"
 #include "gui/models/text/say.h"
+
+#include <QFileInfo>
 
 #include <algorithm>
 #include <chrono>
@@ -105,9 +108,12 @@ void ClusterLink::close() {
 void ClusterLink::open(const OpenRequest& request) {
     close();
     m_request = request;
+    // An existing cluster never gets sample keys, even if it is empty.
+    if (QFileInfo::exists(QString::fromStdString(control::specFile(control::clusterDirectory(request.name)))))
+        m_request.firstWrites = false;
     m_ending = false;
     m_session->opening(QString::fromStdString(request.name), tr("Looking for its files"));
-    m_thread = std::thread([this, request] { run(request); });
+    m_thread = std::thread([this, request = m_request] { run(request); });
 }
 
 void ClusterLink::say(const std::string& name, const QString& text) {

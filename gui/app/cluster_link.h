@@ -25,7 +25,7 @@ struct OpenRequest {
     control::CreateOptions create;  // if there is no cluster of this name yet
     QString recordFile;             // empty: no recording
     bool recordValues = true;       // else it gets keys and sizes only
-    bool firstWrites = true;        // write a few keys into a cluster that has none
+    bool firstWrites = true;        // write a few sample keys if the cluster is created now
     bool mustExist = false;         // none is made
     std::string snapshot;           // a file with whose keys a new cluster begins
 };

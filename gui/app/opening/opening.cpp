@@ -80,10 +80,10 @@ void Opening::listen() {
         control::CreateOptions options = m_asked.create;
         options.name = *name;
         options.nodes = nodes;
-        openNew(options, {});
+        openNew(options, {}, true);
     });
     connect(opener, &ClusterOpener::makeAsked, this,
-            [this](const NewClusterForm* form) { openNew(form->options(), form->snapshotPath()); });
+            [this](const NewClusterForm* form) { openNew(form->options(), form->snapshotPath(), false); });
     connect(opener, &ClusterOpener::savedAsked, this, [this](const QString& name) {
         OpenRequest request;
         request.name = name.toStdString();
@@ -163,8 +163,9 @@ void Opening::openCluster(const OpenRequest& request) {
     emit m_parts.opener.done();
 }
 
-void Opening::openNew(control::CreateOptions options, const QString& snapshot) {
+void Opening::openNew(control::CreateOptions options, const QString& snapshot, bool sampleKeys) {
     OpenRequest request;
+    request.firstWrites = sampleKeys;
     request.name = options.name;
     request.create = std::move(options);
     request.snapshot = snapshot.toStdString();

@@ -47,7 +47,7 @@ public:
 private:
     void listen();
     void listenToVisit();
-    void openNew(control::CreateOptions options, const QString& snapshot);
+    void openNew(control::CreateOptions options, const QString& snapshot, bool sampleKeys);
     void openFolder(const QString& folder);
     void leave();
     void fail(const QString& text);
