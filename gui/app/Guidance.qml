@@ -27,6 +27,7 @@ Item {
     required property Item caption
     required property LessonPlayer lessons  // may be null
     signal sheetAsked()
+    signal aboutRequested()
     signal openAsked(int page)
     signal snapshotAsked()
     signal exportAsked(int kind)
@@ -74,6 +75,7 @@ Item {
         inspector: root.inspector
         lessons: root.lessons
         onSheetAsked: root.sheetAsked()
+        onAboutRequested: root.aboutRequested()
         onOpenAsked: page => root.openAsked(page)
         onSnapshotAsked: root.snapshotAsked()
         onExportAsked: kind => root.exportAsked(kind)

@@ -64,7 +64,8 @@ T.Popup {
             ["Ctrl + O", qsTr("open a cluster, a file, a folder"), "Ctrl+O"],
             ["F1", qsTr("what the word under the pointer means"), "F1"],
             ["F5", qsTr("a second window for the class"), "F5"],
-            ["?", qsTr("this page"), "?", "Shift+?"]]}
+            ["?", qsTr("this page"), "?", "Shift+?"],
+            ["Ctrl + Q", qsTr("quit Raftarium"), "Ctrl+Q"]]}
     ]
     // Three columns where the window is wide enough for them, else two; in a small window all of it gets smaller.
     readonly property bool wide: parent !== null && parent.Window.width > 88 * Theme.bodySize

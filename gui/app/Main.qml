@@ -302,6 +302,17 @@ T.ApplicationWindow {
     OpenRoom { id: openRoom; anchors.fill: parent; session: window.session; opener: window.opener; panes: panes; inspector: inspector }
     ExportDialog { id: exportDialog; lessons: window.lessons; session: window.session; picture: stage; scene: scene }
     KeySheet { id: sheet }
+    AboutDialog { id: about }
+    Connections {
+        target: menu
+        function onAboutRequested() { about.open() }
+    }
+    Shortcut {
+        sequence: "Ctrl+Q"
+        context: Qt.ApplicationShortcut  // also in dialogs and in the presenter window
+        enabled: !menu.opened  // the menu entry handles it then
+        onActivated: Qt.quit()
+    }
     VisitQuestion { visit: window.visit }
     Binding { target: window.session.invariants; property: "expected"; value: window.breaking || (window.teaching && window.lessons.ruleOff) }
     Loader {
@@ -342,6 +353,7 @@ T.ApplicationWindow {
         caption: caption
         lessons: window.lessons
         onSheetAsked: sheet.open()
+        onAboutRequested: about.open()
         onOpenAsked: page => openRoom.show(page)
         onSnapshotAsked: openRoom.saveSnapshot()
         onExportAsked: kind => exportDialog.ask(kind)

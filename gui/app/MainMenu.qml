@@ -25,6 +25,7 @@ PopupMenu {
     signal openAsked(int page)
     signal snapshotAsked()
     signal writingAsked()
+    signal aboutRequested()
 
     MenuEntry { text: qsTr("Lessons…"); onTriggered: root.lessonsAsked() }
     MenuEntry { text: qsTr("Break Raft…"); onTriggered: root.laboratoryAsked() }
@@ -82,4 +83,13 @@ PopupMenu {
     MenuEntry { text: qsTr("Glossary"); keys: "F1"; onTriggered: root.guidanceAsked("glossary") }
     MenuEntry { text: qsTr("A second window for the class"); keys: "F5"; onTriggered: root.guidanceAsked("presentation") }
     MenuEntry { text: qsTr("Keys"); keys: "?"; onTriggered: root.sheetAsked() }
+    MenuEntry {
+        text: qsTr("About Raftarium")
+        onTriggered: root.aboutRequested()
+    }
+    MenuEntry {
+        text: qsTr("Quit")
+        keys: "Ctrl+Q"
+        onTriggered: Qt.quit()
+    }
 }

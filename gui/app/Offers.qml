@@ -23,6 +23,7 @@ QtObject {
     required property Inspector inspector
     required property LessonPlayer lessons  // may be null
     signal sheetAsked()
+    signal aboutRequested()
     signal openAsked(int page)
     signal snapshotAsked()
     signal exportAsked(int kind)
@@ -90,6 +91,8 @@ QtObject {
             offer(part, qsTr("Glossary"), () => pageAsked(false), "F1"),
             offer(part, qsTr("What people often believe that is not so"), () => pageAsked(true), ""),
             offer(part, qsTr("A tour of the window, one minute"), () => tourAsked(), ""),
+            {kind: part, title: qsTr("About Raftarium"), words: qsTr("version license"), run: () => aboutRequested()},
+            {kind: part, title: qsTr("Quit"), words: qsTr("exit close"), keys: "Ctrl+Q", run: () => Qt.quit()},
             {kind: qsTr("Export"), title: qsTr("Save what we saw…"), words: qsTr("save film open page hand-out"), run: () => exportAsked(ExportDialog.HandOut)},
             offer(qsTr("Export"), qsTr("Picture (PNG)…"), () => exportAsked(ExportDialog.Picture), ""),
             offer(qsTr("Export"), qsTr("Drawing (SVG)…"), () => exportAsked(ExportDialog.Drawing), ""),

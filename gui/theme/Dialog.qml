@@ -15,6 +15,7 @@ T.Popup {
     property string body
     property string command
     property string yes
+    property string cancelText: qsTr("Cancel")
     property bool danger: false
     property bool ready: true  // yes can be said
     property real concerned: 0  // so many keys or other things
@@ -78,7 +79,7 @@ T.Popup {
             spacing: Theme.gap
             PushButton {
                 id: cancel
-                text: qsTr("Cancel")
+                text: root.cancelText
                 onClicked: root.close()
                 Keys.onReturnPressed: root.close()
                 Keys.onEnterPressed: root.close()
