@@ -1,8 +1,8 @@
 place: 2.7
 number: 9
-title: {en: "Stored is not committed", zh_CN: "存下不等于提交"}
+title: {en: "Stored doesn’t mean committed", zh_CN: "存下不等于提交"}
 about:
-  en: "An entry on two disks disappears, and why a leader counts only entries of its own term."
+  en: "Watch an entry vanish from two disks, and learn why a leader only counts replicas of entries from its current term."
   zh_CN: "一个条目已经写进两块磁盘，却还是消失了。领导者为什么只统计自己任期的条目？"
 minutes: 9
 cluster: {nodes: 5, check-quorum: off}
@@ -10,90 +10,90 @@ steps:
   - wait: "calm"
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)"}
     first:
-      en: "A wall divides {boss} and {a} from the others. Behind it a client writes x = old."
-      zh_CN: "一道墙把 {boss} 和 {a} 与其他成员隔开。墙后有一个客户端写入 x = old。"
+      en: "We partition {boss} and {a} from the others. On their side, a client writes x = old."
+      zh_CN: "网络分区把 {boss} 和 {a} 与其他节点隔开。在它们这一边，一个客户端写入 x = old。"
     do: ["hold '*' timers", "partition {boss},{a} {b},{c},{d}", {background: "at {boss} put x old"}]
     hold: timers
     wait: "durable(boss) >= entry(boss, 'put x = old') and durable(a) >= entry(a, 'put x = old') and entry(a, 'put x = old') > 0"
     say:
-      en: "x = old is on the disks of {boss} and {a}. But two of five cannot commit anything."
+      en: "{boss} and {a} both have x = old on disk, but two nodes out of five can’t commit anything."
       zh_CN: "x = old 写进了 {boss} 和 {a} 的磁盘。但五个里只有两个，什么也提交不了。"
     show: {picture: "logs", entry: "entry(boss, 'put x = old')"}
-  - first: {en: "On the other side three elect a leader, and a client writes x = new.", zh_CN: "墙的另一边，三个成员选出领导者，一个客户端写入 x = new。"}
+  - first: {en: "On the other side, the three nodes elect a leader, and a client writes x = new.", zh_CN: "分区的另一边，三个节点选出领导者，一个客户端写入 x = new。"}
     wait: "leader != boss and leader != '' and commit(leader) == last(leader)"
   - remember: {now: "leader", place: "entry(boss, 'put x = old')"}
     do: ["at {now} put x new"]
     wait: "commit(now) >= entry(now, 'put x = new')"
     say:
-      en: "{now} leads there, and has committed x = new. From index {place} on there are two different logs: a conflict."
+      en: "Their leader, {now}, has committed x = new. The two sides’ logs now differ from index {place} on. This is a conflict."
       zh_CN: "那边的领导者是 {now}，它提交了 x = new。从索引 {place} 起，两边的日志不一样：这就是冲突。"
     term: {en: "conflict", zh_CN: "冲突"}
-  - ask: {en: "The wall goes. Which log is kept?", zh_CN: "墙拆掉了。保留哪份日志？"}
+  - ask: {en: "The partition heals. Which log survives?", zh_CN: "网络分区修复了。保留哪份日志？"}
     choices:
-      - {en: "That of {boss}: it was written first.", zh_CN: "{boss} 的：它先写入。", right: "entry(boss, 'put x = old') > 0"}
-      - {en: "That of {now}: a majority has it.", zh_CN: "{now} 的：多数派都有这份日志。", right: "entry(boss, 'put x = old') == 0"}
+      - {en: "{boss}’s, because it was written first.", zh_CN: "{boss} 的：它先写入。", right: "entry(boss, 'put x = old') > 0"}
+      - {en: "{now}’s, because a majority has it.", zh_CN: "{now} 的：多数派都有这份日志。", right: "entry(boss, 'put x = old') == 0"}
       - {en: "Both, one after the other.", zh_CN: "两份都保留，一先一后。"}
     do: ["heal"]
     wait: "calm and running == 5 and entry(boss, 'put x = new') > 0"
     say:
-      en: "x = old was cut out of both logs. No promise was broken: its client was never told that it was written."
+      en: "x = old has been removed from both logs. That breaks no promise, because the write was never acknowledged to the client."
       zh_CN: "x = old 从两份日志里截掉了。这不算食言：写它的客户端从未收到“已写入”的应答。"
   - remember: {next: "follower"}
-    ask: {en: "{next} takes over, and nobody writes. How many entries does the log get?", zh_CN: "{next} 接任，没有人写入。日志会增加几个条目？"}
+    ask: {en: "{next} takes over as leader, and no client writes anything. How many entries are added to the log?", zh_CN: "{next} 接任，没有人写入。日志会增加几个条目？"}
     choices:
       - {en: "None", zh_CN: "没有", right: "termat(next, last(next)) < term(next)"}
-      - {en: "One, and it is empty.", zh_CN: "一个，而且是空的。", right: "termat(next, last(next)) == term(next) and termat(next, last(next) - 1) < term(next)"}
+      - {en: "One empty entry", zh_CN: "一个，而且是空的。", right: "termat(next, last(next)) == term(next) and termat(next, last(next) - 1) < term(next)"}
     do: ["transfer {next}"]
     wait: "leader == next and calm"
     say:
-      en: "Each leader begins with an empty entry of its own term (noop). Once that is committed, so is everything before it."
+      en: "Every new leader first appends an empty entry (a no-op) in its own term. Once that is committed, so is everything before it."
       zh_CN: "每个领导者都先写一个自己任期的空条目（noop）。它一提交，前面的也就全部提交了。"
     term: {en: "empty entry", zh_CN: "空条目"}
-  - ask: {en: "An entry of an older term is on three of five disks. May the leader call it committed?", zh_CN: "一个旧任期的条目，五块磁盘里已有三块存下了它。领导者能认定它已提交吗？"}
+  - ask: {en: "An entry from an earlier term is on three of five disks. Can the leader consider it committed?", zh_CN: "一个旧任期的条目，五块磁盘里已有三块存下了它。领导者能认定它已提交吗？"}
     choices:
-      - {en: "Yes, three are a majority.", zh_CN: "能，三个就是多数派。"}
-      - {en: "Not yet: a log with a newer last term could still win and replace it.", zh_CN: "还不行：日志末尾任期更高的成员仍可能当选，把它覆盖掉。", right: true}
-    # So that the rule is seen at work.
+      - {en: "Yes, three is a majority.", zh_CN: "能，三个就是多数派。"}
+      - {en: "Not yet. A node with a higher last term could win and overwrite it.", zh_CN: "还不行：日志末尾任期更高的节点仍可能当选，把它覆盖掉。", right: true}
+    # Write a key so that the Rules tab shows the rule being used.
     do: ["put y 1"]
     wait: "calm"
     say:
-      en: "A leader counts copies only of entries of its own term, as it just did for y = 1. The next lesson shows why."
+      en: "A leader only counts replicas of entries from its current term, as it just did for y = 1. The next lesson shows why."
       zh_CN: "领导者只统计自己任期的条目存了几份，刚才的 y = 1 就是这样。为什么？看下一课。"
     show: {tab: "rules"}
   - remember: {last_leader: "leader"}
     task:
-      en: "Make another member the leader, and find its empty entry in the logs."
-      zh_CN: "让另一个成员当上领导者，并在日志里找到它的空条目。"
+      en: "Make another node the leader, then find its empty entry in the logs."
+      zh_CN: "让另一个节点当上领导者，并在日志里找到它的空条目。"
     hints:
-      - {when: "in_touch < majority", en: "Three of five must be left to elect somebody. Bring one back.", zh_CN: "五个里要有三个才能选出领导者。让一个成员回来。"}
-      - {en: "“Hand leadership to it” is in the menu of each follower; V shows the logs.", zh_CN: "每个跟随者的菜单里都有“把领导权移交给它”；按 V 查看日志。"}
+      - {when: "in_touch < majority", en: "An election needs three of the five nodes. Bring one back.", zh_CN: "五个里要有三个才能选出领导者。让一个节点回来。"}
+      - {en: "Choose “Transfer leadership” from any follower’s menu, then press V to see the logs.", zh_CN: "每个跟随者的菜单里都有“把领导权移交给它”；按 V 查看日志。"}
     solution: ["transfer {follower}"]
     wait: "leader != '' and leader != last_leader and calm"
     say:
-      en: "{leader} leads in term {term(leader)}. Its first entry of this term is the empty one, noop."
+      en: "{leader} is the leader for term {term(leader)}. Its first entry in this term is the empty one, shown as noop."
       zh_CN: "{leader} 是任期 {term(leader)} 的领导者。它在这个任期的第一个条目，就是空条目 noop。"
     show: {picture: "logs", select: "{leader}"}
 review:
-  - ask: {en: "When is an entry safe for ever?", zh_CN: "条目什么时候才永远安全？"}
+  - ask: {en: "When is an entry permanently safe?", zh_CN: "条目什么时候才永远安全？"}
     choices:
-      - {en: "When it is on a disk", zh_CN: "落盘以后"}
-      - {en: "When it is committed", zh_CN: "提交以后", right: true}
-    say: {en: "From then on every possible leader has it.", zh_CN: "从那时起，每个可能的领导者都有它。"}
+      - {en: "Once it is on disk", zh_CN: "落盘以后"}
+      - {en: "Once it is committed", zh_CN: "提交以后", right: true}
+    say: {en: "From that point on, every node that could become leader has it.", zh_CN: "从那时起，每个可能的领导者都有它。"}
   - ask: {en: "What would go wrong without the empty entry?", zh_CN: "没有空条目会出什么问题？"}
     choices:
-      - {en: "Old entries would wait until somebody writes something new.", zh_CN: "旧条目要一直等到有人写入新内容。", right: true}
+      - {en: "Old entries would stay uncommitted until the next write.", zh_CN: "旧条目要一直等到有人写入新内容。", right: true}
       - {en: "Elections would fail.", zh_CN: "选举会失败。"}
-    say: {en: "A new leader could not tell what is committed, and could answer no reads.", zh_CN: "新领导者无法知道什么已提交，也就无法应答读取。"}
-  - ask: {en: "May a follower cut off a committed entry?", zh_CN: "跟随者可以截掉已提交的条目吗？"}
+    say: {en: "A new leader wouldn’t know which entries are committed, so it couldn’t serve reads.", zh_CN: "新领导者无法知道什么已提交，也就无法应答读取。"}
+  - ask: {en: "Can a follower ever remove a committed entry from its log?", zh_CN: "跟随者可以截掉已提交的条目吗？"}
     choices:
       - {en: "Never", zh_CN: "绝不可以", right: true}
-      - {en: "If the leader says so", zh_CN: "领导者要求时可以"}
-    say: {en: "No sound leader asks for that. A member that is asked all the same stops itself: something is badly broken.", zh_CN: "正常的领导者不会这样要求。成员如果真的收到这种要求，就会停止运行：一定是哪里出了严重问题。"}
+      - {en: "Yes, if the leader tells it to", zh_CN: "领导者要求时可以"}
+    say: {en: "A correct leader never asks for that. A node that gets such a request shuts down, because something is badly broken.", zh_CN: "正常的领导者不会这样要求。节点如果真的收到这种要求，就会停止运行：一定是哪里出了严重问题。"}
 plan:
-  - {minutes: 10, en: "Two notebooks of one lecture differ from page 5 on. Which one do you copy, and why?", zh_CN: "同一门课的两本笔记，从第 5 页起不一样。你抄哪一本？为什么？"}
-  - {minutes: 20, en: "Take the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 5, en: "Look at the rule “Only an entry of the own term is committed by counting” in the tab Rules.", zh_CN: "在“规则”标签页里，看看“只有自己任期的条目，才能靠统计份数来提交”这条规则。"}
-  - {minutes: 10, en: "The three questions.", zh_CN: "最后三道题。"}
+  - {minutes: 10, en: "Two sets of notes from the same lecture differ from page 5 on. Which do you copy, and why?", zh_CN: "同一门课的两本笔记，从第 5 页起不一样。你抄哪一本？为什么？"}
+  - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 5, en: "In the Rules tab, look at the rule that a leader only counts replicas of current-term entries.", zh_CN: "在“规则”标签页里，看看“只统计当前任期条目的副本”这条规则。"}
+  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
-  - wrong: {en: "What a majority has stored is committed.", zh_CN: "多数派存下的就是已提交的。"}
-    right: {en: "Only if it is of the leader’s own term, or stands before such an entry that is committed.", zh_CN: "条目要么属于领导者自己的任期，要么后面有一个这样的条目已经提交，才算已提交。"}
+  - wrong: {en: "An entry is committed as soon as a majority has stored it.", zh_CN: "多数派存下的就是已提交的。"}
+    right: {en: "That’s true only if the entry is from the leader’s current term, or comes before a committed entry from that term.", zh_CN: "条目要么属于领导者自己的任期，要么后面有一个这样的条目已经提交，才算已提交。"}

@@ -2,94 +2,94 @@ place: 1.2
 number: 2
 title: {en: "Raft in five minutes", zh_CN: "五分钟看懂 Raft"}
 about:
-  en: "Three members elect a leader, agree on a write, and carry on when the leader dies."
-  zh_CN: "三个成员选出领导者，就一次写入达成一致；领导者宕机后，它们照样工作。"
+  en: "Three nodes elect a leader, agree on a write, and keep going when the leader crashes."
+  zh_CN: "三个节点选出领导者，就一次写入达成一致；领导者宕机后，它们照样工作。"
 minutes: 5
 looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
     say:
-      en: "Three members have just elected {leader}: it is the leader, the others are followers."
-      zh_CN: "三个成员刚刚选出了 {leader}：它是领导者（leader），其余是跟随者（follower）。"
+      en: "Three nodes have just elected {leader} as their leader. The other two are followers."
+      zh_CN: "三个节点刚刚选出了 {leader}：它是领导者（leader），其余是跟随者（follower）。"
     term: {en: "leader", zh_CN: "领导者"}
     show: {select: "{leader}"}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     first:
-      en: "A client writes x = 5. Follow it: first to {boss}, then on to the others."
-      zh_CN: "一个客户端写入 x = 5。看它怎么走：先到 {boss}，再到其他成员。"
+      en: "A client writes x = 5. Watch the write travel to {boss} and then on to the followers."
+      zh_CN: "一个客户端写入 x = 5。看它怎么走：先到 {boss}，再到其他节点。"
     do: ["at {boss} put x 5"]
     wait: "entry(boss, 'put x = 5') > 0 and calm"
     say:
-      en: "{boss} added x = 5 to its log, the list of all changes, and sent it to {a} and {b}: now all three have it."
-      zh_CN: "{boss} 把 x = 5 加进自己的日志（所有变更的清单），再发给 {a} 和 {b}：现在三个成员都有了。"
+      en: "{boss} appended x = 5 to its log, the ordered list of all changes, and sent it to {a} and {b}. Now all three have it."
+      zh_CN: "{boss} 把 x = 5 加进自己的日志（所有变更的清单），再发给 {a} 和 {b}：现在三个节点都有了。"
     term: {en: "log", zh_CN: "日志"}
-  # What {boss} sends to {b} is held from now on, and so are the timers: two have the entry and one has not, however long
-  # people talk.
-  - ask: {en: "Next comes x = 8, but {b} cannot get it. When may {boss} tell the client “written”?", zh_CN: "接着写入 x = 8，但 {b} 收不到。{boss} 什么时候可以答复客户端“已写入”？"}
+  # From here on, the timers and the messages from {boss} to {b} are held, so two nodes have the entry and one does not,
+  # no matter how long the class talks.
+  - ask: {en: "The next write is x = 8, but it can’t reach {b}. When can {boss} tell the client that it succeeded?", zh_CN: "接着写入 x = 8，但 {b} 收不到。{boss} 什么时候可以答复客户端“已写入”？"}
     choices:
       - {en: "As soon as {boss} has it.", zh_CN: "{boss} 自己有了就可以。"}
-      - {en: "When two of three disks have it.", zh_CN: "三个里有两个存到磁盘以后。", right: "commit(boss) >= entry(boss, 'put x = 8')"}
-      - {en: "When all three have it.", zh_CN: "三个都有了以后。", right: "commit(boss) < entry(boss, 'put x = 8')"}
+      - {en: "Once two of the three nodes have it on disk.", zh_CN: "三个里有两个存到磁盘以后。", right: "commit(boss) >= entry(boss, 'put x = 8')"}
+      - {en: "Once all three nodes have it.", zh_CN: "三个都有了以后。", right: "commit(boss) < entry(boss, 'put x = 8')"}
     do: ["hold '*' timers", "hold {boss} {b}", "at {boss} put x 8"]
     wait: "entry(boss, 'put x = 8') > 0 and commit(boss) >= entry(boss, 'put x = 8') and entry(b, 'put x = 8') == 0"
     hold: timers
     say:
-      en: "Two of three are enough: x = 8 is committed, and no failure of one member can undo it."
-      zh_CN: "三个里有两个存下就够了：x = 8 已提交，坏掉任何一个成员，它都不会丢。"
+      en: "Two out of three is enough. x = 8 is now committed, and no single failure can undo it."
+      zh_CN: "三个里有两个存下就够了：x = 8 已提交，坏掉任何一个节点，它都不会丢。"
     term: {en: "committed", zh_CN: "已提交"}
-  - ask: {en: "{boss} is killed. What happens?", zh_CN: "{boss} 被杀死。会发生什么？"}
+  - ask: {en: "We kill {boss}. What happens next?", zh_CN: "{boss} 被杀死。会发生什么？"}
     choices:
       - {en: "{a} and {b} elect a new leader.", zh_CN: "{a} 和 {b} 选出新的领导者。", right: "leader == a or leader == b"}
-      - {en: "Everything waits until {boss} is back.", zh_CN: "一切都等 {boss} 回来。", right: "leader == ''"}
+      - {en: "Everything stops until {boss} is back.", zh_CN: "一切都等 {boss} 回来。", right: "leader == ''"}
     do: ["heal", "kill {boss}"]
     wait: "leader != '' and leader != boss"
     say:
-      en: "{leader} heard no heartbeats, the regular messages of a living leader. It asked for votes, and leads in term {term(leader)}."
+      en: "A leader sends regular heartbeats. When they stopped, {leader} requested votes and became leader for term {term(leader)}."
       zh_CN: "{leader} 收不到心跳（领导者定期发出的消息），于是请求投票，成了任期 {term(leader)} 的领导者。"
     term: {en: "heartbeats", zh_CN: "心跳"}
   - remember: {now: "leader"}
     first:
-      en: "A client asks {now}, the new leader, for x."
+      en: "A client reads x from the new leader, {now}."
       zh_CN: "一个客户端向新的领导者 {now} 读 x。"
     do: ["at {now} get x as seen"]
     say:
-      en: "x is still {seen}: whoever can be elected has all that was committed."
+      en: "x is still {seen}. A node can only be elected if it has every committed write."
       zh_CN: "x 仍然是 {seen}：谁能当选，谁的日志里就一定有全部已提交的内容。"
   - task:
       en: "Bring {boss} back: click it and choose “Start”."
       zh_CN: "让 {boss} 回来：点击它，选择“启动”。"
     hints:
-      - {when: "stopped > 1", en: "One member alone cannot lead. Start those that are crossed out.", zh_CN: "一个成员单独当不了领导者。把画着叉的都启动。"}
-      - {en: "The stopped member is crossed out. A click on it opens its menu.", zh_CN: "停止的成员画着叉。点击它会打开菜单。"}
+      - {when: "stopped > 1", en: "One node can’t win an election on its own. Start the crossed-out nodes.", zh_CN: "一个节点单独当不了领导者。把画着叉的都启动。"}
+      - {en: "The stopped node is crossed out. Click it to open its menu.", zh_CN: "停止的节点画着叉。点击它会打开菜单。"}
     solution: ["start --node {boss}"]
     wait: "process(boss) == 'running' and calm"
     say:
-      en: "{boss} runs again, and has copied what it missed."
+      en: "{boss} is running again and has caught up on everything it missed."
       zh_CN: "{boss} 又在运行了，错过的内容也补上了。"
 review:
   - ask: {en: "Who decides the order of writes?", zh_CN: "谁决定写入的顺序？"}
     choices:
-      - {en: "The leader, by its log.", zh_CN: "领导者，用它的日志。", right: true}
-      - {en: "The client's clock.", zh_CN: "客户端的时钟。"}
-      - {en: "Each member for itself.", zh_CN: "每个成员各自决定。"}
-    say: {en: "A term has at most one leader, and its log has the order.", zh_CN: "一个任期最多有一个领导者，顺序就在它的日志里。"}
+      - {en: "The leader, through its log.", zh_CN: "领导者，用它的日志。", right: true}
+      - {en: "The client’s clock.", zh_CN: "客户端的时钟。"}
+      - {en: "Each node decides for itself.", zh_CN: "每个节点各自决定。"}
+    say: {en: "Each term has at most one leader, and the leader’s log defines the order.", zh_CN: "一个任期最多有一个领导者，顺序就在它的日志里。"}
   - ask: {en: "What makes a follower start an election?", zh_CN: "什么会让跟随者发起选举？"}
     choices:
-      - {en: "Silence: no sign of the leader for a while.", zh_CN: "沉默：一段时间没有领导者的消息。", right: true}
-      - {en: "A full log.", zh_CN: "日志满了。"}
-      - {en: "A request of a client.", zh_CN: "客户端的请求。"}
-    say: {en: "Its election timer runs out when nothing comes from a leader.", zh_CN: "领导者没有消息，它的选举计时器就会走完。"}
-  - ask: {en: "The leader dies before a majority has a new entry. What becomes of the entry?", zh_CN: "新条目还没有传到多数派，领导者就宕机了。这个条目会怎样？"}
+      - {en: "Not hearing from the leader for a while.", zh_CN: "沉默：一段时间没有领导者的消息。", right: true}
+      - {en: "Running out of log space.", zh_CN: "日志满了。"}
+      - {en: "Receiving a client request.", zh_CN: "客户端的请求。"}
+    say: {en: "A follower’s election timer runs out when it stops hearing from the leader.", zh_CN: "领导者没有消息，它的选举计时器就会走完。"}
+  - ask: {en: "The leader crashes before a new entry reaches a majority. What happens to the entry?", zh_CN: "新条目还没有传到多数派，领导者就宕机了。这个条目会怎样？"}
     choices:
       - {en: "It is always lost.", zh_CN: "一定会丢失。"}
-      - {en: "It may survive or not; the client has no answer yet.", zh_CN: "可能保留，也可能丢失；客户端还没有收到应答。", right: true}
-    say: {en: "Nothing was promised: if the next leader has the entry, it stays, else it goes.", zh_CN: "还没有作出承诺：下一个领导者有这个条目就保留，没有就丢弃。"}
+      - {en: "It may or may not survive; it was never acknowledged.", zh_CN: "可能保留，也可能丢失；客户端还没有收到应答。", right: true}
+    say: {en: "The client was promised nothing. The entry survives if the next leader has it; otherwise it is discarded.", zh_CN: "还没有作出承诺：下一个领导者有这个条目就保留，没有就丢弃。"}
 plan:
-  - {minutes: 5, en: "Let the cluster run and ask what the draining rings could mean.", zh_CN: "让集群运行，问学生：那些慢慢走空的圆环是什么意思？"}
-  - {minutes: 15, en: "Take the lesson at the pace of the class.", zh_CN: "按学生的节奏上这一课。"}
-  - {minutes: 15, en: "Three students play the members, with paper for the log; the class kills the leader.", zh_CN: "三名学生扮演成员，用纸当日志；全班来“杀死”领导者。"}
-  - {minutes: 10, en: "The three questions.", zh_CN: "最后三道题。"}
+  - {minutes: 5, en: "Let the cluster run, and ask the class what the draining rings might mean.", zh_CN: "让集群运行，问学生：那些慢慢走空的圆环是什么意思？"}
+  - {minutes: 15, en: "Run the lesson at a pace that suits the class.", zh_CN: "按学生的节奏上这一课。"}
+  - {minutes: 15, en: "Have three students act as nodes, with sheets of paper as logs. The rest of the class decides when the leader crashes.", zh_CN: "三名学生扮演节点，用纸当日志；全班来“杀死”领导者。"}
+  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
-  - wrong: {en: "Entries wait for the next heartbeat.", zh_CN: "条目要等下一次心跳才发出。"}
-    right: {en: "They are sent at once, in messages of their own.", zh_CN: "条目会立即用单独的消息发出。"}
+  - wrong: {en: "New entries wait for the next heartbeat.", zh_CN: "条目要等下一次心跳才发出。"}
+    right: {en: "The leader sends them immediately, in separate messages.", zh_CN: "条目会立即用单独的消息发出。"}

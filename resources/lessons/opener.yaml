@@ -1,37 +1,37 @@
 title: {en: "Raft in two minutes", zh_CN: "两分钟看懂 Raft"}
 about:
-  en: "Three servers, one value, one death: what Raft is for."
+  en: "Three servers, one value, one crash: see what Raft is for."
   zh_CN: "三台服务器，一个值，一次宕机：Raft 是做什么用的。"
 minutes: 2
 looks: sheet
 cluster: {nodes: 3, pre-vote: off, check-quorum: off}
 steps:
-  # They start once more with equal logs and their timers held, so that nobody leads yet and n1 can be elected.
+  # Restart the servers with identical logs and frozen timers, so that there is no leader yet and n1 can be elected.
   - do: ["pace paper", {until: "calm"}, "hold '*' timers", "kill n1", "kill n2", "kill n3", "pace classroom", "start --node n1", "start --node n2", "start --node n3"]
     hold: timers
     wait: "running == 3 and roles('follower') == 3"
     say:
-      en: "Three servers start. They are to keep the same value: so far there is none."
-      zh_CN: "三台服务器启动了。它们要保存同一个值：现在还没有。"
+      en: "Three servers start up. Their job is to agree on a value. They don’t have one yet."
+      zh_CN: "三台服务器启动了。它们要就一个值达成一致，现在还没有这个值。"
     show: {picture: ring, disc: value}
-  # Only the timer of n1 runs. What the servers send each other is held, so that each sentence has its time.
+  # Only n1's timer runs. Messages are held so that viewers have time to read each caption.
   - do: ["hold '*' '*'", "hold n1 timers --off", {until: "role(n1) == 'candidate'"}, "hold n1 timers"]
     hold: timers
     wait: "role(n1) == 'candidate' and vote(n1) == n1"
     say:
-      en: "Each server has a timer. That of n1 runs out first: it asks the others for their votes."
+      en: "Each server has a timer. n1’s runs out first, so it asks the others to vote for it."
       zh_CN: "每台服务器都有一个计时器。n1 的最先走完：它请求其他服务器投票。"
   - do: ["hold n1 '*' --off"]
     hold: timers
     wait: "vote(n2) == n1 and vote(n3) == n1"
     say:
-      en: "n2 and n3 have not voted for anybody yet. So they vote for n1."
+      en: "n2 and n3 haven’t voted yet, so they both vote for n1."
       zh_CN: "n2 和 n3 还没有投过票，于是都投给 n1。"
   - do: ["heal"]
     hold: timers
     wait: "leader == n1 and calm"
     say:
-      en: "With the votes of a majority n1 is the leader. From now on all writes go through it."
+      en: "n1 wins a majority and becomes leader. From now on, every write goes through it."
       zh_CN: "n1 得到多数票，成为领导者。从现在起，所有写入都经过它。"
     term: {en: "leader", zh_CN: "领导者"}
   - do: ["at n1 put x 5"]
@@ -39,46 +39,46 @@ steps:
     wait: "entry(n1, 'put x = 5') > 0 and calm"
     say:
       en: "A client writes x = 5. The leader sends it to the others, and soon all three have it."
-      zh_CN: "一个客户端写入 x = 5。领导者把它发给其他服务器，很快三台都有了。"
+      zh_CN: "一个客户端写入 x = 5。领导者把它发给其他节点，很快三台都有了。"
   - do: ["hold '*' '*'", {background: "at n1 put x 8"}]
     hold: timers
     wait: "entry(n1, 'put x = 8') > 0 and durable(n1) >= entry(n1, 'put x = 8')"
     say:
-      en: "Now it writes x = 8. The leader only notes it in its log at first: the value is still 5."
+      en: "Next the client writes x = 8. At first the leader only appends it to its log, so x is still 5."
       zh_CN: "现在写入 x = 8。领导者先只把它记进日志：值仍然是 5。"
     term: {en: "log", zh_CN: "日志"}
   - do: ["hold n1 n2 --off"]
     hold: timers
     wait: "entry(n2, 'put x = 8') > 0 and durable(n2) >= entry(n2, 'put x = 8')"
     say:
-      en: "The leader sends x = 8 to n2, which notes it in its log, too."
+      en: "The leader sends x = 8 to n2, which appends it to its own log."
       zh_CN: "领导者把 x = 8 发给 n2，n2 也把它记进日志。"
-  # The copy for n3 is still held, and n2 does not hear yet that x = 8 counts.
+  # The copy for n3 is still held, and n2 has not yet learned that x = 8 is committed.
   - do: ["hold n1 n2", "hold n2 n1 --off"]
     hold: timers
     wait: "applied(n1) >= entry(n1, 'put x = 8') and waiting == 0 and entry(n3, 'put x = 8') == 0"
     say:
-      en: "Two of three disks have x = 8. That is a majority, so the leader answers the client."
+      en: "x = 8 is now on two of the three disks. That’s a majority, so the leader replies to the client."
       zh_CN: "三块磁盘里有两块存下了 x = 8。这就是多数派，所以领导者答复客户端。"
     term: {en: "majority", zh_CN: "多数派"}
   - do: ["heal"]
     hold: timers
     wait: "entry(n3, 'put x = 8') > 0 and calm"
     say:
-      en: "The others follow: now x is 8 on all three servers."
+      en: "The others catch up, and x is now 8 on all three servers."
       zh_CN: "其他服务器跟上来：现在三台服务器上的 x 都是 8。"
   - do: ["kill n1"]
     hold: timers
     wait: "process(n1) == 'stopped'"
     say:
-      en: "Then the leader dies. Nobody can write now."
+      en: "Then the leader crashes. For the moment, no one can write."
       zh_CN: "然后领导者宕机了。现在谁也不能写入。"
   - wait: "leader != '' and calm"
     say:
-      en: "The others hear nothing from it. A timer runs out again, and they elect a new leader."
-      zh_CN: "其他服务器收不到它的消息。又有一个计时器走完，它们选出新的领导者。"
+      en: "The others stop hearing from the leader. Another timer runs out, and they elect a new one."
+      zh_CN: "其他节点收不到它的消息。又有一个计时器走完，它们选出新的领导者。"
   - do: ["at {leader} get x as seen"]
     wait: "seen == '8' and calm"
     say:
-      en: "x is still 8. What a majority has is not lost when a server dies: that is Raft."
-      zh_CN: "x 仍然是 8。多数派存下的内容，不会因为一台服务器宕机而丢失：这就是 Raft。"
+      en: "x is still 8. Once a majority has stored a value, it survives a crash. That’s Raft."
+      zh_CN: "x 仍然是 8。多数派存下的内容，不会因为一个节点宕机而丢失：这就是 Raft。"
