@@ -1,7 +1,7 @@
 place: 4.3
-title: {en: "A cluster by hand", zh_CN: "亲手搭一个集群"}
+title: {en: "Starting a cluster by hand", zh_CN: "亲手搭一个集群"}
 about:
-  en: "Three members are started one after the other. What does each of etcd’s flags tell them?"
+  en: "Start three members one at a time, and learn what each of etcd’s startup flags means."
   zh_CN: "逐个启动三个成员。etcd 的每个参数告诉了它们什么？"
 minutes: 6
 cluster: {nodes: 3}
@@ -10,77 +10,77 @@ steps:
   - do: ["kill n1", "kill n2", "kill n3", "wipe '*'"]
     wait: "stopped == 3"
     say:
-      en: "Three machines with empty disks. Each member gets its own --name, and a --data-dir for its log and store."
+      en: "We have three machines with empty disks. Each member gets its own --name, and a --data-dir for its log and store."
       zh_CN: "三台机器，磁盘都是空的。每个成员有自己的 --name，还有存放日志和存储的 --data-dir。"
   - say:
-      en: "A member opens two ports: --listen-client-urls for clients (2379 by default), --listen-peer-urls for members (2380)."
+      en: "Each member listens on two ports: --listen-client-urls for clients (2379 by default) and --listen-peer-urls for peers (2380)."
       zh_CN: "每个成员开两个端口：--listen-client-urls 给客户端（默认 2379），--listen-peer-urls 给其他成员（默认 2380）。"
   - say:
-      en: "Others may reach it by another address: --advertise-client-urls and --initial-advertise-peer-urls say which."
+      en: "Others may have to reach it at a different address, which you set with --advertise-client-urls and --initial-advertise-peer-urls."
       zh_CN: "别人访问它时可能要用另一个地址：--advertise-client-urls 和 --initial-advertise-peer-urls 说的就是这个地址。"
-  - ask: {en: "n1 starts alone, with --initial-cluster n1=…,n2=…,n3=…. Does it become the leader?", zh_CN: "n1 带着 --initial-cluster n1=…,n2=…,n3=… 独自启动。它会当选吗？"}
+  - ask: {en: "n1 starts on its own with --initial-cluster n1=…,n2=…,n3=…. Does it become the leader?", zh_CN: "n1 带着 --initial-cluster n1=…,n2=…,n3=… 独自启动。它会当选吗？"}
     choices:
-      - {en: "Yes: the first one founds the cluster.", zh_CN: "会：第一个成员建立集群。", right: "leader == n1"}
-      - {en: "No: it needs a second vote.", zh_CN: "不会：它还需要一票。", right: "leader == ''"}
+      - {en: "Yes, the first member creates the cluster.", zh_CN: "会：第一个成员建立集群。", right: "leader == n1"}
+      - {en: "No, it needs a second vote.", zh_CN: "不会：它还需要一票。", right: "leader == ''"}
     do: ["start --node n1"]
     wait: "role(n1) == 'pre-candidate' and last(n1) == 3"
     say:
-      en: "n1 has written the three members into its log. It asks for votes, and nobody answers."
+      en: "n1 has recorded all three members in its log. It is requesting votes, but no one responds."
       zh_CN: "n1 把三个成员写进了日志。它请求投票，却没有谁应答。"
   - task:
-      en: "Give the cluster a leader."
+      en: "Get the cluster to elect a leader."
       zh_CN: "让集群有一个领导者。"
     hints:
-      - {en: "Two of three must run, and reach each other.", zh_CN: "三个里要有两个在运行，并且能互相联系。", when: "running == 0 or paused > 0 or in_touch < running"}
-      - {en: "Click n2, and choose “Start”.", zh_CN: "点击 n2，选择“启动”。"}
+      - {en: "Two of the three nodes must be up and able to reach each other.", zh_CN: "三个里要有两个在运行，并且能互相联系。", when: "running == 0 or paused > 0 or in_touch < running"}
+      - {en: "Click n2 and choose “Start”.", zh_CN: "点击 n2，选择“启动”。"}
     solution: ["start --node n2"]
     wait: "calm"
     say:
-      en: "A majority runs. Its members have the same list and --initial-cluster-token, so they computed the same cluster id."
+      en: "A quorum is up. The members have the same member list and --initial-cluster-token, so they computed the same cluster ID."
       zh_CN: "多数派在运行了。这些成员的名单和 --initial-cluster-token 都相同，所以算出的集群 ID 也相同。"
-  - first: {en: "Now all of them run, and a client writes x = 1.", zh_CN: "现在所有成员都运行起来，一个客户端写入 x = 1。"}
+  - first: {en: "Now we bring up all the members, and a client writes x = 1.", zh_CN: "现在所有成员都运行起来，一个客户端写入 x = 1。"}
     do: ["heal", "start", {until: "running == members and calm"}, "put x 1"]
     wait: "running == members and calm"
     say:
-      en: "The cluster is complete. A further member must be announced first: etcdctl member add."
+      en: "The cluster is complete. Any additional member must first be registered with etcdctl member add."
       zh_CN: "集群齐了。再要加成员，得先用 etcdctl member add 登记。"
-  - ask: {en: "One is announced, and starts with an empty disk. What will its log hold?", zh_CN: "登记了一个新成员，它带着空磁盘启动。它的日志里会有什么？"}
+  - ask: {en: "We register a new member and start it with an empty disk. What will its log contain?", zh_CN: "登记了一个新成员，它带着空磁盘启动。它的日志里会有什么？"}
     choices:
-      - {en: "Only what is written from now on.", zh_CN: "只有从现在起写入的内容。", right: "logs_with('put x = 1') < members"}
-      - {en: "All that the others have, x = 1 too.", zh_CN: "其他成员有的全都有，包括 x = 1。", right: "logs_with('put x = 1') == members"}
+      - {en: "Only the writes made from now on.", zh_CN: "只有从现在起写入的内容。", right: "logs_with('put x = 1') < members"}
+      - {en: "Everything the others have, including x = 1.", zh_CN: "其他节点有的全都有，包括 x = 1。", right: "logs_with('put x = 1') == members"}
     do: ["add"]
     wait: "voters > 3 and running == members and calm"
     within: 60s
     say:
-      en: "The new one has --initial-cluster-state existing: it founds nothing, and gets its log from the leader."
+      en: "The new member uses --initial-cluster-state existing, so it joins the cluster and gets its log from the leader."
       zh_CN: "新成员用的是 --initial-cluster-state existing：它不建立集群，日志从领导者那里来。"
 review:
-  - ask: {en: "You change --initial-cluster and restart a member that has data. What changes?", zh_CN: "改了 --initial-cluster，再重启一个已有数据的成员。会有什么变化？"}
+  - ask: {en: "You change --initial-cluster and restart a member that already has data. What happens?", zh_CN: "改了 --initial-cluster，再重启一个已有数据的成员。会有什么变化？"}
     choices:
-      - {en: "It takes the new list.", zh_CN: "它会采用新名单。"}
-      - {en: "Nothing: it has its members on its disk.", zh_CN: "没有变化：成员名单在它的磁盘上。", right: true}
+      - {en: "It switches to the new member list.", zh_CN: "它会采用新名单。"}
+      - {en: "Nothing. It reads the member list from disk.", zh_CN: "没有变化：成员名单在它的磁盘上。", right: true}
     say:
-      en: "That list counts at the first start only."
+      en: "The --initial-cluster flag is only used the first time a member starts."
       zh_CN: "这份名单只在第一次启动时有效。"
-  - ask: {en: "Where may 0.0.0.0 stand?", zh_CN: "0.0.0.0 可以写在哪里？"}
+  - ask: {en: "Where can you use the address 0.0.0.0?", zh_CN: "0.0.0.0 可以写在哪里？"}
     choices:
       - {en: "In --listen-peer-urls", zh_CN: "--listen-peer-urls 里", right: true}
       - {en: "In --initial-advertise-peer-urls", zh_CN: "--initial-advertise-peer-urls 里"}
     say:
-      en: "It means all addresses of this machine. No other machine can call it."
+      en: "It means all of this machine’s addresses, so other machines can’t use it to connect."
       zh_CN: "它表示本机的所有地址，别的机器无法用它来连接。"
-  - ask: {en: "One of the three gets another token. What happens?", zh_CN: "三个里有一个用了别的 token。会怎样？"}
+  - ask: {en: "One of the three members starts with a different cluster token. What happens?", zh_CN: "三个里有一个用了别的 token。会怎样？"}
     choices:
       - {en: "It joins as a follower.", zh_CN: "它作为跟随者加入。"}
-      - {en: "The others refuse its messages.", zh_CN: "其他成员拒绝它的消息。", right: true}
+      - {en: "The others reject its messages.", zh_CN: "其他节点拒绝它的消息。", right: true}
     say:
-      en: "It has computed other ids: it belongs to another cluster."
+      en: "It computes different IDs, so it belongs to a different cluster."
       zh_CN: "它算出的 ID 不同，属于另一个集群。"
 plan:
-  - {minutes: 10, en: "What must three machines know to find each other?", zh_CN: "三台机器要知道什么，才能找到彼此？"}
-  - {minutes: 15, en: "Take the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "Start three members in terminals, as cluster/README.md shows.", zh_CN: "按 cluster/README.md，在终端里启动三个成员。"}
-  - {minutes: 10, en: "The three questions.", zh_CN: "最后三道题。"}
+  - {minutes: 10, en: "What do three machines need to know in order to find each other?", zh_CN: "三台机器要知道什么，才能找到彼此？"}
+  - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 10, en: "Start three members in separate terminals, as described in cluster/README.md.", zh_CN: "按 cluster/README.md，在终端里启动三个成员。"}
+  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
-  - wrong: {en: "The first member that starts is the leader.", zh_CN: "最先启动的成员就是领导者。"}
-    right: {en: "It waits for a majority of its list, like any other.", zh_CN: "它和别的成员一样，要等名单里的多数派。"}
+  - wrong: {en: "The first member to start becomes the leader.", zh_CN: "最先启动的成员就是领导者。"}
+    right: {en: "Like any other member, it needs votes from a majority of the member list.", zh_CN: "它和别的成员一样，要等名单里的多数派。"}

@@ -2,85 +2,85 @@ place: 6.2
 number: 22
 title: {en: "Backup and disaster recovery", zh_CN: "备份与灾难恢复"}
 about:
-  en: "A key deleted by mistake, and a majority lost for good: two disasters, two different ways back."
+  en: "Someone deletes keys by mistake, and then a majority of the nodes is lost for good. Each disaster needs a different kind of recovery."
   zh_CN: "误删的键，以及永久失去的多数派：两种灾难，两种不同的恢复办法。"
 minutes: 8
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
-  - first: {en: "Two keys are written, and the store is saved into a file.", zh_CN: "写入两个键，并把存储保存到文件。"}
+  - first: {en: "We write two keys and save a copy of the store to a file.", zh_CN: "写入两个键，并把存储保存到文件。"}
     do: ["put course/room H-104", "put course/students 40", "at {leader} save as bytes"]
     say:
-      en: "The snapshot has {bytes / 1000} kB. etcdctl snapshot save does the same, and no write has to wait for it."
+      en: "The snapshot is {bytes / 1000} kB. This is what etcdctl snapshot save does, and it doesn’t block writes."
       zh_CN: "存储的快照共 {bytes / 1000} kB，做法与 etcdctl snapshot save 相同。其间写入照常进行。"
     term: {en: "snapshot", zh_CN: "快照"}
   - remember: {good: "revision"}
-    ask: {en: "Somebody deletes all keys below course/. Do the other members still have them?", zh_CN: "有人删除了 course/ 下的所有键。其他成员那里还有吗？"}
+    ask: {en: "Someone deletes every key under course/. Do the other nodes still have them?", zh_CN: "有人删除了 course/ 下的所有键。其他节点那里还有吗？"}
     choices:
-      - {en: "Yes: that is what replicas are for.", zh_CN: "有：副本就是干这个的。", right: "there == 'H-104'"}
-      - {en: "No: the delete was replicated, too.", zh_CN: "没有：删除也被复制了。", right: "there == ''"}
+      - {en: "Yes, that’s what replicas are for.", zh_CN: "有：副本就是干这个的。", right: "there == 'H-104'"}
+      - {en: "No, the delete was replicated too.", zh_CN: "没有：删除也被复制了。", right: "there == ''"}
     do: ["delete-keys 'course/*'", "at {follower} get course/room as there"]
     say:
-      en: "Replicas protect against broken machines, not against mistakes. That takes a backup, or old versions."
+      en: "Replicas protect against hardware failure, not human error. For that you need a backup, or the keys’ old versions."
       zh_CN: "副本防得了机器损坏，防不了人犯错。误删要靠备份或旧版本来挽回。"
     term: {en: "backup", zh_CN: "备份"}
-  - first: {en: "The keys are put back as they were at revision {good}.", zh_CN: "把这些键恢复到修订版本 {good} 时的样子。"}
+  - first: {en: "We restore the keys to their values at revision {good}.", zh_CN: "把这些键恢复到修订版本 {good} 时的样子。"}
     do: ["put-back --revision {good} 'course/*'", "at {follower} get course/room as again"]
     say:
-      en: "The old versions were still there: the room is {again} again."
-      zh_CN: "旧版本还留着：教室又是 {again} 了。"
+      en: "The old versions were still in the store, so course/room is back to {again}."
+      zh_CN: "旧版本还留着：course/room 又是 {again} 了。"
   - remember: {a: "follower(1)", b: "follower(2)", boss: "leader"}
-    ask: {en: "{a} and {b} burn down. May {boss} go on alone?", zh_CN: "{a} 和 {b} 被烧毁了。{boss} 可以独自继续工作吗？"}
+    ask: {en: "A fire destroys {a} and {b}. Can {boss} carry on alone?", zh_CN: "{a} 和 {b} 被烧毁了。{boss} 可以独自继续工作吗？"}
     choices:
-      - {en: "Yes, it has all data.", zh_CN: "可以，它有全部数据。", right: "roles('leader') == 1"}
-      - {en: "No: one of three decides nothing.", zh_CN: "不可以：三个里只有一个，什么也决定不了。", right: "roles('leader') == 0"}
+      - {en: "Yes, it has all the data.", zh_CN: "可以，它有全部数据。", right: "roles('leader') == 1"}
+      - {en: "No, one out of three is not a quorum.", zh_CN: "不可以：三个里只有一个，什么也决定不了。", right: "roles('leader') == 0"}
     do: ["kill {a}", "kill {b}"]
     wait: "stopped == 2 and roles('leader') == 0"
     hold: timers
     say:
-      en: "{boss} cannot even remove the dead members: that, too, takes a majority."
+      en: "{boss} can’t even remove the failed members, because that needs a quorum too."
       zh_CN: "{boss} 连移除宕机的成员都做不到：移除也要多数派同意。"
-  - first: {en: "A client asks {boss} for what it has.", zh_CN: "一个客户端向 {boss} 读它手里有的内容。"}
+  - first: {en: "A client sends {boss} a serializable read.", zh_CN: "一个客户端向 {boss} 发出可串行化读。"}
     do: ["at {boss} get course/students --serializable as left_over"]
     say:
-      en: "That can still be read: {left_over} students. As the last leader it has every answered write; a follower might not."
+      en: "The read works: {left_over} students. As the last leader, this node has every acknowledged write. A follower might not."
       zh_CN: "仍然可以读到：{left_over} 名学生。它是最后的领导者，应答过的写入都在；跟随者就未必了。"
   - say:
-      en: "The way back is a new cluster from the snapshot: etcdutl snapshot restore (etcdctl before 3.5), once for each new member."
+      en: "To recover, create a new cluster from the snapshot. Run etcdutl snapshot restore (etcdctl before 3.5) for each new member."
       zh_CN: "恢复的办法是用快照建立新集群：为每个新成员执行一次 etcdutl snapshot restore（3.5 之前用 etcdctl）。"
     term: {en: "new cluster", zh_CN: "新集群"}
   - task:
-      en: "Here the two only lost their power. How many must come back? Start with one."
-      zh_CN: "这里的两个成员其实只是断了电。要回来几个才够？先启动一个试试。"
+      en: "Luckily, our two nodes only lost power. How many need to come back? Try starting one."
+      zh_CN: "这里的两个节点其实只是断了电。要回来几个才够？先启动一个试试。"
     hints:
-      - {when: "process(boss) != 'running'", en: "{boss} is gone now, too. Two of three must run: choose “Start” in their menus.", zh_CN: "现在 {boss} 也不在了。三个里要有两个在运行：在它们的菜单里选择“启动”。"}
-      - {en: "Click {a} or {b}, and choose “Start”.", zh_CN: "点击 {a} 或 {b}，选择“启动”。"}
+      - {when: "process(boss) != 'running'", en: "Now {boss} is down too. Two of the three nodes must be up, so choose “Start” from their menus.", zh_CN: "现在 {boss} 也不在了。三个里要有两个在运行：在它们的菜单里选择“启动”。"}
+      - {en: "Click {a} or {b} and choose “Start”.", zh_CN: "点击 {a} 或 {b}，选择“启动”。"}
     solution: ["start --node {a}"]
     wait: "leader != '' and calm"
     say:
-      en: "{leader} leads: two of three are a majority, and everything that was committed is there."
+      en: "{leader} is the leader. Two out of three is a quorum, and all the committed data is intact."
       zh_CN: "{leader} 当上了领导者：三个里有两个，就是多数派；已提交的内容一样不少。"
 review:
-  - ask: {en: "Five members and no backup. What is not covered?", zh_CN: "五个成员，没有备份。防不住什么？"}
+  - ask: {en: "You have five nodes and no backup. What are you not protected against?", zh_CN: "五个节点，没有备份。防不住什么？"}
     choices:
-      - {en: "One broken disk", zh_CN: "一块磁盘损坏"}
-      - {en: "A wrong delete", zh_CN: "一次误删", right: true}
-    say: {en: "All five carry it out.", zh_CN: "五个成员都会执行它。"}
-  - ask: {en: "Why does a restored cluster get a new id?", zh_CN: "恢复的集群为什么要有新的 ID？"}
+      - {en: "A failed disk", zh_CN: "一块磁盘损坏"}
+      - {en: "An accidental delete", zh_CN: "一次误删", right: true}
+    say: {en: "All five nodes will apply the delete.", zh_CN: "五个节点都会执行它。"}
+  - ask: {en: "Why does a restored cluster get a new cluster ID?", zh_CN: "恢复的集群为什么要有新的 ID？"}
     choices:
-      - {en: "So that old members that return cannot mix with it.", zh_CN: "这样回来的旧成员就不会混进来。", right: true}
-      - {en: "For the statistics", zh_CN: "为了统计"}
-    say: {en: "Their logs tell another story after the snapshot.", zh_CN: "从快照往后，旧成员的日志和新集群的对不上。"}
-  - ask: {en: "What is a backup worth that nobody has ever restored?", zh_CN: "从未恢复过的备份有多大价值？"}
+      - {en: "So that returning old members can’t join it.", zh_CN: "这样回来的旧成员就不会混进来。", right: true}
+      - {en: "For monitoring purposes.", zh_CN: "为了统计"}
+    say: {en: "After the point of the snapshot, their logs diverge from the new cluster’s.", zh_CN: "从快照往后，旧节点的日志和新集群的对不上。"}
+  - ask: {en: "How much is a backup worth if no one has ever tried restoring it?", zh_CN: "从未恢复过的备份有多大价值？"}
     choices:
-      - {en: "As much as any", zh_CN: "和别的一样"}
-      - {en: "Nobody knows: so try it regularly.", zh_CN: "没有人知道：所以要定期试一试。", right: true}
-    say: {en: "Restoring is the part that must work.", zh_CN: "真正必须成功的是恢复。"}
+      - {en: "As much as any other backup.", zh_CN: "和别的一样"}
+      - {en: "No one knows, so test it regularly.", zh_CN: "没有人知道：所以要定期试一试。", right: true}
+    say: {en: "The restore is the part that has to work.", zh_CN: "真正必须成功的是恢复。"}
 plan:
-  - {minutes: 5, en: "Who has a backup? Who has restored one?", zh_CN: "谁有备份？谁恢复过？"}
-  - {minutes: 20, en: "Take the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "Save a snapshot in a terminal and restore it into a new cluster, as the README shows.", zh_CN: "按 README 在终端保存快照，并恢复成一个新集群。"}
-  - {minutes: 10, en: "The three questions.", zh_CN: "最后三道题。"}
+  - {minutes: 5, en: "Who here has a backup? Who has ever restored one?", zh_CN: "谁有备份？谁恢复过？"}
+  - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 10, en: "In a terminal, save a snapshot and restore it to a new cluster, as described in the README.", zh_CN: "按 README 在终端保存快照，并恢复成一个新集群。"}
+  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
-  - wrong: {en: "Replication replaces backups.", zh_CN: "有了复制就不需要备份。"}
-    right: {en: "It copies mistakes as faithfully as data.", zh_CN: "复制会忠实地复制数据，也会忠实地复制错误。"}
+  - wrong: {en: "With replication, you don’t need backups.", zh_CN: "有了复制就不需要备份。"}
+    right: {en: "Replication copies mistakes just as faithfully as it copies data.", zh_CN: "复制会忠实地复制数据，也会忠实地复制错误。"}

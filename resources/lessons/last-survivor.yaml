@@ -1,8 +1,8 @@
 place: 6.6
 title: {en: "The last survivor", zh_CN: "最后的幸存者"}
 about:
-  en: "The majority is gone for good, and there is no backup. One member can go on, at a price."
-  zh_CN: "多数派永远没有了，也没有备份。剩下的一个成员可以继续，但有代价。"
+  en: "The quorum is lost for good, and there is no backup. One node can carry on, but at a price."
+  zh_CN: "多数派永远没有了，也没有备份。剩下的一个节点可以继续，但有代价。"
 minutes: 6
 looks: cells
 cluster: {nodes: 3}
@@ -12,74 +12,74 @@ steps:
     do: ["put x 1"]
     wait: "calm"
     say:
-      en: "All three have x = 1."
-      zh_CN: "三个成员都有 x = 1。"
+      en: "All three nodes have x = 1."
+      zh_CN: "三个节点都有 x = 1。"
   - remember: {boss: "leader", other: "follower(1)", one: "follower(2)"}
-    first: {en: "{one} is down for a moment. Meanwhile a client writes x = 2.", zh_CN: "{one} 暂时宕机。这期间一个客户端写入 x = 2。"}
+    first: {en: "{one} goes down briefly. Meanwhile, a client writes x = 2.", zh_CN: "{one} 暂时宕机。这期间一个客户端写入 x = 2。"}
     do: ["stop {one}", "at {boss} put x 2"]
     wait: "calm"
     say:
-      en: "x = 2 is committed on {boss} and {other}, and the client knows."
+      en: "x = 2 is committed on {boss} and {other}, and acknowledged to the client."
       zh_CN: "x = 2 已在 {boss} 和 {other} 上提交，客户端也知道了。"
-  - ask: {en: "{boss} and {other} burn down. {one} comes back. Who leads then?", zh_CN: "{boss} 和 {other} 被烧毁了。{one} 回来了。之后谁是领导者？"}
+  - ask: {en: "A fire destroys {boss} and {other}. Then {one} comes back. Who becomes the leader?", zh_CN: "{boss} 和 {other} 被烧毁了。{one} 回来了。之后谁是领导者？"}
     choices:
-      - {en: "{one}: nobody else is left.", zh_CN: "{one}：只剩它了。", right: "leader == one"}
-      - {en: "Nobody.", zh_CN: "没有领导者。", right: "leader == ''"}
+      - {en: "{one}, because it’s the only one left.", zh_CN: "{one}：只剩它了。", right: "leader == one"}
+      - {en: "No one.", zh_CN: "没有领导者。", right: "leader == ''"}
     do: ["kill {other}", "kill {boss}", "start --node {one}"]
     wait: "running == 1 and role(one) == 'pre-candidate'"
     hold: timers
     say:
-      en: "One of three can elect nobody, and remove nobody. Raft has no way out of this."
+      en: "One node out of three can’t elect a leader or remove a member. Raft itself offers no way out."
       zh_CN: "三个里只剩一个，选不出领导者，也移除不了成员。Raft 自己没有出路。"
-  - ask: {en: "{one} is started with --force-new-cluster. What is x then?", zh_CN: "用 --force-new-cluster 启动 {one}。之后 x 是多少？"}
+  - ask: {en: "We restart {one} with --force-new-cluster. What is x now?", zh_CN: "用 --force-new-cluster 启动 {one}。之后 x 是多少？"}
     choices:
-      - {en: "2: that was committed.", zh_CN: "2：它已经提交了。", right: "seen == '2'"}
-      - {en: "1: that is what {one} has.", zh_CN: "1：{one} 只有这个。", right: "seen == '1'"}
-      - {en: "There is none: the cluster is new.", zh_CN: "没有 x：集群是新的。", right: "seen == ''"}
+      - {en: "2, because that was committed.", zh_CN: "2：它已经提交了。", right: "seen == '2'"}
+      - {en: "1, because that’s what {one} has.", zh_CN: "1：{one} 只有这个。", right: "seen == '1'"}
+      - {en: "There is no x, because the cluster is new.", zh_CN: "没有 x：集群是新的。", right: "seen == ''"}
     do: ["force-new {one}", {until: "leader == one and voters == 1"}, "at {one} get x as seen"]
     wait: "leader == one and voters == 1"
     say:
-      en: "x = {seen}. {one} has struck the others off its list and leads alone. A committed write is lost."
+      en: "x is {seen}. {one} has dropped the other members and elected itself leader. A committed write has been lost."
       zh_CN: "x = {seen}。{one} 把其他成员从名单里划掉，独自当上领导者。一次已提交的写入丢了。"
   - task:
-      en: "The data is on one disk. Give it a second one."
+      en: "The data is now on a single disk. Add a second replica."
       zh_CN: "数据只在一块磁盘上。给它再找一块。"
     hints:
-      - {en: "{one} must run: click it, and bring it back.", zh_CN: "{one} 必须在运行：点击它，让它回来。", when: "leader == ''"}
-      - {en: "The tab “Members” has “Add a voter”.", zh_CN: "“成员”标签页里有“添加投票成员”。"}
+      - {en: "{one} must be running. Click it and bring it back.", zh_CN: "{one} 必须在运行：点击它，让它回来。", when: "leader == ''"}
+      - {en: "Use “Add a voter” in the “Members” tab.", zh_CN: "“成员”标签页里有“添加投票成员”。"}
     show: {tab: "members"}
     solution: ["add"]
     wait: "logs_with('put x = 1') > 1 and running > 1 and calm"
     say:
-      en: "The cluster grows again, one member at a time. Only with three can it lose one."
+      en: "The cluster is growing again, one member at a time. It needs three before it can tolerate a failure."
       zh_CN: "集群一次加一个成员，重新长大。要有三个成员，才经得起再失去一个。"
 review:
-  - ask: {en: "Two of five are left. Which one gets the flag?", zh_CN: "五个里剩下两个。这个参数给哪一个？"}
+  - ask: {en: "Two of five nodes survive. Which should you start with --force-new-cluster?", zh_CN: "五个里剩下两个。这个参数给哪一个？"}
     choices:
       - {en: "Both", zh_CN: "两个都给"}
-      - {en: "The one with the newer log", zh_CN: "日志比较新的那个", right: true}
+      - {en: "The one with the more up-to-date log", zh_CN: "日志比较新的那个", right: true}
     say:
-      en: "Two that are forced become two clusters."
+      en: "If you force both, you end up with two separate clusters."
       zh_CN: "两个都强制启动，就成了两个集群。"
-  - ask: {en: "The others cannot be reached, but may be running. Do you use the flag?", zh_CN: "其他成员联系不上，但可能还在运行。该用这个参数吗？"}
+  - ask: {en: "The other nodes are unreachable but may still be running. Should you use the flag?", zh_CN: "其他节点联系不上，但可能还在运行。该用这个参数吗？"}
     choices:
-      - {en: "Yes: they will follow later.", zh_CN: "该：它们以后会跟上。"}
-      - {en: "No: first make sure that they are off.", zh_CN: "不该：先确认它们已经停了。", right: true}
+      - {en: "Yes, they will catch up later.", zh_CN: "该：它们以后会跟上。"}
+      - {en: "No, first make sure they are shut down.", zh_CN: "不该：先确认它们已经停了。", right: true}
     say:
-      en: "They are a majority, and would go on taking writes of their own."
+      en: "They still form a quorum, so they would keep accepting writes on their own."
       zh_CN: "它们是多数派，会继续接受自己的写入。"
-  - ask: {en: "Does the flag stay in the start script?", zh_CN: "这个参数要留在启动脚本里吗？"}
+  - ask: {en: "Should you leave the flag in the startup script?", zh_CN: "这个参数要留在启动脚本里吗？"}
     choices:
-      - {en: "No: it is for one start.", zh_CN: "不要：它只用于一次启动。", right: true}
-      - {en: "Yes: it does no harm.", zh_CN: "要：留着没有害处。"}
+      - {en: "No, use it only once.", zh_CN: "不要：它只用于一次启动。", right: true}
+      - {en: "Yes, it’s harmless.", zh_CN: "要：留着没有害处。"}
     say:
-      en: "At each start it removes all other members again."
+      en: "It would remove all the other members again on every restart."
       zh_CN: "每启动一次，它都会再把其他成员全部移除。"
 plan:
-  - {minutes: 10, en: "Why may one of three not decide by itself that the others are dead?", zh_CN: "三个里的一个，为什么不能自己认定另外两个已经没了？"}
-  - {minutes: 15, en: "Take the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "Compare with a backup: raftariumctl exercise run restore.", zh_CN: "和备份比一比：raftariumctl exercise run restore。"}
-  - {minutes: 10, en: "The three questions.", zh_CN: "最后三道题。"}
+  - {minutes: 10, en: "Why can’t one node out of three decide on its own that the other two are dead?", zh_CN: "三个里的一个，为什么不能自己认定另外两个已经没了？"}
+  - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 10, en: "Compare this with restoring a backup: raftariumctl exercise run restore.", zh_CN: "和备份比一比：raftariumctl exercise run restore。"}
+  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
-  - wrong: {en: "Every member has all committed writes.", zh_CN: "每个成员都有全部已提交的写入。"}
-    right: {en: "A majority has each of them. The survivor need not be in it.", zh_CN: "每次写入只保证多数派有，幸存者未必在其中。"}
+  - wrong: {en: "Every node has every committed write.", zh_CN: "每个节点都有全部已提交的写入。"}
+    right: {en: "Each committed write is on a majority of the nodes, but the survivor may not be one of them.", zh_CN: "每次写入只保证多数派有，幸存者未必在其中。"}

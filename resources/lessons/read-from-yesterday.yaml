@@ -1,7 +1,7 @@
 place: 7.4
-title: {en: "A read from yesterday", zh_CN: "读到昨天的值"}
+title: {en: "Reading from a stale leader", zh_CN: "从过时的领导者读取"}
 about:
-  en: "A leader has all data. Why should it ask anybody before it answers a read?"
+  en: "The leader has all the data. Why should it check with anyone before serving a read?"
   zh_CN: "领导者有全部数据。应答读请求之前，它为什么还要问别人？"
 minutes: 6
 cluster: {nodes: 3, without: reads-ask-a-majority}
@@ -9,65 +9,65 @@ steps:
   - do: ["play read-from-yesterday 0"]
     wait: "leader == n1"
     say:
-      en: "These three processes lack one rule: whoever believes that it leads answers reads at once."
-      zh_CN: "这三个进程少了一条规则：谁自认为是领导者，就立刻应答读请求。"
-  - first: {en: "No message reaches n1. n2 is elected, and a client writes x = 1 there.", zh_CN: "消息都到不了 n1。n2 当选，一个客户端在 n2 写入 x = 1。"}
+      en: "We have removed one rule: here, any node that believes it is the leader serves reads immediately."
+      zh_CN: "这三个节点少了一条规则：谁自认为是领导者，就立刻应答读请求。"
+  - first: {en: "No messages reach n1. n2 is elected, and a client writes x = 1 to it.", zh_CN: "消息都到不了 n1。n2 当选，一个客户端在 n2 写入 x = 1。"}
     do: ["play read-from-yesterday 8"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"
     say:
-      en: "x = 1 is committed, and its client knows. n1 has heard nothing, and takes itself for the leader."
+      en: "x = 1 is committed and acknowledged. n1 has heard none of this and still believes it is the leader."
       zh_CN: "x = 1 已经提交，客户端也知道了。n1 什么也没听说，仍以为自己是领导者。"
-  - ask: {en: "The same client reads x at n1. What does it get?", zh_CN: "同一个客户端向 n1 读 x。它会得到什么？"}
+  - ask: {en: "The same client reads x from n1. What does it get?", zh_CN: "同一个客户端向 n1 读 x。它会得到什么？"}
     choices:
-      - {en: "x = 1: that is committed.", zh_CN: "x = 1：它已经提交了。", right: "light == ''"}
-      - {en: "That there is no x.", zh_CN: "“没有 x”。", right: "light != ''"}
+      - {en: "x = 1, because that is committed.", zh_CN: "x = 1：它已经提交了。", right: "light == ''"}
+      - {en: "Key not found.", zh_CN: "“没有 x”。", right: "light != ''"}
     do: ["play read-from-yesterday as light"]
     wait: "light == 'reads-are-current'"
     say:
-      en: "n1 answers that there is no x. All logs are in order, and yet the client got an old answer: a light turns red."
-      zh_CN: "n1 应答说没有 x。每份日志都没有问题，客户端却得到了旧的应答：一盏指示灯变红了。"
-  - first: {en: "The rule comes back: new processes, and the same steps.", zh_CN: "规则回来了：换一批新进程，步骤不变。"}
+      en: "n1 reports that x doesn’t exist. Nothing is wrong with the logs, yet the client got a stale read, so a safety check turns red."
+      zh_CN: "n1 应答说没有 x。每份日志都没有问题，客户端却得到了旧的应答：一项安全检查变红了。"
+  - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play read-from-yesterday 8 --with-rule"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"
     say:
-      en: "Again x = 1 is committed, and n1 knows nothing of it."
+      en: "Once again, x = 1 is committed and n1 knows nothing about it."
       zh_CN: "x = 1 又提交了，n1 还是一无所知。"
-  - ask: {en: "The client reads x at n1 again. What does n1 do now?", zh_CN: "客户端再向 n1 读 x。这次 n1 会怎么做？"}
+  - ask: {en: "The client reads x from n1 again. What does n1 do this time?", zh_CN: "客户端再向 n1 读 x。这次 n1 会怎么做？"}
     choices:
-      - {en: "It asks the others whether it still leads.", zh_CN: "问其他成员自己还是不是领导者。", right: true}
+      - {en: "It checks with the others that it is still the leader.", zh_CN: "问其他节点自己还是不是领导者。", right: true}
       - {en: "It fetches x from n2.", zh_CN: "从 n2 取来 x。"}
     do: ["play read-from-yesterday --with-rule as light"]
     wait: "light == '' and revision(n1) == 1"
     say:
-      en: "n1 sends heartbeats, and answers only if a majority confirms it. No answer is better than an old one."
-      zh_CN: "n1 发出心跳，多数派确认之后才会应答。宁可不应答，也不给旧的应答。"
+      en: "n1 sends heartbeats and responds only if a quorum confirms its leadership (ReadIndex). No response is better than a stale one."
+      zh_CN: "n1 发出心跳，多数派确认之后才会应答（ReadIndex）。宁可不应答，也不给旧的应答。"
 review:
-  - ask: {en: "Does such a read write an entry into the log?", zh_CN: "这样的读请求会往日志里写条目吗？"}
+  - ask: {en: "Does this kind of read add an entry to the log?", zh_CN: "这样的读请求会往日志里写条目吗？"}
     choices:
-      - {en: "No: a round of heartbeats is enough.", zh_CN: "不会：一轮心跳就够了。", right: true}
-      - {en: "Yes, one for each read.", zh_CN: "会，每次读写一个。"}
+      - {en: "No, one round of heartbeats is enough.", zh_CN: "不会：一轮心跳就够了。", right: true}
+      - {en: "Yes, one per read.", zh_CN: "会，每次读写一个。"}
     say:
-      en: "It costs a round trip, but no disk."
+      en: "It costs a network round trip, but no disk write."
       zh_CN: "它要一次往返，但不用磁盘。"
-  - ask: {en: "Would it be enough that a leader without a majority steps down after a timeout?", zh_CN: "失去多数派的领导者超时后就下台，这样够不够？"}
+  - ask: {en: "Would it be enough for a leader without a quorum to step down after a timeout?", zh_CN: "失去多数派的领导者超时后就下台，这样够不够？"}
     choices:
       - {en: "Yes, always.", zh_CN: "够，任何时候都够。"}
-      - {en: "No: another may be elected before it notices.", zh_CN: "不够：它察觉之前，别人可能已经当选。", right: true}
+      - {en: "No, a new leader may be elected before it notices.", zh_CN: "不够：它察觉之前，别人可能已经当选。", right: true}
     say:
-      en: "A process that stood still does not know for how long."
+      en: "A process that has been paused doesn’t know how long it was paused for."
       zh_CN: "停顿过的进程不知道自己停了多久。"
-  - ask: {en: "Can a client of etcd do without the rule?", zh_CN: "etcd 的客户端可以不要这条规则吗？"}
+  - ask: {en: "Can an etcd client opt out of this rule?", zh_CN: "etcd 的客户端可以不要这条规则吗？"}
     choices:
-      - {en: "No, every read has it.", zh_CN: "不可以，每次读都有。"}
+      - {en: "No, it applies to every read.", zh_CN: "不可以，每次读都有。"}
       - {en: "Yes, with --consistency=s.", zh_CN: "可以，用 --consistency=s。", right: true}
     say:
-      en: "Then any member answers at once, perhaps with an old value."
-      zh_CN: "那时任何成员都会立刻应答，给出的可能是旧值。"
+      en: "Any node then responds immediately, but the value may be stale."
+      zh_CN: "那时任何节点都会立刻应答，给出的可能是旧值。"
 plan:
-  - {minutes: 10, en: "How would a leader find out that it has been replaced?", zh_CN: "领导者怎样才能发现自己已被取代？"}
-  - {minutes: 15, en: "Take the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "Play the other half of the rule: raftarium --schedule new-leader-reads.", zh_CN: "演示这条规则的另一半：raftarium --schedule new-leader-reads。"}
-  - {minutes: 10, en: "The three questions.", zh_CN: "最后三道题。"}
+  - {minutes: 10, en: "How can a leader find out that it has been replaced?", zh_CN: "领导者怎样才能发现自己已被取代？"}
+  - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 10, en: "Show the other half of the rule: raftarium --schedule new-leader-reads.", zh_CN: "演示这条规则的另一半：raftarium --schedule new-leader-reads。"}
+  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
-  - wrong: {en: "What a leader answers is current.", zh_CN: "领导者的应答一定是最新的。"}
-    right: {en: "Only if it still leads, which it cannot know by itself.", zh_CN: "前提是它仍是领导者，而这一点它自己无法知道。"}
+  - wrong: {en: "A response from the leader is always up to date.", zh_CN: "领导者的应答一定是最新的。"}
+    right: {en: "That’s true only if it is still the leader, and it can’t know that without asking the others.", zh_CN: "前提是它仍是领导者，而这一点它自己无法知道。"}

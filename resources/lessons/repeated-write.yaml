@@ -1,10 +1,10 @@
 place: 5.6
-title: {en: "A write without an answer", zh_CN: "没有应答的写入"}
+title: {en: "Retrying a write", zh_CN: "重试写入"}
 about:
-  en: "A client hears nothing and writes once more. When does that do harm, and how is it made safe?"
+  en: "A client gets no response, so it retries the write. When is that harmful, and how do you make it safe?"
   zh_CN: "客户端没有收到应答，就再写一次。什么时候会惹祸？怎样才安全？"
 minutes: 7
-# The followers are frozen while the class talks: the leader must not step down.
+# CheckQuorum is off so that the leader does not step down while the followers are paused and the class talks.
 looks: cells
 cluster: {nodes: 3, check-quorum: off}
 steps:
@@ -12,72 +12,72 @@ steps:
   - do: ["put x 0"]
     wait: "calm"
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
-    first: {en: "{a} and {b} are frozen. Then Alice writes x = 1.", zh_CN: "{a} 和 {b} 被冻结。然后 Alice 写入 x = 1。"}
+    first: {en: "We pause {a} and {b}. Then Alice writes x = 1.", zh_CN: "{a} 和 {b} 被暂停。然后 Alice 写入 x = 1。"}
     do: ["pause {a}", "pause {b}", {background: "at {boss} put x 1"}]
     wait: "entry(boss, 'put x = 1') > 0 and durable(boss) >= entry(boss, 'put x = 1') and paused == 2"
     say:
-      en: "x = 1 is on one disk of three, so {boss} cannot say “written”. After some seconds it tells Alice: request timed out."
+      en: "x = 1 is on only one of three disks, so {boss} can’t acknowledge it. After a few seconds, Alice gets “request timed out”."
       zh_CN: "三块磁盘里只有一块存下了 x = 1，{boss} 不能答复“已写入”。过几秒，它告诉 Alice：request timed out。"
-  - ask: {en: "{a} and {b} wake up. Alice was told that her write timed out. What is x now?", zh_CN: "{a} 和 {b} 醒来。Alice 得到的答复是写入超时。x 现在是多少？"}
+  - ask: {en: "Alice’s write has timed out. Now {a} and {b} resume. What is x?", zh_CN: "{a} 和 {b} 醒来。Alice 得到的答复是写入超时。x 现在是多少？"}
     choices:
-      - {en: "0: her write has failed.", zh_CN: "0：她的写入失败了。", right: "seen == '0'"}
-      - {en: "1: it was written after all.", zh_CN: "1：最后还是写进去了。", right: "seen == '1'"}
+      - {en: "0, because her write failed.", zh_CN: "0：她的写入失败了。", right: "seen == '0'"}
+      - {en: "1, because it went through after all.", zh_CN: "1：最后还是写进去了。", right: "seen == '1'"}
     do: ["resume {a}", "resume {b}", {until: "calm"}, "at {boss} get x as seen"]
     say:
-      en: "x is {seen}. A timeout says neither yes nor no: the entry was in the log, and committed later."
+      en: "x is {seen}. A timeout means neither success nor failure. The entry was still in the log and was committed later."
       zh_CN: "x 是 {seen}。超时既不表示成功，也不表示失败：条目还在日志里，后来就提交了。"
-  - ask: {en: "Bob writes x = 2. Then Alice’s client repeats x = 1, to be sure. What is x?", zh_CN: "Bob 写入 x = 2。然后 Alice 的客户端为了保险，又写了一次 x = 1。x 是多少？"}
+  - ask: {en: "Bob writes x = 2. Then Alice’s client retries x = 1, just to be safe. What is x?", zh_CN: "Bob 写入 x = 2。然后 Alice 的客户端为了保险，又写了一次 x = 1。x 是多少？"}
     choices:
-      - {en: "2: Alice’s write was done before.", zh_CN: "2：Alice 的写入早就完成了。", right: "after == '2'"}
-      - {en: "1: Bob’s write is undone.", zh_CN: "1：Bob 的写入被抹掉了。", right: "after == '1'"}
+      - {en: "2, because Alice’s write was already done.", zh_CN: "2：Alice 的写入早就完成了。", right: "after == '2'"}
+      - {en: "1, because Bob’s write is overwritten.", zh_CN: "1：Bob 的写入被抹掉了。", right: "after == '1'"}
     do: ["put x 2", "put x 1", "at {boss} get x as after"]
     say:
-      en: "x is {after}. To the cluster the repeated write is a new one, and it took the place of what Bob had written."
+      en: "x is {after}. The cluster treats a retry as a brand-new write, so it overwrote Bob’s value."
       zh_CN: "x 是 {after}。对集群来说，重复的写入就是一次新的写入，于是 Bob 写的值没了。"
   - remember: {then: "revision"}
-    ask: {en: "Now Alice writes x = 3 only if x has not changed since revision {then}, and repeats it. How often is it written?", zh_CN: "这次 Alice 写入 x = 3，但仅当 x 在修订版本 {then} 之后没有变过；然后重复一次。一共写了几次？"}
+    ask: {en: "Alice writes x = 3 only if x hasn’t changed since revision {then}, then retries. How many times is it written?", zh_CN: "这次 Alice 写入 x = 3，但仅当 x 在修订版本 {then} 之后没有变过；然后重复一次。一共写了几次？"}
     choices:
       - {en: "Once", zh_CN: "一次", right: "hers == 1 and again == 0"}
       - {en: "Twice", zh_CN: "两次", right: "hers == 1 and again == 1"}
     do: ["at {boss} txn x=3 if x@{then} as hers", "at {boss} txn x=3 if x@{then} as again"]
     say:
-      en: "Once: the first write changed x, so the condition of the second does not hold. Such a transaction can be repeated."
-      zh_CN: "一次：第一次写入改变了 x，第二次的条件就不成立了。这样的事务可以放心重复。"
+      en: "Once. The first write changed x, so the retry’s condition fails. A transaction like this is idempotent, so it is safe to retry."
+      zh_CN: "一次：第一次写入改变了 x，第二次的条件就不成立了。这样的事务是幂等的，可以放心重试。"
     term: {en: "transaction", zh_CN: "事务"}
   - remember: {mark: "revision"}
     task:
-      en: "Write x once more. Then find its new revision in the tab “Keys”: a safe write would name it."
+      en: "Write x again, then find its new revision in the “Keys” tab. A safe write would use it as its condition."
       zh_CN: "再写一次 x。然后在“键”标签页里找到它的新修订版本：安全的写入要用它当条件。"
     hints:
-      - {when: "in_touch < majority", en: "Two of three must run to write anything. Bring one back.", zh_CN: "三个里要有两个在运行才能写入。让一个成员回来。"}
-      - {en: "The tab “Keys” has “Edit”: select x first.", zh_CN: "“键”标签页里有“编辑”：先选中 x。"}
+      - {when: "in_touch < majority", en: "Writes need two of the three nodes up. Bring one back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
+      - {en: "Select x in the “Keys” tab, then click “Edit”.", zh_CN: "“键”标签页里有“编辑”：先选中 x。"}
     solution: ["put x 4"]
     wait: "revision > mark"
     say:
-      en: "The store is at revision {revision}. A write that still has revision {then} as its condition does nothing now."
+      en: "The store is at revision {revision}. A write that still expects revision {then} now has no effect."
       zh_CN: "存储现在处于修订版本 {revision}。谁还拿修订版本 {then} 当条件，就什么也写不进去。"
     show: {tab: "keys"}
 review:
-  - ask: {en: "Which write does no harm when it is repeated, whoever writes in between?", zh_CN: "不管中间有谁写过，重复哪种写入都不会惹祸？"}
+  - ask: {en: "Which write is safe to retry, even if another client writes in between?", zh_CN: "不管中间有谁写过，重复哪种写入都不会惹祸？"}
     choices:
-      - {en: "“x = 5, if x was last changed at revision 12”", zh_CN: "“x = 5，仅当 x 最后一次变更是在修订版本 12”", right: true}
+      - {en: "“x = 5 if x was last changed at revision 12”", zh_CN: "“x = 5，仅当 x 最后一次变更是在修订版本 12”", right: true}
       - {en: "“x = 5”", zh_CN: "“x = 5”"}
-    say: {en: "The second time its condition is false.", zh_CN: "第二次，条件就不成立了。"}
-  - ask: {en: "How does the Raft paper keep a repeated command from being applied twice?", zh_CN: "Raft 论文怎样避免重复的命令被应用两次？"}
+    say: {en: "On the retry, the condition is false.", zh_CN: "第二次，条件就不成立了。"}
+  - ask: {en: "How does the Raft paper prevent a retried command from being applied twice?", zh_CN: "Raft 论文怎样避免重复的命令被应用两次？"}
     choices:
-      - {en: "Commands have numbers, and the store remembers the last.", zh_CN: "客户端给命令编号，存储记住最后一个编号。", right: true}
+      - {en: "Commands have serial numbers, and the store tracks the latest.", zh_CN: "客户端给命令编号，存储记住最后一个编号。", right: true}
       - {en: "The leader never forgets a client.", zh_CN: "领导者从不忘记任何客户端。"}
-    say: {en: "etcd has no such numbers: there, the revision of a key does that work.", zh_CN: "etcd 没有这种编号：它靠键的修订版本做到这一点。"}
-  - ask: {en: "A client that timed out wants to know whether its write was done. What does it do?", zh_CN: "超时的客户端想知道自己的写入有没有完成。它该怎么做？"}
+    say: {en: "etcd has no serial numbers. You use the key’s revision for this instead.", zh_CN: "etcd 没有这种编号：它靠键的修订版本做到这一点。"}
+  - ask: {en: "A client’s write timed out. How can it find out whether the write happened?", zh_CN: "超时的客户端想知道自己的写入有没有完成。它该怎么做？"}
     choices:
       - {en: "It reads the key.", zh_CN: "读一下这个键。", right: true}
-      - {en: "It waits for a second answer.", zh_CN: "等第二次应答。"}
-    say: {en: "An answer that was lost does not come again. And its write may still happen a little later.", zh_CN: "丢失的应答不会再来。而且这次写入仍可能过一会儿才发生。"}
+      - {en: "It waits for a second response.", zh_CN: "等第二次应答。"}
+    say: {en: "A lost response is never resent. Keep in mind that the write could still take effect a little later.", zh_CN: "丢失的应答不会再来。而且这次写入仍可能过一会儿才发生。"}
 plan:
-  - {minutes: 5, en: "You pay online, and the page hangs. Do you press “Pay” again?", zh_CN: "你在网上付款，页面卡住了。你会再点一次“付款”吗？"}
-  - {minutes: 20, en: "Take the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "On paper: make “take 10 from the account” safe to repeat.", zh_CN: "在纸上设计：怎样让“从账户扣 10 元”可以放心重复？"}
-  - {minutes: 10, en: "The three questions.", zh_CN: "最后三道题。"}
+  - {minutes: 5, en: "You’re paying online and the page hangs. Do you click “Pay” again?", zh_CN: "你在网上付款，页面卡住了。你会再点一次“付款”吗？"}
+  - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 10, en: "On paper, work out how to make “withdraw 10 from the account” safe to retry.", zh_CN: "在纸上设计：怎样让“从账户扣 10 元”可以放心重复？"}
+  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A write that timed out did not happen.", zh_CN: "超时的写入没有发生。"}
-    right: {en: "It may have happened, or happen still. Only reading tells.", zh_CN: "它可能已经发生，也可能稍后才发生。读一下才知道。"}
+    right: {en: "It may have happened, or it may still happen. The only way to find out is to read the key.", zh_CN: "它可能已经发生，也可能稍后才发生。读一下才知道。"}

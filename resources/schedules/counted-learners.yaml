@@ -1,12 +1,12 @@
-title: {en: "A learner fills the majority", zh_CN: "靠学习者凑成的多数派"}
+title: {en: "A learner counts toward the quorum", zh_CN: "靠学习者凑成的多数派"}
 about:
-  en: "n1 committed x = 1 because a learner had it. But learners have no vote: n2 is elected without it."
+  en: "n1 commits x = 1 because a learner has it. But learners can’t vote, so n2 is elected without the entry."
   zh_CN: "一个学习者存了 x = 1，n1 就提交了它。可学习者没有投票权：n2 没有它也照样当选。"
 with:
-  en: "n2 is elected here, too. But only one of three voters had x = 1: nothing was promised."
+  en: "n2 is still elected, but only one of the three voters had x = 1, so it was never committed."
   zh_CN: "这里 n2 同样当选。但三个投票成员中只有一个存了 x = 1：没有任何承诺被打破。"
 costs:
-  en: "a learner’s copy makes no write faster."
+  en: "a learner’s replica never speeds up a write."
   zh_CN: "学习者的副本不会让写入更快。"
 without: learners-do-not-count
 members: 4

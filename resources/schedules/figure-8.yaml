@@ -1,12 +1,12 @@
 title: {en: "Figure 8", zh_CN: "图 8"}
 about:
-  en: "n1 committed x = 1 because two of three had it. n3 is elected all the same, with another entry in its place."
+  en: "n1 commits x = 1 because two of the three nodes have it. n3 is elected anyway, with a different entry at that index."
   zh_CN: "三个里有两个存了 x = 1，n1 就提交了它。n3 却照样当选，它在同一位置上是另一个条目。"
 with:
-  en: "n3 is elected here, too. But n1 did not commit x = 1, which is of an older term: nothing was promised."
+  en: "n3 is still elected, but n1 never committed x = 1, which is from an earlier term. No promise is broken."
   zh_CN: "这里 n3 同样当选。但 x = 1 属于旧任期，n1 没有提交它：没有任何承诺被打破。"
 costs:
-  en: "old entries wait until one of the new term is committed."
+  en: "old entries must wait until an entry from the current term is committed."
   zh_CN: "旧条目要等新任期的条目提交。"
 without: own-term-commits
 leader: n1

@@ -1,12 +1,12 @@
-title: {en: "A write that waits for the next one", zh_CN: "要等下一次写入的写入"}
+title: {en: "A write stuck until the next one", zh_CN: "要等下一次写入的写入"}
 about:
-  en: "Both members that run have x = 1, but it is of an older term. It stays uncommitted until somebody writes again."
-  zh_CN: "运行中的两个成员都有 x = 1，但它属于旧任期。没有新的写入，它就一直不能提交。"
+  en: "Both running nodes have x = 1, but it is from an earlier term, so it stays uncommitted until the next write."
+  zh_CN: "运行中的两个节点都有 x = 1，但它属于旧任期。没有新的写入，它就一直不能提交。"
 with:
-  en: "n2 has committed an empty entry of its own term, and with it x = 1."
+  en: "n2 commits an empty entry in its own term, which also commits x = 1."
   zh_CN: "n2 提交了自己任期的空条目，x = 1 也随之提交。"
 costs:
-  en: "one more entry, on every disk, for each election."
+  en: "one extra entry on every disk for each election."
   zh_CN: "每次选举，每块磁盘都多存一个条目。"
 without: first-entry
 leader: n1

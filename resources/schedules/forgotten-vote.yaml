@@ -1,13 +1,13 @@
-title: {en: "A vote that was forgotten", zh_CN: "忘掉的一票"}
+title: {en: "A forgotten vote", zh_CN: "忘掉的一票"}
 about:
-  en: "n3 votes, starts again, and votes once more, because its vote was not on its disk."
+  en: "n3 votes, restarts, and votes again in the same term, because it never saved its vote to disk."
   zh_CN: "n3 投了票，重新启动后又投了一次，因为那一票没有写进磁盘。"
 with:
-  en: "n3 finds its vote on its disk, and refuses n2."
+  en: "n3 reads its vote back from disk and rejects n2."
   zh_CN: "n3 从磁盘上读回了自己的那一票，于是拒绝 n2。"
 costs:
-  en: "a sync of the disk before each vote."
-  zh_CN: "每次投票之前都要同步一次磁盘。"
+  en: "one fsync before each vote."
+  zh_CN: "每次投票之前都要做一次 fsync。"
 without: votes-are-stored
 steps:
   - timer: n1

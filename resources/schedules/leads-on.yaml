@@ -1,12 +1,12 @@
-title: {en: "A leader that will not go", zh_CN: "不肯下台的领导者"}
+title: {en: "A leader that won’t step down", zh_CN: "不肯下台的领导者"}
 about:
-  en: "n1 hears of a higher term, and leads on in it, although n2 was elected there."
+  en: "n1 learns of a higher term and stays leader in it, even though n2 won that term’s election."
   zh_CN: "n1 得知有更高的任期，就在那个任期里继续领导，而 n2 才是那里选出来的。"
 with:
-  en: "n1 hears of the higher term and follows n2."
+  en: "n1 learns of the higher term, steps down and follows n2."
   zh_CN: "n1 得知有更高的任期，就转而跟随 n2。"
 costs:
-  en: "whoever raises the term can depose a healthy leader."
+  en: "any node that raises its term can depose a healthy leader."
   zh_CN: "谁提高任期，谁就能赶走健康的领导者。"
 without: higher-term-wins
 leader: n1

@@ -1,13 +1,13 @@
-title: {en: "An acknowledged write is gone", zh_CN: "已应答的写入不见了"}
+title: {en: "Losing an acknowledged write", zh_CN: "已应答的写入不见了"}
 about:
-  en: "n2 confirms x = 1 before its disk has it. The client is told that it is written; then n2 loses its power."
+  en: "n2 acknowledges x = 1 before it is on disk. The client is told that the write succeeded, and then n2 loses power."
   zh_CN: "n2 的磁盘还没有存下 x = 1，它就应答了。客户端得知写入成功，随后 n2 断电。"
 with:
-  en: "n3 lacks x = 1 here, too. But n2 never confirmed it, so no client was told that it is written."
+  en: "n3 still lacks x = 1, but n2 never acknowledged it, so no client was told that the write succeeded."
   zh_CN: "这里 n3 同样没有 x = 1。但 n2 从未确认过它，所以没有客户端收到“已写入”。"
 costs:
-  en: "each write waits for the disks of a majority."
-  zh_CN: "每次写入都要等多数派的磁盘。"
+  en: "every write waits for fsync on a majority."
+  zh_CN: "每次写入都要等多数派完成 fsync。"
 without: answer-after-disk
 leader: n1
 steps:

@@ -1,12 +1,12 @@
-title: {en: "Two logs that do not fit", zh_CN: "对不上的两份日志"}
+title: {en: "Two logs that don’t match", zh_CN: "对不上的两份日志"}
 about:
-  en: "n1 takes the entries of a new leader behind an entry that this leader never had."
+  en: "n1 appends a new leader’s entries after an entry that this leader never had."
   zh_CN: "n1 把新领导者的条目接在一个那位领导者从未有过的条目后面。"
 with:
-  en: "n1 rejects the append: the entry before it is of another term. The leader will try from further back."
-  zh_CN: "前一个条目的任期对不上，n1 拒绝了这次追加。领导者会从更早的位置再试。"
+  en: "n1 rejects the AppendEntries because the preceding entry has a different term. The leader will retry from an earlier index."
+  zh_CN: "前一个条目的任期对不上，n1 拒绝了这条 AppendEntries。领导者会从更早的位置再试。"
 costs:
-  en: "more round trips to find where two logs part."
+  en: "extra round trips to find where two logs diverge."
   zh_CN: "要多几次往返，才能找到两份日志的分岔处。"
 without: previous-must-match
 leader: n1

@@ -1,12 +1,12 @@
-title: {en: "A new leader that reads too soon", zh_CN: "新领导者读得太早"}
+title: {en: "A new leader serves reads too soon", zh_CN: "新领导者读得太早"}
 about:
-  en: "n2 has x = 1 in its log, and does not know yet that it is committed. As the new leader it answers without it."
+  en: "n2 has x = 1 in its log but doesn’t know yet that it is committed. As the new leader, it serves a read that misses the write."
   zh_CN: "n2 的日志里有 x = 1，但还不知道它已提交。n2 刚成为领导者就应答，结果没有 x = 1。"
 with:
-  en: "n2 keeps the read waiting until it has committed an entry of its own term."
+  en: "n2 delays the read until it has committed an entry in its own term."
   zh_CN: "n2 让读请求等着，直到它提交了自己任期的条目。"
 costs:
-  en: "after an election reads wait for one commit."
+  en: "after an election, reads must wait for one commit."
   zh_CN: "选举之后，读请求要先等一次提交。"
 without: reads-need-own-term
 leader: n1

@@ -1,13 +1,13 @@
-title: {en: "A leader that lacks a write", zh_CN: "缺少一次写入的领导者"}
+title: {en: "A leader with a missing write", zh_CN: "缺少一次写入的领导者"}
 about:
-  en: "x = 1 is committed on n1 and n2. n2 votes for n3 all the same, which does not have it."
+  en: "x = 1 is committed on n1 and n2, but n2 still votes for n3, which lacks it."
   zh_CN: "x = 1 已在 n1 和 n2 上提交。n3 没有它，n2 却照样投给 n3。"
 with:
-  en: "n2 refuses n3, whose log is older. Only a member with x = 1 can be elected."
-  zh_CN: "n3 的日志比较旧，n2 拒绝了它。只有存着 x = 1 的成员才能当选。"
+  en: "n2 rejects n3 because n3’s log is less up to date. Only a node that has x = 1 can be elected."
+  zh_CN: "n3 的日志比较旧，n2 拒绝了它。只有存着 x = 1 的节点才能当选。"
 costs:
-  en: "the first to ask may be unable to win, so an election can take longer."
-  zh_CN: "最先请求的成员未必能当选，选举可能更久。"
+  en: "the first candidate may be unable to win, so elections can take longer."
+  zh_CN: "最先请求的节点未必能当选，选举可能更久。"
 without: newer-log-wins
 leader: n1
 steps:

@@ -1,12 +1,12 @@
-title: {en: "One member deposes a healthy leader", zh_CN: "一个成员赶走了健康的领导者"}
+title: {en: "One node deposes a healthy leader", zh_CN: "一个节点赶走了健康的领导者"}
 about:
-  en: "n3 could not win, but its higher term has ended the lead of n1. x = 1 waits for an election."
+  en: "n3 can’t win, but its higher term forces n1 to step down. x = 1 has to wait for a new election."
   zh_CN: "n3 当选不了，但它的任期更高，n1 只好下台。x = 1 要等下一次选举。"
 with:
-  en: "n3 asks first, without raising the term. n1 leads on, and x = 1 is committed."
-  zh_CN: "n3 先询问，不提高任期。n1 仍是领导者，x = 1 提交了。"
+  en: "n3 sends a PreVote first, without raising its term. n1 stays leader, and x = 1 is committed."
+  zh_CN: "n3 先发 PreVote 询问，不提高任期。n1 仍是领导者，x = 1 提交了。"
 costs:
-  en: "one more round trip in every election."
+  en: "one extra round trip in every election."
   zh_CN: "每次选举都多一次往返。"
 without: pre-vote
 leader: n1

@@ -1,12 +1,12 @@
-title: {en: "A read from yesterday", zh_CN: "读到昨天的值"}
+title: {en: "Reading from a stale leader", zh_CN: "从过时的领导者读取"}
 about:
-  en: "n2 leads and has written x = 1. n1 does not know that, and answers from what it has."
+  en: "n2 is the new leader and has written x = 1. n1 doesn’t know this and serves a read from its stale data."
   zh_CN: "n2 已是领导者，并写入了 x = 1。n1 还不知道，就用自己手里的旧数据应答。"
 with:
-  en: "n1 first asks whether a majority still follows it. None does, so it gives no old answer."
+  en: "n1 first checks that a quorum still recognizes it as leader. The check fails, so it doesn’t return stale data."
   zh_CN: "n1 先问多数派是否还跟随它。已经没有了，所以它不会给出旧的应答。"
 costs:
-  en: "a round of heartbeats for each batch of reads."
+  en: "one round of heartbeats for each batch of reads."
   zh_CN: "每批读请求都要多一轮心跳。"
 without: reads-ask-a-majority
 leader: n1

@@ -1,12 +1,12 @@
 title: {en: "Two leaders in one term", zh_CN: "一个任期，两个领导者"}
 about:
-  en: "n3 votes for n1 and for n2 in the same term: both have a majority."
+  en: "n3 votes for both n1 and n2 in the same term, so each has a majority."
   zh_CN: "n3 在同一个任期里既投给 n1，又投给 n2：两个都有了多数票。"
 with:
-  en: "n3 has one vote in this term, and n1 got it. So n2 has no majority, and there is one leader."
+  en: "n3 has only one vote in this term, and it went to n1. n2 can’t get a majority, so there is only one leader."
   zh_CN: "n3 在这个任期只有一票，已经给了 n1。n2 得不到多数票，领导者只有一个。"
 costs:
-  en: "votes can split, and then a term has no leader."
+  en: "votes can split, leaving a term with no leader."
   zh_CN: "选票可能分散，那个任期就没有领导者。"
 without: one-vote-a-term
 steps:

@@ -1,12 +1,12 @@
-title: {en: "Two majorities that do not meet", zh_CN: "互不相交的两个多数派"}
+title: {en: "Two majorities that don’t overlap", zh_CN: "互不相交的两个多数派"}
 about:
-  en: "n1 commits as the only new voter. n2 and n3 still count the old three, and elect a leader that lacks the entry."
+  en: "n1 commits an entry as the only voter in the new configuration. n2 and n3 still use the old one and elect a leader that lacks the entry."
   zh_CN: "n1 作为唯一的新投票成员提交了条目。n2 和 n3 仍按原来的三个计票，选出了缺少该条目的领导者。"
 with:
-  en: "Until the change is over, n1 needs a majority of the old voters, too. Alone it commits nothing."
+  en: "Until the change is complete, n1 also needs a majority of the old voters, so it can’t commit anything alone."
   zh_CN: "变更结束之前，n1 还需要旧投票成员的多数。单靠自己，它什么也提交不了。"
 costs:
-  en: "a change takes two entries, and meanwhile both sets must answer."
+  en: "a change takes two entries, and both sets of voters must respond in the meantime."
   zh_CN: "一次变更需要两个条目，其间新旧两组都得应答。"
 without: both-majorities
 leader: n1
