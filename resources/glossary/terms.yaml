@@ -1,11 +1,12 @@
-# The words of the course. `also`: other forms in which texts use them, in either language. `unlike`: longer words that only
-# have it in them (关键 is no 键). `see`: ids of related terms. `lesson`: the one that shows it.
+# The glossary of the course. `also` lists other forms of a term that appear in lessons and UI labels, in either
+# language. `unlike` lists longer words that contain the term but mean something else (关键 is not 键). `see` lists the IDs
+# of related terms. `lesson` names the lesson that demonstrates the term.
 
-# --- agreeing ---
+# --- consensus ---
 - id: consensus
   name: {en: "consensus", zh_CN: "共识"}
   says:
-    en: "Several machines agree on the same values in the same order, even when some of them fail. Raft is one way to get there."
+    en: "Getting several machines to agree on the same values in the same order, even when some of them fail. Raft is one consensus algorithm."
     zh_CN: "多台机器就同样的值、同样的顺序达成一致，哪怕其中几台出了故障。Raft 是做到这一点的一种方法。"
   see: [quorum, log, replica]
   lesson: why-agree
@@ -13,30 +14,30 @@
   name: {en: "member", zh_CN: "成员"}
   also: ["node", "nodes", "members", "节点"]
   says:
-    en: "One server of the cluster, with a process, a log and a store of its own."
-    zh_CN: "集群里的一台服务器，有自己的进程、日志和存储。"
+    en: "A node that belongs to a cluster. Each node has its own process, log and store. etcd’s API calls nodes members."
+    zh_CN: "属于某个集群的节点。每个节点有自己的进程、日志和存储。etcd 的 API 把节点叫做成员（member）。"
   see: [voter, learner, replica]
   lesson: why-agree
 - id: replica
   name: {en: "replica", zh_CN: "副本"}
   also: ["replicas", "replicate", "复制"]
   says:
-    en: "One of several copies of the same data. Each member keeps a whole one."
-    zh_CN: "同一份数据存了几份，每一份就是一个副本。每个成员都保存完整的一份。"
+    en: "One of several copies of the same data. Every node keeps a complete replica."
+    zh_CN: "同一份数据存了几份，每一份就是一个副本。每个节点都保存完整的一份。"
   see: [member, log, single-point]
   lesson: why-agree
 - id: client
   name: {en: "client", zh_CN: "客户端"}
   also: ["clients"]
   says:
-    en: "A program that reads and writes keys. It may talk to any member: one that does not lead forwards writes to the leader."
-    zh_CN: "读写键的程序。它可以和任何成员通信：不是领导者的成员会把写入转发给领导者。"
+    en: "A program that reads and writes keys. It can connect to any node, because followers forward writes to the leader."
+    zh_CN: "读写键的程序。它可以和任何节点通信：不是领导者的节点会把写入转发给领导者。"
   see: [proposal, linearizable]
   lesson: why-agree
 - id: single-point
   name: {en: "single point of failure", zh_CN: "单点故障"}
   says:
-    en: "A part whose failure stops everything. One database on one machine is such a part."
+    en: "A component whose failure brings down the whole system, such as a database that runs on a single machine."
     zh_CN: "一旦失效就使一切停止的部分。一台机器上的单个数据库就是这样。"
   see: [replica, quorum]
   lesson: why-agree
@@ -44,7 +45,7 @@
   name: {en: "quorum", zh_CN: "法定人数"}
   also: ["majority", "多数派"]
   says:
-    en: "The least number of voters that can decide: more than half of all, running or not. Three of five, and also three of four."
+    en: "The minimum number of voters needed to make a decision: more than half of all voters, whether or not they are running. The quorum is three in a cluster of five, and also three in a cluster of four."
     zh_CN: "能够作出决定的最少投票成员数：超过全体的一半，不论是否在运行。五个里要有三个，四个里也要有三个。"
   see: [voter, commit, election, consensus]
   lesson: why-agree
@@ -52,7 +53,7 @@
   name: {en: "voter", zh_CN: "投票成员"}
   also: ["voters"]
   says:
-    en: "A member that has a vote in elections, and whose copy of an entry counts when the entry is to be committed."
+    en: "A member that votes in elections and whose replicas count toward committing an entry."
     zh_CN: "有投票权的成员：选举时算它一票，判断条目是否已提交时也算它一份。"
   see: [quorum, learner]
   lesson: learner
@@ -60,7 +61,7 @@
   name: {en: "learner", zh_CN: "学习者"}
   also: ["learners", "learner, no vote", "学习者，无投票权"]
   says:
-    en: "A member that gets the log but has no vote. etcd can add a new member like this, so that it does not hold up the others while it catches up."
+    en: "A member that receives the log but doesn’t vote. etcd can add a new member as a learner so that it doesn’t slow down the cluster while it catches up."
     zh_CN: "只接收日志、不参与投票的成员，不计入多数派。etcd 可以让新成员先这样加入，追赶期间就不会拖住其他成员。"
   see: [promotion, voter]
   lesson: learner
@@ -68,14 +69,14 @@
   name: {en: "promotion", zh_CN: "提升"}
   also: ["promote", "promoted"]
   says:
-    en: "A learner becomes a voter. The leader allows it once the learner has nearly all of the log."
+    en: "Turning a learner into a voter. The leader allows this once the learner has nearly caught up with the log."
     zh_CN: "学习者变成投票成员。它要先有几乎全部的日志，领导者才允许。"
   see: [learner, membership]
   lesson: learner
 - id: membership
   name: {en: "membership change", zh_CN: "成员变更"}
   says:
-    en: "Adding, promoting or removing a member is itself an entry of the log. etcd changes one member at a time, so any two majorities still have a voter in common."
+    en: "Adding, promoting or removing a member. Each change is itself a log entry. etcd changes one member at a time, so the old and new majorities always have a voter in common."
     zh_CN: "增加、提升或移除成员本身就是日志中的一个条目。etcd 每次只变更一个成员，因此任意两个多数派仍有共同的投票成员。"
   see: [joint, learner, entry]
   lesson: one-at-a-time
@@ -83,7 +84,7 @@
   name: {en: "joint consensus", zh_CN: "联合共识"}
   also: ["joint configuration", "联合配置"]
   says:
-    en: "A way to change several members at once: for a while every decision needs a majority of the old voters and one of the new. Raft has it; etcd does without, since it changes one member at a time."
+    en: "A way to change several members at once. During the transition, every decision needs a majority of both the old and the new voters. Raft supports it, but etcd doesn’t use it, because it changes one member at a time."
     zh_CN: "一次变更多个成员的方法：过渡期间，每个决定都要旧成员的多数派和新成员的多数派同时同意。Raft 有这种方法；etcd 每次只变更一个成员，所以不用它。"
   see: [membership, quorum]
   lesson: one-at-a-time
@@ -92,15 +93,15 @@
 - id: leader
   name: {en: "leader", zh_CN: "领导者"}
   says:
-    en: "The member that takes all writes and puts them in order. A term has at most one."
-    zh_CN: "接受所有写入并排定顺序的成员。一个任期最多有一个。"
+    en: "The node that handles all writes and decides their order. Each term has at most one leader."
+    zh_CN: "接受所有写入并排定顺序的节点。一个任期最多有一个。"
   see: [follower, term, heartbeat, transfer]
   lesson: one-minute
 - id: follower
   name: {en: "follower", zh_CN: "跟随者"}
   also: ["followers"]
   says:
-    en: "A member that takes the leader’s entries into its log and waits. When it hears nothing for too long it calls an election."
+    en: "A node that appends the leader’s entries to its own log. If it doesn’t hear from the leader for too long, it starts an election."
     zh_CN: "它把领导者发来的条目写进自己的日志，然后等待。太久没有消息，它就发起选举。"
   see: [leader, election-timeout]
   lesson: one-minute
@@ -108,62 +109,63 @@
   name: {en: "candidate", zh_CN: "候选人"}
   also: ["candidates", "pre-candidate", "预候选人"]
   says:
-    en: "A member that asks the others for their votes. With PreVote it first asks, as a pre-candidate, whether it could win."
-    zh_CN: "向其他成员请求选票的成员。启用 PreVote 时，它先以预候选人的身份问一声：大家会不会投票给它。"
+    en: "A node that is asking the others to vote for it. With PreVote, it first becomes a pre-candidate and checks whether it could win."
+    zh_CN: "向其他节点请求选票的节点。启用 PreVote 时，它先以预候选人的身份问一声：大家会不会投票给它。"
   see: [election, vote, pre-vote]
   lesson: election
 - id: election
   name: {en: "election", zh_CN: "选举"}
   also: ["elections", "campaign", "campaign now", "竞选", "立即竞选"]
   says:
-    en: "A candidate begins a new term and asks for votes. With those of a majority it leads."
-    zh_CN: "候选人开始一个新任期并请求选票。得到多数派的选票就成为领导者。"
+    en: "The process of choosing a leader. A candidate starts a new term and sends RequestVote messages. If a majority votes for it, it becomes the leader."
+    zh_CN: "候选人开始一个新任期，并发出 RequestVote 请求选票。得到多数派的选票就成为领导者。"
   see: [candidate, term, vote, split-vote]
   lesson: election
 - id: vote
   name: {en: "vote", zh_CN: "选票"}
-  also: ["votes", "vote?", "voted for", "请求投票", "投票给", "投票"]
+  also: ["votes", "vote?", "voted for", "请求投票", "投票给", "投票", "RequestVote", "vote request"]
   says:
-    en: "A voter gives at most one in each term, and only to a candidate whose log is at least as up to date as its own. It stands on its disk before it is sent."
-    zh_CN: "投票成员每个任期最多投一票，而且只投给日志至少和自己一样新的候选人。选票先落盘，再发出。"
+    en: "A candidate asks for votes with a RequestVote message. Each voter grants at most one vote per term, and only to a candidate whose log is at least as up to date as its own. The vote is saved to disk before it is sent."
+    zh_CN: "候选人用 RequestVote 消息请求选票。投票成员每个任期最多投一票，而且只投给日志至少和自己一样新的候选人。选票先落盘，再发出。"
   see: [up-to-date, term, hard-state]
   lesson: leader-dies
 - id: up-to-date
   name: {en: "up to date", zh_CN: "日志较新"}
   also: ["一样新", "比较新"]
   says:
-    en: "Two logs are compared by their last entries: the higher term is more up to date; with equal terms, the longer log. A member refuses its vote to a candidate whose log is behind its own."
-    zh_CN: "比较两份日志的最后一个条目：任期高的比较新；任期相同，就看哪份更长。候选人的日志比自己的旧，成员就不投票给它。"
+    en: "Raft compares two logs by their last entries. The log whose last entry has the higher term is more up to date; if the terms are equal, the longer log is. A node won’t vote for a candidate whose log is less up to date than its own."
+    zh_CN: "比较两份日志的最后一个条目：任期高的比较新；任期相同，就看哪份更长。候选人的日志比自己的旧，节点就不投票给它。"
   see: [vote, log, term]
   lesson: leader-dies
 - id: term
   name: {en: "term", zh_CN: "任期"}
   also: ["terms"]
   says:
-    en: "The number of an election. It only grows, and whoever hears of a higher one takes it over and follows. On the stage each term has its colour."
+    en: "A numbered period that begins with an election. Terms only increase, and a node that sees a higher term adopts it and becomes a follower. In the app, each term has its own color."
     zh_CN: "选举的编号。它只会增大；谁得知更高的任期，就采用它并成为跟随者。舞台上每个任期有自己的颜色。"
   see: [election, leader]
   lesson: election
 - id: heartbeat
   name: {en: "heartbeat", zh_CN: "心跳"}
-  also: ["heartbeats", "answer to a heartbeat", "心跳应答"]
+  also: ["heartbeats", "answer to a heartbeat", "心跳应答", "heartbeat response"]
   says:
-    en: "The leader’s regular message that says: I am here. It carries no entries; those are sent at once, in messages of their own."
+    en: "A message that the leader sends regularly to show that it is still alive. Heartbeats carry no entries; new entries are sent immediately in separate messages."
     zh_CN: "领导者定期发出的消息，表示它还在。它不带条目；条目会立即用单独的消息发出。"
   see: [leader, election-timeout]
   lesson: one-minute
 - id: election-timeout
   name: {en: "election timeout", zh_CN: "选举超时"}
-  also: ["time to election", "距选举"]
+  also: ["time to election", "距选举", "选举倒计时"]
   says:
-    en: "How long a follower waits without a word from the leader before it calls an election. It is drawn at random, and again each time, so that two seldom start together."
-    zh_CN: "跟随者没有领导者的消息时，等多久就发起选举。它每次都重新随机抽取，因此两个成员很少同时开始。"
+    en: "How long a follower waits without hearing from the leader before it starts an election. The timeout is chosen at random each time, so two nodes rarely time out together."
+    zh_CN: "跟随者没有领导者的消息时，等多久就发起选举。它每次都重新随机抽取，因此两个节点很少同时开始。"
   see: [heartbeat, split-vote, candidate]
   lesson: election
 - id: split-vote
-  name: {en: "split vote", zh_CN: "选票分散"}
+  name: {en: "split vote", zh_CN: "选票瓜分"}
+  also: ["选票分散"]
   says:
-    en: "Several candidates share the votes, and none gets a majority. The term ends without a leader, and the next timeouts decide."
+    en: "An election in which the votes are divided among several candidates and none gets a majority. The term ends without a leader, and the next timeout starts a new election."
     zh_CN: "选票被几个候选人瓜分，谁也没有拿到多数票。这个任期没有领导者，由下一轮超时决定。"
   see: [election, election-timeout]
   lesson: split-vote
@@ -171,22 +173,22 @@
   name: {en: "PreVote", zh_CN: "PreVote"}
   also: ["pre-vote", "pre-vote?", "预投票", "请求预投票"]
   says:
-    en: "Before a member begins a new term it asks the others whether they would vote for it. So one that was cut off does not come back with a high term and unseat a good leader."
-    zh_CN: "成员先不开始新任期，而是问其他成员会不会投票给它。这样，断开过的成员回来时，就不会带着很高的任期，把正常的领导者赶下台。"
+    en: "Before starting a new term, a node asks the others whether they would vote for it. This keeps a node that was isolated from coming back with a high term and deposing a healthy leader."
+    zh_CN: "节点先不开始新任期，而是问其他节点会不会投票给它。这样，断开过的节点回来时，就不会带着很高的任期，把正常的领导者赶下台。"
   see: [check-quorum, candidate, term]
   lesson: partition
 - id: check-quorum
   name: {en: "CheckQuorum", zh_CN: "CheckQuorum"}
   says:
-    en: "A leader that has not heard from a majority for an election timeout steps down. So a leader in the minority does not stay one."
+    en: "A leader steps down if it hasn’t heard from a quorum within an election timeout. This keeps a leader on the minority side of a partition from staying in charge."
     zh_CN: "领导者在一个选举超时内收不到多数派的消息，就自己下台。所以身处少数派的领导者不会一直当下去。"
   see: [quorum, split-brain, pre-vote]
   lesson: partition
 - id: transfer
-  name: {en: "leader transfer", zh_CN: "移交领导权"}
-  also: ["transfer", "hand over leadership"]
+  name: {en: "leadership transfer", zh_CN: "移交领导权"}
+  also: ["transfer", "hand over leadership", "leader transfer", "transfer leadership"]
   says:
-    en: "The leader brings a follower’s log up to date and tells it to campaign at once. It is still an election, with votes and a new term."
+    en: "The leader brings a follower’s log up to date and tells it to campaign immediately. This is still an election, with votes and a new term."
     zh_CN: "领导者先让某个跟随者的日志追上来，再叫它立即竞选。这仍是一次选举：有选票，也有新任期。"
   see: [election, leader]
   lesson: transfer
@@ -194,23 +196,23 @@
   name: {en: "partition", zh_CN: "网络分区"}
   also: ["cut", "open", "已切断", "畅通", "分区"]
   says:
-    en: "The network is divided: members reach those on their own side only. At most one side has a majority and goes on."
-    zh_CN: "网络被分开：成员只能到达同一侧的成员。最多只有一侧有多数派，能继续工作。"
+    en: "A network failure that splits the cluster into groups that can’t reach each other. At most one group has a quorum and can make progress."
+    zh_CN: "网络被分开：节点只能到达同一侧的节点。最多只有一侧有多数派，能继续工作。"
   see: [quorum, split-brain, check-quorum, failure-detector]
   lesson: partition
 - id: split-brain
   name: {en: "split brain", zh_CN: "脑裂"}
   also: ["two leaders", "两个领导者"]
   says:
-    en: "Two members take themselves for the leader. Raft allows that for a while, in different terms, but at most one of them can commit anything."
-    zh_CN: "两个成员都以为自己是领导者。Raft 允许它们在不同的任期里并存一段时间，但最多只有一个能提交。"
+    en: "A situation in which two nodes both believe they are the leader. In Raft this can happen temporarily, in different terms, but at most one of them can commit anything."
+    zh_CN: "两个节点都以为自己是领导者。Raft 允许它们在不同的任期里并存一段时间，但最多只有一个能提交。"
   see: [check-quorum, read-index, term]
   lesson: reads
 - id: failure-detector
   name: {en: "failure detector", zh_CN: "故障检测器"}
   also: ["silent", "无音讯"]
   says:
-    en: "What tells the living from the dead, here the timeouts. It can only notice silence: dead, paused and cut off look the same."
+    en: "A mechanism for deciding whether a node has failed. Raft uses timeouts, which can only detect silence, so crashed, paused and isolated nodes all look the same."
     zh_CN: "用来判断对方是否还在工作的机制，这里就是超时。它只知道没有回音：宕机、暂停和断网看起来都一样。"
   see: [election-timeout, partition]
   lesson: follower-returns
@@ -220,23 +222,23 @@
   name: {en: "log", zh_CN: "日志"}
   also: ["logs"]
   says:
-    en: "All changes in their order. The leader appends to its own, and those of the others become the same."
-    zh_CN: "按顺序排列的所有变更。领导者追加到自己的日志，其他成员的日志随之变得相同。"
+    en: "The ordered list of all changes. The leader appends entries to its own log and replicates them to the followers’ logs."
+    zh_CN: "按顺序排列的所有变更。领导者追加到自己的日志，其他节点的日志随之变得相同。"
   see: [entry, log-index, commit]
   lesson: one-minute
 - id: entry
   name: {en: "entry", zh_CN: "条目"}
   also: ["entries", "missing", "缺失"]
   says:
-    en: "One change in the log: a write, a new configuration, or nothing at all. It is known by its index and term."
+    en: "One change in the log: a write, a new configuration or a no-op. An entry is identified by its index and term."
     zh_CN: "日志中的一项变更：一次写入、一个新配置，或者什么也没有。它由索引和任期确定。"
   see: [log, log-index, term]
   lesson: replication
 - id: empty-entry
   name: {en: "empty entry", zh_CN: "空条目"}
-  also: ["noop"]
+  also: ["noop", "no-op"]
   says:
-    en: "A new leader begins its term with one; the log shows it as noop. Once it is committed, so is all that stands before it."
+    en: "The entry that a new leader appends at the start of its term, shown as noop in the log. Once it is committed, so are all the entries before it."
     zh_CN: "新领导者的任期从一个空条目开始，日志里显示为 noop。它一提交，前面的所有条目也就提交了。"
   see: [entry, commit, leader]
   lesson: old-term
@@ -244,40 +246,40 @@
   name: {en: "index", zh_CN: "索引"}
   also: ["indexes"]
   says:
-    en: "The place of an entry in the log: 1, 2, 3 … No two members ever apply different entries at the same place."
-    zh_CN: "条目在日志里的位置：1、2、3……在同一个位置上，任何两个成员都不会应用不同的条目。"
+    en: "The position of an entry in the log: 1, 2, 3 and so on. No two nodes ever apply different entries at the same index."
+    zh_CN: "条目在日志里的位置：1、2、3……在同一个位置上，任何两个节点都不会应用不同的条目。"
   see: [entry, revision]
   lesson: replication
 - id: proposal
   name: {en: "proposal", zh_CN: "提案"}
   also: ["proposals", "forwarded request", "转发的请求"]
   says:
-    en: "A change that wants to become an entry. A member that does not lead forwards it to the leader."
-    zh_CN: "等待成为条目的变更。不是领导者的成员会把它转发给领导者。"
+    en: "A requested change that has not yet become a log entry. Followers forward proposals to the leader."
+    zh_CN: "等待成为条目的变更。不是领导者的节点会把它转发给领导者。"
   see: [entry, leader, client]
   lesson: replication
 - id: append
-  name: {en: "append", zh_CN: "追加"}
-  also: ["append message", "追加消息", "refused", "已拒绝", "answer", "应答"]
+  name: {en: "AppendEntries", zh_CN: "AppendEntries"}
+  also: ["append message", "追加消息", "refused", "已拒绝", "answer", "应答", "append", "追加", "rejected", "response"]
   says:
-    en: "The leader’s message with new entries. It names the entry before them; a follower that does not have that one refuses."
-    zh_CN: "领导者带着新条目的消息。它指明前一个条目；没有那个条目的跟随者会拒绝。"
+    en: "The message that the leader uses to send new entries. It includes the index and term of the preceding entry, and a follower that lacks that entry rejects the message."
+    zh_CN: "领导者用来发送新条目的消息（追加消息）。它带着前一个条目的索引和任期；没有那个条目的跟随者会拒绝。"
   see: [entry, probe, conflict]
   lesson: replication
 - id: on-disk
   name: {en: "on disk", zh_CN: "已落盘"}
-  also: ["in the log", "已入日志"]
+  also: ["in the log", "已入日志", "durable"]
   says:
-    en: "An entry is first in a member’s log, then synced to its disk. Only then does the member tell the leader that it has it."
-    zh_CN: "条目先进入成员的日志，再同步到它的磁盘。之后成员才告诉领导者它有了这个条目。"
+    en: "A node first adds an entry to its log in memory, then makes it durable with fsync. Only then does it acknowledge the entry to the leader."
+    zh_CN: "条目先进入节点内存里的日志，再通过 fsync 落盘。之后节点才向领导者确认这个条目。"
   see: [fsync, commit, wal]
   lesson: slow-disk
 - id: commit
   name: {en: "committed", zh_CN: "已提交"}
   also: ["commit", "commit index", "提交", "提交索引"]
   says:
-    en: "An entry that a majority has on disk, and that is of the leader’s own term or stands before such an entry. It will never be lost or changed."
-    zh_CN: "多数派都已落盘的条目。它还要属于领导者自己的任期，或者排在这样的条目之前。已提交的条目不会再丢失或改变。"
+    en: "An entry is committed once a majority has it on disk and it either belongs to the leader’s current term or precedes such an entry. A committed entry is never lost or changed. The commit index is the index of the last committed entry."
+    zh_CN: "多数派都已落盘的条目。它还要属于领导者自己的任期，或者排在这样的条目之前。已提交的条目不会再丢失或改变。提交索引（commit index）是最后一个已提交条目的索引。"
   see: [quorum, applied, empty-entry]
   lesson: replication
 - id: applied
@@ -285,31 +287,32 @@
   also: ["apply", "应用"]
   unlike: ["应用程序", "本应用"]
   says:
-    en: "A committed entry was carried out on the member’s store. Each member does so for itself, in the order of the log."
-    zh_CN: "已提交的条目在成员的存储上执行过了。每个成员各自执行，顺序和日志一样。"
+    en: "A committed entry is applied when a node executes it against its store. Each node applies entries independently, in log order."
+    zh_CN: "已提交的条目在节点的存储上执行过了。每个节点各自执行，顺序和日志一样。"
   see: [commit, revision]
   lesson: replication
 - id: match
-  name: {en: "match", zh_CN: "match"}
-  also: ["一致"]
+  name: {en: "match index", zh_CN: "匹配索引"}
+  also: ["一致", "match"]
   unlike: ["达成一致"]
   says:
-    en: "Up to this index the leader knows a follower’s log to be equal to its own. From these numbers it sees what is committed."
-    zh_CN: "领导者知道：到这个索引为止，跟随者的日志和自己的相同。它根据这些数字判断什么已提交。"
+    en: "The highest index up to which the leader knows that a follower’s log matches its own (matchIndex in the paper). The leader uses these indexes to work out what is committed."
+    zh_CN: "领导者知道：到这个索引为止，跟随者的日志和自己的相同（论文里的 matchIndex）。它根据这些索引判断什么已提交。"
   see: [next, commit, probe]
   lesson: follower-returns
 - id: next
-  name: {en: "next", zh_CN: "next"}
+  name: {en: "next index", zh_CN: "next 索引"}
+  also: ["next"]
   says:
-    en: "The index of the entry that the leader sends a follower next."
-    zh_CN: "领导者接下来要发给跟随者的条目的索引。"
+    en: "The index of the next entry that the leader will send to a follower (nextIndex in the paper)."
+    zh_CN: "领导者接下来要发给跟随者的条目的索引（论文里的 nextIndex）。"
   see: [match, probe]
   lesson: follower-returns
 - id: probe
   name: {en: "probe", zh_CN: "探测"}
   also: ["probed"]
   says:
-    en: "The leader looks for the place up to which a follower’s log equals its own, one message at a time. From there it sends all that is missing."
+    en: "The leader sends one message at a time to find the last index at which a follower’s log matches its own. It then sends all the missing entries from there."
     zh_CN: "领导者一次发一条消息，找出跟随者的日志到哪里为止与自己一致，再从那里起补发缺少的条目。"
   see: [match, next, append]
   lesson: follower-returns
@@ -317,61 +320,61 @@
   name: {en: "conflict", zh_CN: "冲突"}
   also: ["in conflict", "conflicts"]
   says:
-    en: "A follower has an entry of another term at an index of the leader’s log. That entry and all after it are cut off; none of them was committed."
+    en: "A follower’s entry conflicts with the leader’s if they have the same index but different terms. The follower discards that entry and all later ones, none of which were committed."
     zh_CN: "同一个索引上，跟随者的条目和领导者的条目任期不同。跟随者的这个条目和后面的都会被截掉；它们都没有提交过。"
   see: [append, commit, entry]
   lesson: old-term
 - id: held
-  name: {en: "held message", zh_CN: "扣下的消息"}
-  also: ["held", "holds messages", "被扣下", "扣下消息"]
+  name: {en: "held message", zh_CN: "暂扣的消息"}
+  also: ["held", "holds messages", "被扣下", "扣下消息", "扣下的消息", "暂扣"]
   says:
-    en: "A message that waits at its sender until somebody delivers or drops it by hand. A network may delay messages as long; Raft must be right all the same."
+    en: "A message that waits at its sender until you deliver or drop it by hand. A real network can delay messages just as long, and Raft must still behave correctly."
     zh_CN: "这样的消息留在发送方，等人手动送达或丢弃。真实的网络也可能把消息延迟这么久，Raft 仍必须正确。"
   see: [lost]
   lesson: replication
 - id: lost
   name: {en: "lost message", zh_CN: "丢失的消息"}
-  also: ["lost", "loses messages", "end unknown", "丢失", "丢失消息", "去向未知"]
+  also: ["lost", "loses messages", "end unknown", "丢失", "丢失消息", "去向未知", "delivery unknown"]
   says:
-    en: "A message that never arrives. The sender learns it only from a missing answer, and sends again what matters."
+    en: "A message that never arrives. The sender can only infer this from the missing response, and it resends whatever is still needed."
     zh_CN: "没有到达的消息。发送方只能从收不到应答猜出来，并把重要的内容再发一次。"
   see: [held, partition]
   lesson: partition
 
-# --- what always holds ---
+# --- safety properties ---
 - id: election-safety
   name: {en: "election safety", zh_CN: "选举安全性"}
   says:
-    en: "A term has at most one leader: each member votes once in a term, and it takes the votes of a majority to lead."
-    zh_CN: "一个任期最多有一个领导者：每个成员在一个任期里只投一票，而当选需要多数票。"
+    en: "Each term has at most one leader, because each node votes only once per term and a candidate needs a majority to win."
+    zh_CN: "一个任期最多有一个领导者：每个节点在一个任期里只投一票，而当选需要多数票。"
   see: [leader-append-only, vote, term]
   lesson: guarantees
 - id: leader-append-only
   name: {en: "leader append-only", zh_CN: "领导者只追加"}
   says:
-    en: "A leader only adds to its log. It never removes or replaces an entry of its own."
+    en: "A leader only appends to its log. It never deletes or overwrites its own entries."
     zh_CN: "领导者只往自己的日志后面追加，从不删除或替换自己的条目。"
   see: [log-matching, entry, leader]
   lesson: guarantees
 - id: log-matching
   name: {en: "log matching", zh_CN: "日志匹配"}
   says:
-    en: "Where two logs have an entry with the same index and term, all entries up to it are the same, too."
+    en: "If two logs contain an entry with the same index and term, they are identical up to and including that entry."
     zh_CN: "两份日志若有索引和任期都相同的条目，那么到它为止的所有条目也都相同。"
   see: [leader-completeness, append, conflict]
   lesson: guarantees
 - id: leader-completeness
   name: {en: "leader completeness", zh_CN: "领导者完整性"}
   says:
-    en: "What is committed is in the logs of all later leaders: no log without it can win an election."
+    en: "A committed entry is present in the log of every future leader, because a node without it can’t win an election."
     zh_CN: "已提交的条目，此后每个领导者的日志里都有：缺少它的日志无法当选。"
   see: [state-machine-safety, commit, up-to-date]
   lesson: guarantees
 - id: state-machine-safety
   name: {en: "state machine safety", zh_CN: "状态机安全性"}
   says:
-    en: "No two members apply different entries at the same index. So their stores go through the same values in the same order."
-    zh_CN: "在同一个索引上，任何两个成员都不会应用不同的条目。所以各成员的存储以相同的顺序经历相同的值。"
+    en: "No two nodes apply different entries at the same index, so every store goes through the same states in the same order."
+    zh_CN: "在同一个索引上，任何两个节点都不会应用不同的条目。所以各节点的存储以相同的顺序经历相同的值。"
   see: [election-safety, applied, log-index]
   lesson: guarantees
 
@@ -380,15 +383,15 @@
   name: {en: "write-ahead log", zh_CN: "预写日志"}
   also: ["WAL", "预写日志（WAL）"]
   says:
-    en: "The files in which a member keeps its log, its term and its vote. They are written before anything is answered, and read again at the next start."
-    zh_CN: "成员保存日志、任期和选票的文件。先写入它们，再作应答；下次启动时重新读取。"
+    en: "The files in which a node saves its log, term and vote. The node writes to them before it acknowledges anything, and replays them when it restarts."
+    zh_CN: "节点保存日志、任期和选票的文件。先写入它们，再作应答；下次启动时重新读取。"
   see: [fsync, record, hard-state]
   lesson: write-ahead-log
 - id: record
   name: {en: "record", zh_CN: "记录"}
   also: ["records"]
   says:
-    en: "One piece of the write-ahead log: an entry, a hard state, a snapshot’s place. Each has a checksum, so damage is found."
+    en: "One item in the write-ahead log, such as an entry, a HardState or a snapshot marker. Each record has a checksum so that corruption can be detected."
     zh_CN: "预写日志里的一条，可以是条目、硬状态，或者快照的位置。每条记录都有校验和，损坏了就能发现。"
   see: [wal, segment]
   lesson: write-ahead-log
@@ -397,7 +400,7 @@
   also: ["segments"]
   unlike: ["阶段", "一段", "片段", "手段", "这段", "段时间"]
   says:
-    en: "One file of the write-ahead log, 64 MB as a rule. An old one can go once a snapshot has what it holds."
+    en: "One file of the write-ahead log, normally 64 MB. An old segment can be deleted once a snapshot covers its contents."
     zh_CN: "预写日志的一个文件，一般为 64 MB。快照包含了旧段的内容之后，旧段就可以删除。"
   see: [wal, snapshot]
   lesson: write-ahead-log
@@ -405,38 +408,38 @@
   name: {en: "HardState", zh_CN: "HardState"}
   also: ["hard state", "硬状态"]
   says:
-    en: "What a member must not forget: its term, its vote and how far it knows the log to be committed."
-    zh_CN: "成员不能忘记的内容：任期、选票，以及它所知道的日志提交到哪里。"
+    en: "The state that a node must never forget: its current term, its vote and its commit index."
+    zh_CN: "节点不能忘记的内容：任期、选票，以及它所知道的日志提交到哪里。"
   see: [term, vote, wal]
   lesson: write-ahead-log
 - id: fsync
   name: {en: "fsync", zh_CN: "fsync"}
   also: ["sync", "synced", "同步", "同步到磁盘"]
   says:
-    en: "The call after which written data is on the disk and not only in memory. A majority of them decides how fast writes are."
-    zh_CN: "调用它之后，写入的数据才真正在磁盘上，而不只是在内存里。写入有多快，取决于多数派的同步。"
+    en: "The system call that flushes written data from memory to disk, making it durable. Write latency depends on how quickly a majority of the nodes can complete it."
+    zh_CN: "把写入的数据从内存刷到磁盘的系统调用，完成之后数据才真正落盘。写入有多快，取决于多数派完成 fsync 有多快。"
   see: [on-disk, wal, latency]
   lesson: slow-disk
 - id: latency
   name: {en: "latency", zh_CN: "延迟"}
   also: ["slow", "缓慢"]
   says:
-    en: "The time from a request to its answer. For a write it is about one way to a majority and back, and one sync."
-    zh_CN: "从请求到应答的时间。写入的延迟大约是到多数派的一次往返加一次磁盘同步。"
+    en: "The time between a request and its response. For a write, this is roughly one round trip to a majority plus one fsync."
+    zh_CN: "从请求到应答的时间。写入的延迟大约是到多数派的一次往返加一次 fsync。"
   see: [fsync, quorum]
   lesson: slow-disk
 - id: snapshot
   name: {en: "snapshot", zh_CN: "快照"}
   also: ["snapshots"]
   says:
-    en: "The whole store at one index of the log. The leader sends it to a member that lacks entries which the leader no longer keeps."
-    zh_CN: "到日志某个索引为止的整个存储。成员缺少的条目，领导者已经不再保留时，就把快照发给它。"
+    en: "A copy of the whole store as of one log index. The leader sends a snapshot to a node that needs entries the leader has already discarded."
+    zh_CN: "到日志某个索引为止的整个存储。节点缺少的条目，领导者已经不再保留时，就把快照发给它。"
   see: [log, compaction, backup]
   lesson: snapshot
 - id: backup
   name: {en: "backup", zh_CN: "备份"}
   says:
-    en: "A snapshot that is kept outside the cluster. Replicas do not replace it: they copy mistakes, too."
+    en: "A snapshot that is kept outside the cluster. Replicas are no substitute for a backup, because they replicate mistakes too."
     zh_CN: "保存在集群之外的快照。副本不能代替它：错误也会被复制。"
   see: [snapshot, restore]
   lesson: disaster
@@ -444,7 +447,7 @@
   name: {en: "restore", zh_CN: "恢复"}
   also: ["new cluster", "新集群"]
   says:
-    en: "A new cluster begins with the data of a snapshot. That is the way back when a majority is lost for good."
+    en: "Creating a new cluster from the data in a snapshot. This is how you recover when the quorum is permanently lost."
     zh_CN: "新集群以快照中的数据开始。多数派永久丢失时，这是恢复的办法。"
   see: [backup, quorum]
   lesson: disaster
@@ -455,7 +458,7 @@
   also: ["keys"]
   unlike: ["关键", "按键", "快捷键", "键盘", "键入"]
   says:
-    en: "A name with a value in the store. Names are bytes in one order, so all that begin alike stand together."
+    en: "The name under which a value is stored. Keys are byte strings kept in sorted order, so keys with the same prefix are next to each other."
     zh_CN: "存储里的一个名称，对应一个值。键按字节顺序排列，所以开头相同的键都排在一起。"
   see: [revision, version, transaction]
   lesson: revisions
@@ -463,14 +466,15 @@
   name: {en: "revision", zh_CN: "修订版本"}
   also: ["revisions"]
   says:
-    en: "The number of the store’s latest change. It belongs to the whole store, grows by one with each change, and is the same on all members."
-    zh_CN: "存储最新变更的编号。它属于整个存储，每次变更加一，在所有成员上相同。"
+    en: "A store-wide counter that increases by one with every change. The same change has the same revision on every node."
+    zh_CN: "整个存储的全局计数器（revision），每次变更加 1。同一次变更的修订版本在所有节点上都相同。"
   see: [sub-revision, version, log-index]
   lesson: revisions
 - id: sub-revision
-  name: {en: "sub revision", zh_CN: "子版本"}
+  name: {en: "sub-revision", zh_CN: "子版本"}
+  also: ["sub revision"]
   says:
-    en: "Tells the changes of one transaction apart: they share a revision, and are numbered 0, 1, 2 … in it."
+    en: "A number that distinguishes the changes within one transaction. They share a revision and are numbered 0, 1, 2 and so on."
     zh_CN: "区分同一事务中的各项变更：它们共用一个修订版本，在其中编号为 0、1、2……"
   see: [revision, transaction]
   lesson: revisions
@@ -478,7 +482,7 @@
   name: {en: "version", zh_CN: "版本"}
   also: ["versions"]
   says:
-    en: "How often one key was written since it was created. A delete ends the count; the next write starts again at 1."
+    en: "The number of times a key has been written since it was created. Deleting the key resets the count, so the next write is version 1."
     zh_CN: "一个键自创建以来写过多少次。删除后计数结束，下次写入重新从 1 开始。"
   see: [revision, generation, key]
   lesson: revisions
@@ -487,14 +491,14 @@
   also: ["generations"]
   unlike: ["代替", "替代", "取代", "代价", "代码", "代表", "年代", "时代"]
   says:
-    en: "The life of a key from its creation to its deletion. A key that comes back begins a new one."
+    en: "The lifetime of a key from its creation to its deletion. Recreating a deleted key starts a new generation."
     zh_CN: "一个键从创建到删除的一生。重新出现的键开始新的一代。"
   see: [version, tombstone]
   lesson: revisions
 - id: tombstone
   name: {en: "tombstone", zh_CN: "墓碑"}
   says:
-    en: "The mark that a delete leaves in the store, with a revision of its own. Earlier revisions of the key can still be read until they are compacted."
+    en: "The marker that a delete leaves in the store. It has its own revision, and the key’s earlier revisions remain readable until they are compacted."
     zh_CN: "删除在存储中留下的标记，有自己的修订版本。在压缩之前，这个键较早的修订版本仍能读到。"
   see: [generation, compaction]
   lesson: revisions
@@ -502,7 +506,7 @@
   name: {en: "compaction", zh_CN: "压缩"}
   also: ["compact", "compacted", "compacted to", "已压缩", "压缩到"]
   says:
-    en: "Removes old versions up to a revision. Each key keeps the version that was valid then; a key that was deleted by then goes altogether. The file does not get smaller by it."
+    en: "Removes old versions up to a given revision. Each key keeps the version that was current at that revision, and keys that were already deleted disappear completely. Compaction doesn’t shrink the file."
     zh_CN: "到某个修订版本为止，把旧版本删掉：每个键只留下当时有效的那个版本；当时已经删除的键则完全消失。文件不会因此变小。"
   see: [defragmentation, revision, free-pages]
   lesson: compaction
@@ -510,7 +514,7 @@
   name: {en: "free pages", zh_CN: "空闲页"}
   also: ["in use", "在使用"]
   says:
-    en: "Room in the store’s file that nothing uses any more. New writes take it; only defragmentation gives it back to the disk."
+    en: "Space in the database file that is no longer in use. New writes reuse it, but only defragmentation returns it to the file system."
     zh_CN: "存储文件里已经没有用到的空间。新的写入会用它；只有碎片整理才把它还给磁盘。"
   see: [compaction, defragmentation, quota]
   lesson: compaction
@@ -518,39 +522,39 @@
   name: {en: "defragmentation", zh_CN: "碎片整理"}
   also: ["defragment", "defrag"]
   says:
-    en: "Writes a member’s store into a new file without free pages. The member answers nothing meanwhile, so one does it member by member."
-    zh_CN: "把成员的存储写进没有空闲页的新文件。其间这个成员不作应答，所以要逐个成员进行。"
+    en: "Rewrites a node’s store into a new file with no free pages. The node can’t serve requests in the meantime, so defragment one node at a time."
+    zh_CN: "把节点的存储写进没有空闲页的新文件。其间这个节点不作应答，所以要逐个节点进行。"
   see: [free-pages, compaction]
   lesson: compaction
 - id: quota
   name: {en: "quota", zh_CN: "配额"}
   says:
-    en: "The greatest size that a member’s store may reach, 2 GB unless told otherwise."
-    zh_CN: "成员的存储最大可以到多大；没有另外设置时是 2 GB。"
+    en: "The maximum size of a node’s store. The default is 2 GiB."
+    zh_CN: "节点的存储最大可以到多大，默认是 2 GiB。"
   see: [alarm, free-pages]
   lesson: quota
 - id: alarm
   name: {en: "alarm", zh_CN: "告警"}
-  also: ["alarms", "disarm", "disarms", "refuses writes", "解除", "拒绝写入"]
+  also: ["alarms", "disarm", "disarms", "refuses writes", "解除", "拒绝写入", "rejects writes"]
   says:
-    en: "Raised for the whole cluster when one store is full: writes are refused, reads and deletes are not. It stays until somebody disarms it."
-    zh_CN: "只要有一个存储满了，就对整个集群发出：拒绝写入，但允许读取和删除。它一直有效，直到有人解除。"
+    en: "When any node’s store is full, the NOSPACE alarm is raised for the whole cluster. Writes are rejected, but reads and deletes still work. The alarm stays active until someone disarms it."
+    zh_CN: "只要有一个存储满了，就对整个集群发出 NOSPACE 告警：拒绝写入，但允许读取和删除。它一直有效，直到有人解除。"
   see: [quota, compaction, defragmentation]
   lesson: quota
 
 # --- clients ---
 - id: transaction
   name: {en: "transaction", zh_CN: "事务"}
-  also: ["transactions", "txn", "only if", "仅当"]
+  also: ["transactions", "txn", "only if", "仅当", "compare-and-swap", "比较并交换"]
   says:
-    en: "Conditions on keys, and what to do if all hold or if not. It happens as a whole, and nothing comes between."
+    en: "A set of conditions on keys, with one list of operations to run if they all hold and another to run if they don’t. A transaction is atomic, so no other operation can come in between."
     zh_CN: "对键的条件，以及全部成立时和不成立时各做什么。它作为一个整体发生，中间不会插入别的操作。"
   see: [lost-update, revision]
   lesson: transactions
 - id: lost-update
   name: {en: "lost update", zh_CN: "丢失更新"}
   says:
-    en: "Two clients read the same value, and the second one’s write undoes the first one’s. A transaction that asks for the revision it read prevents it."
+    en: "Two clients read the same value, and the second client’s write overwrites the first client’s. You can prevent this with a transaction that checks that the key’s revision hasn’t changed."
     zh_CN: "两个客户端读到相同的值，第二个的写入抹掉了第一个的。用事务检查读到时的修订版本，就能避免。"
   see: [transaction, revision]
   lesson: transactions
@@ -558,7 +562,7 @@
   name: {en: "linearizable", zh_CN: "线性一致"}
   also: ["linearizability", "线性一致性"]
   says:
-    en: "The cluster behaves like one machine: a read sees every write that had ended before the read began. etcd reads like this unless told otherwise."
+    en: "The cluster behaves like a single machine: a read sees every write that completed before the read began. etcd reads are linearizable by default."
     zh_CN: "集群的行为就像一台机器：读取能看到在它开始之前已结束的所有写入。etcd 默认这样读取。"
   see: [read-index, serializable, stale-read]
   lesson: reads
@@ -566,15 +570,15 @@
   name: {en: "serializable read", zh_CN: "可串行化读"}
   also: ["serializable"]
   says:
-    en: "A member answers from its own store and asks nobody. That is fast and works without a majority, but what it says may be old."
-    zh_CN: "成员直接用自己的存储应答，不问别人。这样很快，没有多数派也能用，但内容可能是旧的。"
+    en: "A read that a node serves from its local store without consulting the others. It is fast and works without a quorum, but the result may be stale."
+    zh_CN: "节点直接用自己的存储应答，不问别人。这样很快，没有多数派也能用，但内容可能是旧的。"
   see: [stale-read, linearizable]
   lesson: reads
 - id: stale-read
   name: {en: "stale read", zh_CN: "陈旧读"}
   also: ["stale reads"]
   says:
-    en: "An answer that was true once, but a newer write has ended since."
+    en: "A read that returns an old value even though a newer write has already completed."
     zh_CN: "应答的内容曾经是对的，但后来又有新的写入完成了。"
   see: [read-index, serializable]
   lesson: reads
@@ -582,7 +586,7 @@
   name: {en: "ReadIndex", zh_CN: "ReadIndex"}
   also: ["read index"]
   says:
-    en: "How a linearizable read is made without a log entry: the leader notes its commit index, a majority confirms that it still leads, and the read waits until that index is applied."
+    en: "A way to serve linearizable reads without writing to the log. The leader records its commit index, confirms its leadership with a quorum, and serves the read once that index is applied."
     zh_CN: "不写日志条目就能线性一致读取的办法：领导者记下提交索引，多数派确认它仍是领导者，读取再等到这个索引已应用。"
   see: [linearizable, heartbeat, applied]
   lesson: reads
@@ -590,46 +594,47 @@
   name: {en: "watcher", zh_CN: "监听者"}
   also: ["watch", "watches", "watchers", "监听"]
   says:
-    en: "A client that is told of each change of a key or of a range of keys, in order and without gaps. It can begin in the past, as far back as nothing was compacted."
-    zh_CN: "客户端在成员上登记的监听：某个键或某个范围一有变更，就按顺序通知客户端，一个不漏。它也可以从过去开始，只要那时的内容还没有被压缩。"
+    en: "A client’s subscription to a key or a range of keys. The client is notified of every change, in order and with no gaps. A watcher can start from any past revision that hasn’t been compacted."
+    zh_CN: "客户端在节点上登记的监听（watcher）：某个键或某个范围一有变更，就按顺序通知客户端，一个不漏。它也可以从过去开始，只要那时的内容还没有被压缩。"
   see: [event, watcher-synced, revision]
   lesson: watch
 - id: event
   name: {en: "event", zh_CN: "事件"}
   also: ["events"]
   says:
-    en: "One change as a watcher gets it: a put or a delete, with its revision."
-    zh_CN: "监听者收到的一项变更：一次写入或删除，带有修订版本。"
+    en: "A single change delivered to a watcher: a put or a delete, along with its revision."
+    zh_CN: "watcher 收到的一项变更：一次写入或删除，带有修订版本。"
   see: [watcher, revision]
   lesson: watch
 - id: watcher-synced
-  name: {en: "synced watcher", zh_CN: "已同步的监听者"}
-  also: ["synced", "已同步"]
+  name: {en: "synced watcher", zh_CN: "已同步（synced）的 watcher"}
+  also: ["synced", "已同步", "已同步的监听者"]
   says:
-    en: "It has all events so far, and gets each new one as it is applied."
+    en: "A watcher that has received all events so far and gets each new one as soon as the change is applied."
     zh_CN: "它已有至今的所有事件，每个新事件一应用就会收到。"
   see: [watcher-unsynced, watcher]
   lesson: watch
 - id: watcher-unsynced
-  name: {en: "unsynced watcher", zh_CN: "未同步的监听者"}
-  also: ["unsynced", "未同步", "catching up", "追赶中"]
+  name: {en: "unsynced watcher", zh_CN: "未同步（unsynced）的 watcher"}
+  also: ["unsynced", "未同步", "catching up", "追赶中", "未同步的监听者", "未同步（unsynced）"]
   says:
-    en: "It began in the past or fell behind: the member reads old events from its store for it until it has caught up."
-    zh_CN: "它从过去开始，或者落后了：成员从存储中为它读取旧事件，直到它追上。"
+    en: "A watcher that started from a past revision or has fallen behind. The node reads past events from its store until the watcher catches up."
+    zh_CN: "它从过去开始，或者落后了：节点从存储中为它读取旧事件，直到它追上。"
   see: [watcher-synced, victim]
   lesson: watch
 - id: victim
   name: {en: "victim", zh_CN: "victim"}
+  also: ["victims", "阻塞（victim）"]
   says:
-    en: "A watcher whose client takes its events too slowly. The events that could not be sent wait at the member, which tries again soon: nothing is lost."
-    zh_CN: "客户端收得太慢，它的监听者就成了 victim。没能发出的事件在成员上等待，很快再试：什么都不会丢。"
+    en: "A watcher that is blocked because its client reads events too slowly. The node queues the unsent events and retries shortly, so none are lost."
+    zh_CN: "客户端收得太慢，它的 watcher 就成了 victim。没能发出的事件在节点上等待，很快再试：什么都不会丢。"
   see: [watcher-unsynced, watcher]
   lesson: watch
 - id: lease
   name: {en: "lease", zh_CN: "租约"}
   also: ["leases"]
   says:
-    en: "A time limit that keys can be attached to. When it runs out, all its keys are deleted in one change. Only the leader counts the time."
+    en: "A timer that keys can be attached to. When the lease expires, all its keys are deleted in a single change. Only the leader tracks the remaining time."
     zh_CN: "一段约定的时间，键可以绑定在上面。时间一到，绑定的键在一次变更里全部删除。只有领导者计时。"
   see: [ttl, keep-alive, expiry]
   lesson: leases
@@ -637,7 +642,7 @@
   name: {en: "TTL", zh_CN: "TTL"}
   also: ["time to live", "生存时间"]
   says:
-    en: "The seconds that a lease lives without being renewed. A new leader may give it more time than was left, never less."
+    en: "Time to live: the number of seconds a lease lasts unless it is renewed. A leader change can extend the remaining time, but never shortens it."
     zh_CN: "租约不续约能存活多少秒。换了领导者，剩下的时间可能变多，但不会变少。"
   see: [lease, keep-alive]
   lesson: leases
@@ -645,7 +650,7 @@
   name: {en: "keep-alive", zh_CN: "续约"}
   also: ["renew"]
   says:
-    en: "A client’s message that gives its lease the whole time again. It stops when the client dies, and so the lease ends."
+    en: "A message from a client that resets its lease to the full TTL. If the client crashes, the keep-alives stop and the lease expires."
     zh_CN: "客户端发出的消息，让租约的时间重新算满。客户端宕机后不再发送，租约也就到期。"
   see: [lease, ttl]
   lesson: leases
@@ -653,7 +658,7 @@
   name: {en: "expired", zh_CN: "到期"}
   also: ["revoke", "revoked", "撤销"]
   says:
-    en: "The time of a lease is over. The leader then revokes it by an entry of the log, as a client can do at any moment."
+    en: "A lease expires when its TTL runs out. The leader then revokes it through a log entry. A client can also revoke a lease at any time."
     zh_CN: "租约的时间到了。这时领导者通过一个日志条目撤销它；客户端也可以随时撤销。"
   see: [lease, entry]
   lesson: leases
@@ -661,15 +666,15 @@
   name: {en: "HTTPS", zh_CN: "HTTPS"}
   also: ["TLS"]
   says:
-    en: "Client and member speak encrypted, and the client checks who answers. TLS is the part that does both."
-    zh_CN: "客户端与成员之间加密通信，客户端还会检查应答的是谁。这两件事都由 TLS 完成。"
+    en: "A connection in which traffic is encrypted and the client verifies the node’s identity. TLS is the protocol that provides both."
+    zh_CN: "客户端与节点之间加密通信，客户端还会检查应答的是谁。这两件事都由 TLS 完成。"
   see: [certificate]
   lesson: https
 - id: certificate
   name: {en: "certificate", zh_CN: "证书"}
   also: ["certificates", "CA"]
   says:
-    en: "Says who somebody is, signed by an authority (CA) that others trust."
+    en: "A document that identifies its holder, signed by a trusted certificate authority (CA)."
     zh_CN: "说明持有者是谁，由别人信任的机构（CA）签名。"
   see: [https, private-key]
   lesson: https
@@ -677,7 +682,7 @@
   name: {en: "private key", zh_CN: "私钥"}
   also: ["key"]
   says:
-    en: "The secret that belongs to a certificate. Whoever has it can prove to be the one whom the certificate names. So it stays with its owner."
+    en: "The secret that goes with a certificate. Anyone who has it can claim the certificate’s identity, so its owner must never share it."
     zh_CN: "与证书配对的秘密。谁持有它，谁就能证明自己是证书上写的那一个。所以它只能留在主人手里。"
   see: [certificate]
   lesson: https
@@ -685,7 +690,7 @@
   name: {en: "user", zh_CN: "用户"}
   also: ["users"]
   says:
-    en: "A name with a password by which clients make themselves known. It may do what its roles allow."
+    en: "A name and password that a client uses to identify itself. A user can do whatever its roles allow."
     zh_CN: "客户端用来表明身份的名称和密码。它能做的事由它的角色决定。"
   see: [role, authentication]
   lesson: users
@@ -693,7 +698,7 @@
   name: {en: "role", zh_CN: "角色"}
   also: ["roles"]
   says:
-    en: "A list of permissions with a name. Users get roles, not single permissions. The role root may do everything."
+    en: "A named set of permissions. Users are granted roles rather than individual permissions. The root role has full access."
     zh_CN: "一组有名称的权限。授予用户的是角色，而不是单个权限。角色 root 可以做任何事。"
   see: [permission, user]
   lesson: users
@@ -701,7 +706,7 @@
   name: {en: "permission", zh_CN: "权限"}
   also: ["permissions"]
   says:
-    en: "Allows a role to read, to write or to do both with one key or a range of keys. There is none that forbids."
+    en: "Gives a role read access, write access or both to a key or a range of keys. Permissions can only grant access, never deny it."
     zh_CN: "允许一个角色对一个键或一段范围的键进行读、写或读写。没有用来禁止的权限。"
   see: [role, authentication]
   lesson: users
@@ -709,7 +714,7 @@
   name: {en: "authentication", zh_CN: "身份验证"}
   also: ["auth"]
   says:
-    en: "The members ask each client who it is, and refuse what its roles do not allow. It is off until somebody switches it on."
-    zh_CN: "成员会问每个客户端是谁，并拒绝其角色不允许的请求。在有人打开之前，它是关闭的。"
+    en: "When authentication is enabled, every client must identify itself, and nodes reject requests that its roles don’t allow. It is disabled by default."
+    zh_CN: "节点会问每个客户端是谁，并拒绝其角色不允许的请求。在有人打开之前，它是关闭的。"
   see: [user, https]
   lesson: users

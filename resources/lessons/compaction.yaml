@@ -43,7 +43,7 @@ steps:
       en: "Compact up to the current revision, then release the free space to the file system."
       zh_CN: "先压缩到当前的修订版本，再把空闲的空间还给磁盘。"
     hints:
-      - {en: "Use “Compact…” and then “Defragment” in the “Storage” tab.", zh_CN: "“存储”标签页里有“压缩…”和“整理碎片”。"}
+      - {en: "In the “Storage” tab, use “Compact…” and then “Defragment”.", zh_CN: "“存储”标签页里有“压缩…”和“整理碎片”。"}
     solution: ["compact", "defragment n1"]
     wait: "compacted(n1) > 601"
   - do: ["defragment n1", "at n1 size as small"]

@@ -54,7 +54,7 @@ steps:
       zh_CN: "写一个键，看看集群是否恢复了服务。"
     hints:
       - {en: "Two of the three nodes must be up and able to reach each other.", zh_CN: "三个里要有两个在运行，并且能互相联系。", when: "in_touch < majority"}
-      - {en: "Use “Write a key” in the controls (C), or “New Key…” in the “Keys” tab.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“新建键…”。"}
+      - {en: "Open the controls (C) and use “Write a key”, or go to the “Keys” tab and choose “New Key…”.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“新建键…”。"}
     solution: ["put price 250"]
     wait: "revision > mark and alarms == 0"
     say:
@@ -64,7 +64,7 @@ review:
   - ask: {en: "How do you find the node whose data differs?", zh_CN: "怎样找出不一致的节点？"}
     choices:
       - {en: "etcdctl endpoint hashkv --cluster", zh_CN: "etcdctl endpoint hashkv --cluster", right: true}
-      - {en: "etcdctl node list", zh_CN: "etcdctl member list"}
+      - {en: "etcdctl member list", zh_CN: "etcdctl member list"}
     say:
       en: "Healthy stores have the same hash, as long as they are at the same revision and compacted to the same point."
       zh_CN: "修订版本和压缩位置都相同时，完好的存储哈希也相同。"

@@ -41,7 +41,7 @@ steps:
       zh_CN: "给文件添一行。"
     hints:
       - {en: "n1 must be running. Click it and bring it back.", zh_CN: "n1 必须在运行：点击它，让它回来。", when: "running == 0"}
-      - {en: "Use “New Key…” in the “Keys” tab. Deleting a key also adds a row.", zh_CN: "“键”标签页里有“新建键…”。删除也会添一行。"}
+      - {en: "In the “Keys” tab, choose “New Key…”. Deleting a key also adds a row.", zh_CN: "“键”标签页里有“新建键…”。删除也会添一行。"}
     show: {tab: "keys"}
     solution: ["put x c"]
     wait: "calm and revision > 4"

@@ -14,7 +14,7 @@ steps:
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "{boss} crashes, and {a} and {b} request votes at the same moment. Can both win the same term?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。它们会在同一个任期里都当上领导者吗？"}
     choices:
-      - {en: "Yes, with bad luck.", zh_CN: "会，运气不好的时候。", right: "roles('leader') == 2 and term(a) == term(b)"}
+      - {en: "Yes, if the timing is unlucky.", zh_CN: "会，运气不好的时候。", right: "roles('leader') == 2 and term(a) == term(b)"}
       - {en: "No, each node votes only once per term.", zh_CN: "不会：每个节点在一个任期里只投一票。", right: "roles('leader') == 1"}
     do: ["kill {boss}", "campaign {a}", "campaign {b}"]
     wait: "leader != '' and calm"

@@ -46,7 +46,7 @@ steps:
       zh_CN: "数据只在一块磁盘上。给它再找一块。"
     hints:
       - {en: "{one} must be running. Click it and bring it back.", zh_CN: "{one} 必须在运行：点击它，让它回来。", when: "leader == ''"}
-      - {en: "Use “Add a voter” in the “Members” tab.", zh_CN: "“成员”标签页里有“添加投票成员”。"}
+      - {en: "In the “Members” tab, choose “Add a voter”.", zh_CN: "“成员”标签页里有“添加投票成员”。"}
     show: {tab: "members"}
     solution: ["add"]
     wait: "logs_with('put x = 1') > 1 and running > 1 and calm"

@@ -66,7 +66,7 @@ review:
     say: {en: "The term of the last entry decides. Length only matters when those terms are equal.", zh_CN: "先比最后一个条目的任期；任期相同才比长度。"}
   - ask: {en: "Why is the winner of an election guaranteed to have every committed entry?", zh_CN: "为什么每个可能的当选者都有全部已提交的条目？"}
     choices:
-      - {en: "A majority has them, and it takes a majority to win.", zh_CN: "多数派有这些条目，而当选也需要多数派。", right: true}
+      - {en: "A majority has those entries, and it takes a majority to win.", zh_CN: "多数派有这些条目，而当选也需要多数派。", right: true}
       - {en: "Clients resend them.", zh_CN: "客户端会重新发送。"}
     say: {en: "The two majorities share a node, and that node won’t vote for a candidate that lacks those entries.", zh_CN: "两个多数派必有共同的节点，它不会投票给缺少这些条目的候选人。"}
   - ask: {en: "What does a client notice when the leader crashes?", zh_CN: "领导者宕机时，客户端会察觉到什么？"}

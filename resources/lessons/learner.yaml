@@ -54,7 +54,7 @@ steps:
       zh_CN: "写一个键，看看变更后的集群能否服务。"
     hints:
       - {when: "in_touch < majority", en: "Writes need two of the three voters up. Bring one back.", zh_CN: "三个投票成员里要有两个在运行才能写入。让一个节点回来。"}
-      - {en: "Use “Write a key” in the controls (C), or “New Key…” in the “Keys” tab.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“新建键…”。"}
+      - {en: "Open the controls (C) and use “Write a key”, or go to the “Keys” tab and choose “New Key…”.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“新建键…”。"}
     solution: ["put x 2"]
     wait: "revision > mark"
     say:

@@ -71,7 +71,7 @@ review:
   - ask: {en: "What keeps a busy cluster from filling up?", zh_CN: "怎样防止繁忙的集群被写满？"}
     choices:
       - {en: "Automatic compaction", zh_CN: "自动压缩", right: true}
-      - {en: "More nodes", zh_CN: "更多节点"}
+      - {en: "Adding more nodes", zh_CN: "更多节点"}
     say: {en: "Set --auto-compaction-retention. Adding nodes doesn’t help, because every node stores all the data.", zh_CN: "--auto-compaction-retention；每个节点都存全部内容，增加节点没有用。"}
 plan:
   - {minutes: 5, en: "When a mailbox fills up, who notices, and when?", zh_CN: "邮箱满了。谁会发现，什么时候？"}

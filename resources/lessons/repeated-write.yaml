@@ -50,7 +50,7 @@ steps:
       zh_CN: "再写一次 x。然后在“键”标签页里找到它的新修订版本：安全的写入要用它当条件。"
     hints:
       - {when: "in_touch < majority", en: "Writes need two of the three nodes up. Bring one back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
-      - {en: "Select x in the “Keys” tab, then click “Edit”.", zh_CN: "“键”标签页里有“编辑”：先选中 x。"}
+      - {en: "In the “Keys” tab, select x and choose “Edit”.", zh_CN: "“键”标签页里有“编辑”：先选中 x。"}
     solution: ["put x 4"]
     wait: "revision > mark"
     say:

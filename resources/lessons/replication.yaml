@@ -1,6 +1,6 @@
 place: 2.1
 number: 5
-title: {en: "Replication and commit", zh_CN: "日志复制与提交"}
+title: {en: "Log replication and commit", zh_CN: "日志复制与提交"}
 about:
   en: "We stop an entry partway through replication to five nodes. At what point does it count as written?"
   zh_CN: "一个条目正发往五个节点，在半路被暂扣：什么时候才算写入？"

@@ -1,6 +1,6 @@
 place: 1.4
 number: 4
-title: {en: "A split vote", zh_CN: "选票瓜分"}
+title: {en: "A split vote", zh_CN: "选票瓜分（split vote）"}
 about:
   en: "Two candidates get two votes each, so the term has no leader. See how the next term breaks the tie."
   zh_CN: "两个候选人各得两票：这个任期没有领导者。下一个任期怎样选出领导者？"

@@ -65,7 +65,7 @@ review:
     say: {en: "A transaction is a single log entry, so it is applied completely or not at all.", zh_CN: "它是日志里的一个条目：要么有，要么没有。"}
   - ask: {en: "In a condition, what does revision 0 mean?", zh_CN: "条件中的“修订版本 0”是什么意思？"}
     choices:
-      - {en: "The key does not exist.", zh_CN: "这个键不存在。", right: true}
+      - {en: "The key doesn’t exist.", zh_CN: "这个键不存在。", right: true}
       - {en: "Any revision matches.", zh_CN: "任何修订版本都可以。"}
     say: {en: "This lets exactly one of many clients create a key, which is the basis for a lock.", zh_CN: "于是很多客户端里只有一个能创建这个键：锁就是这样开始的。"}
   - ask: {en: "Does a client need to hold a lock between its read and its write?", zh_CN: "客户端计算时必须持有锁吗？"}
