@@ -77,4 +77,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The database file maps keys to values.", zh_CN: "文件里是从键到值的映射。"}
-    right: {en: "The file maps revisions to records. The mapping from keys to revisions is kept in memory.", zh_CN: "文件里是从修订版本到记录的映射。从键到修订版本的路在内存里。"}
+    right: {en: "The file maps revisions to records. The mapping from keys to revisions is kept in memory.", zh_CN: "文件里是从修订版本到记录的映射。从键到修订版本的映射在内存里。"}

@@ -52,7 +52,7 @@ steps:
     wait: "logs_with('put x = 1') > 1 and running > 1 and calm"
     say:
       en: "The cluster is growing again, one member at a time. It needs three before it can tolerate a failure."
-      zh_CN: "集群一次加一个成员，重新长大。要有三个成员，才经得起再失去一个。"
+      zh_CN: "集群一次加一个成员，逐步恢复规模。要有三个成员，才经得起再失去一个。"
 review:
   - ask: {en: "Two of five nodes survive. Which should you start with --force-new-cluster?", zh_CN: "五个里剩下两个。这个参数给哪一个？"}
     choices:

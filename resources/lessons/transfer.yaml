@@ -3,7 +3,7 @@ number: 14
 title: {en: "Transferring leadership", zh_CN: "移交领导权"}
 about:
   en: "You don’t have to kill a leader to take it down for maintenance. See what a leadership transfer can and can’t do."
-  zh_CN: "领导者要停机维护，不必“猝死”：移交能省下什么，又省不下什么？"
+  zh_CN: "领导者要停机维护，不必直接杀死它：移交能做到什么，又做不到什么？"
 minutes: 5
 cluster: {nodes: 3}
 steps:
@@ -49,7 +49,7 @@ steps:
     wait: "leader == boss and calm and stopped == 0"
     say:
       en: "{boss} is the leader again. This is how a rolling upgrade of etcd works, one node at a time."
-      zh_CN: "{boss} 又当上了领导者。etcd 就是这样一个节点一个节点地升级的。"
+      zh_CN: "{boss} 又当上了领导者。etcd 的滚动升级就是这样逐个节点进行的。"
 review:
   - ask: {en: "What does the leader do with writes during a transfer?", zh_CN: "移交期间，领导者怎样处理写入？"}
     choices:

@@ -107,6 +107,6 @@ plan:
   - {minutes: 10, en: "Go through the three review questions, then ask what the class would like to break next.", zh_CN: "最后三道题，以及大家接下来想弄坏什么。"}
 misconceptions:
   - wrong: {en: "Adding a node always makes a cluster more fault tolerant.", zh_CN: "节点越多，集群总是越安全。"}
-    right: {en: "Only every second node helps. Three or four nodes tolerate one failure; five tolerate two.", zh_CN: "每多两个节点，才多容忍一个故障：三个和四个都容忍一个，五个容忍两个。"}
+    right: {en: "It takes two more nodes to tolerate one more failure. Three or four nodes tolerate one; five tolerate two.", zh_CN: "每多两个节点，才多容忍一个故障：三个和四个都容忍一个，五个容忍两个。"}
   - wrong: {en: "Four nodes are safer than three.", zh_CN: "四个节点比三个更安全。"}
     right: {en: "Both tolerate only one failure, because a four-node cluster needs three nodes to agree.", zh_CN: "两者都只能缺一个：四个节点里要有三个同意。"}

@@ -72,7 +72,7 @@ review:
     choices:
       - {en: "It truncates the incomplete record and continues.", zh_CN: "截掉不完整的记录，继续工作。", right: true}
       - {en: "It deletes the whole WAL.", zh_CN: "删除整个 WAL。"}
-    say: {en: "A torn record was never acknowledged, so it is safe to drop. If an earlier record is corrupt, the node refuses to start.", zh_CN: "残缺的记录从未确认过。如果损坏的是更早的记录，节点会拒绝启动。"}
+    say: {en: "A torn record was never acknowledged, so it is safe to drop. If an earlier record is corrupt, the node won’t start.", zh_CN: "残缺的记录从未确认过。如果损坏的是更早的记录，节点会拒绝启动。"}
 plan:
   - {minutes: 5, en: "Imagine pulling the plug on your computer. What would your text editor remember?", zh_CN: "想象拔掉电源：你的文本编辑器还记得什么？"}
   - {minutes: 20, en: "Run the lesson. The second question surprises most students, so ask them to explain their answers.", zh_CN: "上这一课。第二题出乎多数人意料：请他们说出理由。"}
