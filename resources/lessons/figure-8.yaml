@@ -1,5 +1,5 @@
 place: 2.8
-title: {en: "Figure 8: overwritten despite a majority", zh_CN: "三个节点都有，还是被覆盖"}
+title: {en: "Overwritten despite a majority", zh_CN: "三个节点都有，还是被覆盖"}
 about:
   en: "An entry reaches three of five disks and is still overwritten. Watch Figure 8 of the Raft paper play out."
   zh_CN: "五块磁盘里已有三块存下了一个条目，它却还是被覆盖：亲眼看看 Raft 论文的图 8。"

@@ -64,10 +64,10 @@ steps:
     term: {en: "State machine safety", zh_CN: "状态机安全性"}
   - remember: {steady: "leader"}
     task:
-      en: "Try to break a guarantee. Kill, pause or isolate any nodes you like until a node other than {steady} is leader."
+      en: "Try to break a guarantee. Kill, pause or isolate nodes until {steady} is replaced as leader."
       zh_CN: "试着破坏一条保证：随意杀死、暂停或隔离节点，直到 {steady} 以外的节点当上领导者。"
     hints:
-      - {when: "in_touch < majority", en: "No node can be elected now. That’s safe, but the cluster can’t make progress. Bring a node back.", zh_CN: "现在谁也无法当选：这很安全，但什么也做不了。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "No node can be elected now. That’s safe, but nothing gets done. Bring a node back.", zh_CN: "现在谁也无法当选：这很安全，但什么也做不了。让一个节点回来。"}
       - {en: "Click {steady}. Everything you need is in its menu.", zh_CN: "点击 {steady}：需要的都在它的菜单里。"}
     solution: ["kill {steady}"]
     wait: "leader != '' and leader != steady"

@@ -42,7 +42,7 @@ steps:
       en: "Copy the etcdctl command from the “Node” tab into a terminal, and write a key over HTTPS."
       zh_CN: "把“节点”标签页里的 etcdctl 命令复制到终端，通过 HTTPS 写一个键。"
     hints:
-      - {en: "The command passes three files, with --cacert, --cert and --key. Writing a key in the app also counts.", zh_CN: "这一行里有三个文件：--cacert、--cert 和 --key。在应用里写键也算。"}
+      - {en: "The command names three files: --cacert, --cert and --key. A write from the app also counts.", zh_CN: "这一行里有三个文件：--cacert、--cert 和 --key。在应用里写键也算。"}
     solution: ["at n1 put y 2"]
     wait: "revision > before"
     say:

@@ -1,6 +1,6 @@
 place: 5.3
 number: 17
-title: {en: "Watches: synced, unsynced and victim", zh_CN: "监听：synced、unsynced 与 victim"}
+title: {en: "Synced and unsynced watchers", zh_CN: "监听：synced 与 unsynced"}
 about:
   en: "A watch notifies a client of every change, in order and with no gaps. What happens when a client can’t keep up?"
   zh_CN: "监听（watch）让客户端按顺序得知每一次变更，一个不漏。客户端跟不上时会怎样？"

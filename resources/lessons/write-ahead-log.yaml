@@ -50,7 +50,7 @@ steps:
       zh_CN: "这些是一个节点的 WAL 记录。写一个键，然后找到它的记录。"
     hints:
       - {when: "in_touch < majority", en: "Writes need two of the three nodes up. Bring one back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
-      - {en: "Press C to open the controls, and write a key. Its record is near the end, followed by one that records the commit.", zh_CN: "按 C 打开控制栏，在那里写一个键。它的记录靠近末尾，后面还有一条记录提交的。"}
+      - {en: "Press C to open the controls, and write a key. Its record is near the end, before the commit record.", zh_CN: "按 C 打开控制栏，在那里写一个键。它的记录靠近末尾，后面还有一条记录提交的。"}
     solution: ["put z 7"]
     wait: "revision > last_one and calm"
     say:
