@@ -159,7 +159,8 @@ private:
             StoreFixture other;
             other.put("other", "store");
             m_f->backend.replaceWith(other.backend);
-            return QVERIFY(m_f->store->open());
+            QVERIFY(m_f->store->open());
+            return;
         }
         for (int i = 0; i < kKeys + 10; ++i) {
             const std::string key = keyOf(i);
