@@ -107,7 +107,8 @@ Rectangle {
             onSelectedTextChanged: allPagesSelected = false
             onPreeditTextChanged: if (allPagesSelected) value.removeAll()
 
-            // Returns true if the key needs no further handling.
+            // Returns true if the key needs no further handling. The linter of Qt 6.4 does not know StandardKey.
+            // qmllint disable unqualified
             function applyToAllPages(event: var): bool {
                 const copies = event.matches(StandardKey.Copy)
                 const cuts = event.matches(StandardKey.Cut)
@@ -119,6 +120,7 @@ Rectangle {
                     value.removeAll()
                 return copies || cuts
             }
+            // qmllint enable unqualified
             function writeOr(event: var) {
                 const writes = root.returnWrites ? !(event.modifiers & Qt.ShiftModifier) : event.modifiers & Qt.ControlModifier
                 if (writes) {

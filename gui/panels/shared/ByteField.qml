@@ -11,7 +11,9 @@ Field {
     id: root
 
     property int form: TypedBytes.Text
-    readonly property string problem: TypedBytes.problem(text, form)
+    // A field silently drops the end of a paste that is longer than its limit.
+    readonly property string problem: length >= maximumLength ? qsTr("The text is too long for this field.")
+                                                              : TypedBytes.problem(text, form)
     readonly property bool readable: problem.length === 0
     property bool written: false  // by a person, since it was shown
 
