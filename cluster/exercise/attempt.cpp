@@ -4,8 +4,10 @@
 #include "cluster/exercise/attempt.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/exercise/process_monitor.h"
 #include "cluster/lesson/observed_cluster.h"
 
+#include <algorithm>
 #include <cstdio>
 
 namespace raftarium::exercise {
@@ -14,8 +16,13 @@ namespace {
 using lesson::ObservedCluster;
 using lesson::Run;
 
-bool isEnded(const ObservedCluster& cluster, const AttemptOptions& options) {
-    return cluster.stopped() || (options.givesUp && options.givesUp());
+// The observed state lags behind the cluster by less than this (control/feed/event_order.cpp).
+constexpr observe::TimeNs kObservationLagNs = 250 * base::kMillisecond;
+
+observe::TimeNs monotonicNs() { return base::SystemClock().monotonicNow(); }
+
+bool isInterrupted(const ObservedCluster& cluster, const AttemptOptions& options) {
+    return cluster.stopped() || (options.stopRequested && options.stopRequested());
 }
 
 base::Status play(const Exercise& exercise, Steps steps, ObservedCluster& cluster, const AttemptOptions& options) {
@@ -25,63 +32,77 @@ base::Status play(const Exercise& exercise, Steps steps, ObservedCluster& cluste
     Run run(std::move(script));
     while (run.phase() != Run::Phase::ended) {
         if (run.phase() == Run::Phase::failed) return base::Error{base::Errc::aborted, run.problem()};
-        if (isEnded(cluster, options)) return base::Error{base::Errc::aborted, "the exercise was ended"};
+        if (isInterrupted(cluster, options)) return base::Error{base::Errc::aborted, "the exercise was interrupted"};
         cluster.look();
-        run.look(cluster.state(), base::SystemClock().monotonicNow());
-        if (const auto deed = run.take()) run.performed(cluster.perform(*deed));
+        run.look(cluster.state(), monotonicNs());
+        if (const auto command = run.take()) run.performed(cluster.perform(*command));
     }
     return {};
 }
 
-// Nobody watches the preparation, so it has etcd's pace. It begins when all follow one leader.
+// Nobody watches the preparation, so it runs at etcd's pace. It starts once all nodes follow one leader.
 base::Status prepare(const Exercise& exercise, ObservedCluster& cluster, const AttemptOptions& options) {
     Steps steps(1);
     steps.front().wait = *lesson::Expression::parse("calm and running == members");
     steps.insert(steps.end(), exercise.preparation.begin(), exercise.preparation.end());
-    if (options.script == nullptr)
-        steps.emplace_back().deeds.emplace_back().line =
-            std::string("pace ") + control::paceName(exercise.cluster.pace);
-    return play(exercise, std::move(steps), cluster, options);
+    if (options.script != nullptr) return play(exercise, std::move(steps), cluster, options);
+    steps.emplace_back().deeds.emplace_back().line = std::string("pace ") + control::paceName(exercise.cluster.pace);
+    if (auto played = play(exercise, std::move(steps), cluster, options); !played) return played;
+    // Let the state catch up, or the last effects of the preparation would be attributed to the student.
+    for (const observe::TimeNs untilNs = monotonicNs() + kObservationLagNs; monotonicNs() < untilNs;) cluster.look();
+    return {};
 }
 
-void awaitStudent(const Exercise& exercise, ObservedCluster& cluster, observe::TimeNs beganNs,
+void awaitStudent(const Exercise& exercise, ObservedCluster& cluster, observe::TimeNs startNs,
                   const AttemptOptions& options) {
-    Grader grader(exercise, cluster.state(), beganNs);
-    if (options.onBegun) options.onBegun(cluster.spec(), grader);
-    for (std::size_t told = 0; !grader.decided() && !isEnded(cluster, options);) {
+    Grader grader(exercise, cluster.state(), startNs);
+    std::optional<ProcessMonitor> monitor;
+    if (std::any_of(exercise.forbidden.begin(), exercise.forbidden.end(), [](const std::string& verb) {
+            return verb == "pause" || verb == "resume" || verb == "defragment";
+        }))
+        monitor.emplace(cluster.spec(), cluster.state());
+    if (options.onStarted) options.onStarted(cluster.spec(), grader);
+    std::size_t announced = 0;
+    while (!isInterrupted(cluster, options)) {
+        const observe::TimeNs nowNs = monotonicNs();
+        if (monitor) {
+            for (const observe::Event& event : monitor->poll(cluster.state(), nowNs)) {
+                if (control::Recording* const recording = cluster.recording()) recording->add(event);
+                grader.add(event, cluster.state());
+            }
+        }
         cluster.look([&](const observe::Event& event) {
-            if (event.atNs > beganNs) grader.add(event, cluster.state());
+            if (monitor) monitor->add(event);
+            if (event.atNs > startNs) grader.add(event, cluster.state());
         });
-        for (; told < grader.reached(); ++told)
-            if (options.onReached) options.onReached(grader.filled(exercise.goals[told].text));
+        for (; announced < grader.reached(); ++announced)
+            if (options.onReached) options.onReached(grader.fillIn(exercise.goals[announced].text));
+        if (grader.isFinal(nowNs - kObservationLagNs)) return;
     }
 }
 
 }  // namespace
 
 base::Result<Grade> attempt(const Exercise& exercise, const AttemptOptions& options) {
-    auto begun =
+    auto started =
         ObservedCluster::start({exercise.cluster, options.nodeProgram, control::paceOf(control::PacePreset::etcd),
                                 options.recording, exercise.title.en});
-    if (!begun) return begun.error();
-    ObservedCluster& cluster = **begun;
+    if (!started) return started.error();
+    ObservedCluster& cluster = **started;
     if (auto prepared = prepare(exercise, cluster, options); !prepared) {
-        std::remove(options.recording.c_str());  // nothing of a student is in it
+        std::remove(options.recording.c_str());  // it contains none of the student's work
         return prepared.error();
     }
-    const Seal seal{exercise.name,
-                    exercise.fingerprint,
-                    options.student,
-                    base::SystemClock().monotonicNow(),
-                    options.script != nullptr,
-                    {}};
-    if (options.script == nullptr)
-        awaitStudent(exercise, cluster, seal.beganNs, options);
+    const bool scripted = options.script != nullptr;
+    const Seal seal{exercise.name, exercise.fingerprint, options.student, monotonicNs(),
+                    scripted,      exercise.goalsDigest};
+    if (!scripted)
+        awaitStudent(exercise, cluster, seal.startNs, options);
     else if (auto played = play(exercise, *options.script, cluster, options); !played)
         return played.error();
     if (auto ended = cluster.end(); !ended) return ended.error();
     if (auto sealed = addSeal(options.recording, seal); !sealed) return sealed.error();
-    return gradeRecording(options.recording, {&exercise, {}, seal.scripted});
+    return gradeRecording({options.recording, {}}, {&exercise, {}, scripted});
 }
 
 }  // namespace raftarium::exercise

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// One attempt at an exercise: a cluster of its own, prepared and recorded, which is gone afterwards.
+// attempt() runs one attempt at an exercise in a temporary cluster, which it prepares, records and finally deletes.
 #pragma once
 
 #include "cluster/exercise/grade.h"
@@ -14,17 +14,17 @@ namespace raftarium::exercise {
 struct AttemptOptions {
     std::string recording;  // the file to write
     std::string student;
-    std::string nodeProgram;  // "": as openCluster() finds it
-    // One of the exercise's own ways, played at etcd's pace in place of a student. Null: somebody acts from outside.
+    std::string nodeProgram;  // if empty, openCluster() looks for it
+    // A solution or mistake to play at etcd's pace. If null, a student works on the cluster from outside.
     const Steps* script = nullptr;
-    // Each may be empty.
-    std::function<void(const control::ClusterSpec&, const Grader&)> onBegun;
+    // The callbacks are optional.
+    std::function<void(const control::ClusterSpec&, const Grader&)> onStarted;
     std::function<void(const Words& goal)> onReached;
-    std::function<bool()> givesUp;  // asked several times a second
+    std::function<bool()> stopRequested;  // polled several times a second
 };
 
-// Blocks until the grade is decided, the student gives up, the cluster is stopped or the script has ended. The grade is
-// that of the sealed recording.
+// Blocks until the grade is final, a stop is requested, the cluster is stopped or the script has finished. Returns the
+// grade of the sealed recording.
 base::Result<Grade> attempt(const Exercise& exercise, const AttemptOptions& options);
 
 }  // namespace raftarium::exercise

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// SHA-256 over a sequence of pieces. Where one piece ends and the next begins is part of it.
+// Digest computes SHA-256 over a sequence of strings. The boundaries between the strings are part of the hash.
 #pragma once
 
 #include "cluster/base/check.h"
@@ -25,7 +25,7 @@ public:
         EVP_DigestUpdate(m_context.get(), length.data(), length.size());
         EVP_DigestUpdate(m_context.get(), piece.data(), piece.size());
     }
-    // Once: 32 bytes.
+    // Returns 32 bytes. Call it only once.
     std::string finish() {
         std::string out(32, '\0');
         EVP_DigestFinal_ex(m_context.get(), reinterpret_cast<unsigned char*>(out.data()), nullptr);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// An exercise as its file says it (resources/exercises/README.md): a cluster for a student, and goals that are
-// conditions on what is observed there. Any way that reaches them is right.
+// An Exercise holds the contents of an exercise file (resources/exercises/README.md): a cluster for a student, and
+// goals that are conditions on the observed state. Any solution that reaches the goals is correct.
 #pragma once
 
 #include "cluster/lesson/lesson.h"
@@ -16,7 +16,8 @@ namespace raftarium::exercise {
 using lesson::Words;
 using Steps = std::vector<lesson::Step>;
 
-// What conditions of an exercise can ask besides a lesson's facts: how many snapshots members have got from a leader.
+// Conditions in an exercise can use this name in addition to a lesson's facts. It is the number of snapshots that
+// nodes have received from a leader.
 inline constexpr const char* kSnapshots = "snapshots";
 
 struct Goal {
@@ -25,25 +26,27 @@ struct Goal {
     int points = 1;
 };
 
-// Once it holds, no further goal counts.
-struct Limit {
-    Words text;  // what happened, as a sentence
+// Once this condition holds, no further goal counts.
+struct FailureCondition {
+    Words text;  // a sentence that says what happened
     lesson::Expression when;
 };
 
 struct Exercise {
-    std::string name;  // of its file, without the ending
-    // Of the cluster and its preparation. Texts, goals and points can be corrected after students have handed in.
+    std::string name;  // the file name without its extension
+    // A digest of the cluster and its preparation. Recordings store it, so the way it is computed must never change.
     std::string fingerprint;
+    // A digest of the goals' conditions. It distinguishes exercises that have the same fingerprint.
+    std::string goalsDigest;
     Words title, task;
     std::vector<Words> hints;
     control::CreateOptions cluster;
-    Steps preparation;                                                 // done before the student begins
-    std::vector<std::pair<std::string, lesson::Expression>> remember;  // asked when the student begins
-    std::vector<Goal> goals;                                           // to be reached in this order
-    std::vector<Limit> never;
-    std::vector<std::string> forbidden;      // verbs of `raftariumctl cluster`; they count like a Limit
-    std::vector<Steps> solutions, mistakes;  // ways that must pass, and ways that must not
+    Steps preparation;                                                 // runs before the student starts
+    std::vector<std::pair<std::string, lesson::Expression>> remember;  // evaluated when the student starts
+    std::vector<Goal> goals;                                           // must be reached in this order
+    std::vector<FailureCondition> never;
+    std::vector<std::string> forbidden;      // verbs of `raftariumctl cluster`; see forbidden_actions.h
+    std::vector<Steps> solutions, mistakes;  // scripts that must pass, and scripts that must fail
 };
 
 }  // namespace raftarium::exercise

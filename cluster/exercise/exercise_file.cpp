@@ -23,14 +23,14 @@ using lesson::StepReader;
 using yaml::YamlReader;
 
 constexpr std::size_t kTaskColumns = 2000;
-constexpr std::size_t kClusterNameRoom = 30;  // a number follows it
+constexpr std::size_t kClusterNameMax = 30;  // leaves room for a numeric suffix
 
-// Each list of steps has its own names.
+// Remembered names are local to each list of steps.
 Steps readSteps(YamlReader& yaml, const YAML::Node& list) {
     Steps out;
     if (!list) return out;
     if (!list.IsSequence()) {
-        yaml.note(list, "a list of steps stands here, such as: - do: [\"kill n1\"]");
+        yaml.note(list, "expected a list of steps, such as: - do: [\"kill n1\"]");
         return out;
     }
     StepReader reader(yaml);
@@ -42,7 +42,7 @@ Steps readSteps(YamlReader& yaml, const YAML::Node& list) {
 
 lesson::Expression readCondition(YamlReader& yaml, StepReader& reader, const YAML::Node& item) {
     if (item["when"]) return reader.expression(item["when"]);
-    yaml.note(item, "\"when\" is missing: the condition, such as \"running == 3\"");
+    yaml.note(item, "\"when\" is missing; add a condition such as \"running == 3\"");
     return lesson::Expression::constant(false);
 }
 
@@ -55,7 +55,7 @@ void readGoals(YamlReader& yaml, StepReader& reader, const YAML::Node& root, Exe
                                  static_cast<int>(yaml.number(item, "points", 0, 1000, 1))});
     if (out.goals.empty()) yaml.note(root, "an exercise needs \"goals\"");
     for (const YAML::Node& item : yaml.list(root, "never"))
-        if (yaml.isMap(item, "what must never be", {"say", "when"}))
+        if (yaml.isMap(item, "a \"never\" item", {"say", "when"}))
             out.never.push_back(
                 {reader.neededWords(item, "say", StepReader::kProse), readCondition(yaml, reader, item)});
     std::set<std::string> verbs;
@@ -64,11 +64,12 @@ void readGoals(YamlReader& yaml, StepReader& reader, const YAML::Node& root, Exe
     for (const YAML::Node& item : yaml.list(root, "forbidden")) {
         out.forbidden.push_back(yaml.text(item));
         if (!verbs.contains(out.forbidden.back()))
-            yaml.note(item, "\"" + out.forbidden.back() + "\" is none of " + absl::StrJoin(verbs, ", "));
+            yaml.note(item, "cannot forbid \"" + out.forbidden.back() + "\"; the known actions are " +
+                                absl::StrJoin(verbs, ", "));
     }
 }
 
-// Of what the file means, so that its layout, comments and line ends do not count.
+// Hashes the parsed values, so the file's layout, comments and line endings have no effect.
 std::string fingerprintOf(const Exercise& exercise) {
     const control::CreateOptions& cluster = exercise.cluster;
     Digest digest;
@@ -78,6 +79,16 @@ std::string fingerprintOf(const Exercise& exercise) {
         " "));
     for (const lesson::Step& step : exercise.preparation)
         for (const lesson::Deed& deed : step.deeds) digest.add(deed.line);
+    return digest.finish();
+}
+
+std::string goalsDigestOf(const Exercise& exercise) {
+    Digest digest;
+    for (const Goal& goal : exercise.goals) {
+        std::string condition = goal.when.text();
+        std::erase_if(condition, [](unsigned char c) { return c <= ' '; });
+        digest.add(condition);
+    }
     return digest.finish();
 }
 
@@ -94,7 +105,7 @@ base::Result<Exercise> parseExercise(const std::string& text, const std::string&
     Exercise out;
     out.name = name;
     out.cluster.name = "exercise-" + name;
-    if (out.cluster.name.size() > kClusterNameRoom || !control::checkClusterName(out.cluster.name))
+    if (out.cluster.name.size() > kClusterNameMax || !control::checkClusterName(out.cluster.name))
         out.cluster.name = "exercise";
     lesson::readCluster(yaml, root["cluster"], out.cluster);
     StepReader reader(yaml);
@@ -104,28 +115,30 @@ base::Result<Exercise> parseExercise(const std::string& text, const std::string&
     out.task = reader.neededWords(root, "task", kTaskColumns);
     for (const YAML::Node& item : yaml.list(root, "hints")) out.hints.push_back(reader.words(item, StepReader::kProse));
     out.preparation = readSteps(yaml, root["prepare"]);
-    for (const YAML::Node& way : yaml.list(root, "solutions")) out.solutions.push_back(readSteps(yaml, way));
-    for (const YAML::Node& way : yaml.list(root, "mistakes")) out.mistakes.push_back(readSteps(yaml, way));
+    for (const YAML::Node& script : yaml.list(root, "solutions")) out.solutions.push_back(readSteps(yaml, script));
+    for (const YAML::Node& script : yaml.list(root, "mistakes")) out.mistakes.push_back(readSteps(yaml, script));
     if (!yaml.good()) return yaml.error();
     out.fingerprint = fingerprintOf(out);
+    out.goalsDigest = goalsDigestOf(out);
     return out;
 }
 
-base::Result<Exercise> exerciseCalled(const std::string& name) {
+base::Result<Exercise> builtInExercise(const std::string& name) {
     std::vector<std::string> names;
     for (const yaml::EmbeddedFile& file : embeddedFiles()) {
         if (name == file.name) return parseExercise(file.text, name + ".yaml", name);
         names.emplace_back(file.name);
     }
-    return base::Error{base::Errc::notFound, "there is no exercise \"" + name + "\"; there are " +
-                                                 absl::StrJoin(names, ", ") + ", and files such as ./mine.yaml"};
+    return base::Error{base::Errc::notFound, "unknown exercise \"" + name + "\"; choose one of " +
+                                                 absl::StrJoin(names, ", ") +
+                                                 ", or give a file path such as ./mine.yaml"};
 }
 
-base::Result<Exercise> findExercise(const std::string& wanted) {
-    if (!yaml::meansFile(wanted)) return exerciseCalled(wanted);
-    const auto text = control::readText(wanted);
-    if (!text) return base::Error{base::Errc::notFound, "the exercise " + text.error().text};
-    return parseExercise(*text, wanted, std::filesystem::path(wanted).stem());
+base::Result<Exercise> findExercise(const std::string& nameOrPath) {
+    if (!yaml::meansFile(nameOrPath)) return builtInExercise(nameOrPath);
+    const auto text = control::readText(nameOrPath);
+    if (!text) return base::Error{base::Errc::notFound, "cannot load the exercise: " + text.error().text};
+    return parseExercise(*text, nameOrPath, std::filesystem::path(nameOrPath).stem());
 }
 
 }  // namespace raftarium::exercise

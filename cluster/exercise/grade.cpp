@@ -8,64 +8,110 @@
 #include "cluster/observe/trace/trace_file.h"
 
 #include <absl/strings/match.h>
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 
 #include <algorithm>
 
 namespace raftarium::exercise {
 namespace {
 
-constexpr std::size_t kEventsAtOnce = 20'000;
+constexpr std::size_t kEventsPerBatch = 20'000;
 
-Words unreadable(const base::Error& error) {
+base::Result<std::unique_ptr<observe::TraceReader>> openReader(const InputFile& file) {
+    auto records = file.openRecords();
+    if (!records) return records.error();
+    return observe::readerOf(std::move(*records));
+}
+
+// Fills in the process IDs and returns the exercise's title at the time of recording. Neither depends on the seal.
+std::string readBeginning(const InputFile& file, std::vector<std::string>& processIds) {
+    constexpr std::size_t kEvents = 200;  // each node's stream opens with its full state
+    const auto reader = openReader(file);
+    if (!reader) return {};
+    if (const auto events = (*reader)->next(kEvents)) {
+        for (const observe::Event& event : *events)
+            if (const auto* state = std::get_if<observe::Boxed<observe::FullState>>(&event.kind))
+                processIds.push_back(absl::StrCat(event.node, "/", (*state)->incarnation));
+    }
+    const auto& [title, wallNs, monotonicNs] = (*reader)->head();
+    return title;
+}
+
+Words unreadableReason(const base::Error& error) {
     if (error.code == base::Errc::notFound)
-        return {"The recording has no seal: it was cut short, or not made by \"raftariumctl exercise run\".",
-                "这份录制没有封印：它不完整，或者不是用“raftariumctl exercise run”录下的。"};
-    return {"The recording cannot be graded: " + error.text + ".", "这份录制无法评分：" + error.text + "。"};
+        return {"The recording has no seal: it is incomplete, or was not created by \"raftariumctl exercise run\".",
+                "录制文件缺少校验记录：文件不完整，或者不是由“raftariumctl exercise run”生成的。"};
+    return {"The recording cannot be graded: " + error.text + ".", "无法为此录制文件评分：" + error.text + "。"};
 }
 
-Words whyForeign(const Seal& seal, const Exercise& exercise, const GradeOptions& options) {
-    if (seal.exercise != exercise.name)
+// The cluster and its preparation must match. Many exercises share those, so one more thing must match as well. Any
+// one is enough, because teachers rename files, reword titles and correct goals. Older recordings have no goals
+// digest, and get the benefit of the doubt.
+bool belongsTo(const Seal& seal, const std::string& title, const Exercise& exercise) {
+    return seal.fingerprint == exercise.fingerprint &&
+           (seal.goalsDigest.empty() || seal.goalsDigest == exercise.goalsDigest || seal.exercise == exercise.name ||
+            title == exercise.title.en);
+}
+
+// A recording never selects a file on disk, because the student could have written that file.
+base::Result<Exercise> builtInExerciseOf(const Seal& seal) {
+    auto named = builtInExercise(seal.exercise);
+    if (named) return named;
+    for (const yaml::EmbeddedFile& file : embeddedFiles()) {
+        auto other = builtInExercise(file.name);
+        if (other && other->fingerprint == seal.fingerprint && other->goalsDigest == seal.goalsDigest) return other;
+    }
+    return named;
+}
+
+Words mismatchReason(const Seal& seal, const std::string& title, const Exercise& exercise,
+                     const GradeOptions& options) {
+    if (!belongsTo(seal, title, exercise)) {
+        if (seal.exercise == exercise.name || title == exercise.title.en)
+            return {"The recording started from a different cluster or preparation than this exercise specifies.",
+                    "录制时的集群配置或准备步骤与本练习不一致。"};
         return {"The recording belongs to the exercise \"" + seal.exercise + "\", not to \"" + exercise.name + "\".",
-                "这份录制属于练习“" + seal.exercise + "”，不属于“" + exercise.name + "”。"};
-    if (seal.fingerprint != exercise.fingerprint)
-        return {"The recording began with another cluster or preparation than this exercise has.",
-                "这份录制开始时的集群或准备步骤与本练习不同。"};
-    if (seal.scripted && !options.scripted)
-        return {"The recording was made by \"exercise try\", not by a student.",
-                "这份录制是“exercise try”生成的，不是学生做的。"};
-    if (!options.student.empty() && !absl::EqualsIgnoreCase(seal.student, options.student))
-        return {"The recording was made by \"" + seal.student + "\", not by \"" + options.student + "\".",
-                "这份录制出自“" + seal.student + "”，不是“" + options.student + "”。"};
-    return {};
+                "此录制文件属于练习“" + seal.exercise + "”，而不是“" + exercise.name + "”。"};
+    }
+    if (seal.scripted && !options.allowScripted)
+        return {"The recording was created by \"exercise try\", not by a student.",
+                "此录制文件由“exercise try”生成，不是学生完成的。"};
+    const auto matches = [&](const std::string& student) { return absl::EqualsIgnoreCase(seal.student, student); };
+    if (options.students.empty() || std::any_of(options.students.begin(), options.students.end(), matches)) return {};
+    return {"The recording was made by \"" + seal.student + "\", not by \"" +
+                absl::StrJoin(options.students, "\" or \"") + "\".",
+            "此录制文件的作者是“" + seal.student + "”，而不是“" + absl::StrJoin(options.students, "”或“") + "”。"};
 }
 
-base::Result<std::vector<GoalMark>> marksOf(const std::string& file, const Exercise& exercise,
-                                            observe::TimeNs beganNs) {
-    const auto reader = observe::TraceReader::open(file);
+// Reads to the end, because a later event can show that an earlier one was a forbidden action.
+base::Result<std::vector<GoalResult>> replay(const InputFile& file, const Exercise& exercise, observe::TimeNs startNs) {
+    const auto reader = openReader(file);
     if (!reader) return reader.error();
     observe::ClusterState state;
     std::optional<Grader> grader;
-    while (!grader || !grader->decided()) {
-        const auto events = (*reader)->next(kEventsAtOnce);
+    while (true) {
+        const auto events = (*reader)->next(kEventsPerBatch);
         if (!events) return events.error();
         if (events->empty()) break;
         for (const observe::Event& event : *events) {
-            if (!grader && event.atNs > beganNs) grader.emplace(exercise, state, beganNs);
+            if (!grader && event.atNs > startNs) grader.emplace(exercise, state, startNs);
             observe::reduce(state, event);
             if (grader) grader->add(event, state);
         }
     }
-    if (!grader) grader.emplace(exercise, state, beganNs);
-    return grader->marks(state);
+    if (!grader) grader.emplace(exercise, state, startNs);
+    return grader->results(state);
 }
 
-Grade refused(Grade grade, const Exercise* exercise, const Words& why) {
-    grade.refusal = why;
+Grade withRejection(Grade grade, const Exercise* exercise, const Words& reason) {
+    grade.rejection = reason;
     if (exercise == nullptr) return grade;
     grade.exercise = exercise->name;
-    for (const Goal& goal : exercise->goals)
-        grade.goals.push_back(
-            {{lesson::fillWith(goal.text.en, {"…"}), lesson::fillWith(goal.text.zh, {"…"})}, why, goal.points, false});
+    for (const Goal& goal : exercise->goals) {
+        const Words text{lesson::fillWith(goal.text.en, {"…"}), lesson::fillWith(goal.text.zh, {"…"})};
+        grade.goals.push_back({text, reason, goal.points, false, {}});
+    }
     return grade;
 }
 
@@ -73,43 +119,52 @@ Grade refused(Grade grade, const Exercise* exercise, const Words& why) {
 
 int Grade::points() const {
     int sum = 0;
-    for (const GoalMark& goal : goals) sum += goal.reached ? goal.points : 0;
+    for (const GoalResult& goal : goals) sum += goal.reached ? goal.points : 0;
     return sum;
 }
 
 int Grade::pointsMax() const {
     int sum = 0;
-    for (const GoalMark& goal : goals) sum += goal.points;
+    for (const GoalResult& goal : goals) sum += goal.points;
     return sum;
 }
 
 bool Grade::passed() const { return !goals.empty() && goals.back().reached; }
 
 Words Grade::reason() const {
-    if (!refusal.empty()) return refusal;
-    const auto open = std::find_if(goals.begin(), goals.end(), [](const GoalMark& goal) { return !goal.reached; });
-    if (open == goals.end()) return {"All goals were reached.", "所有目标都已达成。"};
-    return {"Not reached: " + open->goal.en + " " + open->reason.en, "未达成：" + open->goal.zh + open->reason.zh};
+    if (!rejection.empty()) return rejection;
+    const auto missed = std::find_if(goals.begin(), goals.end(), [](const GoalResult& goal) { return !goal.reached; });
+    if (missed == goals.end()) return {"All goals were reached.", "所有目标都已达成。"};
+    return {"Not reached: " + missed->goal.en + " " + missed->reason.en,
+            "未达成：" + missed->goal.zh + missed->reason.zh};
 }
 
-Grade gradeRecording(const std::string& file, const GradeOptions& options) {
+Grade rejectSubmission(const std::string& file, const Words& reason, const GradeOptions& options) {
     Grade grade;
     grade.file = file;
+    return withRejection(std::move(grade), options.exercise, reason);
+}
+
+Grade gradeRecording(const InputFile& file, const GradeOptions& options) {
+    Grade grade;
+    grade.file = file.name;
+    const std::string title = readBeginning(file, grade.processIds);
     const auto seal = readSeal(file);
-    if (!seal) return refused(grade, options.exercise, unreadable(seal.error()));
+    if (!seal) return withRejection(grade, options.exercise, unreadableReason(seal.error()));
     grade.seal = *seal;
     grade.exercise = seal->exercise;
-    // A recording never chooses a file: its student could have written that.
-    const auto exercise = options.exercise != nullptr ? *options.exercise : exerciseCalled(seal->exercise);
+    const auto exercise = options.exercise != nullptr ? *options.exercise : builtInExerciseOf(*seal);
     if (!exercise)
-        return refused(
+        return withRejection(
             grade, nullptr,
-            {"The exercise \"" + seal->exercise + "\" does not come with the program: name its file with --exercise.",
-             "程序没有自带练习“" + seal->exercise + "”：请用 --exercise 指定它的文件。"});
-    if (const Words why = whyForeign(*seal, *exercise, options); !why.empty()) return refused(grade, &*exercise, why);
-    auto marks = marksOf(file, *exercise, seal->beganNs);
-    if (!marks) return refused(grade, &*exercise, unreadable(marks.error()));
-    grade.goals = std::move(*marks);
+            {"\"" + seal->exercise + "\" is not a built-in exercise. Specify its file with --exercise.",
+             "“" + seal->exercise + "”不是内置练习。请用 --exercise 指定练习文件。"});
+    if (const Words reason = mismatchReason(*seal, title, *exercise, options); !reason.empty())
+        return withRejection(grade, &*exercise, reason);
+    auto goals = replay(file, *exercise, seal->startNs);
+    if (!goals) return withRejection(grade, &*exercise, unreadableReason(goals.error()));
+    grade.exercise = exercise->name;
+    grade.goals = std::move(*goals);
     return grade;
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The marks for recordings that students hand in.
+// gradeRecording() verifies a submitted recording and replays it to find out which goals the student reached.
 #pragma once
 
 #include "cluster/exercise/grader.h"
@@ -14,23 +14,32 @@ namespace raftarium::exercise {
 
 struct Grade {
     std::string file, exercise;
-    Seal seal;      // empty if it cannot be trusted
-    Words refusal;  // why the recording does not count at all; empty: it counts
-    std::vector<GoalMark> goals;
+    Seal seal;        // empty if it is missing or invalid
+    Words rejection;  // why the submission was not graded; empty if it was
+    std::vector<GoalResult> goals;
+    // These identify the node processes whose events were recorded. Recordings that share one are copies.
+    std::vector<std::string> processIds;
+
+    // The remaining fields are set by gradeSubmissions().
+    std::string copyOf;                    // an earlier file with the same events
+    std::vector<std::string> attachments;  // other files in the same folder that have no row of their own
+    bool skipped = false;                  // an unrelated file among recordings, which does not count as a failure
 
     int points() const;
     int pointsMax() const;
     bool passed() const;
-    Words reason() const;  // of the whole, in a sentence or two
+    Words reason() const;  // a summary in one or two sentences
 };
 
 struct GradeOptions {
-    const Exercise* exercise = nullptr;  // that was set; null: the program's own that the recording names
-    std::string student;                 // whose it has to be; empty: anybody's
-    bool scripted = false;               // ways of the exercise's own file count, too
+    const Exercise* exercise = nullptr;  // the assigned exercise; if null, the built-in one that was recorded
+    std::vector<std::string> students;   // the recording must carry one of these names; if empty, any name is accepted
+    bool allowScripted = false;          // accepts recordings of the exercise's own solutions and mistakes
 };
 
-// Whatever is wrong with the file is a refusal: a student gets to read it.
-Grade gradeRecording(const std::string& file, const GradeOptions& options);
+// Any problem with the file is reported in Grade::rejection, which students get to read.
+Grade gradeRecording(const InputFile& file, const GradeOptions& options);
+// Returns a grade of zero points with the given reason.
+Grade rejectSubmission(const std::string& file, const Words& reason, const GradeOptions& options);
 
 }  // namespace raftarium::exercise

@@ -4,73 +4,93 @@
 #include "cluster/exercise/grader.h"
 
 #include "cluster/base/clock.h"
-#include "cluster/base/json_limits.h"
-#include "cluster/control/action/action.h"
 #include "cluster/lesson/placeholders.h"
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 
 namespace raftarium::exercise {
+namespace {
 
-Grader::Grader(const Exercise& exercise, const observe::ClusterState& state, observe::TimeNs beganNs)
-    : m_exercise(exercise), m_first(state), m_beganNs(beganNs), m_names{{kSnapshots, std::int64_t{0}}} {
+// The evidence for a forbidden action can come this much later than the goal that it achieved.
+constexpr observe::TimeNs kEvidenceDelayNs = 500 * base::kMillisecond;
+
+}  // namespace
+
+Grader::Grader(const Exercise& exercise, const observe::ClusterState& state, observe::TimeNs startNs)
+    : m_exercise(exercise),
+      m_start(state),
+      m_startNs(startNs),
+      m_names{{kSnapshots, std::int64_t{0}}},
+      m_forbidden(exercise, state) {
     for (const auto& [name, expression] : exercise.remember) m_names[name] = expression.of(state, m_names);
 }
 
-Words Grader::filled(const Words& words) const {
-    return {lesson::fillIn(words.en, m_first, m_names), lesson::fillIn(words.zh, m_first, m_names)};
+Words Grader::fillIn(const Words& words) const {
+    return {lesson::fillIn(words.en, m_start, m_names), lesson::fillIn(words.zh, m_start, m_names)};
 }
 
-void Grader::judge(const observe::ActionTaken& taken) {
-    if (taken.outcome != telemetry::ActionOutcome::done) return;
-    const auto action = control::actionFromJson(base::parseLimitedJson<nlohmann::json>(taken.json));
-    if (!action) return;
-    const std::string verb = control::actionWords(*action).front();
-    if (std::find(m_exercise.forbidden.begin(), m_exercise.forbidden.end(), verb) != m_exercise.forbidden.end())
-        m_forfeit = {"\"" + verb + "\" was used, which this exercise does not allow.",
-                     "用了“" + verb + "”，本练习不允许这样做。"};
+// The sender's report counts too, because a node that has just started may install its snapshot before its telemetry
+// stream is connected.
+void Grader::countSnapshots(const observe::Event& event) {
+    const auto* const snapshot = std::get_if<observe::SnapshotProgress>(&event.kind);
+    if (snapshot == nullptr) return;
+    if (snapshot->phase == observe::SnapshotPhase::sent) m_snapshots.emplace(snapshot->peer, snapshot->index);
+    if (snapshot->phase == observe::SnapshotPhase::installed) m_snapshots.emplace(event.node, snapshot->index);
+    m_names[kSnapshots] = static_cast<std::int64_t>(m_snapshots.size());
 }
 
 void Grader::add(const observe::Event& event, const observe::ClusterState& after) {
-    // Messages are most of all events, and change nothing that a condition can ask.
-    if (decided() || std::holds_alternative<observe::MessageSent>(event.kind) ||
+    // Most events are messages, which change nothing that a condition can test.
+    if (std::holds_alternative<observe::MessageSent>(event.kind) ||
         std::holds_alternative<observe::MessageReceived>(event.kind))
         return;
-    if (const auto* taken = std::get_if<observe::ActionTaken>(&event.kind)) judge(*taken);
-    // The sender says so, too: a member that has just started may have its snapshot before anybody listens to it.
-    const auto* const snapshot = std::get_if<observe::SnapshotProgress>(&event.kind);
-    if (snapshot != nullptr && snapshot->phase == observe::SnapshotPhase::sent) {
-        m_snapshots.emplace(snapshot->peer, snapshot->index);
-    } else if (snapshot != nullptr && snapshot->phase == observe::SnapshotPhase::installed) {
-        m_snapshots.emplace(event.node, snapshot->index);
+    m_forbidden.add(event, after);
+    const std::vector<Goal>& goals = m_exercise.goals;
+    if (m_failure || m_reachedNs.size() == goals.size()) return;
+    countSnapshots(event);
+    for (const FailureCondition& never : m_exercise.never) {
+        if (!never.when.holds(after, m_names)) continue;
+        m_failure = fillIn(never.text);
+        m_failureNs = event.atNs;
+        return;
     }
-    if (snapshot != nullptr) m_names[kSnapshots] = static_cast<std::int64_t>(m_snapshots.size());
-    for (const Limit& limit : m_exercise.never)
-        if (!m_forfeit && limit.when.holds(after, m_names)) m_forfeit = filled(limit.text);
-    while (!decided() && m_exercise.goals[reached()].when.holds(after, m_names)) m_reachedNs.push_back(event.atNs);
+    while (m_reachedNs.size() < goals.size() && goals[m_reachedNs.size()].when.holds(after, m_names))
+        m_reachedNs.push_back(event.atNs);
 }
 
-Words Grader::reasonOf(std::size_t goal, const observe::ClusterState& now) const {
+std::size_t Grader::reached() const {
+    const Violation* const violation = m_forbidden.first();
+    const auto tooLate = [&](observe::TimeNs atNs) { return violation != nullptr && atNs >= violation->atNs; };
+    return static_cast<std::size_t>(std::find_if(m_reachedNs.begin(), m_reachedNs.end(), tooLate) -
+                                    m_reachedNs.begin());
+}
+
+bool Grader::isFinal(observe::TimeNs nowNs) const {
+    if (reached() == m_exercise.goals.size())
+        return m_exercise.forbidden.empty() || nowNs >= m_reachedNs.back() + kEvidenceDelayNs;
+    if (const Violation* const violation = m_forbidden.first()) return nowNs >= violation->finalNs;
+    return m_failure.has_value();
+}
+
+Words Grader::reasonFor(std::size_t goal) const {
     if (goal < reached()) {
-        const std::string seconds = std::to_string((m_reachedNs[goal] - m_beganNs) / base::kSecond);
+        const std::string seconds = std::to_string((m_reachedNs[goal] - m_startNs) / base::kSecond);
         return {"Reached after " + seconds + " s.", "第 " + seconds + " 秒达成。"};
     }
-    if (m_forfeit) return *m_forfeit;
-    if (goal > reached()) {
-        const std::string open = std::to_string(reached() + 1);
-        return {"Goal " + open + " comes first, and was not reached.", "要先达成目标 " + open + "，而它没有达成。"};
-    }
-    const std::string answers = m_exercise.goals[goal].when.answers(now, m_names);
-    return {"This was never so. At the end: " + answers + ".", "这种情况始终没有出现。结束时：" + answers + "。"};
+    const Violation* const violation = m_forbidden.first();
+    if (violation != nullptr && (!m_failure || violation->atNs <= m_failureNs)) return violation->reason();
+    if (m_failure) return *m_failure;
+    if (goal == reached()) return {"This did not happen during the attempt.", "本次练习中没有出现这种情况。"};
+    const std::string missed = std::to_string(reached() + 1);
+    return {"Goal " + missed + " must be reached first.", "必须先达成目标 " + missed + "。"};
 }
 
-std::vector<GoalMark> Grader::marks(const observe::ClusterState& now) const {
-    std::vector<GoalMark> out;
+std::vector<GoalResult> Grader::results(const observe::ClusterState& end) const {
+    std::vector<GoalResult> out;
     out.reserve(m_exercise.goals.size());
     for (const Goal& goal : m_exercise.goals)
-        out.push_back({filled(goal.text), reasonOf(out.size(), now), goal.points, out.size() < reached()});
+        out.push_back({fillIn(goal.text), reasonFor(out.size()), goal.points, out.size() < reached(),
+                       out.size() == reached() ? goal.when.answers(end, m_names) : std::string()});
     return out;
 }
 

@@ -1,49 +1,57 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Follows what happens in an exercise's cluster, live or from a recording, and says which goals were reached. Pure.
+// Grader follows the events of an exercise's cluster, live or from a recording, and determines which goals were
+// reached. It performs no I/O.
 #pragma once
 
 #include "cluster/exercise/exercise.h"
+#include "cluster/exercise/forbidden_actions.h"
 
 #include <optional>
 #include <set>
+#include <string>
 #include <vector>
 
 namespace raftarium::exercise {
 
-struct GoalMark {
-    Words goal, reason;  // a sentence each
-    int points = 0;      // that it is worth
+struct GoalResult {
+    Words goal, reason;  // one sentence each
+    int points = 0;      // what the goal is worth
     bool reached = false;
+    // The final values in the condition of the first missed goal. This is for authors; never show it to students.
+    std::string diagnostics;
 };
 
 class Grader {
 public:
-    // `state`: the cluster when the student begins, at `beganNs`. The exercise must outlive this.
-    Grader(const Exercise& exercise, const observe::ClusterState& state, observe::TimeNs beganNs);
+    // `state` is the cluster at `startNs`, when the student starts. The exercise must outlive the grader.
+    Grader(const Exercise& exercise, const observe::ClusterState& state, observe::TimeNs startNs);
 
-    // Events in the order of time, each with the state after it.
+    // Takes events in time order, each with the state that follows it.
     void add(const observe::Event& event, const observe::ClusterState& after);
 
-    std::size_t reached() const { return m_reachedNs.size(); }
-    bool decided() const { return m_forfeit || reached() == m_exercise.goals.size(); }
-    // A text of the exercise, filled in with the cluster at the beginning.
-    Words filled(const Words& words) const;
-    // `now` tells why the next goal is not reached.
-    std::vector<GoalMark> marks(const observe::ClusterState& now) const;
+    // Returns the number of goals that were reached before any forbidden action.
+    std::size_t reached() const;
+    // Returns whether the result is final, given that all events up to `nowNs` have been added.
+    bool isFinal(observe::TimeNs nowNs) const;
+    // Fills in the placeholders of a text from the state at the start.
+    Words fillIn(const Words& words) const;
+    std::vector<GoalResult> results(const observe::ClusterState& end) const;
 
 private:
-    void judge(const observe::ActionTaken& taken);
-    Words reasonOf(std::size_t goal, const observe::ClusterState& now) const;
+    void countSnapshots(const observe::Event& event);
+    Words reasonFor(std::size_t goal) const;
 
     const Exercise& m_exercise;
-    const observe::ClusterState m_first;
-    const observe::TimeNs m_beganNs;
+    const observe::ClusterState m_start;
+    const observe::TimeNs m_startNs;
     lesson::Names m_names;
-    std::set<std::pair<observe::NodeId, std::uint64_t>> m_snapshots;  // who got one, and up to which index
+    ForbiddenActions m_forbidden;
+    std::set<std::pair<observe::NodeId, std::uint64_t>> m_snapshots;  // receiver and index
     std::vector<observe::TimeNs> m_reachedNs;
-    std::optional<Words> m_forfeit;  // why no further goal counts
+    std::optional<Words> m_failure;  // the text of the `never` condition that held
+    observe::TimeNs m_failureNs = 0;
 };
 
 }  // namespace raftarium::exercise

@@ -20,27 +20,33 @@ namespace {
 using trace::v1::ExerciseSeal;
 using trace::v1::TraceRecord;
 
-struct Sealed {
-    Digest records;  // those before the seal
+// The goals digest is a record of its own, just before the seal, because older versions skip unknown records but
+// would reject a seal with a different fingerprint. TraceRecord must not use this field number for anything else.
+constexpr std::uint32_t kGoalsDigestField = 100;
+
+struct SealScan {
+    Digest records;  // of everything before the seal
+    std::string goalsDigest;
     std::optional<ExerciseSeal> seal;
-    bool goesOn = false;  // something stands behind the seal
+    bool hasTrailingData = false;  // the file continues after the seal
 };
 
-base::Status readUpToSeal(const std::string& path, Sealed& out) {
-    const auto records = observe::TraceRecords::open(path);
+base::Status readUpToSeal(const InputFile& file, SealScan& out) {
+    const auto records = file.openRecords();
     if (!records) return records.error();
     while (true) {
         std::string_view record;
         const auto more = (*records)->next(record);
         if (!more) return more.error();
         if (!*more || out.seal) {
-            out.goesOn = *more || (*records)->cut();
+            out.hasTrailingData = *more || (*records)->cut();
             return {};
         }
         base::FieldReader fields(record);
         ExerciseSeal seal;
-        if (fields.next() && fields.number() == TraceRecord::kSealFieldNumber && fields.end() == record.size() &&
-            seal.ParseFromString(std::string(fields.bytes())))
+        const std::uint32_t field = fields.next() && fields.end() == record.size() ? fields.number() : 0;
+        if (field == kGoalsDigestField && fields.isBytes()) out.goalsDigest = fields.bytes();
+        if (field == TraceRecord::kSealFieldNumber && seal.ParseFromString(std::string(fields.bytes())))
             out.seal = std::move(seal);
         else
             out.records.add(record);
@@ -48,7 +54,7 @@ base::Status readUpToSeal(const std::string& path, Sealed& out) {
 }
 
 std::string digestOf(Digest& records, const Seal& seal) {
-    for (const std::string& piece : {seal.exercise, seal.fingerprint, seal.student, std::to_string(seal.beganNs),
+    for (const std::string& piece : {seal.exercise, seal.fingerprint, seal.student, std::to_string(seal.startNs),
                                      std::string(seal.scripted ? "1" : "0")})
         records.add(piece);
     return records.finish();
@@ -57,31 +63,34 @@ std::string digestOf(Digest& records, const Seal& seal) {
 }  // namespace
 
 base::Status addSeal(const std::string& recording, const Seal& seal) {
-    Sealed read;
-    if (auto whole = readUpToSeal(recording, read); !whole) return whole;
+    SealScan read;
+    if (auto whole = readUpToSeal(InputFile{recording, {}}, read); !whole) return whole;
+    std::string goalsRecord, frames;
+    base::putBytesField(goalsRecord, kGoalsDigestField, seal.goalsDigest);
+    read.records.add(goalsRecord);
+    observe::putFrame(frames, goalsRecord);
     TraceRecord record;
     ExerciseSeal& out = *record.mutable_seal();
     out.set_exercise(seal.exercise);
     out.set_fingerprint(seal.fingerprint);
     out.set_student(seal.student);
-    out.set_began_ns(seal.beganNs);
+    out.set_began_ns(seal.startNs);
     out.set_scripted(seal.scripted);
     out.set_digest(digestOf(read.records, seal));
-    std::string frame;
-    observe::putFrame(frame, record.SerializeAsString());
+    observe::putFrame(frames, record.SerializeAsString());
     std::ofstream file(recording, std::ios::binary | std::ios::app);
-    if (!(file << frame).flush()) return control::ioError("cannot write " + recording, errno);
+    if (!(file << frames).flush()) return control::ioError("cannot write " + recording, errno);
     return {};
 }
 
-base::Result<Seal> readSeal(const std::string& recording) {
-    Sealed read;
+base::Result<Seal> readSeal(const InputFile& recording) {
+    SealScan read;
     if (auto whole = readUpToSeal(recording, read); !whole) return whole.error();
-    if (!read.seal) return base::Error{base::Errc::notFound, recording + " has no seal"};
+    if (!read.seal) return base::Error{base::Errc::notFound, recording.name + " has no seal"};
     const ExerciseSeal& in = *read.seal;
-    Seal seal{in.exercise(), in.fingerprint(), in.student(), in.began_ns(), in.scripted(), in.digest()};
-    if (read.goesOn || digestOf(read.records, seal) != seal.digest)
-        return base::Error{base::Errc::corruption, recording + " was changed after it was sealed"};
+    Seal seal{in.exercise(), in.fingerprint(), in.student(), in.began_ns(), in.scripted(), read.goalsDigest};
+    if (read.hasTrailingData || digestOf(read.records, seal) != in.digest())
+        return base::Error{base::Errc::corruption, recording.name + " was modified after it was sealed"};
     return seal;
 }
 

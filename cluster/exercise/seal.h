@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The last record of an exercise's recording: whose it is, of which exercise, and a digest of all before it. It shows
-// a file that was changed, cut or put together afterwards. It is no signature: the student's machine has all that makes
-// it.
+// A seal is the last record of an exercise recording. It names the student and the exercise, and holds a digest of all
+// earlier records, which reveals a file that was edited, truncated or spliced. It is not a signature, because the
+// student's machine has everything that is needed to compute it.
 #pragma once
 
 #include "cluster/base/result.h"
+#include "cluster/exercise/input_file.h"
 #include "cluster/observe/event.h"
 
 #include <string>
@@ -15,14 +16,14 @@ namespace raftarium::exercise {
 
 struct Seal {
     std::string exercise, fingerprint, student;
-    observe::TimeNs beganNs = 0;  // when the preparation was done
-    bool scripted = false;        // a way of the exercise's own file was played
-    std::string digest;           // filled by readSeal(); the same for copies of one recording
+    observe::TimeNs startNs = 0;  // when the preparation finished
+    bool scripted = false;        // a solution or mistake from the exercise file was played
+    std::string goalsDigest;      // empty in recordings made by older versions
 };
 
-// Appends it to a recording that is complete.
+// Appends the seal to a finished recording.
 base::Status addSeal(const std::string& recording, const Seal& seal);
-// Errc::notFound: it has none. Errc::corruption: it does not fit, or the file is damaged.
-base::Result<Seal> readSeal(const std::string& recording);
+// Fails with Errc::notFound if there is no seal, and with Errc::corruption if the file is damaged or was modified.
+base::Result<Seal> readSeal(const InputFile& recording);
 
 }  // namespace raftarium::exercise

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Exercises as teachers write them.
+// These tests check how exercise files are parsed and how errors in them are reported.
 #include "cluster/exercise/exercise_file.h"
 #include "tests/runner/test_class.h"
 
@@ -12,7 +12,7 @@ using namespace raftarium;
 class TestExerciseFile : public QObject {
     Q_OBJECT
 private slots:
-    void whatIsWrongIsSaid_data() {
+    void errorsAreReported_data() {
         QTest::addColumn<QString>("from");
         QTest::addColumn<QString>("to");
         QTest::addColumn<QString>("problem");
@@ -27,10 +27,10 @@ private slots:
                                   << "needs \"goals\"";
         QTest::newRow("unknown verb") << "[kill]"
                                       << "[murder]"
-                                      << "x.yaml:7: \"murder\" is none of";
+                                      << "x.yaml:7: cannot forbid \"murder\"";
         QTest::newRow("no steps") << "[{do: [put x 1]}]"
                                   << "put x 1"
-                                  << "x.yaml:4: a list of steps";
+                                  << "x.yaml:4: expected a list of steps";
         QTest::newRow("a question") << "{do:"
                                     << "{ask: Why, do:"
                                     << "x.yaml:4: a step of an exercise has no \"ask\"";
@@ -38,7 +38,7 @@ private slots:
                                           << "at n1 save ../x.db as bytes"
                                           << "x.yaml:4:";
     }
-    void whatIsWrongIsSaid() {
+    void errorsAreReported() {
         QFETCH(QString, from);
         QFETCH(QString, to);
         QFETCH(QString, problem);
@@ -47,7 +47,7 @@ private slots:
         QVERIFY2(QString::fromStdString(read.error().text).contains(problem), read.error().text.c_str());
     }
 
-    void theFingerprintIsOfClusterAndPreparation() {
+    void theFingerprintCoversClusterAndPreparation() {
         const std::string plain = changed("", "")->fingerprint;
         QCOMPARE(changed("\n", "  # note\r\n")->fingerprint, plain);
         QCOMPARE(changed("\n", "\r")->fingerprint, plain);

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl exercise: tasks for students that mark themselves.
+// This file implements "raftariumctl exercise", which runs and grades exercises for students.
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/exercise/attempt.h"
 #include "cluster/exercise/exercise_file.h"
 #include "cluster/exercise/results.h"
+#include "cluster/exercise/submissions.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
@@ -18,6 +19,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <tuple>
 
 namespace raftarium::tools {
 namespace {
@@ -26,19 +28,19 @@ using exercise::Exercise;
 using exercise::Grade;
 
 struct ExerciseArguments {
-    std::string name, student, output, nodeProgram, language = "en", gradescope, junit, csv;
+    std::string name, student, output, nodeProgram, language = "en", gradescope, metadata, junit, csv;
     std::vector<std::string> files;
     bool hints = false;
     int times = 1;
 
-    exercise::Language said() const { return language == "en" ? &lesson::Words::en : &lesson::Words::zh; }
-    std::string say(const lesson::Words& words) const { return words.*said(); }
+    exercise::Language textField() const { return language == "en" ? &lesson::Words::en : &lesson::Words::zh; }
+    std::string localize(const lesson::Words& words) const { return words.*textField(); }
 };
 
 base::Status listExercises(const ExerciseArguments&) {
     std::vector<std::vector<std::string>> rows;
     for (const yaml::EmbeddedFile& file : exercise::embeddedFiles()) {
-        const auto one = exercise::exerciseCalled(file.name);
+        const auto one = exercise::builtInExercise(file.name);
         if (!one) return one.error();
         rows.push_back({one->name, one->title.en, one->title.zh});
     }
@@ -48,12 +50,12 @@ base::Status listExercises(const ExerciseArguments&) {
 base::Status checkExercise(const ExerciseArguments& arguments) {
     const auto one = exercise::findExercise(arguments.name);
     if (!one) return one.error();
-    return print(absl::StrCat(one->name, ": good; goals: ", one->goals.size(), ", solutions: ", one->solutions.size(),
+    return print(absl::StrCat(one->name, ": valid; goals: ", one->goals.size(), ", solutions: ", one->solutions.size(),
                               ", mistakes: ", one->mistakes.size(), "\n"));
 }
 
-// "split-vote.raftrace", then "split-vote-2.raftrace": an earlier attempt may have been the better one.
-std::string freeRecording(const std::string& stem) {
+// Returns "split-vote.raftrace", then "split-vote-2.raftrace" and so on, because an earlier attempt may be better.
+std::string unusedRecordingPath(const std::string& stem) {
     std::string path = stem + ".raftrace";
     std::error_code error;
     for (int number = 2; std::filesystem::exists(path, error); ++number)
@@ -61,24 +63,26 @@ std::string freeRecording(const std::string& stem) {
     return path;
 }
 
-std::string taskSheet(const Exercise& task, const control::ClusterSpec& spec, const exercise::Grader& grader,
-                      const ExerciseArguments& arguments) {
-    std::string out = absl::StrCat(arguments.say(task.title), "\n\n", arguments.say(grader.filled(task.task)), "\n\n");
+std::string instructions(const Exercise& task, const control::ClusterSpec& spec, const exercise::Grader& grader,
+                         const ExerciseArguments& arguments) {
+    std::string out =
+        absl::StrCat(arguments.localize(task.title), "\n\n", arguments.localize(grader.fillIn(task.task)), "\n\n");
     for (std::size_t i = 0; i < task.goals.size(); ++i)
-        absl::StrAppend(&out, "  ", i + 1, ". ", arguments.say(grader.filled(task.goals[i].text)), "\n");
+        absl::StrAppend(&out, "  ", i + 1, ". ", arguments.localize(grader.fillIn(task.goals[i].text)), "\n");
     if (!task.forbidden.empty())
-        absl::StrAppend(&out, "  ", arguments.say({"Not allowed: ", "不允许："}), absl::StrJoin(task.forbidden, ", "),
-                        "\n");
+        absl::StrAppend(&out, "  ", arguments.localize({"Not allowed: ", "不允许："}),
+                        absl::StrJoin(task.forbidden, ", "), "\n");
     if (arguments.hints)
         for (const lesson::Words& hint : task.hints)
-            absl::StrAppend(&out, "  * ", arguments.say(grader.filled(hint)), "\n");
+            absl::StrAppend(&out, "  * ", arguments.localize(grader.fillIn(hint)), "\n");
     return absl::StrCat(
         out, "\n",
-        arguments.say({"Your cluster runs. In another terminal:", "你的集群已在运行。请在另一个终端里使用："}),
+        arguments.localize(
+            {"Your cluster runs until you reach the last goal or press Ctrl-C. Use it from another terminal:",
+             "集群会一直运行，直到你达成最后一个目标或按下 Ctrl-C。请在另一个终端中操作："}),
         "\n  raftarium --open ", spec.name, "\n  raftariumctl cluster status --cluster ", spec.name, "\n  ",
         control::etcdctlSetup(control::serversOf(spec)), "\n",
-        arguments.say({"It ends with the last goal, or with Ctrl-C. --hints gives hints.",
-                       "达成最后一个目标或按 Ctrl-C 即结束。加上 --hints 可以看到提示。"}),
+        arguments.localize({"To see hints, run the exercise with --hints.", "运行练习时加上 --hints 可查看提示。"}),
         "\n\n");
 }
 
@@ -86,22 +90,22 @@ base::Status runExercise(const ExerciseArguments& arguments) {
     const auto task = exercise::findExercise(arguments.name);
     if (!task) return task.error();
     if (std::error_code error; std::filesystem::exists(arguments.output, error))
-        return usage(arguments.output + " exists, and may be an earlier attempt: name another file");
+        return usage(arguments.output + " already exists and may be an earlier attempt; choose another file name");
     blockSignals();
     exercise::AttemptOptions options;
-    options.recording = arguments.output.empty() ? freeRecording(task->name) : arguments.output;
+    options.recording = arguments.output.empty() ? unusedRecordingPath(task->name) : arguments.output;
     options.student = std::string(absl::StripAsciiWhitespace(arguments.student));
     if (const char* user = std::getenv("USER"); user != nullptr && options.student.empty()) options.student = user;
     options.nodeProgram = arguments.nodeProgram;
-    options.givesUp = isSignalWaiting;
-    options.onBegun = [&](const control::ClusterSpec& spec, const exercise::Grader& grader) {
-        (void)print(taskSheet(*task, spec, grader, arguments));
+    options.stopRequested = isSignalWaiting;
+    options.onStarted = [&](const control::ClusterSpec& spec, const exercise::Grader& grader) {
+        (void)print(instructions(*task, spec, grader, arguments));
     };
-    options.onReached = [&](const lesson::Words& goal) { (void)print("✓ " + arguments.say(goal) + "\n"); };
+    options.onReached = [&](const lesson::Words& goal) { (void)print("✓ " + arguments.localize(goal) + "\n"); };
     const auto grade = exercise::attempt(*task, options);
     if (!grade) return grade.error();
-    return print(absl::StrCat("\n", exercise::resultsText({&*grade, 1}, arguments.said()),
-                              arguments.say({"Hand in: ", "请提交："}), options.recording, "\n"));
+    return print(absl::StrCat("\n", exercise::resultsText({&*grade, 1}, arguments.textField()),
+                              arguments.localize({"Submit this file: ", "请提交此文件："}), options.recording, "\n"));
 }
 
 base::Status tryExercise(const ExerciseArguments& arguments) {
@@ -110,46 +114,47 @@ base::Status tryExercise(const ExerciseArguments& arguments) {
     if (task->solutions.empty()) return usage(task->name + " has no \"solutions\" to try");
     blockSignals();
     int wrong = 0;
-    const std::size_t right = task->solutions.size(), ways = right + task->mistakes.size();
-    for (std::size_t turn = 0; turn < ways * static_cast<std::size_t>(arguments.times); ++turn) {
-        const bool solves = turn % ways < right;
-        const std::size_t way = turn % ways - (solves ? 0 : right);
-        const std::string label = absl::StrCat(solves ? "solution-" : "mistake-", way + 1);
+    const std::size_t solutions = task->solutions.size(), scripts = solutions + task->mistakes.size();
+    for (std::size_t turn = 0; turn < scripts * static_cast<std::size_t>(arguments.times); ++turn) {
+        const bool solves = turn % scripts < solutions;
+        const std::size_t index = turn % scripts - (solves ? 0 : solutions);
+        const std::string label = absl::StrCat(solves ? "solution-" : "mistake-", index + 1);
         exercise::AttemptOptions options;
-        options.recording = freeRecording(task->name + "-" + label);
+        options.recording = unusedRecordingPath(task->name + "-" + label);
         options.nodeProgram = arguments.nodeProgram;
-        options.script = &(solves ? task->solutions : task->mistakes)[way];
-        options.givesUp = isSignalWaiting;
+        options.script = &(solves ? task->solutions : task->mistakes)[index];
+        options.stopRequested = isSignalWaiting;
         const auto grade = exercise::attempt(*task, options);
         if (!grade) return base::Error{grade.error().code, label + ": " + grade.error().text};
         const bool expected = grade->passed() == solves;
         wrong += expected ? 0 : 1;
         if (expected) std::remove(options.recording.c_str());
-        (void)print(absl::StrCat(label, "  ", expected ? "as expected" : "WRONG, see " + options.recording, "  ",
-                                 arguments.say(grade->reason()), "\n"));
+        (void)print(absl::StrCat(label, "  ", expected ? "as expected" : "UNEXPECTED, see " + options.recording, "  ",
+                                 arguments.localize(grade->reason()), "\n"));
+        for (const exercise::GoalResult& goal : grade->goals)
+            if (!expected && !goal.diagnostics.empty()) (void)print("  Final values: " + goal.diagnostics + "\n");
     }
     if (wrong == 0) return {};
-    return base::Error{base::Errc::aborted, absl::StrCat("attempts that were not graded as the file expects: ", wrong)};
+    return base::Error{base::Errc::aborted, absl::StrCat(wrong, " of the attempts did not get the expected grade")};
 }
 
-// A folder stands for the recordings in it and below. One without any stands for itself, and is refused with the
-// reason.
-std::vector<std::string> recordingsOf(const std::vector<std::string>& paths) {
-    std::vector<std::string> out;
-    for (const std::string& path : paths) {
-        std::vector<std::string> found;
-        std::error_code error;
-        for (std::filesystem::recursive_directory_iterator it(path, error), end; !error && it != end;
-             it.increment(error)) {
-            const std::string name = absl::AsciiStrToLower(it->path().filename().string());
-            // An archive made on a Mac has a file "._NAME" beside each.
-            if (name.ends_with(".raftrace") && !name.starts_with("._")) found.push_back(it->path());
-        }
-        std::sort(found.begin(), found.end());
-        if (found.empty()) found.push_back(path);
-        out.insert(out.end(), found.begin(), found.end());
+// In "--csv alice.raftrace bob.raftrace" the output file was forgotten, and a submission would take its place.
+base::Status checkOutputFiles(const ExerciseArguments& arguments) {
+    for (const std::string& path : {arguments.gradescope, arguments.junit, arguments.csv}) {
+        const auto format = exercise::formatOfFile(path);
+        if (path.ends_with(".raftrace") || (format && *format != exercise::FileFormat::other))
+            return usage("cannot write results to " + path + ", which looks like a submission; choose another file");
     }
-    return out;
+    return {};
+}
+
+// Among equal scores, prefers the row whose feedback is most useful to the student.
+const Grade& bestGrade(const std::vector<Grade>& grades) {
+    const auto rank = [](const Grade& grade) {
+        return std::tuple(grade.points(), grade.rejection.empty(), !grade.processIds.empty(), !grade.skipped);
+    };
+    return *std::max_element(grades.begin(), grades.end(),
+                             [&](const Grade& a, const Grade& b) { return rank(a) < rank(b); });
 }
 
 base::Status gradeExercise(const ExerciseArguments& arguments) {
@@ -159,30 +164,34 @@ base::Status gradeExercise(const ExerciseArguments& arguments) {
         if (!found) return found.error();
         task = std::move(*found);
     }
-    for (const std::string& result : {arguments.gradescope, arguments.junit, arguments.csv})
-        if (result.ends_with(".raftrace"))
-            return usage(result + " would be overwritten: name a file for the results before it");
-    std::vector<Grade> grades;
-    for (const std::string& file : recordingsOf(arguments.files))
-        grades.push_back(exercise::gradeRecording(file, {task ? &*task : nullptr, arguments.student}));
-    const Grade& best = *std::max_element(grades.begin(), grades.end(),
-                                          [](const Grade& a, const Grade& b) { return a.points() < b.points(); });
+    if (auto checked = checkOutputFiles(arguments); !checked) return checked;
+    exercise::GradeOptions options;
+    options.exercise = task ? &*task : nullptr;
+    if (!arguments.student.empty()) options.students = {arguments.student};
+    if (!arguments.metadata.empty()) {
+        auto submitters = exercise::readGradescopeSubmitters(arguments.metadata);
+        if (!submitters) return submitters.error();
+        options.students = std::move(*submitters);
+    }
+    const std::vector<Grade> grades = exercise::gradeSubmissions(arguments.files, options);
+    const Grade& best = bestGrade(grades);
     for (const auto& [path, text] :
-         {std::pair{arguments.gradescope, exercise::resultsGradescope(best, arguments.said())},
-          {arguments.junit, exercise::resultsJunit(grades, arguments.said())},
-          {arguments.csv, exercise::resultsCsv(grades, arguments.said())}})
+         {std::pair{arguments.gradescope, exercise::resultsGradescope(best, arguments.textField())},
+          {arguments.junit, exercise::resultsJunit(grades, arguments.textField())},
+          {arguments.csv, exercise::resultsCsv(grades, arguments.textField())}})
         if (!path.empty() && !(std::ofstream(path, std::ios::binary) << text).flush())
             return control::ioError("cannot write " + path, errno);
-    if (auto printed = print(exercise::resultsText(grades, arguments.said())); !printed) return printed;
-    const auto failed = std::count_if(grades.begin(), grades.end(), [](const Grade& grade) { return !grade.passed(); });
-    if (failed == 0) return {};
-    return base::Error{base::Errc::aborted, absl::StrCat("not passed: ", failed, " of ", grades.size())};
+    if (auto printed = print(exercise::resultsText(grades, arguments.textField())); !printed) return printed;
+    const auto total = std::count_if(grades.begin(), grades.end(), [](const Grade& grade) { return !grade.skipped; });
+    const auto passed = std::count_if(grades.begin(), grades.end(), [](const Grade& grade) { return grade.passed(); });
+    if (passed == total) return {};
+    return base::Error{base::Errc::aborted, absl::StrCat(total - passed, " of ", total, " submissions did not pass")};
 }
 
 }  // namespace
 
 void addExerciseCommands(Commands& commands) {
-    auto* exercises = commands.app().add_subcommand("exercise", "Tasks for students that mark themselves");
+    auto* exercises = commands.app().add_subcommand("exercise", "Run and grade student exercises");
     exercises->require_subcommand(1);
     auto arguments = std::make_shared<ExerciseArguments>();
     const auto add = [&](const char* name, const char* help, base::Status (*work)(const ExerciseArguments&)) {
@@ -190,30 +199,38 @@ void addExerciseCommands(Commands& commands) {
         commands.onRun(command, [arguments, work] { return work(*arguments); });
         return command;
     };
-    add("list", "Lists the exercises that come with the program", listExercises);
-    auto* run = add("run", "Gives you a cluster and a task, and records what you do", runExercise);
-    auto* grade = add("grade", "Marks recordings; ends with 1 if one has not passed", gradeExercise);
-    auto* check = add("check", "Checks an exercise's file: what is wrong, with its line", checkExercise);
-    auto* trying = add("try", "Plays an exercise's own solutions and mistakes, and marks them", tryExercise);
+    add("list", "List the built-in exercises", listExercises);
+    auto* run = add("run", "Start a cluster for an exercise and record your attempt", runExercise);
+    auto* grade = add("grade", "Grade submissions; exit with status 1 if any did not pass", gradeExercise);
+    auto* check = add("check", "Validate an exercise file and report errors by line", checkExercise);
+    auto* trying = add("try", "Play and grade an exercise's sample solutions and mistakes", tryExercise);
     for (CLI::App* command : {run, check, trying})
-        command->add_option("exercise", arguments->name, "Name or file")->required();
+        command->add_option("exercise", arguments->name, "Name of a built-in exercise, or path to a file")->required();
     for (CLI::App* command : {run, grade, trying})
-        command->add_option("--lang", arguments->language, "en or zh_CN")->check(CLI::IsMember({"en", "zh_CN"}));
+        command->add_option("--lang", arguments->language, "Output language: en or zh_CN")
+            ->check(CLI::IsMember({"en", "zh_CN"}));
     for (CLI::App* command : {run, trying})
         command->add_option("--node-program", arguments->nodeProgram,
-                            "raftarium-node to run (default: the one beside this)");
-    run->add_option("--student", arguments->student, "Your name or number, as the course wants it (default: $USER)");
-    run->add_option("-o,--output", arguments->output, "The recording to hand in (default: EXERCISE.raftrace)");
-    run->add_flag("--hints", arguments->hints, "Shows the hints with the task");
-    trying->add_option("--times", arguments->times, "How often each")
+                            "Path to raftarium-node (default: next to raftariumctl)");
+    run->add_option("--student", arguments->student,
+                    "Your name, student ID or email, as your course requires (default: $USER)");
+    run->add_option("-o,--output", arguments->output, "Recording file to write (default: EXERCISE.raftrace)");
+    run->add_flag("--hints", arguments->hints, "Show hints along with the task");
+    trying->add_option("--times", arguments->times, "Number of times to play each solution and mistake")
         ->check(CLI::Range(1, 1000))
         ->capture_default_str();
-    grade->add_option("recording", arguments->files, "Recordings, or folders of them")->required();
-    grade->add_option("--exercise", arguments->name, "The exercise that was set, by name or file: others do not count");
-    grade->add_option("--student", arguments->student, "Recordings of anybody else do not count");
-    grade->add_option("--gradescope", arguments->gradescope, "Writes Gradescope's results.json, of the best recording");
-    grade->add_option("--junit", arguments->junit, "Writes JUnit XML to this file");
-    grade->add_option("--csv", arguments->csv, "Writes a table for a spreadsheet to this file");
+    grade->add_option("recording", arguments->files, "Recordings, folders or zip archives")->required();
+    grade->add_option("--exercise", arguments->name,
+                      "Name or file of the assigned exercise; recordings of other exercises score 0");
+    auto* student = grade->add_option("--student", arguments->student, "Accept only recordings made by this student");
+    grade
+        ->add_option("--gradescope-metadata", arguments->metadata,
+                     "Accept only recordings made by a submitter listed in this submission_metadata.json")
+        ->excludes(student);
+    grade->add_option("--gradescope", arguments->gradescope,
+                      "Write Gradescope's results.json for the best recording to this file");
+    grade->add_option("--junit", arguments->junit, "Write JUnit XML to this file");
+    grade->add_option("--csv", arguments->csv, "Write a CSV table of grades to this file");
 }
 
 }  // namespace raftarium::tools

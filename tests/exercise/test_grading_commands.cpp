@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A student's way by raftariumctl, and the teacher's: recordings that are whole, changed, or of something else;
-// results.
+// These tests use raftariumctl as a student and as a teacher would, with intact, modified and mismatched recordings.
 #include "cluster/exercise/exercise_file.h"
 #include "cluster/exercise/grade.h"
 #include "cluster/observe/trace/trace_format.h"
@@ -19,7 +18,7 @@
 
 using namespace raftarium;
 
-class TestHandedIn : public QObject {
+class TestGradingCommands : public QObject {
     Q_OBJECT
 private slots:
     void initTestCase() {
@@ -29,14 +28,16 @@ private slots:
              "title: Twice\ntask: Write twice.\ncluster: {nodes: 1, pace: etcd}\nprepare: [{do: [put x 0]}]\n"
              "remember: {was: revision}\nforbidden: [compact]\ngoals:\n  - {say: Once., when: revision > was}\n"
              "  - {say: Twice., when: revision > was + 1, points: 2}\n");
-        sit("class/a.raftrace", {{"put", "x", "1"}, {"put", "x", "2"}}, "3/3");
+        runAttempt("class/a.raftrace", {{"put", "x", "1"}, {"put", "x", "2"}}, "3/3");
     }
 
-    void whoGivesUpKeepsWhatWasReached() { sit("half.raftrace", {{"put", "x", "1"}}, "1/3", "✓ Once."); }
-    void whatIsForbiddenEndsIt() { sit("forbidden.raftrace", {{"cluster", "compact"}}, "\"compact\" was used"); }
+    void givingUpKeepsReachedGoals() { runAttempt("half.raftrace", {{"put", "x", "1"}}, "1/3", "✓ Once."); }
+    void aForbiddenCommandEndsTheAttempt() {
+        runAttempt("forbidden.raftrace", {{"cluster", "compact"}}, "does not allow");
+    }
     void anAttemptIsNotOverwritten() { QCOMPARE(ctl({"exercise", "run", m_exercise, "-o", "class/a.raftrace"}), 2); }
 
-    // With right checksums, as somebody would make it who has read the format.
+    // The frames get valid checksums, as they would from someone who has read the file format.
     void everyChangeOfRecordsIsNoticed() {
         std::vector<std::string> records;
         const auto file = observe::TraceRecords::open("class/a.raftrace");
@@ -53,14 +54,26 @@ private slots:
         QVERIFY(!passes(records));
     }
 
-    void ofSomethingElse() {
+    void mismatchedRecordingsAreRejected() {
         auto task = *exercise::findExercise(m_exercise.toStdString());
-        const auto other = *exercise::exerciseCalled("restore");
-        QVERIFY(refusal({&other, {}}).contains("belongs to the exercise"));
-        QVERIFY(refusal({}).contains("name its file with --exercise"));
-        QVERIFY(refusal({&task, "Bob"}).contains("not by \"Bob\""));
+        const auto other = *exercise::builtInExercise("restore");
+        QVERIFY(rejection({&other, {}}).contains("belongs to the exercise"));
+        QVERIFY(rejection({}).contains("Specify its file with --exercise"));
+        QVERIFY(rejection({&task, {"Bob"}}).contains("not by \"Bob\""));
         task.fingerprint = other.fingerprint;
-        QVERIFY(refusal({&task, {}}).contains("another cluster or preparation"));
+        QVERIFY(rejection({&task, {}}).contains("different cluster or preparation"));
+    }
+
+    void anUnrelatedFileDoesNotFailASubmission() {
+        QVERIFY(QDir().mkdir("one") && QFile::copy("class/a.raftrace", "one/z.txt"));
+        save("one/notes.txt", "text");
+        QCOMPARE(ctl({"exercise", "grade", "one", "--exercise", m_exercise}), 0);
+        QCOMPARE(ctl({"exercise", "grade", "one", "--exercise", m_exercise, "--csv", "one/z.txt"}), 2);
+        save("metadata.json", R"({"users":[{"email":"bob@example.com"}]})");
+        QCOMPARE(ctl({"exercise", "grade", "one", "--exercise", m_exercise, "--gradescope-metadata=metadata.json",
+                      "--gradescope=one.json"}),
+                 1);
+        QVERIFY(load("one.json").contains("bob@example.com"));
     }
 
     void resultsOfAClass() {
@@ -102,35 +115,35 @@ private:
         QFile file(path);
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
-    static QString refusal(const exercise::GradeOptions& options) {
-        return QString::fromStdString(exercise::gradeRecording("class/a.raftrace", options).refusal.en);
+    static QString rejection(const exercise::GradeOptions& options) {
+        return QString::fromStdString(exercise::gradeRecording({"class/a.raftrace", {}}, options).rejection.en);
     }
     bool passes(const std::vector<std::string>& records) const {
         std::string bytes(observe::kTraceMagic);
         for (const std::string& record : records) observe::putFrame(bytes, record);
         save("changed.raftrace", QByteArray::fromStdString(bytes));
         const auto task = exercise::findExercise(m_exercise.toStdString());
-        return exercise::gradeRecording("changed.raftrace", {&*task, {}}).passed();
+        return exercise::gradeRecording({"changed.raftrace", {}}, {&*task, {}}).passed();
     }
-    void sit(const QString& file, const QList<QStringList>& commands, const char* result,
-             const char* givesUpAt = nullptr) {
+    void runAttempt(const QString& file, const QList<QStringList>& commands, const char* result,
+                    const char* givesUpAt = nullptr) {
         QProcess run;
         run.setProcessChannelMode(QProcess::MergedChannels);
         run.start(program(), {"exercise", "run", m_exercise, "--student", m_student, "-o", file});
-        QByteArray said;
-        QTRY_VERIFY2_WITH_TIMEOUT((said += run.readAll()).contains("Your cluster runs"), said, 60'000);
+        QByteArray output;
+        QTRY_VERIFY2_WITH_TIMEOUT((output += run.readAll()).contains("Your cluster runs"), output, 60'000);
         for (const QStringList& command : commands) QCOMPARE(ctl(command), 0);
         if (givesUpAt != nullptr) {
-            QTRY_VERIFY_WITH_TIMEOUT((said += run.readAll()).contains(givesUpAt), 60'000);
+            QTRY_VERIFY_WITH_TIMEOUT((output += run.readAll()).contains(givesUpAt), 60'000);
             run.terminate();
         }
         QVERIFY(run.waitForFinished(60'000));
-        QVERIFY2((said += run.readAll()).contains(result), said);
+        QVERIFY2((output += run.readAll()).contains(result), output);
     }
 
     QTemporaryDir m_directory;
     const QString m_exercise = "第 1 周.yaml", m_student = "=Ada <李> & \"Co\", 1";
 };
 
-RAFTARIUM_TEST_CLASS(TestHandedIn)
-#include "test_handed_in.moc"
+RAFTARIUM_TEST_CLASS(TestGradingCommands)
+#include "test_grading_commands.moc"

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// An InputFile is a submitted file that is either on disk or was extracted from a zip archive into memory.
+#pragma once
+
+#include "cluster/base/result.h"
+#include "cluster/observe/trace/trace_records.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace raftarium::exercise {
+
+struct InputFile {
+    std::string name;                         // the path to open, unless `content` is set
+    std::optional<std::string_view> content;  // must outlive this object and every reader opened from it
+
+    base::Result<std::unique_ptr<observe::TraceRecords>> openRecords() const;
+};
+
+enum class FileFormat { recording, zip, otherArchive, other };
+
+// The number of leading bytes that formatOf() needs.
+inline constexpr std::size_t kFormatBytes = 512;
+FileFormat formatOf(std::string_view leadingBytes);
+// Only regular files are opened. Anything else fails, with the reason as the error text.
+base::Result<FileFormat> formatOfFile(const std::string& path);
+
+// Converts a file name to UTF-8. A name that is not valid UTF-8 is read as GBK, which Chinese Windows uses in zip
+// archives. If that fails too, the bytes are escaped.
+std::string decodeFileName(const std::string& bytes);
+
+}  // namespace raftarium::exercise

@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/exercise/submission_tree.h"
+
+#include "cluster/exercise/zip_reader.h"
+
+#include <absl/strings/match.h>
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_split.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+
+namespace raftarium::exercise {
+namespace {
+
+namespace fs = std::filesystem;
+using NodeKind = SubmissionNode::Kind;
+
+constexpr int kZipFolderDepthMax = 32;  // deeper folders become part of the file's name
+
+// Operating systems and tools add these files on their own.
+bool isSystemFile(const std::string& name) {
+    return name.starts_with("._") || name == "__MACOSX" || name == ".DS_Store" || name == ".git" ||
+           name == "Thumbs.db" || name == "desktop.ini";
+}
+
+SubmissionNode folderNode(const std::string& name) {
+    SubmissionNode node;
+    node.grade.file = name;
+    return node;
+}
+
+// Arranges the flat list of a zip archive's entries into folders.
+struct ZipFolder {
+    std::map<std::string, std::unique_ptr<ZipFolder>> folders;
+    std::vector<SubmissionNode> files;
+
+    ZipFolder& subfolder(const std::string& name) {
+        auto& folder = folders[name];
+        if (!folder) folder = std::make_unique<ZipFolder>();
+        return *folder;
+    }
+    SubmissionNode takeNode(const std::string& name) {
+        SubmissionNode node = folderNode(name);
+        node.children = std::move(files);
+        for (auto& [part, folder] : folders) node.children.push_back(folder->takeNode(absl::StrCat(name, "/", part)));
+        return node;
+    }
+};
+
+class SubmissionScanner {
+public:
+    explicit SubmissionScanner(const GradeOptions& options) : m_options(options) {}
+
+    SubmissionNode scanPath(const fs::path& path, const std::string& name) {
+        std::error_code error;
+        if (fs::is_directory(path, error)) return scanFolder(path, name);
+        const auto format = formatOfFile(path);
+        if (!format) return cannotRead(name, format.error().text);
+        return scanFile({path, {}}, *format, name);
+    }
+
+private:
+    // What may still be extracted from one open archive.
+    struct Budget {
+        std::uint64_t bytes = 0, entries = 0;
+    };
+
+    SubmissionNode rejected(const std::string& name, const Words& reason, NodeKind kind = NodeKind::unreadable) const {
+        return {kind, rejectSubmission(name, reason, m_options), {}};
+    }
+    SubmissionNode cannotRead(const std::string& name, const std::string& error) const {
+        return rejected(
+            name, {"This file or folder cannot be read: " + error + ".", "无法读取此文件或文件夹：" + error + "。"});
+    }
+    SubmissionNode damagedZip(const std::string& name) const {
+        return rejected(name, {"The zip archive is damaged or incomplete.", "zip 压缩包已损坏或不完整。"});
+    }
+    SubmissionNode overLimit(const std::string& name, const std::string& limit) const {
+        return rejected(name, {"The zip archive exceeds a limit (" + limit + "). Extract it and grade its contents.",
+                               "zip 压缩包超出限制（" + limit + "）。请先解压再评分。"});
+    }
+    SubmissionNode notARecording(const std::string& name) const {
+        const bool expected = absl::EndsWithIgnoreCase(name, ".raftrace") || absl::EndsWithIgnoreCase(name, ".zip");
+        return rejected(name, {"This file is not a Raftarium recording.", "此文件不是 Raftarium 录制文件。"},
+                        expected ? NodeKind::unreadable : NodeKind::otherFile);
+    }
+
+    SubmissionNode scanFolder(const fs::path& path, const std::string& name) {
+        SubmissionNode node = folderNode(name);
+        std::error_code error;
+        for (fs::directory_iterator it(path, error), end; !error && it != end; it.increment(error)) {
+            const std::string own = it->path().filename();
+            if (isSystemFile(own)) continue;
+            const std::string child = fs::path(name) / decodeFileName(own);
+            // A link could form a loop, or lead into the rest of the teacher's disk.
+            if (std::error_code ignored; it->is_symlink(ignored) && it->is_directory(ignored))
+                node.children.push_back(
+                    rejected(child,
+                             {"Links to folders are not followed. To grade this one, name it on the command line.",
+                              "不会进入指向文件夹的链接。如需评分，请在命令行中直接指定它。"},
+                             NodeKind::otherFile));
+            else
+                node.children.push_back(scanPath(it->path(), child));
+        }
+        if (error) node.children.push_back(cannotRead(name, error.message()));
+        return node;
+    }
+
+    SubmissionNode scanFile(const InputFile& file, FileFormat format, const std::string& name) {
+        if (format == FileFormat::other) return notARecording(name);
+        if (format == FileFormat::otherArchive)
+            return rejected(name, {"Only zip archives can be read. Extract this archive and grade its contents.",
+                                   "只能读取 zip 压缩包。请先解压此文件再评分。"});
+        if (format == FileFormat::recording) {
+            SubmissionNode node{NodeKind::recording, gradeRecording(file, m_options), {}};
+            node.grade.file = name;
+            return node;
+        }
+        if (m_budgets.size() == kZipDepthMax) return overLimit(name, absl::StrCat(kZipDepthMax, " nested archives"));
+        m_budgets.push_back(m_budgets.empty() ? Budget{kZipBytesMax, kZipEntriesMax}
+                                              : Budget{kInnerZipBytesMax, kInnerZipEntriesMax});
+        SubmissionNode node = scanZip(file, name);
+        m_budgets.pop_back();
+        return node;
+    }
+
+    SubmissionNode scanZip(const InputFile& file, const std::string& name) {
+        ZipReader zip(file);
+        ZipFolder root;
+        bool isDocument = false, hasOnlyOtherFiles = true;
+        while (const auto entry = zip.next()) {
+            if (!spend(&Budget::entries, 1)) {
+                root.files.push_back(overLimit(
+                    name, absl::StrCat(kZipEntriesMax, " files, or ", kInnerZipEntriesMax, " in a nested archive")));
+                return root.takeNode(name);
+            }
+            std::vector<std::string> parts = absl::StrSplit(entry->path, absl::MaxSplits('/', kZipFolderDepthMax));
+            if (std::any_of(parts.begin(), parts.end(), isSystemFile)) continue;
+            isDocument = isDocument || entry->path == "[Content_Types].xml" || entry->path == "mimetype";
+            const bool isFolder = parts.back().empty();
+            parts.pop_back();
+            ZipFolder* folder = &root;
+            for (const std::string& part : parts)
+                if (!part.empty() && part != ".") folder = &folder->subfolder(part);
+            if (isFolder) continue;
+            folder->files.push_back(scanEntry(zip, *entry, name + "/" + entry->path));
+            hasOnlyOtherFiles = hasOnlyOtherFiles && folder->files.back().kind == NodeKind::otherFile;
+        }
+        if (zip.damaged()) root.files.push_back(damagedZip(name));
+        // Office and OpenDocument files are zip archives too.
+        if (isDocument && hasOnlyOtherFiles && !zip.damaged()) return notARecording(name);
+        return root.takeNode(name);
+    }
+
+    SubmissionNode scanEntry(ZipReader& zip, const ZipEntry& entry, const std::string& name) {
+        if (entry.encrypted)
+            return rejected(name, {"The zip archive is encrypted. Extract it and grade its contents.",
+                                   "zip 压缩包已加密。请先解压再评分。"});
+        if (!entry.supported)
+            return rejected(name, {"The zip archive uses an unsupported compression method. Extract it and grade its "
+                                   "contents.",
+                                   "zip 压缩包使用了不支持的压缩方式。请先解压再评分。"});
+        const auto leading = zip.read(std::min<std::uint64_t>(entry.size, kFormatBytes));
+        if (!leading) return damagedZip(name);
+        const FileFormat format = formatOf(*leading);
+        if (format != FileFormat::recording && format != FileFormat::zip) return scanFile({name, {}}, format, name);
+        if (entry.size > kZipEntryBytesMax)
+            return overLimit(name, absl::StrCat(kZipEntryBytesMax >> 20, " MiB per file"));
+        if (!spend(&Budget::bytes, entry.size))
+            return overLimit(name, absl::StrCat(kZipBytesMax >> 30, " GiB in total, or ", kInnerZipBytesMax >> 30,
+                                                " GiB in a nested archive"));
+        const auto content = zip.read(entry.size);
+        if (!content) return damagedZip(name);
+        return scanFile({name, *content}, format, name);
+    }
+
+    // Nested archives have smaller budgets, so that one student cannot use up the budget of the whole class.
+    bool spend(std::uint64_t Budget::*resource, std::uint64_t amount) {
+        for (const Budget& budget : m_budgets)
+            if (budget.*resource < amount) return false;
+        for (Budget& budget : m_budgets) budget.*resource -= amount;
+        return true;
+    }
+
+    const GradeOptions& m_options;
+    std::vector<Budget> m_budgets;  // one per open archive, outermost first
+};
+
+void sortByName(SubmissionNode& node) {
+    std::stable_sort(node.children.begin(), node.children.end(),
+                     [](const SubmissionNode& a, const SubmissionNode& b) { return a.grade.file < b.grade.file; });
+    for (SubmissionNode& child : node.children) sortByName(child);
+}
+
+}  // namespace
+
+SubmissionNode scanSubmissions(const std::string& path, const GradeOptions& options) {
+    SubmissionNode root = SubmissionScanner(options).scanPath(path, decodeFileName(path));
+    sortByName(root);
+    return root;
+}
+
+}  // namespace raftarium::exercise

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/exercise/submissions.h"
+
+#include "cluster/control/text_blocks.h"
+#include "cluster/exercise/submission_tree.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace raftarium::exercise {
+namespace {
+
+using RowKind = SubmissionNode::Kind;
+
+bool containsKind(const SubmissionNode& node, RowKind kind) {
+    return node.kind == kind || std::any_of(node.children.begin(), node.children.end(),
+                                            [kind](const SubmissionNode& child) { return containsKind(child, kind); });
+}
+
+bool needsOwnRows(const SubmissionNode& node) {
+    return containsKind(node, RowKind::recording) || containsKind(node, RowKind::unreadable);
+}
+
+void collectStudents(const SubmissionNode& node, std::set<std::string>& students) {
+    if (!node.grade.seal.student.empty()) students.insert(node.grade.seal.student);
+    for (const SubmissionNode& child : node.children) collectStudents(child, students);
+}
+
+bool isFolderOfOneStudent(const SubmissionNode& folder) {
+    std::set<std::string> students;
+    collectStudents(folder, students);
+    return students.size() <= 1 && std::any_of(folder.children.begin(), folder.children.end(),
+                                               [](const auto& child) { return child.kind == RowKind::recording; });
+}
+
+// `isTop` means that the node was named on the command line, or is the only thing inside such a node.
+void addRows(const SubmissionNode& node, bool isTop, const GradeOptions& options, std::vector<Grade>& rows) {
+    if (node.kind != RowKind::folder) return rows.push_back(node.grade);
+    if (node.children.empty())
+        return rows.push_back(rejectSubmission(
+            node.grade.file, {"This folder or archive is empty.", "此文件夹或压缩包是空的。"}, options));
+    if (!isTop && !needsOwnRows(node)) {
+        rows.push_back(rejectSubmission(
+            node.grade.file, {"This folder or archive contains no recording.", "此文件夹或压缩包中没有录制文件。"},
+            options));
+        for (const SubmissionNode& child : node.children) rows.back().attachments.push_back(child.grade.file);
+        return;
+    }
+    const bool hasRecording = containsKind(node, RowKind::recording);
+    const bool ofOneStudent = !isTop && (!hasRecording || isFolderOfOneStudent(node));
+    std::vector<std::string> attachments;
+    for (const SubmissionNode& child : node.children) {
+        if (ofOneStudent && !needsOwnRows(child)) {
+            attachments.push_back(child.grade.file);
+            continue;
+        }
+        addRows(child, isTop && node.children.size() == 1, options, rows);
+        if (child.kind == RowKind::otherFile) rows.back().skipped = hasRecording;
+    }
+    rows.back().attachments.insert(rows.back().attachments.end(), attachments.begin(), attachments.end());
+}
+
+void markCopies(std::vector<Grade>& rows) {
+    std::map<std::string, std::size_t> firstRows;
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+        std::size_t original = row;
+        for (const std::string& id : rows[row].processIds)
+            original = std::min(original, firstRows.try_emplace(id, row).first->second);
+        if (original != row) rows[row].copyOf = rows[original].file;
+    }
+}
+
+}  // namespace
+
+std::vector<Grade> gradeSubmissions(const std::vector<std::string>& paths, const GradeOptions& options) {
+    std::vector<Grade> rows;
+    for (const std::string& path : paths) addRows(scanSubmissions(path, options), true, options, rows);
+    markCopies(rows);
+    return rows;
+}
+
+base::Result<std::vector<std::string>> readGradescopeSubmitters(const std::string& path) {
+    const auto text = control::readText(path);
+    if (!text) return text.error();
+    const auto metadata = nlohmann::json::parse(*text, nullptr, false);
+    std::vector<std::string> submitters;
+    if (const auto users = metadata.find("users"); users != metadata.end() && users->is_array()) {
+        for (const nlohmann::json& user : *users) {
+            for (const char* key : {"email", "sid"}) {
+                const auto value = user.find(key);
+                if (value == user.end()) continue;
+                if (value->is_string()) submitters.push_back(value->get<std::string>());
+                if (value->is_number_integer()) submitters.push_back(value->dump());
+            }
+        }
+    }
+    std::erase(submitters, std::string());
+    if (submitters.empty())
+        return base::Error{base::Errc::invalidArgument,
+                           "cannot find a submitter in " + path +
+                               ": expected Gradescope's submission_metadata.json, with an \"email\" under \"users\""};
+    return submitters;
+}
+
+}  // namespace raftarium::exercise

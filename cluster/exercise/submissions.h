@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// gradeSubmissions() turns files, folders and zip archives into rows of grades, so that no student goes missing.
+//
+// * Every recording gets a row, and so does everything that cannot be read.
+// * A folder or archive without a recording gets one row.
+// * Any other file gets a row as well, because it may be all that a student sent. The exception is a student's own
+//   folder, where such files are listed in that student's row (Grade::attachments).
+#pragma once
+
+#include "cluster/exercise/grade.h"
+
+#include <string>
+#include <vector>
+
+namespace raftarium::exercise {
+
+// Returns at least one row per path, with Grade::copyOf filled in.
+std::vector<Grade> gradeSubmissions(const std::vector<std::string>& paths, const GradeOptions& options);
+
+// Returns the email addresses and student IDs in Gradescope's submission_metadata.json. The list is never empty.
+base::Result<std::vector<std::string>> readGradescopeSubmitters(const std::string& path);
+
+}  // namespace raftarium::exercise
