@@ -38,7 +38,7 @@ public:
 
     Result<Url> url(bool asEndpoint) {
         if (std::any_of(m_whole.begin(), m_whole.end(), isControlOrBlank))
-            return invalid("it must have no blanks and no control characters");
+            return invalid("it must not contain spaces or control characters");
         std::string_view rest = m_whole;
         const std::size_t mark = rest.find("://");
         if (mark != std::string_view::npos) {
@@ -52,7 +52,7 @@ public:
         }
         if (m_url.isUnix()) return socket(rest);
         if (m_url.scheme != "http" && m_url.scheme != "https")
-            return invalid("unknown scheme \"" + m_url.scheme + "\" (http, https, unix and unixs are known)");
+            return invalid("unknown scheme \"" + m_url.scheme + "\" (expected http, https, unix or unixs)");
         if (asEndpoint) rest = rest.substr(0, rest.find_first_of("/?#"));
         return hostAndPort(rest);
     }
@@ -64,16 +64,16 @@ private:
 
     Result<Url> socket(std::string_view path) {
         if (path.empty()) return invalid("the path of the socket is missing");
-        if (path.size() > kMaxSocketPath) return invalid("the path of a socket has at most 107 characters");
-        if (path.find_first_of("?#") != std::string_view::npos) return invalid("there must be no ? and no # in it");
+        if (path.size() > kMaxSocketPath) return invalid("a socket path can have at most 107 characters");
+        if (path.find_first_of("?#") != std::string_view::npos) return invalid("it must not contain ? or #");
         m_url.host = path;
         return m_url;
     }
 
     Result<Url> hostAndPort(std::string_view rest) {
-        if (rest.find('/') != std::string_view::npos) return invalid("there must be no path behind the port");
+        if (rest.find('/') != std::string_view::npos) return invalid("it must not have a path after the port");
         if (rest.find_first_of("?#@\\\"<>^`{|}") != std::string_view::npos)
-            return invalid("there must be only a host and a port");
+            return invalid("it must contain only a host and a port");
         const std::size_t colon = rest.rfind(':');
         const std::size_t bracket = rest.rfind(']');
         if (colon == std::string_view::npos || (bracket != std::string_view::npos && colon < bracket))
@@ -95,7 +95,7 @@ private:
         if (v6 && !bracketed) return invalid("an IPv6 address needs brackets: [::1]");
         const std::string_view address = host.substr(0, host.find('%'));  // a zone may follow
         if (bracketed && !(v6 && std::all_of(address.begin(), address.end(), isV6Character)))
-            return invalid("there must be an IPv6 address in its brackets");
+            return invalid("the brackets must contain an IPv6 address");
         m_url.host = host;
         return m_url;
     }

@@ -185,7 +185,7 @@ std::string whyUnreachable(const Endpoint& endpoint) {
     if (at == std::string::npos && endpoint.tls) {
         if (std::string why = whyTlsFails(endpoint.target, *endpoint.tls); !why.empty()) return why;
     } else if (at == std::string::npos && saysClosed(text)) {
-        return "it closed the connection; if it speaks TLS, its endpoint begins with https://";
+        return "it closed the connection; if it uses TLS, start the endpoint with https://";
     }
     if (at != std::string::npos) text = text.substr(at + kWhy.size());
     if (text.size() > 1 && std::islower(static_cast<unsigned char>(text[1])) != 0)
@@ -203,8 +203,8 @@ base::Error errorOf(const grpc::Status& status, const std::string& where) {
     base::Error error{codeOf(status.error_code()), status.error_message()};
     if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED) error.text = "no answer in time";
     if (status.error_code() == grpc::StatusCode::UNAVAILABLE && saysClosed(error.text))
-        error.text = "it closed the connection before it answered";
-    if (error.text.empty()) error.text = "gRPC status " + std::to_string(status.error_code()) + " without a text";
+        error.text = "it closed the connection before it responded";
+    if (error.text.empty()) error.text = "gRPC status " + std::to_string(status.error_code()) + " without a message";
     // Errors of etcd's API are complete; errors of the connection need the endpoint.
     if (error.text.rfind("etcdserver:", 0) != 0) error.text = where + ": " + error.text;
     const base::ApiError refusal = base::apiErrorNamed(error.text);
@@ -282,9 +282,8 @@ base::Error Endpoints::nobody() const {
     std::string all;
     for (const Endpoint& endpoint : m_endpoints)
         all += (all.empty() ? "" : "; ") + endpoint.target + ": " + whyUnreachable(endpoint);
-    return base::sayError(
-        base::Errc::unavailable,
-        {RAFTARIUM_TEXT("Client", "no endpoint can be reached ({0}): is the cluster running?"), {all}});
+    return base::sayError(base::Errc::unavailable,
+                          {RAFTARIUM_TEXT("Client", "no endpoint is reachable ({0}): is the cluster running?"), {all}});
 }
 
 void Endpoints::avoid(const Endpoint* endpoint) {

@@ -271,7 +271,7 @@ private:
         if (!answered)
             return base::sayError(
                 base::Errc::unavailable,
-                {RAFTARIUM_TEXT("Client", "{0} ended the keep-alive without an answer"), {endpoint.target}});
+                {RAFTARIUM_TEXT("Client", "{0} closed the keepalive stream without a response"), {endpoint.target}});
         // The answer for a lease that does not exist has a TTL of zero.
         if (answer.ttl() <= 0) return base::makeError(base::ApiError::leaseNotFound);
         return LeaseInfo{headerOf(answer.header()), answer.id(), answer.ttl(), 0, {}};

@@ -182,8 +182,9 @@ private:
         }
         const grpc::Status status = finish();
         if (status.ok())
-            return {false, base::sayError(base::Errc::unavailable,
-                                          {RAFTARIUM_TEXT("Client", "{0} ended the watch stream"), {endpoint.target}})};
+            return {false,
+                    base::sayError(base::Errc::unavailable,
+                                   {RAFTARIUM_TEXT("Client", "{0} closed the watch stream"), {endpoint.target}})};
         return {!mayComeBack(status), errorOf(status, endpoint.target)};
     }
 

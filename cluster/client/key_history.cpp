@@ -81,7 +81,7 @@ Replay replay(EtcdClient& client, const std::string& key, std::int64_t start, st
             out.failed = true;
             out.error =
                 base::sayError(base::Errc::timeout,
-                               {RAFTARIUM_TEXT("Client", "the history of the key did not come within 10 seconds"), {}});
+                               {RAFTARIUM_TEXT("Client", "the key's history did not arrive within 10 seconds"), {}});
         }
         break;
     }

@@ -67,7 +67,8 @@ base::Status KeyWriter::send() {
     if (!answer.ok()) return answer.error();
     m_revision = answer->header().revision();
     if (!answer->succeeded())
-        return base::sayError(base::Errc::aborted, {RAFTARIUM_TEXT("Client", "a key has changed meanwhile"), {}});
+        return base::sayError(base::Errc::aborted,
+                              {RAFTARIUM_TEXT("Client", "a key was changed by another client"), {}});
     m_written += m_waiting.size();
     m_waiting.clear();
     m_waitingBytes = 0;

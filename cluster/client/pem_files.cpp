@@ -105,7 +105,7 @@ base::Result<PemFiles> readPemFiles(const Credentials& credentials) {
     files.ca = std::move(*ca);
     // etcdctl takes such a file and then trusts nobody.
     if (auto found = certificateOf(files.ca, credentials.caFile); !found.ok())
-        return refuse("cacert " + credentials.caFile + ": it holds no certificate in PEM that can be read");
+        return refuse("cacert " + credentials.caFile + ": it contains no readable PEM certificate");
     return files;
 }
 

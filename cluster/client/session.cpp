@@ -19,14 +19,10 @@ constexpr std::int64_t kAskWithinMs = 5000;  // where the call itself has no lim
 std::shared_ptr<const base::Text> refusalInWords(base::ApiError refusal) {
     const auto say = [](base::TextTemplate words) { return std::make_shared<const base::Text>(base::Text{words, {}}); };
     if (refusal == ApiError::userEmpty)
-        return say(RAFTARIUM_TEXT("Client",
-                                  "this cluster checks its users, and does not know who asks: sign in in the tab "
-                                  "Security"));
-    if (refusal == ApiError::authFailed)
-        return say(RAFTARIUM_TEXT("Client", "the cluster knows no such user with this password"));
+        return say(RAFTARIUM_TEXT("Client", "authentication is enabled on this cluster: sign in on the Security tab"));
+    if (refusal == ApiError::authFailed) return say(RAFTARIUM_TEXT("Client", "incorrect user name or password"));
     if (refusal == ApiError::permissionDenied)
-        return say(RAFTARIUM_TEXT("Client",
-                                  "the user who asks may not do that: the tab Security shows what each role may do"));
+        return say(RAFTARIUM_TEXT("Client", "permission denied: the Security tab lists each role's permissions"));
     return nullptr;
 }
 

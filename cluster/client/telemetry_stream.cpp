@@ -89,7 +89,7 @@ private:
             if (batch.node().incarnation() != m_incarnation) m_sequence = 0;
             m_incarnation = batch.node().incarnation();
         }
-        if (m_node == 0) return "the node does not say who it is";
+        if (m_node == 0) return "the node did not identify itself";
         std::vector<observe::Event> events;
         (void)telemetry::decodeBatch(batch, m_node, events);
         // After a reconnect a node may send again what had come before the break.

@@ -31,12 +31,12 @@ std::string reasonOf(SSL* session, const TlsSide& side, const std::string& host)
     const std::string said = text != nullptr ? text : "it closed the connection";
     if (isAlert(error)) {
         if (side.files.cert.empty() && said.find("certificate") != std::string::npos)
-            return "it wants a certificate of its client (" + said + "): give one with --cert and --key";
-        return "it refuses this client (" + said + ")";
+            return "it requires a client certificate (" + said + "): give one with --cert and --key";
+        return "it rejected this client (" + said + ")";
     }
     const int reason = ERR_GET_REASON(error);
     if (text == nullptr || reason == SSL_R_WRONG_VERSION_NUMBER || reason == SSL_R_UNEXPECTED_EOF_WHILE_READING)
-        return "it does not speak TLS (" + said + "): is it http://?";
+        return "it does not use TLS (" + said + "): is it http://?";
     return "TLS fails (" + said + ")";
 }
 
@@ -63,8 +63,8 @@ std::string whyTlsFails(const std::string& target, const Credentials& credential
     if (silent) return {};
     // Some servers close without an alert.
     return side.files.cert.empty()
-               ? "it closes the connection; if it wants a certificate of its client, give one with --cert and --key"
-               : "it closes the connection; it may not trust this client's certificate";
+               ? "it closed the connection; if it requires a client certificate, give one with --cert and --key"
+               : "it closed the connection; it may not trust this client's certificate";
 }
 
 }  // namespace raftarium::client

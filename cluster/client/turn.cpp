@@ -110,7 +110,7 @@ base::Result<Turn> awaitTurn(EtcdClient& client, const std::string& prefix, std:
     }
     const auto own = client.range(key);
     if (!own) return own.error();
-    if (own->kvs.empty()) return base::Error{base::Errc::notFound, "the lease ended while others had their turn"};
+    if (own->kvs.empty()) return base::Error{base::Errc::notFound, "the lease expired while waiting"};
     return Turn{key, own->header};
 }
 

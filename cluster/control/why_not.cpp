@@ -121,22 +121,19 @@ bool writesToStore(const Action& action) {
 
 std::optional<base::Error> whyNotInJoined(const Action& action, const NodeStatus* node, bool writesAllowed) {
     if (node != nullptr && node->spec.isForeign())
-        return base::sayError(
-            Errc::unimplemented,
-            {RAFTARIUM_TEXT("Control", "{0} is run by others: what happens to it is up to them"), {node->spec.name}});
+        return base::sayError(Errc::unimplemented,
+                              {RAFTARIUM_TEXT("Control", "{0} is a remote member and cannot be controlled from here"),
+                               {node->spec.name}});
     if (staysWithUs(action)) return {};
     if (!writesToStore(action))
         return base::sayError(
             Errc::unimplemented,
-            {RAFTARIUM_TEXT("Control",
-                            "this cluster belongs to others, and is only looked at from here: change it with etcdctl"),
-             {}});
+            {RAFTARIUM_TEXT("Control", "this remote cluster is open read-only: use etcdctl to change it"), {}});
     if (writesAllowed) return {};
     return base::sayError(
         Errc::unimplemented,
         {RAFTARIUM_TEXT("Control",
-                        "this cluster belongs to others, and is only looked at from here: allow writing in the menu of "
-                        "the app, or change it with etcdctl"),
+                        "this remote cluster is open read-only: allow writes in the app's menu, or use etcdctl"),
          {}});
 }
 
@@ -173,13 +170,16 @@ struct Judge {
         if (!status.spec.missingRule.empty()) return allStopped();
         return base::sayError(
             Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "{0} has all rules of Raft, and keeps them"), {status.spec.name}});
+            {RAFTARIUM_TEXT("Control", "{0} was created with all Raft rules, and they cannot be disabled"),
+             {status.spec.name}});
     }
     Reason operator()(const RestoreCluster&) const {
         if (status.spec.missingRule.empty()) return othersStopped();
-        return base::sayError(Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Control", "{0} was made to lack a rule of Raft: it takes nobody's data"),
-                               {status.spec.name}});
+        return base::sayError(
+            Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Control",
+                            "{0} was created with a Raft rule disabled, so it cannot take data from another cluster"),
+             {status.spec.name}});
     }
     Reason operator()(const ForceNewCluster&) const { return othersStopped(); }
     Reason operator()(const DamageStore&) const { return stopped() ? Reason() : Reason(stillRunning(name())); }
@@ -191,11 +191,10 @@ struct Judge {
     Reason allStopped() const {
         for (const NodeStatus& one : status.nodes) {
             if (one.process == ProcessState::stopped) continue;
-            return base::sayError(Errc::unavailable,
-                                  {RAFTARIUM_TEXT("Control",
-                                                  "the data of all nodes is deleted only when all are "
-                                                  "stopped, and {0} is not: stop the nodes first"),
-                                   {one.spec.name}});
+            return base::sayError(
+                Errc::unavailable,
+                {RAFTARIUM_TEXT("Control", "cannot wipe all nodes while {0} is running: stop the nodes first"),
+                 {one.spec.name}});
         }
         return {};
     }
@@ -203,20 +202,22 @@ struct Judge {
         if (!status.spec.missingRule.empty())
             return base::sayError(
                 Errc::invalidArgument,
-                {RAFTARIUM_TEXT("Control", "{0} was made to lack a rule of Raft: its data is of no use elsewhere"),
+                {RAFTARIUM_TEXT("Control",
+                                "{0} was created with a Raft rule disabled, so its data cannot be used elsewhere"),
                  {status.spec.name}});
         const base::Status named = checkClusterName(action.name);
         return named ? Reason() : Reason(named.error());
     }
     Reason operator()(const AddNode&) const {
         if (!status.spec.missingRule.empty())
-            return base::sayError(Errc::invalidArgument,
-                                  {RAFTARIUM_TEXT("Control", "{0} was made to lack a rule of Raft: nobody can join it"),
-                                   {status.spec.name}});
+            return base::sayError(
+                Errc::invalidArgument,
+                {RAFTARIUM_TEXT("Control", "{0} was created with a Raft rule disabled, so no member can join it"),
+                 {status.spec.name}});
         if (status.nodes.size() < kNodesMax) return {};
         return base::sayError(
             Errc::outOfRange,
-            {RAFTARIUM_TEXT("Control", "cluster {0} has {1} nodes, as many as there may be: remove one first"),
+            {RAFTARIUM_TEXT("Control", "cluster {0} already has the maximum of {1} nodes: remove one first"),
              {status.spec.name, status.nodes.size()}});
     }
     Reason operator()(const RemoveNode&) const {
@@ -229,7 +230,7 @@ struct Judge {
     Reason operator()(const UpdateNode& action) const {
         if (action.peerPort == 0 || (action.peerPort >= kPeerPortMin && action.peerPort <= kPeerPortMax)) return {};
         return base::sayError(Errc::outOfRange,
-                              {RAFTARIUM_TEXT("Control", "{0} is no port for a node: it must be from {1} to {2}"),
+                              {RAFTARIUM_TEXT("Control", "{0} is not a valid node port: it must be from {1} to {2}"),
                                {action.peerPort, kPeerPortMin, kPeerPortMax}});
     }
     template <typename T>
@@ -259,7 +260,7 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
             return base::sayError(
                 Errc::unimplemented,
                 {RAFTARIUM_TEXT("Control",
-                                "{0} runs {1}, which has no way to do that: only Raftarium's own nodes have"),
+                                "{0} runs {1}, which does not support this action: it needs a Raftarium node"),
                  {one.spec.name, engineOf(one.spec.engine).name}});
         }
     }
@@ -276,7 +277,7 @@ base::Error stillRunning(const std::string& node) {
 }
 
 base::Error pausedAlready(const std::string& node) {
-    return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is paused already"), {node}});
+    return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is already paused"), {node}});
 }
 
 base::Error notPaused(const std::string& node) {
@@ -286,7 +287,7 @@ base::Error notPaused(const std::string& node) {
 base::Error runsAlready(const std::string& node, ProcessState state) {
     if (state == ProcessState::paused)
         return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is paused: resume it"), {node}});
-    return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is running already"), {node}});
+    return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is already running"), {node}});
 }
 
 base::Error notServing(const std::string& node, ProcessState state) {
@@ -299,11 +300,11 @@ base::Error notServing(const std::string& node, ProcessState state) {
 }
 
 base::Error untouchableLink(const std::string& from, const std::string& to) {
-    return base::sayError(Errc::unimplemented,
-                          {RAFTARIUM_TEXT("Control",
-                                          "the link between {0} and {1} cannot be touched: neither is one of "
-                                          "Raftarium's own nodes, and one end has to be"),
-                           {from, to}});
+    return base::sayError(
+        Errc::unimplemented,
+        {RAFTARIUM_TEXT("Control",
+                        "cannot inject faults between {0} and {1}: at least one of them must be a Raftarium node"),
+         {from, to}});
 }
 
 base::Error unknownNode(const std::string& node, const std::vector<std::string>& names) {

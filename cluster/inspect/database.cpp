@@ -79,7 +79,7 @@ base::Result<std::unique_ptr<Database>> openFile(const std::string& path) {
     auto bbolt = openBbolt(path);
     if (bbolt) return bbolt;
     return base::Error{base::Errc::corruption,
-                       path + " is no database: " + rows.error().text + "; " + bbolt.error().text};
+                       path + " is not a database: " + rows.error().text + "; " + bbolt.error().text};
 }
 
 }  // namespace
@@ -90,7 +90,8 @@ base::Result<std::unique_ptr<Database>> Database::open(const std::string& path) 
     for (const char* name : {"/member/snap/backend.lmdb", "/backend.lmdb", "/member/snap/db", "/db"}) {
         if (fs.exists(path + name)) return openFile(path + name);
     }
-    return base::Error{base::Errc::notFound, path + " holds no database (member/snap/backend.lmdb or member/snap/db)"};
+    return base::Error{base::Errc::notFound,
+                       path + " contains no database (member/snap/backend.lmdb or member/snap/db)"};
 }
 
 }  // namespace raftarium::inspect

@@ -164,7 +164,7 @@ base::Text typeText(WalRecordKind kind) {
         case WalRecordKind::unknown:
             break;
     }
-    return {RAFTARIUM_TEXT("Wal", "a type that nobody knows"), {}};
+    return {RAFTARIUM_TEXT("Wal", "unknown type"), {}};
 }
 
 std::string bitsOf(std::uint8_t byte) {
@@ -178,14 +178,14 @@ std::string bitsOf(std::uint8_t byte) {
 
 base::Text lengthWordBits(std::uint8_t byte, std::uint32_t at) {
     if (at < 7) return {RAFTARIUM_TEXT("Wal", "bits {0} to {1} of the record's length"), {8 * at, 8 * at + 7}};
-    if ((byte & 0x80) == 0) return {RAFTARIUM_TEXT("Wal", "the first bit is 0: no padding follows the record"), {}};
-    return {RAFTARIUM_TEXT("Wal", "the first bit says that padding follows, the last three how much: {0}"), {byte & 7}};
+    if ((byte & 0x80) == 0) return {RAFTARIUM_TEXT("Wal", "high bit clear: no padding follows the record"), {}};
+    return {RAFTARIUM_TEXT("Wal", "high bit set: padding follows, and the low three bits give its length: {0}"),
+            {byte & 7}};
 }
 
 base::Text numberBits(std::uint8_t byte) {
-    if ((byte & 0x80) != 0)
-        return {RAFTARIUM_TEXT("Wal", "seven bits of a number; the first bit says that more follow"), {}};
-    return {RAFTARIUM_TEXT("Wal", "the last seven bits of a number: {0}"), {byte & 0x7F}};
+    if ((byte & 0x80) != 0) return {RAFTARIUM_TEXT("Wal", "varint: 7 data bits, continuation bit set"), {}};
+    return {RAFTARIUM_TEXT("Wal", "varint: last 7 bits of {0}"), {byte & 0x7F}};
 }
 
 }  // namespace
@@ -234,11 +234,11 @@ WalByte walByte(const WalRecordInfo& record, const WalField& field, std::uint32_
     if (field.part == WalPart::length) {
         out.text = lengthWordBits(byte, at);
     } else if (field.part == WalPart::padding) {
-        out.text = {RAFTARIUM_TEXT("Wal", "fills the frame up to a multiple of eight bytes"), {}};
+        out.text = {RAFTARIUM_TEXT("Wal", "pads the frame to a multiple of eight bytes"), {}};
     } else if (at < field.tagBytes) {
         out.text = field.tagBytes > 1
                        ? numberBits(byte)
-                       : base::Text{RAFTARIUM_TEXT("Wal", "field {0}; the last three bits say its kind: {1}"),
+                       : base::Text{RAFTARIUM_TEXT("Wal", "field {0}; the low three bits give its wire type: {1}"),
                                     {byte >> 3, byte & 7}};
     } else if (at < field.tagBytes + field.lengthBytes || !field.characters) {
         out.text = numberBits(byte);

@@ -46,7 +46,7 @@ base::Result<WalRecordInfo> readSeen(const WalSeen& seen) {
     if (!raw) return raw.error();
     if (raw->size() != bytes)
         return base::sayError(base::Errc::unavailable,
-                              {RAFTARIUM_TEXT("Wal", "the log was changed while it was read: read it again"), {}});
+                              {RAFTARIUM_TEXT("Wal", "the log changed while it was being read: read it again"), {}});
     WalRecordInfo record = recordOf(frame, std::string(*raw));
     record.sequence = seen.sequence;
     record.crcComputed = seen.crcComputed;
@@ -97,18 +97,17 @@ base::Result<std::optional<WalProblem>> findLostPart(base::FileSystem& fs, const
     if (!state) return state.error();
     if (*state == WalFrameState::record) return problem;
     if (*state == WalFrameState::end) reason.text = {RAFTARIUM_TEXT("Wal", "the length word is zero"), {}};
-    problem =
-        WalProblem{segment.path.substr(segment.path.rfind('/') + 1),
-                   end.sequence,
-                   end.offset,
-                   {RAFTARIUM_TEXT("Wal",
-                                   "{0}, but {1}. A sector was lost if the store has applied these (the node then "
-                                   "refuses the log); else a power cut left a part of the last write"),
-                    {reason.text, storage::textOf(**beyond)}},
-                   false,
-                   reason.crcDiffers,
-                   reason.crcStored,
-                   reason.crcComputed};
+    problem = WalProblem{segment.path.substr(segment.path.rfind('/') + 1),
+                         end.sequence,
+                         end.offset,
+                         {RAFTARIUM_TEXT("Wal",
+                                         "{0}, but {1}. If the store has applied these, a sector was lost and the node "
+                                         "rejects the log; otherwise a power cut tore the last write"),
+                          {reason.text, storage::textOf(**beyond)}},
+                         false,
+                         reason.crcDiffers,
+                         reason.crcStored,
+                         reason.crcComputed};
     return problem;
 }
 
@@ -119,7 +118,7 @@ base::Result<std::string> findWalDirectory(base::FileSystem& fs, const std::stri
     }
     return base::sayError(
         base::Errc::notFound,
-        {RAFTARIUM_TEXT("Wal", "{0} holds no write-ahead log (no *.wal files there, in member/wal or in wal)"),
+        {RAFTARIUM_TEXT("Wal", "{0} contains no write-ahead log (no *.wal files there, in member/wal or in wal)"),
          {path}});
 }
 

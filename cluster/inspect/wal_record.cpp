@@ -54,7 +54,7 @@ void describe(const WalFrame& frame, WalRecordInfo& record) {
             break;
         case WalRecordKind::crc:
             record.kindName = "crc";
-            record.text = {RAFTARIUM_TEXT("Wal", "carried on"), {}};
+            record.text = {RAFTARIUM_TEXT("Wal", "CRC seed"), {}};
             break;
         case WalRecordKind::snapshot:
             record.kindName = "snapshot";

@@ -94,7 +94,7 @@ base::Result<WalWalked> walkSegments(base::FileSystem& fs, const std::vector<Wal
                 walked.problems.push_back({nameOfFile(segment),
                                            sequence,
                                            0,
-                                           {RAFTARIUM_TEXT("Wal", "the segments between {0} and {1} are gone"),
+                                           {RAFTARIUM_TEXT("Wal", "the segments between {0} and {1} are missing"),
                                             {walked.next.sequence, sequence}},
                                            false,
                                            false,

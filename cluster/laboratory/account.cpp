@@ -38,20 +38,21 @@ Said tell(const observe::RoleChanged& change, const std::string& self, const Clu
     switch (change.role) {
         case observe::Role::leader:
             if (change.cause == observe::RoleCause::higherTerm)
-                return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} leads on in term {1}"), {self, change.term}}}};
-            return {
-                {kRole, {RAFTARIUM_TEXT("Schedule", "{0} has a majority, and leads term {1}"), {self, change.term}}}};
+                return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} stays leader in term {1}"), {self, change.term}}}};
+            return {{kRole,
+                     {RAFTARIUM_TEXT("Schedule", "{0} wins a majority and becomes leader of term {1}"),
+                      {self, change.term}}}};
         case observe::Role::candidate:
             return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} votes for itself in term {1}"), {self, change.term}}}};
         case observe::Role::preCandidate:
-            return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} asks first whether it could win"), {self}}}};
+            return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} first checks whether it could win"), {self}}}};
         default:
             break;
     }
     if (was == nullptr) return std::nullopt;
-    if (was->role == observe::Role::leader) return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} leads no more"), {self}}}};
+    if (was->role == observe::Role::leader) return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} steps down"), {self}}}};
     if (was->role == observe::Role::candidate || was->role == observe::Role::preCandidate)
-        return {{kAside, {RAFTARIUM_TEXT("Schedule", "{0} gives up its election"), {self}}}};
+        return {{kAside, {RAFTARIUM_TEXT("Schedule", "{0} abandons its election"), {self}}}};
     if (change.leader != 0 && change.leader != was->leader)
         return {{kAside, {RAFTARIUM_TEXT("Schedule", "{0} follows {1}"), {self, before.nameOf(change.leader)}}}};
     return std::nullopt;
@@ -67,15 +68,17 @@ Said tell(const observe::VoteCast& cast, const std::string& self, const ClusterS
             return {{kVote, {RAFTARIUM_TEXT("Schedule", "{0} votes for {1}"), {self, candidate}}}};
         case observe::VoteResult::alreadyVoted:
             return {{kRefusal,
-                     {RAFTARIUM_TEXT("Schedule", "{0} refuses {1}: it voted for {2} in this term"),
+                     {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}: it voted for {2} in this term"),
                       {self, candidate, before.nameOf(cast.votedFor)}}}};
         case observe::VoteResult::logBehind:
-            return {{kRefusal, {RAFTARIUM_TEXT("Schedule", "{0} refuses {1}, whose log is older"), {self, candidate}}}};
+            return {
+                {kRefusal, {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}, whose log is behind"), {self, candidate}}}};
         case observe::VoteResult::leaderKnown:
         case observe::VoteResult::leaderLease:
-            return {{kRefusal, {RAFTARIUM_TEXT("Schedule", "{0} refuses {1}: it has a leader"), {self, candidate}}}};
+            return {{kRefusal, {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}: it has a leader"), {self, candidate}}}};
         case observe::VoteResult::oldTerm:
-            return {{kRefusal, {RAFTARIUM_TEXT("Schedule", "{0} refuses {1}, whose term is over"), {self, candidate}}}};
+            return {{kRefusal,
+                     {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}, whose term is out of date"), {self, candidate}}}};
     }
     return std::nullopt;
 }
@@ -125,15 +128,16 @@ Said tell(const observe::ConfigurationChanged& change, const std::string& self, 
 
 Said tell(const observe::ProcessChanged& change, const std::string& self, const ClusterState&, const Event&) {
     if (change.state == observe::ProcessState::running)
-        return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} has what is on its disk"), {self}}}};
+        return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} has only what is on its disk"), {self}}}};
     if (change.state != observe::ProcessState::stopped || change.text.empty()) return std::nullopt;
-    if (change.signal == SIGKILL) return {{kEntry, {RAFTARIUM_TEXT("Schedule", "The memory of {0} is gone"), {self}}}};
-    return {{kDeath, {RAFTARIUM_TEXT("Schedule", "{0} finds that its own log cannot be, and ends"), {self}}}};
+    if (change.signal == SIGKILL)
+        return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} loses everything in memory"), {self}}}};
+    return {{kDeath, {RAFTARIUM_TEXT("Schedule", "{0} finds its own log inconsistent and exits"), {self}}}};
 }
 
 Said tell(const observe::DiskChanged& change, const std::string& self, const ClusterState&, const Event&) {
     if (change.faults.syncDelayNs == 0) return std::nullopt;
-    return {{kAside, {RAFTARIUM_TEXT("Schedule", "{0} stores nothing from now on"), {self}}}};
+    return {{kAside, {RAFTARIUM_TEXT("Schedule", "{0} can no longer write to disk"), {self}}}};
 }
 
 template <typename T>
@@ -162,11 +166,11 @@ void Account::add(const Event& event, const ClusterState& before) {
 void Account::add(Text answered) { m_acts.push_back({kAnswer, {}, std::move(answered)}); }
 
 void Account::addWaiting(const std::string& member) {
-    m_acts.push_back({kAside, member, {RAFTARIUM_TEXT("Schedule", "{0} does not answer yet"), {member}}});
+    m_acts.push_back({kAside, member, {RAFTARIUM_TEXT("Schedule", "{0} does not respond yet"), {member}}});
 }
 
 void Account::addObjection(const std::string& member, Text said) {
-    m_objection = Text{RAFTARIUM_TEXT("Schedule", "{0} keeps the rule ({1})"), {member, std::move(said)}};
+    m_objection = Text{RAFTARIUM_TEXT("Schedule", "{0} follows the rule ({1})"), {member, std::move(said)}};
 }
 
 Text Account::said() const {
@@ -175,7 +179,7 @@ Text Account::said() const {
     if (m_objection && (most == m_acts.end() || most->weight == 0)) return *m_objection;
     if (most == m_acts.end()) return {RAFTARIUM_TEXT("Schedule", "Nothing changes"), {}};
     if (!m_confirms) return most->text;
-    if (*m_confirms) return {RAFTARIUM_TEXT("Schedule", "{0}, and confirms the append"), {most->text}};
+    if (*m_confirms) return {RAFTARIUM_TEXT("Schedule", "{0}, and acknowledges the append"), {most->text}};
     return {RAFTARIUM_TEXT("Schedule", "{0}, and rejects the append"), {most->text}};
 }
 

@@ -34,7 +34,7 @@ void Clients::write(const std::string& node, client::ClientOptions options, cons
     whole.resize(std::max(whole.size(), bytes), '.');
     begin(node, [node, options = std::move(options), key, value, whole = std::move(whole)]() -> base::Text {
         if (!client::EtcdClient::create(options)->put(key, whole)) return {};
-        return {RAFTARIUM_TEXT("Schedule", "The client is told that {1} = {2} is written"), {node, key, value}};
+        return {RAFTARIUM_TEXT("Schedule", "The client’s write {1} = {2} is acknowledged"), {node, key, value}};
     });
 }
 
@@ -42,10 +42,11 @@ void Clients::read(const std::string& node, client::ClientOptions options, const
     begin(node, [node, options = std::move(options), key]() -> base::Text {
         const auto found = client::EtcdClient::create(options)->range(key);
         if (!found) return {};
-        if (found->kvs.empty()) return {RAFTARIUM_TEXT("Schedule", "{0} answers that there is no {1}"), {node, key}};
+        if (found->kvs.empty())
+            return {RAFTARIUM_TEXT("Schedule", "{0} responds that {1} does not exist"), {node, key}};
         std::string value = found->kvs.front().value;
         value.resize(std::min(value.find(".."), value.size()));  // what filled it up
-        return {RAFTARIUM_TEXT("Schedule", "{0} answers {1} = {2}"), {node, key, value}};
+        return {RAFTARIUM_TEXT("Schedule", "{0} returns {1} = {2}"), {node, key, value}};
     });
 }
 

@@ -34,7 +34,7 @@ base::Result<PlayResult> playOnce(const schedule::Schedule& schedule, const Play
         if (!report)
             played = report.error();
         else if (onStep && !onStep(*report))
-            played = base::Error{base::Errc::aborted, "the play was ended"};
+            played = base::Error{base::Errc::aborted, "playback was stopped"};
     }
     result.steps = (*player)->reports();
     if (!result.steps.empty()) result.broken = result.steps.back().broken;

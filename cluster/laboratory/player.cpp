@@ -155,7 +155,7 @@ private:
         for (const std::string& name :
              isMessage ? std::vector{step.message.from, step.message.to} : std::vector{step.node})
             if (!startsOne && !m_crew.runs(name) && !(step.act == Act::lost && name == step.message.to))
-                return Text{RAFTARIUM_TEXT("Schedule", "{0} does not run any more"), {name}};
+                return Text{RAFTARIUM_TEXT("Schedule", "{0} is no longer running"), {name}};
         switch (step.act) {
             case Act::timer:
                 return done(m_crew.control(step.node).runOutTimer());
@@ -252,7 +252,7 @@ private:
     base::Result<Text> setVoters(const Step& step) {
         const observe::NodeState* const node = m_state.node(m_crew.specOf(step.node)->id);
         if (node == nullptr || node->role != observe::Role::leader)
-            return Text{RAFTARIUM_TEXT("Schedule", "{0} does not lead"), {step.node}};
+            return Text{RAFTARIUM_TEXT("Schedule", "{0} is not the leader"), {step.node}};
         return done(m_crew.setVoters(step.node, step.voters));
     }
 
@@ -300,7 +300,7 @@ base::Result<std::unique_ptr<Player>> Player::create(const std::string& cluster,
     const std::size_t members = (*joined)->status().nodes.size();
     if (members != static_cast<std::size_t>(schedule.members))
         return base::sayError(base::Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Schedule", "the schedule is for {0} members, and {1} has {2}"),
+                              {RAFTARIUM_TEXT("Schedule", "the schedule needs {0} nodes, but {1} has {2}"),
                                {schedule.members, cluster, members}});
     return std::unique_ptr<Player>(std::make_unique<RealPlayer>(std::move(*joined), std::move(schedule), options));
 }

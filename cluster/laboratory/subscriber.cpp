@@ -41,7 +41,7 @@ base::Status Subscriber::await(const std::string& what, const std::function<bool
     const auto deadline = std::chrono::steady_clock::now() + m_patience;
     std::unique_lock lock(m_mutex);
     while (true) {
-        if (m_cancelled) return base::Error{base::Errc::aborted, "the play was ended"};
+        if (m_cancelled) return base::Error{base::Errc::aborted, "playback was stopped"};
         const Events seen = m_events;
         lock.unlock();  // the condition may ask members, and heardOf()
         const bool holds = condition(seen);

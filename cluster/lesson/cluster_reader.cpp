@@ -35,7 +35,7 @@ void readCluster(YamlReader& yaml, const YAML::Node& node, control::CreateOption
         const auto rule = schedule::missingRule(name);
         if (!rule || schedule::wordsOf(*rule).isSwitch)
             yaml.note(without,
-                      "members cannot be without \"" + name + "\"; 'raftariumctl schedule rules' has the names");
+                      "members cannot be without \"" + name + "\"; 'raftariumctl schedule rules' lists the rules");
         options.missingRule = name;
     }
     if (const YAML::Node tls = node["tls"]) {

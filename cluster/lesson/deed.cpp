@@ -42,7 +42,7 @@ constexpr std::array kCallForms{
 };
 
 base::Error misformed(const CallForm& form, const std::string& why) {
-    return {base::Errc::invalidArgument, why + "; it is written: at NODE " + form.form};
+    return {base::Errc::invalidArgument, why + "; usage: at NODE " + form.form};
 }
 
 std::optional<std::string> takeWord(Rest& rest) {
@@ -179,7 +179,7 @@ base::Result<Doing> parseCall(Rest rest) {
     }
     call.verb = form->verb;
     call.as = takeResultName(rest);
-    if (!takeCaller(rest, call)) return misformed(*form, "--user wants NAME:PASSWORD");
+    if (!takeCaller(rest, call)) return misformed(*form, "--user needs NAME:PASSWORD");
     if (!takeArguments(rest, call)) return misformed(*form, "a word is missing or wrong");
     if (!rest.empty()) return misformed(*form, "\"" + rest.front() + "\" is too much");
     if (form->hasResult && call.as.empty()) return misformed(*form, "its result needs a name");
@@ -196,11 +196,11 @@ base::Result<Doing> parsePlay(Rest rest) {
     const schedule::Schedule* const found = schedule::scheduleCalled(play.schedule);
     if (found == nullptr)
         return base::Error{base::Errc::notFound,
-                           "there is no schedule \"" + play.schedule + "\"; 'raftariumctl schedule list' has them"};
+                           "there is no schedule \"" + play.schedule + "\"; 'raftariumctl schedule list' lists them"};
     std::int64_t steps = static_cast<std::int64_t>(found->steps.size());
     const std::int64_t all = steps;
     if ((!rest.empty() && !takeNumber(rest, steps)) || !rest.empty() || steps > all)
-        return base::Error{base::Errc::invalidArgument, "it is written: play " + play.schedule +
+        return base::Error{base::Errc::invalidArgument, "usage: play " + play.schedule +
                                                             " [STEPS] [--with-rule] [as NAME], with 0 to " +
                                                             std::to_string(all) + " steps"};
     play.steps = static_cast<std::size_t>(steps);

@@ -257,7 +257,7 @@ using A = Arguments;
 
 constexpr std::array kFacts{
     Fact{"leader", 0, 1, "leader or leader(NODE)",
-         "who leads in the newest term; whom this member takes for the leader",
+         "the leader of the latest term, or the node that NODE believes is the leader",
          [](S s, A a) -> Value {
              if (!a.empty()) {
                  const NodeState* node = member(s, a[0]);
@@ -266,9 +266,8 @@ constexpr std::array kFacts{
              const NodeState* leader = leaderOf(s);
              return leader == nullptr ? std::string() : leader->name;
          }},
-    Fact{"follower", 0, 1, "follower or follower(2)", "the first or second ... member that follows the leader, by name",
-         followerAt},
-    Fact{"candidate", 0, 0, "candidate", "who asks for votes in the newest term, by name",
+    Fact{"follower", 0, 1, "follower or follower(2)", "the first (or second, ...) follower, in name order", followerAt},
+    Fact{"candidate", 0, 0, "candidate", "the first candidate in the latest term, in name order",
          [](S s, A) -> Value {
              const NodeState* found = nullptr;
              for (const NodeState* node : members(s))
@@ -277,21 +276,21 @@ constexpr std::array kFacts{
                      found = node;
              return found == nullptr ? std::string() : found->name;
          }},
-    Fact{"newest", 0, 0, "newest", "the member that joined last", newestMember},
-    Fact{"calm", 0, 0, "calm", "all that run follow one leader and have applied all that it has",
+    Fact{"newest", 0, 0, "newest", "the member that joined most recently", newestMember},
+    Fact{"calm", 0, 0, "calm", "all running nodes follow one leader and have applied its whole log",
          [](S s, A) -> Value { return std::int64_t{isCalm(s)}; }},
-    Fact{"members", 0, 0, "members", "how many members there are, learners too",
+    Fact{"members", 0, 0, "members", "number of members, including learners",
          [](S s, A) { return count(members(s).size()); }},
-    Fact{"voters", 0, 0, "voters", "how many of them vote",
-         [](S s, A) { return count(s.configuration.voters.size()); }},
-    Fact{"majority", 0, 0, "majority", "how many voters decide: more than half",
+    Fact{"voters", 0, 0, "voters", "number of voters", [](S s, A) { return count(s.configuration.voters.size()); }},
+    Fact{"majority", 0, 0, "majority", "quorum size: more than half of the voters",
          [](S s, A) { return count(s.configuration.voters.size() / 2 + 1); }},
-    Fact{"running", 0, 0, "running", "how many processes run",
+    Fact{"running", 0, 0, "running", "number of running nodes",
          [](S s, A) { return processesIn(s, ProcessState::running); }},
-    Fact{"paused", 0, 0, "paused", "how many stand still", [](S s, A) { return processesIn(s, ProcessState::paused); }},
-    Fact{"stopped", 0, 0, "stopped", "how many have ended",
+    Fact{"paused", 0, 0, "paused", "number of paused nodes",
+         [](S s, A) { return processesIn(s, ProcessState::paused); }},
+    Fact{"stopped", 0, 0, "stopped", "number of stopped nodes",
          [](S s, A) { return processesIn(s, ProcessState::stopped); }},
-    Fact{"hanging", 0, 0, "hanging", "how many disks hang, or take a second or more for a sync",
+    Fact{"hanging", 0, 0, "hanging", "number of disks that are frozen or take at least a second to fsync",
          [](S s, A) {
              const auto all = members(s);
              return count(static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const NodeState* node) {
@@ -299,14 +298,14 @@ constexpr std::array kFacts{
              })));
          }},
     Fact{"in_touch", 0, 1, "in_touch or in_touch(NODE)",
-         "how many voters a member can talk with, itself too; the best connected one",
+         "number of voters that NODE (default: the best-connected node) can reach, including itself",
          [](S s, A a) -> Value {
              if (!a.empty()) return ofMember(s, a[0], [&s](auto& n) { return number(inTouch(s, n)); });
              std::int64_t most = 0;
              for (const NodeState* node : members(s)) most = std::max(most, inTouch(s, *node));
              return most;
          }},
-    Fact{"roles", 1, 1, "roles('candidate')", "how many members that run have this role", rolesHeld},
+    Fact{"roles", 1, 1, "roles('candidate')", "number of running nodes with this role", rolesHeld},
     Fact{"role", 1, 1, "role(NODE)", "'follower', 'pre-candidate', 'candidate', 'leader' or 'learner'",
          [](S s, A a) -> Value {
              const NodeState* node = member(s, a[0]);
@@ -317,43 +316,44 @@ constexpr std::array kFacts{
              const NodeState* node = member(s, a[0]);
              return std::string(node == nullptr ? "" : processName(node->process));
          }},
-    Fact{"term", 0, 1, "term or term(NODE)", "the newest term; that of a member",
+    Fact{"term", 0, 1, "term or term(NODE)", "the latest term, or NODE's term",
          [](S s, A a) {
              return a.empty() ? number(s.term) : ofMember(s, a[0], [](auto& n) { return number(n.term); });
          }},
-    Fact{"vote", 1, 1, "vote(NODE)", "whom the member voted for in its term",
+    Fact{"vote", 1, 1, "vote(NODE)", "the candidate that the node voted for in its term",
          [](S s, A a) -> Value {
              const NodeState* node = member(s, a[0]);
              return node == nullptr ? Value(std::string()) : nameOfMember(s, node->votedFor);
          }},
-    Fact{"votes", 1, 1, "votes(NODE)", "how many votes a candidate has got, its own too",
+    Fact{"votes", 1, 1, "votes(NODE)", "number of votes that a candidate has, including its own",
          [](S s, A a) {
              return ofMember(s, a[0], [](auto& n) { return count(n.tally ? n.tally->granted.size() : 0); });
          }},
     Fact{"votes_are_split", 0, 0, "votes_are_split",
-         "a majority has voted in the newest term, and no candidate can win it", votesAreSplit},
-    Fact{"commit", 0, 1, "commit or commit(NODE)", "up to which index the log is committed",
+         "a majority has voted in the latest term, and no candidate can win it", votesAreSplit},
+    Fact{"commit", 0, 1, "commit or commit(NODE)", "the commit index",
          [](S s, A a) {
              return a.empty() ? number(s.commitIndex) : memberNumber(s, a, &observe::LogView::commitIndex);
          }},
-    Fact{"first", 1, 1, "first(NODE)", "the first index that its log still has",
+    Fact{"first", 1, 1, "first(NODE)", "the first index in the node's log",
          [](S s, A a) { return memberNumber(s, a, &observe::LogView::firstIndex); }},
-    Fact{"last", 1, 1, "last(NODE)", "the last index of its log",
+    Fact{"last", 1, 1, "last(NODE)", "the last index in the node's log",
          [](S s, A a) { return memberNumber(s, a, &observe::LogView::lastIndex); }},
-    Fact{"durable", 1, 1, "durable(NODE)", "up to which index its log is on the disk",
+    Fact{"durable", 1, 1, "durable(NODE)", "the last index that is durable on the node's disk",
          [](S s, A a) { return memberNumber(s, a, &observe::LogView::durableIndex); }},
-    Fact{"applied", 1, 1, "applied(NODE)", "up to which index it has applied the log to its store",
+    Fact{"applied", 1, 1, "applied(NODE)", "the last index that the node has applied to its store",
          [](S s, A a) { return memberNumber(s, a, &observe::LogView::appliedIndex); }},
-    Fact{"entry", 2, 2, "entry(NODE, 'put x = 5')", "the index of the newest entry with this text in its log", entryAt},
+    Fact{"entry", 2, 2, "entry(NODE, 'put x = 5')", "the index of the latest entry with this text in the node's log",
+         entryAt},
     Fact{"logs_with", 1, 1, "logs_with('put x = 5')",
-         "how many members, dead ones too, have such an entry in their log",
+         "number of nodes, including stopped ones, with such an entry in their log",
          [](S s, A a) { return copiesOf(s, a[0], &observe::LogView::lastIndex); }},
-    Fact{"disks_with", 1, 1, "disks_with('put x = 5')", "how many have it on their disk",
+    Fact{"disks_with", 1, 1, "disks_with('put x = 5')", "number of nodes with such an entry on disk",
          [](S s, A a) { return copiesOf(s, a[0], &observe::LogView::durableIndex); }},
-    Fact{"termat", 2, 2, "termat(NODE, INDEX)", "the term of this entry of its log", termAt},
-    Fact{"progress", 1, 1, "progress(NODE)", "how the leader serves it: 'probe', 'replicate' or 'snapshot'",
-         progressState},
-    Fact{"match", 1, 1, "match(NODE)", "up to which index the leader knows its log to be the same",
+    Fact{"termat", 2, 2, "termat(NODE, INDEX)", "the term of this entry in the node's log", termAt},
+    Fact{"progress", 1, 1, "progress(NODE)",
+         "the leader's progress state for the node: 'probe', 'replicate' or 'snapshot'", progressState},
+    Fact{"match", 1, 1, "match(NODE)", "the leader's match index for the node",
          [](S s, A a) {
              const observe::Progress* progress = progressOf(s, a[0]);
              return number(progress == nullptr ? std::uint64_t{0} : progress->match);
@@ -362,19 +362,19 @@ constexpr std::array kFacts{
          [](S s, A a) {
              return a.empty() ? number(s.revision) : ofMember(s, a[0], [](auto& n) { return number(n.revision); });
          }},
-    Fact{"compacted", 1, 1, "compacted(NODE)", "up to which revision its store is compacted",
+    Fact{"compacted", 1, 1, "compacted(NODE)", "the node's compaction revision",
          [](S s, A a) { return ofMember(s, a[0], [](auto& n) { return number(n.compactRevision); }); }},
-    Fact{"watchers", 1, 2, "watchers(NODE, 'unsynced')", "its watchers; of 'synced', 'unsynced' or 'victim' ones",
-         watchersIn},
-    Fact{"leases", 1, 1, "leases(NODE)", "how many leases it knows",
+    Fact{"watchers", 1, 2, "watchers(NODE, 'unsynced')",
+         "number of watchers on the node: all, or only 'synced', 'unsynced' or 'victim'", watchersIn},
+    Fact{"leases", 1, 1, "leases(NODE)", "number of leases on the node",
          [](S s, A a) { return ofMember(s, a[0], [](auto& n) { return count(n.leases.size()); }); }},
-    Fact{"left", 1, 1, "left(LEASE)", "seconds until this lease ends, as the leader counts them", leaseLeft},
-    Fact{"alarms", 0, 0, "alarms", "how many alarms are raised",
+    Fact{"left", 1, 1, "left(LEASE)", "seconds until the lease expires, as tracked by the leader", leaseLeft},
+    Fact{"alarms", 0, 0, "alarms", "number of active alarms",
          [](S s, A) {
              const NodeState* leader = leaderOf(s);
              return count(leader == nullptr ? 0 : leader->alarms.size());
          }},
-    Fact{"waiting", 0, 0, "waiting", "how many calls of clients have no answer yet",
+    Fact{"waiting", 0, 0, "waiting", "number of client requests that have no response yet",
          [](S s, A) {
              return count(static_cast<std::size_t>(std::count_if(
                  s.calls.begin(), s.calls.end(), [](const auto& call) { return call.second.answeredNs == 0; })));

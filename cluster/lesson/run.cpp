@@ -19,7 +19,7 @@ constexpr observe::TimeNs kNewsWithinNs = 500 * kMs;
 // A busy machine may take longer. Then what was written is waited for, unless those died that could tell of it.
 constexpr observe::TimeNs kLateNewsWithinNs = 5'000 * kMs;
 
-const Words kNotYet{"This has not happened yet. Look at the cluster, then go on waiting.",
+const Words kNotYet{"This has not happened yet. Check the cluster, then keep waiting.",
                     "这件事还没有发生。先看看集群，再继续等待。"};
 
 // A short sentence is read in a second or two. Han characters take as long as two letters.

@@ -84,7 +84,7 @@ base::Result<std::string> pageOf(const PageContent& content) {
     if (const std::size_t size = page.size() + recording.size(); size > kPageMostBytes)
         return base::sayError(
             base::Errc::outOfRange,
-            {RAFTARIUM_TEXT("Page", "the page would have {0}, and may have {1}: choose a shorter part of the time"),
+            {RAFTARIUM_TEXT("Page", "the page would be {0}, over the limit of {1}: choose a shorter time range"),
              {inMegabytes(size), inMegabytes(kPageMostBytes)}});
     auto captions = ordered_json::array();
     for (const observe::Caption& caption : content.captions) captions.push_back(captionJson(caption, content.beginNs));

@@ -45,11 +45,11 @@ base::Result<observe::Stretch> stretchOf(const std::string& lesson, const std::v
     if (found) return stretch;
     const std::string names = namesOf(captions);
     return names.empty()
-               ? base::sayError(base::Errc::notFound,
-                                {RAFTARIUM_TEXT("Page", "no lesson was taken in this recording"), {}})
-               : base::sayError(base::Errc::notFound,
-                                {RAFTARIUM_TEXT("Page", "the lesson {0} was not taken in this recording; {1} was"),
-                                 {lesson, names}});
+               ? base::sayError(base::Errc::notFound, {RAFTARIUM_TEXT("Page", "this recording contains no lesson"), {}})
+               : base::sayError(
+                     base::Errc::notFound,
+                     {RAFTARIUM_TEXT("Page", "this recording does not contain the lesson {0}; it contains {1}"),
+                      {lesson, names}});
 }
 
 base::Result<observe::TimeNs> beginOf(const std::string& path) {
@@ -92,12 +92,12 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
     if (!copied) return copied.error();
     if (copied->events == 0)
         return base::sayError(base::Errc::outOfRange,
-                              {RAFTARIUM_TEXT("Page", "nothing was recorded in that time"), {}});
+                              {RAFTARIUM_TEXT("Page", "nothing was recorded in that time range"), {}});
     if (copied->events > kEventsMost)
         return base::sayError(
             base::Errc::outOfRange,
             {RAFTARIUM_TEXT("Page",
-                            "more than {0} events, which a browser cannot hold: choose a shorter part of the time"),
+                            "more than {0} events, which is too many for a browser: choose a shorter time range"),
              {kEventsMost}});
     content.beginNs = copied->beginNs;
     content.endNs = copied->endNs;

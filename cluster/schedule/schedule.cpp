@@ -98,17 +98,17 @@ base::Text textOf(const Step& step) {
         case Act::dies:
             return {RAFTARIUM_TEXT("Schedule", "{0} is killed"), {step.node}};
         case Act::starts:
-            return {RAFTARIUM_TEXT("Schedule", "{0} starts again"), {step.node}};
+            return {RAFTARIUM_TEXT("Schedule", "{0} restarts"), {step.node}};
         case Act::hangs:
-            return {RAFTARIUM_TEXT("Schedule", "{0}’s disk hangs"), {step.node}};
+            return {RAFTARIUM_TEXT("Schedule", "{0}’s disk freezes"), {step.node}};
         case Act::forgets:
-            return {RAFTARIUM_TEXT("Schedule", "{0} loses its power, and what its disk had not stored"), {step.node}};
+            return {RAFTARIUM_TEXT("Schedule", "{0} loses power, along with everything not yet on disk"), {step.node}};
         case Act::writes:
-            return {RAFTARIUM_TEXT("Schedule", "A client writes {1} = {2} at {0}"), {step.node, step.key, step.value}};
+            return {RAFTARIUM_TEXT("Schedule", "A client writes {1} = {2} to {0}"), {step.node, step.key, step.value}};
         case Act::reads:
-            return {RAFTARIUM_TEXT("Schedule", "A client reads {1} at {0}"), {step.node, step.key}};
+            return {RAFTARIUM_TEXT("Schedule", "A client reads {1} from {0}"), {step.node, step.key}};
         case Act::voters:
-            return {RAFTARIUM_TEXT("Schedule", "{0} is asked to let only {1} vote"),
+            return {RAFTARIUM_TEXT("Schedule", "{0} is asked to change the voters to {1}"),
                     {step.node, absl::StrJoin(step.voters, ", ")}};
     }
     return {};

@@ -48,13 +48,13 @@ Item {
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
             visible: root.session.summary.leaderName.length > 0
-            text: qsTr("%1 leads in term %2").arg(root.session.summary.leaderName).arg(root.session.summary.term)
+            text: qsTr("%1 is the leader in term %2").arg(root.session.summary.leaderName).arg(root.session.summary.term)
             quiet: true
         }
         IconButton {
             anchors.verticalCenter: parent.verticalCenter
             text: "✕"
-            hint: qsTr("End the second cluster. Its data stays.")
+            hint: qsTr("Stop the second cluster and keep its data")
             onClicked: root.second.close()
         }
     }

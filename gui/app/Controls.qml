@@ -67,7 +67,7 @@ Card {
         PushButton {
             width: parent.width
             text: root.session.summary.faultCount > 0 ? qsTr("Heal all (%n cut)", "", root.session.summary.faultCount) : qsTr("Heal all")
-            hint: qsTr("All links are whole again")
+            hint: qsTr("Restore all links")
             danger: true
             onClicked: root.session.actions.healAll()
         }

@@ -39,7 +39,7 @@ Card {
         anchors { right: parent.right; rightMargin: Theme.gapLarge; verticalCenter: title.verticalCenter }
         width: Math.min(implicitWidth, parent.width - title.width - 4 * Theme.gapLarge)
         visible: many > 0
-        text: root.session.feed.everything ? qsTr("fold %n quiet ones", "", many) : qsTr("%n quiet ones folded", "", many)
+        text: root.session.feed.everything ? qsTr("hide %n routine events", "", many) : qsTr("%n routine events hidden", "", many)
         quiet: !foldArea.containsMouse && !activeFocus
         font.pixelSize: Theme.smallSize
         font.underline: foldArea.containsMouse || activeFocus
@@ -180,7 +180,7 @@ Card {
                 width: parent.width - x - Theme.gap - (why.visible ? why.width + Theme.gap : 0)
                 wrapMode: Text.Wrap
                 maximumLineCount: 3
-                text: row.alike > 0 ? qsTr("%1  (and %n like it)", "", row.alike).arg(row.line)
+                text: row.alike > 0 ? qsTr("%1  (and %n similar events)", "", row.alike).arg(row.line)
                     : row.repeats > 1 ? qsTr("%1  (%n times)", "", row.repeats).arg(row.line) : row.line
                 font.pixelSize: Theme.bodySize
                 font.weight: row.severity > 0 ? Font.Medium : Font.Normal

@@ -68,7 +68,7 @@ Item {
             readonly property real free: buttons.x - values.width - 2 * Theme.gapLarge - x - (tls.visible ? tls.width + Theme.gap : 0)
                 - (access.visible ? access.width + Theme.gap : 0)
             width: Math.max(0, Math.min(implicitWidth, (root.room > 1500 ? 240 : 150) * Theme.u, free))
-            text: root.session.readShare < 1 ? qsTr("%1 · recording, %2 % read").arg(root.session.clusterName).arg(Math.floor(100 * root.session.readShare))
+            text: root.session.readShare < 1 ? qsTr("%1 · recording, %2% loaded").arg(root.session.clusterName).arg(Math.floor(100 * root.session.readShare))
                 : root.session.phase === Session.Replay ? qsTr("%1 · recording").arg(root.session.clusterName)
                 : qsTr("%1 · %n nodes", "", root.session.roster.names.length).arg(root.session.clusterName)
             quiet: true
@@ -95,7 +95,7 @@ Item {
             font.weight: Font.DemiBold
             color: Theme.color.accent
             HoverHandler { id: tlsHover }
-            Hint { shown: tlsHover.hovered; text: qsTr("Clients reach the nodes by TLS. The nodes reach each other without it.") }
+            Hint { shown: tlsHover.hovered; text: qsTr("Clients connect to the nodes over TLS. Connections between nodes are not encrypted.") }
         }
     }
     Loader {
@@ -111,7 +111,7 @@ Item {
         x: root.guided ? buttons.x - width - Theme.gapLarge : Math.max(names.x + names.width + Theme.gapLarge, Math.min((root.width - width) / 2, buttons.x - width - Theme.gapLarge))
         anchors.verticalCenter: parent.verticalCenter
         spacing: Theme.gap
-        TextLabel { anchors.verticalCenter: parent.verticalCenter; visible: root.lessons?.ruleOff ?? false; text: qsTr("A rule can be off here"); color: Theme.color.danger }
+        TextLabel { anchors.verticalCenter: parent.verticalCenter; visible: root.lessons?.ruleOff ?? false; text: qsTr("A rule may be disabled"); color: Theme.color.danger }
         Chip { visible: root.named.includes("term"); name: qsTr("term"); value: root.caption.term; dot: Theme.termFill(root.caption.term); widest: "000" }
         Chip {
             visible: root.named.includes("leader")
@@ -138,19 +138,19 @@ Item {
             anchors.verticalCenter: parent.verticalCenter
             visible: root.room > 1160 && !root.guided
             text: qsTr("Inspect")
-            hint: qsTr("Room for the inspector, up to two tabs side by side (X)")
+            hint: qsTr("Expand the inspector to show up to two tabs side by side (X)")
             checked: root.inspecting
             onClicked: root.inspectAsked()
         }
         PaneButton { part: Qt.rect(0, 0, 0.35, 1); shown: root.controlsShown && !root.inspecting; visible: root.session.phase !== Session.Replay; hint: qsTr("Controls (C)"); onClicked: root.controlsAsked() }
         PaneButton { part: Qt.rect(0.6, 0, 0.4, 0.6); shown: root.inspectorShown; hint: qsTr("Inspector (I)"); onClicked: root.inspectorAsked() }
         PaneButton { part: Qt.rect(0.6, 0.55, 0.4, 0.45); shown: root.feedShown; hint: qsTr("What happened (E)"); onClicked: root.feedAsked() }
-        IconButton { text: "?"; hint: qsTr("Keys (?)"); onClicked: root.sheetAsked() }
+        IconButton { text: "?"; hint: qsTr("Keyboard shortcuts (?)"); onClicked: root.sheetAsked() }
         IconButton {
             objectName: "lessonLeave"
             visible: root.guided
             text: "✕"
-            hint: root.breaking ? qsTr("Leave the laboratory. Your own cluster comes back.") : qsTr("Leave the lesson. Your own cluster comes back; the lesson remembers this step.")
+            hint: root.breaking ? qsTr("Leave Break Raft and return to your cluster") : qsTr("Leave the lesson and return to your cluster. Your progress is saved.")
             onClicked: root.breaking ? root.laboratory.leave() : root.lessons.leave()
         }
     }

@@ -31,6 +31,6 @@ Item {
         anchors.centerIn: parent
         visible: root.missing
         title: qsTr("This is a recording")
-        text: qsTr("It holds what the members reported: elections, messages, log entries, changes of keys. The store, its watches and the files can be read while a cluster is open.")
+        text: qsTr("It contains what the nodes reported: elections, messages, log entries and key changes. The store, watches and files are available only while a cluster is open.")
     }
 }

@@ -24,7 +24,7 @@ T.AbstractButton {
     hoverEnabled: true
     focusPolicy: Qt.TabFocus
     Accessible.role: Accessible.Button
-    Accessible.name: qsTr("Safety properties: %1").arg(word.text)
+    Accessible.name: qsTr("Safety checks: %1").arg(word.text)
     onClicked: sheet.opened ? sheet.close() : sheet.open()
 
     background: Rectangle {
@@ -66,7 +66,7 @@ T.AbstractButton {
                 anchors.verticalCenter: parent.verticalCenter
                 visible: root.named
                 leftPadding: Theme.gapSmall
-                text: root.invariants.isBroken ? qsTr("broken") : root.invariants.allKept ? qsTr("all hold") : qsTr("checking")
+                text: root.invariants.isBroken ? qsTr("violated") : root.invariants.allKept ? qsTr("all pass") : qsTr("checking")
                 color: root.invariants.isBroken ? Theme.color.danger : root.invariants.allKept ? Theme.color.accent : Theme.color.dim
                 // The longest of the three keeps the place.
                 width: Math.max(implicitWidth, longest.advanceWidth + leftPadding)

@@ -57,7 +57,7 @@ T.Popup {
             spacing: Theme.gap
             TextLabel {
                 width: parent.width
-                text: qsTr("This rule was broken: %1").arg(root.invariants.rule)
+                text: qsTr("This rule was violated: %1").arg(root.invariants.rule)
                 color: Theme.color.danger
                 font.weight: Font.DemiBold
                 wrapMode: Text.Wrap
@@ -67,19 +67,19 @@ T.Popup {
                 objectName: "earlier"
                 time: root.invariants.earlierTime
                 said: root.invariants.earlier
-                hint: qsTr("Shows this instant, and selects what happened")
+                hint: qsTr("Go to this moment and select the event")
                 onAsked: root.invariants.showEarlier()
             }
             Evidence {
                 objectName: "later"
                 time: root.invariants.laterTime
                 said: root.invariants.later
-                hint: qsTr("Shows this instant, and selects what happened")
+                hint: qsTr("Go to this moment and select the event")
                 onAsked: root.invariants.showLater()
             }
             TextLabel {
                 width: parent.width
-                text: qsTr("Both cannot be in a cluster that keeps the rule. The checks ended here: what follows may only come of it.")
+                text: qsTr("These cannot both happen in a cluster that follows the rule. Checking stopped here, because later violations may only be consequences of this one.")
                 quiet: true
                 wrapMode: Text.Wrap
                 elide: Text.ElideNone
@@ -88,18 +88,18 @@ T.Popup {
                 spacing: Theme.gap
                 PushButton {
                     objectName: "saveRecording"
-                    text: qsTr("Save the recording…")
+                    text: qsTr("Save recording…")
                     primary: true
                     onClicked: { root.close(); root.saveAsked() }
                 }
                 PushButton {
                     objectName: "checkOn"
-                    text: qsTr("Check on from here")
-                    hint: qsTr("The checks begin again with what the nodes have now. The mark on the timeline stays.")
+                    text: qsTr("Resume checking")
+                    hint: qsTr("Restart the checks from the nodes’ current state. The mark stays on the timeline.")
                     onClicked: { root.close(); root.invariants.checkOnAsked() }
                 }
                 PushButton {
-                    text: qsTr("All lights")
+                    text: qsTr("All safety checks")
                     checkable: true
                     checked: root.allShown
                     onToggled: root.allShown = checked

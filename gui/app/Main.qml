@@ -198,7 +198,7 @@ T.ApplicationWindow {
                     height: (lessonCaption.item as LessonCaption)?.implicitHeight ?? implicitHeight
                     visible: !window.teaching && !window.breaking
                     session: window.session
-                    instruction: stage.partitionTool ? qsTr("Drag a line across the stage: it divides the nodes on its two sides.") : ""
+                    instruction: stage.partitionTool ? qsTr("Drag a line between nodes to partition them.") : ""
                 }
             }
             StateScreen {

@@ -35,7 +35,7 @@ PopupMenu {
     MenuEntry { text: qsTr("Join a running etcd…"); onTriggered: root.openAsked(OpenDialog.Address) }
     PopupMenu {
         id: lately
-        title: qsTr("Opened lately")
+        title: qsTr("Open recent")
         enabled: count > 0
         Instantiator {
             model: root.opener.opened
@@ -52,37 +52,37 @@ PopupMenu {
     }
     MenuEntry {
         text: qsTr("Save a snapshot…")
-        why: root.session.controllable ? "" : qsTr("No cluster runs here.")
+        why: root.session.controllable ? "" : qsTr("No cluster is running.")
         onChosen: root.snapshotAsked()
     }
     MenuEntry {
         visible: root.rights.guest
-        text: qsTr("Write into this cluster")
+        text: qsTr("Allow writes to this cluster")
         ticked: root.rights.writes
-        hint: qsTr("It belongs to others: Raftarium only looks, until you allow more")
+        hint: qsTr("A remote cluster is read-only until you allow writes")
         onTriggered: root.rights.writes ? root.rights.writes = false : root.writingAsked()
     }
-    MenuEntry { text: qsTr("Save what we saw…"); onTriggered: root.exportAsked(ExportDialog.HandOut) }
+    MenuEntry { text: qsTr("Export handout…"); onTriggered: root.exportAsked(ExportDialog.HandOut) }
     PopupMenu {
-        title: qsTr("Pictures")
-        MenuEntry { text: qsTr("Picture (PNG)…"); onTriggered: root.exportAsked(ExportDialog.Picture) }
-        MenuEntry { text: qsTr("Drawing (SVG)…"); onTriggered: root.exportAsked(ExportDialog.Drawing) }
-        MenuEntry { text: qsTr("A stretch of time…"); onTriggered: root.exportAsked(ExportDialog.Film) }
+        title: qsTr("Export")
+        MenuEntry { text: qsTr("Screenshot (PNG)…"); onTriggered: root.exportAsked(ExportDialog.Picture) }
+        MenuEntry { text: qsTr("Vector image (SVG)…"); onTriggered: root.exportAsked(ExportDialog.Drawing) }
+        MenuEntry { text: qsTr("Video…"); onTriggered: root.exportAsked(ExportDialog.Film) }
         MenuEntry { text: qsTr("Recording…"); onTriggered: root.exportAsked(ExportDialog.Recording) }
     }
     MenuLine {}
-    MenuEntry { text: qsTr("The picture alone"); keys: "F"; ticked: root.panes.stageAlone; onTriggered: root.panes.stageAlone = !root.panes.stageAlone }
-    MenuEntry { text: qsTr("Lanes of the timeline"); keys: "D"; ticked: root.panes.lanesShown; onTriggered: root.panes.lanesShown = !root.panes.lanesShown }
+    MenuEntry { text: qsTr("Hide panels"); keys: "F"; ticked: root.panes.stageAlone; onTriggered: root.panes.stageAlone = !root.panes.stageAlone }
+    MenuEntry { text: qsTr("Timeline lanes"); keys: "D"; ticked: root.panes.lanesShown; onTriggered: root.panes.lanesShown = !root.panes.lanesShown }
     MenuEntry { text: Theme.dark ? qsTr("Theme: Projector") : qsTr("Theme: Night"); keys: "T"; onTriggered: Theme.toggle() }
-    MenuEntry { text: qsTr("Less motion"); keys: "R"; ticked: Theme.reducedMotion; onTriggered: Theme.reducedMotion = !Theme.reducedMotion }
+    MenuEntry { text: qsTr("Reduce motion"); keys: "R"; ticked: Theme.reducedMotion; onTriggered: Theme.reducedMotion = !Theme.reducedMotion }
     MenuLine {}
     MenuEntry { text: "English"; isData: true; ticked: root.session.settings.language === "en"; onTriggered: root.session.settings.language = "en" }
     MenuEntry { text: "简体中文"; isData: true; ticked: root.session.settings.language === "zh_CN"; onTriggered: root.session.settings.language = "zh_CN" }
     MenuLine {}
-    MenuEntry { text: qsTr("Find anything…"); keys: "Ctrl+K"; onTriggered: root.guidanceAsked("palette") }
+    MenuEntry { text: qsTr("Search commands…"); keys: "Ctrl+K"; onTriggered: root.guidanceAsked("palette") }
     MenuEntry { text: qsTr("Glossary"); keys: "F1"; onTriggered: root.guidanceAsked("glossary") }
-    MenuEntry { text: qsTr("A second window for the class"); keys: "F5"; onTriggered: root.guidanceAsked("presentation") }
-    MenuEntry { text: qsTr("Keys"); keys: "?"; onTriggered: root.sheetAsked() }
+    MenuEntry { text: qsTr("Presenter mode"); keys: "F5"; onTriggered: root.guidanceAsked("presentation") }
+    MenuEntry { text: qsTr("Keyboard shortcuts"); keys: "?"; onTriggered: root.sheetAsked() }
     MenuEntry {
         text: qsTr("About Raftarium")
         onTriggered: root.aboutRequested()

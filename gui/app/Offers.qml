@@ -53,9 +53,9 @@ QtObject {
         }))
         if (session.controllable) {
             const load = session.load, chaos = session.chaos
-            offers.push({kind: qsTr("Cluster"), title: load.running ? qsTr("End the load") : qsTr("Write keys without pause"), command: load.line, run: () => load.running ? load.stop() : load.start()})
-            offers.push({kind: qsTr("Cluster"), title: chaos.running ? qsTr("End the chaos, and heal all") : qsTr("Chaos: faults at random"), command: chaos.line, run: () => chaos.running ? chaos.stop() : chaos.start()})
-            offers.push(offer(qsTr("Cluster"), qsTr("Copy the cluster as it is now"), () => session.actions.fork(), ""))
+            offers.push({kind: qsTr("Cluster"), title: load.running ? qsTr("Stop the load") : qsTr("Write keys continuously"), command: load.line, run: () => load.running ? load.stop() : load.start()})
+            offers.push({kind: qsTr("Cluster"), title: chaos.running ? qsTr("Stop chaos and heal all faults") : qsTr("Chaos: inject random faults"), command: chaos.line, run: () => chaos.running ? chaos.stop() : chaos.start()})
+            offers.push(offer(qsTr("Cluster"), qsTr("Fork this cluster"), () => session.actions.fork(), ""))
             offers.push(offer(qsTr("Cluster"), qsTr("Draw a partition"), () => pictures.partitionTool = true, "P"))
             offers.push(offer(qsTr("Cluster"), qsTr("Save a snapshot…"), () => snapshotAsked(), ""))
         }
@@ -63,51 +63,51 @@ QtObject {
     }
     function openOffers(): var {
         const part = qsTr("Open")
-        const lately = Array.from(opener.lately(), thing => ({kind: qsTr("Opened lately"), title: thing.title, isData: true, words: thing.place, run: () => opener.openThing(thing)}))
+        const lately = Array.from(opener.lately(), thing => ({kind: qsTr("Open recent"), title: thing.title, isData: true, words: thing.place, run: () => opener.openThing(thing)}))
         return lately.concat([
             offer(part, qsTr("New five-node cluster"), () => opener.openNew(5), ""),
             {kind: part, title: qsTr("Break Raft…"), words: qsTr("laboratory rule schedule bug"), run: () => laboratoryAsked()},
             offer(part, qsTr("New cluster…"), () => openAsked(OpenDialog.NewCluster), ""),
             offer(part, qsTr("A saved cluster…"), () => openAsked(OpenDialog.Saved), ""),
-            offer(part, qsTr("A recording, a log or a snapshot…"), () => openAsked(OpenDialog.File), "Ctrl+O"),
+            offer(part, qsTr("A recording, WAL or snapshot…"), () => openAsked(OpenDialog.File), "Ctrl+O"),
             offer(part, qsTr("Join a running etcd…"), () => openAsked(OpenDialog.Address), "")])
     }
     function windowOffers(): var {
-        const offers = pictures.names.map((name, place) => offer(qsTr("Picture"), name, () => pictures.current = place, ""))
+        const offers = pictures.names.map((name, place) => offer(qsTr("View"), name, () => pictures.current = place, ""))
         inspector.titles.forEach((title, place) => offers.push(offer(qsTr("Tab"), title, () => {
             panes.showInspector()
             session.selection.openTab(inspector.tabs[place])
         }, "")))
         const part = qsTr("Window")
         return offers.concat([
-            offer(part, qsTr("The picture alone"), () => panes.stageAlone = !panes.stageAlone, "F"),
+            offer(part, qsTr("Hide panels"), () => panes.stageAlone = !panes.stageAlone, "F"),
             offer(part, qsTr("Controls"), () => panes.toggleControls(), "C"),
             offer(part, qsTr("Inspector"), () => panes.toggleInspector(), "I"),
-            offer(part, qsTr("Room for the inspector"), () => panes.toggleInspecting(), "X"),
+            offer(part, qsTr("Expand the inspector"), () => panes.toggleInspecting(), "X"),
             offer(part, qsTr("What happened"), () => panes.toggleFeed(), "E"),
-            offer(part, qsTr("Lanes of the timeline"), () => panes.lanesShown = !panes.lanesShown, "D"),
-            offer(part, qsTr("Present on a second window"), () => presentationAsked(), "F5"),
-            offer(part, qsTr("Keys"), () => sheetAsked(), "?"),
+            offer(part, qsTr("Timeline lanes"), () => panes.lanesShown = !panes.lanesShown, "D"),
+            offer(part, qsTr("Presenter mode"), () => presentationAsked(), "F5"),
+            offer(part, qsTr("Keyboard shortcuts"), () => sheetAsked(), "?"),
             offer(part, qsTr("Glossary"), () => pageAsked(false), "F1"),
-            offer(part, qsTr("What people often believe that is not so"), () => pageAsked(true), ""),
-            offer(part, qsTr("A tour of the window, one minute"), () => tourAsked(), ""),
+            offer(part, qsTr("Common misconceptions"), () => pageAsked(true), ""),
+            offer(part, qsTr("One-minute tour"), () => tourAsked(), ""),
             {kind: part, title: qsTr("About Raftarium"), words: qsTr("version license"), run: () => aboutRequested()},
             {kind: part, title: qsTr("Quit"), words: qsTr("exit close"), keys: "Ctrl+Q", run: () => Qt.quit()},
-            {kind: qsTr("Export"), title: qsTr("Save what we saw…"), words: qsTr("save film open page hand-out"), run: () => exportAsked(ExportDialog.HandOut)},
-            offer(qsTr("Export"), qsTr("Picture (PNG)…"), () => exportAsked(ExportDialog.Picture), ""),
-            offer(qsTr("Export"), qsTr("Drawing (SVG)…"), () => exportAsked(ExportDialog.Drawing), ""),
-            {kind: qsTr("Export"), title: qsTr("A stretch of time…"), words: qsTr("save film video"), run: () => exportAsked(ExportDialog.Film)},
+            {kind: qsTr("Export"), title: qsTr("Export handout…"), words: qsTr("save film open page handout hand-out"), run: () => exportAsked(ExportDialog.HandOut)},
+            offer(qsTr("Export"), qsTr("Screenshot (PNG)…"), () => exportAsked(ExportDialog.Picture), ""),
+            offer(qsTr("Export"), qsTr("Vector image (SVG)…"), () => exportAsked(ExportDialog.Drawing), ""),
+            {kind: qsTr("Export"), title: qsTr("Video…"), words: qsTr("save film video"), run: () => exportAsked(ExportDialog.Film)},
             {kind: qsTr("Export"), title: qsTr("Recording…"), words: qsTr("save film open replay"), run: () => exportAsked(ExportDialog.Recording)}])
     }
     function timeOffers(): var {
         const part = qsTr("Time"), player = session.player
         return [
             offer(part, qsTr("Go live"), () => player.follow(), "L"),
-            offer(part, qsTr("Pause, play"), () => player.togglePlay(), qsTr("Space")),
+            offer(part, qsTr("Play or pause"), () => player.togglePlay(), qsTr("Space")),
             offer(part, qsTr("Slower"), () => player.setSpeed(player.speed / 2), "["),
             offer(part, qsTr("Faster"), () => player.setSpeed(player.speed * 2), "]"),
-            offer(part, qsTr("Set a mark"), () => timeline.mark(), "M"),
-            offer(part, qsTr("Why is it so?"), () => session.selection.any ? session.why.askSelection() : session.why.askNode(session.roster.selected), "W")]
+            offer(part, qsTr("Add a bookmark"), () => timeline.mark(), "M"),
+            offer(part, qsTr("Explain the selection"), () => session.selection.any ? session.why.askSelection() : session.why.askNode(session.roster.selected), "W")]
     }
     function answerTo(text: string): var {
         const time = session.player.timeOfDay(text)
@@ -117,15 +117,15 @@ QtObject {
         }, "")
     }
     function lookOffers(): var {
-        const part = qsTr("Look"), settings = session.settings
+        const part = qsTr("Appearance"), settings = session.settings
         const offers = [
             offer(part, Theme.dark ? qsTr("Theme: Projector") : qsTr("Theme: Night"), () => Theme.toggle(), "T"),
-            offer(part, Theme.reducedMotion ? qsTr("Full motion") : qsTr("Less motion"), () => Theme.reducedMotion = !Theme.reducedMotion, "R"),
-            offer(part, qsTr("Larger"), () => Theme.scale = Theme.u * 1.1, "Ctrl++"),
-            offer(part, qsTr("Smaller"), () => Theme.scale = Theme.u / 1.1, "Ctrl+-"),
-            offer(part, qsTr("Sizes as they were"), () => Theme.scale = 1, "Ctrl+0")]
+            offer(part, Theme.reducedMotion ? qsTr("Full motion") : qsTr("Reduce motion"), () => Theme.reducedMotion = !Theme.reducedMotion, "R"),
+            offer(part, qsTr("Zoom in"), () => Theme.scale = Theme.u * 1.1, "Ctrl++"),
+            offer(part, qsTr("Zoom out"), () => Theme.scale = Theme.u / 1.1, "Ctrl+-"),
+            offer(part, qsTr("Reset zoom"), () => Theme.scale = 1, "Ctrl+0")]
         for (const [title, language] of [["English", "en"], ["简体中文", "zh_CN"]])
-            offers.push({kind: qsTr("Look"), title: title, isData: true, words: "language 语言", run: () => settings.language = language})
+            offers.push({kind: qsTr("Appearance"), title: title, isData: true, words: "language 语言", run: () => settings.language = language})
         return offers
     }
     function lessonOffers(): var {

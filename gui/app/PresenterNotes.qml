@@ -47,8 +47,8 @@ Card {
         Row {
             anchors.right: parent.right
             spacing: Theme.gapSmall
-            PushButton { visible: root.otherScreen; text: qsTr("Other screen"); hint: qsTr("Puts the window for the class on the other screen"); onClicked: root.moved() }
-            PushButton { text: qsTr("End"); hint: qsTr("Closes the window for the class (F5)"); onClicked: root.ended() }
+            PushButton { visible: root.otherScreen; text: qsTr("Other screen"); hint: qsTr("Move the audience window to the other screen"); onClicked: root.moved() }
+            PushButton { text: qsTr("End"); hint: qsTr("Close the audience window (F5)"); onClicked: root.ended() }
         }
     }
     Flickable {
@@ -61,7 +61,7 @@ Card {
             id: page
             width: room.width
             spacing: Theme.gapSmall
-            SectionTitle { visible: next.visible; text: root.ahead.kind === "question" ? qsTr("Next: a question") : root.ahead.kind === "task" ? qsTr("Next: the class does something") : qsTr("Next") }
+            SectionTitle { visible: next.visible; text: root.ahead.kind === "question" ? qsTr("Next: a question") : root.ahead.kind === "task" ? qsTr("Next: a class activity") : qsTr("Next") }
             TextLabel {
                 id: next
                 objectName: "nextCaption"
@@ -85,12 +85,12 @@ Card {
                     TextLabel { width: page.width - minutes.width - Theme.gap; text: part.modelData.text; isData: true; wrapMode: Text.Wrap; elide: Text.ElideNone }
                 }
             }
-            SectionTitle { visible: (root.lesson.misconceptions ?? []).length > 0; topPadding: Theme.gap; text: qsTr("The class may believe") }
+            SectionTitle { visible: (root.lesson.misconceptions ?? []).length > 0; topPadding: Theme.gap; text: qsTr("Common misconceptions") }
             Repeater {
                 model: root.lesson.misconceptions ?? []
                 Misconception { required property var modelData; width: page.width; belief: modelData }
             }
-            SectionTitle { topPadding: Theme.gap; text: qsTr("Own notes") }
+            SectionTitle { topPadding: Theme.gap; text: qsTr("Your notes") }
             T.TextArea {
                 id: notes
                 objectName: "ownNotes"
@@ -108,7 +108,7 @@ Card {
                 selectByMouse: true
                 wrapMode: TextEdit.Wrap
                 textFormat: TextEdit.PlainText
-                Accessible.name: qsTr("Own notes")
+                Accessible.name: qsTr("Your notes")
                 onEditingFinished: root.session.settings.notes = text
                 // Tab leads on, as everywhere.
                 Keys.onTabPressed: nextItemInFocusChain(true).forceActiveFocus(Qt.TabFocusReason)

@@ -61,7 +61,7 @@ Window {
     height: 720
     minimumWidth: 480
     minimumHeight: 300
-    title: qsTr("%1 – for the class").arg(session.clusterName)
+    title: qsTr("%1 – audience view").arg(session.clusterName)
     color: Theme.color.window
     Component.onCompleted: {
         visible = true

@@ -26,9 +26,9 @@ Item {
     WorkDialog { objectName: "work"; work: root.session.actions.work }
     Dialog {
         id: pastDialog
-        title: qsTr("This happens now: go live?")
-        body: qsTr("You are looking at the past, which cannot be changed. The cluster has gone on since; this acts on it as it is now.")
-        yes: qsTr("Go live and do it")
+        title: qsTr("Return to live first?")
+        body: qsTr("You are viewing the past, which cannot be changed. This action applies to the cluster as it is now.")
+        yes: qsTr("Go live and continue")
         onAccepted: root.session.actions.confirmPast(true)
         onRejected: root.session.actions.confirmPast(false)
     }

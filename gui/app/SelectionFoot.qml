@@ -37,7 +37,7 @@ Card {
                 anchors.verticalCenter: parent.verticalCenter
                 width: parent.width
                 visible: !root.session.selection.any
-                text: qsTr("Select something: its other names stand here.")
+                text: qsTr("Select an entry to see its message, WAL record and revision.")
                 quiet: true
                 font.pixelSize: Theme.smallSize
             }
@@ -53,7 +53,7 @@ Card {
                 anchors { right: parent.right; top: parent.top }
                 size: Theme.controlHeight * 0.82
                 text: "×"
-                hint: qsTr("Select nothing (Escape)")
+                hint: qsTr("Clear selection (Escape)")
                 onClicked: root.session.selection.clear()
             }
         }

@@ -40,7 +40,7 @@ Item {
         round: true
         filled: true
         size: 64 * Theme.u
-        hint: root.ways.paused ? qsTr("Go on by itself (Space)") : qsTr("Stay with this sentence (Space)")
+        hint: root.ways.paused ? qsTr("Play automatically (Space)") : qsTr("Pause at this step (Space)")
         onClicked: root.ways.togglePlay()
         contentItem: Item {
             Row {
@@ -90,8 +90,8 @@ Item {
         visible: root.ended
         spacing: Theme.gapLarge
         readonly property var first: root.lessons.all[0] ?? ({})
-        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; text: qsTr("Once more"); onClicked: root.lessons.open(root.lessons.name) }
-        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; text: qsTr("To the lessons: %1").arg(parent.first.title ?? ""); onClicked: root.lessons.open(parent.first.name) }
-        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; primary: true; text: qsTr("Try it yourself"); hint: qsTr("Your own cluster, and everything that can be done to it"); onClicked: root.lessons.leave() }
+        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; text: qsTr("Replay"); onClicked: root.lessons.open(root.lessons.name) }
+        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; text: qsTr("Start lesson 1: %1").arg(parent.first.title ?? ""); onClicked: root.lessons.open(parent.first.name) }
+        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; primary: true; text: qsTr("Try it yourself"); hint: qsTr("Experiment with a cluster of your own"); onClicked: root.lessons.leave() }
     }
 }

@@ -58,7 +58,7 @@ Rectangle {
         TextLabel {
             width: parent.width
             horizontalAlignment: Text.AlignHCenter
-            text: root.failed ? qsTr("The cluster did not open") : root.session.phase === Session.Opening
+            text: root.failed ? qsTr("The cluster could not be opened") : root.session.phase === Session.Opening
                   ? qsTr("Opening %1").arg(root.session.clusterName) : qsTr("No cluster is open")
             font.pixelSize: Theme.captionSize
             font.weight: Font.Medium
@@ -78,7 +78,7 @@ Rectangle {
             visible: root.session.phase !== Session.Opening
             PushButton { visible: root.failed; text: qsTr("Try again"); primary: true; onClicked: root.again() }
             PushButton { text: qsTr("New five-node cluster"); onClicked: root.newCluster() }
-            PushButton { visible: root.opener !== null; text: qsTr("Open…"); hint: qsTr("A cluster, a recording, a log, a running etcd (Ctrl+O)"); onClicked: root.openAsked() }
+            PushButton { visible: root.opener !== null; text: qsTr("Open…"); hint: qsTr("Open a cluster, a recording, a WAL or a running etcd (Ctrl+O)"); onClicked: root.openAsked() }
         }
         OpenedList {
             anchors.horizontalCenter: parent.horizontalCenter

@@ -124,7 +124,7 @@ Item {
         visible: root.canSplit
         part: Qt.rect(0.55, 0, 0.45, 1)
         shown: root.split
-        hint: root.split ? qsTr("One tab alone (B)") : qsTr("A second tab beside it (B)")
+        hint: root.split ? qsTr("Show one tab (B)") : qsTr("Show two tabs side by side (B)")
         onClicked: root.besideAsked()
     }
     PopupMenu {

@@ -46,7 +46,7 @@ Item {
             id: buttons
             anchors.right: parent.right
             spacing: Theme.gapSmall
-            IconButton { text: root.whole ? "▾" : "▴"; hint: root.whole ? qsTr("Only the line") : qsTr("Say what happened at each instant"); onClicked: root.whole = !root.whole }
+            IconButton { text: root.whole ? "▾" : "▴"; hint: root.whole ? qsTr("Hide details") : qsTr("Describe each stage"); onClicked: root.whole = !root.whole }
         }
     }
     Row {

@@ -60,7 +60,7 @@ Row {
         text: root.brief ? "←" : qsTr("← Back")
         isData: root.brief
         Accessible.name: qsTr("Back")
-        hint: root.teaching ? qsTr("The caption before, and the cluster as it was then (←, Page ↑)") : qsTr("The sentence before, and the cluster as it was then (←)")
+        hint: root.teaching ? qsTr("Go back to the previous step and the cluster’s state at that time (← or Page Up)") : qsTr("Go back to the previous caption and the cluster’s state at that time (←)")
         enabled: root.teaching ? root.lessons.canGoBack : root.caption.canGoBack
         onClicked: root.goBack()
     }
@@ -69,10 +69,10 @@ Row {
         height: root.buttonHeight
         letters: root.sheet ? Theme.headingSize : Theme.bodySize
         width: root.brief ? height : implicitWidth
-        text: root.brief ? "↻" : qsTr("↻ Again, slowly")
+        text: root.brief ? "↻" : qsTr("↻ Replay slowly")
         isData: root.brief
-        Accessible.name: qsTr("Again, slowly")
-        hint: qsTr("What this sentence tells of once more, at a tenth of its speed; the cluster goes on meanwhile (S)")
+        Accessible.name: qsTr("Replay slowly")
+        hint: qsTr("Replay this step at 1/10 speed. The cluster keeps running. (S)")
         outlined: root.caption.slowly
         enabled: root.teaching ? root.lessons.canRepeat : root.caption.canGoBack
         onClicked: root.repeat()
@@ -87,7 +87,7 @@ Row {
         text: root.brief ? "→" : reveals ? qsTr("Reveal") : qsTr("Next →")
         isData: root.brief
         Accessible.name: reveals ? qsTr("Reveal") : qsTr("Next")
-        hint: root.teaching ? qsTr("→ or Page ↓, as presenter remotes send it") : qsTr("What happened next; behind the last sentence it is live (→)")
+        hint: root.teaching ? qsTr("→ or Page Down (works with clickers)") : qsTr("Go to the next caption, or to live after the last one (→)")
         primary: enabled
         enabled: reveals || (root.teaching ? root.lessons.canGoOn : root.caption.canGoOn)
         onClicked: root.goOn()

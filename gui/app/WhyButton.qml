@@ -16,7 +16,7 @@ T.Button {
     implicitWidth: contentItem.implicitWidth + 2 * Theme.gap
     implicitHeight: contentItem.implicitHeight + 2
     hoverEnabled: true
-    Accessible.name: opened ? qsTr("Close the causes") : qsTr("Why?")
+    Accessible.name: opened ? qsTr("Hide the causes") : qsTr("Why?")
 
     background: Rectangle {
         radius: height / 2

@@ -26,7 +26,7 @@ Card {
         id: close
         anchors { right: parent.right; top: parent.top; margins: Theme.gap }
         text: "✕"
-        hint: qsTr("Close the causes")
+        hint: qsTr("Hide the causes")
         onClicked: root.session.why.close()
     }
     Flickable {

@@ -83,8 +83,8 @@ Column {
         width: root.width
         visible: root.session.why.incomplete || root.steps.length === 0
         leftPadding: 26 * Theme.u
-        text: root.steps.length === 0 ? qsTr("No earlier cause is among the events that are kept.")
-                                      : qsTr("Some causes are not among the events that are kept.")
+        text: root.steps.length === 0 ? qsTr("No earlier cause was recorded.")
+                                      : qsTr("Some causes were not recorded.")
         wrapMode: Text.Wrap
         quiet: true
         font.pixelSize: Theme.smallSize

@@ -12,8 +12,8 @@ Dialog {
     required property LongWork work
     readonly property bool going: work.active
 
-    title: work.stopping ? qsTr("Stopping …") : work.all > 0 ? qsTr("Writing keys: %1 of %2").arg(String(work.done)).arg(String(work.all)) : qsTr("Reading the keys …")
-    body: qsTr("What is written when you cancel stays written.")
+    title: work.stopping ? qsTr("Stopping…") : work.all > 0 ? qsTr("Writing keys: %1 of %2").arg(String(work.done)).arg(String(work.all)) : qsTr("Reading keys…")
+    body: qsTr("Keys already written are kept if you cancel.")
     onGoingChanged: {
         if (going) {
             soon.start()

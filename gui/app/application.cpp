@@ -186,7 +186,7 @@ base::Status Application::close() {
     }
     if (m_picture && !m_picture->done())
         return base::sayError(base::Errc::internal,
-                              {RAFTARIUM_TEXT("Main", "The app ended before the picture was taken."), {}});
+                              {RAFTARIUM_TEXT("Main", "The app exited before the screenshot was taken."), {}});
     return {};
 }
 

@@ -53,7 +53,7 @@ void Awake::setOn(bool on) {
 void Awake::askDesktop() {
     if (!m_desktop.isConnected()) return;
     QDBusMessage call = toDesktop("Inhibit");
-    call << kApp << tr("A class is watching");
+    call << kApp << tr("A presentation is running");
     auto* watcher = new QDBusPendingCallWatcher(m_desktop.asyncCall(call), this);
     connect(watcher, &QDBusPendingCallWatcher::finished, this, [this, watcher] {
         watcher->deleteLater();
@@ -77,7 +77,7 @@ void Awake::askSystem() {
     QDBusMessage call = QDBusMessage::createMethodCall(
         QStringLiteral("org.freedesktop.login1"), QStringLiteral("/org/freedesktop/login1"),
         QStringLiteral("org.freedesktop.login1.Manager"), QStringLiteral("Inhibit"));
-    call << QStringLiteral("idle") << kApp << tr("A class is watching") << QStringLiteral("block");
+    call << QStringLiteral("idle") << kApp << tr("A presentation is running") << QStringLiteral("block");
     auto* watcher = new QDBusPendingCallWatcher(m_system.asyncCall(call), this);
     connect(watcher, &QDBusPendingCallWatcher::finished, this, [this, watcher] {
         watcher->deleteLater();

@@ -36,11 +36,12 @@ QString standingOf(const Session& session) {
     if (voters.all == 0) return {};
     const QString leader = session.roster()->nameOf(who.leader);
     if (voters.all == 1 && !leader.isEmpty())
-        return Caption::tr("%1 leads in term %2. It is the only voter.").arg(leader).arg(who.term);
-    const QString text =
-        leader.isEmpty()
-            ? Caption::tr("Term %1 has no leader. %2 of %3 voters run; %4 are needed.").arg(who.term)
-            : Caption::tr("%1 leads in term %2. %3 of %4 voters run; %5 are needed.").arg(leader).arg(who.term);
+        return Caption::tr("%1 is the leader in term %2 and the only voter.").arg(leader).arg(who.term);
+    const QString text = leader.isEmpty()
+                             ? Caption::tr("Term %1 has no leader. %2 of %3 voters are up (quorum: %4).").arg(who.term)
+                             : Caption::tr("%1 is the leader in term %2. %3 of %4 voters are up (quorum: %5).")
+                                   .arg(leader)
+                                   .arg(who.term);
     return text.arg(voters.running).arg(voters.all).arg(voters.needed());
 }
 

@@ -112,7 +112,7 @@ void ClusterLink::open(const OpenRequest& request) {
     if (QFileInfo::exists(QString::fromStdString(control::specFile(control::clusterDirectory(request.name)))))
         m_request.firstWrites = false;
     m_ending = false;
-    m_session->opening(QString::fromStdString(request.name), tr("Looking for its files"));
+    m_session->opening(QString::fromStdString(request.name), tr("Looking for the cluster’s files"));
     m_thread = std::thread([this, request = m_request] { run(request); });
 }
 
@@ -138,16 +138,16 @@ base::Result<std::shared_ptr<control::Cluster>> ClusterLink::start(const OpenReq
         std::any_of(clusters->begin(), clusters->end(), [&](const auto& one) { return one.spec.name == request.name; });
     if (!known && request.mustExist)
         return base::sayError(base::Errc::notFound,
-                              {RAFTARIUM_TEXT("Opening", "The cluster {0} is not there any more."), {request.name}});
+                              {RAFTARIUM_TEXT("Opening", "The cluster {0} no longer exists."), {request.name}});
     if (!known) {
-        say(request.name, tr("Making a cluster: %1 data directories and ports").arg(request.create.nodes));
+        say(request.name, tr("Creating a cluster: %1 data directories and ports").arg(request.create.nodes));
         control::CreateOptions create = request.create;
         create.name = request.name;
         const auto made =
             request.snapshot.empty() ? control::createCluster(create) : createFromSnapshot(create, request.snapshot);
         if (!made.ok()) return made.error();
     }
-    say(request.name, tr("Starting its nodes"));
+    say(request.name, tr("Starting the nodes"));
     auto opened = control::openCluster(request.name, {});
     if (!opened.ok()) return opened.error();
     return std::shared_ptr<control::Cluster>(std::move(*opened));
@@ -161,7 +161,7 @@ base::Result<std::shared_ptr<control::Recording>> ClusterLink::record(const Open
     if (!trace.ok()) return trace.error();
     if (!request.recordValues) *trace = observe::withoutValues(std::move(*trace));
     return std::make_shared<control::Recording>(std::move(*trace), [this](const base::Error& error) {
-        const QString text = tr("The recording ended: %1").arg(gui::say(error));
+        const QString text = tr("Recording stopped: %1").arg(gui::say(error));
         onGuiThread(m_session, [session = m_session, text] { session->actions()->say(text, {}, true); });
     });
 }
@@ -204,8 +204,7 @@ void ClusterLink::run(OpenRequest request) {
     };
     observer.onEnded = [session = m_session] {
         onGuiThread(session, [session] {
-            session->actions()->say(tr("The cluster was stopped from outside. Starting a node takes it up again."), {},
-                                    true);
+            session->actions()->say(tr("The cluster was stopped externally. Start a node to resume."), {}, true);
         });
     };
     m_feed = std::make_unique<control::LiveFeed>(m_cluster, std::move(observer), std::move(*recording));

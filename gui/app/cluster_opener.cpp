@@ -24,7 +24,7 @@ SavedCluster savedOf(const control::ClusterStatus& status) {
     const int nodes = static_cast<int>(status.spec.nodes.size());
     QStringList parts{ClusterOpener::tr("%n node(s)", nullptr, nodes),
                       sizeText(static_cast<std::int64_t>(status.diskBytes))};
-    if (status.running) parts << ClusterOpener::tr("runs");
+    if (status.running) parts << ClusterOpener::tr("running");
     return {name, parts.join(QStringLiteral(" · ")), true};
 }
 
@@ -78,13 +78,13 @@ void ClusterOpener::show(const PathSeen& seen, const QString& path) {
             return;
         }
         case PathKind::Missing:
-            say({}, tr("There is no %1 any more.").arg(path));
+            say({}, tr("%1 no longer exists.").arg(path));
             break;
         case PathKind::Folder:
-            say({}, tr("%1 holds no log and no cluster. Choose a folder in it, or a file.").arg(path));
+            say({}, tr("%1 contains no WAL or cluster. Choose a subfolder or a file.").arg(path));
             break;
         default:
-            say({}, tr("%1 is no recording, log or snapshot.").arg(path));
+            say({}, tr("%1 is not a recording, WAL or snapshot.").arg(path));
             break;
     }
     emit unknownFound(path);

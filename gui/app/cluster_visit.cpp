@@ -58,16 +58,16 @@ void ClusterVisit::lookBehind() {
 
 void ClusterVisit::askAbout(const control::ClusterSpec& abandoned) {
     m_abandoned = abandoned;
-    m_title = tr("A visit was left open");
-    m_body = tr("Raftarium ended without leaving: %1. Its leader goes on trying to reach it.")
+    m_title = tr("A learner is still in a remote cluster");
+    m_body = tr("Raftarium exited without leaving: %1. That cluster’s leader is still trying to reach the learner.")
                  .arg(gui::say(control::abandonedText(abandoned)));
-    m_yes = tr("Remove it");
-    m_other = tr("Go on with it");
+    m_yes = tr("Remove learner");
+    m_other = tr("Resume");
     emit asked();
 }
 
 void ClusterVisit::plan() {
-    emit working(QString::fromStdString(m_requests.front().url), tr("Asking who is in it"));
+    emit working(QString::fromStdString(m_requests.front().url), tr("Fetching members"));
     run([this, requests = m_requests] {
         auto plan = planFirst(requests);
         QMetaObject::invokeMethod(

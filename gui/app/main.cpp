@@ -85,7 +85,8 @@ int main(int argc, char** argv) {
         std::fprintf(
             stderr, "raftarium: %s\n",
             qPrintable(QCoreApplication::translate(
-                "Main", "There is no display here. Run a cluster without one: raftariumctl cluster start demo")));
+                "Main",
+                "No display is available. To run a cluster without one, use: raftariumctl cluster start demo")));
         return 1;
     }
     gui::checkRenderer();

@@ -25,7 +25,7 @@ namespace {
 QString say(const char* text) { return QCoreApplication::translate("Options", text); }
 
 base::Error wrong(const char* option, const QString& value, base::TextTemplate allowed) {
-    return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Options", "--{0} {1}: give {2}"),
+    return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Options", "--{0} {1}: expected {2}"),
                                                         {option, value.toStdString(), base::Text{allowed, {}}}});
 }
 
@@ -62,7 +62,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
         parser.addOption({names, say(known.text), QLatin1String(known.value)});
     }
     parser.addPositionalArgument(QStringLiteral("recording"),
-                                 say(QT_TRANSLATE_NOOP("Options", "A recording to show, as with --replay.")),
+                                 say(QT_TRANSLATE_NOOP("Options", "A recording to replay, as with --replay.")),
                                  QStringLiteral("[recording]"));
 
     Options options;
@@ -74,7 +74,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     if (!files.isEmpty() && !isRecording)
         return base::sayError(
             base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Options", "“{0}” is not an option; see --help"), {files.first().toStdString()}});
+            {RAFTARIUM_TEXT("Options", "unknown option “{0}”; see --help"), {files.first().toStdString()}});
     if (parser.isSet(QStringLiteral("help"))) options.textAndExit = parser.helpText();
     if (parser.isSet(QStringLiteral("version")))
         options.textAndExit = QCoreApplication::applicationName() + QLatin1Char(' ') +
@@ -126,7 +126,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
             return wrong("nodes", value, RAFTARIUM_TEXT("Options", "a number from 1 to 9"));
     }
     if (const QString value = parser.value(QStringLiteral("step")); !value.isEmpty()) {
-        const auto step = numberIn("step", value, 1, 999, RAFTARIUM_TEXT("Options", "a number from 1"));
+        const auto step = numberIn("step", value, 1, 999, RAFTARIUM_TEXT("Options", "a number, 1 or higher"));
         if (!step.ok()) return step.error();
         options.lessonStep = static_cast<int>(*step);
     }

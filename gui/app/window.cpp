@@ -64,9 +64,10 @@ void checkRenderer() {
         if (surface.isValid() && context.makeCurrent(&surface) && context.format().majorVersion() >= 2) return;
     }
     if (QGuiApplication::platformName() != QLatin1String("offscreen"))  // nobody looks at the motion there
-        std::fprintf(stderr, "raftarium: %s\n",
-                     qPrintable(QCoreApplication::translate(
-                         "Window", "OpenGL cannot be used here. The window is drawn without it, and moves less.")));
+        std::fprintf(
+            stderr, "raftarium: %s\n",
+            qPrintable(QCoreApplication::translate(
+                "Window", "OpenGL is unavailable, so the window uses software rendering with reduced motion.")));
     QQuickWindow::setGraphicsApi(QSGRendererInterface::Software);
 }
 
@@ -129,11 +130,11 @@ base::Status MainWindow::save(const QString& path) const {
     const QImage image = m_window->grabWindow();
     if (image.isNull())
         return base::sayError(base::Errc::internal,
-                              {RAFTARIUM_TEXT("Window", "The window could not be drawn: is there a display?"), {}});
+                              {RAFTARIUM_TEXT("Window", "The window could not be drawn. Is a display available?"), {}});
     if (!image.save(path))
         return base::sayError(
             base::Errc::ioError,
-            {RAFTARIUM_TEXT("Window", "{0} cannot be written: is there such a folder, and does the name end in .png?"),
+            {RAFTARIUM_TEXT("Window", "Cannot write {0}. Check that the folder exists and the name ends in .png."),
              {path.toStdString()}});
     return {};
 }

@@ -37,15 +37,15 @@ Dialog {
         progress.close()
     }
 
-    title: kind === ExportDialog.Picture ? qsTr("Save the picture")
-         : kind === ExportDialog.Drawing ? qsTr("Save the picture as a drawing")
-         : kind === ExportDialog.Film ? qsTr("Save a stretch of time")
-         : kind === ExportDialog.HandOut ? qsTr("Save what we saw") : qsTr("Save the recording")
-    body: kind === ExportDialog.Drawing ? qsTr("An SVG file stays sharp at any size, and its texts can be changed.")
-        : kind === ExportDialog.Film ? (exporter.canFilm ? qsTr("It begins at the playhead. A name that ends in .mp4 or .webm is a film, in .webp a moving picture for browsers and slides; one without an ending is a folder of pictures.")
-                                                         : qsTr("It begins at the playhead. A name that ends in .webp is a moving picture for browsers and slides, one without an ending a folder of pictures. With ffmpeg installed it can also be an .mp4."))
-        : kind === ExportDialog.HandOut ? qsTr("A folder to take home: a page that plays all of it in any browser, pictures of the key moments with their sentences, the answers, and the recording.")
-        : kind === ExportDialog.Recording ? qsTr("All that happened in this session, to be opened again with --replay.") : ""
+    title: kind === ExportDialog.Picture ? qsTr("Save screenshot")
+         : kind === ExportDialog.Drawing ? qsTr("Save as a vector image")
+         : kind === ExportDialog.Film ? qsTr("Export video")
+         : kind === ExportDialog.HandOut ? qsTr("Export handout") : qsTr("Save recording")
+    body: kind === ExportDialog.Drawing ? qsTr("An SVG file stays sharp at any size, and its text can be edited.")
+        : kind === ExportDialog.Film ? (exporter.canFilm ? qsTr("The video starts at the playhead. Use .mp4 or .webm for a video, .webp for an animation for browsers and slides, or no extension for a folder of images.")
+                                                         : qsTr("The video starts at the playhead. Use .webp for an animation for browsers and slides, or no extension for a folder of images. Install ffmpeg to export .mp4."))
+        : kind === ExportDialog.HandOut ? qsTr("Creates a folder with a page that replays the session in any browser, captioned screenshots of the key moments, the answers, and the recording.")
+        : kind === ExportDialog.Recording ? qsTr("Saves everything that happened in this session. Open it again with --replay.") : ""
     yes: qsTr("Save")
     ready: path.text.length > 0 && (kind !== ExportDialog.Film || Number(seconds.text) > 0)
     onAccepted: {
@@ -91,7 +91,7 @@ Dialog {
     }
     Dialog {
         id: progress
-        title: qsTr("Writing: %1 %").arg(Math.floor(100 * (handOut.busy ? handOut.share : exporter.share)))
+        title: qsTr("Saving: %1%").arg(Math.floor(100 * (handOut.busy ? handOut.share : exporter.share)))
         command: path.text
         onRejected: {
             exporter.cancel()
@@ -110,7 +110,7 @@ Dialog {
     Row {
         visible: root.kind === ExportDialog.Film
         spacing: Theme.gap
-        TextLabel { width: 190 * Theme.u; height: Theme.controlHeight; text: qsTr("Seconds in the cluster") }
+        TextLabel { width: 190 * Theme.u; height: Theme.controlHeight; text: qsTr("Duration in cluster seconds") }
         Field { id: seconds; width: 80 * Theme.u; text: "5"; placeholderText: qsTr("seconds"); onAccepted: root.accept() }
     }
     Row {
@@ -122,27 +122,27 @@ Dialog {
     Row {
         visible: root.kind === ExportDialog.Picture || root.kind === ExportDialog.Film
         spacing: Theme.gap
-        TextLabel { width: 190 * Theme.u; height: Theme.controlHeight; text: qsTr("Size, times the window's") }
+        TextLabel { width: 190 * Theme.u; height: Theme.controlHeight; text: qsTr("Scale, relative to the window") }
         Segments { id: size; width: 220 * Theme.u; choices: ["1", "2", "3", "4"]; current: 1; onChosen: index => current = index }
     }
     Toggle {
         id: caption
         visible: !root.ofHistory
         width: parent.width
-        text: qsTr("With the caption")
+        text: qsTr("Include the caption")
     }
     Toggle {
         id: values
         visible: root.ofHistory
         width: parent.width
         checked: true
-        text: qsTr("With the values of keys")
+        text: qsTr("Include values")
     }
     TextLabel {
         visible: root.ofHistory
         width: parent.width
-        text: values.checked ? qsTr("Whoever gets the file can read what was written into the store.")
-                             : qsTr("The file holds keys and sizes, and no values.")
+        text: values.checked ? qsTr("Anyone who has the file can read the values in the store.")
+                             : qsTr("The file contains keys and sizes, but no values.")
         quiet: true
         wrapMode: Text.Wrap
         elide: Text.ElideNone

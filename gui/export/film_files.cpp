@@ -14,9 +14,8 @@
 namespace raftarium::gui {
 
 base::Error cannotWrite(const QString& path) {
-    return base::sayError(
-        base::Errc::ioError,
-        {RAFTARIUM_TEXT("Export", "{0} cannot be written: is there such a folder?"), {path.toStdString()}});
+    return base::sayError(base::Errc::ioError,
+                          {RAFTARIUM_TEXT("Export", "cannot write {0}: does the folder exist?"), {path.toStdString()}});
 }
 
 namespace {
@@ -85,7 +84,7 @@ private:
         const QByteArray said = m_ffmpeg.readAllStandardError().trimmed();
         return base::sayError(
             base::Errc::ioError,
-            {RAFTARIUM_TEXT("Export", "ffmpeg could not make {0}: {1}"),
+            {RAFTARIUM_TEXT("Export", "ffmpeg could not create {0}: {1}"),
              {m_path.toStdString(), said.isEmpty() ? m_ffmpeg.errorString().toStdString() : said.toStdString()}});
     }
 
@@ -115,8 +114,8 @@ base::Result<std::unique_ptr<FilmWriter>> FilmWriter::create(const QString& path
     if (!canFilm())
         return base::sayError(base::Errc::notFound,
                               {RAFTARIUM_TEXT("Export",
-                                              "Such a film needs ffmpeg, which is not installed. A name that ends in "
-                                              ".webp makes a moving picture, which browsers and slides show."),
+                                              "This video format needs ffmpeg, which is not installed. Use a name "
+                                              "ending in .webp for an animation that plays in browsers and slides."),
                                {}});
     return std::unique_ptr<FilmWriter>(std::make_unique<Film>(path, framesPerSecond));
 }

@@ -74,7 +74,7 @@ private:
     int timeMs(int frame) const { return frame * 1000 / m_framesPerSecond; }
     base::Error failed() const {
         const char* said = m_encoder ? WebPAnimEncoderGetError(m_encoder) : "";
-        return base::sayError(base::Errc::ioError, {RAFTARIUM_TEXT("Export", "{0} could not be made: {1}"),
+        return base::sayError(base::Errc::ioError, {RAFTARIUM_TEXT("Export", "could not create {0}: {1}"),
                                                     {m_file.fileName().toStdString(), said}});
     }
 

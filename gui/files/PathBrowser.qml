@@ -21,7 +21,7 @@ Column {
     signal accepted()
 
     readonly property var kinds: ({
-        [PathKind.Recording]: qsTr("recording"), [PathKind.Log]: qsTr("has a log"),
+        [PathKind.Recording]: qsTr("recording"), [PathKind.Log]: qsTr("contains a WAL"),
         [PathKind.Snapshot]: qsTr("snapshot"), [PathKind.Cluster]: qsTr("cluster")
     })
 
@@ -36,7 +36,7 @@ Column {
     Row {
         width: parent.width
         spacing: Theme.gapSmall
-        PushButton { text: "↑"; isData: true; hint: qsTr("One folder up"); onClicked: typed.text = paths.above }
+        PushButton { text: "↑"; isData: true; hint: qsTr("Parent folder"); onClicked: typed.text = paths.above }
         Field {
             id: typed
             width: parent.width - x
@@ -63,7 +63,7 @@ Column {
             highlightMoveDuration: 0
             activeFocusOnTab: count > 0
             Accessible.role: Accessible.List
-            Accessible.name: qsTr("What is there")
+            Accessible.name: qsTr("Folder contents")
             onActiveFocusChanged: if (activeFocus && currentIndex < 0) currentIndex = 0
             Keys.onReturnPressed: if (currentItem) (currentItem as PathLine).take()
             Keys.onEnterPressed: if (currentItem) (currentItem as PathLine).take()

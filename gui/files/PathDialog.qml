@@ -21,7 +21,7 @@ Dialog {
     }
 
     width: Math.min(640 * Theme.u, parent ? parent.width - 4 * Theme.gapLarge : 640)
-    title: saves ? qsTr("Where to save it") : qsTr("Choose a file")
+    title: saves ? qsTr("Save as") : qsTr("Choose a file")
     yes: qsTr("Choose")
     ready: browser.paths.known && (wanted.length > 0 ? wanted.includes(browser.paths.kind)
                                  : browser.paths.kind !== PathKind.Folder && (saves || browser.paths.kind !== PathKind.Missing))

@@ -70,7 +70,7 @@ T.Popup {
             objectName: "commandSearch"
             width: parent.width
             height: Theme.controlHeight * 1.25
-            placeholderText: qsTr("What to do, or where to go …")
+            placeholderText: qsTr("Search for a command…")
             font.family: Theme.sans
             font.pixelSize: Theme.titleSize
             Keys.onDownPressed: list.incrementCurrentIndex()
@@ -146,7 +146,7 @@ T.Popup {
             width: parent.width - 2 * x
             height: Theme.controlHeight * 1.5
             visible: list.count === 0
-            text: qsTr("Nothing fits. A few letters are enough: “kn3” finds “Kill n3”.")
+            text: qsTr("No matches. Try a few letters: “kn3” finds “Kill n3”.")
             quiet: true
         }
     }

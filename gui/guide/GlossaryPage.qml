@@ -62,7 +62,7 @@ T.Popup {
         visible: Boolean(lesson)
         text: lesson ? qsTr("Lesson %1: %2").arg(lesson.label).arg(lesson.title) : ""
         isData: true
-        hint: qsTr("The lesson that shows it")
+        hint: qsTr("Open the lesson that demonstrates this")
         onClicked: { root.close(); root.lessonAsked(lesson.name) }
     }
 
@@ -74,7 +74,7 @@ T.Popup {
             Segments {
                 id: pages
                 width: Math.min(parent.width * 0.5, 24 * Theme.bodySize)
-                choices: [qsTr("Glossary"), qsTr("Often believed")]
+                choices: [qsTr("Glossary"), qsTr("Misconceptions")]
                 current: root.mistakes ? 1 : 0
                 onChosen: index => root.mistakes = index === 1
             }
@@ -83,7 +83,7 @@ T.Popup {
                 id: search
                 anchors { left: pages.right; leftMargin: Theme.gap; right: away.left; rightMargin: Theme.gap }
                 visible: !root.mistakes
-                placeholderText: qsTr("Find a word …")
+                placeholderText: qsTr("Find a term…")
                 font.family: Theme.sans
                 onTextChanged: if (text.length > 0 && root.shown.length > 0) root.term = root.shown[0].id
                 Keys.onDownPressed: list.step(1)
@@ -115,7 +115,7 @@ T.Popup {
             boundsBehavior: Flickable.StopAtBounds
             activeFocusOnTab: true
             Accessible.role: Accessible.List
-            Accessible.name: qsTr("Words")
+            Accessible.name: qsTr("Terms")
             Keys.onDownPressed: step(1)
             Keys.onUpPressed: step(-1)
             delegate: Rectangle {
@@ -155,13 +155,13 @@ T.Popup {
             anchors { left: parent.left; bottom: parent.bottom }
             visible: !root.mistakes && root.given.length > 0 && search.text.length === 0
             width: list.width
-            text: qsTr("All words")
+            text: qsTr("All terms")
             onClicked: { root.given = []; list.showTerm() }
         }
         TextLabel {
             anchors { left: list.left; right: list.right; top: list.top }
             visible: list.visible && root.shown.length === 0
-            text: qsTr("No word of the course fits “%1”.").arg(search.text)
+            text: qsTr("No glossary term matches “%1”.").arg(search.text)
             quiet: true
             wrapMode: Text.Wrap
             elide: Text.ElideNone
@@ -231,7 +231,7 @@ T.Popup {
             boundsBehavior: Flickable.StopAtBounds
             activeFocusOnTab: true
             Accessible.role: Accessible.List
-            Accessible.name: qsTr("What people often believe, and what is true")
+            Accessible.name: qsTr("Common misconceptions, and the facts")
             Keys.onDownPressed: flick(0, -1200 * Theme.u)
             Keys.onUpPressed: flick(0, 1200 * Theme.u)
             delegate: Column {

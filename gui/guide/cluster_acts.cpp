@@ -46,22 +46,22 @@ void ClusterActs::ofNode(const NodeState& node, const std::vector<const NodeStat
     add(tr("Stop %1 (SIGTERM)").arg(shown), control::StopNode{name}, name);
     if (node.process == ProcessState::running) add(tr("Restart %1").arg(shown), control::RestartNode{name}, name);
     if (node.role == Role::learner) {
-        add(tr("Give %1 a vote").arg(shown), control::PromoteNode{name}, name);
+        add(tr("Promote %1 to voter").arg(shown), control::PromoteNode{name}, name);
     } else if (node.role != Role::leader && node.process == ProcessState::running) {
-        add(tr("Let %1 call an election now").arg(shown), control::Campaign{name}, name);
-        add(tr("Hand leadership to %1").arg(shown), control::TransferLeadership{name}, name);
+        add(tr("Start an election on %1").arg(shown), control::Campaign{name}, name);
+        add(tr("Transfer leadership to %1").arg(shown), control::TransferLeadership{name}, name);
     }
     if (node.disk.none()) {
-        add(tr("Slow the disk of %1 down by 0.5 s").arg(shown), control::SlowDisk{name, kSlowDiskMs}, name);
-        add(tr("Let the disk of %1 hang").arg(shown), control::SlowDisk{name, kHangingDiskMs}, name);
+        add(tr("Slow %1’s disk by 0.5 s").arg(shown), control::SlowDisk{name, kSlowDiskMs}, name);
+        add(tr("Freeze %1’s disk").arg(shown), control::SlowDisk{name, kHangingDiskMs}, name);
     } else {
-        add(tr("Heal the disk of %1").arg(shown), control::HealDisk{name}, name);
+        add(tr("Heal %1’s disk").arg(shown), control::HealDisk{name}, name);
     }
     control::Partition apart{{{name}, {}}};
     for (const NodeState* other : nodes)
         if (other != &node) apart.groups[1].push_back(other->name);
-    if (!apart.groups[1].empty()) add(tr("Cut %1 off from all").arg(shown), std::move(apart), name);
-    add(tr("Wipe the data of %1…").arg(shown), control::WipeNode{name}, name, QStringLiteral("wipe"));
+    if (!apart.groups[1].empty()) add(tr("Isolate %1").arg(shown), std::move(apart), name);
+    add(tr("Wipe %1’s data…").arg(shown), control::WipeNode{name}, name, QStringLiteral("wipe"));
     add(tr("Remove %1 from the cluster…").arg(shown), control::RemoveNode{name}, name, QStringLiteral("remove"));
 }
 
@@ -93,7 +93,7 @@ void ClusterActs::ofCluster(Session& session) {
     const bool held = std::any_of(members.begin(), members.end(), [](const auto& one) {
         return one.second.process == ProcessState::running && one.second.deadline.deadlineNs < 0;
     });
-    add(held ? tr("Let the timers go on") : tr("Hold the timers: no election begins"),
+    add(held ? tr("Resume election timers") : tr("Hold election timers"),
         control::HoldLink{"*", "timers", false, !held});
     add(tr("Heal all links"), control::HealAll{});
     add(tr("Add a node"), control::AddNode{false});
@@ -102,9 +102,9 @@ void ClusterActs::ofCluster(Session& session) {
                                                              {tr("Pace: paper"), control::PacePreset::paper},
                                                              {tr("Pace: etcd"), control::PacePreset::etcd}};
     for (const auto& [title, preset] : paces) add(title, control::SetPace{control::paceOf(preset)});
-    add(summary.preVote() ? tr("Switch PreVote off") : tr("Switch PreVote on"),
+    add(summary.preVote() ? tr("Turn PreVote off") : tr("Turn PreVote on"),
         control::SetProtocol{!summary.preVote(), std::nullopt});
-    add(summary.checkQuorum() ? tr("Switch CheckQuorum off") : tr("Switch CheckQuorum on"),
+    add(summary.checkQuorum() ? tr("Turn CheckQuorum off") : tr("Turn CheckQuorum on"),
         control::SetProtocol{std::nullopt, !summary.checkQuorum()});
 }
 

@@ -20,7 +20,7 @@ Item {
         objectName: "laboratoryHead"
         anchors.fill: notice
         visible: !notice.shown
-        text: root.laboratory.ruled ? qsTr("Real processes, with the rule") : qsTr("Real processes, one rule off")
+        text: root.laboratory.ruled ? qsTr("Real processes, rule enabled") : qsTr("Real processes, one rule disabled")
         color: root.laboratory.ruled ? Theme.color.dim : Theme.color.danger
     }
     LessonNotice {

@@ -35,7 +35,7 @@ Card {
         objectName: "laboratoryTitle"
         readonly property bool costs: root.ended && root.laboratory.ruled && root.laboratory.costs.length > 0
         anchors { left: parent.left; right: buttons.left; top: parent.top; bottom: cards.top; leftMargin: Theme.gapLarge; rightMargin: Theme.gap }
-        text: costs ? qsTr("What the rule costs: %1").arg(root.laboratory.costs) : qsTr("%1 · messages held: %2").arg(root.laboratory.title).arg(root.laboratory.held)
+        text: costs ? qsTr("Cost of the rule: %1").arg(root.laboratory.costs) : qsTr("%1 · messages held: %2").arg(root.laboratory.title).arg(root.laboratory.held)
         font.pixelSize: Theme.titleSize
         font.weight: Font.DemiBold
         wrapMode: Text.Wrap
@@ -63,13 +63,13 @@ Card {
             objectName: "laboratoryPlay"
             readonly property bool over: root.ended || root.laboratory.standing === Laboratory.Failed
             width: 5.6 * Theme.bodySize
-            text: over ? qsTr("Again") : root.laboratory.playing ? qsTr("Pause") : qsTr("Play")
+            text: over ? qsTr("Replay") : root.laboratory.playing ? qsTr("Pause") : qsTr("Play")
             onClicked: over ? root.laboratory.again(root.laboratory.ruled) : root.laboratory.playOn()
         }
         PushButton {
             objectName: "laboratoryRuled"
             width: 15 * Theme.bodySize
-            text: root.laboratory.ruled ? qsTr("Without the rule") : qsTr("The same with the rule →")
+            text: root.laboratory.ruled ? qsTr("Without the rule") : qsTr("Replay with the rule →")
             enabled: root.ended || root.laboratory.ruled
             primary: enabled && !root.laboratory.ruled
             onClicked: root.laboratory.again(!root.laboratory.ruled)

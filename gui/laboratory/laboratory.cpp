@@ -40,9 +40,8 @@ Laboratory::Laboratory(Session& session, Session::Clock clock, QObject* parent)
         if (m_standing == Preparing && m_session.phase() == Session::Failed)
             fail({base::Errc::unavailable, m_session.phaseText().toStdString()});
     });
-    m_session.actions()->setObjection(this, [this] {
-        return active() ? tr("A schedule is being played: nothing else may happen to its members.") : QString();
-    });
+    m_session.actions()->setObjection(
+        this, [this] { return active() ? tr("Nodes cannot be controlled while a schedule is playing.") : QString(); });
 }
 
 Laboratory::~Laboratory() {

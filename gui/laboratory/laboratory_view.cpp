@@ -59,7 +59,8 @@ const laboratory::StepReport* Laboratory::shownReport() const {
 QString Laboratory::sentence() const {
     if (m_standing == Failed) return m_error;
     if (m_standing == Preparing)
-        return m_ruled ? tr("New processes start, with the rule.") : tr("The processes start. They lack a rule.");
+        return m_ruled ? tr("Starting new processes with the rule enabled.")
+                       : tr("Starting the processes with one rule disabled.");
     // The step that is under way is told before anything moves.
     if (m_standing == Moving) {
         const schedule::Step& coming = m_schedule.steps[reports().size()];
@@ -67,8 +68,8 @@ QString Laboratory::sentence() const {
     }
     const laboratory::StepReport* report = shownReport();
     if (!report)
-        return m_ruled ? tr("The rule is back. The same steps follow, on new processes.")
-                       : tr("These members lack a rule. %1").arg(without());
+        return m_ruled ? tr("The rule is enabled again. The same steps now run on new processes.")
+                       : tr("These nodes are missing a rule. %1").arg(without());
     const schedule::Words& ending = m_ruled ? m_schedule.with : m_schedule.about;
     const bool asWritten = report->broken.has_value() == (!m_ruled && m_schedule.breaks.has_value());
     if (report->step + 1 == m_schedule.steps.size() && asWritten && !ending.empty()) return inLanguage(ending);

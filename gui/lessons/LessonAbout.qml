@@ -29,8 +29,8 @@ Rectangle {
             spacing: Theme.gap
             TextLabel { width: parent.width; text: root.lesson.title ?? ""; font.pixelSize: Theme.headingSize; font.weight: Font.DemiBold; wrapMode: Text.Wrap; elide: Text.ElideNone }
             TextLabel { width: parent.width; text: root.lesson.about ?? ""; font.pixelSize: Theme.titleSize; wrapMode: Text.Wrap; elide: Text.ElideNone }
-            TextLabel { width: parent.width; text: qsTr("%1 minutes alone · %2 questions").arg(root.lesson.minutes ?? 0).arg(root.lesson.questions ?? 0); quiet: true }
-            SectionTitle { topPadding: Theme.gap; text: qsTr("A class hour"); visible: (root.lesson.plan ?? []).length > 0 }
+            TextLabel { width: parent.width; text: qsTr("%1 min self-study · %2 questions").arg(root.lesson.minutes ?? 0).arg(root.lesson.questions ?? 0); quiet: true }
+            SectionTitle { topPadding: Theme.gap; text: qsTr("Lesson plan"); visible: (root.lesson.plan ?? []).length > 0 }
             Repeater {
                 model: root.lesson.plan ?? []
                 Row {
@@ -42,7 +42,7 @@ Rectangle {
                     TextLabel { width: parent.width - minutes.width - Theme.gap; text: part.modelData.text; wrapMode: Text.Wrap; elide: Text.ElideNone }
                 }
             }
-            SectionTitle { topPadding: Theme.gap; text: qsTr("Often believed"); visible: (root.lesson.misconceptions ?? []).length > 0 }
+            SectionTitle { topPadding: Theme.gap; text: qsTr("Common misconceptions"); visible: (root.lesson.misconceptions ?? []).length > 0 }
             Repeater {
                 model: root.lesson.misconceptions ?? []
                 Misconception { required property var modelData; width: page.width; belief: modelData }
@@ -56,10 +56,10 @@ Rectangle {
         PushButton {
             objectName: "lessonGoOn"
             visible: (root.lesson.leftAt ?? 0) > 1
-            text: qsTr("Go on at step %1").arg(root.lesson.leftAt ?? 0)
-            hint: qsTr("The cluster is brought there first, with your answers")
+            text: qsTr("Resume at step %1").arg(root.lesson.leftAt ?? 0)
+            hint: qsTr("Replay the lesson up to that step, keeping your answers")
             onClicked: root.begun(root.lesson.leftAt)
         }
-        PushButton { objectName: "lessonBegin"; text: qsTr("Begin"); primary: true; onClicked: root.begun(1) }
+        PushButton { objectName: "lessonBegin"; text: qsTr("Start"); primary: true; onClicked: root.begun(1) }
     }
 }

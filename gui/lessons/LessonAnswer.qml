@@ -24,8 +24,8 @@ Row {
         TextLabel {
             width: parent.width
             text: root.mark.right ? root.mark.answer
-                : root.mark.chosen.length > 0 ? qsTr("You said %1. It was %2: %3").arg(root.mark.chosen).arg(root.mark.actual).arg(root.mark.answer)
-                : qsTr("Nothing predicted. It was %1: %2").arg(root.mark.actual).arg(root.mark.answer)
+                : root.mark.chosen.length > 0 ? qsTr("You chose %1. The answer is %2: %3").arg(root.mark.chosen).arg(root.mark.actual).arg(root.mark.answer)
+                : qsTr("No prediction. The answer is %1: %2").arg(root.mark.actual).arg(root.mark.answer)
             quiet: true
             font.pixelSize: Theme.smallSize
             wrapMode: Text.Wrap

@@ -89,7 +89,7 @@ SentenceBand {
             textFormat: Text.StyledText
             linkColor: Theme.color.accent
             onLinkActivated: link => root.termAsked(decodeURIComponent(link))
-            text: root.standing === LessonPlayer.Told ? root.marked(root.lessons.caption) : root.lessons.urged ? qsTr("First choose an answer. “Reveal” once more goes on without one.") : ""
+            text: root.standing === LessonPlayer.Told ? root.marked(root.lessons.caption) : root.lessons.urged ? qsTr("Choose an answer first, or press “Reveal” again to skip.") : ""
             color: root.standing === LessonPlayer.Told ? Theme.color.text : Theme.color.warning
             font.pixelSize: Theme.headingSize
             wrapMode: Text.Wrap
@@ -104,19 +104,19 @@ SentenceBand {
             objectName: "lessonSolution"
             visible: root.standing === LessonPlayer.Doing
             text: qsTr("Show me")
-            hint: qsTr("Does it in one of the ways that there are")
+            hint: qsTr("Show one possible solution")
             onClicked: root.lessons.showSolution()
         }
         PushButton {
             visible: root.standing === LessonPlayer.Failed
-            text: qsTr("Set it up again")
-            hint: qsTr("A new cluster, brought to this step")
+            text: qsTr("Reset this step")
+            hint: qsTr("Start a new cluster and replay it up to this step")
             onClicked: root.lessons.restore()
         }
         PushButton {
             objectName: "lessonAgain"
             visible: root.standing === LessonPlayer.Failed
-            text: qsTr("Go on waiting")
+            text: qsTr("Keep waiting")
             primary: true
             onClicked: root.lessons.again()
         }
@@ -125,7 +125,7 @@ SentenceBand {
             visible: root.asking && root.standing === LessonPlayer.Asking
             text: qsTr("Count hands")
             checked: choices.counting
-            hint: qsTr("Vote, talk, and vote again: type in how many hands went up")
+            hint: qsTr("Vote, discuss, then vote again, and enter the number of hands raised")
             onClicked: choices.counting = !choices.counting
         }
     }

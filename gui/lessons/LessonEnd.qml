@@ -30,18 +30,18 @@ Card {
             id: page
             width: room.width
             spacing: Theme.gap
-            TextLabel { objectName: "lessonEnd"; width: parent.width; text: qsTr("%1 of %2 right").arg(root.correct).arg(root.marks.length); font.pixelSize: Theme.headingSize; font.weight: Font.DemiBold }
-            TextLabel { width: parent.width; text: root.correct < root.marks.length ? qsTr("The others are worth a second look: go back to them with ←.") : qsTr("You saw all of it coming."); quiet: true; wrapMode: Text.Wrap; elide: Text.ElideNone }
+            TextLabel { objectName: "lessonEnd"; width: parent.width; text: qsTr("%1 of %2 correct").arg(root.correct).arg(root.marks.length); font.pixelSize: Theme.headingSize; font.weight: Font.DemiBold }
+            TextLabel { width: parent.width; text: root.correct < root.marks.length ? qsTr("The others are worth a second look. Press ← to go back to them.") : qsTr("You predicted every outcome."); quiet: true; wrapMode: Text.Wrap; elide: Text.ElideNone }
             Repeater {
                 model: root.marks.filter(mark => !mark.review)
                 LessonAnswer { required property var modelData; width: page.width; mark: modelData }
             }
-            SectionTitle { topPadding: Theme.gap; text: qsTr("The questions at the end"); visible: root.marks.some(mark => mark.review) }
+            SectionTitle { topPadding: Theme.gap; text: qsTr("Review questions"); visible: root.marks.some(mark => mark.review) }
             Repeater {
                 model: root.marks.filter(mark => mark.review)
                 LessonAnswer { required property var modelData; width: page.width; mark: modelData }
             }
-            SectionTitle { topPadding: Theme.gap; text: qsTr("Often believed"); visible: root.beliefs.length > 0 }
+            SectionTitle { topPadding: Theme.gap; text: qsTr("Common misconceptions"); visible: root.beliefs.length > 0 }
             Repeater {
                 model: root.beliefs
                 Misconception { required property var modelData; width: page.width; belief: modelData }
@@ -57,13 +57,13 @@ Card {
             width: parent.width
             spacing: Theme.gap
             Field { id: student; width: parent.width - save.width - Theme.gap; placeholderText: qsTr("your name"); font.family: Theme.sans; maximumLength: 80 }
-            PushButton { id: save; objectName: "lessonSave"; text: qsTr("Save the sheet"); hint: qsTr("As a text file among your documents"); onClicked: root.savedAt = root.lessons.saveMarks(student.text) }
+            PushButton { id: save; objectName: "lessonSave"; text: qsTr("Save answers"); hint: qsTr("Save a text file in your Documents folder"); onClicked: root.savedAt = root.lessons.saveMarks(student.text) }
         }
         Row {
             anchors.right: parent.right
             spacing: Theme.gap
-            PushButton { objectName: "lessonHandOut"; text: qsTr("Save what we saw…"); hint: qsTr("A page for any browser, pictures, the answers and the recording"); onClicked: root.lessons.handOutAsked() }
-            PushButton { text: qsTr("Leave"); hint: qsTr("Your own cluster comes back."); onClicked: root.lessons.leave() }
+            PushButton { objectName: "lessonHandOut"; text: qsTr("Export handout…"); hint: qsTr("Export a web page, screenshots, the answers and the recording"); onClicked: root.lessons.handOutAsked() }
+            PushButton { text: qsTr("Leave"); hint: qsTr("Return to your own cluster"); onClicked: root.lessons.leave() }
             PushButton {
                 objectName: "lessonFollowing"
                 visible: root.following.name !== undefined

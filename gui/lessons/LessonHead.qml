@@ -40,10 +40,10 @@ Item {
             objectName: "lessonStanding"
             width: Math.max(0, Math.min(implicitWidth, root.width - x))
             visible: text.length > 0 && root.width > 420 * Theme.u
-            text: root.standing === LessonPlayer.Returning ? qsTr("Bringing the cluster to this step …")
-                : root.standing === LessonPlayer.Working ? (root.lessons.lasting ? qsTr("The cluster is at work …") : "")
+            text: root.standing === LessonPlayer.Returning ? qsTr("Replaying the cluster up to this step…")
+                : root.standing === LessonPlayer.Working ? (root.lessons.lasting ? qsTr("Waiting for the cluster…") : "")
                 : root.standing === LessonPlayer.Doing ? qsTr("Your turn")
-                : root.standing === LessonPlayer.Earlier ? qsTr("You are looking back")
+                : root.standing === LessonPlayer.Earlier ? qsTr("Viewing the past")
                 : root.standing === LessonPlayer.Failed ? qsTr("Not yet") : ""
             color: root.standing === LessonPlayer.Doing ? Theme.color.accent : Theme.color.warning
             font.weight: Font.DemiBold

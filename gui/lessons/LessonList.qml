@@ -47,7 +47,7 @@ T.Popup {
             id: fewer
             anchors { right: parent.right; verticalCenter: title.verticalCenter }
             width: 19 * Theme.bodySize
-            text: qsTr("Quick pass: fewer stops")
+            text: qsTr("Quick mode: fewer pauses")
             checked: root.lessons?.fewerStops ?? false
             onClicked: root.lessons.fewerStops = !root.lessons.fewerStops
         }
@@ -55,7 +55,7 @@ T.Popup {
             id: note
             anchors { top: title.bottom; topMargin: Theme.gapSmall }
             width: parent.width
-            text: qsTr("Each runs on real processes of its own. Your cluster is kept, and comes back afterwards.")
+            text: qsTr("Each lesson runs on its own real processes. Your cluster is restored afterward.")
             quiet: true
         }
         ListView {
@@ -96,7 +96,7 @@ T.Popup {
                     isData: row.modelData.done
                     quiet: !row.modelData.done
                     color: row.modelData.done ? Theme.color.accent : Theme.color.dim
-                    Accessible.name: row.modelData.done ? qsTr("taken") : text
+                    Accessible.name: row.modelData.done ? qsTr("completed") : text
                 }
                 MouseArea {
                     id: area

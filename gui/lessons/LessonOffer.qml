@@ -23,8 +23,8 @@ Card {
             spacing: Theme.gap
             PushButton { objectName: "openerOffer"; small: true; primary: true; text: qsTr("Raft in two minutes"); onClicked: root.lessons.open("opener") }
             PushButton { small: true; text: qsTr("Lesson 1"); hint: root.first.title ?? ""; onClicked: root.lessons.open(root.first.name) }
-            PushButton { small: true; text: qsTr("Tour"); hint: qsTr("One minute through the window"); onClicked: root.tourAsked() }
-            PushButton { small: true; text: qsTr("Not now"); hint: qsTr("They are in the menu ☰."); onClicked: root.lessons.declineOffer() }
+            PushButton { small: true; text: qsTr("Tour"); hint: qsTr("Take a one-minute tour of the window"); onClicked: root.tourAsked() }
+            PushButton { small: true; text: qsTr("Not now"); hint: qsTr("Lessons are in the ☰ menu."); onClicked: root.lessons.declineOffer() }
         }
     }
 }

@@ -66,7 +66,7 @@ Card {
             TextLabel {
                 width: parent.width
                 visible: root.asking && (root.predicting || root.lessons.urged)
-                text: root.lessons.urged ? qsTr("First choose an answer. “Reveal” once more goes on without one.") : qsTr("Nothing is done before you reveal it.")
+                text: root.lessons.urged ? qsTr("Choose an answer first, or press “Reveal” again to skip.") : qsTr("Nothing happens until you press “Reveal”.")
                 onTextChanged: room.contentY = 0
                 color: root.lessons.urged ? Theme.color.warning : Theme.color.dim
                 wrapMode: Text.Wrap
@@ -83,9 +83,9 @@ Card {
             objectName: "lessonCount"
             text: qsTr("Count hands")
             checked: choices.counting
-            hint: qsTr("Vote, talk, and vote again: type in how many hands went up")
+            hint: qsTr("Vote, discuss, then vote again, and enter the number of hands raised")
             onClicked: choices.counting = !choices.counting
         }
-        PushButton { objectName: "lessonReveal"; text: qsTr("Reveal"); primary: true; hint: qsTr("→ or Page ↓"); onClicked: root.lessons.reveal() }
+        PushButton { objectName: "lessonReveal"; text: qsTr("Reveal"); primary: true; hint: qsTr("→ or Page Down"); onClicked: root.lessons.reveal() }
     }
 }

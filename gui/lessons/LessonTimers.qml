@@ -26,7 +26,7 @@ Card {
         anchors { fill: parent; margins: Theme.gapLarge }
         spacing: Theme.gap
         TextLabel { width: page.width; text: root.title; font.pixelSize: Theme.titleSize; font.weight: Font.DemiBold }
-        TextLabel { width: page.width; text: qsTr("Seconds without a word from the leader"); quiet: true }
+        TextLabel { width: page.width; text: qsTr("Seconds since the leader was last heard from"); quiet: true }
         Repeater {
             model: race.rows
             Item {
@@ -60,7 +60,7 @@ Card {
         TextLabel { objectName: "lessonTimersLead"; width: page.width; text: race.lead; font.pixelSize: Theme.titleSize; wrapMode: Text.Wrap }
         TextLabel {
             width: page.width
-            text: qsTr("With less than a message’s way, the votes could split. At the classroom’s pace the timeouts are drawn further apart than that.")
+            text: qsTr("If the gap were shorter than the network delay, the vote could split. At classroom pace, the timeouts are spread further apart than that.")
             quiet: true
             wrapMode: Text.Wrap
         }

@@ -15,7 +15,7 @@ Row {
     required property int most   // a whole bar
     signal counted(int votes)
 
-    readonly property string name: after ? qsTr("after talking") : qsTr("before talking")
+    readonly property string name: after ? qsTr("after discussion") : qsTr("before discussion")
     spacing: Theme.gap
 
     TextLabel { id: label; anchors.verticalCenter: parent.verticalCenter; width: 7.6 * Theme.smallSize; text: root.name; quiet: !root.after; font.pixelSize: Theme.smallSize }

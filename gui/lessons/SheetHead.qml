@@ -21,7 +21,7 @@ Item {
         objectName: "lessonLeave"
         anchors { right: parent.right; verticalCenter: parent.verticalCenter }
         text: qsTr("Leave ✕")
-        hint: qsTr("Your own cluster comes back.")
+        hint: qsTr("Return to your own cluster")
         plain: true
         onClicked: root.lessons.leave()
     }

@@ -278,10 +278,10 @@ void LessonPlayer::again() {
 // What is done while a question stands open would give the answer away, or make it wrong.
 QString LessonPlayer::whyNoAction() const {
     if (!m_run) return {};
-    if (m_hurryTo > 0) return tr("The lesson is still on its way to the step where you left it.");
-    if (!m_run->lesson().played.empty())
-        return tr("A schedule is being played: nothing else may happen to its members.");
-    if (m_run->phase() == Phase::asking) return tr("First answer the question. After the reveal the cluster is yours.");
+    if (m_hurryTo > 0) return tr("The lesson is still replaying up to the step where you left off.");
+    if (!m_run->lesson().played.empty()) return tr("Nodes cannot be controlled while a schedule is playing.");
+    if (m_run->phase() == Phase::asking)
+        return tr("Answer the question first. You can control the cluster after the reveal.");
     return {};
 }
 

@@ -22,9 +22,10 @@ QString lineOf(const lesson::Mark& mark, std::size_t choice, bool chinese) {
     const lesson::Words& words = mark.choices[choice];
     QStringList notes;
     if (mark.chosen == choice) notes.append(MarkSheet::tr("predicted"));
-    if (mark.actual == choice) notes.append(MarkSheet::tr("right"));
-    if (choice < mark.before.size()) notes.append(MarkSheet::tr("hands before talking: %1").arg(mark.before[choice]));
-    if (choice < mark.after.size()) notes.append(MarkSheet::tr("hands after talking: %1").arg(mark.after[choice]));
+    if (mark.actual == choice) notes.append(MarkSheet::tr("correct"));
+    if (choice < mark.before.size())
+        notes.append(MarkSheet::tr("hands before discussion: %1").arg(mark.before[choice]));
+    if (choice < mark.after.size()) notes.append(MarkSheet::tr("hands after discussion: %1").arg(mark.after[choice]));
     const QString text = QString::fromStdString(chinese ? words.zh : words.en);
     const QString line = QStringLiteral("   %1  %2").arg(letterOf(choice), text);
     return notes.isEmpty() ? line : QStringLiteral("%1  [%2]").arg(line, notes.join(QStringLiteral("; ")));
@@ -45,7 +46,7 @@ QString markSheetText(const lesson::Run& run, bool chinese, const QString& stude
     QStringList lines{said(run.lesson().title)};
     if (!student.isEmpty()) lines.append(MarkSheet::tr("Name: %1").arg(student));
     lines.append(when.toString(QStringLiteral("yyyy-MM-dd HH:mm")));
-    lines.append(MarkSheet::tr("%1 of %2 right").arg(right).arg(marks.size()));
+    lines.append(MarkSheet::tr("%1 of %2 correct").arg(right).arg(marks.size()));
     int number = 0;
     for (const lesson::Mark& mark : marks) {
         lines.append(QString());
@@ -67,7 +68,7 @@ base::Result<QString> saveMarkSheet(const QString& text, const std::string& less
     QSaveFile out(path);
     const QByteArray bytes = text.toUtf8();
     if (out.open(QIODevice::WriteOnly) && out.write(bytes) == bytes.size() && out.commit()) return path;
-    return base::sayError(base::Errc::ioError, {RAFTARIUM_TEXT("MarkSheet", "{0} cannot be written: {1}"),
+    return base::sayError(base::Errc::ioError, {RAFTARIUM_TEXT("MarkSheet", "cannot write {0}: {1}"),
                                                 {path.toStdString(), out.errorString().toStdString()}});
 }
 

@@ -108,7 +108,7 @@ void Writer::member(std::size_t place) {
                           : isSilent(*row.node)                                ? MatrixItem::tr("log not visible")
                           : down                                               ? MatrixItem::tr("stopped")
                           : row.node->process == observe::ProcessState::paused ? MatrixItem::tr("paused")
-                          : row.learner                                        ? MatrixItem::tr("no vote")
+                          : row.learner                                        ? MatrixItem::tr("non-voting")
                                                                                : term;
     const QString role = row.node ? roleTitle(row.learner ? observe::Role::learner : row.node->role) : QString();
     const bool nameBeside = down && layout.rolesShown;  // a cross has the disc
@@ -217,7 +217,7 @@ void Writer::progress(std::size_t place) {
     const observe::Progress& seen = *row.progress;
     QString state;
     if (seen.state == observe::ProgressState::snapshot)
-        state = MatrixItem::tr("gets a snapshot");
+        state = MatrixItem::tr("receiving snapshot");
     else if (seen.state == observe::ProgressState::probe)
         state = MatrixItem::tr("probing");
     else if (seen.next > seen.match + 2)

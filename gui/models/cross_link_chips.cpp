@@ -90,7 +90,7 @@ QString CrossLinks::textOf(Chip chip, const Subject& subject, int count) {
         case Revision:
             return known ? tr("revision %1").arg(std::get<observe::RevisionRef>(subject).main) : tr("revision");
         case WatchEvent:
-            return known ? tr("%n watchers told", "", count) : tr("watch event");
+            return known ? tr("%n watchers notified", "", count) : tr("watch event");
     }
     return {};
 }
@@ -104,7 +104,7 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
                         return tr("%1 sent it to %2 at %3")
                             .arg(m_roster.nameOf(m_write->leader), m_roster.nameOf(one.to),
                                  timeText(one.sentNs - m_player.beginNs(), 3));
-            return tr("The message that is selected");
+            return tr("The selected message");
         case Entry: {
             const auto& place = std::get<observe::EntryRef>(subject);
             if (!m_write || m_write->text.empty()) return tr("Entry %1 of term %2").arg(place.index).arg(place.term);
@@ -115,14 +115,14 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
         }
         case Record: {
             const auto& place = std::get<observe::WalRecordRef>(subject);
-            return tr("In the log of %1: segment %2, byte %3")
+            return tr("In %1’s WAL: segment %2, byte %3")
                 .arg(m_roster.nameOf(place.node))
                 .arg(place.segment)
                 .arg(place.offset);
         }
         case Revision:
-            if (m_write) return tr("The revision that entry %1 made").arg(m_write->index);
-            return tr("The revision that is selected");
+            if (m_write) return tr("The revision created by entry %1").arg(m_write->index);
+            return tr("The selected revision");
         case WatchEvent: {
             const auto& place = std::get<observe::WatchEventRef>(subject);
             return tr("%1 sent revision %2 to watch %3 of stream %4")
@@ -138,21 +138,20 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
 QString CrossLinks::whyNone(Chip chip) {
     if (!m_write) {
         const bool message = std::holds_alternative<telemetry::MessageKey>(m_selection.subject());
-        return message ? tr("This message belongs to no write.")
-                       : tr("What happened then is not among the events that are kept.");
+        return message ? tr("This message is not part of a write.") : tr("The events at that time were not recorded.");
     }
     const bool applied = m_write->at(observe::PutStep::applied) != nullptr;
     switch (chip) {
         case Message:
-            return m_roster.nodes().size() == 1 ? tr("It needed no message: the cluster has one member.")
-                                                : tr("No message that carried it is among the events that are kept.");
+            return m_roster.nodes().size() == 1 ? tr("No message was needed because the cluster has one member.")
+                                                : tr("No message carrying this entry was recorded.");
         case Record:
-            return tr("No member has it on disk yet.");
+            return tr("No node has this entry on disk yet.");
         case Revision:
-            return applied ? tr("It changed no key.") : tr("It is not applied yet.");
+            return applied ? tr("This entry changed no keys.") : tr("This entry has not been applied yet.");
         case WatchEvent:
-            return applied && m_write->revision == 0 ? tr("It changed no key, so there is nothing to tell.")
-                                                     : tr("No watcher has been told of it.");
+            return applied && m_write->revision == 0 ? tr("This entry changed no keys, so there is no watch event.")
+                                                     : tr("No watcher has been notified.");
         case Entry:
             break;
     }

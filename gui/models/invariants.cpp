@@ -59,7 +59,7 @@ void Invariants::refresh(bool stop) {
     m_stopped = true;
     emit changed();
     const int row = static_cast<int>(violation()->property);
-    emit broke(violation()->later.event.atNs, tr("%1 is broken").arg(data(index(row), NameRole).toString()));
+    emit broke(violation()->later.event.atNs, tr("%1 is violated").arg(data(index(row), NameRole).toString()));
     if (!stop || m_expected) return;
     showLater();
     emit justBroken();
@@ -94,17 +94,18 @@ QVariant Invariants::data(const QModelIndex& index, int role) const {
             return text(tr("Election safety"), tr("A term has at most one leader."));
         case Property::leaderAppendOnly:
             return text(tr("Leader append-only"),
-                        tr("A leader only adds to its log. It never removes or replaces an entry."));
+                        tr("A leader only appends to its log. It never removes or replaces an entry."));
         case Property::logMatching:
-            return text(tr("Log matching"),
-                        tr("Two logs that have an entry with the same index and term are the same up to that entry."));
+            return text(
+                tr("Log matching"),
+                tr("If two logs have an entry with the same index and term, they are identical up to that entry."));
         case Property::leaderCompleteness:
-            return text(tr("Leader completeness"), tr("A committed entry is in the logs of all later leaders."));
+            return text(tr("Leader completeness"), tr("A committed entry is in the log of every later leader."));
         case Property::stateMachineSafety:
-            return text(tr("State machine safety"), tr("All nodes apply the same entry at an index."));
+            return text(tr("State machine safety"), tr("All nodes apply the same entry at each index."));
         case Property::linearizability:
-            return text(tr("Linearizability"),
-                        tr("To its clients the cluster is one store: an answer shows all that was answered before."));
+            return text(tr("Linearizability"), tr("To clients, the cluster behaves like a single store: each response "
+                                                  "reflects all earlier responses."));
     }
     return {};
 }

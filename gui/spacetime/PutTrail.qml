@@ -30,7 +30,7 @@ Flickable {
         spacing: Theme.gapSmall
         TextLabel {
             width: parent.width
-            text: qsTr("Where %1 went").arg(bar.of.whole)
+            text: qsTr("Path of %1").arg(bar.of.whole)
             font.pixelSize: Theme.bodySize
             font.weight: Font.DemiBold
         }
@@ -77,8 +77,8 @@ Flickable {
         Row {
             visible: root.both
             anchors.right: parent.right
-            TextLabel { width: root.timeWidth; text: qsTr("kept"); quiet: true; horizontalAlignment: Text.AlignRight; font.pixelSize: Theme.smallSize }
-            TextLabel { width: root.timeWidth; text: qsTr("this one"); quiet: true; horizontalAlignment: Text.AlignRight; font.pixelSize: Theme.smallSize }
+            TextLabel { width: root.timeWidth; text: qsTr("pinned"); quiet: true; horizontalAlignment: Text.AlignRight; font.pixelSize: Theme.smallSize }
+            TextLabel { width: root.timeWidth; text: qsTr("selected"); quiet: true; horizontalAlignment: Text.AlignRight; font.pixelSize: Theme.smallSize }
         }
         Repeater {
             model: root.steps

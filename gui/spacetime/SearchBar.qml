@@ -34,7 +34,7 @@ Item {
             quiet: true
             font.pixelSize: Theme.smallSize
         }
-        IconButton { text: "‹"; hint: qsTr("The hit before"); enabled: root.plot.hitCount > 0; onClicked: root.plot.toHit(-1) }
-        IconButton { text: "›"; hint: qsTr("The next hit"); enabled: root.plot.hitCount > 0; onClicked: root.plot.toHit(1) }
+        IconButton { text: "‹"; hint: qsTr("Previous match"); enabled: root.plot.hitCount > 0; onClicked: root.plot.toHit(-1) }
+        IconButton { text: "›"; hint: qsTr("Next match"); enabled: root.plot.hitCount > 0; onClicked: root.plot.toHit(1) }
     }
 }

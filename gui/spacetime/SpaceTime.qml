@@ -55,12 +55,12 @@ Item {
         PushButton {
             visible: root.width > 640 * Theme.u
             text: qsTr("Fit")
-            hint: qsTr("Show the selected write, or the latest stretch in which something happened (wheel: zoom, drag: move)")
+            hint: qsTr("Fit the selected write or the latest activity (scroll to zoom, drag to pan)")
             onClicked: picture.fit()
         }
         PushButton {
             text: root.comparing ? qsTr("End comparison") : qsTr("Compare")
-            hint: qsTr("Keep this picture, and put what is selected next beside it")
+            hint: qsTr("Pin this diagram and show the next selection beside it")
             enabled: root.comparing || picture.summary.length > 0
             checked: root.comparing
             onClicked: root.compare()

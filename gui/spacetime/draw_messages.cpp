@@ -103,9 +103,9 @@ void drawClients(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawin
         QString text = QString::fromStdString(one.text);
         if (text.size() > 26) text = text.left(25) + QChar(0x2026);
         if (one.way == Scene::Way::answer)
-            text = text == QLatin1String("0") ? SpaceTimeWords::tr("answered")
+            text = text == QLatin1String("0") ? SpaceTimeWords::tr("completed")
                                               : SpaceTimeWords::tr("OK, revision %1").arg(text);
-        if (one.way == Scene::Way::seen) text = SpaceTimeWords::tr("event of revision %1").arg(text);
+        if (one.way == Scene::Way::seen) text = SpaceTimeWords::tr("event at revision %1").arg(text);
         const qreal above = one.way == Scene::Way::seen ? 15 : -15;
         const auto tone = one.way == Scene::Way::failure ? PictureWord::Warning
                           : lit                          ? PictureWord::Strong

@@ -68,7 +68,7 @@ void drawFolds(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing&
         shapes.polyline(zigzag, 1.5 * u, p.dim);
         out.labels.push_back(
             {column.center().x(), column.center().y(),
-             SpaceTimeWords::tr("%1 of heartbeats folded").arg(durationText(piece.toNs - piece.fromNs)),
+             SpaceTimeWords::tr("%1 of heartbeats hidden").arg(durationText(piece.toNs - piece.fromNs)),
              PictureWord::Quiet, true});
     }
 }
@@ -124,21 +124,21 @@ void drawMarks(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing&
             case Scene::What::campaign:
                 shapes.disc(at, 8 * u, withAlpha(p.stage, strength));
                 shapes.dashedRing(at, 7 * u, 2 * u, 9, withAlpha(p.vote, strength));
-                text = SpaceTimeWords::tr("asks for votes");
+                text = SpaceTimeWords::tr("requests votes");
                 break;
             case Scene::What::leader:
                 shapes.disc(at, 8 * u, withAlpha(p.termFill(mark.number), strength));
                 shapes.ring(at, 11 * u, 2 * u, withAlpha(p.termEdge(mark.number), strength));
-                text = SpaceTimeWords::tr("leads term %1").arg(mark.number);
+                text = SpaceTimeWords::tr("leader, term %1").arg(mark.number);
                 break;
             case Scene::What::end:
                 shapes.line(at - QPointF(7, 7) * u, at + QPointF(7, 7) * u, 3 * u, withAlpha(p.danger, strength));
                 shapes.line(at - QPointF(7, -7) * u, at + QPointF(7, -7) * u, 3 * u, withAlpha(p.danger, strength));
-                text = SpaceTimeWords::tr("ends");
+                text = SpaceTimeWords::tr("stops");
                 break;
             case Scene::What::start:
                 shapes.disc(at, 5 * u, withAlpha(p.accent, strength));
-                text = SpaceTimeWords::tr("runs");
+                text = SpaceTimeWords::tr("starts");
                 break;
             case Scene::What::fault:
                 shapes.rect({at.x() - 1.5 * u, at.y() - 9 * u, 3 * u, 18 * u}, withAlpha(p.danger, strength));

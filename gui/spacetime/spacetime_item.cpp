@@ -202,7 +202,7 @@ QString SpaceTimeItem::summary() const {
     if (m_causality.empty()) return {};
     const QString text = tr("%1, %2").arg(tr("%n causes", "", static_cast<int>(m_causality.causes)),
                                           tr("%n effects", "", static_cast<int>(m_causality.effects)));
-    return m_causality.incomplete ? tr("%1; some causes are not known").arg(text) : text;
+    return m_causality.incomplete ? tr("%1; some causes are unknown").arg(text) : text;
 }
 
 void SpaceTimeItem::fitTo(TimeNs from, TimeNs to) {

@@ -68,7 +68,7 @@ TimeNs TrailView::wholeNs() const {
 QString TrailView::nameOf(observe::NodeId id) const { return m_session ? m_session->roster()->nameOf(id) : QString(); }
 
 QString TrailView::heading() const {
-    return m_election ? tr("One election, six instants") : tr("One write, six instants");
+    return m_election ? tr("One election in six stages") : tr("One write in six stages");
 }
 
 QString TrailView::title() const {
@@ -77,7 +77,8 @@ QString TrailView::title() const {
 }
 
 QString TrailView::place() const {
-    if (m_election) return tr("%n candidacies since the leader before", "", static_cast<int>(m_election->candidacies));
+    if (m_election)
+        return tr("%n candidacies since the previous leader", "", static_cast<int>(m_election->candidacies));
     if (!m_write) return {};
     if (m_write->revision == 0) return tr("term %1, index %2").arg(m_write->term).arg(m_write->index);
     return tr("term %1, index %2 · revision %3").arg(m_write->term).arg(m_write->index).arg(m_write->revision);
@@ -86,24 +87,24 @@ QString TrailView::place() const {
 QString TrailView::nameOfStep(int row) const {
     const QString write[kSteps] = {tr("received"),  tr("proposed"), tr("on disk"),
                                    tr("committed"), tr("applied"),  tr("event seen")};
-    const QString election[kSteps] = {tr("last sign"), tr("asks for votes"), tr("first vote"),
-                                      tr("leads"),     tr("followed"),       tr("first commit")};
+    const QString election[kSteps] = {tr("last contact"), tr("votes requested"), tr("first vote"),
+                                      tr("elected"),      tr("followed"),        tr("first commit")};
     return m_election ? election[row] : write[row];
 }
 
 QString TrailView::textOf(const TrailInstant* instant, int row) const {
     if (instant) return m_election ? electionText(*instant) : writeText(*instant);
     const bool unseen = m_write && row == static_cast<int>(PutStep::eventSeen);
-    return unseen ? tr("no watcher has seen it") : tr("not known");
+    return unseen ? tr("no watcher has seen it") : tr("unknown");
 }
 
 QString TrailView::writeText(const TrailInstant& instant) const {
     const QString node = nameOf(instant.node);
     switch (static_cast<PutStep>(instant.step)) {
         case PutStep::received:
-            return tr("%1 takes it from the client").arg(node);
+            return tr("%1 receives it from the client").arg(node);
         case PutStep::proposed:
-            return tr("entry %1 joins the log of %2").arg(m_write->index).arg(node);
+            return tr("entry %1 is appended to %2’s log").arg(m_write->index).arg(node);
         case PutStep::onDisk:
             return tr("%1 has synced it").arg(node);
         case PutStep::committed: {
@@ -112,7 +113,7 @@ QString TrailView::writeText(const TrailInstant& instant) const {
             return tr("on the disks of %1").arg(stored.join(QStringLiteral(", ")));
         }
         case PutStep::applied:
-            return m_write->answeredNs != 0 ? tr("in the store; the client has its answer") : tr("in the store");
+            return m_write->answeredNs != 0 ? tr("in the store; the client has its response") : tr("in the store");
         case PutStep::eventSeen:
             return tr("%1 sends it to a watcher").arg(node);
     }
@@ -125,15 +126,15 @@ QString TrailView::electionText(const TrailInstant& instant) const {
         case ElectionStep::lastSign:
             return tr("%1 hears from its leader for the last time").arg(node);
         case ElectionStep::campaign:
-            return tr("its election timeout has passed");
+            return tr("its election timeout elapses");
         case ElectionStep::firstVote:
-            return tr("the first answer that says yes");
+            return tr("the first vote is granted");
         case ElectionStep::won:
             return tr("%1 has a majority of the votes").arg(node);
         case ElectionStep::followed:
             return tr("%1 is the last to learn of it").arg(node);
         case ElectionStep::firstCommit:
-            return tr("from now on clients have answers");
+            return tr("client requests can complete again");
     }
     return {};
 }
@@ -166,7 +167,8 @@ QVariantList TrailView::parts() const {
     const TimeNs whole = wholeNs();
     if (whole <= 0) return bar;
     const QString write[kSteps] = {{}, tr("to the leader"), tr("disk"), tr("majority"), tr("apply"), tr("watch")};
-    const QString election[kSteps] = {{}, tr("timeout"), tr("question"), tr("votes"), tr("news"), tr("first entry")};
+    const QString election[kSteps] = {{},          tr("timeout"),      tr("request"),
+                                      tr("votes"), tr("announcement"), tr("first entry")};
     const std::vector<TrailInstant>& all = instants();
     for (std::size_t i = 1; i < all.size(); ++i) {
         const TimeNs took = all[i].atNs() - all[i - 1].atNs();
@@ -182,7 +184,7 @@ QString TrailView::whole() const { return durationText(wholeNs()); }
 QString TrailView::way() const {
     if (!m_write || !m_write->decisive) return {};
     const observe::PutTrail::Way& way = *m_write->decisive;
-    return tr("%1 made the majority: %2 out, %3 for its disk, %4 back")
+    return tr("%1 completed the majority: %2 out, %3 for fsync, %4 back")
         .arg(nameOf(way.node), durationText(way.outNs), durationText(way.diskNs), durationText(way.backNs));
 }
 

@@ -28,8 +28,8 @@ PopupMenu {
     MenuEntry { text: qsTr("Delay 2 s"); onTriggered: root.delay(2000) }
     MenuEntry { text: qsTr("No delay"); onTriggered: root.delay(0) }
     MenuLine {}
-    MenuEntry { text: qsTr("Lose half of the messages"); onTriggered: root.drop(0.5) }
-    MenuEntry { text: qsTr("Lose no messages"); onTriggered: root.drop(0) }
+    MenuEntry { text: qsTr("Drop half of the messages"); onTriggered: root.drop(0.5) }
+    MenuEntry { text: qsTr("Stop dropping messages"); onTriggered: root.drop(0) }
 
     function delay(ms: int) {
         session.actions.delay(from, to, ms)

@@ -64,7 +64,7 @@ Rectangle {
             PushButton { width: parent.half; text: qsTr("Deliver"); primary: true; onClicked: root.resolved("deliver") }
             PushButton { width: parent.half; text: qsTr("Drop"); onClicked: root.resolved("drop") }
             PushButton { width: parent.half; text: qsTr("Duplicate"); onClicked: root.resolved("duplicate") }
-            PushButton { visible: !root.flat; width: parent.half; text: qsTr("Look inside"); checkable: true; checked: root.inside; onClicked: root.inside = !root.inside }
+            PushButton { visible: !root.flat; width: parent.half; text: qsTr("Inspect"); checkable: true; checked: root.inside; onClicked: root.inside = !root.inside }
         }
         TextLabel {
             visible: (root.card.more ?? 0) > 0 && !root.flat

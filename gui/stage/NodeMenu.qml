@@ -28,7 +28,7 @@ PopupMenu {
 
     heading: node.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : ""
 
-    MenuEntry { text: qsTr("Why is it so?"); keys: "W"; onChosen: root.session.why.askNode(root.node) }
+    MenuEntry { text: qsTr("Explain this state"); keys: "W"; onChosen: root.session.why.askNode(root.node) }
     MenuLine {}
     MenuEntry { text: qsTr("Start"); why: root.whyNot(Actions.Start); onChosen: root.act(Actions.Start) }
     MenuEntry { text: qsTr("Resume (SIGCONT)"); why: root.whyNot(Actions.Resume); onChosen: root.act(Actions.Resume) }
@@ -38,36 +38,36 @@ PopupMenu {
     MenuEntry { text: qsTr("Kill (SIGKILL)"); keys: "K"; danger: true; why: root.whyNot(Actions.Kill); onChosen: root.act(Actions.Kill) }
     MenuLine {}
     MenuEntry {
-        text: qsTr("Call an election now")
-        why: root.role === "learner" ? qsTr("%1 is a learner: it has no vote and cannot lead.").arg(root.node)
-           : root.runs && root.role === "leader" ? qsTr("%1 leads already.").arg(root.node) : root.whyNot(Actions.Campaign)
+        text: qsTr("Start an election now")
+        why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
+           : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node) : root.whyNot(Actions.Campaign)
         onChosen: root.act(Actions.Campaign)
     }
     MenuEntry {
-        text: qsTr("Hand leadership to it")
-        why: root.role === "learner" ? qsTr("%1 is a learner: it has no vote and cannot lead.").arg(root.node)
-           : root.runs && root.role === "leader" ? qsTr("%1 leads already.").arg(root.node) : root.whyNot(Actions.Campaign)
+        text: qsTr("Transfer leadership")
+        why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
+           : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node) : root.whyNot(Actions.Campaign)
         onChosen: root.act(Actions.Transfer)
     }
     MenuEntry {
-        text: qsTr("Give it a vote")
-        why: root.role === "learner" ? root.whyNot(Actions.Campaign) : qsTr("%1 has a vote already.").arg(root.node)
+        text: qsTr("Promote to voter")
+        why: root.role === "learner" ? root.whyNot(Actions.Campaign) : qsTr("%1 is already a voter.").arg(root.node)
         onChosen: root.act(Actions.Promote)
     }
     MenuLine {}
     MenuEntry {
-        text: qsTr("Cut off from all")
-        why: root.cutOff ? qsTr("%1 is cut off already.").arg(root.node) : ""
+        text: qsTr("Isolate")
+        why: root.cutOff ? qsTr("%1 is already isolated.").arg(root.node) : ""
         onChosen: root.session.actions.isolate(root.node)
     }
     MenuEntry {
         text: qsTr("Heal all its links")
-        why: root.faulty ? "" : qsTr("All links of %1 are whole.").arg(root.node)
+        why: root.faulty ? "" : qsTr("All of %1’s links are healthy.").arg(root.node)
         onChosen: root.session.actions.heal(root.node, "*", true)
     }
-    MenuEntry { text: qsTr("Slow its disk down by 0.5 s"); onChosen: root.session.faults.slowDisk(root.node, 500) }
-    MenuEntry { text: qsTr("Heal its disk"); onChosen: root.session.faults.slowDisk(root.node, 0) }
+    MenuEntry { text: qsTr("Slow its disk by 0.5 s"); onChosen: root.session.faults.slowDisk(root.node, 500) }
+    MenuEntry { text: qsTr("Heal disk"); onChosen: root.session.faults.slowDisk(root.node, 0) }
     MenuLine {}
-    MenuEntry { text: qsTr("Wipe its data…"); danger: true; why: root.whyNot(Actions.Wipe); onChosen: root.wipeAsked(root.node) }
+    MenuEntry { text: qsTr("Wipe data…"); danger: true; why: root.whyNot(Actions.Wipe); onChosen: root.wipeAsked(root.node) }
     MenuEntry { text: qsTr("Remove from the cluster…"); danger: true; why: root.whyNot(Actions.Remove); onChosen: root.removeAsked(root.node) }
 }

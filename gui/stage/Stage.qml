@@ -120,13 +120,13 @@ Rectangle {
         y: Theme.gapLarge + Theme.controlHeight + Theme.gapSmall  // under the choice of the picture
         spacing: Theme.gap
         StageSwitch {
-            text: [qsTr("Messages: focus"), qsTr("Messages: context"), qsTr("Messages: all")][stage.messageFocus]
-            hint: qsTr("Focus: only votes, entries and refusals. Context: the others pale. All: everything alike. (G)")
+            text: [qsTr("Messages: focus"), qsTr("Messages: dimmed"), qsTr("Messages: all")][stage.messageFocus]
+            hint: qsTr("Focus: only votes, entries and rejections. Dimmed: other messages are faded. All: every message is shown. (G)")
             onClicked: stage.messageFocus = (stage.messageFocus + 1) % 3
         }
         StageSwitch {
             text: root.valuesShown ? qsTr("Cells: values") : qsTr("Cells: terms")
-            hint: qsTr("Values: what a client wrote stands in the cells, in the discs and on messages. Terms: every entry has a cell with its term.")
+            hint: qsTr("Values: cells, nodes and messages show what clients wrote. Terms: each entry’s cell shows its term.")
             onClicked: root.valuesAsked(!root.valuesShown)
         }
     }
@@ -146,7 +146,7 @@ Rectangle {
         anchors { right: parent.right; rightMargin: Theme.gapLarge; verticalCenter: legend.verticalCenter }
         height: legend.height + Theme.gapSmall
         text: qsTr("Watch in slow motion")
-        hint: qsTr("Messages are too quick for the eye here. This plays what happened slowly; the cluster goes on.")
+        hint: qsTr("Messages are too fast to see at this pace. Replay them slowly while the cluster keeps running.")
         onClicked: root.session.player.setSpeed(stage.slowMotion)
     }
 

@@ -76,7 +76,7 @@ MouseArea {
             if (groups.length > 1)
                 session.actions.partition(groups)
             else
-                session.actions.say(qsTr("That line has all nodes on one side: draw it between them."), "", false)
+                session.actions.say(qsTr("All nodes are on the same side of that line. Draw it between them."), "", false)
         } else {
             click(mouse.x, mouse.y)
         }

@@ -57,7 +57,7 @@ void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, con
     else
         shapes.dashedFrame(slip, 1.2 * layout.unit, p.stoppedEdge);
     shapes.text(slip,
-                refused ? QCoreApplication::translate("StageModel", "refused %1").arg(name)
+                refused ? QCoreApplication::translate("StageModel", "rejected %1").arg(name)
                         : QCoreApplication::translate("StageModel", "not asked yet"),
                 {.color = refused ? p.danger : p.dim, .pixels = letters, .shrinks = true, .isData = false});
 }

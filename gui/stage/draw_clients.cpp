@@ -28,11 +28,11 @@ QString phaseOf(const StageFrame& frame, const ShownCall& shown) {
         phase = QString::fromStdString(call.error);
     else if (frame.looks.values)
         return call.answeredNs > 0 ? QCoreApplication::translate("StageModel", "done")
-                                   : QCoreApplication::translate("StageModel", "waits");
+                                   : QCoreApplication::translate("StageModel", "waiting");
     else if (call.answeredNs > 0 && call.revision > 0)
         phase = QCoreApplication::translate("StageModel", "done, revision %1").arg(call.revision);
     else if (call.answeredNs > 0)
-        phase = QCoreApplication::translate("StageModel", "answered");
+        phase = QCoreApplication::translate("StageModel", "completed");
     else if (call.forwardedTo != 0)
         phase = QCoreApplication::translate("StageModel", "forwarded to %1")
                     .arg(frame.names.value(frame.placeOf(call.forwardedTo)));

@@ -135,7 +135,7 @@ void drawMeter(ShapeList& shapes, const StageFrame& frame, const QRectF& place, 
     }
     const qreal after = place.left() + quorum.needed * pitch + (split - pitch + side) / 2;
     shapes.line({after, top - 4 * u}, {after, top + side + 4 * u}, 2 * u, p.ring);
-    QString said = QCoreApplication::translate("StageModel", "%1 of %2, %3 needed");
+    QString said = QCoreApplication::translate("StageModel", "%1 of %2 (need %3)");
     if (frame.looks.values)
         said = ofVotes ? QCoreApplication::translate("StageModel", "%1 of %2 votes")
                        : QCoreApplication::translate("StageModel", "%1 of %2 disks");

@@ -23,7 +23,7 @@ QString said(const QString& pair, LaneKind kind, const LinkFaults& faults) {
         case LaneKind::holding:
             return QCoreApplication::translate("StageLink", "%1 holds messages").arg(pair);
         case LaneKind::lossy:
-            return QCoreApplication::translate("StageLink", "%1 loses %2 %")
+            return QCoreApplication::translate("StageLink", "%1 loses %2%")
                 .arg(pair, QString::number(std::lround(faults.dropShare * 100)));
         case LaneKind::slow:
             return QCoreApplication::translate("StageLink", "%1 takes %2").arg(pair, durationText(faults.delayNs));

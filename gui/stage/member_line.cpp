@@ -21,25 +21,25 @@ QString lineOf(const NodeState& node, const observe::ClusterState& state, bool f
     if (node.process == ProcessState::starting) return QCoreApplication::translate("StageModel", "Starting");
     if (node.process == ProcessState::paused) return QCoreApplication::translate("StageModel", "Paused");
     if (!node.known)
-        return state.leader == node.id ? QCoreApplication::translate("StageModel", "Leader · no report")
-                                       : QCoreApplication::translate("StageModel", "No report");
+        return state.leader == node.id ? QCoreApplication::translate("StageModel", "Leader · no telemetry")
+                                       : QCoreApplication::translate("StageModel", "No telemetry");
     const QString role = roleTitle(node.role);
     const observe::AlarmType alarm = alarmOf(state, node.id);
     if (alarm == observe::AlarmType::noSpace)
         return full ? QCoreApplication::translate("StageModel", "%1 · store full").arg(role)
                     : QCoreApplication::translate("StageModel", "Store full");
     if (alarm != observe::AlarmType::none)
-        return full ? QCoreApplication::translate("StageModel", "%1 · store damaged").arg(role)
-                    : QCoreApplication::translate("StageModel", "Store damaged");
+        return full ? QCoreApplication::translate("StageModel", "%1 · store corrupt").arg(role)
+                    : QCoreApplication::translate("StageModel", "Store corrupt");
     if (node.disk.failNext) return QCoreApplication::translate("StageModel", "%1 · failing disk").arg(role);
-    if (telemetry::hangs(node.disk)) return QCoreApplication::translate("StageModel", "%1 · disk hangs").arg(role);
+    if (telemetry::hangs(node.disk)) return QCoreApplication::translate("StageModel", "%1 · disk frozen").arg(role);
     if (node.disk.syncDelayNs > 0) return QCoreApplication::translate("StageModel", "%1 · slow disk").arg(role);
     if (!full || node.role == Role::leader) return role;
     if (const NodeState* leader = state.node(state.leader))
         for (const observe::Progress& progress : leader->progress)
             if (progress.peer == node.id && progress.state == observe::ProgressState::snapshot)
-                return QCoreApplication::translate("StageModel", "%1 · gets a snapshot").arg(role);
-    if (node.role == Role::learner) return QCoreApplication::translate("StageModel", "%1 · no vote").arg(role);
+                return QCoreApplication::translate("StageModel", "%1 · receiving snapshot").arg(role);
+    if (node.role == Role::learner) return QCoreApplication::translate("StageModel", "%1 · non-voting").arg(role);
     if (node.deadline.timeoutNs > 0 && node.deadline.deadlineNs > 0)
         return QCoreApplication::translate("StageModel", "%1 · timeout %2")
             .arg(role, durationText(node.deadline.timeoutNs));

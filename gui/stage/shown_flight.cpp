@@ -78,17 +78,17 @@ QString messageTitle(MessageKind kind) {
         case MessageKind::voteGranted:
             return QCoreApplication::translate("Message", "vote granted");
         case MessageKind::voteRefused:
-            return QCoreApplication::translate("Message", "vote refused");
+            return QCoreApplication::translate("Message", "vote rejected");
         case MessageKind::append:
             return QCoreApplication::translate("Message", "append");
         case MessageKind::appendAck:
             return QCoreApplication::translate("Message", "append accepted");
         case MessageKind::appendReject:
-            return QCoreApplication::translate("Message", "append refused");
+            return QCoreApplication::translate("Message", "append rejected");
         case MessageKind::heartbeat:
             return QCoreApplication::translate("Message", "heartbeat");
         case MessageKind::heartbeatAck:
-            return QCoreApplication::translate("Message", "answer to a heartbeat");
+            return QCoreApplication::translate("Message", "response to a heartbeat");
         case MessageKind::snapshot:
             return QCoreApplication::translate("Message", "snapshot");
         case MessageKind::timeoutNow:
@@ -96,11 +96,11 @@ QString messageTitle(MessageKind kind) {
         case MessageKind::readIndex:
             return QCoreApplication::translate("Message", "read index");
         case MessageKind::readIndexAnswer:
-            return QCoreApplication::translate("Message", "answer to a read index");
+            return QCoreApplication::translate("Message", "read index response");
         case MessageKind::proposal:
             return QCoreApplication::translate("Message", "forwarded request");
         case MessageKind::transferRequest:
-            return QCoreApplication::translate("Message", "request to transfer leadership");
+            return QCoreApplication::translate("Message", "leadership transfer request");
         case MessageKind::other:
             break;
     }
@@ -108,21 +108,22 @@ QString messageTitle(MessageKind kind) {
 }
 
 QString endText(const Flight& flight, const QString& receiver) {
-    if (flight.held) return QCoreApplication::translate("Message", "It waits for you.");
+    if (flight.held) return QCoreApplication::translate("Message", "Held until you release it.");
     switch (flight.end) {
         case FlightEnd::received:
             if (flight.untold == observe::UntoldEnd::arrival)
-                return QCoreApplication::translate("Message", "%1 does not report when it got it.").arg(receiver);
+                return QCoreApplication::translate("Message", "%1 does not report when it received it.").arg(receiver);
             if (flight.untold == observe::UntoldEnd::sending)
-                return QCoreApplication::translate("Message", "%1 got it. Its sender does not report when it sent it.")
+                return QCoreApplication::translate("Message",
+                                                   "%1 received it. The sender does not report when it was sent.")
                     .arg(receiver);
-            return flight.duplicated ? QCoreApplication::translate("Message", "%1 got it twice.").arg(receiver)
-                                     : QCoreApplication::translate("Message", "%1 got it after %2.")
+            return flight.duplicated ? QCoreApplication::translate("Message", "%1 received it twice.").arg(receiver)
+                                     : QCoreApplication::translate("Message", "%1 received it after %2.")
                                            .arg(receiver, durationText(flight.endNs - flight.sentNs));
         case FlightEnd::flying:
-            return QCoreApplication::translate("Message", "It is on its way.");
+            return QCoreApplication::translate("Message", "In flight.");
         case FlightEnd::unknown:
-            return QCoreApplication::translate("Message", "Nobody reported its end.");
+            return QCoreApplication::translate("Message", "Delivery unknown.");
         case FlightEnd::dropped:
             break;
     }
@@ -130,15 +131,15 @@ QString endText(const Flight& flight, const QString& receiver) {
         case DropReason::linkCut:
             return QCoreApplication::translate("Message", "Lost: the link is cut.");
         case DropReason::loss:
-            return QCoreApplication::translate("Message", "Lost: the link loses messages.");
+            return QCoreApplication::translate("Message", "Lost: the link drops messages.");
         case DropReason::unreachable:
-            return QCoreApplication::translate("Message", "Lost: %1 cannot be reached.").arg(receiver);
+            return QCoreApplication::translate("Message", "Lost: %1 is unreachable.").arg(receiver);
         case DropReason::queueFull:
             return QCoreApplication::translate("Message", "Lost: the queue was full.");
         case DropReason::byHand:
-            return QCoreApplication::translate("Message", "Dropped by hand.");
+            return QCoreApplication::translate("Message", "Dropped manually.");
         case DropReason::stepRefused:
-            return QCoreApplication::translate("Message", "%1 refused it.").arg(receiver);
+            return QCoreApplication::translate("Message", "%1 rejected it.").arg(receiver);
         case DropReason::unknown:
             break;
     }

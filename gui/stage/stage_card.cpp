@@ -67,9 +67,9 @@ QStringList insideLines(const observe::Message& message) {
                      .arg(message.index)
                      .arg(message.logTerm);
     } else if (message.kind == Kind::appendAck) {
-        lines << text(QT_TRANSLATE_NOOP("StageCard", "Has all up to index %1")).arg(message.index);
+        lines << text(QT_TRANSLATE_NOOP("StageCard", "Matches up to index %1")).arg(message.index);
     } else if (message.kind == Kind::appendReject) {
-        lines << text(QT_TRANSLATE_NOOP("StageCard", "Refused index %1, asks for %2"))
+        lines << text(QT_TRANSLATE_NOOP("StageCard", "Rejected index %1, asks for %2"))
                      .arg(message.index)
                      .arg(message.rejectHint);
     } else if (message.commit > 0) {
@@ -117,13 +117,13 @@ QVariantMap StageCard::ofEntry(const StageFrame& frame, const observe::EntryRef&
         if (node->log.commitIndex >= ref.index) committed.append(member.name);
     }
     const bool known = !what.isEmpty();
-    QStringList lines{known ? what : text(QT_TRANSLATE_NOOP("StageCard", "Older than what members report"))};
+    QStringList lines{known ? what : text(QT_TRANSLATE_NOOP("StageCard", "Predates the telemetry"))};
     const auto add = [&lines](const char* pattern, const QStringList& names) {
         if (!names.isEmpty()) lines.append(text(pattern).arg(names.join(QLatin1Char(' '))));
     };
     add(QT_TRANSLATE_NOOP("StageCard", "On disk: %1"), disk);
-    add(QT_TRANSLATE_NOOP("StageCard", "Known as committed: %1"), committed);
-    add(QT_TRANSLATE_NOOP("StageCard", "Without it: %1"), without);
+    add(QT_TRANSLATE_NOOP("StageCard", "Known to be committed: %1"), committed);
+    add(QT_TRANSLATE_NOOP("StageCard", "Missing on: %1"), without);
     return {{QStringLiteral("heading"),
              text(QT_TRANSLATE_NOOP("StageCard", "Entry %1 of term %2")).arg(ref.index).arg(ref.term)},
             {QStringLiteral("lines"), lines},

@@ -135,7 +135,7 @@ void StageModel::refresh(const Session& session, const StageLayout& layout, cons
             row.line = lineOf(node, state, layout.detail == NodeDetail::full && !looks.values);
             if (looks.sheet && node.role == Role::follower && !row.dim) row.line.clear();
             if (node.process == ProcessState::stopped)
-                row.reason = node.exitSignal != 0 ? tr("ended by signal %1").arg(node.exitSignal)
+                row.reason = node.exitSignal != 0 ? tr("terminated by signal %1").arg(node.exitSignal)
                                                   : QString::fromStdString(node.processText);
             row.alarmed = alarmOf(state, node.id) != observe::AlarmType::none;
             row.process = processWord(node.process);

@@ -47,8 +47,8 @@ QVariantMap StageItem::cellAt(QPointF point) const {
             if (cell == m_frame.cells.end()) return {};
             if (cell->folded)
                 return {{QStringLiteral("kind"), QStringLiteral("cell")},
-                        {QStringLiteral("text"), tr("%n entries: what the cluster wrote for itself, and older writes",
-                                                    "", static_cast<int>(cell->last - cell->first + 1))}};
+                        {QStringLiteral("text"), tr("%n entries: internal entries and older writes", "",
+                                                    static_cast<int>(cell->last - cell->first + 1))}};
             index = cell->last;
         }
         if (!node || index > window.highest) return {};
@@ -57,7 +57,7 @@ QVariantMap StageItem::cellAt(QPointF point) const {
         if (index > node->log.lastIndex)
             text = tr("index %1: %2 does not have it yet").arg(QString::number(index), nameAt(place));
         else if (index < node->log.firstIndex)
-            text = tr("index %1: compacted away").arg(index);
+            text = tr("index %1: compacted").arg(index);
         else if (!entry)
             text = tr("index %1").arg(index);
         else
@@ -121,7 +121,7 @@ QVariantMap StageItem::at(qreal x, qreal y) const {
                 {QStringLiteral("place"), static_cast<int>(place)},
                 {QStringLiteral("text"),
                  !reason.isEmpty() ? tr("%1 is stopped: %2").arg(nameAt(place), reason)
-                 : refuses         ? tr("%1 refuses writes: %2 raised an alarm. See the Storage tab.")
+                 : refuses         ? tr("%1 rejects writes because %2 raised an alarm. See the Storage tab.")
                                  .arg(nameAt(place), m_session->roster()->nameOf(node->alarms.front().member))
                            : QString()}};
     }

@@ -58,7 +58,7 @@ Item {
         width: contentItem.implicitWidth + 2 * Theme.gap
         height: Theme.controlHeight * 0.85
         text: qsTr("Copy")
-        hint: qsTr("Copy the command")
+        hint: qsTr("Copy command")
         onClicked: Clip.copyCommand(root.command)
     }
 }

@@ -19,14 +19,14 @@ T.Button {
     implicitWidth: Math.max(longestClock.width + (day.visible ? longestDay.width + Theme.gap : 0), longestMode.width) + 2 * Theme.gap
     implicitHeight: clock.implicitHeight + mode.implicitHeight
     hoverEnabled: true
-    Accessible.name: qsTr("Speed of the view: %1").arg(session.player.speedText)
+    Accessible.name: qsTr("Playback speed: %1").arg(session.player.speedText)
     onClicked: menu.popup(root, 0, -menu.height)
 
     TextMetrics { id: longestClock; font: clock.font; text: "00:00.0000" }
     TextMetrics { id: longestDay; font: day.font; text: "00:00:00" }
     TextMetrics { id: longestMode; font.family: Theme.sans; font.pixelSize: Theme.bodySize; text: root.names[2] + " 1/1000×" }
     SpeedMenu { id: menu; session: root.session }
-    Hint { text: qsTr("Speeds and steps"); shown: root.hovered && !menu.visible }
+    Hint { text: qsTr("Speed and stepping"); shown: root.hovered && !menu.visible }
 
     background: Rectangle {
         radius: Theme.radiusSmall

@@ -30,7 +30,7 @@ Field {
     visible: false
     y: Math.min(tape.tapeTop + tape.tapeHeight, tape.height - height)
     width: 190 * Theme.u
-    placeholderText: qsTr("Name of the mark")
+    placeholderText: qsTr("Bookmark name")
     Keys.onEscapePressed: end()
     onActiveFocusChanged: if (!activeFocus) visible = false
     onAccepted: {

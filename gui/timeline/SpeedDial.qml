@@ -19,7 +19,7 @@ T.Slider {
     to: 0
     value: Math.log(session.player.speed) / Math.LN10
     hoverEnabled: true
-    Accessible.name: qsTr("Speed of the view: %1").arg(session.player.speedText)
+    Accessible.name: qsTr("Playback speed: %1").arg(session.player.speedText)
     onMoved: session.player.setSpeed(value > -0.05 ? 1 : Math.pow(10, value))
 
     background: Rectangle {
@@ -51,7 +51,7 @@ T.Slider {
         border.color: Theme.color.accent
     }
     Hint {
-        text: qsTr("How fast the view plays. The pace of the cluster stays the same.")
+        text: qsTr("Playback speed. This does not change the cluster’s pace.")
         shown: slider.hovered && !slider.pressed
     }
 }

@@ -47,8 +47,8 @@ Card {
         anchors { left: clock.right; leftMargin: Theme.gap; verticalCenter: play.verticalCenter }
         visible: !root.flat
         spacing: Theme.gapSmall
-        IconButton { text: "◂"; hint: qsTr("To the event before. Shift + ←: to the message before"); onClicked: root.session.player.step(-1, false) }
-        IconButton { text: "▸"; hint: qsTr("To the next event. Shift + →: to the next message"); onClicked: root.session.player.step(1, false) }
+        IconButton { text: "◂"; hint: qsTr("Previous event. Shift + ←: previous message"); onClicked: root.session.player.step(-1, false) }
+        IconButton { text: "▸"; hint: qsTr("Next event. Shift + →: next message"); onClicked: root.session.player.step(1, false) }
         SpeedDial { visible: root.free > 640 * Theme.u; session: root.session }
     }
     Row {
@@ -56,8 +56,8 @@ Card {
         visible: !root.flat && root.free > (root.live ? 900 : 780) * Theme.u
         spacing: Theme.gap
         PushButton {
-            text: tape.foldedText.length > 0 ? qsTr("%1 idle left out").arg(tape.foldedText) : qsTr("Leave idle time out")
-            hint: qsTr("Stretches in which only heartbeats were sent take little room.")
+            text: tape.foldedText.length > 0 ? qsTr("%1 of idle time hidden").arg(tape.foldedText) : qsTr("Hide idle time")
+            hint: qsTr("Collapse periods that contain only heartbeats")
             visible: root.free > 1060 * Theme.u
             checkable: true
             checked: tape.axis === TimelineItem.Folded
@@ -65,14 +65,14 @@ Card {
         }
         PushButton {
             text: qsTr("By index")
-            hint: qsTr("Each committed entry takes the same room, however long it took.")
+            hint: qsTr("Give each committed entry the same width, however long it took")
             checkable: true
             checked: tape.axis === TimelineItem.Index
             onClicked: tape.axis = checked ? TimelineItem.Index : TimelineItem.Time
         }
         PushButton {
-            text: qsTr("Whole")
-            hint: qsTr("Show the whole recording (wheel: zoom, Shift+wheel: move)")
+            text: qsTr("Fit all")
+            hint: qsTr("Show the whole recording (scroll to zoom, Shift+scroll to pan)")
             onClicked: tape.showAll()
         }
     }

@@ -162,13 +162,13 @@ QString TimelineItem::memberText(const Roster::Lane& member, qreal x) const {
 QString TimelineItem::clientsText(TimeNs time) const {
     const observe::ClientLane& lane = m_session->timeline().clients();
     const TimeNs slot = time < lane.beginNs() ? -1 : (time - lane.beginNs()) / lane.widthNs();
-    if (slot < 0 || slot >= static_cast<TimeNs>(lane.columns().size())) return tr("no calls of clients");
+    if (slot < 0 || slot >= static_cast<TimeNs>(lane.columns().size())) return tr("no client requests");
     const observe::ClientLane::Slot& shown = lane.columns()[static_cast<std::size_t>(slot)];
-    if (shown.failed > 0) return tr("calls of clients: %1 failed, %2 answered").arg(shown.failed).arg(shown.answered);
+    if (shown.failed > 0) return tr("client requests: %1 failed, %2 completed").arg(shown.failed).arg(shown.answered);
     if (shown.answered > 0)
-        return tr("calls of clients: %1 answered, the slowest after %2")
+        return tr("client requests: %1 completed, the slowest in %2")
             .arg(QString::number(shown.answered), durationText(shown.slowestNs));
-    return shown.waiting > 0 ? tr("calls of clients: %1 waiting").arg(shown.waiting) : tr("no calls of clients");
+    return shown.waiting > 0 ? tr("client requests: %1 pending").arg(shown.waiting) : tr("no client requests");
 }
 
 QString TimelineItem::textAt(qreal x, qreal y) const {

@@ -71,22 +71,22 @@ private slots:
         row("http://a:99999999999999999999", "is not a port");
         row("http://:1", "the host is missing");
         row("http://[]:1", "the host is missing");
-        row("http://a:1/", "no path behind the port");
-        row("http://a:1/path", "no path behind the port");
+        row("http://a:1/", "path after the port");
+        row("http://a:1/path", "path after the port");
         row("http://a:1?x=1", "only a host and a port");
         row("http://a:1#x", "only a host and a port");
         row("http://user@a:1", "only a host and a port");
         row("http://::1:2379", "needs brackets");
         row("http://a:b:1", "needs brackets");
-        row("http://[a]:1", "IPv6 address in its brackets");
-        row("http://[127.0.0.1]:1", "IPv6 address in its brackets");
+        row("http://[a]:1", "brackets must contain an IPv6 address");
+        row("http://[127.0.0.1]:1", "brackets must contain an IPv6 address");
         row("http://[::1:1", "brackets do not match");
         row("http://a]:1", "brackets do not match");
-        row("http://a b:1", "no blanks");
-        row(" http://a:1", "no blanks");
-        row("http://a:1\n", "no blanks");
+        row("http://a b:1", "must not contain spaces");
+        row(" http://a:1", "must not contain spaces");
+        row("http://a:1\n", "must not contain spaces");
         row("unix://", "the path of the socket is missing");
-        row("unix:///a?b", "no ? and no #");
+        row("unix:///a?b", "must not contain ? or #");
     }
     void faults() {
         QFETCH(QString, text);

@@ -162,9 +162,9 @@ private slots:
                       secure = "127.0.0.1:" + QString::number(m_server->tlsPort),
                       mutual = "127.0.0.1:" + QString::number(m_server->mutualPort);
         QTest::newRow("plain client") << secure << ""
-                                      << "if it speaks TLS, its endpoint begins with https://";
+                                      << "if it uses TLS, start the endpoint with https://";
         QTest::newRow("plain server") << "https://" + plain << "ca.crt"
-                                      << "it does not speak TLS";
+                                      << "it does not use TLS";
         QTest::newRow("nobody trusts it") << "https://" + secure << ""
                                           << "its certificate is not trusted";
         QTest::newRow("another CA") << "https://" + secure << "other-ca.crt"
@@ -172,7 +172,7 @@ private slots:
         QTest::newRow("another host") << "https://127.0.0.1:" + QString::number(m_server->elsewherePort) << "ca.crt"
                                       << "its certificate is not for 127.0.0.1";
         QTest::newRow("no certificate") << "https://" + mutual << "ca.crt"
-                                        << "if it wants a certificate of its client, give one";
+                                        << "if it requires a client certificate, give one";
         QTest::newRow("a stranger's certificate") << "https://" + mutual << "ca.crt stranger"
                                                   << "it may not trust this client's certificate";
         QTest::newRow("nobody there") << "https://127.0.0.1:1"
@@ -224,7 +224,7 @@ private slots:
         row("CA is a folder", ".", "", "", "read %1/.: is a directory");
         row("CA is garbage", "garbage", "", "", "cacert %1/garbage: it holds no certificate");
         row("CA is empty", "empty", "", "", "cacert %1/empty: it holds no certificate");
-        row("CA is a key", "ca.key", "", "", "cacert %1/ca.key: it holds no certificate");
+        row("CA is a key", "ca.key", "", "", "cacert %1/ca.key: it contains no readable PEM certificate");
         row("no key", "", "client.crt", "", "KeyFile and CertFile must both be present[key: , cert: %1/client.crt]");
         row("no certificate", "", "", "client.key",
             "KeyFile and CertFile must both be present[key: %1/client.key, cert: ]");

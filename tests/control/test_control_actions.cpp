@@ -243,20 +243,20 @@ private slots:
         const auto row = [](const char* line, const char* says) {
             QTest::newRow(line) << QString::fromLatin1(line) << QString::fromLatin1(says);
         };
-        row("", "begins with what to do");
-        row("explode n1", "there is no action \"explode\"; the actions are start, stop, kill");
-        row("kill", "kill: NODE is missing; it is written: kill NODE");
+        row("", "starts with a verb");
+        row("explode n1", "unknown action \"explode\"; valid actions are start, stop, kill");
+        row("kill", "kill: NODE is missing; usage: kill NODE");
         row("kill ''", "NODE is empty");
-        row("kill n1 n2", "\"n2\" is more than there may be");
-        row("kill n1 --hard", "there is no option --hard here");
+        row("kill n1 n2", "unexpected argument \"n2\"");
+        row("kill n1 --hard", "unknown option --hard");
         row("stop n1 n2", "it is written: stop NODE");
         row("heal n1", "TO is missing; it is written: heal FROM TO [--one-way]");
         row("delay n1 n2", "TIME is missing");
         row("delay n1 n2 soon", "TIME soon: must be a time");
         row("delay n1 n2 1.5ms", "whole milliseconds");
         row("delay n1 n2 -- -5ms", "must be a time");
-        row("delay n1 n2 5ms --jitter", "a value must follow --jitter");
-        row("drop n1 n2 130%", "share 130%: must be 0% to 100%");
+        row("delay n1 n2 5ms --jitter", "--jitter needs a value");
+        row("drop n1 n2 130%", "percentage 130%: must be 0% to 100%");
         row("drop n1 n2 nan", "must be 0% to 100%");
         row("partition", "GROUP is missing");
         row("partition n1,,n2", "has an empty name");
@@ -264,16 +264,16 @@ private slots:
         row("deliver n1:x", "must be a held message");
         row("pace fast", "pace: fast: must be classroom, paper or etcd");
         row("pace --heartbeat 10ms", "needs --heartbeat and --election");
-        row("protocol", "say --pre-vote on|off");
+        row("protocol", "specify --pre-vote on|off");
         row("protocol --pre-vote maybe", "--pre-vote maybe: must be on or off");
         row("raftariumctl put a b", "only \"raftariumctl cluster\" acts on a cluster");
-        row("kill 'n1", "a quote of this line is not closed");
+        row("kill 'n1", "this line has an unclosed quote");
         row("kill $NODE", "put it in single quotes");
         row("kill n1; rm x", "put it in single quotes");
         row("kill n1 | cat", "put it in single quotes");
-        row("etcdctl get a", "of etcdctl's commands only put");
-        row("etcdctl put a b c", "of etcdctl's commands only put");
-        row("put k 'a\\q'", "a backslash begins none of");
+        row("etcdctl get a", "the only etcdctl commands supported as actions are put");
+        row("etcdctl put a b c", "the only etcdctl commands supported as actions are put");
+        row("put k 'a\\q'", "invalid escape");
         row("del k --mod-revision x", "--mod-revision x: must be a whole number");
     }
     void badLines() {
@@ -295,10 +295,10 @@ private slots:
         row("[]", "an object with a field \"action\"");
         row("{}", "an object with a field \"action\"");
         row(R"({"action":7})", "an object with a field \"action\"");
-        row(R"({"action":"explode"})", "there is no action \"explode\"");
+        row(R"({"action":"explode"})", "unknown action \"explode\"");
         row(R"({"action":"killNode"})", "action killNode: field \"node\" is missing");
         row(R"({"action":"killNode","node":[]})", "field \"node\" must be a text");
-        row(R"({"action":"killNode","node":"n1","hard":true})", "field \"hard\" is not one that it has");
+        row(R"({"action":"killNode","node":"n1","hard":true})", "field \"hard\" is not a known field");
         row(R"({"action":"cutLink","from":"n1","to":"n2","bothWays":1})", "must be true or false");
         row(R"({"action":"delayLink","from":"n1","to":"n2","delayMs":-1})", "whole number");
         row(R"({"action":"delayLink","from":"n1","to":"n2","delayMs":99999999999999999999})", "whole number");
@@ -308,7 +308,7 @@ private slots:
         row(R"({"action":"resolveHeld","message":"all","how":"burn"})", "must be deliver, drop or duplicate");
         row(R"({"action":"setPace","pace":"fast"})", "must be classroom, paper, etcd");
         row(R"({"action":"setPace","pace":{"heartbeatMs":1}})", "field \"electionMs\" is missing");
-        row(R"({"action":"put","key":"a\\q","value":""})", "has a backslash");
+        row(R"({"action":"put","key":"a\\q","value":""})", "has an invalid escape");
     }
     void badJson() {
         QFETCH(QString, object);

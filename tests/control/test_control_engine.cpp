@@ -54,10 +54,10 @@ private slots:
         const auto row = [](const char* line, const char* says) {
             QTest::newRow(line) << QString::fromLatin1(line) << QString::fromLatin1(says);
         };
-        row("start --node n1", "n1 is running already");
+        row("start --node n1", "n1 is already running");
         row("start --node n2", "");
         row("start --node n3", "n3 is paused: resume it");
-        row("start --node n4", "n4 is running already");
+        row("start --node n4", "n4 is already running");
         row("stop n1", "");
         row("stop n2", "n2 is not running: start it first");
         row("stop n3", "");
@@ -65,7 +65,7 @@ private slots:
         row("kill n4", "");
         row("pause n1", "");
         row("pause n2", "n2 is not running: start it first");
-        row("pause n3", "n3 is paused already");
+        row("pause n3", "n3 is already paused");
         row("resume n1", "n1 is not paused");
         row("resume n3", "");
         row("restart n2", "");
@@ -78,8 +78,7 @@ private slots:
         row("deliver n9:1", "there is no node \"n9\"; the nodes are n1, n2, n3, n4");
         row("deliver all", "");
         row("wipe n2", "");
-        row("wipe *",
-            "the data of all nodes is deleted only when all are stopped, and n1 is not: stop the nodes first");
+        row("wipe *", "cannot wipe all nodes while n1 is running: stop the nodes first");
         row("cut n1 n2", "");
         row("add", "");
         row("remove n1", "");
@@ -99,7 +98,7 @@ private slots:
         ClusterStatus status = fourNodes();
         while (status.nodes.size() < kNodesMax) status.nodes.push_back(status.nodes.front());
         QCOMPARE(reason(AddNode{}, status),
-                 QString("cluster demo has 9 nodes, as many as there may be: remove one first"));
+                 QString("cluster demo already has the maximum of 9 nodes: remove one first"));
         status.nodes.resize(1);
         QCOMPARE(reason(RemoveNode{"n1"}, status),
                  QString("n1 is the last node of its cluster: stop the cluster and destroy it instead"));
@@ -113,14 +112,13 @@ private slots:
         for (NodeStatus& node : status.nodes) node.spec.engine = EngineKind::etcd;
         for (const Action& action :
              {Action(CutLink{"n1", "n2"}), Action(HoldLink{"n1", "n2"}), Action(DelayLink{"*", "*", 100})})
-            QVERIFY(
-                reason(action, status).startsWith("the link between n1 and n2 cannot be touched: neither is one of"));
+            QVERIFY(reason(action, status).startsWith("cannot inject faults between n1 and n2: at least one of them"));
         for (const Action& action :
              {Action(Campaign{"n1"}), Action(SetPace{paceOf(PacePreset::paper)}), Action(SetProtocol{false, {}})}) {
             const auto why = whyNot(action, status);
             QVERIFY(why.has_value());
             QCOMPARE(why->code, base::Errc::unimplemented);
-            QVERIFY2(why->text.starts_with("n1 runs etcd, which has no way to do that"), why->text.c_str());
+            QVERIFY2(why->text.starts_with("n1 runs etcd, which does not support this action"), why->text.c_str());
         }
         for (const Action& action : {Action(KillNode{"n1"}), Action(PauseNode{"n1"}), Action(Put{"k", "v"}),
                                      Action(AddNode{}), Action(HealAll{}), Action(StopAll{})})
@@ -131,7 +129,7 @@ private slots:
     void linksBesideEtcd() {
         ClusterStatus status = fourNodes();
         status.nodes[2].spec.engine = status.nodes[3].spec.engine = EngineKind::etcd;
-        const QString no = "the link between n3 and n4 cannot be touched";
+        const QString no = "cannot inject faults between n3 and n4";
         for (const Action& action :
              {Action(CutLink{"n1", "n3"}), Action(CutLink{"n3", "n1"}), Action(CutLink{"n1", "*"}),
               Action(DelayLink{"*", "*", 100}), Action(HoldLink{"n3", "*"}), Action(HealLink{"n3", "n4"}),
@@ -150,12 +148,12 @@ private slots:
         for (const Action& action : {Action(KillNode{"n1"}), Action(PauseNode{"n1"}), Action(StopAll{}),
                                      Action(HealAll{}), Action(CutLink{"n1", "n2"}), Action(SlowDisk{"n1", 10})})
             QCOMPARE(reason(action, status), QString());
-        QCOMPARE(reason(KillNode{"n4"}, status), QString("n4 is run by others: what happens to it is up to them"));
+        QCOMPARE(reason(KillNode{"n4"}, status), QString("n4 is a remote member and cannot be controlled from here"));
         for (const Action& action :
              {Action(Put{"k", "v"}), Action(DeleteKey{"k"}), Action(AddNode{}), Action(PromoteNode{"n1"}),
               Action(RemoveNode{"n1"}), Action(Compact{}), Action(Checkpoint{"x"}), Action(WipeNode{"n1"}),
               Action(TransferLeadership{"n1"}), Action(DisarmAlarms{}), Action(GrantLease{10})})
-            QVERIFY2(reason(action, status).startsWith("this cluster belongs to others"), actionName(action));
+            QVERIFY2(reason(action, status).startsWith("this remote cluster is open read-only"), actionName(action));
     }
 
     void names() {

@@ -197,9 +197,12 @@ private slots:
             QVERIFY2(std::find(flags.begin(), flags.end(), flag) != flags.end(), flag.c_str());
 
         const std::tuple<const char*, const char*, const char*> wrong[] = {
-            {"\"c1\"", "\"\"", "joined.clusterId"},         {"[\"@10.0.0.1:2379\"]", "[\"x\"]", "clientUrls"},
-            {"[\"@10.0.0.1:2379\"]", "7", "clientUrls"},    {"etcd-0.example", "a b", "name"},
-            {"@0.0.0.0:20002", "0.0.0.0", "listenPeerUrl"}, {"\"joined\"", "\"left\"", "foreign to no joined cluster"}};
+            {"\"c1\"", "\"\"", "joined.clusterId"},
+            {"[\"@10.0.0.1:2379\"]", "[\"x\"]", "clientUrls"},
+            {"[\"@10.0.0.1:2379\"]", "7", "clientUrls"},
+            {"etcd-0.example", "a b", "name"},
+            {"@0.0.0.0:20002", "0.0.0.0", "listenPeerUrl"},
+            {"\"joined\"", "\"left\"", "is foreign, but the cluster was not joined"}};
         for (const auto& [from, to, says] : wrong) {
             const auto bad = read(QString(good).replace(from, to));
             QVERIFY2(!bad.ok(), from);

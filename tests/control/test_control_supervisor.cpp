@@ -170,7 +170,7 @@ private slots:
         other.join();
         QVERIFY(!joined.ok());
         QCOMPARE(joined.error().code, base::Errc::unimplemented);
-        QVERIFY(joined.error().text.find("of another version") != std::string::npos);
+        QVERIFY(joined.error().text.find("by another version") != std::string::npos);
     }
 
     // Errors are data on both sides, so that the app can say them in its language.

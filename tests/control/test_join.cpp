@@ -152,7 +152,7 @@ private slots:
                                              << "e2 at http://no..name:2380";
         QTest::newRow("no such client address") << "MEMBER"
                                                 << "http://no..name:2379"
-                                                << "e2 tells its clients to reach it at http://no..name:2379";
+                                                << "e2 advertises http://no..name:2379 to clients";
         QTest::newRow("another cluster's client address") << "MEMBER"
                                                           << "STRANGER"
                                                           << "a member of another cluster answers there";
@@ -194,7 +194,7 @@ private slots:
             const auto plan = planJoin(requestTo(one, any));
             QVERIFY(plan.ok());
             const auto joined = join(*plan, std::chrono::seconds(0));
-            QVERIFY2(!joined.ok() && joined.error().text.find("nobody can be reached at") != std::string::npos, any);
+            QVERIFY2(!joined.ok() && joined.error().text.find("is not a reachable address") != std::string::npos, any);
         }
         QCOMPARE(m_others->added, 0);
         client::MemberInfo elsewhere;
@@ -214,7 +214,7 @@ private slots:
         QVERIFY2(plan.ok(), plan ? "" : plan.error().text.c_str());
         const auto joined = join(*plan, std::chrono::seconds(0));
         QVERIFY(!joined.ok());
-        QVERIFY2(joined.error().text.find("no member of the cluster reaches this machine") != std::string::npos,
+        QVERIFY2(joined.error().text.find("no member can reach this machine") != std::string::npos,
                  joined.error().text.c_str());
         QCOMPARE(m_others->added, 1);
         QCOMPARE(m_others->removed, 1);

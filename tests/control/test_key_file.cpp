@@ -172,31 +172,31 @@ private slots:
             QTest::newRow(name) << text << says;
         };
         const QByteArray good = "{\"key\":\"a\",\"value\":\"1\"}\n";
-        row("empty", "\n\n", "holds no key");
-        row("no keys there", "{\"header\":{\"revision\":5}}", "holds no key");
-        row("no JSON", good + "hello\n", "line 2: \"h\" cannot stand here");
+        row("empty", "\n\n", "contains no keys");
+        row("no keys there", "{\"header\":{\"revision\":5}}", "contains no keys");
+        row("no JSON", good + "hello\n", "line 2: \"h\" is not allowed here");
         row("no end", good + "{\"key\":\"b\",\"value\":\"1\"\n" + good,
-            "line 2: the object that begins here does not end");
-        row("cut off", good + "{\"key\":\"b\",\n\"value\"", "line 2: the object that begins here does not end");
-        row("no quotation mark", "\n{\"key\":\"a\",\"value\":\"1}\n", "line 2: a text in quotation marks does not end");
-        row("curly", "{\u201Ckey\u201D:1}", "line 1: a curly quotation mark (\u201C) cannot stand here");
-        row("wide colon", "{\n\"a\"\uFF1A1}", "line 2: a full-width colon (\uFF1A) cannot stand here");
-        row("Latin-1", "{\"a\":\"\xE9\"}", "line 1: this is no text in UTF-8");
-        row("a list of numbers", "[1]", "line 1: there is a single value");
-        row("a list of lists", "[[\"a\",\"1\"]]", "line 1: there is a list in a list");
+            "line 2: the object that starts here is not closed");
+        row("cut off", good + "{\"key\":\"b\",\n\"value\"", "line 2: the object that starts here is not closed");
+        row("no quotation mark", "\n{\"key\":\"a\",\"value\":\"1}\n", "line 2: a string is missing its closing quote");
+        row("curly", "{\u201Ckey\u201D:1}", "line 1: a curly quotation mark (\u201C) is not allowed here");
+        row("wide colon", "{\n\"a\"\uFF1A1}", "line 2: a full-width colon (\uFF1A) is not allowed here");
+        row("Latin-1", "{\"a\":\"\xE9\"}", "line 1: the file is not valid UTF-8");
+        row("a list of numbers", "[1]", "line 1: found a value without a key");
+        row("a list of lists", "[[\"a\",\"1\"]]", "line 1: found a nested list");
         row("no value", "{\"key\":\"a\"}", "no field \"value\"");
         row("no key", "{\"key\":\"\",\"value\":\"\"}", "no field \"key\"");
         row("an empty key", "{\"\":\"a\"}", "a key is empty");
-        row("nested", "{\"a\":\"1\",\"app\":{\"theme\":\"dark\"}}", "\"app\" holds an object or a list");
-        row("a nested value", "{\"key\":\"a\",\"value\":[1]}", "\"value\" holds an object or a list");
-        row("null", "{\"a\":null}", "\"a\" is null; an empty value is written as \"\"");
+        row("nested", "{\"a\":\"1\",\"app\":{\"theme\":\"dark\"}}", "\"app\" contains an object or a list");
+        row("a nested value", "{\"key\":\"a\",\"value\":[1]}", "\"value\" contains an object or a list");
+        row("null", "{\"a\":null}", "\"a\" is null; write an empty value as \"\"");
         row("twice", "{\"a\":1,\"a\":2}", "\"a\" stands twice");
         row("two values", "{\"key\":\"a\",\"value\":\"1\",\"value\":\"2\"}", "\"value\" stands twice");
         row("bad Base64", "{\"key64\":\"*\",\"value\":\"\"}", "\"key64\" is not Base64");
         row("bad list", "{\"kvs\":[{\"key\":7}]}", "\"key\" is not Base64");
         row("text or Base64", "{\"key\":\"app/size\",\"mod_revision\":3,\"value\":\"dark\"}",
-            "may be a text or Base64");
-        row("bytes", QByteArray("\x01\xff\x01", 3), "line 1: \"\\x01\" cannot stand here");
+            "could be text or Base64");
+        row("bytes", QByteArray("\x01\xff\x01", 3), "line 1: \"\\x01\" is not allowed here");
     }
     void badFiles() {
         QFETCH(QByteArray, text);
@@ -205,7 +205,7 @@ private slots:
         QVERIFY(!read.ok());
         const QString error = QString::fromStdString(read.error().text);
         QVERIFY2(error.contains(says), read.error().text.c_str());
-        QVERIFY(error.contains("holds no key") || error.contains("etcdctl get --prefix app/ -w json"));
+        QVERIFY(error.contains("contains no keys") || error.contains("etcdctl get --prefix app/ -w json"));
     }
 
     // In blocks of 64 KiB nothing is lost at their ends, in any encoding.

@@ -97,7 +97,7 @@ private slots:
         QVERIFY2(held.contains(id + " "), qPrintable(held));
         ctl({"cluster", "deliver", id});
         QVERIFY(e2e::eventually([&] { return lastIndexOf(m_follower) >= append.index + append.entryCount; }));
-        QVERIFY(ctl({"cluster", "discard", id}, 1).contains("no held message is called " + id));
+        QVERIFY(ctl({"cluster", "discard", id}, 1).contains("there is no held message " + id));
         ctl({"cluster", "discard", "all"});
         ctl({"cluster", "duplicate", "all"});
         ctl({"cluster", "heal"});

@@ -129,9 +129,9 @@ private slots:
             return QString::fromUtf8(
                 runProgram(joinCtlPath(), QStringList{"cluster"} + action + QStringList{"--cluster", kName}).err);
         };
-        QVERIFY(says({"kill", "n1"}).contains("n1 is run by others"));
-        QVERIFY(says({"compact"}).contains("this cluster belongs to others"));
-        QVERIFY(says({"cut", "n1", "n2"}).contains("cannot be touched"));
+        QVERIFY(says({"kill", "n1"}).contains("n1 is a remote member"));
+        QVERIFY(says({"compact"}).contains("this remote cluster is open read-only"));
+        QVERIFY(says({"cut", "n1", "n2"}).contains("cannot inject faults"));
         QCOMPARE(says({"cut", "raftarium", "n1"}), QString());
         QCOMPARE(says({"heal"}), QString());
 
@@ -171,7 +171,7 @@ private slots:
         {
             Visit again({cluster->endpoint(2)});
             QVERIFY2(waitUntil([&] { return follows(*cluster); }), again.output() + logsOf(*cluster));
-            QVERIFY2(again.output().contains("is still a member of the cluster of"), again.output());
+            QVERIFY2(again.output().contains("is still a member of the cluster at"), again.output());
             QCOMPARE(countOfMembers(*cluster), 4);
             again.signal(SIGKILL);
             QCOMPARE(again.wait(), -1);
@@ -207,15 +207,15 @@ private slots:
             return visit.wait() > 0 ? QString::fromUtf8(visit.output()) : QString("it joined");
         };
         QVERIFY2(refusal({url}).contains("its certificate is not trusted"), qPrintable(refusal({url})));
-        QVERIFY(refusal(QStringList{QString(url).replace("https", "http")}).contains("if it speaks TLS"));
+        QVERIFY(refusal(QStringList{QString(url).replace("https", "http")}).contains("if it uses TLS"));
         QVERIFY(refusal(QStringList{url, "--peer-cert", "/nowhere", "--peer-key", "/nowhere"} + client)
-                    .contains("--peer-cert /nowhere: there is no readable PEM file"));
+                    .contains("--peer-cert /nowhere: not a readable PEM file"));
         QVERIFY(refusal(QStringList{url, "--peer-url", "http://127.0.0.1:1"} + client + peers)
-                    .contains("reach each other by https://"));
+                    .contains("connect to each other over https://"));
 
         // A client's files open no peer port.
         const QString said = refusal(QStringList{url} + client);
-        QVERIFY2(said.contains("reach each other by TLS") && said.contains("--peer-cacert"), qPrintable(said));
+        QVERIFY2(said.contains("use peer TLS") && said.contains("--peer-cacert"), qPrintable(said));
 
         Visit visit(QStringList{url} + client + peers);
         QVERIFY2(waitUntil([&] { return learnerOf(kName)["role"] == "learner"; }), visit.output());
@@ -252,11 +252,11 @@ private slots:
         };
         const QString free = QString::number(findPorts(1).front().client);
         QByteArray said = refusal({"http://127.0.0.1:" + free});
-        QVERIFY2(said.contains("no member answers at http://127.0.0.1:" + free.toUtf8()), said);
+        QVERIFY2(said.contains("no member responds at http://127.0.0.1:" + free.toUtf8()), said);
         said = refusal({"127.0.0.1"});
         QVERIFY2(said.contains("the port is missing"), said);
         said = refusal({cluster->endpoint(0), "--peer-url", "0.0.0.0:2380"});
-        QVERIFY2(said.contains("nobody can be reached at http://0.0.0.0:2380"), said);
+        QVERIFY2(said.contains("http://0.0.0.0:2380 is not a reachable address"), said);
         QCOMPARE(countOfMembers(*cluster), 3);
         QVERIFY(nothingIsLeft());
 
@@ -266,7 +266,7 @@ private slots:
             return cluster->ctl(0, {"member", "add", "other", "--learner", other}).exitCode == 0;
         }));
         said = refusal({cluster->endpoint(0)});
-        QVERIFY2(said.contains("there is a learner in this cluster already"), said);
+        QVERIFY2(said.contains("this cluster already has a learner"), said);
         client::ClientOptions options;
         options.endpoints = {cluster->endpoint(0).toStdString()};
         const auto client = client::EtcdClient::create(options);
@@ -281,7 +281,7 @@ private slots:
                                         {"auth", "enable"}})
             (void)cluster->ctl(0, line);
         said = refusal({cluster->endpoint(0)});
-        QVERIFY2(said.contains("checks its users"), said);
+        QVERIFY2(said.contains("authentication is enabled"), said);
         QVERIFY(nothingIsLeft());
     }
 

@@ -42,20 +42,20 @@ private slots:
         const auto row = [](const char* name, Mutant mutant, Property property, const char* rule, int scene) {
             QTest::newRow(name) << static_cast<int>(mutant) << static_cast<int>(property) << QString(rule) << scene;
         };
-        row("votes twice", Mutant::voteTwice, Property::electionSafety, "A member votes for one candidate in a term.",
-            0);
+        row("votes twice", Mutant::voteTwice, Property::electionSafety,
+            "A node votes for at most one candidate per term.", 0);
         row("leads on in a higher term", Mutant::keepLeadingOnHigherTerm, Property::electionSafety,
             "A term has at most one leader.", 1);
         row("votes for an older log", Mutant::skipVoteLogCheck, Property::leaderCompleteness,
-            "A member votes only for a candidate whose log is at least as new as its own.", 2);
+            "A node votes only for a candidate whose log is at least as up to date as its own.", 2);
         row("counts copies of an old term", Mutant::commitOldTermByCount, Property::leaderCompleteness,
-            "A leader commits entries of earlier terms only together with an entry of its own term.", 3);
+            "A leader commits entries from earlier terms only by committing an entry from its own term.", 3);
         row("takes any entry before an append", Mutant::skipPrevTermCheck, Property::logMatching,
-            "Where two logs have an entry with the same index and term, all entries up to it are the same.", 4);
+            "If two logs have an entry with the same index and term, they are identical up to that entry.", 4);
         row("applies before the commit", Mutant::applyBeforeCommit, Property::stateMachineSafety,
-            "A member applies only committed entries.", 5);
+            "A node applies only committed entries.", 5);
         row("reads without a quorum", Mutant::readWithoutQuorum, Property::linearizability,
-            "An answer shows all that was answered before the question was asked.", 6);
+            "A response reflects every request that completed before its own request began.", 6);
     }
     void eachBugTurnsItsLightRed() {
         QFETCH(int, mutant);

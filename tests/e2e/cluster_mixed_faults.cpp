@@ -80,8 +80,7 @@ private slots:
     void betweenTwoOfThem() {
         const auto cut = m_fixture->cluster->apply(control::CutLink{"n2", "n3"});
         QVERIFY(!cut.ok());
-        QVERIFY2(cut.error().text.starts_with("the link between n2 and n3 cannot be touched"),
-                 cut.error().text.c_str());
+        QVERIFY2(cut.error().text.starts_with("cannot inject faults between n2 and n3"), cut.error().text.c_str());
         VERIFY_OK(m_fixture->cluster->apply(control::DelayLink{"*", "*", 20}));
         QCOMPARE(m_fixture->cluster->status().faults.size(), std::size_t{4});  // of six links
         QVERIFY(m_fixture->putSome("n1", 3));

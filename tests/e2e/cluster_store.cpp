@@ -71,8 +71,8 @@ private slots:
 
         for (const auto& [action, says] : std::vector<std::pair<control::Action, std::string>>{
                  {control::RenewLease{id}, "lease not found"},
-                 {control::RevokeLease{"zz"}, "is not the id of a lease"},
-                 {control::PutWithLease{"0", "k", "v"}, "is not the id of a lease"},
+                 {control::RevokeLease{"zz"}, "is not a lease ID"},
+                 {control::PutWithLease{"0", "k", "v"}, "is not a lease ID"},
                  {control::Compact{1'000'000}, "is a future revision"},
                  {control::Defragment{"n9"}, "n9"}}) {
             const auto outcome = cluster.apply(action);

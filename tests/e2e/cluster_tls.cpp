@@ -106,7 +106,7 @@ private slots:
         const QString secure = QString::fromStdString(m_fixture->nodeOf("n1").clientUrl());
         QVERIFY(secure.startsWith("https://127.0.0.1:"));
         refused({"--endpoints", QString(secure).replace("https", "http")},
-                "it closed the connection; if it speaks TLS, its endpoint begins with https://");
+                "it closed the connection; if it uses TLS, start the endpoint with https://");
         refused({"--endpoints", secure}, "its certificate is not trusted");
         const QString ca = QString::fromStdString(m_fixture->cluster->status().spec.credentials().caFile);
         if (tls == ClientTls::mutual)

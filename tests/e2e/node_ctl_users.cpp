@@ -399,11 +399,11 @@ private slots:
             return runWith(ctlPath(), flags + QStringList{"cluster", "join", "--yes", url}).err;
         };
         QByteArray said = refusal({});
-        QVERIFY2(said.contains("checks its users: say with --user NAME:PASSWORD who you are"), said);
+        QVERIFY2(said.contains("use --user NAME:PASSWORD. Only root"), said);
         said = refusal({"--user=root:pot"});
-        QVERIFY2(said.contains("knows no such user with this password"), said);
+        QVERIFY2(said.contains("rejected the user name or password"), said);
         said = refusal({"--user=ada:love"});
-        QVERIFY2(said.contains("lets only root add a member") && said.contains("not ada"), said);
+        QVERIFY2(said.contains("cannot add a member to the cluster at") && said.contains("not ada"), said);
 
         QProcess visit;
         visit.setProcessChannelMode(QProcess::MergedChannels);

@@ -28,7 +28,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto read = control::readKeys(in, "FILE");
     if (!read) {
         const std::string& text = read.error().text;
-        if (!text.starts_with("FILE, line ") && text != "FILE holds no key") fuzz::finding("no line in: " + text);
+        if (!text.starts_with("FILE, line ") && text != "FILE contains no keys") fuzz::finding("no line in: " + text);
         return 0;
     }
     std::string written;

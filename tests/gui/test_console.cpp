@@ -163,7 +163,7 @@ void TestConsole::whatRunsCanBeCancelled() {
     QTRY_VERIFY_WITH_TIMEOUT(!console.running(), kWithinMs);
     QVERIFY2(!console.data(console.index(0), ConsoleModel::FailedRole).toBool(),
              "who ends a watch finds nothing wrong");
-    QVERIFY(textOf(console, ConsoleModel::Input).contains(QStringLiteral("Ended by you.")));
+    QVERIFY(textOf(console, ConsoleModel::Input).contains(QStringLiteral("Canceled.")));
 }
 
 void TestConsole::remembersWhatWasTyped() {

@@ -253,7 +253,7 @@ void TestStage::linksSayWhatIsDoneToThem() {
     QVERIFY(links[0].forth == LaneKind::cut && links[0].back == LaneKind::open);
     QCOMPARE(links[0].words, (QStringList{"n1 → n2 cut", "n2 → n1 open"}));
     QVERIFY(links[1].back == LaneKind::lossy);
-    QCOMPARE(links[1].words.last(), QString("n3 → n1 loses 50 %"));
+    QCOMPARE(links[1].words.last(), QString("n3 → n1 loses 50%"));
     QVERIFY(links[2].forth == LaneKind::holding);
 }
 

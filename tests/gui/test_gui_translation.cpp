@@ -228,7 +228,7 @@ void TestTranslation::walkFindsABadText() {
 
 void TestTranslation::textsWithValues() {
     const base::Text inner{RAFTARIUM_TEXT("Options", "night or projector"), {}};
-    const base::Text outer{RAFTARIUM_TEXT("Options", "--{0} {1}: give {2}"), {"theme", "{2} %1", inner}};
+    const base::Text outer{RAFTARIUM_TEXT("Options", "--{0} {1}: expected {2}"), {"theme", "{2} %1", inner}};
     QCOMPARE(say(outer), QStringLiteral("⟦--theme {2} %1: ğíṽé ⟦ñíğĥť óŕ þŕóĵéçťóŕ⟧⟧"));
     QCOMPARE(say(base::sayError(base::Errc::invalidArgument, inner)), QStringLiteral("⟦ñíğĥť óŕ þŕóĵéçťóŕ⟧"));
     QCOMPARE(say(base::Error{base::Errc::internal, "etcdserver: no leader"}), QStringLiteral("etcdserver: no leader"));
@@ -391,14 +391,14 @@ void TestTranslation::everyPanelOfARealNode() {
     QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("put"))), kWithinMs);
     verifyTranslated("a watch");
     openTab("leases");
-    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("There is no lease"))), kWithinMs);
+    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("No leases"))), kWithinMs);
     verifyTranslated("Leases");
     awaitFrame();
     click(label(testing::pseudo(QStringLiteral("Grant a lease"))));
     QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("Renew"))), kWithinMs);
     verifyTranslated("a lease");
     openTab("storage");
-    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("What fills it"))), kWithinMs);
+    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("Usage by prefix"))), kWithinMs);
     verifyTranslated("Storage");
     m_session->selection()->selectEntry(2, 2);  // the leader's first one, to which the table goes
     openTab("wal");
@@ -406,7 +406,7 @@ void TestTranslation::everyPanelOfARealNode() {
     QTRY_VERIFY_WITH_TIMEOUT(label(noop), kWithinMs);
     verifyTranslated("WAL");
     click(label(noop));
-    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("CRC chain holds"))), kWithinMs);
+    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("CRC chain valid"))), kWithinMs);
     verifyTranslated("a record");
     m_window.reset();
     link.close();
@@ -420,7 +420,7 @@ void TestTranslation::commandLine() {
     QVERIFY2(testing::untranslatedPart(say(wrong.error()), options).isEmpty(), qPrintable(say(wrong.error())));
     const auto help = parseOptions({QStringLiteral("raftarium"), QStringLiteral("--help")});
     QVERIFY(help.ok());
-    QVERIFY(help->textAndExit.contains(testing::pseudo(QStringLiteral("Show a recording."))));
+    QVERIFY(help->textAndExit.contains(testing::pseudo(QStringLiteral("Replay a recording."))));
 }
 
 RAFTARIUM_TEST_CLASS(TestTranslation)

@@ -243,7 +243,7 @@ private slots:
         };
         QCOMPARE(row("\\xff\\xfe").data(KeyRows::TagRole).toString(), QString("2 bytes, not text"));
         QVERIFY(row("\\xff\\xfe").data(KeyRows::EscapedRole).toBool());
-        QCOMPARE(row("a\\\\x41").data(KeyRows::TagRole).toString(), QString("text, 5 letters"));
+        QCOMPARE(row("a\\\\x41").data(KeyRows::TagRole).toString(), QString("text, 5 characters"));
         QVERIFY(!row("a\\\\x41").data(KeyRows::EscapedRole).toBool());
     }
 

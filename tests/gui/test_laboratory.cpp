@@ -35,9 +35,9 @@ private slots:
         auto& session = part<Session>("session");
         lab.setHurried(true);
         QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Waiting, kPatienceMs);
-        QCOMPARE(shown("laboratoryHead"), "Real processes, one rule off");
+        QCOMPARE(shown("laboratoryHead"), "Real processes, one rule disabled");
         session.actions()->node(Actions::Kill, QStringLiteral("n1"));
-        QTRY_VERIFY(shown("lessonNotice").contains("nothing else may happen"));
+        QTRY_VERIFY(shown("lessonNotice").contains("cannot be controlled"));
 
         press(Qt::Key_Right);
         QCOMPARE(shown("laboratorySentence"), "n1’s timer runs out.");
@@ -46,14 +46,14 @@ private slots:
         press(Qt::Key_Space);
         QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Ended, kPatienceMs);
         QCOMPARE(shown("laboratoryLight"), "Election safety is broken");
-        QCOMPARE(lab.facts(), (QList<FactRow>{{"n1 leads in term 2.", 4}, {"n2 leads in term 2.", 6}}));
+        QCOMPARE(lab.facts(), (QList<FactRow>{{"n1 is the leader in term 2.", 4}, {"n2 is the leader in term 2.", 6}}));
         QCOMPARE(lab.objection().step, 5);
         QVERIFY(shown("laboratoryObjection").contains("refused"));
         QTRY_COMPARE(leadersOf(session), 2);  // the red light did not stop the picture at the second vote
 
         press(Qt::Key_Left);
         press(Qt::Key_Left);
-        QCOMPARE(shown("laboratoryLight"), "Nothing is broken");
+        QCOMPARE(shown("laboratoryLight"), "All safety checks pass");
         QTRY_COMPARE(leadersOf(session), 1);
 
         for (int times = 0; times < 3; ++times) press(Qt::Key_PageDown);
@@ -63,7 +63,7 @@ private slots:
         QCOMPARE(lab.light(), QString());
         QTRY_COMPARE(leadersOf(session), 1);
         QTRY_COMPARE(leadersOf(*lab.recorded()), 2);
-        QVERIFY(shown("laboratoryTitle").startsWith("What the rule costs"));
+        QVERIFY(shown("laboratoryTitle").startsWith("Cost of the rule"));
 
         lab.leave();
         QTRY_VERIFY_WITH_TIMEOUT(session.controllable() && session.clusterName() == "home", kPatienceMs);

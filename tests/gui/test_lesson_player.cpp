@@ -196,7 +196,7 @@ void TestLessonPlayer::byKeyboardAlone() {
     QTRY_COMPARE(shown("lessonQuestion"), QStringLiteral("What is x?"));
     press(Qt::Key_1);
     press(Qt::Key_K);
-    QTRY_VERIFY(shown("lessonNotice").contains(QStringLiteral("First answer")));
+    QTRY_VERIFY(shown("lessonNotice").contains(QStringLiteral("Answer the question first")));
     press(Qt::Key_PageDown);
     QVERIFY(m_lessons->urged() && m_lessons->standing() == LessonPlayer::Asking);
     press(Qt::Key_Down);
@@ -223,7 +223,7 @@ void TestLessonPlayer::byKeyboardAlone() {
     QVERIFY(reaches(LessonPlayer::Told));
     press(Qt::Key_Right);
     QCOMPARE(m_lessons->standing(), LessonPlayer::Ended);
-    QTRY_COMPARE(shown("lessonEnd"), QStringLiteral("1 of 2 right"));
+    QTRY_COMPARE(shown("lessonEnd"), QStringLiteral("1 of 2 correct"));
     QFile sheet(m_lessons->saveMarks(QStringLiteral(" Li Lei ")));
     QVERIFY(sheet.open(QIODevice::ReadOnly));
     const QString text = QString::fromUtf8(sheet.readAll());

@@ -81,8 +81,8 @@ private slots:
         QCOMPARE(change.groups.size(), std::size_t{1});
         QCOMPARE(change.groups[0].needed, std::size_t{2});
         QVERIFY(change.groups[0].have == std::vector<observe::NodeId>({1, 2}));
-        QCOMPARE(groupText(change, change.groups[0]), QStringLiteral("2 running, 2 needed"));
-        QCOMPARE(changeTitle(change, {}), QStringLiteral("3 members vote"));
+        QCOMPARE(groupText(change, change.groups[0]), QStringLiteral("2 up (quorum: 2)"));
+        QCOMPARE(changeTitle(change, {}), QStringLiteral("3 voting members"));
         QVERIFY(changeSteps(change, {}).isEmpty());
     }
 
@@ -97,7 +97,7 @@ private slots:
         QTest::newRow("learner") << "add learner 5 http://127.0.0.1:9"
                                  << "5 joins as a learner" << 0 << "";
         QTest::newRow("promote") << "promote n4 http://127.0.0.1:4"
-                                 << "n4 gets a vote" << 4 << "will need 3";
+                                 << "n4 is promoted" << 4 << "will need 3";
         QTest::newRow("remove") << "remove 2"
                                 << "n2 leaves" << 2 << "will need 2";
     }
@@ -137,7 +137,7 @@ private slots:
         QCOMPARE(groupText(change, change.groups[0]), QStringLiteral("has 2, needs 2"));
         QCOMPARE(groupText(change, change.groups[1]), QStringLiteral("has 1, needs 2"));
         QVERIFY(change.groups[0].enough() && !change.groups[1].enough() && change.groups[1].decides);
-        QCOMPARE(countsAs(state, change, 2), QStringLiteral("voter, leaves"));
+        QCOMPARE(countsAs(state, change, 2), QStringLiteral("voter (leaving)"));
     }
 
     void aLearnerNeedsNineTenths() {
@@ -282,7 +282,7 @@ private slots:
             left << row.toMap()["left"].toString();
         }
         QCOMPARE(states, QStringList({"good", "soon", "over", "bad"}));
-        QCOMPARE(left, QStringList({"100 days left", "29 days left", "out of date", ""}));
+        QCOMPARE(left, QStringList({"100 days left", "29 days left", "expired", ""}));
         QVERIFY(view.tls());
     }
 

@@ -155,7 +155,7 @@ private slots:
         QCOMPARE(state(Rule::electionTimeout), QString("never"));
         const RuleModel::Row& decides = model.rows()[static_cast<std::size_t>(model.decided())];
         QCOMPARE(decides.comparison, QString("2 < 3"));
-        QCOMPARE(decides.said, QString("refused: term counts before length"));
+        QCOMPARE(decides.said, QString("rejected: term is compared before length"));
         QCOMPARE(decides.sides.size(), 2);
 
         session.player()->seek(5 * second);
@@ -170,8 +170,8 @@ private slots:
     // Keys in sentences: whole values in their places, whatever they look like, and the end of long ones.
     void keysInTheFeed() {
         const observe::FeedLine line{
-            0, 1, {{"Feed", "{0} answers: {1}, revision {2}"}, {"n1", "put {2} = %1 {0}", "7"}}, 0};
-        QCOMPARE(FeedModel::translated(line), QString("n1 answers: put {2} = %1 {0}, revision 7"));
+            0, 1, {{"Feed", "{0} responds: {1}, revision {2}"}, {"n1", "put {2} = %1 {0}", "7"}}, 0};
+        QCOMPARE(FeedModel::translated(line), QString("n1 responds: put {2} = %1 {0}, revision 7"));
         const std::string prefix(60, 'p');
         const observe::FeedLine one{0, 1, {{"Feed", "{0}"}, {prefix + "1"}}, 0},
             two{0, 1, {{"Feed", "{0}"}, {prefix + "2"}}, 0};

@@ -127,11 +127,11 @@ void TestSpacetime::whyOpensInTheFeed() {
     m_session->why()->askNode(leader);
     QVERIFY(m_session->why()->isOpen());
     const int row = m_session->why()->row();
-    QVERIFY2(m_session->feed()->textOf(row).startsWith(leader + QStringLiteral(" is leader of term ")),
+    QVERIFY2(m_session->feed()->textOf(row).startsWith(leader + QStringLiteral(" becomes leader of term ")),
              qPrintable(m_session->feed()->textOf(row)));
     QVERIFY(m_session->why()->steps().size() >= 3);
     QVERIFY(!m_item->causality().empty());  // the chain is lit
-    QCOMPARE(m_trail->heading(), QStringLiteral("One election, six instants"));
+    QCOMPARE(m_trail->heading(), QStringLiteral("One election in six stages"));
     QCOMPARE(m_trail->instants().size(), std::size_t{6});
     m_session->why()->go(1);
     QVERIFY(m_session->player()->atNs() < m_model.startNs + 9 * kSecond);

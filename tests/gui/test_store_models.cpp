@@ -254,9 +254,9 @@ private slots:
         api.setEndpoints({"127.0.0.1:1"});
         watches.setApi(&api);
         QVERIFY(!watches.start("", WatchModel::Key, "", 0));
-        QVERIFY2(watches.error().contains("Type a key"), qPrintable(watches.error()));
+        QVERIFY2(watches.error().contains("Enter a key"), qPrintable(watches.error()));
         QVERIFY(!watches.start("b", WatchModel::Range, "a", 0));
-        QVERIFY2(watches.error().contains("behind its beginning"), qPrintable(watches.error()));
+        QVERIFY2(watches.error().contains("after the start"), qPrintable(watches.error()));
         QVERIFY(!watches.active());
         QVERIFY(watches.start("a", WatchModel::Range, "b", 0));  // it waits for its member
         QVERIFY(watches.active() && watches.error().isEmpty());

@@ -123,12 +123,12 @@ private slots:
     }
     void whatIsNoDatabaseIsSaid() {
         QTemporaryDir temporary;
-        QVERIFY(dump(temporary.path(), false).find("holds no database") != std::string::npos);
+        QVERIFY(dump(temporary.path(), false).find("contains no database") != std::string::npos);
         QVERIFY(dump(temporary.filePath("nothing"), false).starts_with("error: "));
         QFile file(temporary.filePath("text"));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(QByteArray(10'000, 'x')) == 10'000);
         file.close();
-        QVERIFY(dump(file.fileName(), false).find("is no database") != std::string::npos);
+        QVERIFY(dump(file.fileName(), false).find("is not a database") != std::string::npos);
         QVERIFY(!QFile::exists(file.fileName() + "-lock"));
     }
     void etcdsDirectory() {

@@ -81,7 +81,7 @@ private slots:
         QVERIFY(asked.ok());
         const auto steps = play(*asked, false).steps;
         QVERIFY(steps.size() == 1 && !steps[0].happened);
-        QCOMPARE(steps[0].said.english(), "n2 does not lead");
+        QCOMPARE(steps[0].said.english(), "n2 is not the leader");
     }
 
     void oneIsRecordedWhileItIsTyped() {
@@ -134,20 +134,20 @@ private:
     // The first step that comes out otherwise with the rule, and how its sentence begins.
     const std::map<std::string, std::pair<std::size_t, QString>> m_differences{
         {"applied-too-early", {1, "n1 has x = 1 in its log"}},
-        {"check-quorum", {2, "n1 leads no more"}},
-        {"counted-learners", {3, "n1 keeps the rule"}},
-        {"figure-8", {12, "n1 keeps the rule"}},
-        {"first-entry", {7, "n2 has a majority"}},
-        {"forgotten-vote", {7, "n3 refuses n2"}},
+        {"check-quorum", {2, "n1 steps down"}},
+        {"counted-learners", {3, "n1 follows the rule"}},
+        {"figure-8", {12, "n1 follows the rule"}},
+        {"first-entry", {7, "n2 wins a majority"}},
+        {"forgotten-vote", {7, "n3 rejects n2"}},
         {"late-append", {7, "n2 keeps its log"}},
-        {"leads-on", {4, "n1 leads no more"}},
+        {"leads-on", {4, "n1 steps down"}},
         {"lost-write", {3, "n2 has x = 1 in its log"}},
-        {"mixed-logs", {9, "n1 leads no more, and rejects the append"}},
-        {"new-leader-reads", {7, "n2 does not answer yet"}},
-        {"older-log", {5, "n2 refuses n3"}},
+        {"mixed-logs", {9, "n1 steps down, and rejects the append"}},
+        {"new-leader-reads", {7, "n2 does not respond yet"}},
+        {"older-log", {5, "n2 rejects n3"}},
         {"pre-vote", {3, "n3 asks first"}},
-        {"read-from-yesterday", {9, "n1 does not answer yet"}},
-        {"two-leaders", {5, "n3 refuses n2"}},
+        {"read-from-yesterday", {9, "n1 does not respond yet"}},
+        {"two-leaders", {5, "n3 rejects n2"}},
         {"two-majorities", {3, "n1 has two sets of voters"}}};
 };
 

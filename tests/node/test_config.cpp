@@ -297,7 +297,7 @@ private slots:
         row("--listen-peer-urls ftp://localhost:1", "unknown scheme \"ftp\"");
         row("--listen-peer-urls http://localhost", "the port is missing");
         row("--listen-peer-urls http://localhost:70000", "\"70000\" is not a port");
-        row("--listen-peer-urls http://localhost:1/path", "no path behind the port");
+        row("--listen-peer-urls http://localhost:1/path", "path after the port");
         row("--listen-peer-urls http://example.org:1", "expected an IP address");
         row("--listen-peer-urls https://127.0.0.1:1", "needs --peer-cert-file and --peer-key-file, or --peer-auto-tls");
         row("--listen-client-urls http://127.0.0.1:1", "--advertise-client-urls is required");

@@ -301,7 +301,7 @@ private slots:
             const QString text = refusal(cluster);
             const QRegularExpression wanted(name + " at offset \\d+");
             QVERIFY2(wanted.match(text).hasMatch(), qPrintable(QString("sector at %1: ").arg(sector) + text));
-            if (text.contains("whole records follow at offset ") && text.contains("with the entries ")) ++beyond;
+            if (text.contains("complete records follow at offset ") && text.contains("with entries ")) ++beyond;
             QVERIFY2(filesOf(walDirectory(cluster)) == Files({{name, damaged}}), qPrintable(QString::number(sector)));
         }
         QVERIFY2(beyond > 10, qPrintable(QString::number(beyond)));

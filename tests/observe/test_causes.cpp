@@ -217,7 +217,7 @@ void TestCauses::whyALeaderLeads() {
     const Why why = whyNode(m_history, state.leader, after);
     const std::string text = textOf(why);
     for (const std::string& part :
-         {winner + " is leader of term ", winner + " has the votes of ", std::string("3 of 5, 3 needed"),
+         {winner + " becomes leader of term ", winner + " has the votes of ", std::string("3 of 5 (need 3)"),
           winner + " hears from no leader for ", std::string(" is killed")})
         QVERIFY2(text.find(part) != std::string::npos, (part + " is not in\n" + text).c_str());
     for (std::size_t i = 1; i < why.steps.size(); ++i) QVERIFY(why.steps[i].line.atNs <= why.steps[i - 1].line.atNs);
@@ -231,7 +231,7 @@ void TestCauses::whyAnEntryIsNotCommitted() {
     const NodeState* leader = state.node(state.leader);
     QVERIFY(leader && leader->log.lastIndex > state.commitIndex);
     const std::string text = textOf(whySubject(m_history, EntryRef{state.commitIndex + 1, 0}, during));
-    for (const char* part : {"is not committed: 2 of 5 voters have it, 3 are needed", "do not reach each other"})
+    for (const char* part : {"is not committed: 2 of 5 voters have it (quorum: 3)", "cannot reach each other"})
         QVERIFY2(text.find(part) != std::string::npos, (part + (" is not in\n" + text)).c_str());
 }
 
@@ -243,7 +243,7 @@ void TestCauses::whyAReplacedEntryNeverIs() {
     QVERIFY(entry);
     const EntryRef replaced{entry->index, entry->term};
     const std::string text = textOf(whySubject(m_history, replaced, during + 3 * kSecond));
-    QVERIFY2(text.find("will never be committed: an entry of term ") != std::string::npos, text.c_str());
+    QVERIFY2(text.find("will never be committed because an entry of term ") != std::string::npos, text.c_str());
     const auto trail = putTrail(m_history, replaced, during);
     QVERIFY(trail);
     QCOMPARE(trail->records.size(), std::size_t{2});  // on the disks of the smaller side alone
@@ -257,7 +257,7 @@ void TestCauses::whyAMessageWasLost() {
     QVERIFY(dropped);
     const std::string text =
         textOf(whySubject(m_history, std::get<MessageDropped>(dropped->kind).message.key, dropped->atNs));
-    for (const char* part : {"is lost: the link is cut", "The network is divided: "})
+    for (const char* part : {"is lost: the link is cut", "Network partitioned: "})
         QVERIFY2(text.find(part) != std::string::npos, (part + (" is not in\n" + text)).c_str());
 }
 

@@ -117,7 +117,7 @@ private slots:
         QVERIFY(!leaders.checker.violation());
         leaders.lead(2, 3);
         BREAKS(leaders, electionSafety, "A term has at most one leader.");
-        QCOMPARE(leaders.checker.violation()->earlier.text.english(), std::string("n3 leads in term 3."));
+        QCOMPARE(leaders.checker.violation()->earlier.text.english(), std::string("n3 is the leader in term 3."));
         QCOMPARE(leaders.checker.violation()->later.event.node, NodeId{2});
 
         Telling votes;
@@ -136,7 +136,7 @@ private slots:
         vote(3, 6, false);
         QVERIFY(!votes.checker.violation());
         vote(2, 6, false);
-        BREAKS(votes, electionSafety, "A member votes for one candidate in a term.");
+        BREAKS(votes, electionSafety, "A node votes for at most one candidate per term.");
     }
 
     void leaderAppendOnly() {
@@ -149,12 +149,12 @@ private slots:
         telling.append(1, 3, 3);
         QVERIFY(!telling.checker.violation());
         telling.tell(1, LogTruncated{2, 3, 2});
-        BREAKS(telling, leaderAppendOnly, "A leader only adds to its log: it never removes or replaces an entry.");
+        BREAKS(telling, leaderAppendOnly, "A leader only appends to its log. It never removes or replaces an entry.");
     }
 
     void logMatching() {
         const char* rule =
-            "Where two logs have an entry with the same index and term, all entries up to it are the same.";
+            "If two logs have an entry with the same index and term, they are identical up to that entry.";
         Telling before;
         before.append(1, 1, 1);
         before.append(1, 2, 2);
@@ -180,7 +180,7 @@ private slots:
         QVERIFY(!missing.checker.violation());
         missing.append(3, 1, 1);
         missing.lead(3, 4);
-        BREAKS(missing, leaderCompleteness, "An entry that is committed is in the logs of all later leaders.");
+        BREAKS(missing, leaderCompleteness, "A committed entry is in the log of every later leader.");
 
         // The commit is heard of only after the election.
         Telling late;
@@ -190,19 +190,19 @@ private slots:
         late.lead(3, 2);
         QVERIFY(!late.checker.violation());
         late.commit(1, 1, 1);
-        BREAKS(late, leaderCompleteness, "An entry that is committed is in the logs of all later leaders.");
+        BREAKS(late, leaderCompleteness, "A committed entry is in the log of every later leader.");
 
         Telling older;
         older.tell(1, VoteCast{2, 5, false, VoteResult::granted, 3, 9, 4, 1, 2});
         BREAKS(older, leaderCompleteness,
-               "A member votes only for a candidate whose log is at least as new as its own.");
+               "A node votes only for a candidate whose log is at least as up to date as its own.");
 
         Telling counting;
         counting.append(1, 1, 1);
         counting.lead(1, 3);
         counting.commit(1, 1, 1);
         BREAKS(counting, leaderCompleteness,
-               "A leader commits entries of earlier terms only together with an entry of its own term.");
+               "A leader commits entries from earlier terms only by committing an entry from its own term.");
 
         Telling alone;
         alone.lead(1, 1);
@@ -222,7 +222,7 @@ private slots:
         other.append(3, 1, 2);
         other.commit(3, 1, 2);
         BREAKS(other, stateMachineSafety,
-               "At an index only one entry is ever committed, and all members apply that one.");
+               "Only one entry is ever committed at an index, and every node applies that entry.");
 
         Telling early;
         early.lead(1, 1);
@@ -231,7 +231,7 @@ private slots:
         early.tell(1, Applied{1, 1, 2});
         QVERIFY(!early.checker.violation());
         early.tell(1, Applied{2, 2, 3});
-        BREAKS(early, stateMachineSafety, "A member applies only committed entries.");
+        BREAKS(early, stateMachineSafety, "A node applies only committed entries.");
 
         Telling stores;
         stores.lead(1, 1);
@@ -242,7 +242,7 @@ private slots:
         QVERIFY(!stores.checker.violation());
         stores.tell(1, Applied{3, 3, 4});
         stores.tell(2, Applied{3, 3, 5});
-        BREAKS(stores, stateMachineSafety, "Members that have applied the same entries have the same store.");
+        BREAKS(stores, stateMachineSafety, "Nodes that have applied the same entries have identical stores.");
     }
 
     void linearizability() {
@@ -268,7 +268,8 @@ private slots:
         QVERIFY(!telling.checker.violation());
         QVERIFY(telling.checker.light(Property::linearizability).state == LightState::kept);
         telling.tell(3, ReadServed{telling.now(), base::Bytes("x"), 2, 2});
-        BREAKS(telling, linearizability, "An answer shows all that was answered before the question was asked.");
+        BREAKS(telling, linearizability,
+               "A response reflects every request that completed before its own request began.");
     }
 
     // The store is new enough, but it has lost the last change of the key.
@@ -284,7 +285,7 @@ private slots:
         telling.tell(2, ReadServed{telling.now(), base::Bytes("x"), 2, 9});
         telling.pass(3'000 * kMs);
         telling.tell(1, Compacted{});
-        BREAKS(telling, linearizability, "There is an order of all calls about a key that explains every answer.");
+        BREAKS(telling, linearizability, "The requests on a key can be put in an order that explains every response.");
     }
 
     void whatIsMissingIsSaid() {

@@ -61,16 +61,16 @@ Q_DECLARE_METATYPE(const FeedRow*)
 static const FeedRow kRows[] = {
     {"candidate",
      {9, 2, 1, RoleChanged{Role::candidate, 4, 0, RoleCause::electionTimeout}},
-     "n2 starts an election for term 4: no sign of a leader for 1200 ms",
+     "n2 starts an election for term 4 after 1200 ms without hearing from a leader",
      1},
     {"candidate asked",
      {9, 2, 1, RoleChanged{Role::candidate, 4, 0, RoleCause::campaignAsked}},
-     "n2 starts an election for term 4: it was asked to campaign",
+     "n2 starts an election for term 4: it was told to campaign",
      1},
     {"pre-candidate",
      {9, 2, 1, RoleChanged{Role::preCandidate, 3, 0}},
-     "n2 asks whether it could win term 4, before it raises its term"},
-    {"leader without tally", {9, 2, 1, RoleChanged{Role::leader, 4, 2}}, "n2 is leader of term 4", 1},
+     "n2 checks whether it could win term 4 before raising its term"},
+    {"leader without tally", {9, 2, 1, RoleChanged{Role::leader, 4, 2}}, "n2 becomes leader of term 4", 1},
     {"steps down",
      {9, 1, 1, RoleChanged{Role::follower, 4, 0, RoleCause::higherTerm, 2}},
      "n1 steps down as leader in term 4: it saw a higher term in a message from n2",
@@ -78,40 +78,40 @@ static const FeedRow kRows[] = {
     {"follows", {9, 3, 1, RoleChanged{Role::follower, 4, 2}}, "n3 follows n2 in term 4"},
     {"lost leader",
      {9, 3, 1, RoleChanged{Role::follower, 3, 0, RoleCause::forgotLeader}},
-     "n3 knows no leader any more in term 3: it was told to forget its leader"},
+     "n3 no longer has a leader in term 3: it was told to forget its leader"},
     {"term seen", {9, 3, 1, TermChanged{4, 3, 2}}, "n3 learns of term 4 from n2"},
     {"own term", {9, 3, 1, TermChanged{4, 3, 3}}, ""},
     {"granted",
      {9, 3, 1, VoteCast{2, 4, false, VoteResult::granted, 2, 5, 2, 5, 2}},
-     "n3 votes for n2 in term 4: the log of n2 ends at term 2, index 5, its own at term 2, index 5"},
+     "n3 votes for n2 in term 4: n2's log ends at term 2, index 5, and its own at term 2, index 5"},
     {"refused, log",
      {9, 3, 1, VoteCast{1, 4, false, VoteResult::logBehind, 1, 5, 2, 4, 0}},
-     "n3 refuses n1: the log of n1 ends at term 1, index 5, its own at term 2, index 4",
+     "n3 rejects n1: n1's log ends at term 1, index 5, and its own at term 2, index 4",
      1},
     {"refused, with equal logs", {9, 3, 1, VoteCast{1, 4, false, VoteResult::logBehind, 2, 4, 2, 4, 0}}, ""},
     {"refused, voted",
      {9, 3, 1, VoteCast{1, 4, false, VoteResult::alreadyVoted, 1, 5, 2, 4, 2}},
-     "n3 refuses n1 in term 4: it has already voted for n2"},
+     "n3 rejects n1 in term 4: it has already voted for n2"},
     {"refused, leader",
      {9, 3, 1, VoteCast{2, 3, false, VoteResult::leaderKnown, 1, 5, 2, 4, 0}},
-     "n3 refuses n2: term 3 already has a leader"},
+     "n3 rejects n2: term 3 already has a leader"},
     {"refused, lease",
      {9, 3, 1, VoteCast{2, 4, false, VoteResult::leaderLease, 1, 5, 2, 4, 0}},
      "n3 ignored n2: it heard from its leader within the election timeout"},
     {"refused, old",
      {9, 3, 1, VoteCast{2, 1, false, VoteResult::oldTerm, 1, 5, 2, 4, 0}},
-     "n3 refuses n2: it asks for term 1, which is over"},
+     "n3 rejects n2: term 1 is out of date"},
     {"pre-vote", {9, 3, 1, VoteCast{2, 4, true, VoteResult::granted, 2, 5, 2, 5, 0}}, "n3 would vote for n2 in term 4"},
     {"own vote", {9, 3, 1, VoteCast{3, 4, false, VoteResult::granted, 2, 5, 2, 5, 3}}, ""},
     {"lost election",
      {9, 3, 1, VoteTally{4, false, {3}, {1, 2}, 2, TallyResult::lost}},
-     "n3 loses the election of term 4: 1 granted, 2 refused",
+     "n3 loses the election for term 4: 1 granted, 2 rejected",
      1},
     {"pending tally", {9, 3, 1, VoteTally{4, false, {3}, {}, 2, TallyResult::pending}}, ""},
     {"conflict", {9, 3, 1, LogTruncated{5, 5, 2}}, "n3 drops entry 5 of term 2: it conflicts with the leader's log", 1},
     {"caught up",
      {9, 1, 1, ProgressChanged{{3, ProgressState::replicate, 5, 6, 0, false, true}}},
-     "n3 has caught up with n1: both end at entry 5",
+     "n3 has caught up with n1: both logs end at entry 5",
      1},
     {"the leader itself", {9, 1, 1, ProgressChanged{{1, ProgressState::replicate, 5, 6, 0, false, true}}}, ""},
     {"still level", {9, 1, 1, ProgressChanged{{2, ProgressState::replicate, 5, 6, 0, false, true}}}, ""},
@@ -120,33 +120,33 @@ static const FeedRow kRows[] = {
     {"commit of many", {9, 1, 1, CommitAdvanced{8, 2}}, "n1 commits up to entry 8: a majority has it"},
     {"slow disk", {9, 2, 1, WalSynced{5, 2, 10, 1, 250'000'000, 0, 0}}, "n2 waited 250 ms for its disk", 1},
     {"killed", {9, 2, 0, ProcessChanged{ProcessState::stopped, "n2", 0, 9, ""}}, "n2 is killed", 2},
-    {"ended", {9, 2, 0, ProcessChanged{ProcessState::stopped, "n2", 0, 11, ""}}, "n2 was ended by signal 11", 2},
+    {"ended", {9, 2, 0, ProcessChanged{ProcessState::stopped, "n2", 0, 11, ""}}, "n2 was terminated by signal 11", 2},
     {"stopped", {9, 2, 0, ProcessChanged{ProcessState::stopped, "n2", 0, 0, ""}}, "n2 is stopped", 1},
     {"ended by itself",
      {9, 2, 0, ProcessChanged{ProcessState::stopped, "n2", 0, 0, "it was removed"}},
-     "n2 has ended: it was removed",
+     "n2 is down: it was removed",
      1},
     {"failed",
      {9, 2, 0, ProcessChanged{ProcessState::stopped, "n2", 1, 0, "disk full"}},
-     "n2 ended with exit code 1: disk full",
+     "n2 exited with code 1: disk full",
      2},
     {"paused",
      {9, 2, 0, ProcessChanged{ProcessState::paused, "n2", 0, 0, ""}},
-     "n2 is paused: its process stands still",
+     "n2 is paused: its process is frozen",
      2},
     {"silent",
      {9, 2, 0, StreamEnded{"unix:/run/x/n2: Socket closed"}},
-     "n2 no longer reports: what it does now is not known",
+     "n2 stopped reporting, so its current state is unknown",
      2},
     {"cut",
      {9, 2, 1,
       FaultsChanged{
           {{2, 1, true, 0, 0, 0, 0, false}, {2, 3, true, 0, 0, 0, 0, false}, {1, 2, true, 0, 0, 0, 0, false}}}},
-     "n1 and n2 no longer reach each other",
+     "n1 and n2 can no longer reach each other",
      2},
     {"one way",
      {9, 2, 1, FaultsChanged{{{1, 2, true, 0, 0, 0, 0, false}}}},
-     "No message from n1 reaches n2; the other way is open",
+     "Messages from n1 no longer reach n2; the other direction still works",
      2},
     {"off",
      {9, 2, 1,
@@ -154,16 +154,16 @@ static const FeedRow kRows[] = {
                      {2, 3, true, 0, 0, 0, 0, false},
                      {1, 2, true, 0, 0, 0, 0, false},
                      {3, 2, true, 0, 0, 0, 0, false}}}},
-     "The network is divided: n1, n3 | n2",
+     "Network partitioned: n1, n3 | n2",
      2},
     {"healed", {9, 2, 1, FaultsChanged{}}, ""},
     {"delay",
      {9, 2, 1, FaultsChanged{{{2, 1, false, 30'000'000, 0, 0, 0, false}}}},
-     "Messages from n2 to n1 take 30 ms longer",
+     "Messages from n2 to n1 are delayed by 30 ms",
      1},
     {"loss",
      {9, 2, 1, FaultsChanged{{{2, 1, false, 0, 0, 0.25, 0, false}}}},
-     "25 % of the messages from n2 to n1 are lost",
+     "25% of the messages from n2 to n1 are lost",
      1},
     {"lost vote",
      {9, 2, 1, MessageDropped{{{2, 2, 1}, MessageKind::voteRequest, 5, 2, 1}, DropReason::linkCut, false}},
@@ -174,27 +174,27 @@ static const FeedRow kRows[] = {
      ""},
     {"snapshot sent",
      {9, 1, 1, SnapshotProgress{SnapshotPhase::sending, 90, 3, 3, 0, 0}},
-     "n1 sends n3 a snapshot of entry 90: the entries that n3 lacks are no longer in its log",
+     "n1 sends n3 a snapshot at entry 90 because the entries n3 needs have been compacted",
      1},
     {"snapshot goes on", {9, 1, 1, SnapshotProgress{SnapshotPhase::sending, 90, 3, 3, 0, 1000}}, ""},
     {"lease expired",
      {9, 1, 1, LeaseChanged{LeaseChange::expired, {0x1f, 10, 0, 2}}},
-     "Lease 1f expired: nobody renewed it; its 2 keys are deleted",
+     "Lease 1f expired without being renewed; its 2 keys are deleted",
      1},
     {"lease at a follower", {9, 2, 1, LeaseChanged{LeaseChange::expired, {0x1f, 10, 0, 2}}}, ""},
     {"compaction", {9, 1, 1, Compacted{7, true, 12}}, "Compaction up to revision 7 is done: 12 rows were removed"},
     {"alarm", {9, 1, 1, AlarmChanged{{2, AlarmType::noSpace}, true}}, "Alarm NOSPACE on n2", 2},
     {"members",
      {9, 1, 1, ConfigurationChanged{{{1, 2, 3}, {4}, {}, {}, false, {{4, "n4", {}, {}, true}}}, 6}},
-     "n4 joins as a learner: it gets the log, but has no vote",
+     "n4 joins as a learner: it receives the log but cannot vote",
      1},
     {"watcher behind",
      {9, 2, 1, WatcherMoved{{1, 1, WatcherGroup::unsynced, "a", "", 7}, WatcherGroup::synced, WatcherCause::queueFull}},
-     "The watcher of a on n2 is behind, from revision 7: its queue is full",
+     "The watcher of a on n2 is unsynced, from revision 7: its queue is full",
      1},
     {"watcher caught up",
      {9, 2, 1, WatcherMoved{{1, 1, WatcherGroup::synced, "a", "", 8}, WatcherGroup::unsynced}},
-     "The watcher of a on n2 has caught up to revision 7"},
+     "The watcher of a on n2 is synced at revision 7"},
     {"watcher of the app",
      {9, 2, 1, WatcherMoved{{1, telemetry::kAppWatchMark | 3, WatcherGroup::unsynced, "a", "", 7}, WatcherGroup::none}},
      ""},
@@ -204,17 +204,20 @@ static const FeedRow kRows[] = {
      2},
     {"watcher, slow client",
      {9, 2, 1, WatcherMoved{{1, 1, WatcherGroup::victim, "a", "", 7}, WatcherGroup::synced, WatcherCause::queueFull}},
-     "The watcher of a on n2 waits for a slow client: its queue is full",
+     "The watcher of a on n2 is a victim, blocked by a slow client: its queue is full",
      1},
     {"action",
      {9, 0, 0, ActionTaken{"cluster kill n2", "{}", "app", ActionOutcome::done, ""}},
-     "Done by hand: cluster kill n2",
+     "Manual action: cluster kill n2",
      1},
     {"action that failed",
      {9, 0, 0, ActionTaken{"cluster kill n9", "{}", "app", ActionOutcome::failed, "no node n9"}},
-     "Tried by hand: cluster kill n9; it failed: no node n9",
+     "Manual action failed: cluster kill n9: no node n9",
      2},
-    {"lost events", {9, 2, 1, Lost{12, false}}, "12 events of n2 are missing: they came faster than they were read", 2},
+    {"lost events",
+     {9, 2, 1, Lost{12, false}},
+     "12 events from n2 were lost because they arrived faster than they could be read",
+     2},
 };
 
 class TestFeed : public QObject {
@@ -272,7 +275,7 @@ void TestFeed::tallyIsToldWithTheVotes() {
     reduce(state, {8, 2, 2, VoteTally{4, false, {2, 3}, {}, 2, TallyResult::won}});
     const auto line = describe({9, 2, 3, RoleChanged{Role::leader, 4, 2}}, state);
     QVERIFY(line);
-    QCOMPARE(line->plain(), std::string("n2 is leader of term 4: it has 2 of 3 votes"));
+    QCOMPARE(line->plain(), std::string("n2 becomes leader of term 4 with 2 of 3 votes"));
 }
 
 void TestFeed::whatACandidateGivesUp() {
@@ -296,7 +299,7 @@ void TestFeed::membersHaveTheirNames() {
     reduce(state, {7, 1, 3, CommitAdvanced{5, 2}});
     const auto line = describe({8, 1, 4, CommitAdvanced{6, 3}}, state);
     QVERIFY(line);
-    QCOMPARE(line->plain(), std::string("n1 commits entry 6, remove n4, which no client asked for"));
+    QCOMPARE(line->plain(), std::string("n1 commits entry 6, remove n4, which is internal"));
 }
 
 void TestFeed::everyLineFillsItsSentence() {
@@ -336,7 +339,7 @@ void TestFeed::placesAreUsedWithoutGaps() {
 
 void TestFeed::valuesAreNotExpandedAgain() {
     const Event event{9, 1, 1, ClientRequest{1, RequestPhase::answered, "put {2} = {0}", 0, 7, "", 0}};
-    QCOMPARE(describe(event, threeNodes())->plain(), std::string("n1 answers: put {2} = {0}, revision 7"));
+    QCOMPARE(describe(event, threeNodes())->plain(), std::string("n1 responds: put {2} = {0}, revision 7"));
 }
 
 // Every member reports a change of pace, a partition, a removal.
@@ -370,7 +373,7 @@ void TestFeed::oneLineAnAct() {
     using Said = std::vector<std::string>;
     const Pace pace{100'000'000, 10, 30, true, true};
     QCOMPARE(pass(ofAll(1'000, 2, [&](NodeId) { return PaceChanged{pace}; })),
-             (Said{"The pace is now: a heartbeat every 1000 ms, an election after 3000 to 6000 ms without one"}));
+             (Said{"New pace: heartbeat every 1000 ms, election timeout 3000 to 6000 ms"}));
     // With the pace the supervisor tells each member its faults, though there are none.
     QCOMPARE(pass(ofAll(1'010, 3, [](NodeId) { return FaultsChanged{}; })), Said{});
     const auto cutOff3 = [](NodeId id) {
@@ -381,8 +384,8 @@ void TestFeed::oneLineAnAct() {
                     faults.links.push_back({from, to, true, 0, 0, 0, 0, false});
         return faults;
     };
-    QCOMPARE(pass(ofAll(2'000, 4, cutOff3)), (Said{"The network is divided: n1, n2 | n3"}));
-    QCOMPARE(pass(ofAll(3'000, 5, [](NodeId) { return FaultsChanged{}; })), (Said{"All links work again"}));
+    QCOMPARE(pass(ofAll(2'000, 4, cutOff3)), (Said{"Network partitioned: n1, n2 | n3"}));
+    QCOMPARE(pass(ofAll(3'000, 5, [](NodeId) { return FaultsChanged{}; })), (Said{"All links are restored"}));
     const auto without3 = [](NodeId) { return ConfigurationChanged{{{2, 1}, {}, {}, {}, false, {}}, 9}; };
     std::vector<Event> removal = ofAll(4'000, 6, without3);
     removal.push_back({4'100, 3, 7, Lifecycle{LifecyclePhase::removed}});

@@ -38,7 +38,7 @@ private slots:
             QTest::newRow(name) << static_cast<int>(rule) << values << static_cast<int>(outcome) << comparison;
         };
         using enum RuleOutcome;
-        row("term counts before length", Rule::logUpToDate, {2, 17, 3, 16, 5}, refused, "2 < 3");
+        row("term is compared before length", Rule::logUpToDate, {2, 17, 3, 16, 5}, refused, "2 < 3");
         row("a shorter log of the same term", Rule::logUpToDate, {3, 15, 3, 16, 5}, refused, "15 < 16");
         row("equal logs", Rule::logUpToDate, {3, 16, 3, 16, 5}, passed, "16 = 16");
         row("not voted yet", Rule::oneVotePerTerm, {4, 0, 5, 0, 4, 0}, passed, "");

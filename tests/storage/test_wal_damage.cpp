@@ -282,7 +282,7 @@ private slots:
             ++ends;
             QCOMPARE(opened.error().text, std::string("entries are missing"));
             QVERIFY2(end.find(image.lastPath + " at offset ") != std::string::npos, end.c_str());
-            const QRegularExpression behind("whole records follow at offset (\\d+), with the entries (\\d+) to (\\d+)");
+            const QRegularExpression behind("complete records follow at offset (\\d+), with entries (\\d+) to (\\d+)");
             const auto match = behind.match(QString::fromStdString(end));
             if (!match.hasMatch()) continue;
             ++holes;
@@ -319,7 +319,7 @@ private slots:
             QVERIFY(content.entries.size() >= 1 && content.entries.size() < 40);
             QCOMPARE(content.hardState.commit, 0U);
             if (content.repaired)
-                QVERIFY(content.repairText.find("whole records follow at offset ") != std::string::npos);
+                QVERIFY(content.repairText.find("complete records follow at offset ") != std::string::npos);
         }
     }
     void crashAtEveryStep_data() {

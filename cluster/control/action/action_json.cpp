@@ -87,7 +87,7 @@ struct Reader {
         if (value->is_string())
             into = value->get<std::string>();
         else
-            fail(field, {RAFTARIUM_TEXT("Control", "must be a text"), {}});
+            fail(field, {RAFTARIUM_TEXT("Control", "must be a string"), {}});
     }
     void wholeNumber(const char* field, std::int64_t& into, bool needed) {
         const auto value = take(field, needed);
@@ -98,7 +98,7 @@ struct Reader {
         if (fits)
             into = value->get<std::int64_t>();
         else
-            fail(field, {RAFTARIUM_TEXT("Control", "must be a whole number, not negative"), {}});
+            fail(field, {RAFTARIUM_TEXT("Control", "must be a non-negative integer"), {}});
     }
 
     void command(const char* name, const char*, const char*) { kind = name; }
@@ -171,7 +171,7 @@ struct Reader {
             if (times.error && !error) error = times.error;
             return;
         }
-        fail(name, {RAFTARIUM_TEXT("Control", "must be classroom, paper, etcd, or an object of times"), {}});
+        fail(name, {RAFTARIUM_TEXT("Control", "must be classroom, paper, etcd, or an object with timings"), {}});
     }
     void onOff(const char* name, const char*, const char*, std::optional<bool>& field) {
         bool on = false;
@@ -186,7 +186,7 @@ struct Reader {
         if (auto read = base::bytesOfText(picture))
             field = std::move(*read);
         else
-            fail(name, {RAFTARIUM_TEXT("Control", "has a backslash that begins none of \\\\ \\n \\t \\r \\xNN"), {}});
+            fail(name, {RAFTARIUM_TEXT("Control", "has an invalid escape; use \\\\ \\n \\t \\r or \\xNN"), {}});
     }
     void numberOption(const char* name, const char*, const char*, std::int64_t& field) {
         wholeNumber(name, field, false);
@@ -202,7 +202,7 @@ struct Reader {
     }
 
     void finish() {
-        if (!left.empty()) fail(left.begin().key().c_str(), {RAFTARIUM_TEXT("Control", "is not one that it has"), {}});
+        if (!left.empty()) fail(left.begin().key().c_str(), {RAFTARIUM_TEXT("Control", "is not a known field"), {}});
     }
 };
 
@@ -229,9 +229,10 @@ json actionToJson(const Action& action) {
 base::Result<Action> actionFromJson(const json& object) {
     const auto name = object.is_object() ? object.find("action") : object.end();
     if (!object.is_object() || name == object.end() || !name->is_string()) {
-        return base::sayError(base::Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Control", "an action is an object with a field \"action\", such as {0}"),
-                               {"{\"action\":\"killNode\",\"node\":\"n2\"}"}});
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Control", "an action must be an object with an \"action\" field, such as {0}"),
+             {"{\"action\":\"killNode\",\"node\":\"n2\"}"}});
     }
     const std::string kind = name->get<std::string>();
     std::vector<std::string> known;
@@ -248,7 +249,7 @@ base::Result<Action> actionFromJson(const json& object) {
         if (std::find(known.begin(), known.end(), each) == known.end()) known.emplace_back(each);
     }
     return base::sayError(base::Errc::invalidArgument,
-                          {RAFTARIUM_TEXT("Control", "there is no action \"{0}\"; the actions are {1}"),
+                          {RAFTARIUM_TEXT("Control", "unknown action \"{0}\"; valid actions are {1}"),
                            {kind.substr(0, 60), absl::StrJoin(known, ", ")}});
 }
 

@@ -121,7 +121,7 @@ struct ActionReader {
             std::string value = inOne ? words[i].substr(prefix.size()) : std::string();
             if (hasValue && !inOne) {
                 if (i + 1 >= flagsEnd) {
-                    fail({RAFTARIUM_TEXT("Control", "a value must follow {0}"), {name}});
+                    fail({RAFTARIUM_TEXT("Control", "{0} needs a value"), {name}});
                     return std::nullopt;
                 }
                 value = words[i + 1];
@@ -143,7 +143,7 @@ struct ActionReader {
         if (const auto ms = parseTime(word))
             field = *ms;
         else
-            fail({RAFTARIUM_TEXT("Control", "{0} {1}: must be a time in whole milliseconds, such as 200ms or 1.5s"),
+            fail({RAFTARIUM_TEXT("Control", "{0} {1}: must be a duration in whole milliseconds, such as 200ms or 1.5s"),
                   {name, word}});
     }
 
@@ -188,7 +188,7 @@ struct ActionReader {
         if (const auto read = parseShare(*word))
             field = *read;
         else
-            fail({RAFTARIUM_TEXT("Control", "share {0}: must be 0% to 100%"), {*word}});
+            fail({RAFTARIUM_TEXT("Control", "percentage {0}: must be 0% to 100%"), {*word}});
     }
     void groups(const char*, const char*, std::vector<Words>& field) {
         if (options) return;
@@ -218,7 +218,7 @@ struct ActionReader {
             if (!heartbeat && !election && !delay) return;
             ownPace = true;
             if (!heartbeat || !election)
-                fail({RAFTARIUM_TEXT("Control", "a pace of your own needs --heartbeat and --election"), {}});
+                fail({RAFTARIUM_TEXT("Control", "a custom pace needs --heartbeat and --election"), {}});
             if (heartbeat) readTime("--heartbeat", *heartbeat, field.heartbeatMs);
             if (election) readTime("--election", *election, field.electionMs);
             if (delay) readTime("--link-delay", *delay, field.linkDelayMs);
@@ -250,13 +250,13 @@ struct ActionReader {
         if (auto read = base::bytesOfText(*word))
             field = std::move(*read);
         else
-            fail({RAFTARIUM_TEXT("Control", "{0}: a backslash begins none of \\\\ \\n \\t \\r \\xNN"), {*word}});
+            fail({RAFTARIUM_TEXT("Control", "{0}: invalid escape; use \\\\ \\n \\t \\r or \\xNN"), {*word}});
     }
     void numberOption(const char*, const char* name, const char*, std::int64_t& field) {
         if (!options) return;
         const auto value = takeOption(name, true);
         if (value && (!absl::SimpleAtoi(*value, &field) || field < 0))
-            fail({RAFTARIUM_TEXT("Control", "{0} {1}: must be a whole number, not negative"), {name, *value}});
+            fail({RAFTARIUM_TEXT("Control", "{0} {1}: must be a non-negative integer"), {name, *value}});
     }
 
     void keys(const char*, const char*, std::vector<KeySet>& field) {
@@ -266,20 +266,19 @@ struct ActionReader {
             if (auto set = parseKeySet(words[next]))
                 field.push_back(std::move(*set));
             else
-                fail({RAFTARIUM_TEXT("Control", "{0}: a backslash begins none of \\\\ \\n \\t \\r \\xNN"),
-                      {words[next]}});
+                fail({RAFTARIUM_TEXT("Control", "{0}: invalid escape; use \\\\ \\n \\t \\r or \\xNN"), {words[next]}});
         }
     }
 
     void finishOptions() {
         for (std::size_t i = 0; i < flagsEnd; ++i) {
             if (words[i].size() > 1 && words[i][0] == '-')
-                fail({RAFTARIUM_TEXT("Control", "there is no option {0} here"), {words[i]}});
+                fail({RAFTARIUM_TEXT("Control", "unknown option {0}"), {words[i]}});
         }
         options = false;
     }
     void finish() {
-        if (next < words.size()) fail({RAFTARIUM_TEXT("Control", "\"{0}\" is more than there may be"), {words[next]}});
+        if (next < words.size()) fail({RAFTARIUM_TEXT("Control", "unexpected argument \"{0}\""), {words[next]}});
     }
     bool ownPace = false;
 };
@@ -307,7 +306,7 @@ base::Error unknownVerb(const std::string& word) {
         walk(action, each);
         if (std::find(verbs.begin(), verbs.end(), each.verb) == verbs.end()) verbs.push_back(each.verb);
     }
-    return refuse({RAFTARIUM_TEXT("Control", "there is no action \"{0}\"; the actions are {1}"),
+    return refuse({RAFTARIUM_TEXT("Control", "unknown action \"{0}\"; valid actions are {1}"),
                    {word.substr(0, 60), absl::StrJoin(verbs, ", ")}});
 }
 
@@ -320,15 +319,14 @@ std::optional<Action> read(Action action, ActionReader& reader, std::optional<Te
     if (!reader.problem) {
         const auto* protocol = std::get_if<SetProtocol>(&action);
         if (protocol && !protocol->preVote && !protocol->checkQuorum)
-            reader.fail({RAFTARIUM_TEXT("Control", "say --pre-vote on|off or --check-quorum on|off"), {}});
+            reader.fail({RAFTARIUM_TEXT("Control", "specify --pre-vote on|off or --check-quorum on|off"), {}});
     }
     problem = std::move(reader.problem);
     return problem ? std::nullopt : std::optional<Action>(std::move(action));
 }
 
 base::Result<Action> readWords(const Words& words, std::size_t flagsEnd) {
-    if (words.empty())
-        return refuse({RAFTARIUM_TEXT("Control", "an action begins with what to do, such as kill n2"), {}});
+    if (words.empty()) return refuse({RAFTARIUM_TEXT("Control", "an action starts with a verb, such as kill n2"), {}});
     base::Error error = unknownVerb(words.front());
     bool understood = false;  // the error is of the kind that was meant
     for (Action& prototype : actionPrototypes()) {
@@ -342,7 +340,7 @@ base::Result<Action> readWords(const Words& words, std::size_t flagsEnd) {
         if (reader.otherKind && understood) continue;
         understood = !reader.otherKind;
         // Of two kinds with one verb ("stop", "stop n2") the one with more words says what is wrong.
-        error = refuse({RAFTARIUM_TEXT("Control", "{0}: {1}; it is written: {2}"),
+        error = refuse({RAFTARIUM_TEXT("Control", "{0}: {1}; usage: {2}"),
                         {words.front(), std::move(*problem), usageOf(prototype)}});
     }
     return error;

@@ -52,19 +52,19 @@ struct NoFields {
     void keys(const char*, const char*, std::vector<KeySet>&) {}
 };
 
-inline constexpr const char* kNodeHelp = "Name of the node, such as n2";
-inline constexpr const char* kFromHelp = "Node where the link begins ('*': all)";
-inline constexpr const char* kBothWaysHelp = "Also the messages from the second to the first";
-inline constexpr const char* kLeaseHelp = "Id of the lease in hex, as 'lease list' writes it";
-inline constexpr const char* kToHelp = "Node where it ends ('*': all)";
+inline constexpr const char* kNodeHelp = "Node name, such as n2";
+inline constexpr const char* kFromHelp = "Sending node ('*' for all)";
+inline constexpr const char* kBothWaysHelp = "Also apply to the opposite direction";
+inline constexpr const char* kLeaseHelp = "Lease ID in hex, as printed by 'lease list'";
+inline constexpr const char* kToHelp = "Receiving node ('*' for all)";
 
 template <typename V>
 void describe(StartAll&, V& v) {
-    v.command("startAll", "start", "Starts all nodes that do not run");
+    v.command("startAll", "start", "Starts all stopped nodes");
 }
 template <typename V>
 void describe(StopAll&, V& v) {
-    v.command("stopAll", "stop", "Stops all nodes, and their supervisor");
+    v.command("stopAll", "stop", "Stops all nodes and their supervisor");
 }
 template <typename V>
 void describe(StartNode& a, V& v) {
@@ -73,12 +73,13 @@ void describe(StartNode& a, V& v) {
 }
 template <typename V>
 void describe(StopNode& a, V& v) {
-    v.command("stopNode", "stop", "Stops a node in good order (SIGTERM); without a name all nodes, and the supervisor");
+    v.command("stopNode", "stop",
+              "Stops a node gracefully (SIGTERM); without a name, stops all nodes and the supervisor");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
 void describe(KillNode& a, V& v) {
-    v.command("killNode", "kill", "Kills a node at once (SIGKILL)");
+    v.command("killNode", "kill", "Kills a node immediately (SIGKILL)");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
@@ -88,60 +89,62 @@ void describe(PauseNode& a, V& v) {
 }
 template <typename V>
 void describe(ResumeNode& a, V& v) {
-    v.command("resumeNode", "resume", "Lets a paused node go on (SIGCONT)");
+    v.command("resumeNode", "resume", "Resumes a paused node (SIGCONT)");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
 void describe(RestartNode& a, V& v) {
-    v.command("restartNode", "restart", "Stops a node if it runs, and starts it");
+    v.command("restartNode", "restart", "Stops a node if it is running, then starts it");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
 void describe(WipeNode& a, V& v) {
-    v.command("wipeNode", "wipe", "Deletes a node's data; it comes back as a new member ('*': of all, stopped)");
-    v.node("node", "Name of the node, or '*'", a.node);
+    v.command("wipeNode", "wipe",
+              "Deletes a node's data and re-adds it as a new member ('*' wipes all nodes, which must be stopped)");
+    v.node("node", "Node name, or '*'", a.node);
 }
 template <typename V>
 void describe(RestoreCluster& a, V& v) {
-    v.command("restoreCluster", "restore", "Gives all nodes, stopped, the store of a snapshot");
-    v.name("file", "What 'snapshot save' wrote", a.file);
+    v.command("restoreCluster", "restore", "Restores a snapshot on all nodes, which must be stopped");
+    v.name("file", "File written by 'snapshot save'", a.file);
 }
 template <typename V>
 void describe(ForceNewCluster& a, V& v) {
-    v.command("forceNewCluster", "force-new", "Lets the last survivor go on alone; the others, stopped, are removed");
+    v.command("forceNewCluster", "force-new",
+              "Forces a new cluster from the last surviving node and removes the stopped ones");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
 void describe(DamageStore& a, V& v) {
-    v.command("damageStore", "damage", "Changes one bit of a value in the store of a stopped node");
+    v.command("damageStore", "damage", "Flips one bit of a value in a stopped node's store");
     v.node("node", kNodeHelp, a.node);
     v.bytes("key", "Key", a.key);
 }
 template <typename V>
 void describe(Checkpoint& a, V& v) {
-    v.command("checkpoint", "checkpoint", "Copies all nodes' data, at one moment, into a new cluster");
+    v.command("checkpoint", "checkpoint", "Copies the current data of all nodes into a new cluster");
     v.name("name", "Name of the new cluster", a.name);
 }
 template <typename V>
 void describe(AddNode& a, V& v) {
-    v.command("addNode", "add", "Adds a node, empty, and starts it");
-    v.flag("learner", "--learner", "It gets the log but has no vote until it is promoted", a.learner, true);
+    v.command("addNode", "add", "Adds an empty node and starts it");
+    v.flag("learner", "--learner", "Add it as a learner, which cannot vote until it is promoted", a.learner, true);
 }
 template <typename V>
 void describe(PromoteNode& a, V& v) {
-    v.command("promoteNode", "promote", "Makes a learner a voter");
+    v.command("promoteNode", "promote", "Promotes a learner to voter");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
 void describe(RemoveNode& a, V& v) {
-    v.command("removeNode", "remove", "Takes a node out of the cluster, with its data");
+    v.command("removeNode", "remove", "Removes a node from the cluster and deletes its data");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
 void describe(UpdateNode& a, V& v) {
-    v.command("updateNode", "update", "Gives a node another peer URL, and starts it again if it runs");
+    v.command("updateNode", "update", "Changes a node's peer URL and restarts the node if it is running");
     v.node("node", kNodeHelp, a.node);
-    v.numberOption("peerPort", "--peer-port", "Its port on 127.0.0.1; left out: one that is free", a.peerPort);
+    v.numberOption("peerPort", "--peer-port", "New peer port on 127.0.0.1 (default: any free port)", a.peerPort);
 }
 template <typename V>
 void describe(Campaign& a, V& v) {
@@ -150,7 +153,7 @@ void describe(Campaign& a, V& v) {
 }
 template <typename V>
 void describe(TransferLeadership& a, V& v) {
-    v.command("transferLeadership", "transfer", "Hands leadership to a node");
+    v.command("transferLeadership", "transfer", "Transfers leadership to a node");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
@@ -158,24 +161,24 @@ void describe(CutLink& a, V& v) {
     v.command("cutLink", "cut", "Cuts the link between two nodes");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
-    v.flag("bothWays", "--one-way", "Only messages from the first to the second", a.bothWays, false);
-    v.flag("cut", "--off", "Joins the link again, and leaves its other faults", a.cut, false);
+    v.flag("bothWays", "--one-way", "Cut only messages from the first node to the second", a.bothWays, false);
+    v.flag("cut", "--off", "Reconnect the link but keep its other faults", a.cut, false);
 }
 template <typename V>
 void describe(HealLink& a, V& v) {
-    v.command("healLink", "heal", "Removes all faults of a link; without names those of all links");
+    v.command("healLink", "heal", "Removes all faults from a link, or from all links if no nodes are named");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
-    v.flag("bothWays", "--one-way", "Only those from the first to the second", a.bothWays, false);
+    v.flag("bothWays", "--one-way", "Heal only the direction from the first node to the second", a.bothWays, false);
 }
 template <typename V>
 void describe(HealAll&, V& v) {
-    v.command("healAll", "heal", "Removes the faults of all links");
+    v.command("healAll", "heal", "Removes all faults from all links");
 }
 template <typename V>
 void describe(Partition& a, V& v) {
-    v.command("partition", "partition", "Splits the cluster: partition n1,n2 n3,n4,n5");
-    v.groups("groups", "Groups of nodes; those not named form a group of their own", a.groups);
+    v.command("partition", "partition", "Partitions the cluster: partition n1,n2 n3,n4,n5");
+    v.groups("groups", "Groups of nodes; any nodes not listed form one more group", a.groups);
 }
 template <typename V>
 void describe(DelayLink& a, V& v) {
@@ -183,78 +186,78 @@ void describe(DelayLink& a, V& v) {
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
     v.time("delayMs", "Delay, such as 200ms", a.delayMs);
-    v.timeOption("jitterMs", "--jitter", "Up to so much more, drawn for each message", a.jitterMs);
+    v.timeOption("jitterMs", "--jitter", "Maximum random extra delay per message", a.jitterMs);
     v.flag("bothWays", "--both-ways", kBothWaysHelp, a.bothWays, true);
 }
 template <typename V>
 void describe(DropOnLink& a, V& v) {
-    v.command("dropOnLink", "drop", "Loses a share of the messages: drop n1 n2 30%");
+    v.command("dropOnLink", "drop", "Drops a percentage of messages: drop n1 n2 30%");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
-    v.share("share", "Share, such as 30%", a.share);
+    v.share("share", "Percentage, such as 30%", a.share);
     v.flag("bothWays", "--both-ways", kBothWaysHelp, a.bothWays, true);
 }
 template <typename V>
 void describe(RepeatOnLink& a, V& v) {
-    v.command("repeatOnLink", "repeat", "Sends a share of the messages twice: repeat n1 n2 30%");
+    v.command("repeatOnLink", "repeat", "Duplicates a percentage of messages: repeat n1 n2 30%");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
-    v.share("share", "Share, such as 30%", a.share);
+    v.share("share", "Percentage, such as 30%", a.share);
     v.flag("bothWays", "--both-ways", kBothWaysHelp, a.bothWays, true);
 }
 template <typename V>
 void describe(HoldLink& a, V& v) {
-    v.command("holdLink", "hold", "Holds each message of a link until it is let go by hand");
+    v.command("holdLink", "hold", "Holds every message on a link until it is released manually");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
     v.flag("bothWays", "--both-ways", kBothWaysHelp, a.bothWays, true);
-    v.flag("hold", "--off", "Holds no more, and lets go what waits", a.hold, false);
+    v.flag("hold", "--off", "Stop holding and release the waiting messages", a.hold, false);
 }
 template <typename V>
 void describe(ResolveHeld& a, V& v) {
     if (a.action == HeldAction::drop)
         v.command("resolveHeld", "discard", "Drops a held message");
     else if (a.action == HeldAction::duplicate)
-        v.command("resolveHeld", "duplicate", "Lets a held message go, twice");
+        v.command("resolveHeld", "duplicate", "Delivers a held message twice");
     else
-        v.command("resolveHeld", "deliver", "Lets a held message go on its way");
-    v.held("message", "As 'held' lists it, such as n1:42, or all", a.message);
+        v.command("resolveHeld", "deliver", "Delivers a held message");
+    v.held("message", "Message ID from 'held', such as n1:42, or all", a.message);
     v.how("how", a.action);
 }
 template <typename V>
 void describe(HealDisk& a, V& v) {
-    v.command("healDisk", "disk", "Lets a node's disk work as it should");
+    v.command("healDisk", "disk", "Removes the faults from a node's disk");
     v.keyword("heal");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
 void describe(FailDisk& a, V& v) {
-    v.command("failDisk", "disk", "Lets the next sync of a node's log fail");
+    v.command("failDisk", "disk", "Makes a node's next WAL fsync fail");
     v.keyword("fail");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
 void describe(SlowDisk& a, V& v) {
-    v.command("slowDisk", "disk", "The disk under a node's log: disk slow n2 200ms, disk fail n2, disk heal n2");
+    v.command("slowDisk", "disk", "Injects disk faults: disk slow n2 200ms, disk fail n2, disk heal n2");
     v.keyword("slow");
     v.node("node", kNodeHelp, a.node);
-    v.time("delayMs", "How much longer each sync takes, such as 200ms", a.delayMs);
+    v.time("delayMs", "Extra time for each fsync, such as 200ms", a.delayMs);
 }
 template <typename V>
 void describe(SetPace& a, V& v) {
-    v.command("setPace", "pace", "Sets how fast the cluster runs: a preset, or times of your own");
+    v.command("setPace", "pace", "Sets the cluster's pace to a preset or to custom timings");
     v.pace("pace", "classroom, paper or etcd", a.pace);
 }
 template <typename V>
 void describe(SetProtocol& a, V& v) {
-    v.command("setProtocol", "protocol", "Switches PreVote and CheckQuorum of the running nodes");
+    v.command("setProtocol", "protocol", "Turns PreVote and CheckQuorum on or off on the running nodes");
     v.onOff("preVote", "--pre-vote", "on or off", a.preVote);
     v.onOff("checkQuorum", "--check-quorum", "on or off", a.checkQuorum);
 }
 template <typename V>
 void describe(SwitchRule& a, V& v) {
-    v.command("switchRule", "rule", "Gives nodes the rule that they lack, and deletes their data (all stopped)");
-    v.flag("on", "--off", "Takes the rule away again", a.on, false);
+    v.command("switchRule", "rule", "Enables the nodes' missing rule and deletes their data (all must be stopped)");
+    v.flag("on", "--off", "Disable the rule again", a.on, false);
 }
 template <typename V>
 void describe(Put& a, V& v) {
@@ -266,80 +269,83 @@ template <typename V>
 void describe(DeleteKey& a, V& v) {
     v.command("deleteKey", "del", "Deletes a key");
     v.bytes("key", "Key", a.key);
-    v.numberOption("modRevision", "--mod-revision", "Only if the key was last changed at this revision", a.modRevision);
+    v.numberOption("modRevision", "--mod-revision", "Only if the key was last modified at this revision",
+                   a.modRevision);
 }
 template <typename V>
 void describe(Compact& a, V& v) {
-    v.command("compact", "compact", "Removes old versions of keys; the newest of each stays");
-    v.numberOption("revision", "--revision", "Up to this revision; without it up to the present one", a.revision);
+    v.command("compact", "compact", "Discards old versions of keys and keeps the latest of each");
+    v.numberOption("revision", "--revision", "Compact up to this revision (default: the current one)", a.revision);
 }
 template <typename V>
 void describe(Defragment& a, V& v) {
-    v.command("defragment", "defragment", "Gives the free pages of a node's store back to the disk");
+    v.command("defragment", "defragment", "Returns the free pages of a node's store to the file system");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
 void describe(DisarmAlarms&, V& v) {
-    v.command("disarmAlarms", "disarm", "Ends the alarms, so that writes are taken again");
+    v.command("disarmAlarms", "disarm", "Clears alarms so that writes are accepted again");
 }
 template <typename V>
 void describe(GrantLease& a, V& v) {
     v.command("grantLease", "grant", "Grants a lease");
-    v.numberOption("ttlSeconds", "--ttl", "Seconds to live", a.ttlSeconds);
+    v.numberOption("ttlSeconds", "--ttl", "TTL in seconds", a.ttlSeconds);
 }
 template <typename V>
 void describe(RenewLease& a, V& v) {
-    v.command("renewLease", "renew", "Gives a lease its whole time again");
+    v.command("renewLease", "renew", "Resets a lease's TTL");
     v.name("lease", kLeaseHelp, a.lease);
 }
 template <typename V>
 void describe(PutWithLease& a, V& v) {
-    v.command("putWithLease", "attach", "Writes a key that is deleted when its lease ends");
+    v.command("putWithLease", "attach", "Writes a key that is deleted when its lease expires");
     v.name("lease", kLeaseHelp, a.lease);
     v.bytes("key", "Key", a.key);
     v.bytes("value", "Value", a.value);
 }
 template <typename V>
 void describe(EditKey& a, V& v) {
-    v.command("editKey", "edit", "Writes a key only if it is as it was when somebody looked at it");
-    v.numberOption("modRevision", "--mod-revision", "Revision of its last change; without it: there is no such key",
-                   a.modRevision);
-    v.name("lease", "Lease that it has afterwards: an id in hex, or none", a.lease);
+    v.command("editKey", "edit", "Writes a key only if its mod revision is unchanged (compare-and-swap)");
+    v.numberOption("modRevision", "--mod-revision",
+                   "Expected mod revision; omit it to require that the key does not exist", a.modRevision);
+    v.name("lease", "Lease to attach: an ID in hex, or none", a.lease);
     v.bytes("key", "Key", a.key);
     v.bytes("value", "Value", a.value);
 }
 template <typename V>
 void describe(RevokeLease& a, V& v) {
-    v.command("revokeLease", "revoke", "Ends a lease, and deletes its keys");
+    v.command("revokeLease", "revoke", "Revokes a lease and deletes its keys");
     v.name("lease", kLeaseHelp, a.lease);
 }
 
-inline constexpr const char* kKeysHelp = "Keys; 'app/*' are all that begin with app/, '!app/theme' leaves that one out";
-inline constexpr const char* kUnchangedHelp = "Only if none of the keys has changed after this revision";
+inline constexpr const char* kKeysHelp = "Keys; 'app/*' matches the prefix app/, and '!app/theme' excludes that key";
+inline constexpr const char* kUnchangedHelp = "Only if none of the keys has changed since this revision";
 
 template <typename V>
 void describe(PutBackKeys& a, V& v) {
-    v.command("putBackKeys", "put-back", "Puts keys back as they were at a revision: put-back --revision 33 'app/*'");
-    v.numberOption("revision", "--revision", "The revision that the keys are put back to", a.revision);
+    v.command("putBackKeys", "put-back", "Restores keys to an earlier revision: put-back --revision 33 'app/*'");
+    v.numberOption("revision", "--revision", "Revision to restore the keys to", a.revision);
     v.numberOption("unchangedSince", "--unchanged-since", kUnchangedHelp, a.unchangedSince);
     v.keys("keys", kKeysHelp, a.keys);
 }
 template <typename V>
 void describe(DeleteKeys& a, V& v) {
-    v.command("deleteKeys", "delete-keys", "Deletes keys, all or none: delete-keys 'app/session/*' app/theme");
+    v.command("deleteKeys", "delete-keys", "Deletes keys atomically: delete-keys 'app/session/*' app/theme");
     v.numberOption("unchangedSince", "--unchanged-since", kUnchangedHelp, a.unchangedSince);
     v.keys("keys", kKeysHelp, a.keys);
 }
 template <typename V>
 void describe(ImportKeys& a, V& v) {
-    v.command("importKeys", "import-keys", "Writes the keys and values of a JSON file");
-    v.name("file", "What the app exported or 'etcdctl get --prefix -w json' printed, or {\"app/theme\":\"dark\"}",
+    v.command("importKeys", "import-keys", "Imports keys and values from a JSON file");
+    v.name("file",
+           "File exported by the app, output of 'etcdctl get --prefix -w json', or an object such as "
+           "{\"app/theme\":\"dark\"}",
            a.file);
 }
 template <typename V>
 void describe(KeepVersions& a, V& v) {
-    v.command("keepVersions", "keep-versions", "Bounds how many versions of a key are kept");
-    v.numberOption("versions", "--versions", "So many of the newest; without it all", a.versions);
+    v.command("keepVersions", "keep-versions", "Limits how many versions of a key are kept");
+    v.numberOption("versions", "--versions", "Number of versions to keep (default: all)", a.versions);
     v.bytes("key", "Key", a.key);
 }
 

@@ -54,8 +54,7 @@ private:
             const bool read = appendPrinted(m_rest.substr(0, end), out);
             m_rest.remove_prefix(end + kPrintedEnd.size());
             if (read) return {};
-            return refuseCommand(
-                {RAFTARIUM_TEXT("Control", "this format of printf is not one that is written here"), {}});
+            return refuseCommand({RAFTARIUM_TEXT("Control", "this printf format is not supported"), {}});
         }
         const char c = m_rest.front();
         if (c == '\'' || c == '"') {
@@ -106,10 +105,10 @@ private:
     }
 
     static base::Error unclosed() {
-        return refuseCommand({RAFTARIUM_TEXT("Control", "a quote of this line is not closed"), {}});
+        return refuseCommand({RAFTARIUM_TEXT("Control", "this line has an unclosed quote"), {}});
     }
     base::Error needsShell() const {
-        return refuseCommand({RAFTARIUM_TEXT("Control", "\"{0}\" has a meaning to the shell: put it in single quotes"),
+        return refuseCommand({RAFTARIUM_TEXT("Control", "\"{0}\" is special to the shell: put it in single quotes"),
                               {m_rest.substr(0, 20)}});
     }
 
@@ -144,8 +143,8 @@ std::optional<std::string> takeGoString(std::string_view& rest) {
 
 base::Error otherCall() {
     return refuseCommand({RAFTARIUM_TEXT("Control",
-                                         "of etcdctl's commands only put, del of one key, and a transaction of "
-                                         "one of these are actions here"),
+                                         "the only etcdctl commands supported as actions are put, del of a single key, "
+                                         "and a transaction containing one of them"),
                           {}});
 }
 
@@ -218,7 +217,7 @@ base::Result<std::vector<std::string>> shellWords(std::string_view line) {
     for (Token& token : *tokens) {
         if (token.pipe)
             return refuseCommand(
-                {RAFTARIUM_TEXT("Control", "\"{0}\" has a meaning to the shell: put it in single quotes"), {"|"}});
+                {RAFTARIUM_TEXT("Control", "\"{0}\" is special to the shell: put it in single quotes"), {"|"}});
         out.push_back(std::move(token.text));
     }
     return out;

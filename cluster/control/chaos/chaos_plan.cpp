@@ -114,15 +114,14 @@ base::Status checkChaos(std::size_t nodes, const ChaosOptions& options) {
         if (time >= kShortestMs && time <= kLongestMs) continue;
         return base::sayError(
             base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "a time of {0} ms for chaos: it must be 100 ms to a day"), {time}});
+            {RAFTARIUM_TEXT("Control", "chaos duration {0} ms: must be between 100 ms and one day"), {time}});
     }
     if (options.anyNumber || minorityOf(nodes) > 0) return {};
-    return base::sayError(
-        base::Errc::invalidArgument,
-        {RAFTARIUM_TEXT("Control",
-                        "of {0} nodes none can be harmed while a majority goes on: use a cluster of three or more, or "
-                        "allow any number"),
-         {nodes}});
+    return base::sayError(base::Errc::invalidArgument,
+                          {RAFTARIUM_TEXT("Control",
+                                          "a cluster of {0} nodes cannot lose any node and keep a quorum: use three or "
+                                          "more nodes, or allow faults on any number of nodes"),
+                           {nodes}});
 }
 
 std::vector<ChaosAct> planChaos(const std::vector<std::string>& nodes, const ChaosOptions& options) {

@@ -32,16 +32,16 @@ base::Status checkVersion(const std::string& url, const std::string& version) {
     if (theirs && *theirs >= kOldest && *theirs <= kNewest) return {};
     return base::sayError(Errc::unimplemented,
                           {RAFTARIUM_TEXT("Join",
-                                          "{0} runs etcd {1}, and a member of Raftarium can stand beside 3.4 to 3.7 "
-                                          "only: what others write into the log it might not know"),
+                                          "{0} runs etcd {1}, but a Raftarium member can only join etcd 3.4 to 3.7: "
+                                          "other versions may write log entries that it cannot apply"),
                            {url, version}});
 }
 
 base::Error nobody(const std::string& url) {
     return base::sayError(Errc::invalidArgument,
                           {RAFTARIUM_TEXT("Join",
-                                          "the cluster of {0} checks its users: say with --user NAME:PASSWORD who you "
-                                          "are. Only root may add a member, and who has root's role"),
+                                          "authentication is enabled on the cluster at {0}: use --user NAME:PASSWORD. "
+                                          "Only root and users with the root role can add a member"),
                            {url}});
 }
 
@@ -55,16 +55,18 @@ base::Status checkUser(const client::ClientOptions& options, client::EtcdClient&
     const auto read = client.range("raftarium", countOnly);
     if (!read && client::wantsUser(read.error())) return nobody(url);
     if (!read && !isApiError(read.error(), ApiError::permissionDenied))
-        return base::sayError(read.error().code, {RAFTARIUM_TEXT("Join", "{0} answers, but cannot be read from: {1}"),
-                                                  {url, textOf(read.error())}});
+        return base::sayError(
+            read.error().code,
+            {RAFTARIUM_TEXT("Join", "{0} responds, but reading from it failed: {1}"), {url, textOf(read.error())}});
     if (user.empty() && read) return {};
     const auto listed = client::UsersClient::create(options)->users();
     if (listed || !isApiError(listed.error(), ApiError::permissionDenied)) return {};
-    return base::sayError(Errc::invalidArgument,
-                          {RAFTARIUM_TEXT("Join",
-                                          "the cluster of {0} lets only root add a member, and who has root's role, "
-                                          "not {1}: say with --user who else you are"),
-                           {url, user}});
+    return base::sayError(
+        Errc::invalidArgument,
+        {RAFTARIUM_TEXT(
+             "Join",
+             "user {1} cannot add a member to the cluster at {0}: use --user with root or a user with the root role"),
+         {url, user}});
 }
 
 base::Status checkMembers(const std::vector<client::MemberInfo>& members) {
@@ -73,17 +75,15 @@ base::Status checkMembers(const std::vector<client::MemberInfo>& members) {
         const std::string id = base::hexId(member.id);
         return base::sayError(
             Errc::exists,
-            {RAFTARIUM_TEXT(
-                 "Join",
-                 "there is a learner in this cluster already, {0} ({1}), and etcd allows only one: promote it "
-                 "or remove it first (etcdctl member promote {1}, etcdctl member remove {1})"),
+            {RAFTARIUM_TEXT("Join",
+                            "this cluster already has a learner, {0} ({1}), and etcd allows only one: promote or "
+                            "remove it first (etcdctl member promote {1}, etcdctl member remove {1})"),
              {member.name.empty() ? std::string("not started yet") : member.name, id}});
     }
     if (members.size() < kNodesMax) return {};
     return base::sayError(
         Errc::outOfRange,
-        {RAFTARIUM_TEXT("Join", "this cluster has {0} members: with one more they could not all be shown"),
-         {members.size()}});
+        {RAFTARIUM_TEXT("Join", "this cluster has {0} members, and Raftarium cannot show any more"), {members.size()}});
 }
 
 base::Status checkFile(const char* flag, const std::string& path) {
@@ -91,7 +91,7 @@ base::Status checkFile(const char* flag, const std::string& path) {
     std::ostringstream text;
     if (in && text << in.rdbuf() && text.str().find("-----BEGIN ") != std::string::npos) return {};
     return base::sayError(Errc::invalidArgument,
-                          {RAFTARIUM_TEXT("Join", "{0} {1}: there is no readable PEM file"), {flag, path}});
+                          {RAFTARIUM_TEXT("Join", "{0} {1}: not a readable PEM file"), {flag, path}});
 }
 
 // The files that the new member needs to talk to the others, as absolute paths.
@@ -103,10 +103,9 @@ base::Status choosePeerFiles(JoinRequest& request, const std::string& peerUrl) {
     if (request.peerFiles.certFile.empty() || request.peerFiles.keyFile.empty())
         return base::sayError(
             Errc::invalidArgument,
-            {RAFTARIUM_TEXT(
-                 "Join",
-                 "the members of this cluster reach each other by TLS ({0}), and so must a new one: give its "
-                 "certificate with --peer-cert and --peer-key, and their CA with --peer-cacert"),
+            {RAFTARIUM_TEXT("Join",
+                            "this cluster's members use peer TLS ({0}), so a new member must too: give its certificate "
+                            "with --peer-cert and --peer-key, and their CA with --peer-cacert"),
              {peerUrl}});
     if (auto checked = checkFile("--peer-cert", request.peerFiles.certFile); !checked) return checked;
     if (auto checked = checkFile("--peer-key", request.peerFiles.keyFile); !checked) return checked;
@@ -124,8 +123,7 @@ base::Status choosePeerFiles(JoinRequest& request, const std::string& peerUrl) {
         Errc::invalidArgument,
         {RAFTARIUM_TEXT(
              "Join",
-             "the members of this cluster reach each other by TLS, and {0} would not do with the files of the "
-             "new one: {1}"),
+             "this cluster's members use peer TLS, and {0} did not accept the new member's certificate files: {1}"),
          {peerUrl, why}});
 }
 
@@ -146,13 +144,11 @@ std::string freeName(const std::vector<client::MemberInfo>& members) {
 base::Error unreached(const std::string& url, const base::Error& error) {
     if (client::wantsUser(error)) return nobody(url);
     if (isApiError(error, ApiError::authFailed))
-        return base::sayError(
-            Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Join", "the cluster of {0} knows no such user with this password"), {url}});
+        return base::sayError(Errc::invalidArgument,
+                              {RAFTARIUM_TEXT("Join", "the cluster at {0} rejected the user name or password"), {url}});
     return base::sayError(
         error.code,
-        {RAFTARIUM_TEXT("Join",
-                        "no member answers at {0} ({1}). It must be a URL for clients, with port 2379 as a rule"),
+        {RAFTARIUM_TEXT("Join", "no member responds at {0} ({1}). Use a client URL, usually with port 2379"),
          {url, textOf(error)}});
 }
 
@@ -167,9 +163,8 @@ std::string JoinPlan::leaderName() const {
 base::Text JoinPlan::whatItMeans() const {
     return {RAFTARIUM_TEXT(
                 "Join",
-                "This adds a member to the cluster of {0}: a learner called {1}. The leader sends it every entry, "
-                "as it does to the others; it has no vote and does not count for a majority. It leaves when you "
-                "close this."),
+                "This adds a learner called {1} to the cluster at {0}. The leader replicates every entry to it, but it "
+                "cannot vote and does not count toward the quorum. It leaves the cluster when you close it here."),
             {request.url, learner}};
 }
 
@@ -182,7 +177,7 @@ base::Result<JoinPlan> planJoin(const JoinRequest& request) {
     if (url->isUnix())
         return base::sayError(
             Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Join", "{0} is a socket of one machine: give an http:// or https:// URL"), {request.url}});
+            {RAFTARIUM_TEXT("Join", "{0} is a local socket: give an http:// or https:// URL"), {request.url}});
     if (request.url.find("://") == std::string::npos && request.credentials.given())
         chosen.url = "https://" + request.url;
     else
@@ -206,8 +201,7 @@ base::Result<JoinPlan> planJoin(const JoinRequest& request) {
     if (plan.leader == 0)
         return base::sayError(
             Errc::unavailable,
-            {RAFTARIUM_TEXT("Join", "the cluster of {0} has no leader now, and without one nobody joins"),
-             {chosen.url}});
+            {RAFTARIUM_TEXT("Join", "the cluster at {0} has no leader, so no member can join"), {chosen.url}});
     if (auto checked = checkUser(options, *client); !checked) return checked.error();
     auto members = client->members();
     if (!members) return unreached(chosen.url, members.error());

@@ -73,11 +73,11 @@ ClusterSpec specOfPlan(const JoinPlan& plan, const PeerAddress& address, std::ui
 }
 
 base::Error staysBehind(const ClusterSpec& spec, const base::Error& why) {
-    return base::sayError(why.code, {RAFTARIUM_TEXT("Join",
-                                                    "{0}; none of the others could be asked to remove it ({1}). Try "
-                                                    "again with 'raftariumctl cluster leave {2}'; if that cluster is "
-                                                    "gone for good, add --forget"),
-                                     {abandonedText(spec), textOf(why), spec.name}});
+    return base::sayError(
+        why.code, {RAFTARIUM_TEXT("Join",
+                                  "{0}; no other member could be reached to remove it ({1}). Retry with 'raftariumctl "
+                                  "cluster leave {2}', and add --forget if that cluster no longer exists"),
+                   {abandonedText(spec), textOf(why), spec.name}});
 }
 
 }  // namespace
@@ -118,13 +118,12 @@ base::Result<ClusterSpec> join(const JoinPlan& plan, std::chrono::seconds foundW
     spec.nodes.front().id = *id;
     if (auto written = writeSpec(spec); !written) return takeBack(written.error());
     if (doorstep->isFound(foundWithin)) return spec;
-    return takeBack(base::sayError(
-        Errc::unavailable,
-        {RAFTARIUM_TEXT(
-             "Join",
-             "no member of the cluster reaches this machine at {0}: say with --peer-url which address of this "
-             "machine they reach, and that a firewall lets them in; the learner was removed again"),
-         {address->url}}));
+    return takeBack(
+        base::sayError(Errc::unavailable,
+                       {RAFTARIUM_TEXT("Join",
+                                       "no member can reach this machine at {0}, so the learner was removed: use "
+                                       "--peer-url to give an address that they can reach, and check your firewall"),
+                        {address->url}}));
 }
 
 base::Status leave(const std::string& cluster, bool forget) {
@@ -136,14 +135,15 @@ base::Status leave(const std::string& cluster, bool forget) {
     if (!spec->joined)
         return base::sayError(
             Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Join", "{0} is a cluster of your own, not one that was joined: destroy it instead"),
-             {cluster}});
+            {RAFTARIUM_TEXT("Join", "{0} is a local cluster, not one that you joined: destroy it instead"), {cluster}});
     const auto lock = ClusterLock::acquire(directory);
     if (!lock) {
         if (lock.error().code != Errc::unavailable) return lock.error();
         return base::sayError(
             Errc::unavailable,
-            {RAFTARIUM_TEXT("Join", "{0} is open (process {1} supervises it): close it there, and it leaves by itself"),
+            {RAFTARIUM_TEXT(
+                 "Join",
+                 "{0} is open (process {1} supervises it): close it there, and the learner leaves automatically"),
              {cluster, ClusterLock::holder(directory).pid}});
     }
     if (!forget) {
@@ -182,7 +182,7 @@ base::Text abandonedText(const ClusterSpec& spec) {
     std::string where = spec.joined ? spec.joined->url : std::string();
     for (const NodeSpec& node : spec.nodes)
         if (node.isForeign() && where.empty()) where = node.clientUrl();
-    return {RAFTARIUM_TEXT("Join", "the learner {0} ({1}) is still a member of the cluster of {2}"),
+    return {RAFTARIUM_TEXT("Join", "the learner {0} ({1}) is still a member of the cluster at {2}"),
             {spec.nodes.front().name, base::hexId(spec.nodes.front().id), where}};
 }
 

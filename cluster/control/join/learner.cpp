@@ -61,17 +61,17 @@ std::optional<std::uint64_t> idAt(const std::vector<client::MemberInfo>& members
 // The refusals that a person can do something about, in plain words; all others as etcd has them.
 base::Error whyNotAdded(const base::Error& error) {
     if (isApiError(error, ApiError::tooManyLearners))
-        return base::sayError(Errc::exists,
-                              {RAFTARIUM_TEXT("Join",
-                                              "there is a learner in this cluster already, and etcd allows "
-                                              "only one: promote it or remove it first"),
-                               {}});
+        return base::sayError(
+            Errc::exists,
+            {RAFTARIUM_TEXT("Join",
+                            "this cluster already has a learner, and etcd allows only one: promote or remove it first"),
+             {}});
     if (isApiError(error, ApiError::unhealthy) || isApiError(error, ApiError::memberNotEnoughStarted))
-        return base::sayError(Errc::unavailable,
-                              {RAFTARIUM_TEXT("Join",
-                                              "the cluster takes no new member while one of its own is "
-                                              "down or has just started: {0}"),
-                               {textOf(error)}});
+        return base::sayError(
+            Errc::unavailable,
+            {RAFTARIUM_TEXT("Join",
+                            "the cluster does not accept a new member while another is down or has just started: {0}"),
+             {textOf(error)}});
     return error;
 }
 
@@ -122,8 +122,8 @@ base::Status removeLearner(const ClusterSpec& spec) {
     std::vector<std::unique_ptr<client::EtcdClient>> clients;
     for (const std::string& url : urlsOfOthers(spec)) clients.push_back(clientOf(spec, {url}));
     const auto deadline = Clock::now() + kLeaveWithin;
-    base::Error last =
-        base::sayError(Errc::unavailable, {RAFTARIUM_TEXT("Join", "another cluster answers at their addresses"), {}});
+    base::Error last = base::sayError(Errc::unavailable,
+                                      {RAFTARIUM_TEXT("Join", "a different cluster responds at their addresses"), {}});
     do {
         for (const auto& client : clients) {
             const auto gone = removeBy(*client, spec);

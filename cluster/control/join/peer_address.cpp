@@ -52,7 +52,8 @@ base::Result<base::Url> urlOfPerson(const std::string& given, bool tls, std::uin
     if (!url || (url->isTls() == tls && !url->isUnix())) return url;
     return base::sayError(
         base::Errc::invalidArgument,
-        {RAFTARIUM_TEXT("Control", "{0}: the members of this cluster reach each other by {1}, so a new one must, too"),
+        {RAFTARIUM_TEXT("Control",
+                        "{0}: this cluster's members connect to each other over {1}, so a new member must too"),
          {given, scheme}});
 }
 
@@ -72,8 +73,8 @@ base::Result<PeerAddress> choosePeerAddress(const std::string& given, const std:
         if (!here)
             return base::sayError(base::Errc::unavailable,
                                   {RAFTARIUM_TEXT("Control",
-                                                  "no way leads from here to the members' address {0}: say with "
-                                                  "--peer-url by which address of this machine they reach it"),
+                                                  "there is no route to the members' address {0}: use --peer-url to "
+                                                  "give an address at which they can reach this machine"),
                                    {peerUrls.empty() ? "" : peerUrls.front()}});
         url.scheme = tls ? "https" : "http";
         url.host = *here;

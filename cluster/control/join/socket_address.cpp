@@ -90,7 +90,7 @@ bool isHere(const std::string& host) {
 
 Unreached tryToReach(const std::string& host, std::uint16_t port, milliseconds within) {
     const std::vector<SocketAddress> found = resolve(host, port);
-    if (found.empty()) return {"the name " + host + " is not known here", true};
+    if (found.empty()) return {"the name " + host + " cannot be resolved", true};
     const auto until = Clock::now() + within;
     int error = 0;
     for (std::size_t i = 0; i < found.size(); ++i) {

@@ -60,15 +60,14 @@ base::Status checkMember(const JoinPlan& plan, const client::MemberInfo& member,
     if (!peers.why.empty())
         return base::sayError(Errc::unavailable,
                               {RAFTARIUM_TEXT("Join",
-                                              "the other members reach {0} at {1}, and from here that leads nowhere "
-                                              "({2}). A new member must reach it there, too: nothing was changed"),
+                                              "the other members reach {0} at {1}, which is unreachable from here "
+                                              "({2}). A new member needs that address too, so nothing was changed"),
                                {nameOf(member), joined(member.peerUrls), peers.why}});
     if (!clients.empty())
         return base::sayError(Errc::unavailable,
                               {RAFTARIUM_TEXT("Join",
-                                              "{0} tells its clients to reach it at {1}, and from here that leads "
-                                              "nowhere ({2}). Without it the new member might not be taken out "
-                                              "again: nothing was changed"),
+                                              "{0} advertises {1} to clients, which is unreachable from here ({2}). It "
+                                              "may be needed to remove the new member later, so nothing was changed"),
                                {nameOf(member), joined(member.clientUrls), clients}});
     return {};
 }
@@ -100,18 +99,18 @@ base::Status checkWayBack(const std::string& own, const std::vector<client::Memb
     if (kind == AddressKind::any)
         return base::sayError(Errc::invalidArgument,
                               {RAFTARIUM_TEXT("Join",
-                                              "nobody can be reached at {0}: say with --peer-url by which "
-                                              "address of this machine the members reach it"),
+                                              "{0} is not a reachable address: use --peer-url to give an address at "
+                                              "which the members can reach this machine"),
                                {own}});
     if (kind != AddressKind::loopback) return {};
     for (const client::MemberInfo& member : members)
         if (!member.peerUrls.empty() && !isOfThisMachine(member.peerUrls))
-            return base::sayError(Errc::invalidArgument,
-                                  {RAFTARIUM_TEXT("Join",
-                                                  "at {0} each member finds itself, and {1} runs on another machine "
-                                                  "({2}): say with --peer-url by which address of this machine the "
-                                                  "members reach it"),
-                                   {own, nameOf(member), joined(member.peerUrls)}});
+            return base::sayError(
+                Errc::invalidArgument,
+                {RAFTARIUM_TEXT("Join",
+                                "{0} is a loopback address, but {1} runs on another machine ({2}): use --peer-url to "
+                                "give an address at which the members can reach this machine"),
+                 {own, nameOf(member), joined(member.peerUrls)}});
     return {};
 }
 

@@ -33,7 +33,7 @@ base::Result<Fd> connectUnix(const std::string& path) {
     const auto address = addressOf(path);
     if (!address) return address.error();
     Fd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
-    if (!socket) return ioError("cannot make a socket", errno);
+    if (!socket) return ioError("cannot create a socket", errno);
     if (::connect(socket.get(), reinterpret_cast<const sockaddr*>(&*address), sizeof(sockaddr_un)) != 0) {
         base::Error error = ioError("cannot connect to " + path, errno);
         error.code = base::Errc::unavailable;
@@ -47,7 +47,7 @@ base::Result<Fd> listenUnix(const std::string& path) {
     if (!address) return address.error();
     ::unlink(path.c_str());
     Fd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
-    if (!socket) return ioError("cannot make a socket", errno);
+    if (!socket) return ioError("cannot create a socket", errno);
     // The directory is closed to others already; the mode of the socket itself is a second lock.
     if (::fchmod(socket.get(), 0600) != 0 ||
         ::bind(socket.get(), reinterpret_cast<const sockaddr*>(&*address), sizeof(sockaddr_un)) != 0 ||

@@ -38,10 +38,12 @@ base::Error gone(const std::string& cluster) {
 }
 
 base::Error unanswered(const std::string& cluster, std::chrono::seconds within) {
-    return base::sayError(base::Errc::timeout, {RAFTARIUM_TEXT("Control",
-                                                               "the supervisor of cluster {0} has not answered for {1} "
-                                                               "seconds; what it was asked for may still be done"),
-                                                {cluster, within.count()}});
+    return base::sayError(
+        base::Errc::timeout,
+        {RAFTARIUM_TEXT(
+             "Control",
+             "the supervisor of cluster {0} has not responded for {1} seconds; the request may still complete"),
+         {cluster, within.count()}});
 }
 
 std::chrono::seconds answerWithin(const Action& action) {

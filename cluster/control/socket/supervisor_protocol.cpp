@@ -189,7 +189,7 @@ base::Result<std::vector<observe::Message>> messagesFromJson(const json& array) 
         return out;
     } catch (const json::exception& error) {
         return base::sayError(
-            Errc::internal, {RAFTARIUM_TEXT("Control", "the supervisor's answer cannot be read: {0}"), {error.what()}});
+            Errc::internal, {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response: {0}"), {error.what()}});
     }
 }
 
@@ -205,7 +205,7 @@ base::Result<ActionOutcome> outcomeFromJson(const json& object) {
                              object.value("leasesLost", std::int64_t{0}), object.value("sentOnce", std::int64_t{0})};
     } catch (const json::exception& error) {
         return base::sayError(
-            Errc::internal, {RAFTARIUM_TEXT("Control", "the supervisor's answer cannot be read: {0}"), {error.what()}});
+            Errc::internal, {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response: {0}"), {error.what()}});
     }
 }
 
@@ -248,7 +248,7 @@ base::Result<ClusterStatus> statusFromJson(const json& object) {
         const json& nodes = object.at("nodes");
         if (nodes.size() != status.spec.nodes.size())
             return base::sayError(Errc::internal,
-                                  {RAFTARIUM_TEXT("Control", "the supervisor's answer is inconsistent"), {}});
+                                  {RAFTARIUM_TEXT("Control", "the supervisor's response is inconsistent"), {}});
         for (std::size_t i = 0; i < nodes.size(); ++i) {
             status.spec.nodes[i].adminSocket = nodes[i].at("adminSocket").get<std::string>();
             status.nodes.push_back({status.spec.nodes[i], stateOf(nodes[i].at("state").get<std::string>()),
@@ -267,7 +267,7 @@ base::Result<ClusterStatus> statusFromJson(const json& object) {
         return status;
     } catch (const json::exception& error) {
         return base::sayError(
-            Errc::internal, {RAFTARIUM_TEXT("Control", "the supervisor's answer cannot be read: {0}"), {error.what()}});
+            Errc::internal, {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response: {0}"), {error.what()}});
     }
 }
 
@@ -316,15 +316,15 @@ base::Status checkGreeting(const std::string& line, const std::string& cluster) 
     if (!object.is_object() || !object.contains("supervisor") || object.value("cluster", json("")) != cluster) {
         return base::sayError(
             Errc::unavailable,
-            {RAFTARIUM_TEXT("Control", "what listens on the socket of cluster {0} is not its supervisor"), {cluster}});
+            {RAFTARIUM_TEXT("Control", "the process listening on the socket of cluster {0} is not its supervisor"),
+             {cluster}});
     }
     if (object["supervisor"] == kSupervisorProtocol) return {};
-    return base::sayError(
-        Errc::unimplemented,
-        {RAFTARIUM_TEXT("Control",
-                        "cluster {0} is supervised by a Raftarium of another version: stop the cluster with "
-                        "that one, then open it again"),
-         {cluster}});
+    return base::sayError(Errc::unimplemented,
+                          {RAFTARIUM_TEXT("Control",
+                                          "cluster {0} is supervised by another version of Raftarium: stop the cluster "
+                                          "with that version, then open it again"),
+                           {cluster}});
 }
 
 bool isSubscription(const std::string& request) {
@@ -364,7 +364,7 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
                             : errorLine(messages.error());
         }
         return errorLine({Errc::unimplemented, "the supervisor does not know the operation \"" + op.substr(0, 40) +
-                                                   "\": it may be of an older version; stop it and start it again"});
+                                                   "\": it may be an older version; restart it"});
     } catch (const json::exception& error) {
         return errorLine({Errc::invalidArgument, std::string("bad request: ") + error.what()});
     }
@@ -375,10 +375,9 @@ base::Result<json> readAnswer(const std::string& line) {
     if (object.is_object() && object.contains("ok")) return object;
     if (!object.is_object() || !object.contains("error") || !object["error"].is_object() ||
         !object["error"].value("text", json("")).is_string() || !object["error"].value("code", json("")).is_string()) {
-        return base::sayError(Errc::internal,
-                              {RAFTARIUM_TEXT("Control", "the supervisor's answer cannot be read"), {}});
+        return base::sayError(Errc::internal, {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response"), {}});
     }
-    base::Error error{Errc::internal, object["error"].value("text", std::string("error without a text"))};
+    base::Error error{Errc::internal, object["error"].value("text", std::string("error without a message"))};
     error.api = static_cast<int>(base::apiErrorNamed(error.text));
     const std::string name = object["error"].value("code", std::string());
     for (const auto& [code, text] : kCodes) {

@@ -106,7 +106,7 @@ base::Result<PortReservation> reservePort(std::uint16_t port) {
     if (!lock) return lock.error();
     if (portsOfAll().contains(port) || !portIsFree(port)) {
         return base::sayError(base::Errc::exists,
-                              {RAFTARIUM_TEXT("Control", "port {0} is taken: choose another one"), {port}});
+                              {RAFTARIUM_TEXT("Control", "port {0} is in use: choose another one"), {port}});
     }
     return PortReservation{std::move(*lock), {port}};
 }
@@ -137,7 +137,7 @@ base::Result<ClusterSpec> createCluster(const CreateOptions& options) {
         return base::sayError(
             base::Errc::exists,
             {RAFTARIUM_TEXT("Control",
-                            "there is a cluster \"{0}\" already ({1}): choose another name, or destroy it first"),
+                            "cluster \"{0}\" already exists ({1}): choose another name, or destroy it first"),
              {options.name, directory}});
     }
     spec.token = options.name + "-" + base::hexId(random);
@@ -204,12 +204,11 @@ base::Status destroyCluster(const std::string& name) {
                                                      {name, clustersDirectory()}});
     }
     if (const auto spec = readSpec(directory); spec && spec->joined)
-        return base::sayError(
-            base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control",
-                            "{0} is a cluster of others, in which there is still a learner of yours: 'raftariumctl "
-                            "cluster leave {0}' takes it out and deletes what is here"),
-             {name}});
+        return base::sayError(base::Errc::invalidArgument,
+                              {RAFTARIUM_TEXT("Control",
+                                              "{0} is a remote cluster that still contains your learner: 'raftariumctl "
+                                              "cluster leave {0}' removes the learner and deletes its local data"),
+                               {name}});
     // Held until all is gone, so that nobody opens what is being deleted.
     const auto lock = ClusterLock::acquire(directory);
     if (!lock) {

@@ -25,23 +25,22 @@ base::Status checkCopy(const ClusterSpec& from, const std::string& name) {
     if (!from.missingRule.empty())
         return base::sayError(
             base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "{0} was made to lack a rule of Raft: its data is of no use elsewhere"),
+            {RAFTARIUM_TEXT("Control",
+                            "{0} was created with a Raft rule disabled, so its data cannot be used elsewhere"),
              {from.name}});
     for (const NodeSpec& node : from.nodes) {
         if (engineOf(node.engine).control) continue;
-        return base::sayError(
-            base::Errc::unimplemented,
-            {RAFTARIUM_TEXT("Control",
-                            "{0} runs {1}, whose members would talk to the first cluster: only Raftarium's own nodes "
-                            "can be copied"),
-             {node.name, engineOf(node.engine).name}});
+        return base::sayError(base::Errc::unimplemented,
+                              {RAFTARIUM_TEXT("Control",
+                                              "{0} runs {1}, whose copies would connect to the original cluster: only "
+                                              "Raftarium nodes can be copied"),
+                               {node.name, engineOf(node.engine).name}});
     }
     std::error_code error;
     if (!fs::exists(clusterDirectory(name), error)) return {};
     return base::sayError(
         base::Errc::exists,
-        {RAFTARIUM_TEXT("Control",
-                        "there is a cluster \"{0}\" already ({1}): choose another name, or destroy it first"),
+        {RAFTARIUM_TEXT("Control", "cluster \"{0}\" already exists ({1}): choose another name, or destroy it first"),
          {name, clusterDirectory(name)}});
 }
 
@@ -50,7 +49,8 @@ base::Status checkCopy(const ClusterSpec& from, const std::string& name) {
 base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string& name) {
     if (auto checked = checkCopy(from, name); !checked) return checked.error();
     std::uint64_t random = 0;
-    if (::getrandom(&random, sizeof random, 0) != sizeof random) return ioError("cannot draw a number", errno);
+    if (::getrandom(&random, sizeof random, 0) != sizeof random)
+        return ioError("cannot generate a random number", errno);
     const auto reserved = reservePorts(2 * from.nodes.size(), random);
     if (!reserved) return reserved.error();
 

@@ -32,21 +32,21 @@ std::string environment(const char* name) {
 bool isOurs(const struct stat& status) { return S_ISDIR(status.st_mode) && status.st_uid == ::geteuid(); }
 
 base::Status makePrivateDirectory(const std::string& path) {
-    if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST) return ioError("cannot make directory " + path, errno);
+    if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST) return ioError("cannot create directory " + path, errno);
     struct stat status {};
-    if (::lstat(path.c_str(), &status) != 0) return ioError("cannot look at " + path, errno);
+    if (::lstat(path.c_str(), &status) != 0) return ioError("cannot access " + path, errno);
     if (!isOurs(status)) {
         return base::sayError(
             base::Errc::ioError,
             {RAFTARIUM_TEXT("Control",
-                            "{0} is not a directory of this user: the sockets of the nodes would not be safe there; "
-                            "remove it, or set XDG_RUNTIME_DIR to a directory of yours"),
+                            "{0} is not owned by the current user, so the nodes' sockets would not be safe there; "
+                            "remove it, or set XDG_RUNTIME_DIR to a directory that you own"),
              {path}});
     }
     if ((status.st_mode & 077) == 0) return {};
     // Some file systems take the change and ignore it.
     if (::chmod(path.c_str(), 0700) != 0 || ::lstat(path.c_str(), &status) != 0 || (status.st_mode & 077) != 0)
-        return ioError("cannot make " + path + " private", errno != 0 ? errno : EPERM);
+        return ioError("cannot create " + path + " private", errno != 0 ? errno : EPERM);
     return {};
 }
 
@@ -61,7 +61,7 @@ base::Status trySocketIn(const std::string& directory) {
     const bool bound = socket && ::bind(socket.get(), reinterpret_cast<sockaddr*>(&address), sizeof address) == 0;
     const int reason = errno;
     ::unlink(path.c_str());
-    return bound ? base::Status() : base::Status(ioError("cannot make a socket in " + directory, reason));
+    return bound ? base::Status() : base::Status(ioError("cannot create a socket in " + directory, reason));
 }
 
 // Where the user's programs may put such things until the last logout; empty if there is no such place, or if it is
@@ -110,7 +110,8 @@ base::Status checkClusterName(const std::string& name) {
     if (!name.empty() && name.size() <= 40 && characters && name.front() != '-') return {};
     return base::sayError(
         base::Errc::invalidArgument,
-        {RAFTARIUM_TEXT("Control", "cluster name \"{0}\": use 1 to 40 of a-z, 0-9 and '-', not beginning with '-'"),
+        {RAFTARIUM_TEXT("Control",
+                        "cluster name \"{0}\": use 1 to 40 characters from a-z, 0-9 and '-', not starting with '-'"),
          {name.substr(0, 60)}});
 }
 
@@ -150,7 +151,7 @@ base::Status makeDirectory(const std::string& path) {
         if (auto made = makeDirectory(parent.string()); !made) return made;
     }
     if (::mkdir(path.c_str(), 0700) == 0 || errno == EEXIST) return {};
-    return ioError("cannot make directory " + path, errno);
+    return ioError("cannot create directory " + path, errno);
 }
 
 base::Text textOf(const base::Error& error) {

@@ -46,7 +46,7 @@ base::Result<PortRange> usablePorts() {
     return base::sayError(
         base::Errc::invalidArgument,
         {RAFTARIUM_TEXT("Control",
-                        "RAFTARIUM_PORTS={0}: give the first and the last port, from 1024 on, as in 21000-21199"),
+                        "RAFTARIUM_PORTS={0}: give the first and last port (1024 or higher), as in 21000-21199"),
          {text}});
 }
 

@@ -76,7 +76,7 @@ public:
             for (const json& one : *field)
                 if (one.is_string()) out.push_back(one.get<std::string>());
         if (field == nullptr || !field->is_array() || out.size() != field->size())
-            fail(name, "must be a list of texts");
+            fail(name, "must be a list of strings");
         return out;
     }
     void fail(const std::string& name, const std::string& what) {
@@ -362,7 +362,8 @@ base::Result<ClusterSpec> decodeSpec(const std::string& text, const std::string&
         if (!node) return node.error();
         node->tls = spec.tls != ClientTls::off;
         node->peerTls = spec.peerTls;
-        if (node->isForeign() && !spec.joined) return bad(directory, node->name + " is foreign to no joined cluster");
+        if (node->isForeign() && !spec.joined)
+            return bad(directory, node->name + " is foreign, but the cluster was not joined");
         spec.nodes.push_back(std::move(*node));
     }
     if (auto distinct = checkDistinct(spec); !distinct) return distinct.error();

@@ -41,7 +41,7 @@ base::Result<bool> lastsLong(const CertificateFiles& files, const CertificateAut
     if (!info) {
         return base::sayError(
             base::Errc::corruption,
-            {RAFTARIUM_TEXT("Control", "{0}: {1}; delete the file, and a new one is made at the next start"),
+            {RAFTARIUM_TEXT("Control", "{0}: {1}; delete the file, and it will be recreated at the next start"),
              {files.certFile, textOf(info.error())}});
     }
     const base::Nanoseconds now = base::SystemClock().wallNow();

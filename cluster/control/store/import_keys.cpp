@@ -79,23 +79,22 @@ base::Error explainFirstFailure(const ImportBatch& batch, const base::Error& err
 }  // namespace
 
 base::Text leasesLostText(std::int64_t keys) {
-    return {
-        RAFTARIUM_TEXT("Control",
-                       "Keys that had a lease in the file: {0}. They have none now, and stay until they are deleted."),
-        {keys}};
+    return {RAFTARIUM_TEXT(
+                "Control",
+                "Keys that had a lease in the file: {0}. They were imported without a lease and will not expire."),
+            {keys}};
 }
 
 base::Error stoppedAt(const client::KeyWriter& writer, std::size_t all, const base::Error& error) {
     if (writer.written() == 0) return error;
-    return base::sayError(error.code, {RAFTARIUM_TEXT("Control", "{0} of {1} keys were written and stay so. Then: {2}"),
+    return base::sayError(error.code, {RAFTARIUM_TEXT("Control", "{0} of {1} keys were written before this error: {2}"),
                                        {writer.written(), all, textOf(error)}});
 }
 
 base::Error stoppedByHand(const client::KeyWriter& writer, std::size_t all) {
-    return base::sayError(base::Errc::aborted, {RAFTARIUM_TEXT("Control",
-                                                               "stopped: {0} of {1} keys were written and stay so, the "
-                                                               "others are as they were"),
-                                                {writer.written(), all}});
+    return base::sayError(base::Errc::aborted,
+                          {RAFTARIUM_TEXT("Control", "stopped after writing {0} of {1} keys; the others are unchanged"),
+                           {writer.written(), all}});
 }
 
 base::Result<ActionOutcome> importKeys(const std::string& file, const client::ClientOptions& servers) {

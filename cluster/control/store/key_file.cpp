@@ -131,8 +131,7 @@ private:
 bool RowReader::value(Field::Kind kind, std::string text) {
     if (m_skipped > 0) return true;
     if (m_levels.empty() || m_levels.back() != Level::row)
-        return refuse(m_text.line(),
-                      {RAFTARIUM_TEXT("Control", "there is a single value, which belongs to no key"), {}});
+        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "found a value without a key"), {}});
     Field& field = m_rows.back().fields.back();
     field.kind = kind;
     field.text = std::move(text);
@@ -176,7 +175,7 @@ bool RowReader::start_array(std::size_t) {
     } else if (m_levels.empty()) {
         m_levels.push_back(Level::list);
     } else if (m_levels.back() != Level::row) {
-        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "there is a list in a list"), {}});
+        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "found a nested list"), {}});
     } else if (Row& row = m_rows.back(); row.fields.back().name == "kvs" && !row.inAnswer) {
         row.isAnswer = true;
         m_levels.push_back(Level::answer);
@@ -216,12 +215,13 @@ bool RowReader::end_object() {
 
 bool RowReader::checkText(std::size_t line, const Field& field) {
     if (field.kind == Field::Kind::nested)
-        return refuse(line, {RAFTARIUM_TEXT("Control",
-                                            "\"{0}\" holds an object or a list; if that is the value, write it as a "
-                                            "text in quotation marks"),
-                             {base::byteTextBegin(field.name, 60)}});
+        return refuse(
+            line, {RAFTARIUM_TEXT(
+                       "Control",
+                       "\"{0}\" contains an object or a list; to store it as the value, write it as a quoted string"),
+                   {base::byteTextBegin(field.name, 60)}});
     if (field.kind == Field::Kind::null)
-        return refuse(line, {RAFTARIUM_TEXT("Control", "\"{0}\" is null; an empty value is written as {1}"),
+        return refuse(line, {RAFTARIUM_TEXT("Control", "\"{0}\" is null; write an empty value as {1}"),
                              {base::byteTextBegin(field.name, 60), "\"\""}});
     return true;
 }
@@ -239,8 +239,9 @@ bool RowReader::bytesOf(const Row& row, std::string_view name, bool coded, std::
                            return one.name == field->name && one.text != field->text;
                        }) > 0;
     if (twice)
-        return refuse(row.line, {RAFTARIUM_TEXT("Control", "\"{0}\" stands twice in one object, with two values"),
-                                 {field->name}});
+        return refuse(
+            row.line,
+            {RAFTARIUM_TEXT("Control", "\"{0}\" appears twice in one object, with different values"), {field->name}});
     out.emplace();
     if (!coded)
         *out = field->text;
@@ -256,7 +257,7 @@ bool RowReader::take(const Row& row) {
     const bool ofEtcd = row.hasOneOf({"create_revision", "mod_revision", "createRevision", "modRevision"});
     const bool mayLackValue = row.inAnswer || ofEtcd;  // etcd leaves out an empty one
     for (const auto& [found, name] : {std::pair(key && !key->empty(), "key"), {value || mayLackValue, "value"}})
-        if (!found) return refuse(row.line, {RAFTARIUM_TEXT("Control", "it has no field \"{0}\" with a text"), {name}});
+        if (!found) return refuse(row.line, {RAFTARIUM_TEXT("Control", "it has no string field \"{0}\""), {name}});
     if (ofEtcd && !row.inAnswer) m_fromEtcd.push_back(m_out.size());
     const Field* const lease = row.find("lease");
     m_out.push_back({std::move(*key), std::move(value).value_or(""), lease != nullptr && lease->text != "0"});
@@ -271,10 +272,12 @@ bool RowReader::finish() {
         StoredKey& one = m_out[at];
         std::string key = *strictBase64(one.key);
         if (!isUtf8(key))
-            return refuse(m_text.line(), {RAFTARIUM_TEXT("Control",
-                                                         "the key \"{0}\" may be a text or Base64; what etcdctl prints "
-                                                         "can be read whole, with its \"kvs\""),
-                                          {base::byteTextBegin(one.key, 60)}});
+            return refuse(
+                m_text.line(),
+                {RAFTARIUM_TEXT(
+                     "Control",
+                     "the key \"{0}\" could be text or Base64; import etcdctl's complete output, including \"kvs\""),
+                 {base::byteTextBegin(one.key, 60)}});
         one.key = std::move(key);
         one.value = *strictBase64(one.value);
     }
@@ -288,8 +291,9 @@ bool RowReader::takeAll(Row& row) {
         if (field.name.empty()) return refuse(row.line, {RAFTARIUM_TEXT("Control", "a key is empty"), {}});
         if (!checkText(row.line, field)) return false;
         if (const auto [other, isNew] = seen.emplace(field.name, field.text); !isNew && other->second != field.text)
-            return refuse(row.line, {RAFTARIUM_TEXT("Control", "\"{0}\" stands twice in one object, with two values"),
-                                     {base::byteTextBegin(field.name, 60)}});
+            return refuse(row.line,
+                          {RAFTARIUM_TEXT("Control", "\"{0}\" appears twice in one object, with different values"),
+                           {base::byteTextBegin(field.name, 60)}});
     }
     for (Field& field : row.fields) m_out.push_back({std::move(field.name), std::move(field.text), false});
     return true;
@@ -299,24 +303,21 @@ bool RowReader::parse_error(std::size_t, const std::string&, const nlohmann::det
     const std::string_view character = m_text.last(), reason = error.what();
     // A bracket is missing: that shows at the next row, or at the end of the file.
     if (!m_rows.empty() && (character.empty() || character == "{"))
-        return refuse(m_rows.back().line, {RAFTARIUM_TEXT("Control", "the object that begins here does not end"), {}});
-    if (character.empty()) return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "the file ends too early"), {}});
+        return refuse(m_rows.back().line, {RAFTARIUM_TEXT("Control", "the object that starts here is not closed"), {}});
+    if (character.empty()) return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "unexpected end of file"), {}});
     if (reason.find("UTF-8") != std::string_view::npos)
-        return refuse(m_text.line(),
-                      {RAFTARIUM_TEXT("Control", "this is no text in UTF-8: save the file as UTF-8"), {}});
+        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "the file is not valid UTF-8: save it as UTF-8"), {}});
     if (character == "\n" || character == "\r")
-        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a text in quotation marks does not end"), {}});
+        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a string is missing its closing quote"), {}});
     if (character == "\"")
-        return refuse(
-            m_text.line(),
-            {RAFTARIUM_TEXT("Control", "a comma or a colon is missing before a text in quotation marks"), {}});
+        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a comma or colon is missing before a string"), {}});
     if (character == "/" || character == "#")
-        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "JSON has no comments"), {}});
+        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "JSON does not allow comments"), {}});
     if (reason.find("overflow") != std::string_view::npos)
-        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a number is too large: write it as a text"), {}});
+        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a number is too large: write it as a string"), {}});
     if (const auto odd = base::oddCharacterAt(character))
-        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "{0} cannot stand here"), {odd->name}});
-    return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "{0} cannot stand here"),
+        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "{0} is not allowed here"), {odd->name}});
+    return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "{0} is not allowed here"),
                                   {"\"" + base::byteTextBegin(character, 20) + "\""}});
 }
 
@@ -344,17 +345,16 @@ base::Result<std::vector<StoredKey>> readKeys(std::istream& in, const std::strin
     if (!good || !rows.finish())
         return base::sayError(
             base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT(
-                 "Control",
-                 "{0}, line {1}: {2}. What can be read: rows such as {3}, one a line or in a list; an object "
-                 "of keys and values such as {4}; what '{5}' prints"),
+            {RAFTARIUM_TEXT("Control",
+                            "{0}, line {1}: {2}. Supported formats: rows such as {3}, one per line or in a list; an "
+                            "object of keys and values such as {4}; or the output of '{5}'"),
              {path, rows.line(), rows.problem(), R"({"key":"app/theme","value":"dark"})", R"({"app/theme":"dark"})",
               "etcdctl get --prefix app/ -w json"}});
     if (in.bad())
         return base::sayError(base::Errc::ioError,
                               {RAFTARIUM_TEXT("Control", "{0} cannot be read: {1}"), {path, std::strerror(EIO)}});
     if (out.empty())
-        return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Control", "{0} holds no key"), {path}});
+        return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Control", "{0} contains no keys"), {path}});
     return out;
 }
 

@@ -44,10 +44,12 @@ base::Result<ChangedAt> readKeys(client::EtcdClient& client, const std::vector<K
 }
 
 base::Error changedSince(const std::string& key, std::int64_t changed, std::int64_t since) {
-    return base::sayError(base::Errc::aborted, {RAFTARIUM_TEXT("Control",
-                                                               "nothing was written: {0} has changed at revision {1}, "
-                                                               "after {2}. Look at it, and try again"),
-                                                {key, changed, since}});
+    return base::sayError(
+        base::Errc::aborted,
+        {RAFTARIUM_TEXT(
+             "Control",
+             "nothing was written: {0} changed at revision {1}, after revision {2}. Review it and try again"),
+         {key, changed, since}});
 }
 
 }  // namespace
@@ -56,7 +58,7 @@ StoreActions::Outcome StoreActions::perform(const PutBackKeys& action) const {
     if (action.revision <= 0)
         return base::sayError(
             base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "say which revision the keys are put back to: {0}"), {"--revision 33"}});
+            {RAFTARIUM_TEXT("Control", "specify the revision to restore the keys to: {0}"), {"--revision 33"}});
     const auto servers = storeServers(m_status, m_access);
     if (!servers) return servers.error();
     const auto client = m_access.etcd(*servers);
@@ -106,13 +108,14 @@ StoreActions::Outcome StoreActions::perform(const DeleteKeys& action) const {
     const std::vector<client::KeySpan> spans = spansOf(action.keys);
     if (spans.empty())
         return base::sayError(base::Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Control", "these words name no key: say which keys are deleted"), {}});
+                              {RAFTARIUM_TEXT("Control", "no key was given: specify the keys to delete"), {}});
     if (spans.size() > kSpansATransaction)
-        return base::sayError(base::Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Control",
-                                              "{0} keys and prefixes are more than the {1} that one transaction may "
-                                              "delete: choose a prefix, or fewer"),
-                               {spans.size(), kSpansATransaction}});
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT(
+                 "Control",
+                 "{0} keys and prefixes exceed the limit of {1} per transaction: select a prefix or fewer keys"),
+             {spans.size(), kSpansATransaction}});
     const auto servers = storeServers(m_status, m_access);
     if (!servers) return servers.error();
     const auto deleted = client::deleteSpans(*servers, spans, action.unchangedSince);
@@ -120,9 +123,9 @@ StoreActions::Outcome StoreActions::perform(const DeleteKeys& action) const {
     if (deleted->refused)
         return base::sayError(
             base::Errc::aborted,
-            {RAFTARIUM_TEXT("Control",
-                            "nothing was deleted: some of the keys have changed after revision {0}. Look at them, and "
-                            "try again"),
+            {RAFTARIUM_TEXT(
+                 "Control",
+                 "nothing was deleted: some of the keys changed after revision {0}. Review them and try again"),
              {action.unchangedSince}});
     ActionOutcome outcome;
     outcome.revision = deleted->revision;

@@ -51,7 +51,7 @@ base::Result<client::ClientOptions> storeServers(const ClusterStatus& status, co
 
 base::Error noneToAsk() {
     return base::sayError(base::Errc::unavailable,
-                          {RAFTARIUM_TEXT("Control", "no node is running that could be asked: start one first"), {}});
+                          {RAFTARIUM_TEXT("Control", "no node is running: start one first"), {}});
 }
 
 }  // namespace raftarium::control

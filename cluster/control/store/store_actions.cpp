@@ -27,7 +27,7 @@ base::Result<std::int64_t> leaseOf(const std::string& text) {
     if (id && *id != 0 && *id <= INT64_MAX) return static_cast<std::int64_t>(*id);
     return base::sayError(
         base::Errc::invalidArgument,
-        {RAFTARIUM_TEXT("Control", "\"{0}\" is not the id of a lease: it is a number in hex"), {text.substr(0, 60)}});
+        {RAFTARIUM_TEXT("Control", "\"{0}\" is not a lease ID: use a hexadecimal number"), {text.substr(0, 60)}});
 }
 
 StoreActions::Client StoreActions::keyClient() const {
@@ -93,7 +93,7 @@ StoreActions::Outcome StoreActions::perform(const EditKey& action) const {
     if (written.error().code != base::Errc::aborted) return written.error();
     return base::sayError(
         base::Errc::aborted,
-        {RAFTARIUM_TEXT("Control", "{0} was not written: it has changed meanwhile. Look at it, and try again"),
+        {RAFTARIUM_TEXT("Control", "{0} was not written because another client changed it. Review it and try again"),
          {base::byteTextEnds(action.key, kKeyTextBytes)}});
 }
 

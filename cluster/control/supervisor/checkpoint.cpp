@@ -38,7 +38,7 @@ base::Status Members::checkpoint(const std::string& name) {
             (void)destroyCluster(name);
             return base::sayError(
                 base::Errc::aborted,
-                {RAFTARIUM_TEXT("Control", "{0} changed while the data was copied: take the checkpoint again"),
+                {RAFTARIUM_TEXT("Control", "{0} changed while the data was being copied: take the checkpoint again"),
                  {after[i].spec.name}});
         }
         return {};

@@ -80,7 +80,7 @@ base::Result<std::vector<FaultTable::Link>> FaultTable::links(const std::string&
     if (found.empty()) {
         return base::sayError(
             base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "a link has two different ends: \"{0}\" and \"{1}\" are the same node"),
+            {RAFTARIUM_TEXT("Control", "a link needs two different nodes: \"{0}\" and \"{1}\" are the same node"),
              {from, to}});
     }
     return std::vector<Link>(found.begin(), found.end());
@@ -98,7 +98,7 @@ base::Status FaultTable::changeLinks(const std::string& from, const std::string&
     change(tried);
     if (isTimers(to) && (tried.cut || tried.dropShare > 0 || tried.repeatShare > 0)) {
         return base::sayError(base::Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Control", "timers can be held, delayed and healed, nothing else"), {}});
+                              {RAFTARIUM_TEXT("Control", "timers can only be held, delayed or healed"), {}});
     }
     for (const Link& link : *chosen) change(m_faults[link]);
     forgetEmpty();
@@ -131,7 +131,8 @@ base::Status FaultTable::partition(const std::vector<std::vector<std::string>>& 
                 if (!groupOf.emplace(id, group).second) {
                     return base::sayError(
                         base::Errc::invalidArgument,
-                        {RAFTARIUM_TEXT("Control", "node {0} is in two groups of the partition; each may be in one"),
+                        {RAFTARIUM_TEXT("Control",
+                                        "node {0} is in two groups of the partition; each node can be in only one"),
                          {name}});
                 }
             }
@@ -167,7 +168,7 @@ base::Status FaultTable::delay(const std::string& from, const std::string& to, s
 base::Status FaultTable::drop(const std::string& from, const std::string& to, double share, bool bothWays) {
     if (!(share >= 0 && share <= 1)) {
         return base::sayError(base::Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Control", "share of lost messages must be 0 to 1 (0% to 100%)"), {}});
+                              {RAFTARIUM_TEXT("Control", "the message loss rate must be 0 to 1 (0% to 100%)"), {}});
     }
     return changeLinks(from, to, bothWays, [share](Faults& faults) { faults.dropShare = share; });
 }
@@ -176,7 +177,7 @@ base::Status FaultTable::repeat(const std::string& from, const std::string& to, 
     if (!(share >= 0 && share <= 1)) {
         return base::sayError(
             base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "share of messages sent twice must be 0 to 1 (0% to 100%)"), {}});
+            {RAFTARIUM_TEXT("Control", "the message duplication rate must be 0 to 1 (0% to 100%)"), {}});
     }
     return changeLinks(from, to, bothWays, [share](Faults& faults) { faults.repeatShare = share; });
 }

@@ -164,17 +164,18 @@ base::Status Launcher::fork(Command& command) {
     {
         const std::lock_guard lock(m_mutex);
         if (m_stop)
-            return base::sayError(base::Errc::aborted, {RAFTARIUM_TEXT("Control", "the supervisor is ending"), {}});
+            return base::sayError(base::Errc::aborted,
+                                  {RAFTARIUM_TEXT("Control", "the supervisor is shutting down"), {}});
     }
     Fd input = moveUp(Fd(::open("/dev/null", O_RDONLY | O_CLOEXEC)));
     if (!input) return ioError("cannot open /dev/null", errno);
     Fd output = moveUp(Fd(::open(command.outputFile.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600)));
     if (!output) return ioError("cannot open " + command.outputFile, errno);
     int ends[2];
-    if (::pipe2(ends, O_CLOEXEC) != 0) return ioError("cannot make a pipe", errno);
+    if (::pipe2(ends, O_CLOEXEC) != 0) return ioError("cannot create a pipe", errno);
     const Fd reader(ends[0]);
     Fd report = moveUp(Fd(ends[1]));
-    if (!report) return ioError("cannot make a pipe", errno);
+    if (!report) return ioError("cannot create a pipe", errno);
 
     std::vector<std::string> arguments = command.arguments;
     arguments.insert(arguments.begin(), command.program);

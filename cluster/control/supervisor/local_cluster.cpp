@@ -74,7 +74,7 @@ base::Status LocalCluster::ensureSupervision() {
         if (m_lock) return {};
     }
     if (m_table.ending())
-        return base::sayError(base::Errc::aborted, {RAFTARIUM_TEXT("Control", "the supervisor is ending"), {}});
+        return base::sayError(base::Errc::aborted, {RAFTARIUM_TEXT("Control", "the supervisor is shutting down"), {}});
     auto lock = ClusterLock::acquire(m_table.spec().directory);
     if (!lock) return lock.error();
     return beginSupervision(std::move(*lock));

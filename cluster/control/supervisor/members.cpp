@@ -87,7 +87,7 @@ base::Result<std::string> Members::add(bool learner) {
     reserved->lock = Fd();
     if (auto started = m_processes.start(node.name); !started) {
         return base::sayError(started.error().code,
-                              {RAFTARIUM_TEXT("Control", "{0} is a member now, but did not start: {1}"),
+                              {RAFTARIUM_TEXT("Control", "{0} was added as a member but did not start: {1}"),
                                {node.name, textOf(started.error())}});
     }
     m_changed();
@@ -138,7 +138,7 @@ base::Status Members::forceNew(const std::string& name) {
     if (!hasData(m_table.at(*index).spec))
         return base::sayError(
             base::Errc::notFound,
-            {RAFTARIUM_TEXT("Control", "{0} has no data to go on with: choose another node"), {name}});
+            {RAFTARIUM_TEXT("Control", "{0} has no data to recover from: choose another node"), {name}});
     if (auto started = m_processes.restart(name, {"--force-new-cluster"}); !started) return started;
     return m_table.changeSpec([&](ClusterSpec& spec) {
         spec.nextNode = nextNumber(spec);
@@ -201,9 +201,9 @@ base::Status Members::rejoin(std::size_t index) {
         return base::sayError(
             members.error().code,
             {RAFTARIUM_TEXT("Control",
-                            "wiping {0} alone is not safe: a member that forgot its vote and its log could vote twice "
-                            "in a term and lose acknowledged writes. It has to be removed from the cluster and added "
-                            "again, for which the others must run: {1}"),
+                            "wiping only {0} is not safe: a member that forgets its vote and its log could vote twice "
+                            "in a term and lose acknowledged writes. It must be removed from the cluster and added "
+                            "again, which requires the other nodes to be running: {1}"),
              {spec.name, textOf(members.error())}});
     }
     const bool learner = std::any_of(members->begin(), members->end(), [&](const client::MemberInfo& member) {
@@ -217,7 +217,7 @@ base::Status Members::rejoin(std::size_t index) {
             added.error().code,
             {RAFTARIUM_TEXT(
                  "Control",
-                 "{0} was removed from the cluster and wiped, but not added again: {1}; wipe it again to try that"),
+                 "{0} was removed from the cluster and wiped, but not added back: {1}; wipe it again to retry"),
              {spec.name, textOf(added.error())}});
     }
     const auto written = m_table.changeSpec([&](ClusterSpec& changed) {

@@ -66,7 +66,9 @@ base::Status NodeCalls::transferLeadership(const std::string& to) const {
     }
     return base::sayError(
         base::Errc::unavailable,
-        {RAFTARIUM_TEXT("Control", "no running leader to hand over: wait for an election, or campaign {0}"), {to}});
+        {RAFTARIUM_TEXT("Control",
+                        "there is no running leader to transfer from: wait for an election, or run campaign {0}"),
+         {to}});
 }
 
 base::Result<std::vector<observe::Message>> NodeCalls::held() const {
@@ -120,11 +122,10 @@ base::Result<ActionOutcome> NodeCalls::resolveHeld(const HeldName& message, Held
             return outcome;
         }
     }
-    return base::sayError(base::Errc::notFound,
-                          {RAFTARIUM_TEXT("Control",
-                                          "no held message is called {0}: 'raftariumctl cluster held' lists "
-                                          "those that are held"),
-                           {heldText(message)}});
+    return base::sayError(
+        base::Errc::notFound,
+        {RAFTARIUM_TEXT("Control", "there is no held message {0}: list them with 'raftariumctl cluster held'"),
+         {heldText(message)}});
 }
 
 }  // namespace raftarium::control

@@ -71,8 +71,8 @@ base::Result<std::string> findNodeProgram(const std::string& given) {
     }
     return base::sayError(base::Errc::notFound,
                           {RAFTARIUM_TEXT("Control",
-                                          "raftarium-node not found: no executable {0}; it must stand beside this "
-                                          "program (set RAFTARIUM_BIN to its directory)"),
+                                          "raftarium-node not found: {0} is not an executable; install it next to this "
+                                          "program, or set RAFTARIUM_BIN to its directory"),
                            {sought}});
 }
 
@@ -81,7 +81,7 @@ base::Result<std::string> findMutantProgram(const std::string& nodeProgram) {
     if (isProgram(path)) return path;
     return base::sayError(
         base::Errc::notFound,
-        {RAFTARIUM_TEXT("Control", "members that lack a rule need the program {0}, which is not there: install it"),
+        {RAFTARIUM_TEXT("Control", "nodes with a rule disabled need the program {0}, which was not found: install it"),
          {path}});
 }
 
@@ -100,7 +100,7 @@ base::Result<std::string> findProgram(const char* name) {
         if (!directory.empty() && isProgram(candidate)) return candidate;
     }
     return base::sayError(base::Errc::notFound,
-                          {RAFTARIUM_TEXT("Control", "there is no program {0} on the path: install it"), {name}});
+                          {RAFTARIUM_TEXT("Control", "{0} was not found on the PATH: install it"), {name}});
 }
 
 base::Result<std::uint64_t> beginLog(const std::string& path) {

@@ -37,7 +37,7 @@ base::Result<ClusterSpec> specOf(const std::string& name) {
             base::Errc::corruption,
             {RAFTARIUM_TEXT(
                  "Control",
-                 "{0} is the spec of a cluster called \"{1}\": rename its directory, or correct the name in it"),
+                 "{0} describes a cluster called \"{1}\": rename its directory, or correct the name in the file"),
              {specFile(clusterDirectory(name)), spec->name}});
     }
     return spec;
@@ -46,7 +46,7 @@ base::Result<ClusterSpec> specOf(const std::string& name) {
 base::Error unreachable(const std::string& name, const LockHolder& holder) {
     return base::sayError(base::Errc::timeout,
                           {RAFTARIUM_TEXT("Control",
-                                          "process {0} supervises cluster {1} but does not answer: end it with "
+                                          "process {0} supervises cluster {1} but is not responding: stop it with "
                                           "'kill {0}', then start the cluster again"),
                            {holder.pid, name}});
 }

@@ -29,7 +29,7 @@ base::Status awaitPorts(const NodeSpec& node, std::chrono::milliseconds within) 
                     base::Errc::unavailable,
                     {RAFTARIUM_TEXT(
                          "Control",
-                         "port {0} of {1} is used by another program: end that program, then start the node again"),
+                         "port {0} of {1} is in use by another program: stop that program, then start the node again"),
                      {port, node.name}});
             std::this_thread::sleep_for(std::chrono::milliseconds(10));
         }
@@ -106,7 +106,7 @@ base::Status Processes::awaitEnd(const Running& nodes, bool killAfterGrace) {
     }
     if (m_table.awaitEnd(nodes, m_patience.killedWithin)) return {};
     return base::sayError(base::Errc::timeout,
-                          {RAFTARIUM_TEXT("Control", "a killed node has not ended yet; its disk may be stuck"), {}});
+                          {RAFTARIUM_TEXT("Control", "a killed node has not exited yet; its disk may be stuck"), {}});
 }
 
 base::Result<Processes::Running> Processes::runningOne(const std::string& name) {
@@ -138,7 +138,7 @@ base::Status Processes::pause(const std::string& name) {
     if (entry.state == ProcessState::paused) return pausedAlready(name);
     if (m_host.pause(entry.pid) && m_table.paused(index, entry.starts)) return {};
     return base::sayError(base::Errc::unavailable,
-                          {RAFTARIUM_TEXT("Control", "{0} ended while it was being paused"), {name}});
+                          {RAFTARIUM_TEXT("Control", "{0} exited while it was being paused"), {name}});
 }
 
 base::Status Processes::resume(const std::string& name) {

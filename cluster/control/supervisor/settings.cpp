@@ -146,7 +146,7 @@ base::Status Settings::tellAll() {
         if (!node) continue;
         const auto told = tell(*node);
         if (!told && first && running())
-            first = base::sayError(told.error().code, {RAFTARIUM_TEXT("Control", "{0} did not take the setting: {1}"),
+            first = base::sayError(told.error().code, {RAFTARIUM_TEXT("Control", "{0} rejected the setting: {1}"),
                                                        {node->spec.name, textOf(told.error())}});
     }
     return first;
@@ -169,7 +169,7 @@ base::Status Settings::setDisk(const std::string& name, const observe::DiskFault
     if (disk.syncDelayNs != telemetry::kHangingNs && (disk.syncDelayNs < 0 || disk.syncDelayNs > kSyncDelayMax)) {
         return base::sayError(
             base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "a sync can take 0 to 60 s longer, or 24 h: then the disk hangs; not {0} ms"),
+            {RAFTARIUM_TEXT("Control", "invalid fsync delay {0} ms: use 0 to 60 s, or 24 h to freeze the disk"),
              {disk.syncDelayNs / base::kMillisecond}});
     }
     const NodeEntry node = m_table.at(*index);

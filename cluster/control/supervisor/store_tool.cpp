@@ -62,7 +62,7 @@ base::Status restoreStores(const std::string& nodeProgram, const ClusterSpec& sp
         if (!hasHash) arguments.emplace_back("--skip-hash-check");
         if (auto restored = runStoreTool(nodeProgram, node, std::move(arguments)); !restored)
             return base::sayError(restored.error().code,
-                                  {RAFTARIUM_TEXT("Opening", "{0} cannot be made into a cluster: {1}"),
+                                  {RAFTARIUM_TEXT("Opening", "Cannot create a cluster from {0}: {1}"),
                                    {snapshot, restored.error().text}});
     }
     return {};

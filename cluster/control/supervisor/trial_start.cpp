@@ -96,7 +96,8 @@ struct TrialCopy {
 base::Status launchCopy(const TrialRequest& request, const std::string& name, Launcher& launcher, TrialCopy& copy,
                         const std::shared_ptr<std::atomic<bool>>& ended) {
     std::uint64_t random = 0;
-    if (::getrandom(&random, sizeof random, 0) != sizeof random) return ioError("cannot draw a number", errno);
+    if (::getrandom(&random, sizeof random, 0) != sizeof random)
+        return ioError("cannot generate a random number", errno);
     const auto sockets = socketDirectory(request.folder);
     if (!sockets) return sockets.error();
     if (auto made = makeClustersDirectory(); !made) return made;  // reservations are kept there
@@ -150,7 +151,7 @@ base::Result<TrialOutcome> tryStart(const TrialRequest& request, const std::atom
         std::this_thread::sleep_for(kTrialPause);
     }
     return base::sayError(base::Errc::timeout,
-                          {RAFTARIUM_TEXT("Control", "the copy neither served nor ended within {0} s"),
+                          {RAFTARIUM_TEXT("Control", "the copy neither started serving nor exited within {0} s"),
                            {static_cast<int>(kTrialPatience.count())}});
 }
 

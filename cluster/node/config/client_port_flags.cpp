@@ -74,36 +74,36 @@ base::Status setHosts(Config& config, const std::string& value) {
 std::vector<Flag> tlsFlags() {
     const char* group = "Security";
     return {
-        {"cert-file", group, "certificate of this member for clients, in PEM", false,
+        {"cert-file", group, "server certificate for client connections (PEM)", false,
          [](C& c, S& v) { return setPath(c.clientTls.certFile, v); }},
-        {"key-file", group, "its private key, in PEM", false,
+        {"key-file", group, "private key for --cert-file (PEM)", false,
          [](C& c, S& v) { return setPath(c.clientTls.keyFile, v); }},
-        {"trusted-ca-file", group, "authorities whose certificates clients must have, in PEM", false,
+        {"trusted-ca-file", group, "CA certificates that client certificates must be signed by (PEM)", false,
          [](C& c, S& v) { return setPath(c.clientTls.trustedCaFile, v); }},
         {"ca-file", group, "older form of --trusted-ca-file with --client-cert-auth", false,
          [](C& c, S& v) { return setOlderCa(c.clientTls, v); }},
-        {"client-cert-auth", group, "clients must have a certificate; its CN is their user name (false)", true,
+        {"client-cert-auth", group, "require a client certificate and use its CN as the user name (false)", true,
          [](C& c, S& v) { return setBoolean(c.clientTls.clientCertAuth, v); }},
-        {"client-crl-file", group, "certificates of clients that were revoked", false,
+        {"client-crl-file", group, "revocation list for client certificates", false,
          [](C& c, S& v) { return setPath(c.clientTls.crlFile, v); }},
-        {"client-cert-allowed-cn", group, "clients' certificates must have one of these CNs", false,
+        {"client-cert-allowed-cn", group, "client certificates must have one of these CNs", false,
          [](C& c, S& v) { return setNames(c.clientTls.allowedCommonNames, v); }},
-        {"client-cert-allowed-hostname", group, "clients' certificates must be for one of these hosts", false,
+        {"client-cert-allowed-hostname", group, "client certificates must be valid for one of these hosts", false,
          [](C& c, S& v) { return setNames(c.clientTls.allowedHostnames, v); }},
         {"client-cert-file", group, "accepted together with --client-key-file, but not needed here", false,
          [](C&, S&) { return base::Status(); }},
         {"client-key-file", group, "accepted together with --client-cert-file, but not needed here", false,
          [](C&, S&) { return base::Status(); }},
-        {"auto-tls", group, "make a certificate for clients, if none is given (false)", true,
+        {"auto-tls", group, "generate a self-signed server certificate if none is given (false)", true,
          [](C& c, S& v) { return setBoolean(c.clientTls.autoTls, v); }},
-        {"self-signed-cert-validity", group, "years for which such a certificate is valid (1)", false,
+        {"self-signed-cert-validity", group, "validity of a self-signed certificate, in years (1)", false,
          [](C& c, S& v) { return setNumber(c.clientTls.selfSignedValidityYears, v, 0, kMaxValidityYears); }},
-        {"cipher-suites", group, "cipher suites of TLS 1.2, by Go's names (the usual ones)", false, setCipherSuites},
+        {"cipher-suites", group, "TLS 1.2 cipher suites, by their Go names (standard suites)", false, setCipherSuites},
         {"tls-min-version", group, "TLS1.2 or TLS1.3 (TLS1.2)", false,
          [](C& c, S& v) { return setVersion(c.clientTls.minVersion, v); }},
         {"tls-max-version", group, "TLS1.2 or TLS1.3 (TLS1.3)", false,
          [](C& c, S& v) { return setVersion(c.clientTls.maxVersion, v); }},
-        {"auth-token-ttl", group, "seconds after which a token ends that nobody uses (300)", false,
+        {"auth-token-ttl", group, "seconds until an unused token expires (300)", false,
          [](C& c, S& v) -> base::Status {
              if (auto status = setNumber(c.authTokenTtlSeconds, v, 0, kMaxTokenTtlSeconds); !status) return status;
              if (c.authTokenTtlSeconds == 0) c.authTokenTtlSeconds = 300;
@@ -117,15 +117,15 @@ std::vector<Flag> tlsFlags() {
              c.authToken = v;
              return {};
          }},
-        {"bcrypt-cost", group, "how long hashing a password takes: each step twice as long, 4 to 31 (10)", false,
+        {"bcrypt-cost", group, "bcrypt cost for password hashes, 4 to 31; each step doubles the time (10)", false,
          [](C& c, S& v) -> base::Status {
              if (auto status = setNumber(c.bcryptCost, v, 0, std::numeric_limits<int>::max()); !status) return status;
              // As in etcd; checkClientPort() warns of it.
              if (c.bcryptCost < auth::kBcryptCostMin || c.bcryptCost > auth::kBcryptCostMax) c.bcryptCost = 10;
              return {};
          }},
-        {"cors", group, "origins whose pages may use this member by HTTP; * = all (*)", false, setOrigins},
-        {"host-whitelist", group, "Host names that are answered by HTTP without TLS; * = all (*)", false, setHosts},
+        {"cors", group, "origins allowed to make cross-origin HTTP requests; * = all (*)", false, setOrigins},
+        {"host-whitelist", group, "host names accepted in HTTP requests without TLS; * = all (*)", false, setHosts},
     };
 }
 
@@ -135,29 +135,29 @@ std::vector<Flag> clientPortFlags() {
     const char* group = "Client port";
     std::vector<Flag> flags = {
         {"listen-client-http-urls", group,
-         "where HTTP is answered, but not gRPC; --listen-client-urls then do gRPC only", false,
+         "URLs that serve HTTP but not gRPC; --listen-client-urls then serve only gRPC", false,
          [](C& c, S& v) { return setUrlsOrNone(c.listenClientHttpUrls, v); }},
-        {"listen-metrics-urls", group, "where only /metrics, /health, /livez and /readyz are answered", false,
+        {"listen-metrics-urls", group, "URLs that serve only /metrics, /health, /livez and /readyz", false,
          [](C& c, S& v) { return setUrlsOrNone(c.listenMetricsUrls, v); }},
         {"enable-grpc-gateway", group, "serve the JSON API under /v3, over HTTP and WebSocket (true)", true,
          [](C& c, S& v) { return setBoolean(c.grpcGateway, v); }},
-        {"max-concurrent-streams", group, "calls that one connection may have open (4294967295)", false,
+        {"max-concurrent-streams", group, "maximum concurrent requests per connection (4294967295)", false,
          [](C& c, S& v) -> base::Status {
              if (auto status = setNumber(c.maxConcurrentStreams, v, 0, kUnlimitedStreams); !status) return status;
              if (c.maxConcurrentStreams == 0) c.maxConcurrentStreams = kUnlimitedStreams;
              return {};
          }},
-        {"grpc-keepalive-min-time", group, "least time between two pings of a client; 0 = 5m, gRPC's default (5s)",
+        {"grpc-keepalive-min-time", group, "minimum interval between a client's pings; 0 = 5m, gRPC's default (5s)",
          false, [](C& c, S& v) { return setDuration(c.keepaliveMinTimeNs, v); }},
-        {"grpc-keepalive-interval", group, "silence after which a client is pinged; 0 = 2h, gRPC's default (2h)", false,
-         [](C& c, S& v) { return setDuration(c.keepaliveIntervalNs, v); }},
-        {"grpc-keepalive-timeout", group, "time that it has to answer; 0 = 2h and 20s, gRPC's defaults (20s)", false,
-         [](C& c, S& v) { return setDuration(c.keepaliveTimeoutNs, v); }},
-        {"socket-reuse-port", group, "several processes may listen on one port (false)", true,
+        {"grpc-keepalive-interval", group, "idle time before the server pings a client; 0 = 2h, gRPC's default (2h)",
+         false, [](C& c, S& v) { return setDuration(c.keepaliveIntervalNs, v); }},
+        {"grpc-keepalive-timeout", group, "time to wait for the ping response; 0 = 2h and 20s, gRPC's defaults (20s)",
+         false, [](C& c, S& v) { return setDuration(c.keepaliveTimeoutNs, v); }},
+        {"socket-reuse-port", group, "let several processes listen on the same port (false)", true,
          [](C& c, S& v) { return setBoolean(c.socketReusePort, v); }},
-        {"socket-reuse-address", group, "listen although old connections of the port linger (false)", true,
+        {"socket-reuse-address", group, "allow listening on a port that has connections in TIME_WAIT (false)", true,
          [](C& c, S& v) { return setBoolean(c.socketReuseAddress, v); }},
-        {"metrics", group, "basic, or extensive: with histograms of the time of calls (basic)", false,
+        {"metrics", group, "basic, or extensive to add request latency histograms (basic)", false,
          [](C& c, S& v) -> base::Status {
              // Another word is "basic" for etcd, and would be a surprise.
              std::string level;

@@ -57,19 +57,19 @@ std::vector<Flag> ownFlags() {
     return {
         {"admin-socket", group, "unix socket for telemetry and control; only its owner can open it", false,
          setAdminSocket},
-        {"api-level", group, "answer clients as etcd 3.4 or 3.5 does, where the two differ (3.5)", false, setApiLevel},
-        {"wal-segment-bytes", group, "size of a log segment (64000000)", false,
+        {"api-level", group, "behave like etcd 3.4 or 3.5 where the two differ (3.5)", false, setApiLevel},
+        {"wal-segment-bytes", group, "size of a WAL segment (64000000)", false,
          [](C& c, S& v) { return setNumber(c.walSegmentBytes, v, 4096, std::int64_t{1} << 40); }},
-        {"check-quorum", group, "a leader that no longer reaches a majority steps down (true)", true,
+        {"check-quorum", group, "make a leader step down when it cannot reach a majority (true)", true,
          [](C& c, S& v) { return setBoolean(c.checkQuorum, v); }},
         {"peer-addresses", group,
-         "of a copied cluster: where its members are, KNOWN-URL=REAL-URL,... (none: at the URLs that they advertise); "
-         "* stands for all others",
+         "for a copied cluster: actual member addresses as KNOWN-URL=REAL-URL,... (default: the advertised URLs); * "
+         "matches all others",
          false, setPeerAddresses},
         {"instance-token", group,
-         "of a copied cluster: a text that its members have in common, and no member of the first one", false,
+         "for a copied cluster: a token shared by its members and different from the original cluster's", false,
          setInstanceToken},
-        {"exit-with-parent", group, "end when the process that started this one has ended", true,
+        {"exit-with-parent", group, "exit when the parent process exits", true,
          [](C& c, S& v) { return setBoolean(c.exitWithParent, v); }},
     };
 }

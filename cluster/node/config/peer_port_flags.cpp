@@ -15,28 +15,28 @@ namespace raftarium::node {
 std::vector<Flag> peerPortFlags() {
     const char* group = "Security between members";
     return {
-        {"peer-cert-file", group, "certificate of this member for the others, in PEM", false,
+        {"peer-cert-file", group, "certificate for peer connections (PEM)", false,
          [](Config& c, const std::string& v) { return setPath(c.peerTls.certFile, v); }},
-        {"peer-key-file", group, "its private key, in PEM", false,
+        {"peer-key-file", group, "private key for --peer-cert-file (PEM)", false,
          [](Config& c, const std::string& v) { return setPath(c.peerTls.keyFile, v); }},
-        {"peer-trusted-ca-file", group, "authorities whose certificates the other members must have, in PEM", false,
+        {"peer-trusted-ca-file", group, "CA certificates that peer certificates must be signed by (PEM)", false,
          [](Config& c, const std::string& v) { return setPath(c.peerTls.trustedCaFile, v); }},
         {"peer-ca-file", group, "older form of --peer-trusted-ca-file with --peer-client-cert-auth", false,
          [](Config& c, const std::string& v) { return setOlderCa(c.peerTls, v); }},
-        {"peer-client-cert-auth", group, "members that connect must have a certificate (false)", true,
+        {"peer-client-cert-auth", group, "require a certificate from peers that connect (false)", true,
          [](Config& c, const std::string& v) { return setBoolean(c.peerTls.clientCertAuth, v); }},
-        {"peer-client-cert-file", group, "another certificate for the connections that this member opens", false,
+        {"peer-client-cert-file", group, "separate certificate for outgoing peer connections", false,
          [](Config& c, const std::string& v) { return setPath(c.peerClientCertFile, v); }},
-        {"peer-client-key-file", group, "its private key", false,
+        {"peer-client-key-file", group, "private key for --peer-client-cert-file", false,
          [](Config& c, const std::string& v) { return setPath(c.peerClientKeyFile, v); }},
-        {"peer-crl-file", group, "certificates of members that were revoked", false,
+        {"peer-crl-file", group, "revocation list for peer certificates", false,
          [](Config& c, const std::string& v) { return setPath(c.peerTls.crlFile, v); }},
-        {"peer-cert-allowed-cn", group, "members' certificates must have one of these CNs", false,
+        {"peer-cert-allowed-cn", group, "peer certificates must have one of these CNs", false,
          [](Config& c, const std::string& v) { return setNames(c.peerTls.allowedCommonNames, v); }},
-        {"peer-cert-allowed-hostname", group, "members' certificates must be for one of these hosts", false,
+        {"peer-cert-allowed-hostname", group, "peer certificates must be valid for one of these hosts", false,
          [](Config& c, const std::string& v) { return setNames(c.peerTls.allowedHostnames, v); }},
         {"peer-skip-client-san-verification", group,
-         "accept members whose certificates are for another address than they call from (false)", true,
+         "accept peers whose certificates do not match their address (false)", true,
          [](Config& c, const std::string& v) {
              bool skip = false;
              const base::Status read = setBoolean(skip, v);
@@ -44,7 +44,7 @@ std::vector<Flag> peerPortFlags() {
              return read;
          },
          FlagNames{.experimental = true}},
-        {"peer-auto-tls", group, "make a certificate for the others, if none is given (false)", true,
+        {"peer-auto-tls", group, "generate a self-signed peer certificate if none is given (false)", true,
          [](Config& c, const std::string& v) { return setBoolean(c.peerTls.autoTls, v); }},
     };
 }

@@ -56,82 +56,82 @@ base::Status setCompactHashTime(C& config, S& value) {
 std::vector<Flag> sizeFlags() {
     const char* group = "Store";
     return {
-        {"quota-backend-bytes", group, "largest size of the store; 0 = 2 GiB, negative = no quota", false,
+        {"quota-backend-bytes", group, "maximum size of the store; 0 = 2 GiB, negative = no quota", false,
          [](C& c, S& v) { return setNumber(c.quotaBackendBytes, v, -kMax, kMax); }},
-        {"max-txn-ops", group, "most operations in one list of a transaction (128)", false,
+        {"max-txn-ops", group, "maximum operations in each list of a transaction (128)", false,
          [](C& c, S& v) { return setNumber(c.maxTxnOps, v, 0, kMaxInt); }},
-        {"max-request-bytes", group, "largest size of one request (1572864)", false,
+        {"max-request-bytes", group, "maximum size of a request (1572864)", false,
          [](C& c, S& v) { return setNumber(c.maxRequestBytes, v, 0, kMaxInt); }},
-        {"backend-batch-interval", group, "time between two commits of the store (100ms)", false, setBatchInterval},
-        {"backend-batch-limit", group, "changes after which the store commits without waiting (10000)", false,
+        {"backend-batch-interval", group, "maximum time between backend commits (100ms)", false, setBatchInterval},
+        {"backend-batch-limit", group, "maximum changes between backend commits (10000)", false,
          [](C& c, S& v) { return setNumberOrDefault(c.backendBatchLimit, v, kMaxInt, 10'000); }},
-        {"snapshot-count", group, "applied entries between snapshots of the log (100000)", false,
+        {"snapshot-count", group, "applied entries between snapshots (100000)", false,
          [](C& c, S& v) { return setNumberOrDefault<std::uint64_t>(c.snapshotCount, v, kMax, 100'000); }},
-        {"snapshot-catchup-entries", group, "entries kept behind a snapshot for slow members (5000)", false,
-         [](C& c, S& v) { return setNumberOrDefault<std::uint64_t>(c.snapshotCatchupEntries, v, kMax, 5000); },
+        {"snapshot-catchup-entries", group, "entries kept after a snapshot so that slow members can catch up (5000)",
+         false, [](C& c, S& v) { return setNumberOrDefault<std::uint64_t>(c.snapshotCatchupEntries, v, kMax, 5000); },
          FlagNames{.experimental = true, .older = "experimental-snapshot-catch-up-entries"}},
-        {"max-snapshots", group, "snapshot files kept, 0 = all (5)", false,
+        {"max-snapshots", group, "snapshot files to keep; 0 = all (5)", false,
          [](C& c, S& v) { return setNumber(c.maxSnapshots, v, 0, kMaxInt); }},
-        {"max-wals", group, "log segments kept, 0 = all (5)", false,
+        {"max-wals", group, "WAL segments to keep; 0 = all (5)", false,
          [](C& c, S& v) { return setNumber(c.maxWals, v, 0, kMaxInt); }},
-        {"memory-mlock", group, "keep what is read of the store in memory; needs 'ulimit -l unlimited' (false)", true,
+        {"memory-mlock", group, "lock the store's pages in memory; needs 'ulimit -l unlimited' (false)", true,
          [](C& c, S& v) { return setBoolean(c.lockMemory, v); }, FlagNames{.experimental = true}},
     };
 }
 
 std::vector<Flag> upkeepFlags() {
-    const char* group = "Upkeep of the store";
+    const char* group = "Store maintenance";
     return {
         {"auto-compaction-mode", group, "periodic or revision (periodic)", false,
          [](C& c, S& v) {
              return setOneOf(c.autoCompactionMode, v.empty() ? "periodic" : v, {"periodic", "revision"});
          }},
-        {"auto-compaction-retention", group, "what to keep: hours, a duration, or a number of revisions; 0 = off",
+        {"auto-compaction-retention", group, "history to keep: hours, a duration, or a number of revisions; 0 = off",
          false, [](C& c, S& v) { return setPath(c.autoCompactionRetention, v.empty() ? "0" : v); }},
-        {"compaction-batch-limit", group, "revisions that a compaction handles in one step (1000)", false,
+        {"compaction-batch-limit", group, "revisions per compaction batch (1000)", false,
          [](C& c, S& v) { return setNumberOrDefault<std::size_t>(c.compactionBatchLimit, v, kMaxInt, 1000); },
          FlagNames{.experimental = true}},
-        {"compaction-sleep-interval", group, "pause between two such steps (1ms)", false,
+        {"compaction-sleep-interval", group, "pause between compaction batches (1ms)", false,
          [](C& c, S& v) { return setDuration(c.compactionPauseNs, v); }, FlagNames{.experimental = true}},
         {"bootstrap-defrag-threshold-megabytes", group,
-         "defragment the store before the start, if that frees so much; 0 = never (0)", false, setDefragmentThreshold,
+         "defragment at startup if that frees at least this much; 0 = never (0)", false, setDefragmentThreshold,
          FlagNames{.experimental = true}},
-        {"watch-progress-notify-interval", group,
-         "time between two progress notices to watchers that asked for them; at least 100ms (10m)", false,
-         setProgressInterval, FlagNames{.experimental = true}},
-        {"warning-apply-duration", group, "requests that take longer to apply are logged (100ms)", false,
+        {"watch-progress-notify-interval", group, "interval between watch progress notifications; at least 100ms (10m)",
+         false, setProgressInterval, FlagNames{.experimental = true}},
+        {"warning-apply-duration", group, "log requests that take longer than this to apply (100ms)", false,
          [](C& c, S& v) { return setDuration(c.slowApplyNs, v); }, FlagNames{.experimental = true}},
         {"experimental-enable-lease-checkpoint", group,
-         "log the time that long leases have left, so that the next leader continues from it (true where no member is "
-         "of etcd)",
+         "checkpoint the remaining TTL of long leases so that a new leader resumes from it (true unless a member runs "
+         "etcd)",
          true, [](C& c, S& v) { return setBoolean(c.leaseCheckpoint, v); },
          FlagNames{.experimental = true, .gate = "LeaseCheckpoint"}},
         {"experimental-enable-lease-checkpoint-persist", group,
-         "also keep it in the store, for a restart (true if the former is)", true,
+         "also persist lease checkpoints across restarts (true if checkpoints are enabled)", true,
          [](C& c, S& v) { return setBoolean(c.leaseCheckpointPersist, v); },
          FlagNames{.experimental = true, .gate = "LeaseCheckpointPersist"}},
         {"force-new-cluster", "Unsafe",
-         "leave the cluster, whose majority is lost for good, and be one alone, with all data (false)", true,
-         [](C& c, S& v) { return setBoolean(c.forceNewCluster, v); }},
-        {"unsafe-no-fsync", "Unsafe", "never sync the log to disk; a crash of the machine then loses data", true,
+         "force a new single-member cluster from this member's data, after the quorum is permanently lost (false)",
+         true, [](C& c, S& v) { return setBoolean(c.forceNewCluster, v); }},
+        {"unsafe-no-fsync", "Unsafe", "never fsync the WAL; a machine crash then loses data", true,
          [](C& c, S& v) { return setBoolean(c.unsafeNoFsync, v); }},
     };
 }
 
 std::vector<Flag> checkFlags() {
-    const char* group = "Equal stores";
+    const char* group = "Corruption checks";
     return {
-        {"experimental-initial-corrupt-check", group, "do not start with another store than the others have (false)",
-         true, [](C& c, S& v) { return setBoolean(c.initialCorruptCheck, v); },
+        {"experimental-initial-corrupt-check", group,
+         "refuse to start if the store differs from the other members' (false)", true,
+         [](C& c, S& v) { return setBoolean(c.initialCorruptCheck, v); },
          FlagNames{.experimental = true, .gate = "InitialCorruptCheck"}},
         {"corrupt-check-time", group,
-         "how often the leader compares all stores with its own; the alarm CORRUPT tells; 0 = never (0s)", false,
+         "interval at which the leader compares store hashes and raises CORRUPT on a mismatch; 0 = never (0s)", false,
          [](C& c, S& v) { return setDuration(c.corruptCheckNs, v); }, FlagNames{.experimental = true}},
         {"experimental-compact-hash-check-enabled", group,
-         "the leader compares the hashes that compactions leave, which costs less (false)", true,
+         "let the leader compare the cheaper hashes computed during compaction (false)", true,
          [](C& c, S& v) { return setBoolean(c.compactHashCheck, v); },
          FlagNames{.experimental = true, .gate = "CompactHashCheck"}},
-        {"compact-hash-check-time", group, "how often that is (1m)", false, setCompactHashTime,
+        {"compact-hash-check-time", group, "interval between compaction hash checks (1m)", false, setCompactHashTime,
          FlagNames{.experimental = true}},
     };
 }

@@ -176,7 +176,7 @@ void AppliedMembers::applyDowngrade(const std::string& target, raft::Index index
     m_parts.backend.put(mvcc::Bucket::cluster, kDowngradeKey, downgradeToJson(target));
     m_membership.downgradeTarget = target;
     if (target.empty())
-        m_parts.log.info("the downgrade of the cluster was called off");
+        m_parts.log.info("the cluster downgrade was canceled");
     else
         m_parts.log.info("a downgrade of the cluster to {} began", target);
     announce();

@@ -31,10 +31,10 @@ base::Result<Member> readMember(const Json& json) {
         return malformedJson("member", "\"id\" must be a positive number");
     member.id = id->get<std::uint64_t>();
     if (!getStrings(json, "peerURLs", member.peerUrls))
-        return malformedJson("member", "\"peerURLs\" must be a list of texts");
+        return malformedJson("member", "\"peerURLs\" must be a list of strings");
     if (!getStrings(json, "clientURLs", member.clientUrls))
-        return malformedJson("member", "\"clientURLs\" must be a list of texts");
-    if (!getString(json, "name", member.name)) return malformedJson("member", "\"name\" must be a text");
+        return malformedJson("member", "\"clientURLs\" must be a list of strings");
+    if (!getString(json, "name", member.name)) return malformedJson("member", "\"name\" must be a string");
     if (!getBool(json, "isLearner", member.learner))
         return malformedJson("member", "\"isLearner\" must be true or false");
     return member;
@@ -108,7 +108,7 @@ base::Result<MemberAttributes> attributesFromJson(std::string_view text) {
     if (!json) return json.error();
     MemberAttributes attributes;
     if (!getString(*json, "name", attributes.name) || !getStrings(*json, "clientURLs", attributes.clientUrls))
-        return malformedJson("member attributes", "\"name\" must be a text and \"clientURLs\" a list of texts");
+        return malformedJson("member attributes", "\"name\" must be a string and \"clientURLs\" a list of strings");
     return attributes;
 }
 

@@ -25,10 +25,10 @@ public:
         why.incomplete = why.incomplete || !position;
         const std::string name = m_state.nameOf(id);
         if (node->process == ProcessState::running && node->role == Role::follower && node->leader != 0)
-            why.answer = {RAFTARIUM_TEXT("Why", "{0} follows {1}, which leads term {2}"),
+            why.answer = {RAFTARIUM_TEXT("Why", "{0} follows {1}, the leader of term {2}"),
                           {name, m_state.nameOf(node->leader), node->term}};
         else if (!position)
-            why.answer = {RAFTARIUM_TEXT("Why", "{0} has been so since before the first event that is kept"), {name}};
+            why.answer = {RAFTARIUM_TEXT("Why", "{0} has been in this state since before the recording began"), {name}};
         return why;
     }
 
@@ -48,7 +48,7 @@ public:
         const Event& last = graph.event(ends.back());
         const auto* sent = std::get_if<MessageSent>(&last.kind);
         if (sent)
-            why.answer = {RAFTARIUM_TEXT("Why", "{0} has reported nothing of this message from {1}"),
+            why.answer = {RAFTARIUM_TEXT("Why", "{0} has not reported this message from {1}"),
                           {m_state.nameOf(sent->message.to), m_state.nameOf(sent->message.from)}};
         return why;
     }

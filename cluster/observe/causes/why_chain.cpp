@@ -49,7 +49,7 @@ public:
         const NodeState* node = state.node(m_event->node);
         if (!node || node->deadline.timeoutNs <= 0) return add();
         const std::uint64_t term = change.role == Role::preCandidate ? change.term + 1 : change.term;
-        add({RAFTARIUM_TEXT("Why", "{0} hears from no leader for {1} ms and asks for votes in term {2}"),
+        add({RAFTARIUM_TEXT("Why", "{0} hears from no leader for {1} ms and requests votes in term {2}"),
              {state.nameOf(node->id), milliseconds(node->deadline.timeoutNs), term}},
             nextInLine(state, node->id));
     }
@@ -74,7 +74,7 @@ public:
         const ClusterState state = before(m_place);
         if (state.leader != m_event->node) return;
         closeGroups();
-        add({RAFTARIUM_TEXT("Why", "{0} writes entry {1} into its log and sends it to the others"),
+        add({RAFTARIUM_TEXT("Why", "{0} appends entry {1} to its log and sends it to the others"),
              {state.nameOf(m_event->node), appended.lastIndex}});
     }
     void operator()(const ClientRequest& request) {
@@ -130,12 +130,13 @@ private:
         const ClusterState state = before(m_start);
         const std::size_t voters = std::max<std::size_t>(1, state.configuration.voters.size());
         const auto count = [voters](std::size_t have) {
-            return base::Text{RAFTARIUM_TEXT("Why", "{0} of {1}, {2} needed"), {have, voters, voters / 2 + 1}};
+            return base::Text{RAFTARIUM_TEXT("Why", "{0} of {1} (need {2})"), {have, voters, voters / 2 + 1}};
         };
         if (!m_votes.nodes.empty()) {
             WhyStep& step = m_steps[m_votes.step];
             step.line.text = {
-                RAFTARIUM_TEXT("Why", "{0} has the votes of {1} in term {2}: its log is not behind theirs"),
+                RAFTARIUM_TEXT(
+                    "Why", "{0} has the votes of {1} in term {2} because its log is at least as up to date as theirs"),
                 {state.nameOf(m_candidate), namesOf(state, m_votes.nodes), m_term}};
             step.fact = count(m_votes.nodes.size() + 1);  // and its own
         }
@@ -178,7 +179,7 @@ base::Text byHand(const CausalGraph& graph, CausalGraph::Place place) {
     for (const Place cause : graph.causesOf(place)) {
         const auto* action = std::get_if<ActionTaken>(&graph.event(cause).kind);
         if (!action) continue;
-        if (action->by.empty() || action->by == "raftarium") return {RAFTARIUM_TEXT("Why", "by hand"), {}};
+        if (action->by.empty() || action->by == "raftarium") return {RAFTARIUM_TEXT("Why", "manually"), {}};
         return {RAFTARIUM_TEXT("Why", "by {0}"), {action->by}};
     }
     return {};

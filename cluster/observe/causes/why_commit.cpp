@@ -33,24 +33,23 @@ public:
         why.subject = m_entry;
         if (const std::uint64_t term = replacedInTerm(m_state, m_entry); term != 0) {
             why.answer = {RAFTARIUM_TEXT("Why",
-                                         "Entry {0} of term {1} will never be committed: an entry of term {2} is "
-                                         "committed in its place"),
+                                         "Entry {0} of term {1} will never be committed because an entry of term {2} "
+                                         "was committed in its place"),
                           {m_entry.index, m_entry.term, term}};
             return why;
         }
         if (m_state.leader == 0) {
-            why.answer = {RAFTARIUM_TEXT("Why", "Entry {0} is not committed: no member leads, so nobody counts"),
-                          {m_entry.index}};
+            why.answer = {
+                RAFTARIUM_TEXT("Why", "Entry {0} is not committed because there is no leader to count its replicas"),
+                {m_entry.index}};
         } else if (stored.size() >= needed && m_entry.term != 0 && m_entry.term < m_state.term) {
-            why.answer = {
-                RAFTARIUM_TEXT("Why",
-                               "Entry {0} is on a majority of disks, but it is of term {1}: the leader of term "
-                               "{2} commits it together with the first entry of its own term"),
-                {m_entry.index, m_entry.term, m_state.term}};
+            why.answer = {RAFTARIUM_TEXT("Why",
+                                         "Entry {0} is on a majority of disks, but it is from term {1}, so the leader "
+                                         "of term {2} commits it together with the first entry of its own term"),
+                          {m_entry.index, m_entry.term, m_state.term}};
         } else {
-            why.answer = {
-                RAFTARIUM_TEXT("Why", "Entry {0} is not committed: {1} of {2} voters have it, {3} are needed"),
-                {m_entry.index, stored.size(), voters.size(), needed}};
+            why.answer = {RAFTARIUM_TEXT("Why", "Entry {0} is not committed: {1} of {2} voters have it (quorum: {3})"),
+                          {m_entry.index, stored.size(), voters.size(), needed}};
         }
         for (const NodeId id : lacking) why.steps.push_back(reason(id));
         std::stable_sort(why.steps.begin(), why.steps.end(),
@@ -62,12 +61,12 @@ private:
     WhyStep reason(NodeId id) const {
         const NodeState* node = m_state.node(id);
         const bool runs = node && node->process == ProcessState::running;
-        if (!runs) return told<ProcessChanged>(id, {id}, {RAFTARIUM_TEXT("Why", "{0} does not run"), {name(id)}});
+        if (!runs) return told<ProcessChanged>(id, {id}, {RAFTARIUM_TEXT("Why", "{0} is down"), {name(id)}});
         if (isStopped(m_state.leader, id) || isStopped(id, m_state.leader))
             return told<FaultsChanged>(
                 id, {id, m_state.leader},
-                {RAFTARIUM_TEXT("Why", "{0} and {1} do not reach each other"), {name(id), name(m_state.leader)}});
-        const base::Text waits = {RAFTARIUM_TEXT("Why", "{0} has not confirmed entry {1} yet"),
+                {RAFTARIUM_TEXT("Why", "{0} and {1} cannot reach each other"), {name(id), name(m_state.leader)}});
+        const base::Text waits = {RAFTARIUM_TEXT("Why", "{0} has not acknowledged entry {1} yet"),
                                   {name(id), m_entry.index}};
         return {{m_at, id, waits, 0, {}}, {}};
     }

@@ -48,12 +48,14 @@ MaybeViolation CallChecks::answered(TimeNs startNs, Answer answer, const NameOf&
         if (before.revision > answer.revision) {
             return violationOf(
                 Property::linearizability,
-                {RAFTARIUM_TEXT("Checks", "An answer shows all that was answered before the question was asked."), {}},
+                {RAFTARIUM_TEXT("Checks",
+                                "A response reflects every request that completed before its own request began."),
+                 {}},
                 {before.by,
-                 {RAFTARIUM_TEXT("Checks", "{0} answers “{1}” at revision {2}."),
+                 {RAFTARIUM_TEXT("Checks", "{0} responds to “{1}” at revision {2}."),
                   {nameOf(before.by.node), before.text, before.revision}}},
                 {answer.by,
-                 {RAFTARIUM_TEXT("Checks", "{0} answers “{1}”, which was asked later, at the older revision {2}."),
+                 {RAFTARIUM_TEXT("Checks", "{0} responds to the later request “{1}” at the older revision {2}."),
                   {nameOf(answer.by.node), answer.text, answer.revision}}});
         }
     }
@@ -174,9 +176,10 @@ Fact CallChecks::factOf(const std::string& name, const KeyCall& one, const NameO
     if (one.call.writes)
         return {one.by, {RAFTARIUM_TEXT("Checks", "{0} changes {1} at revision {2}."), {member, key, one.revision}}};
     if (one.call.value == 0)
-        return {one.by, {RAFTARIUM_TEXT("Checks", "{0} answers that there is no key {1}."), {member, key}}};
+        return {one.by, {RAFTARIUM_TEXT("Checks", "{0} responds that key {1} does not exist."), {member, key}}};
     return {one.by,
-            {RAFTARIUM_TEXT("Checks", "{0} answers with {1} as revision {2} made it."), {member, key, one.call.value}}};
+            {RAFTARIUM_TEXT("Checks", "{0} returns {1} as it was written at revision {2}."),
+             {member, key, one.call.value}}};
 }
 
 // No order explains the first `count` calls. The evidence is a read that shows less than a call before it; without one
@@ -184,7 +187,7 @@ Fact CallChecks::factOf(const std::string& name, const KeyCall& one, const NameO
 MaybeViolation CallChecks::broken(const std::string& name, Key& key, std::size_t count, std::size_t stuck,
                                   const NameOf& nameOf) {
     const base::Text rule{
-        RAFTARIUM_TEXT("Checks", "There is an order of all calls about a key that explains every answer."), {}};
+        RAFTARIUM_TEXT("Checks", "The requests on a key can be put in an order that explains every response."), {}};
     const auto shows = [](const KeyCall& one) { return one.call.writes ? one.revision : one.call.value; };
     const KeyCall* newest = key.before ? &*key.before : nullptr;
     for (std::size_t i = 0; i < count; ++i) {

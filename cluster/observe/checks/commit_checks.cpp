@@ -13,8 +13,9 @@ namespace {
 constexpr TimeNs kGroupNs = 50'000'000;
 
 base::Text oneEntryRule() {
-    return {RAFTARIUM_TEXT("Checks", "At an index only one entry is ever committed, and all members apply that one."),
-            {}};
+    return {
+        RAFTARIUM_TEXT("Checks", "Only one entry is ever committed at an index, and every node applies that entry."),
+        {}};
 }
 
 // Members of this half that have the entry, and how many are needed.
@@ -58,12 +59,13 @@ MaybeViolation CommitChecks::advanced(CheckedMember& member, const Event& event,
         const std::string name = nameOf(member.id);
         return violationOf(
             Property::leaderCompleteness,
-            {RAFTARIUM_TEXT("Checks",
-                            "A leader commits entries of earlier terms only together with an entry of its own term."),
+            {RAFTARIUM_TEXT(
+                 "Checks",
+                 "A leader commits entries from earlier terms only by committing an entry from its own term."),
              {}},
-            {member.leadsBy, {RAFTARIUM_TEXT("Checks", "{0} leads in term {1}."), {name, member.term}}},
+            {member.leadsBy, {RAFTARIUM_TEXT("Checks", "{0} is the leader in term {1}."), {name, member.term}}},
             {by,
-             {RAFTARIUM_TEXT("Checks", "{0} commits up to entry {1}, which is of term {2}, by counting its copies."),
+             {RAFTARIUM_TEXT("Checks", "{0} commits up to entry {1}, which is from term {2}, by counting replicas."),
               {name, commit.index, commit.term}}});
     }
     member.commit = std::max(member.commit, commit.index);
@@ -110,15 +112,16 @@ MaybeViolation CommitChecks::leaderHas(const Leader& leader, std::uint64_t term,
     const std::string name = nameOf(leader.by.node);
     const std::uint64_t has = leader.log.termAt(missing);
     Fact lacks{leader.by,
-               {RAFTARIUM_TEXT("Checks", "{0} leads in term {1}, and its log ends at index {2}."),
+               {RAFTARIUM_TEXT("Checks", "{0} is the leader in term {1}, and its log ends at index {2}."),
                 {name, term, leader.log.last()}}};
     if (has != 0)
-        lacks.text = {RAFTARIUM_TEXT("Checks", "{0} leads in term {1}, and has an entry of term {2} at index {3}."),
-                      {name, term, has, missing}};
-    return violationOf(
-        Property::leaderCompleteness,
-        {RAFTARIUM_TEXT("Checks", "An entry that is committed is in the logs of all later leaders."), {}},
-        committedFact(missing, m_committed.termAt(missing), reporterOf(missing, leader.by), nameOf), std::move(lacks));
+        lacks.text = {
+            RAFTARIUM_TEXT("Checks", "{0} is the leader in term {1} and has an entry from term {2} at index {3}."),
+            {name, term, has, missing}};
+    return violationOf(Property::leaderCompleteness,
+                       {RAFTARIUM_TEXT("Checks", "A committed entry is in the log of every later leader."), {}},
+                       committedFact(missing, m_committed.termAt(missing), reporterOf(missing, leader.by), nameOf),
+                       std::move(lacks));
 }
 
 MaybeViolation CommitChecks::leads(const CheckedMember& member, const EventRef& by, const NameOf& nameOf) {

@@ -12,7 +12,7 @@ namespace {
 Fact leaderFact(const EventRef& by, const std::string& name, std::uint64_t term, bool bySending) {
     if (bySending)
         return {by, {RAFTARIUM_TEXT("Checks", "{0} sends messages as the leader of term {1}."), {name, term}}};
-    return {by, {RAFTARIUM_TEXT("Checks", "{0} leads in term {1}."), {name, term}}};
+    return {by, {RAFTARIUM_TEXT("Checks", "{0} is the leader in term {1}."), {name, term}}};
 }
 
 Fact voteFact(const EventRef& by, const std::string& voter, const std::string& candidate, std::uint64_t term) {
@@ -49,7 +49,7 @@ MaybeViolation ElectionChecks::votes(NodeId voter, NodeId candidate, std::uint64
     const Vote& other = known->second;
     if (other.candidate == candidate) return std::nullopt;
     return violationOf(Property::electionSafety,
-                       {RAFTARIUM_TEXT("Checks", "A member votes for one candidate in a term."), {}},
+                       {RAFTARIUM_TEXT("Checks", "A node votes for at most one candidate per term."), {}},
                        voteFact(other.by, nameOf(voter), nameOf(other.candidate), term),
                        voteFact(by, nameOf(voter), nameOf(candidate), term));
 }
@@ -63,9 +63,10 @@ MaybeViolation ElectionChecks::logIsNewEnough(const Event& event, const VoteCast
     const std::string voter = nameOf(event.node), candidate = nameOf(vote.candidate);
     return violationOf(
         Property::leaderCompleteness,
-        {RAFTARIUM_TEXT("Checks", "A member votes only for a candidate whose log is at least as new as its own."), {}},
+        {RAFTARIUM_TEXT("Checks", "A node votes only for a candidate whose log is at least as up to date as its own."),
+         {}},
         {by,
-         {RAFTARIUM_TEXT("Checks", "The log of {0} ends at term {1}, index {2}."),
+         {RAFTARIUM_TEXT("Checks", "{0}’s log ends at term {1}, index {2}."),
           {voter, vote.ownLastTerm, vote.ownLastIndex}}},
         {by,
          {RAFTARIUM_TEXT("Checks", "{0} votes in term {1} for {2}, whose log ends at term {3}, index {4}."),

@@ -17,27 +17,27 @@ constexpr TimeNs kCalmNs = 5'000'000'000;
 
 std::optional<base::Text> Checker::whyUnknown(Property property) const {
     if (property == Property::linearizability) {
-        if (m_calls.calls() == 0) return base::Text{RAFTARIUM_TEXT("Checks", "No client has been answered yet."), {}};
+        if (m_calls.calls() == 0)
+            return base::Text{RAFTARIUM_TEXT("Checks", "No client request has completed yet."), {}};
         if (m_calls.lostNs() != 0 && m_nowNs - m_calls.lostNs() < kCalmNs)
-            return base::Text{
-                RAFTARIUM_TEXT("Checks",
-                               "There are too many calls to report each one. The light comes back when they "
-                               "are fewer. Checked so far: {0}."),
-                {m_calls.calls()}};
+            return base::Text{RAFTARIUM_TEXT("Checks",
+                                             "There are too many requests to report each one. The check resumes when "
+                                             "the load drops. Checked so far: {0}."),
+                              {m_calls.calls()}};
         return std::nullopt;
     }
     for (const auto& [id, member] : m_members) {
         if (!member.running || member.told || member.silentNs == 0 || m_nowNs - member.silentNs < kBreakNs) continue;
-        return base::Text{RAFTARIUM_TEXT("Checks",
-                                         "A part of what {0} reported is missing. The light comes back when "
-                                         "{0} has reported its log again."),
-                          {nameOf(id)}};
+        return base::Text{
+            RAFTARIUM_TEXT("Checks",
+                           "Some telemetry from {0} is missing. The check resumes when {0} reports its log again."),
+            {nameOf(id)}};
     }
     const bool noLeader = m_elections.leaders() == 0;
     if (noLeader && (property == Property::electionSafety || property == Property::leaderCompleteness))
         return base::Text{RAFTARIUM_TEXT("Checks", "No leader has been seen yet."), {}};
     if (property == Property::leaderAppendOnly && m_logs.byLeaders() == 0)
-        return base::Text{RAFTARIUM_TEXT("Checks", "No leader has added an entry yet."), {}};
+        return base::Text{RAFTARIUM_TEXT("Checks", "No leader has appended an entry yet."), {}};
     if (property == Property::logMatching && m_logs.compared() == 0)
         return base::Text{RAFTARIUM_TEXT("Checks", "No entry has been seen in two logs yet."), {}};
     if (property == Property::stateMachineSafety && m_stores.entries() == 0)
@@ -51,21 +51,21 @@ base::Text Checker::whatWasChecked(Property property) const {
             return {RAFTARIUM_TEXT("Checks", "Terms with a leader: {0}. Votes: {1}."),
                     {m_elections.leaders(), m_elections.voteCount()}};
         case Property::leaderAppendOnly:
-            return {RAFTARIUM_TEXT("Checks", "Entries that leaders added: {0}. None was removed or replaced."),
+            return {RAFTARIUM_TEXT("Checks", "Entries appended by leaders: {0}. None was removed or replaced."),
                     {m_logs.byLeaders()}};
         case Property::logMatching:
-            return {RAFTARIUM_TEXT("Checks", "Entries compared between logs: {0}, on {1} members."),
+            return {RAFTARIUM_TEXT("Checks", "Entries compared: {0}, across {1} nodes."),
                     {m_logs.compared(), m_members.size()}};
         case Property::leaderCompleteness:
             return {RAFTARIUM_TEXT("Checks", "Leaders checked: {0}. Entries committed: {1}."),
                     {m_commits.leadersChecked(), m_commits.committed()}};
         case Property::stateMachineSafety:
-            return {RAFTARIUM_TEXT("Checks", "Entries applied: {0}, on {1} members."),
+            return {RAFTARIUM_TEXT("Checks", "Entries applied: {0}, across {1} nodes."),
                     {m_stores.entries(), m_members.size()}};
         case Property::linearizability:
             break;
     }
-    return {RAFTARIUM_TEXT("Checks", "Calls checked: {0}."), {m_calls.calls()}};
+    return {RAFTARIUM_TEXT("Checks", "Requests checked: {0}."), {m_calls.calls()}};
 }
 
 Light Checker::light(Property property) const {

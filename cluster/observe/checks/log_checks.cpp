@@ -34,17 +34,16 @@ std::uint64_t contentOf(const LogEntry& entry) {
 base::Text matchingRule() {
     return {
         RAFTARIUM_TEXT("Checks",
-                       "Where two logs have an entry with the same index and term, all entries up to it are the same."),
+                       "If two logs have an entry with the same index and term, they are identical up to that entry."),
         {}};
 }
 
 Fact beginFact(const EventRef& by, const std::string& name, const TermRun& run, std::uint64_t termBefore) {
     if (!run.begins)
         return {by, {RAFTARIUM_TEXT("Checks", "{0} has entry {1} of term {2}."), {name, run.first, run.term}}};
-    if (run.first == 1)
-        return {by, {RAFTARIUM_TEXT("Checks", "The log of {0} begins with term {1}."), {name, run.term}}};
+    if (run.first == 1) return {by, {RAFTARIUM_TEXT("Checks", "{0}’s log begins with term {1}."), {name, run.term}}};
     return {by,
-            {RAFTARIUM_TEXT("Checks", "On {0} entry {1} of term {2} follows an entry of term {3}."),
+            {RAFTARIUM_TEXT("Checks", "On {0}, entry {1} of term {2} follows an entry of term {3}."),
              {name, run.first, run.term, termBefore}}};
 }
 
@@ -101,7 +100,7 @@ MaybeViolation LogChecks::compareContent(const std::vector<LogEntry>& entries, c
         }
         return violationOf(Property::logMatching, matchingRule(),
                            {print.by,
-                            {RAFTARIUM_TEXT("Checks", "{0} stored entry {1} of term {2} with another content."),
+                            {RAFTARIUM_TEXT("Checks", "{0} stored entry {1} of term {2} with different content."),
                              {nameOf(print.by.node), entry.index, entry.term}}},
                            {by,
                             {RAFTARIUM_TEXT("Checks", "{0} stored entry {1} of term {2}: {3}"),
@@ -119,12 +118,13 @@ MaybeViolation LogChecks::replaced(CheckedMember& member, const EventRef& by, co
     const std::string name = nameOf(member.id);
     return violationOf(
         Property::leaderCompleteness,
-        {RAFTARIUM_TEXT("Checks", "A member removes entries only where they conflict with the leader's."), {}},
+        {RAFTARIUM_TEXT("Checks", "A node removes entries only if they conflict with the leader’s log."), {}},
         {cut.by,
-         {RAFTARIUM_TEXT("Checks", "{0} removes its entries from index {1} on, the first of term {2}."),
+         {RAFTARIUM_TEXT("Checks",
+                         "{0} removes its entries starting at index {1}, the first of which is from term {2}."),
           {name, cut.from, cut.term}}},
         {by,
-         {RAFTARIUM_TEXT("Checks", "The entry that takes their place on {0} at index {1} is of term {2}, too."),
+         {RAFTARIUM_TEXT("Checks", "The entry that replaces them on {0} at index {1} is also from term {2}."),
           {name, cut.from, cut.term}}});
 }
 
@@ -150,8 +150,8 @@ MaybeViolation LogChecks::truncated(CheckedMember& member, const Event& event, c
         const std::string name = nameOf(member.id);
         return violationOf(
             Property::leaderAppendOnly,
-            {RAFTARIUM_TEXT("Checks", "A leader only adds to its log: it never removes or replaces an entry."), {}},
-            {member.leadsBy, {RAFTARIUM_TEXT("Checks", "{0} leads in term {1}."), {name, member.term}}},
+            {RAFTARIUM_TEXT("Checks", "A leader only appends to its log. It never removes or replaces an entry."), {}},
+            {member.leadsBy, {RAFTARIUM_TEXT("Checks", "{0} is the leader in term {1}."), {name, member.term}}},
             {by,
              {RAFTARIUM_TEXT("Checks", "{0} removes its entries {1} to {2}."), {name, cut.fromIndex, cut.toIndex}}});
     }

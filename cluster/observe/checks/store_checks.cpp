@@ -12,7 +12,7 @@ namespace raftarium::observe {
 namespace {
 
 base::Text sameStoreRule() {
-    return {RAFTARIUM_TEXT("Checks", "Members that have applied the same entries have the same store."), {}};
+    return {RAFTARIUM_TEXT("Checks", "Nodes that have applied the same entries have identical stores."), {}};
 }
 
 std::uint64_t changeContent(const KeyChanged& change) {
@@ -35,7 +35,7 @@ void StoreChecks::storeBegins(CheckedMember& member, std::int64_t revision) {
 MaybeViolation StoreChecks::revisionFits(std::uint64_t index, const Revision& mine, const NameOf& nameOf) {
     const auto fact = [&](std::uint64_t at, const Revision& one) {
         return Fact{one.by,
-                    {RAFTARIUM_TEXT("Checks", "After entry {1} the store of {0} is at revision {2}."),
+                    {RAFTARIUM_TEXT("Checks", "After entry {1}, {0}’s store is at revision {2}."),
                      {nameOf(one.by.node), at, one.revision}}};
     };
     const auto next = m_revisions.lower_bound(index);
@@ -64,9 +64,8 @@ MaybeViolation StoreChecks::applied(CheckedMember& member, const Event& event, c
     if (member.told && member.commit != 0 && applied.lastIndex > member.commit) {
         const std::string name = nameOf(member.id);
         return violationOf(
-            Property::stateMachineSafety, {RAFTARIUM_TEXT("Checks", "A member applies only committed entries."), {}},
-            {member.commitBy,
-             {RAFTARIUM_TEXT("Checks", "{0} knows the entries up to {1} as committed."), {name, member.commit}}},
+            Property::stateMachineSafety, {RAFTARIUM_TEXT("Checks", "A node applies only committed entries."), {}},
+            {member.commitBy, {RAFTARIUM_TEXT("Checks", "{0}’s commit index is {1}."), {name, member.commit}}},
             {by, {RAFTARIUM_TEXT("Checks", "{0} applies entry {1}."), {name, applied.lastIndex}}});
     }
     m_entries += applied.lastIndex + 1 - applied.firstIndex;
@@ -91,7 +90,7 @@ MaybeViolation StoreChecks::changed(const Event& event, const KeyChanged& change
     const auto fact = [&](const Change& one) {
         return Fact{
             one.by,
-            {RAFTARIUM_TEXT("Checks", "{0} makes its change of revision {1}."), {nameOf(one.by.node), one.main}}};
+            {RAFTARIUM_TEXT("Checks", "{0} applies the change at revision {1}."), {nameOf(one.by.node), one.main}}};
     };
     return violationOf(Property::stateMachineSafety, sameStoreRule(), fact(known), fact(mine));
 }

@@ -63,7 +63,7 @@ base::Text textOf(const RoleChanged& change, const ClusterState& state) {
     const base::TextValue other = state.nameOf(by ? change.causedBy : change.leader);
     switch (change.cause) {
         case RoleCause::electionTimeout:
-            return {RAFTARIUM_TEXT("Cause", "its election timeout passed"), {}};
+            return {RAFTARIUM_TEXT("Cause", "its election timeout elapsed"), {}};
         case RoleCause::preVoteWon:
             return {RAFTARIUM_TEXT("Cause", "it won the pre-vote"), {}};
         case RoleCause::voteWon:
@@ -75,23 +75,23 @@ base::Text textOf(const RoleChanged& change, const ClusterState& state) {
             return {RAFTARIUM_TEXT("Cause", "it saw a higher term in a message from {0}"), {other}};
         case RoleCause::leaderSeen:
             if (!by && change.leader == 0) return {RAFTARIUM_TEXT("Cause", "it heard from the leader"), {}};
-            return {RAFTARIUM_TEXT("Cause", "{0} leads this term"), {other}};
+            return {RAFTARIUM_TEXT("Cause", "{0} is the leader of this term"), {other}};
         case RoleCause::quorumLost:
             return {RAFTARIUM_TEXT("Cause", "it lost contact with a majority"), {}};
         case RoleCause::removed:
             return {RAFTARIUM_TEXT("Cause", "it was removed from the cluster"), {}};
         case RoleCause::transfer:
-            if (!by) return {RAFTARIUM_TEXT("Cause", "the leader hands leadership over to it"), {}};
-            return {RAFTARIUM_TEXT("Cause", "{0} hands leadership over to it"), {other}};
+            if (!by) return {RAFTARIUM_TEXT("Cause", "the leader is transferring leadership to it"), {}};
+            return {RAFTARIUM_TEXT("Cause", "{0} is transferring leadership to it"), {other}};
         case RoleCause::campaignAsked:
-            return {RAFTARIUM_TEXT("Cause", "it was asked to campaign"), {}};
+            return {RAFTARIUM_TEXT("Cause", "it was told to campaign"), {}};
         case RoleCause::forgotLeader:
             return {RAFTARIUM_TEXT("Cause", "it was told to forget its leader"), {}};
         case RoleCause::unknown:
             break;
     }
     if (change.leader == 0) return noReason();
-    return {RAFTARIUM_TEXT("Cause", "{0} leads this term"), {other}};
+    return {RAFTARIUM_TEXT("Cause", "{0} is the leader of this term"), {other}};
 }
 
 base::Text textOf(WatcherCause cause) {
@@ -105,9 +105,9 @@ base::Text textOf(WatcherCause cause) {
         case WatcherCause::queueHasRoom:
             return {RAFTARIUM_TEXT("Cause", "its queue has room again"), {}};
         case WatcherCause::cancelledByClient:
-            return {RAFTARIUM_TEXT("Cause", "its client cancelled it"), {}};
+            return {RAFTARIUM_TEXT("Cause", "its client canceled it"), {}};
         case WatcherCause::revisionCompacted:
-            return {RAFTARIUM_TEXT("Cause", "the revision that it needs was compacted"), {}};
+            return {RAFTARIUM_TEXT("Cause", "the revision it needs has been compacted"), {}};
         case WatcherCause::storeReplaced:
             return {RAFTARIUM_TEXT("Cause", "a snapshot replaced the store"), {}};
         case WatcherCause::unknown:

@@ -13,66 +13,66 @@ namespace {
 
 constexpr std::array kBook = {
     RuleEntry{Rule::oldTermIgnored, RuleGroup::everyMessage, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "An older term: refuse")},
+              RAFTARIUM_TEXT("Rules", "Older term: reject")},
     RuleEntry{Rule::higherTermStepsDown, RuleGroup::everyMessage, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "A higher term: adopt it")},
+              RAFTARIUM_TEXT("Rules", "Higher term: adopt it")},
     RuleEntry{Rule::unknownSenderIgnored, RuleGroup::everyMessage, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Answers count from members only")},
+              RAFTARIUM_TEXT("Rules", "Only count responses from members")},
     RuleEntry{Rule::leaderLease, RuleGroup::votes, RuleSwitch::checkQuorum,
-              RAFTARIUM_TEXT("Rules", "A leader heard lately: ignore the candidate")},
-    RuleEntry{Rule::oneVotePerTerm, RuleGroup::votes, RuleSwitch::always, RAFTARIUM_TEXT("Rules", "One vote a term")},
+              RAFTARIUM_TEXT("Rules", "Leader heard recently: ignore the candidate")},
+    RuleEntry{Rule::oneVotePerTerm, RuleGroup::votes, RuleSwitch::always, RAFTARIUM_TEXT("Rules", "One vote per term")},
     RuleEntry{Rule::logUpToDate, RuleGroup::votes, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Candidate's log is not behind mine")},
+              RAFTARIUM_TEXT("Rules", "The candidate's log must be up to date")},
     RuleEntry{Rule::learnerWaits, RuleGroup::elections, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "A learner never campaigns")},
     RuleEntry{Rule::electionTimeout, RuleGroup::elections, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "No leader heard in time: campaign")},
+              RAFTARIUM_TEXT("Rules", "Election timeout elapsed: campaign")},
     RuleEntry{Rule::preVoteFirst, RuleGroup::elections, RuleSwitch::preVote,
               RAFTARIUM_TEXT("Rules", "PreVote: ask before raising the term")},
     RuleEntry{Rule::majorityElects, RuleGroup::elections, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "A majority of votes makes a leader")},
+              RAFTARIUM_TEXT("Rules", "A majority of votes elects a leader")},
     RuleEntry{Rule::leaderOfTerm, RuleGroup::elections, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "The leader of this term is followed")},
+              RAFTARIUM_TEXT("Rules", "Follow the leader of this term")},
     RuleEntry{Rule::committedStays, RuleGroup::appends, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "What is committed is never compared again")},
+              RAFTARIUM_TEXT("Rules", "Committed entries are never compared again")},
     RuleEntry{Rule::logMatching, RuleGroup::appends, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "The entry before it must match mine")},
+              RAFTARIUM_TEXT("Rules", "The previous entry must match")},
     RuleEntry{Rule::conflictTruncated, RuleGroup::appends, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Conflict: delete from there on")},
+              RAFTARIUM_TEXT("Rules", "Conflict: truncate from that entry")},
     RuleEntry{Rule::followLeadersCommit, RuleGroup::appends, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Commit up to the leader's commit")},
+              RAFTARIUM_TEXT("Rules", "Commit up to the leader's commit index")},
     RuleEntry{Rule::snapshotIfNewer, RuleGroup::appends, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "A snapshot counts if it holds more")},
+              RAFTARIUM_TEXT("Rules", "Accept a snapshot only if it is newer")},
     RuleEntry{Rule::staleAnswerIgnored, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "A late refusal changes nothing")},
+              RAFTARIUM_TEXT("Rules", "Ignore a stale rejection")},
     RuleEntry{Rule::answerMovesMatch, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "An answer moves match and next")},
+              RAFTARIUM_TEXT("Rules", "A response advances match and next")},
     RuleEntry{Rule::refusalMovesNext, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Refused: try earlier entries")},
+              RAFTARIUM_TEXT("Rules", "Rejected: retry with earlier entries")},
     RuleEntry{Rule::snapshotInstead, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Entries are gone: send a snapshot")},
+              RAFTARIUM_TEXT("Rules", "Entries compacted: send a snapshot")},
     RuleEntry{Rule::learnerNotCounted, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "A learner stores all and is never counted")},
+              RAFTARIUM_TEXT("Rules", "A learner replicates but is never counted")},
     RuleEntry{Rule::majorityCommits, RuleGroup::leader, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "A majority has the entry")},
     RuleEntry{Rule::commitOwnTermOnly, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Only an entry of the own term is committed by counting")},
+              RAFTARIUM_TEXT("Rules", "Only commit current-term entries by counting replicas")},
     RuleEntry{Rule::checkQuorum, RuleGroup::leader, RuleSwitch::checkQuorum,
-              RAFTARIUM_TEXT("Rules", "CheckQuorum: a majority must be heard")},
+              RAFTARIUM_TEXT("Rules", "CheckQuorum: must hear from a majority")},
     RuleEntry{Rule::proposalDropped, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "A proposal that cannot be taken is dropped")},
+              RAFTARIUM_TEXT("Rules", "Drop a proposal that cannot be accepted")},
     RuleEntry{Rule::readNeedsOwnTerm, RuleGroup::reads, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Reads wait for a commit of the own term")},
+              RAFTARIUM_TEXT("Rules", "Reads wait for a commit in the current term")},
     RuleEntry{Rule::readIndexConfirmed, RuleGroup::reads, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "A majority confirms the leader before it answers")},
+              RAFTARIUM_TEXT("Rules", "A majority confirms the leader before a read")},
     RuleEntry{Rule::oneChangeAtATime, RuleGroup::members, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "One change of members at a time")},
+              RAFTARIUM_TEXT("Rules", "One membership change at a time")},
     RuleEntry{Rule::transferStarted, RuleGroup::members, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Leadership is handed over on request")},
+              RAFTARIUM_TEXT("Rules", "Transfer leadership on request")},
     RuleEntry{Rule::successorHasAll, RuleGroup::members, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "The successor must have the whole log")},
     RuleEntry{Rule::transferAborted, RuleGroup::members, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "A hand-over that takes too long is given up")},
+              RAFTARIUM_TEXT("Rules", "Abort a transfer that takes too long")},
 };
 
 // Rules without a common message were tested one after the other if so little time lies between them.
@@ -83,13 +83,13 @@ constexpr TimeNs kTogether = 200'000;
 base::TextTemplate titleOf(RuleGroup group) {
     switch (group) {
         case RuleGroup::everyMessage:
-            return RAFTARIUM_TEXT("Rules", "When any message comes");
+            return RAFTARIUM_TEXT("Rules", "On any message");
         case RuleGroup::votes:
-            return RAFTARIUM_TEXT("Rules", "When a vote is asked");
+            return RAFTARIUM_TEXT("Rules", "On RequestVote");
         case RuleGroup::elections:
             return RAFTARIUM_TEXT("Rules", "To become leader");
         case RuleGroup::appends:
-            return RAFTARIUM_TEXT("Rules", "When an append comes");
+            return RAFTARIUM_TEXT("Rules", "On AppendEntries");
         case RuleGroup::leader:
             return RAFTARIUM_TEXT("Rules", "As leader");
         case RuleGroup::reads:
@@ -97,7 +97,7 @@ base::TextTemplate titleOf(RuleGroup group) {
         case RuleGroup::members:
             break;
     }
-    return RAFTARIUM_TEXT("Rules", "Members and hand-over");
+    return RAFTARIUM_TEXT("Rules", "Membership and transfer");
 }
 
 std::span<const RuleEntry> ruleBook() { return kBook; }

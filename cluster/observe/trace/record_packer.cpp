@@ -20,7 +20,7 @@ constexpr std::size_t kLengthBytes = 4;
 
 base::Error unreadable() {
     return base::sayError(base::Errc::corruption,
-                          {RAFTARIUM_TEXT("Recording", "packed records that cannot be read"), {}});
+                          {RAFTARIUM_TEXT("Recording", "compressed records that cannot be read"), {}});
 }
 
 }  // namespace

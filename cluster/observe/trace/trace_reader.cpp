@@ -38,7 +38,7 @@ public:
         std::string_view bytes;
         const auto first = m_records->next(bytes);
         if (!first) return first.error();
-        if (!*first) return m_records->damaged({RAFTARIUM_TEXT("Recording", "it ends before its header"), {}});
+        if (!*first) return m_records->damaged({RAFTARIUM_TEXT("Recording", "the file ends before its header"), {}});
         pb::TraceRecord record;
         if (!parse(bytes, record) || !record.has_header())
             return m_records->damaged({RAFTARIUM_TEXT("Recording", "no header"), {}});

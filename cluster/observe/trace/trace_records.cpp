@@ -85,8 +85,8 @@ base::Result<bool> TraceRecords::nextFrame() {
         if (found == crc) return damaged({RAFTARIUM_TEXT("Recording", "a record of {0} bytes"), {length}});
     }
     if (found != crc)
-        return damaged({RAFTARIUM_TEXT("Recording", "checksum {0} where the file says {1}"),
-                        {base::hexId(found), base::hexId(crc)}});
+        return damaged(
+            {RAFTARIUM_TEXT("Recording", "checksum is {0}, expected {1}"), {base::hexId(found), base::hexId(crc)}});
     m_offset += kTraceFrameHeader + length;
     return true;
 }

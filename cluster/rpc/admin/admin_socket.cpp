@@ -35,7 +35,7 @@ base::Status checkDirectory(const std::string& path, const std::string& director
     std::filesystem::create_directories(std::filesystem::path(directory).parent_path(), error);
     // Members that start together may share the directory: one of them makes it, the others find it.
     if (mkdir(directory.c_str(), 0700) != 0 && errno != EEXIST) {
-        return refuse(path, "cannot make the directory " + directory + ": " + std::strerror(errno));
+        return refuse(path, "cannot create the directory " + directory + ": " + std::strerror(errno));
     }
     struct stat info = {};
     if (lstat(directory.c_str(), &info) != 0) return refuse(path, directory + ": " + std::strerror(errno));

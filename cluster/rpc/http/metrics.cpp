@@ -31,68 +31,70 @@ void addServer(MetricFamilies& out, const MetricsSources& from) {
     const node::NodeStatus status = from.node.status();
     const node::Figures& figures = from.node.figures();
     const std::string cluster = from.node.membership().clusterVersion;
-    out.gauge("etcd_server_has_leader", "1 if this member knows a leader, else 0.", status.leader != 0);
-    out.gauge("etcd_server_is_leader", "1 if this member leads, else 0.", status.role == raft::Role::leader);
-    out.gauge("etcd_server_is_learner", "1 if this member is a learner, else 0.", status.learner);
-    out.gauge("etcd_server_id", "Always 1; the label is this member's id in hexadecimal digits.", 1,
+    out.gauge("etcd_server_has_leader", "Whether a leader exists: 1 if it does, otherwise 0.", status.leader != 0);
+    out.gauge("etcd_server_is_leader", "Whether this member is the leader: 1 if it is, otherwise 0.",
+              status.role == raft::Role::leader);
+    out.gauge("etcd_server_is_learner", "Whether this member is a learner: 1 if it is, otherwise 0.", status.learner);
+    out.gauge("etcd_server_id", "Always 1; the label is this member's ID in hex.", 1,
               {{"server_id", base::hexId(status.nodeId)}});
-    out.gauge("etcd_server_version", "Always 1; the label is the version of etcd that this member speaks.", 1,
+    out.gauge("etcd_server_version", "Always 1; the label is the etcd version that this member implements.", 1,
               {{"server_version", base::etcdRelease(from.config.apiLevel)}});
     if (!cluster.empty()) {
-        out.gauge("etcd_cluster_version", "Always 1; the label is the version that the cluster agreed on.", 1,
+        out.gauge("etcd_cluster_version", "Always 1; the label is the cluster version.", 1,
                   {{"cluster_version", majorMinor(cluster)}});
     }
-    out.counter("etcd_server_leader_changes_seen_total", "How often this member saw a leader come to power.",
+    out.counter("etcd_server_leader_changes_seen_total", "Number of leader changes seen.",
                 number(figures.leaderChanges.value()));
-    out.gauge("etcd_server_proposals_committed_total", "Entries of the log that are committed.", number(status.commit));
-    out.gauge("etcd_server_proposals_applied_total", "Entries of the log that this member has applied.",
+    out.gauge("etcd_server_proposals_committed_total", "Number of committed log entries.", number(status.commit));
+    out.gauge("etcd_server_proposals_applied_total", "Number of log entries applied by this member.",
               number(status.applied));
-    out.gauge("etcd_server_proposals_pending", "Proposals of this member that wait to be applied.",
+    out.gauge("etcd_server_proposals_pending", "Number of this member's proposals that are waiting to be applied.",
               number(figures.proposalsPending.value()));
-    out.counter("etcd_server_proposals_failed_total", "Proposals of this member that were dropped or timed out.",
+    out.counter("etcd_server_proposals_failed_total",
+                "Number of this member's proposals that were dropped or timed out.",
                 number(figures.proposalsFailed.value()));
     out.counter("etcd_server_heartbeat_send_failures_total",
-                "Heartbeats of this leader that left later than two intervals after the last one (overload).",
+                "Number of heartbeats sent more than two intervals late, which indicates overload.",
                 number(figures.heartbeatsLate.value()));
     out.counter("etcd_server_slow_apply_total", "Requests that took longer than 100 ms to apply.",
                 number(figures.slowApplies.value()));
     out.counter("etcd_server_slow_read_indexes_total",
-                "Batches of linearizable reads that were asked for again because no answer came in time.",
+                "Number of linearizable read batches that were retried after a timeout.",
                 number(figures.readIndexesSlow.value()));
     out.counter("etcd_server_read_indexes_failed_total", "Linearizable reads that timed out or lost their leader.",
                 number(figures.readIndexesFailed.value()));
     const std::int64_t quota = from.config.quotaBackendBytes;
-    out.gauge("etcd_server_quota_backend_bytes", "The largest size that the store may have; 0: any.",
+    out.gauge("etcd_server_quota_backend_bytes", "The storage quota in bytes, or 0 for no quota.",
               number(quota == 0 ? mvcc::kDefaultQuotaBytes : std::max<std::int64_t>(quota, 0)));
-    out.gauge("etcd_server_snapshot_apply_in_progress_total", "1 while a store from the leader is installed, else 0.",
+    out.gauge("etcd_server_snapshot_apply_in_progress_total",
+              "1 while a snapshot from the leader is being applied, otherwise 0.",
               number(figures.installingSnapshot.value()));
-    out.counter("etcd_server_learner_promote_successes", "Learners that were promoted while this member led.",
+    out.counter("etcd_server_learner_promote_successes",
+                "Number of learner promotions while this member was the leader.",
                 number(figures.learnersPromoted.value()));
     for (std::size_t error = 0; error < figures.promotionsFailed.size(); ++error) {
         const std::uint64_t count = figures.promotionsFailed[error].value();
         if (count == 0) continue;
         out.counter("etcd_server_learner_promote_failures",
-                    "Promotions of learners that this leader refused, by reason.", number(count),
+                    "Number of learner promotions that this leader rejected, by reason.", number(count),
                     {{"Reason", std::string(mvcc::apiErrorText(static_cast<mvcc::ApiError>(error)))}});
     }
 }
 
 void addHealth(MetricFamilies& out, const HealthFigures& health) {
-    out.counter("etcd_server_health_success", "Answers of /health that said healthy.",
-                number(health.successes.value()));
-    out.counter("etcd_server_health_failures", "Answers of /health that said unhealthy.",
-                number(health.failures.value()));
+    out.counter("etcd_server_health_success", "Number of successful /health checks.", number(health.successes.value()));
+    out.counter("etcd_server_health_failures", "Number of failed /health checks.", number(health.failures.value()));
     for (const bool ready : {false, true}) {
         const std::string type = ready ? "readyz" : "livez";
         for (std::size_t i = 0; i < kHealthChecks; ++i) {
             const HealthFigures::Check& check = (ready ? health.readyz : health.livez)[i];
             if (!check.ran()) continue;
             const std::string name(healthCheckName(static_cast<HealthCheck>(i)));
-            out.gauge("etcd_server_healthcheck", "1 if the check succeeded the last time, else 0.",
+            out.gauge("etcd_server_healthcheck", "1 if the last check succeeded, otherwise 0.",
                       number(check.healthy.value()), {{"name", name}, {"type", type}});
             const auto total = [&](const char* status, const node::Counter& count) {
                 if (count.value() == 0) return;
-                out.counter("etcd_server_healthchecks_total", "Checks made for /livez and /readyz, by outcome.",
+                out.counter("etcd_server_healthchecks_total", "Number of /livez and /readyz checks, by result.",
                             number(count.value()), {{"name", name}, {"status", status}, {"type", type}});
             };
             total("error", check.failed);
@@ -122,20 +124,19 @@ void addRequests(MetricFamilies& out, const char* family, const char* help, cons
 }
 
 void addApplies(MetricFamilies& out, const node::Figures& figures) {
-    addRequests(out, "etcd_server_apply_duration_seconds", "How long it took to apply a request of the log.", "op",
-                figures.applies, {{"version", "v3"}});
+    addRequests(out, "etcd_server_apply_duration_seconds", "Latency of applying a request.", "op", figures.applies,
+                {{"version", "v3"}});
     addRequests(out, "etcd_server_request_duration_seconds",
-                "Time from a request that this member proposed until it was applied here.", "type", figures.requests,
-                {});
+                "Time from proposing a request until this member applied it.", "type", figures.requests, {});
     for (const bool success : {false, true})
-        out.histogram("etcd_server_range_duration_seconds", "How long it took to read keys for a client.",
+        out.histogram("etcd_server_range_duration_seconds", "Latency of range requests.",
                       success ? figures.ranges : figures.rangesFailed, {{"success", success ? "true" : "false"}});
 }
 
 // Those of --feature-gates, also where another flag has set them.
 void addFeatures(MetricFamilies& out, const node::Config& config) {
     const auto add = [&out](const char* name, bool on, const char* stage = "ALPHA") {
-        out.gauge("etcd_server_feature_enabled", "1 if the feature is on, else 0.", on,
+        out.gauge("etcd_server_feature_enabled", "1 if the feature is enabled, otherwise 0.", on,
                   {{"name", name}, {"stage", stage}});
     };
     add("CompactHashCheck", config.compactHashCheck);
@@ -145,26 +146,22 @@ void addFeatures(MetricFamilies& out, const node::Config& config) {
 }
 
 void addDisk(MetricFamilies& out, const node::Figures& figures) {
-    out.histogram("etcd_disk_wal_fsync_duration_seconds", "How long it took until the log was on disk.",
-                  figures.walSync);
-    out.histogram("etcd_disk_wal_write_duration_seconds", "How long it took to write to the log, before its sync.",
-                  figures.walWrite);
-    out.gauge("etcd_disk_wal_write_bytes_total", "Bytes written to the log.", number(figures.walBytes.value()));
-    out.histogram("etcd_disk_backend_commit_duration_seconds", "How long it took to commit to the store's file.",
-                  figures.backendCommit);
-    out.histogram("etcd_disk_backend_defrag_duration_seconds", "How long it took to defragment the store's file.",
+    out.histogram("etcd_disk_wal_fsync_duration_seconds", "Latency of WAL fsync.", figures.walSync);
+    out.histogram("etcd_disk_wal_write_duration_seconds", "Latency of WAL writes, excluding fsync.", figures.walWrite);
+    out.gauge("etcd_disk_wal_write_bytes_total", "Bytes written to the WAL.", number(figures.walBytes.value()));
+    out.histogram("etcd_disk_backend_commit_duration_seconds", "Latency of backend commits.", figures.backendCommit);
+    out.histogram("etcd_disk_backend_defrag_duration_seconds", "Duration of backend defragmentation.",
                   figures.defragment);
-    out.histogram("etcd_disk_backend_snapshot_duration_seconds", "How long it took to write the store for a client.",
+    out.histogram("etcd_disk_backend_snapshot_duration_seconds", "Duration of writing a backend snapshot for a client.",
                   figures.backendSnapshot);
-    out.gauge("etcd_disk_defrag_inflight", "1 while the store's file is defragmented, else 0.",
+    out.gauge("etcd_disk_defrag_inflight", "1 while the backend is being defragmented, otherwise 0.",
               number(figures.defragmenting.value()));
-    out.histogram("etcd_snap_fsync_duration_seconds", "How long it took until a .snap file was on disk.",
-                  figures.snapshotSync);
-    out.histogram("etcd_debugging_snap_save_total_duration_seconds", "How long it took to write a .snap file.",
+    out.histogram("etcd_snap_fsync_duration_seconds", "Latency of .snap file fsync.", figures.snapshotSync);
+    out.histogram("etcd_debugging_snap_save_total_duration_seconds", "Latency of writing a .snap file.",
                   figures.snapshotSave);
-    out.histogram("etcd_snap_db_fsync_duration_seconds", "How long it took until a received store was on disk.",
+    out.histogram("etcd_snap_db_fsync_duration_seconds", "Latency of fsync for a received snapshot.",
                   figures.receivedStoreSync);
-    out.histogram("etcd_snap_db_save_total_duration_seconds", "How long it took to receive and save a store.",
+    out.histogram("etcd_snap_db_save_total_duration_seconds", "Duration of receiving and saving a snapshot.",
                   figures.receivedStoreSave);
 }
 
@@ -183,67 +180,65 @@ void addStore(MetricFamilies& out, const node::Node& node, const node::Figures& 
         alarms = open.alarms();
     });
     for (const mvcc::Alarm& alarm : alarms)
-        out.gauge("etcd_debugging_server_alarms", "1 for each alarm that is raised.", 1,
+        out.gauge("etcd_debugging_server_alarms", "1 for each active alarm.", 1,
                   {{"alarm_type", alarm.type == mvcc::AlarmType::noSpace ? "NOSPACE" : "CORRUPT"},
                    {"server_id", base::hexId(alarm.member)}});
-    out.gauge("etcd_mvcc_db_total_size_in_bytes", "Size of the store's file.", number(size.total));
-    out.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Size of the store's file without its free pages.",
+    out.gauge("etcd_mvcc_db_total_size_in_bytes", "Size of the backend file in bytes.", number(size.total));
+    out.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Size of the backend file in bytes, excluding free pages.",
               number(size.inUse));
-    out.gauge("etcd_mvcc_db_open_read_transactions", "Views of the store that are open.",
+    out.gauge("etcd_mvcc_db_open_read_transactions", "Number of open read transactions.",
               number(figures.openViews->load(std::memory_order_relaxed)));
     out.counter("etcd_mvcc_put_total", "Puts that this member applied.", number(store.puts));
     out.counter("etcd_mvcc_delete_total", "Deletes that this member applied.", number(store.deletes));
-    out.counter("etcd_mvcc_range_total", "Ranges that this member read.", number(store.ranges));
-    out.counter("etcd_mvcc_txn_total", "Transactions of more than one operation that this member applied.",
+    out.counter("etcd_mvcc_range_total", "Range requests served by this member.", number(store.ranges));
+    out.counter("etcd_mvcc_txn_total", "Transactions with more than one operation that this member applied.",
                 number(store.txns));
-    out.histogram("etcd_mvcc_hash_duration_seconds", "How long it took to hash the whole store.", figures.hash);
-    out.histogram("etcd_mvcc_hash_rev_duration_seconds", "How long it took to hash the keys at a revision.",
+    out.histogram("etcd_mvcc_hash_duration_seconds", "Duration of hashing the whole store.", figures.hash);
+    out.histogram("etcd_mvcc_hash_rev_duration_seconds", "Duration of hashing the keys at a revision.",
                   figures.hashByRevision);
 
     // Of 3.4 alone, but for the ranges.
-    out.gauge("etcd_debugging_mvcc_db_total_size_in_bytes", "Size of the store's file.", number(size.total));
+    out.gauge("etcd_debugging_mvcc_db_total_size_in_bytes", "Size of the backend file in bytes.", number(size.total));
     out.counter("etcd_debugging_mvcc_put_total", "Puts that this member applied.", number(store.puts));
     out.counter("etcd_debugging_mvcc_delete_total", "Deletes that this member applied.", number(store.deletes));
-    out.counter("etcd_debugging_mvcc_txn_total", "Transactions of more than one operation.", number(store.txns));
-    out.counter("etcd_debugging_mvcc_range_total", "Ranges that this member read.", number(store.ranges));
+    out.counter("etcd_debugging_mvcc_txn_total", "Transactions with more than one operation.", number(store.txns));
+    out.counter("etcd_debugging_mvcc_range_total", "Range requests served by this member.", number(store.ranges));
 
     out.gauge("etcd_debugging_mvcc_keys_total", "Keys in the store, not counting deleted keys.",
               number(store.liveKeys));
-    out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Bytes of keys and values in the puts applied.",
+    out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Total size of the keys and values in applied puts.",
               number(store.putBytes));
-    out.gauge("etcd_debugging_auth_revision", "How often users and roles have changed.", number(authRevision));
+    out.gauge("etcd_debugging_auth_revision", "Current revision of the auth store.", number(authRevision));
     out.gauge("etcd_debugging_mvcc_current_revision", "The store's revision.", number(revision));
-    out.gauge("etcd_debugging_mvcc_compact_revision", "The revision of the last compaction; -1: none yet.",
+    out.gauge("etcd_debugging_mvcc_compact_revision", "Revision of the last compaction, or -1 if there has been none.",
               number(compacted == 0 ? -1 : compacted));
     out.counter("etcd_debugging_mvcc_db_compaction_keys_total", "Rows that compactions removed.",
                 number(store.compactedRows));
-    out.gauge("etcd_debugging_mvcc_db_compaction_last", "When the last compaction ended, in Unix time; 0: none yet.",
+    out.gauge("etcd_debugging_mvcc_db_compaction_last",
+              "Unix time of the last compaction, or 0 if there has been none.",
               number(figures.lastCompactionUnixSeconds.value()));
     out.histogram("etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
-                  "How long one step of removing rows kept the member from its other work.", figures.compactionPause,
-                  {}, kMilliseconds);
+                  "Pause caused by one compaction batch.", figures.compactionPause, {}, kMilliseconds);
     out.histogram("etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
-                  "How long it took until all rows of a compaction were removed.", figures.compactionTotal, {},
-                  kMilliseconds);
+                  "Total duration of removing a compaction's rows.", figures.compactionTotal, {}, kMilliseconds);
     out.histogram("etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
-                  "How long it took to apply a compaction, before its rows are removed.", figures.compactionSchedule,
-                  {}, kMilliseconds);
+                  "Duration of applying a compaction, before its rows are removed.", figures.compactionSchedule, {},
+                  kMilliseconds);
 
     out.counter("etcd_debugging_mvcc_events_total", "Events sent to watchers.", number(store.eventsSent));
-    out.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams that are open.", number(store.watchStreams));
-    out.gauge("etcd_debugging_mvcc_watcher_total", "Watchers that exist.", number(store.watchers));
-    out.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that are behind the store.",
-              number(store.slowWatchers));
-    out.gauge("etcd_debugging_mvcc_pending_events_total", "Events kept for clients that take no more.",
+    out.gauge("etcd_debugging_mvcc_watch_stream_total", "Number of open watch streams.", number(store.watchStreams));
+    out.gauge("etcd_debugging_mvcc_watcher_total", "Number of watchers.", number(store.watchers));
+    out.gauge("etcd_debugging_mvcc_slow_watcher_total", "Number of unsynced watchers.", number(store.slowWatchers));
+    out.gauge("etcd_debugging_mvcc_pending_events_total", "Number of events waiting to be sent to slow clients.",
               number(store.pendingEvents));
 
     out.counter("etcd_debugging_lease_granted_total", "Leases granted.", number(store.leasesGranted));
     out.counter("etcd_debugging_lease_revoked_total", "Leases revoked.", number(store.leasesRevoked));
-    out.counter("etcd_debugging_lease_renewed_total", "Renewals of leases while this member led.",
+    out.counter("etcd_debugging_lease_renewed_total", "Lease renewals while this member was the leader.",
                 number(store.leasesRenewed));
-    out.counter("etcd_debugging_server_lease_expired_total", "Leases that ran out while this member led.",
+    out.counter("etcd_debugging_server_lease_expired_total", "Leases that expired while this member was the leader.",
                 number(store.leasesExpired));
-    out.histogram("etcd_debugging_lease_ttl_total", "Times to live of the leases granted, in seconds.",
+    out.histogram("etcd_debugging_lease_ttl_total", "TTLs of granted leases, in seconds.",
                   node::doublingBounds(1, mvcc::StoreFigures::kTtlBuckets - 1),
                   {store.leaseTtls.begin(), store.leaseTtls.end()}, number(store.leaseTtlSecondsSum));
 }
@@ -265,25 +260,25 @@ void addCalls(MetricFamilies& out, const CallFigures& calls) {
         const Labels labels = {{"grpc_method", std::string(method->method->name())},
                                {"grpc_service", std::string(method->method->service())},
                                {"grpc_type", typeName(method->method->kind)}};
-        out.counter("grpc_server_started_total", "Calls that began.", number(method->started.value()), labels);
+        out.counter("grpc_server_started_total", "Number of RPCs started.", number(method->started.value()), labels);
         out.counter("grpc_server_msg_received_total", "Messages received from clients.",
                     number(method->received.value()), labels);
         out.counter("grpc_server_msg_sent_total", "Messages sent to clients.", number(method->sent.value()), labels);
         for (std::size_t code = 0; code < CallFigures::kCodes; ++code) {
             Labels withCode = {{"grpc_code", statusCodeName(static_cast<StatusCode>(code))}};
             withCode.insert(withCode.end(), labels.begin(), labels.end());
-            out.counter("grpc_server_handled_total", "Calls that ended, by their status.",
+            out.counter("grpc_server_handled_total", "Number of RPCs completed, by status.",
                         number(method->handled[code].value()), withCode);
         }
         if (method->handling) {
-            out.histogram("grpc_server_handling_seconds", "How long calls took.", *method->handling, labels);
+            out.histogram("grpc_server_handling_seconds", "Latency of RPCs.", *method->handling, labels);
         }
     }
     for (const CallFigures::PerVersion* version : calls.versions()) {
         for (const bool unary : {true, false}) {
             const std::uint64_t count = (unary ? version->unary : version->stream).value();
             if (count == 0) continue;
-            out.counter("etcd_server_client_requests_total", "Calls of clients, by the version of their library.",
+            out.counter("etcd_server_client_requests_total", "Number of client requests, by client version.",
                         number(count),
                         {{"client_api_version", version->version}, {"type", unary ? "unary" : "stream"}});
         }
@@ -296,15 +291,16 @@ void addCalls(MetricFamilies& out, const CallFigures& calls) {
 
 void addProcess(MetricFamilies& out) {
     const ProcessFigures process = readProcessFigures();
-    out.counter("process_cpu_seconds_total", "CPU time that the process has used.", process.cpuSeconds);
-    out.gauge("process_start_time_seconds", "When the process started, in Unix time.", process.startUnixSeconds);
-    out.gauge("process_resident_memory_bytes", "Memory of the process in RAM.", number(process.residentBytes));
-    out.gauge("process_virtual_memory_bytes", "Address space of the process.", number(process.virtualBytes));
-    out.gauge("process_virtual_memory_max_bytes", "Limit of that address space.", number(process.virtualBytesMax));
-    out.gauge("process_open_fds", "File descriptors that are open.", number(process.openFiles));
-    out.gauge("process_max_fds", "How many file descriptors may be open.", number(process.openFilesMax));
-    out.gauge("os_fd_used", "File descriptors that are open.", number(process.openFiles));
-    out.gauge("os_fd_limit", "How many file descriptors may be open.", number(process.openFilesMax));
+    out.counter("process_cpu_seconds_total", "CPU time used by the process.", process.cpuSeconds);
+    out.gauge("process_start_time_seconds", "Start time of the process, in Unix time.", process.startUnixSeconds);
+    out.gauge("process_resident_memory_bytes", "Resident memory size in bytes.", number(process.residentBytes));
+    out.gauge("process_virtual_memory_bytes", "Virtual memory size in bytes.", number(process.virtualBytes));
+    out.gauge("process_virtual_memory_max_bytes", "Maximum virtual memory size in bytes.",
+              number(process.virtualBytesMax));
+    out.gauge("process_open_fds", "Number of open file descriptors.", number(process.openFiles));
+    out.gauge("process_max_fds", "Maximum number of open file descriptors.", number(process.openFilesMax));
+    out.gauge("os_fd_used", "Number of open file descriptors.", number(process.openFiles));
+    out.gauge("os_fd_limit", "Maximum number of open file descriptors.", number(process.openFilesMax));
 }
 
 }  // namespace

@@ -16,40 +16,39 @@ double level(const node::Gauge& gauge) { return static_cast<double>(gauge.value(
 void addStores(MetricFamilies& out, const node::PeerFigures& peer, const std::string& other) {
     const Labels to = {{"To", other}}, from = {{"From", other}};
     const node::SnapshotFigures &sent = peer.storesSent, &received = peer.storesReceived;
-    out.counter("etcd_network_snapshot_send_success", "Stores that the peer has got from this member.",
-                count(sent.succeeded), to);
-    out.counter("etcd_network_snapshot_send_failures", "Stores that could not be sent to the peer.", count(sent.failed),
+    out.counter("etcd_network_snapshot_send_success", "Snapshots sent to the peer.", count(sent.succeeded), to);
+    out.counter("etcd_network_snapshot_send_failures", "Snapshots that failed to send to the peer.", count(sent.failed),
                 to);
-    out.gauge("etcd_network_snapshot_send_inflights_total", "Stores that are being sent to the peer.",
-              level(sent.inFlight), to);
-    out.histogram("etcd_network_snapshot_send_total_duration_seconds", "How long it took to send a store.",
-                  sent.seconds, to);
-    out.counter("etcd_network_snapshot_receive_success", "Stores that this member has got from the peer.",
-                count(received.succeeded), from);
-    out.counter("etcd_network_snapshot_receive_failures", "Stores of the peer that could not be received.",
+    out.gauge("etcd_network_snapshot_send_inflights_total", "Snapshots being sent to the peer.", level(sent.inFlight),
+              to);
+    out.histogram("etcd_network_snapshot_send_total_duration_seconds", "Duration of sending a snapshot.", sent.seconds,
+                  to);
+    out.counter("etcd_network_snapshot_receive_success", "Snapshots received from the peer.", count(received.succeeded),
+                from);
+    out.counter("etcd_network_snapshot_receive_failures", "Snapshots from the peer that failed to arrive.",
                 count(received.failed), from);
-    out.gauge("etcd_network_snapshot_receive_inflights_total", "Stores that are being received from the peer.",
+    out.gauge("etcd_network_snapshot_receive_inflights_total", "Snapshots being received from the peer.",
               level(received.inFlight), from);
-    out.histogram("etcd_network_snapshot_receive_total_duration_seconds", "How long it took to receive a store.",
+    out.histogram("etcd_network_snapshot_receive_total_duration_seconds", "Duration of receiving a snapshot.",
                   received.seconds, from);
 }
 
 void addMessages(MetricFamilies& out, const node::PeerFigures& peer, const std::string& self,
                  const std::string& other) {
     const Labels to = {{"To", other}}, from = {{"From", other}}, pair = {{"Local", self}, {"Remote", other}};
-    out.gauge("etcd_network_active_peers", "1 while the stream to the peer is open, else 0.", level(peer.connected),
-              pair);
-    out.counter("etcd_network_disconnected_peers_total", "How often the stream to the peer ended.",
+    out.gauge("etcd_network_active_peers", "1 while the stream to the peer is open, otherwise 0.",
+              level(peer.connected), pair);
+    out.counter("etcd_network_disconnected_peers_total", "Number of disconnections from the peer.",
                 count(peer.disconnected), pair);
     out.counter("etcd_network_peer_sent_bytes_total", "Bytes of messages sent to the peer.", count(peer.bytesSent), to);
     out.counter("etcd_network_peer_received_bytes_total", "Bytes of messages received from the peer.",
                 count(peer.bytesReceived), from);
     out.counter("etcd_network_peer_sent_failures_total", "Messages to the peer that were dropped.",
                 count(peer.sendFailures), to);
-    out.counter("etcd_network_peer_received_failures_total", "Messages of the peer that could not be read.",
+    out.counter("etcd_network_peer_received_failures_total", "Messages from the peer that could not be read.",
                 count(peer.receiveFailures), from);
-    out.histogram("etcd_network_peer_round_trip_time_seconds",
-                  "Time from a heartbeat of this leader to the peer's answer.", peer.roundTrip, to);
+    out.histogram("etcd_network_peer_round_trip_time_seconds", "Round-trip time of heartbeats to the peer.",
+                  peer.roundTrip, to);
 }
 
 }  // namespace
@@ -64,7 +63,7 @@ void addPeerMetrics(MetricFamilies& out, node::Node& node) {
     }
     for (const auto& [id, member] : node.membership().members)
         if (id != own)
-            out.gauge("etcd_network_known_peers", "Always 1; the labels are this member and another one.", 1,
+            out.gauge("etcd_network_known_peers", "Always 1; the labels are this member and a peer.", 1,
                       {{"Local", self}, {"Remote", base::hexId(id)}});
 }
 

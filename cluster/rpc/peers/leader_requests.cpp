@@ -63,7 +63,8 @@ CallStatus timeLeft(const std::string& request, const HttpAnswer& answer, std::s
         ttl.set_ttl(-1);
     } else if (answer.head.status == 200) {
         leasepb::LeaseInternalResponse internal;
-        if (!internal.ParseFromString(answer.body)) return {StatusCode::internal, "the leader's answer does not parse"};
+        if (!internal.ParseFromString(answer.body))
+            return {StatusCode::internal, "the leader's response cannot be parsed"};
         ttl = std::move(*internal.mutable_leasetimetoliveresponse());
         ttl.clear_header();
     } else {
@@ -80,7 +81,7 @@ CallStatus promoted(const HttpAnswer& answer, std::string& response) {
     }
     if (answer.head.status != 200) return unexplained(answer);
     const auto members = node::membersFromJson(answer.body);
-    if (!members) return {StatusCode::internal, "the leader's answer does not parse"};
+    if (!members) return {StatusCode::internal, "the leader's response cannot be parsed"};
     pb::MemberPromoteResponse out;
     for (const node::Member& member : *members) toProto(member, *out.add_members());
     return response = out.SerializeAsString(), CallStatus();

@@ -103,7 +103,7 @@ public:
     }
 
     void receive(std::string_view bytes) override {
-        if (!m_response.receive(bytes)) finish(failed("what came is no response of HTTP/1.1"));
+        if (!m_response.receive(bytes)) finish(failed("the response is not HTTP/1.1"));
     }
     void inputEnded() override {
         m_response.inputEnded();

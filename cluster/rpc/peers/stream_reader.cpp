@@ -37,7 +37,7 @@ void StreamReader::receive(std::string_view bytes) {
     if (m_closing) return;
     m_heardNs = m_host.edge().now();
     if (m_owner != nullptr) m_owner->receivedBytes(bytes.size());
-    if (!m_response.receive(bytes)) close("what came is no response of HTTP/1.1");
+    if (!m_response.receive(bytes)) close("the response is not HTTP/1.1");
 }
 
 void StreamReader::inputEnded() {

@@ -137,7 +137,7 @@ base::Result<WalFrameState> brokenLength(WalBytes& bytes, const WalFrame& frame,
     if (!whole) return whole.error();
     problem.text = std::move(text);
     if (*whole == 0 || *whole == frame.length) return otherwise;  // if equal, the file ends within the padding
-    problem.text = {RAFTARIUM_TEXT("Wal", "{0}, but a whole one of {1} bytes is there"), {problem.text, *whole}};
+    problem.text = {RAFTARIUM_TEXT("Wal", "{0}, but a complete one of {1} bytes is present"), {problem.text, *whole}};
     return WalFrameState::damaged;
 }
 
@@ -157,7 +157,7 @@ base::Result<WalFrameState> checkEnd(WalBytes& bytes, std::uint64_t offset, std:
     const auto whole = wholeRecordAfter(bytes, offset, crc);
     if (!whole) return whole.error();
     if (*whole == 0) return WalFrameState::end;
-    problem.text = {RAFTARIUM_TEXT("Wal", "the length word is zero, but a whole record follows in the next sector"),
+    problem.text = {RAFTARIUM_TEXT("Wal", "the length word is zero, but a complete record follows in the next sector"),
                     {}};
     return WalFrameState::torn;
 }
@@ -196,14 +196,14 @@ base::Result<WalFrameState> parseWalFrame(WalBytes& bytes, std::uint64_t offset,
         const auto unpadded = isUnpaddedFrame(bytes, word, frame);
         if (!unpadded) return unpadded.error();
         if (!*unpadded) {
-            problem.text = {RAFTARIUM_TEXT("Wal", "the length word {0} is not one"), {base::hexDigits(word, 16)}};
+            problem.text = {RAFTARIUM_TEXT("Wal", "the length word {0} is invalid"), {base::hexDigits(word, 16)}};
             return WalFrameState::damaged;
         }
     }
     if (frame.length + frame.padding > left - 8) {
         return brokenLength(
             bytes, frame, crc, WalFrameState::torn, problem,
-            {RAFTARIUM_TEXT("Wal", "the record of {0} bytes goes beyond the end of the file"), {frame.length}});
+            {RAFTARIUM_TEXT("Wal", "the record of {0} bytes extends past the end of the file"), {frame.length}});
     }
     const auto body = bytes.read(offset + 8, static_cast<std::size_t>(frame.length + frame.padding));
     if (!body) return body.error();
@@ -216,7 +216,7 @@ base::Result<WalFrameState> parseWalFrame(WalBytes& bytes, std::uint64_t offset,
         problem.crcDiffers = true;
         problem.crcStored = frame.crc;
         problem.crcComputed = base::crc32c(crc, frame.data);
-        problem.text = {RAFTARIUM_TEXT("Wal", "CRC mismatch: the record says {0}, its data has {1}"),
+        problem.text = {RAFTARIUM_TEXT("Wal", "CRC mismatch: stored {0}, computed {1}"),
                         {walCrcText(problem.crcStored), walCrcText(problem.crcComputed)}};
         return torn ? WalFrameState::torn : WalFrameState::damaged;
     }

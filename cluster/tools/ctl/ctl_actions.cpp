@@ -57,8 +57,8 @@ public:
         m_required = false;
         argument("preset", help);
         option("--heartbeat", "Time between heartbeats, such as 100ms");
-        option("--election", "Shortest election timeout; each is drawn between it and its double");
-        option("--link-delay", "Delay of each message");
+        option("--election", "Minimum election timeout; each timeout is random, up to twice this");
+        option("--link-delay", "Delay added to each message");
     }
     void onOff(const char*, const char* name, const char* help, std::optional<bool>&) { option(name, help); }
 
@@ -141,7 +141,7 @@ base::Result<std::unique_ptr<control::Cluster>> clusterFor(Commands& commands, A
         if (!chosen.empty()) return control::openCluster(chosen, "");
         auto running = commands.joined();
         if (running || isUsage(running.error()) || running.error().code != base::Errc::unavailable) return running;
-        return usage("no cluster is running; say whose data is deleted: raftariumctl cluster wipe '*' --cluster NAME");
+        return usage("no cluster is running; name the cluster to wipe: raftariumctl cluster wipe '*' --cluster NAME");
     }
     if (const auto* stop = std::get_if<control::StopNode>(&action); stop != nullptr && chosen.empty()) {
         const std::string name = stop->node;
@@ -180,8 +180,9 @@ base::Status run(Commands& commands, Action action) {
     const auto* add = std::get_if<control::AddNode>(&action);
     if (add == nullptr) return {};
     return print("added " + outcome->node +
-                 (add->learner ? ", a learner; 'raftariumctl cluster promote " + outcome->node + "' gives it a vote"
-                               : std::string()) +
+                 (add->learner
+                      ? ", a learner; 'raftariumctl cluster promote " + outcome->node + "' promotes it to voter"
+                      : std::string()) +
                  "\n");
 }
 

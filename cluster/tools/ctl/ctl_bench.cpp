@@ -23,13 +23,11 @@ void showProgress(std::uint64_t done, std::uint64_t total) {
 }
 
 constexpr const char* kTimes =
-    "Latency is the time from sending an operation to its answer (service time). With --rate, operations have places "
-    "in\n"
-    "an evenly spaced schedule; when no client is free at that time, because the server is slow, one is sent late. "
-    "That\n"
-    "is reported apart, as lateness, and the time from the place in the schedule to the answer as from schedule: it "
-    "is\n"
-    "what a user would have waited. Looking at latency alone hides a stalled server (coordinated omission).";
+    "Latency is the time from sending an operation to receiving its response (service time). With --rate, "
+    "operations\nfollow an evenly spaced schedule, and an operation is sent late if a slow server keeps every client "
+    "busy. That delay\nis reported as \"lateness\", and the time from the scheduled start to the response as \"from "
+    "schedule\", which is how\nlong a user would have waited. Latency alone hides a stalled server (coordinated "
+    "omission).";
 
 std::string percentiles(const load::Histogram& histogram) {
     std::string out;
@@ -105,46 +103,46 @@ base::Status bench(const Commands& commands, load::LoadSpec& spec) {
 }  // namespace
 
 void addBenchCommands(Commands& commands) {
-    auto* app =
-        commands.app().add_subcommand("bench", "Puts load on servers, ours or etcd's, and measures (text, or -w json)");
+    auto* app = commands.app().add_subcommand("bench", "Benchmarks a Raftarium or etcd cluster (text, or -w json)");
     app->require_subcommand(1);
     for (const auto kind : {load::LoadKind::put, load::LoadKind::range, load::LoadKind::txn, load::LoadKind::watch,
                             load::LoadKind::lease}) {
         auto* command =
-            app->add_subcommand(load::loadKindName(kind), std::string("Load of kind ") + load::loadKindName(kind));
+            app->add_subcommand(load::loadKindName(kind), std::string("Workload: ") + load::loadKindName(kind));
         command->footer(kTimes);
         auto spec = std::make_shared<load::LoadSpec>();
         spec->kind = kind;
-        command->add_option("--clients", spec->clients, "Calls outstanding at any time")
+        command->add_option("--clients", spec->clients, "Number of concurrent requests")
             ->capture_default_str()
             ->check(CLI::Range(1, 100'000));
-        command->add_option("--conns", spec->connections, "Connections they share")
+        command->add_option("--conns", spec->connections, "Number of connections")
             ->capture_default_str()
             ->check(CLI::Range(1, 10'000));
-        command->add_option("--key-size", spec->keyBytes, "Bytes of a key")
+        command->add_option("--key-size", spec->keyBytes, "Key size in bytes")
             ->capture_default_str()
             ->check(CLI::Range(1, 1'000'000));
-        command->add_option("--val-size", spec->valueBytes, "Bytes of a value")
+        command->add_option("--val-size", spec->valueBytes, "Value size in bytes")
             ->capture_default_str()
             ->check(CLI::Range(0, 100'000'000));
         command->add_option("--total", spec->total, "Operations")
             ->capture_default_str()
             ->check(CLI::Range(1, 2'000'000'000));
-        command->add_option("--rate", spec->ratePerSecond, "Operations a second, evenly spaced (0: as fast as it goes)")
+        command->add_option("--rate", spec->ratePerSecond, "Operations per second, evenly spaced (0 for no limit)")
             ->check(CLI::NonNegativeNumber);
-        command->add_option("--key-space", spec->keySpace, "Keys are drawn from so many")
+        command->add_option("--key-space", spec->keySpace, "Number of distinct keys")
             ->capture_default_str()
             ->check(CLI::Range(1, 2'000'000'000));
         if (kind == load::LoadKind::put || kind == load::LoadKind::txn)
-            command->add_flag("--sequential-keys", spec->sequentialKeys, "Keys one after the other, not drawn");
+            command->add_flag("--sequential-keys", spec->sequentialKeys, "Use sequential keys instead of random ones");
         if (kind == load::LoadKind::range)
-            command->add_flag("--serializable", spec->serializable, "Read what each server itself has");
+            command->add_flag("--serializable", spec->serializable,
+                              "Use serializable reads, served locally by each server");
         if (kind == load::LoadKind::txn)
-            command->add_option("--txn-ops", spec->txnOps, "Puts of one transaction")
+            command->add_option("--txn-ops", spec->txnOps, "Puts per transaction")
                 ->capture_default_str()
                 ->check(CLI::Range(1, 128));
         if (kind == load::LoadKind::watch)
-            command->add_option("--watchers", spec->watchers, "Watchers of the keys")
+            command->add_option("--watchers", spec->watchers, "Number of watchers")
                 ->capture_default_str()
                 ->check(CLI::Range(1, 100'000));
         commands.onRun(command, [&commands, spec] { return bench(commands, *spec); });

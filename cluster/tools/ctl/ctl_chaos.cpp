@@ -88,16 +88,16 @@ base::Status chaos(const Commands& commands, const ChaosArguments& arguments) {
 }  // namespace
 
 void addChaosCommand(Commands& commands, CLI::App* cluster) {
-    auto* command = cluster->add_subcommand(
-        "chaos", "Kills, pauses, cuts off and slows down nodes for a while; leaves the cluster whole");
+    auto* command =
+        cluster->add_subcommand("chaos", "Randomly kills, pauses, isolates and slows nodes, then heals the cluster");
     auto arguments = std::make_shared<ChaosArguments>();
-    command->add_option("--seed", arguments->seed, "The same seed does the same again (default: a new one)");
-    command->add_option("--for", arguments->forTime, "How long")->capture_default_str();
-    command->add_option("--every", arguments->every,
-                        "Time between two harms, on average (default: as the pace has it)");
-    command->add_option("--lasts", arguments->lasts, "How long one lasts, on average (default: as the pace has it)");
-    command->add_flag("--any-number", arguments->anyNumber, "Also harm so many nodes that no majority is left");
-    command->add_flag("--plan", arguments->onlyPlan, "Only print what would be done");
+    command->add_option("--seed", arguments->seed,
+                        "Random seed; the same seed repeats the same faults (default: a new one)");
+    command->add_option("--for", arguments->forTime, "Duration, such as 60s")->capture_default_str();
+    command->add_option("--every", arguments->every, "Average time between faults (default: depends on the pace)");
+    command->add_option("--lasts", arguments->lasts, "Average duration of a fault (default: depends on the pace)");
+    command->add_flag("--any-number", arguments->anyNumber, "Allow faults on so many nodes that the quorum is lost");
+    command->add_flag("--plan", arguments->onlyPlan, "Print the faults without injecting them");
     commands.onRun(command, [&commands, command, arguments] {
         arguments->seedGiven = command->count("--seed") > 0;
         return chaos(commands, *arguments);

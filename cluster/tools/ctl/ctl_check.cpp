@@ -38,7 +38,7 @@ struct CheckArguments {
     void add(CLI::App* command, const char* defaultPrefix) {
         prefix = defaultPrefix;
         command->add_option("--load", load, "s(mall), m(edium), l(arge) or xl(arge)")->capture_default_str();
-        command->add_option("--prefix", prefix, "Before the keys that are written, and deleted at the end")
+        command->add_option("--prefix", prefix, "Prefix for the test keys, which are deleted afterward")
             ->capture_default_str();
         command->add_flag("--auto-compact", compact, "Compact at the end");
         command->add_flag("--auto-defrag", defragment, "Defragment the endpoints at the end");
@@ -187,7 +187,7 @@ base::Status checkDatascale(const Commands& commands, const CheckArguments& argu
 }  // namespace
 
 void addCheckCommands(Commands& commands) {
-    auto* check = commands.app().add_subcommand("check", "Whether the cluster is fast enough, and what keys cost");
+    auto* check = commands.app().add_subcommand("check", "Checks the cluster's performance and memory use");
     check->require_subcommand(1);
     const auto add = [&](const char* name, const char* text, const char* prefix, auto run) {
         auto* command = check->add_subcommand(name, text);
@@ -195,9 +195,10 @@ void addCheckCommands(Commands& commands) {
         arguments->add(command, prefix);
         commands.onRun(command, [&commands, arguments, run] { return run(commands, *arguments); });
     };
-    add("perf", "Writes at a steady rate for a minute, and judges the answers", "/etcdctl-check-perf/", checkPerf);
-    add("datascale", "Writes many keys, and says what they take of the first endpoint's memory",
-        "/etcdctl-check-datascale/", checkDatascale);
+    add("perf", "Writes at a steady rate for a minute and checks throughput and latency", "/etcdctl-check-perf/",
+        checkPerf);
+    add("datascale", "Writes many keys and reports the first endpoint's memory use", "/etcdctl-check-datascale/",
+        checkDatascale);
 }
 
 PerfVerdict judgePerf(const load::LoadReport& report, double wanted) {

@@ -193,18 +193,17 @@ void addCreateOptions(CLI::App* command, CreateArguments& arguments) {
     command->add_option("--pace", arguments.pace, "classroom (slow enough to watch), paper or etcd")
         ->check(CLI::IsMember({"classroom", "paper", "etcd"}))
         ->capture_default_str();
-    command
-        ->add_option("--quota-backend-bytes", arguments.create.quotaBytes,
-                     "What the store of a node may hold before writes are refused; 0: 2 GiB")
+    command->add_option("--quota-backend-bytes", arguments.create.quotaBytes, "Storage quota of each node; 0 for 2 GiB")
         ->check(CLI::NonNegativeNumber);
     command
         ->add_option("--snapshot-count", arguments.create.snapshotCount,
-                     "Entries that a node applies between two snapshots, and keeps for others that lag; 0: 100000")
+                     "Entries applied between snapshots, and kept for lagging followers; 0 for 100000")
         ->check(CLI::Range(std::int64_t{0}, control::kSnapshotCountMax));
-    command->add_flag("--tls", arguments.tls,
-                      "Clients use HTTPS: a CA and certificates for localhost are made in the cluster's directory");
+    command->add_flag(
+        "--tls", arguments.tls,
+        "Serve clients over HTTPS, with a CA and localhost certificates generated in the cluster's directory");
     command->add_flag("--client-cert-auth", arguments.clientCertAuth,
-                      "Clients also need a certificate of that CA, as with etcd's flag; makes --tls");
+                      "Also require a client certificate from that CA; implies --tls");
 }
 
 control::CreateOptions createOptions(const CreateArguments& arguments) {
@@ -217,10 +216,10 @@ control::CreateOptions createOptions(const CreateArguments& arguments) {
 }
 
 void addClusterCommands(Commands& commands) {
-    auto* cluster = commands.app().add_subcommand("cluster", "Local clusters: start, disturb, heal");
+    auto* cluster = commands.app().add_subcommand("cluster", "Starts local clusters, injects faults and heals them");
     cluster->require_subcommand(1);
 
-    auto* create = cluster->add_subcommand("create", "Makes a cluster; starts nothing");
+    auto* create = cluster->add_subcommand("create", "Creates a cluster without starting it");
     auto arguments = std::make_shared<CreateArguments>();
     create->add_option("name", arguments->create.name, "Name: a-z, 0-9, -")->required();
     addCreateOptions(create, *arguments);
@@ -238,14 +237,15 @@ void addClusterCommands(Commands& commands) {
     addForkCommand(commands, cluster);
     addHeldCommand(commands, cluster);
     addFeedCommand(commands, cluster);
-    commands.onRun(cluster->add_subcommand("status", "Nodes, faults, pace"), [&] { return showStatus(commands); });
-    commands.onRun(cluster->add_subcommand("list", "All clusters of this user"), [&] { return list(commands); });
+    commands.onRun(cluster->add_subcommand("status", "Shows the nodes, faults and pace"),
+                   [&] { return showStatus(commands); });
+    commands.onRun(cluster->add_subcommand("list", "Lists your clusters"), [&] { return list(commands); });
 
-    auto* log = cluster->add_subcommand("log", "The end of a node's own output");
+    auto* log = cluster->add_subcommand("log", "Prints the end of a node's output");
     auto logNode = std::make_shared<std::string>();
     auto bytes = std::make_shared<std::size_t>(8192);
     log->add_option("node", *logNode, "Name of the node")->required();
-    log->add_option("--bytes", *bytes, "How much")->capture_default_str();
+    log->add_option("--bytes", *bytes, "Number of bytes to print")->capture_default_str();
     commands.onRun(log, [&commands, logNode, bytes] {
         return act(commands, [&](Cluster& joined) -> base::Status {
             std::vector<std::string> names;
@@ -256,11 +256,11 @@ void addClusterCommands(Commands& commands) {
         });
     });
 
-    auto* destroy = cluster->add_subcommand("destroy", "Deletes a stopped cluster with all its data");
+    auto* destroy = cluster->add_subcommand("destroy", "Deletes a stopped cluster and all its data");
     auto name = std::make_shared<std::string>();
     auto yes = std::make_shared<bool>(false);
     destroy->add_option("name", *name, "Name of the cluster")->required();
-    destroy->add_flag("--yes", *yes, "Really delete");
+    destroy->add_flag("--yes", *yes, "Confirm the deletion");
     commands.onRun(destroy, [name, yes]() -> base::Status {
         if (!*yes) return usage("this deletes cluster " + *name + " and all its data: say --yes to do it");
         return control::destroyCluster(*name);

@@ -342,14 +342,14 @@ base::Status startInBackground(const std::string& name, const std::string& nodeP
 }
 
 void addClusterStartCommand(Commands& commands, CLI::App* cluster) {
-    auto* command = cluster->add_subcommand("start", "Starts a cluster (makes it if there is none) and supervises it");
+    auto* command = cluster->add_subcommand("start", "Starts and supervises a cluster, creating it if needed");
     auto arguments = std::make_shared<StartArguments>();
     command->add_option("name", arguments->create.name, "Name of the cluster (default: --cluster, or demo)");
     addCreateOptions(command, *arguments);
     command->add_option("--node", arguments->node, "Start only this node (default cluster: the running one)");
-    command->add_flag("--detach", arguments->detach, "Leave a supervisor in the background");
+    command->add_flag("--detach", arguments->detach, "Run the supervisor in the background");
     command->add_option("--node-program", arguments->nodeProgram,
-                        "Path of raftarium-node (default: beside this program)");
+                        "Path of raftarium-node (default: next to this program)");
     commands.onRun(command, [&commands, command, arguments] {
         arguments->nodesGiven = command->count("--nodes") > 0;
         arguments->paceGiven = command->count("--pace") > 0;

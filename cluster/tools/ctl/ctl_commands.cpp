@@ -50,11 +50,11 @@ void addCommandsCommand(Commands& commands) {
 
 void addCompletionCommand(Commands& commands) {
     auto* completion =
-        commands.app().add_subcommand("completion", "Prints a script that completes commands and options: source <(" +
+        commands.app().add_subcommand("completion", "Prints a shell completion script: source <(" +
                                                         std::string(nameOf(commands.program())) + " completion bash)");
     auto shell = std::make_shared<std::string>();
     auto bare = std::make_shared<bool>(false);
-    completion->add_flag("--no-descriptions", *bare, "Without what commands and options do");
+    completion->add_flag("--no-descriptions", *bare, "Omit the descriptions of commands and options");
     commands.needs(completion, "completion command needs the name of a shell: bash, zsh or fish");
     completion->add_option("shell", *shell, "bash, zsh or fish")->required();
     commands.onRun(completion, [&commands, shell, bare]() -> base::Status {

@@ -36,16 +36,16 @@ base::Status defragment(const Commands& commands, bool all) {
 void addDefragCommand(Commands& commands) {
     auto* command =
         commands.app().add_subcommand("defrag", commands.program() == Program::etcdutl
-                                                    ? "Defragments the store of a member that does not run"
+                                                    ? "Defragments the store of a stopped member"
                                                     : "Defragments the storage of the members with given endpoints");
     auto all = std::make_shared<bool>(false);
     auto directory = std::make_shared<std::string>();
-    auto* files = command->add_option("--data-dir", *directory, "Data directory of a member that does not run");
+    auto* files = command->add_option("--data-dir", *directory, "Data directory of a stopped member");
     if (commands.program() == Program::etcdutl) {
         commands.needs(command, "required flag(s) \"data-dir\" not set");
         files->required();
     } else {
-        command->add_flag("--cluster", *all, "All members' endpoints");  // as with endpoint status
+        command->add_flag("--cluster", *all, "Use the endpoints of all members");  // as with endpoint status
     }
     commands.onRun(command, [&commands, all, directory]() -> base::Status {
         if (directory->empty()) return defragment(commands, *all);

@@ -101,13 +101,13 @@ base::Status health(const Commands& commands, bool all) {
 }  // namespace
 
 void addEndpointCommands(Commands& commands) {
-    auto* endpoint = commands.app().add_subcommand("endpoint", "Each server by itself");
+    auto* endpoint = commands.app().add_subcommand("endpoint", "Queries each endpoint separately");
     endpoint->require_subcommand(1);
     auto all = std::make_shared<bool>(false);
-    endpoint->add_flag("--cluster", *all, "All members' endpoints");
+    endpoint->add_flag("--cluster", *all, "Use the endpoints of all members");
     // Here, as in etcdctl, --cluster means all members; a local cluster is chosen before the word "endpoint".
-    auto* status = endpoint->add_subcommand("status", "Version, size, leader, term and indexes of each endpoint");
-    status->add_flag("--cluster", *all, "All members' endpoints");
+    auto* status = endpoint->add_subcommand("status", "Prints each endpoint's version, size, leader, term and indexes");
+    status->add_flag("--cluster", *all, "Use the endpoints of all members");
     commands.onRun(status, [&commands, all] {
         return askEach<EndpointStatus>(
             commands, *all, "status",
@@ -121,10 +121,10 @@ void addEndpointCommands(Commands& commands) {
             });
     });
 
-    auto* hash = endpoint->add_subcommand("hashkv", "Hash of the key history of each endpoint");
+    auto* hash = endpoint->add_subcommand("hashkv", "Prints a hash of each endpoint's key history");
     auto revision = std::make_shared<std::int64_t>(0);
-    hash->add_flag("--cluster", *all, "All members' endpoints");
-    hash->add_option("--rev", *revision, "Up to this revision (0: the newest)");
+    hash->add_flag("--cluster", *all, "Use the endpoints of all members");
+    hash->add_option("--rev", *revision, "Hash up to this revision (0 for the latest)");
     commands.onRun(hash, [&commands, all, revision] {
         return askEach<EndpointHash>(
             commands, *all, "hash",
@@ -138,8 +138,8 @@ void addEndpointCommands(Commands& commands) {
             });
     });
 
-    auto* healthy = endpoint->add_subcommand("health", "Whether each endpoint can commit");
-    healthy->add_flag("--cluster", *all, "All members' endpoints");
+    auto* healthy = endpoint->add_subcommand("health", "Checks that each endpoint can commit a proposal");
+    healthy->add_flag("--cluster", *all, "Use the endpoints of all members");
     commands.onRun(healthy, [&commands, all] { return health(commands, *all); });
 }
 

@@ -7,12 +7,12 @@
 namespace raftarium::tools {
 
 void addForkCommand(Commands& commands, CLI::App* cluster) {
-    auto* command = cluster->add_subcommand(
-        "fork", "Copies a cluster, running or not, and starts the copy in the background: both go on from here");
+    auto* command =
+        cluster->add_subcommand("fork", "Copies a running or stopped cluster and starts the copy in the background");
     auto name = std::make_shared<std::string>();
     auto nodeProgram = std::make_shared<std::string>();
     command->add_option("name", *name, "Name of the new cluster")->required();
-    command->add_option("--node-program", *nodeProgram, "Path of raftarium-node (default: beside this program)");
+    command->add_option("--node-program", *nodeProgram, "Path of raftarium-node (default: next to this program)");
     commands.onRun(command, [&commands, name, nodeProgram]() -> base::Status {
         const auto from = commands.chosenCluster();
         if (!from) return from.error();

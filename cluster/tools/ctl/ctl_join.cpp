@@ -104,26 +104,26 @@ base::Status stayInJoined(const control::ClusterSpec& spec, const std::string& n
 
 void addJoinCommands(Commands& commands, CLI::App* cluster) {
     auto* join = cluster->add_subcommand(
-        "join", "Adds a learner to a running etcd cluster, to look at it from inside; Ctrl-C takes it out again");
+        "join", "Joins a running etcd cluster as a learner to observe it; Ctrl-C removes the learner");
     auto arguments = std::make_shared<JoinArguments>();
     control::JoinRequest& request = arguments->request;
-    join->add_option("url", request.url, "A member's URL for clients, such as https://10.0.0.5:2379")->required();
+    join->add_option("url", request.url, "A member's client URL, such as https://10.0.0.5:2379")->required();
     join->add_option("--peer-url", request.peerUrl,
-                     "By which the members reach this machine: a host, host:port or URL (default: found out)");
+                     "Address at which the members reach this machine: a host, host:port or URL (default: detected)");
     join->add_option("--peer-cert", request.peerFiles.certFile,
-                     "Certificate for the members, if they use TLS among themselves (default: that of --cert)");
-    join->add_option("--peer-key", request.peerFiles.keyFile, "Its key (default: that of --key)");
-    join->add_option("--peer-cacert", request.peerCaFile,
-                     "CA of the members' certificates (default: that of --cacert)");
-    join->add_flag("--yes", arguments->yes, "Agree beforehand, for scripts");
-    join->add_option("--node-program", arguments->nodeProgram, "Path of raftarium-node (default: beside this program)");
+                     "Peer certificate, if the members use peer TLS (default: same as --cert)");
+    join->add_option("--peer-key", request.peerFiles.keyFile, "Key for --peer-cert (default: same as --key)");
+    join->add_option("--peer-cacert", request.peerCaFile, "CA of the peer certificates (default: same as --cacert)");
+    join->add_flag("--yes", arguments->yes, "Do not ask for confirmation");
+    join->add_option("--node-program", arguments->nodeProgram,
+                     "Path of raftarium-node (default: next to this program)");
     commands.onRun(join, [&commands, arguments] { return joinCluster(commands, *arguments); });
 
-    auto* leave = cluster->add_subcommand("leave", "Removes a learner that was left behind in a cluster of others");
+    auto* leave = cluster->add_subcommand("leave", "Removes a learner that was left behind in a remote cluster");
     auto name = std::make_shared<std::string>();
     auto forget = std::make_shared<bool>(false);
-    leave->add_option("name", *name, "Name of the cluster here, as 'cluster list' has it")->required();
-    leave->add_flag("--forget", *forget, "Only delete what is here: that cluster does not exist any more");
+    leave->add_option("name", *name, "Local name of the cluster, as shown by 'cluster list'")->required();
+    leave->add_flag("--forget", *forget, "Delete only the local data, because the remote cluster no longer exists");
     commands.onRun(leave, [&commands, name, forget]() -> base::Status {
         if (auto known = commands.actIn(*name); !known) return known;
         if (auto left = control::leave(*name, *forget); !left) return left;

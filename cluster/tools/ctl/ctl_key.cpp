@@ -56,8 +56,8 @@ base::Result<int> choice(const std::array<const char*, count>& names, const std:
 
 void KeyRange::add(CLI::App* command) {
     words.add(command, "key", "range_end");
-    command->add_flag("--prefix", prefix, "All keys that begin with it");
-    command->add_flag("--from-key", fromKey, "All keys from it on");
+    command->add_flag("--prefix", prefix, "Match all keys with this prefix");
+    command->add_flag("--from-key", fromKey, "Match all keys greater than or equal to this key");
 }
 
 void GetArguments::add(CLI::App* command) {
@@ -65,15 +65,15 @@ void GetArguments::add(CLI::App* command) {
     command->add_option("--consistency", consistency, "Linearizable (l) or serializable (s)");
     command->add_option("--order", order, "ASCEND or DESCEND");
     command->add_option("--sort-by", sortBy, "CREATE, KEY, MODIFY, VALUE or VERSION");
-    command->add_option("--limit", options.limit, "At most so many");
-    command->add_option("--rev", options.revision, "As of this revision");
+    command->add_option("--limit", options.limit, "Maximum number of results");
+    command->add_option("--rev", options.revision, "Read at this revision");
     command->add_option("--min-mod-rev", options.minModRevision, "Modified at or after this revision");
     command->add_option("--max-mod-rev", options.maxModRevision, "Modified at or before this revision");
     command->add_option("--min-create-rev", options.minCreateRevision, "Created at or after this revision");
     command->add_option("--max-create-rev", options.maxCreateRevision, "Created at or before this revision");
-    command->add_flag("--keys-only", options.keysOnly, "Only the keys");
-    command->add_flag("--count-only", options.countOnly, "Only how many");
-    command->add_flag("--print-value-only", valuesOnly, "Only the values");
+    command->add_flag("--keys-only", options.keysOnly, "Print only the keys");
+    command->add_flag("--count-only", options.countOnly, "Print only the number of keys");
+    command->add_flag("--print-value-only", valuesOnly, "Print only the values");
 }
 
 base::Result<client::TxnGet> GetArguments::request() const {
@@ -99,12 +99,12 @@ base::Result<client::TxnGet> GetArguments::request() const {
 
 void PutArguments::add(CLI::App* command) {
     words.add(command, "key", "value");
-    command->add_option("--lease", lease, "Lease (in hex) that the key ends with");
-    command->add_flag("--prev-kv", options.prevKv, "Print the pair that was there before");
-    command->add_flag("--ignore-value", options.ignoreValue, "Keep the value as it is");
-    command->add_flag("--ignore-lease", options.ignoreLease, "Keep the lease as it is");
+    command->add_option("--lease", lease, "Lease ID (in hex) to attach to the key");
+    command->add_flag("--prev-kv", options.prevKv, "Print the previous key-value pair");
+    command->add_flag("--ignore-value", options.ignoreValue, "Keep the current value");
+    command->add_flag("--ignore-lease", options.ignoreLease, "Keep the current lease");
     command->add_option("--keep-versions", options.keepVersions,
-                        "Keep only so many versions of this key from now on (-1: all; Raftarium only)");
+                        "Maximum versions of this key to keep from now on (-1 for all; Raftarium only)");
 }
 
 base::Result<client::TxnPut> PutArguments::request() const {
@@ -120,8 +120,8 @@ base::Result<client::TxnPut> PutArguments::request() const {
 
 void DeleteArguments::add(CLI::App* command) {
     range.add(command);
-    command->add_flag("--prev-kv", prevKv, "Print the pairs that were deleted");
-    command->add_flag("--range", isRange, "Says that a range is meant, as etcdctl 3.6 asks; nothing else changes");
+    command->add_flag("--prev-kv", prevKv, "Print the deleted key-value pairs");
+    command->add_flag("--range", isRange, "Confirm a range deletion; accepted for compatibility with etcdctl 3.6");
 }
 
 base::Result<client::TxnDelete> DeleteArguments::request() const {

@@ -68,7 +68,7 @@ void addGrantAndRevoke(Commands& commands, CLI::App* lease) {
     auto* grant = lease->add_subcommand("grant", "Creates a lease");
     auto ttl = std::make_shared<std::string>();
     commands.needs(grant, "lease grant command needs TTL argument");
-    grant->add_option("ttl", *ttl, "Seconds to live")->required();
+    grant->add_option("ttl", *ttl, "TTL in seconds")->required();
     commands.onRun(grant, [&commands, ttl]() -> base::Status {
         const auto seconds = base::parseNumber<std::int64_t>(*ttl);
         if (!seconds) return usage("bad TTL (\"" + *ttl + "\"): a number of seconds");
@@ -103,12 +103,12 @@ void addLeaseCommands(Commands& commands) {
     lease->require_subcommand(1);
     addGrantAndRevoke(commands, lease);
 
-    auto* timeToLive = lease->add_subcommand("timetolive", "Remaining time of a lease");
+    auto* timeToLive = lease->add_subcommand("timetolive", "Prints a lease's remaining TTL");
     auto id = std::make_shared<std::string>();
     auto keys = std::make_shared<bool>(false);
     commands.needs(timeToLive, "lease timetolive command needs lease ID as argument");
     timeToLive->add_option("lease", *id, "Lease ID in hex")->required();
-    timeToLive->add_flag("--keys", *keys, "With the keys attached to it");
+    timeToLive->add_flag("--keys", *keys, "Also list the attached keys");
     commands.onRun(timeToLive, [&commands, id, keys]() -> base::Status {
         const auto number = leaseId(*id);
         if (!number) return number.error();
@@ -119,7 +119,7 @@ void addLeaseCommands(Commands& commands) {
         });
     });
 
-    auto* list = lease->add_subcommand("list", "All leases");
+    auto* list = lease->add_subcommand("list", "Lists all leases");
     commands.onRun(list, [&commands] {
         return answer(commands, [](client::EtcdClient& client, const Formatter& formatter) -> Formatter::Text {
             const auto ids = client.leases();
@@ -131,12 +131,12 @@ void addLeaseCommands(Commands& commands) {
         });
     });
 
-    auto* alive = lease->add_subcommand("keep-alive", "Keeps a lease alive, until Ctrl-C");
+    auto* alive = lease->add_subcommand("keep-alive", "Keeps a lease alive until Ctrl-C");
     auto aliveId = std::make_shared<std::string>();
     auto once = std::make_shared<bool>(false);
     commands.needs(alive, "lease keep-alive command needs lease ID as argument");
     alive->add_option("lease", *aliveId, "Lease ID in hex")->required();
-    alive->add_flag("--once", *once, "Renew it once");
+    alive->add_flag("--once", *once, "Renew the lease once and exit");
     commands.onRun(alive, [&commands, aliveId, once] { return keepAlive(commands, *aliveId, *once); });
 }
 

@@ -156,51 +156,51 @@ base::Status listFacts() {
 void addTalk(CLI::App* command, LessonArguments& arguments) {
     command
         ->add_option("--talk", arguments.talkSeconds,
-                     "Seconds that people talk at each caption, question and task. Captions have to stay true")
+                     "Seconds to pause at each caption, question and task, checking that captions stay true")
         ->check(CLI::Range(0, 3600));
 }
 
 void addNodeProgram(CLI::App* command, LessonArguments& arguments) {
     command->add_option("--node-program", arguments.nodeProgram,
-                        "raftarium-node to run (default: the one beside this)");
+                        "Path of raftarium-node (default: next to this program)");
 }
 
 }  // namespace
 
 void addLessonCommands(Commands& commands) {
-    auto* lessons = commands.app().add_subcommand("lesson", "Lessons on a living cluster, without a screen");
+    auto* lessons = commands.app().add_subcommand("lesson", "Runs lessons on a live cluster without a display");
     lessons->require_subcommand(1);
-    auto* list = lessons->add_subcommand("list", "Lists the lessons (-w json: with their titles in both languages)");
+    auto* list = lessons->add_subcommand("list", "Lists the lessons (-w json includes titles in both languages)");
     commands.onRun(list, [&commands] { return listLessons(commands); });
 
-    auto* check = lessons->add_subcommand("check", "Checks lesson files: what is wrong, with its line");
+    auto* check = lessons->add_subcommand("check", "Checks lesson files and reports errors with line numbers");
     auto checked = std::make_shared<LessonArguments>();
-    check->add_option("lesson", checked->names, "Names or files (default: all that come with the program)");
+    check->add_option("lesson", checked->names, "Names or files (default: all built-in lessons)");
     commands.onRun(check, [checked] { return checkLessons(checked->names); });
 
-    auto* run = lessons->add_subcommand("run", "Runs a lesson to its end, on a cluster of its own");
+    auto* run = lessons->add_subcommand("run", "Runs a lesson to the end on its own cluster");
     auto running = std::make_shared<LessonArguments>();
-    run->add_option("lesson", running->names, "Name, place in the course (2.3), number or file")
+    run->add_option("lesson", running->names, "Name, position in the course (2.3), number or file")
         ->required()
         ->expected(1);
-    run->add_flag("--wrong-answers", running->wrongAnswers, "Answer the questions wrong");
+    run->add_flag("--wrong-answers", running->wrongAnswers, "Choose wrong answers");
     run->add_option("--lang", running->language, "en or zh_CN")->check(CLI::IsMember({"en", "zh_CN"}));
     addTalk(run, *running);
     addNodeProgram(run, *running);
     commands.onRun(run, [running] { return runLesson(*running); });
 
-    auto* soaking = lessons->add_subcommand("soak", "Runs lessons again and again; goes on where it was interrupted");
+    auto* soaking = lessons->add_subcommand("soak", "Runs lessons repeatedly, resuming after an interruption");
     auto soaked = std::make_shared<LessonArguments>();
     soaking->add_option("lesson", soaked->names, "Names or files (default: all)");
-    soaking->add_option("--times", soaked->times, "How often each")
+    soaking->add_option("--times", soaked->times, "Number of runs per lesson")
         ->check(CLI::Range(1, 10'000))
         ->capture_default_str();
-    soaking->add_option("--record", soaked->record, "File with a line for each run")->capture_default_str();
+    soaking->add_option("--record", soaked->record, "Results file, with one line per run")->capture_default_str();
     addTalk(soaking, *soaked);
     addNodeProgram(soaking, *soaked);
     commands.onRun(soaking, [soaked] { return soak(*soaked); });
 
-    auto* asked = lessons->add_subcommand("facts", "What the conditions of a lesson can ask of a cluster");
+    auto* asked = lessons->add_subcommand("facts", "Lists the facts that lesson conditions can use");
     commands.onRun(asked, [] { return listFacts(); });
 }
 

@@ -64,11 +64,10 @@ void addLockCommand(Commands& commands) {
         std::int64_t ttlSeconds = 10;
     };
     auto* command = commands.app().add_subcommand(
-        "lock", "Acquires a named lock, and holds it until Ctrl-C or while a program runs");
+        "lock", "Acquires a named lock and holds it until Ctrl-C or until a command exits");
     auto arguments = std::make_shared<Arguments>();
-    command->add_option("lockname", arguments->words, "Name of the lock, and perhaps a program with its arguments");
-    command
-        ->add_option("--ttl", arguments->ttlSeconds, "Seconds after which the lock is free if this program is killed")
+    command->add_option("lockname", arguments->words, "Lock name, optionally followed by a command and its arguments");
+    command->add_option("--ttl", arguments->ttlSeconds, "Seconds until the lock is released if this program is killed")
         ->capture_default_str();
     commands.onRun(command, [&commands, arguments]() -> base::Status {
         auto& words = arguments->words;
@@ -92,11 +91,10 @@ void addElectCommand(Commands& commands) {
         bool listen = false;
     };
     constexpr std::int64_t kSessionSeconds = 60;
-    auto* command =
-        commands.app().add_subcommand("elect", "Observes and participates in leader election, until Ctrl-C");
+    auto* command = commands.app().add_subcommand("elect", "Observes or takes part in a leader election until Ctrl-C");
     auto arguments = std::make_shared<Arguments>();
-    command->add_option("election-name", arguments->words, "Name of the election, and what the winner proposes");
-    command->add_flag("-l,--listen", arguments->listen, "Only print who wins");
+    command->add_option("election-name", arguments->words, "Election name and proposal");
+    command->add_flag("-l,--listen", arguments->listen, "Only observe the election");
     commands.onRun(command, [&commands, arguments]() -> base::Status {
         const auto& words = arguments->words;
         if (words.empty() || words.size() > 2)

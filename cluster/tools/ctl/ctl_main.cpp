@@ -19,6 +19,6 @@ int main(int argc, char** argv) {
     if (done) return 0;
     if (!done.error().text.empty()) std::fprintf(stderr, "Error: %s\n", done.error().text.c_str());
     if (client::wantsUser(done.error()))
-        std::fputs("The cluster checks its users: say with --user NAME who you are.\n", stderr);
+        std::fputs("Authentication is enabled on this cluster: sign in with --user NAME.\n", stderr);
     return tools::exitCode(done.error(), program);
 }

@@ -76,8 +76,8 @@ void addMaintenanceCommands(Commands& commands) {
     auto revision = std::make_shared<std::string>();
     auto physical = std::make_shared<bool>(false);
     commands.needs(compaction, "compaction command needs 1 argument");
-    compaction->add_option("revision", *revision, "Versions below it are dropped")->required();
-    compaction->add_flag("--physical", *physical, "Wait until they are removed from the backend");
+    compaction->add_option("revision", *revision, "Versions before this revision are discarded")->required();
+    compaction->add_flag("--physical", *physical, "Wait until the old versions are removed from the backend");
     commands.onRun(compaction, [&commands, revision, physical]() -> base::Status {
         const auto number = base::parseNumber<std::int64_t>(*revision);
         if (!number) return usage("bad revision \"" + *revision + "\"", Exit::failed);
@@ -112,12 +112,12 @@ std::string versionText(Program program) {
 }
 
 void addDowngradeCommands(Commands& commands) {
-    auto* downgrade = commands.app().add_subcommand("downgrade", "The way back to the cluster version before");
+    auto* downgrade = commands.app().add_subcommand("downgrade", "Downgrades the cluster to the previous version");
     downgrade->require_subcommand(1);
     static constexpr std::pair<const char*, const char*> kSteps[] = {
-        {"validate", "Whether it is possible"},
-        {"enable", "Begins it: members of the older version may join"},
-        {"cancel", "Gives it up"}};
+        {"validate", "Checks whether a downgrade is possible"},
+        {"enable", "Starts a downgrade, so that members of the older version can join"},
+        {"cancel", "Cancels a downgrade"}};
     for (std::size_t i = 0; i < std::size(kSteps); ++i) {
         const auto step = static_cast<client::DowngradeStep>(i);
         const std::string name = kSteps[i].first;
@@ -125,7 +125,7 @@ void addDowngradeCommands(Commands& commands) {
         auto version = std::make_shared<std::string>();
         commands.needs(command, "TARGET_VERSION not provided");
         if (step != client::DowngradeStep::cancel)
-            command->add_option("target-version", *version, "Such as 3.4")->required();
+            command->add_option("target-version", *version, "Target version, such as 3.4")->required();
         commands.onRun(command, [&commands, step, name, version]() -> base::Status {
             const auto formatter = commands.formatter();
             if (!formatter) return formatter.error();

@@ -74,8 +74,8 @@ void addAddCommand(Commands& commands, CLI::App* member) {
     auto* add = member->add_subcommand("add", "Adds a member into the cluster");
     auto wanted = std::make_shared<New>();
     commands.needs(add, "member name not provided");
-    add->add_option("name", wanted->name, "Its name")->required();
-    add->add_option("--peer-urls", wanted->peerUrls, "Where the others reach it, with commas between");
+    add->add_option("name", wanted->name, "Member name")->required();
+    add->add_option("--peer-urls", wanted->peerUrls, "Comma-separated peer URLs");
     add->add_flag("--learner", wanted->learner, "It gets the log, and has no vote until it is promoted");
     commands.onRun(add, [&commands, wanted]() -> base::Status {
         if (wanted->peerUrls.empty()) return usage("member peer urls not provided");
@@ -106,7 +106,7 @@ void addUpdateCommand(Commands& commands, CLI::App* member) {
     auto id = std::make_shared<std::string>(), peerUrls = std::make_shared<std::string>();
     commands.needs(update, "member ID is not provided");
     update->add_option("member", *id, "Member ID in hex")->required();
-    update->add_option("--peer-urls", *peerUrls, "Where the others reach it, with commas between");
+    update->add_option("--peer-urls", *peerUrls, "Comma-separated peer URLs");
     commands.onRun(update, [&commands, id, peerUrls]() -> base::Status {
         const auto number = memberId(*id);
         if (!number) return number.error();
@@ -123,7 +123,7 @@ void addMemberCommands(Commands& commands) {
     member->require_subcommand(1);
     auto* list = member->add_subcommand("list", "Lists all members in the cluster");
     auto consistency = std::make_shared<std::string>("l");
-    list->add_option("--consistency", *consistency, "Linearizable (l) or serializable (s: as one server knows them)");
+    list->add_option("--consistency", *consistency, "Linearizable (l) or serializable (s)");
     commands.onRun(list, [&commands, consistency] { return listMembers(commands, *consistency); });
     addAddCommand(commands, member);
     addChangeCommand(commands, member, MemberVerb::remove, "remove", "Removes a member from the cluster",

@@ -29,16 +29,16 @@ struct MirrorArguments {
     client::Credentials credentials;
 
     void add(CLI::App* command) {
-        command->add_option("destination", destination, "Endpoint of the cluster that gets the copy")->required();
-        command->add_option("--prefix", prefix, "Only keys that begin with it");
-        command->add_option("--dest-prefix", destinationPrefix, "What they begin with there, instead");
-        command->add_flag("--no-dest-prefix", noDestinationPrefix, "There the keys have no prefix");
+        command->add_option("destination", destination, "Endpoint of the destination cluster")->required();
+        command->add_option("--prefix", prefix, "Mirror only keys with this prefix");
+        command->add_option("--dest-prefix", destinationPrefix, "Prefix to use in the destination instead");
+        command->add_flag("--no-dest-prefix", noDestinationPrefix, "Remove the prefix in the destination");
         command->add_option("--dest-cacert", credentials.caFile, "CA bundle (PEM) for the destination's certificates");
-        command->add_option("--dest-cert", credentials.certFile, "Certificate of this client there (PEM)");
-        command->add_option("--dest-key", credentials.keyFile, "Its key (PEM)");
+        command->add_option("--dest-cert", credentials.certFile, "Client certificate for the destination (PEM)");
+        command->add_option("--dest-key", credentials.keyFile, "Key for --dest-cert (PEM)");
         command->add_flag("--dest-insecure-transport", insecureTransport,
-                          "No TLS where the destination has no scheme and no file is given (default: true)");
-        command->add_option("--dest-user", credentials.user, "NAME[:PASSWORD] of a user there");
+                          "Skip TLS if the destination has no scheme and no TLS file is given (default: true)");
+        command->add_option("--dest-user", credentials.user, "NAME[:PASSWORD] of a user in the destination");
         command->add_option("--dest-password", credentials.password, "The user's password");
     }
     base::Status identify() {
@@ -176,7 +176,7 @@ base::Status mirror(const Commands& commands, MirrorArguments& arguments) {
 
 void addMirrorCommand(Commands& commands) {
     auto* command = commands.app().add_subcommand(
-        "make-mirror", "Copies keys into another cluster, and each change from then on, until Ctrl-C");
+        "make-mirror", "Copies keys to another cluster and mirrors every change until Ctrl-C");
     commands.needs(command, "make-mirror takes one destination argument");
     auto arguments = std::make_shared<MirrorArguments>();
     arguments->add(command);

@@ -98,7 +98,8 @@ base::Result<StoreSize> defragmentStore(base::FileSystem& fs, const std::string&
     const bool ours = fs.exists(dataDir + kOurs);
     StoreSize size{dataDir + (ours ? kOurs : kEtcds), 0, 0};
     if (!fs.exists(size.path))
-        return base::Error{base::Errc::notFound, dataDir + " is no member's data directory: it has no member/snap/db"};
+        return base::Error{base::Errc::notFound,
+                           dataDir + " is not a member's data directory: it has no member/snap/db"};
     const auto before = sizeOf(fs, size.path);
     if (!before) return before.error();
     if (auto done = ours ? defragmentOurs(size.path) : defragmentEtcds(fs, size.path); !done) return done.error();
@@ -121,7 +122,7 @@ base::Status copyMember(base::FileSystem& fs, const MemberFolders& from, const M
     if (fs.exists(etcds) && !lock.taken()) return runs(etcds);
     if (!fs.exists(ours) && !fs.exists(etcds))
         return base::Error{base::Errc::notFound,
-                           from.data + " is no member's data directory: it has no member/snap/db"};
+                           from.data + " is not a member's data directory: it has no member/snap/db"};
     for (const std::string& folder : {to.data, walOf(to)})
         if (const auto content = fs.list(folder); fs.exists(folder) && !(content && content->empty()))
             return base::Error{base::Errc::exists, folder + " exists"};

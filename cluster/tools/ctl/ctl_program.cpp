@@ -12,45 +12,43 @@ void addServerFlags(Commands& commands) {
     Global& global = commands.global();
     const bool ours = commands.program() == Program::raftariumctl;
     app.add_option("--endpoints", global.endpoints,
-                   std::string("Servers to talk to, with commas between (default: ") +
-                       (ours ? "those of the local cluster)" : "127.0.0.1:2379)"))
+                   std::string("Comma-separated server endpoints (default: ") +
+                       (ours ? "the local cluster)" : "127.0.0.1:2379)"))
         ->multi_option_policy(CLI::MultiOptionPolicy::Join)  // with line ends between
         ->envname("ETCDCTL_ENDPOINTS");
-    app.add_option("--dial-timeout", global.dialTimeout, "Time to connect")->envname("ETCDCTL_DIAL_TIMEOUT");
-    app.add_option("--command-timeout", global.commandTimeout, "Time for a command")
-        ->envname("ETCDCTL_COMMAND_TIMEOUT");
-    app.add_option("--keepalive-time", global.keepAliveTime,
-                   "A silent server is asked for a sign of life after this time (default, and at least: 6s)")
+    app.add_option("--dial-timeout", global.dialTimeout, "Connection timeout")->envname("ETCDCTL_DIAL_TIMEOUT");
+    app.add_option("--command-timeout", global.commandTimeout, "Command timeout")->envname("ETCDCTL_COMMAND_TIMEOUT");
+    app.add_option("--keepalive-time", global.keepAliveTime, "Keepalive ping interval (default and minimum: 6s)")
         ->envname("ETCDCTL_KEEPALIVE_TIME");
-    app.add_option("--keepalive-timeout", global.keepAliveTimeout, "Time for that sign (default: 5s)")
+    app.add_option("--keepalive-timeout", global.keepAliveTimeout, "Keepalive ping timeout (default: 5s)")
         ->envname("ETCDCTL_KEEPALIVE_TIMEOUT");
-    app.add_option("-d,--discovery-srv", global.discoveryDomain, "Refused: servers are not looked up in DNS")
+    app.add_option("-d,--discovery-srv", global.discoveryDomain, "Not supported: servers are not looked up in DNS")
         ->envname("ETCDCTL_DISCOVERY_SRV");
-    app.add_option("--discovery-srv-name", global.discoveryName, "Taken as etcdctl takes it, for --discovery-srv")
+    app.add_option("--discovery-srv-name", global.discoveryName,
+                   "Accepted for compatibility with etcdctl, for --discovery-srv")
         ->envname("ETCDCTL_DISCOVERY_SRV_NAME");
     app.add_flag("--insecure-discovery")
-        ->description("Taken as etcdctl takes it, for --discovery-srv")
+        ->description("Accepted for compatibility with etcdctl, for --discovery-srv")
         ->envname("ETCDCTL_INSECURE_DISCOVERY");
 }
 
 void addCredentialFlags(CLI::App& app, Global& global) {
     app.add_option("--cacert", global.credentials.caFile,
-                   "CA bundle (PEM) that the servers' certificates are checked with (default: the cluster's own, or "
-                   "the system's)")
+                   "CA bundle (PEM) for verifying servers (default: the cluster's own, or the system's)")
         ->envname("ETCDCTL_CACERT");
-    app.add_option("--cert", global.credentials.certFile, "Certificate of this client (PEM), for servers that want one")
+    app.add_option("--cert", global.credentials.certFile, "Client certificate (PEM), for servers that require one")
         ->envname("ETCDCTL_CERT");
-    app.add_option("--key", global.credentials.keyFile, "Its key (PEM)")->envname("ETCDCTL_KEY");
+    app.add_option("--key", global.credentials.keyFile, "Key for --cert (PEM)")->envname("ETCDCTL_KEY");
     app.add_option("--user", global.credentials.user,
-                   "NAME[:PASSWORD] of a user, where the cluster checks them (asks for the password that is missing)")
+                   "NAME[:PASSWORD] for authentication (prompts if the password is missing)")
         ->envname("ETCDCTL_USER");
-    app.add_option("--password", global.credentials.password, "The user's password; then --user is the name alone")
+    app.add_option("--password", global.credentials.password, "Password; --user is then only the name")
         ->envname("ETCDCTL_PASSWORD");
     app.add_flag("--insecure-transport", global.insecureTransport,
-                 "No TLS where an endpoint has no scheme and no file is given (default: true)")
+                 "Skip TLS if an endpoint has no scheme and no TLS file is given (default: true)")
         ->envname("ETCDCTL_INSECURE_TRANSPORT");
     app.add_flag("--insecure-skip-tls-verify", global.credentials.skipVerify,
-                 "Take any certificate of a server (for tests only: whoever answers can be anybody)")
+                 "Skip server certificate verification (insecure; for testing only)")
         ->envname("ETCDCTL_INSECURE_SKIP_TLS_VERIFY");
 }
 
@@ -66,7 +64,9 @@ void addClient(Commands& commands) {
     addCredentialFlags(app, global);
     addFormatFlag(app, global)->envname("ETCDCTL_WRITE_OUT");
     app.add_flag("--hex", global.hex, "Print keys and values as hex")->envname("ETCDCTL_HEX");
-    app.add_flag("--debug")->description("Taken as etcdctl takes it; changes nothing")->envname("ETCDCTL_DEBUG");
+    app.add_flag("--debug")
+        ->description("Accepted for compatibility with etcdctl; has no effect")
+        ->envname("ETCDCTL_DEBUG");
     addKeyCommands(commands);
     addTxnCommand(commands);
     addAuthCommands(commands);
@@ -105,13 +105,12 @@ void addProgram(Commands& commands) {
     app.set_version_flag("--version", versionText(program));
     if (program == Program::raftariumctl) {
         app.description(
-            "Raftarium's command line: starts and disturbs local clusters, and talks to any etcd v3 cluster.");
-        app.add_option("--cluster", commands.global().cluster,
-                       "Local cluster to act on (default: the only one that runs)")
+            "Raftarium's command line: runs local clusters, injects faults, and talks to any etcd v3 cluster.");
+        app.add_option("--cluster", commands.global().cluster, "Local cluster to use (default: the only running one)")
             ->envname("RAFTARIUM_CLUSTER");
     } else {
-        app.description(program == Program::etcdctl ? "etcdctl, as Raftarium has it: talks to any etcd v3 cluster."
-                                                    : "etcdutl, as Raftarium has it: works on the files of members.");
+        app.description(program == Program::etcdctl ? "Raftarium's etcdctl: talks to any etcd v3 cluster."
+                                                    : "Raftarium's etcdutl: works on members' data files.");
     }
     if (program == Program::etcdutl)
         addFormatFlag(app, commands.global());

@@ -21,7 +21,7 @@ struct KeyArguments {
 
     void add(CLI::App* command, const char* verb) {
         command->add_option("key", key, "Key")->required();
-        endOption = command->add_option("endkey", end, "The first key behind the range");
+        endOption = command->add_option("endkey", end, "End of the range (exclusive)");
         command->add_flag("--prefix", prefix, std::string(verb) + " a prefix permission");
         command->add_flag("--from-key", fromKey,
                           std::string(verb) + " a permission of keys that are greater than or equal to the given key");
@@ -125,7 +125,7 @@ void addRoleRevokeCommand(Commands& commands, CLI::App* role) {
 }  // namespace
 
 void addRoleCommands(Commands& commands) {
-    auto* role = commands.app().add_subcommand("role", "Roles, and what they may read and write");
+    auto* role = commands.app().add_subcommand("role", "Manages roles and their permissions");
     role->require_subcommand(1);
     addRoleNameCommand(commands, role, "add", "Adds a new role", " created", &client::UsersClient::addRole);
     addRoleNameCommand(commands, role, "delete", "Deletes a role", " deleted", &client::UsersClient::deleteRole);

@@ -172,50 +172,52 @@ base::Status runFinder(const ScheduleArguments& arguments, std::vector<std::stri
 }
 
 void addScheduleProgram(CLI::App* command, ScheduleArguments& arguments) {
-    command->add_option("--node-program", arguments.nodeProgram,
-                        "raftarium-node to run, with raftarium-node-mutant beside it (default: those beside this)");
+    command->add_option(
+        "--node-program", arguments.nodeProgram,
+        "Path of raftarium-node, with raftarium-node-mutant next to it (default: next to this program)");
 }
 
 }  // namespace
 
 void addScheduleCommands(Commands& commands) {
-    auto* schedules = commands.app().add_subcommand("schedule", "What breaks when members lack a rule of Raft");
+    auto* schedules = commands.app().add_subcommand("schedule", "Shows what breaks when a Raft rule is disabled");
     schedules->require_subcommand(1);
-    auto* list = schedules->add_subcommand("list", "Lists the schedules that come with the program");
+    auto* list = schedules->add_subcommand("list", "Lists the built-in schedules");
     commands.onRun(list, [&commands] { return listSchedules(commands); });
-    auto* rules = schedules->add_subcommand("rules", "Lists the rules that members can lack, and what each keeps safe");
+    auto* rules = schedules->add_subcommand("rules", "Lists the rules that can be disabled and what each one protects");
     commands.onRun(rules, [] { return listRules(); });
 
-    auto* check = schedules->add_subcommand("check", "Checks schedule files: what is wrong, with its line");
+    auto* check = schedules->add_subcommand("check", "Checks schedule files and reports errors with line numbers");
     auto checked = std::make_shared<ScheduleArguments>();
-    check->add_option("schedule", checked->names, "Names or files (default: all that come with the program)");
+    check->add_option("schedule", checked->names, "Names or files (default: all built-in schedules)");
     commands.onRun(check, [checked] { return checkSchedules(checked->names); });
 
-    auto* play = schedules->add_subcommand("play", "Plays a schedule on real processes that lack its rule");
+    auto* play = schedules->add_subcommand("play", "Plays a schedule on real processes with its rule disabled");
     auto played = std::make_shared<ScheduleArguments>();
     play->add_option("schedule", played->name, "Name or file")->required();
-    play->add_flag("--with-rule", played->withRule, "Then the same with the rule: where it differs, and why");
-    play->add_option("--message-ms", played->messageMs, "How long a message is on its way, for those who watch")
+    play->add_flag("--with-rule", played->withRule, "Then replay it with the rule and show where it differs");
+    play->add_option("--message-ms", played->messageMs, "Delivery time of each message, to make it easier to watch")
         ->check(CLI::Range(0, 60'000));
     addScheduleProgram(play, *played);
     commands.onRun(play, [&commands, played] { return playSchedule(commands, *played); });
 
     addScheduleRecordCommand(commands, schedules);
 
-    auto* find = schedules->add_subcommand("find", "Searches for the shortest schedule that breaks without a rule");
+    auto* find =
+        schedules->add_subcommand("find", "Searches for the shortest schedule that violates safety without a rule");
     auto sought = std::make_shared<ScheduleArguments>();
-    find->add_option("rule", sought->name, "As 'schedule rules' lists them")->required();
-    find->add_option("--seed", sought->seed, "The same seed finds the same")->capture_default_str();
-    find->add_option("--tries", sought->tries, "How many ways to try")->capture_default_str();
+    find->add_option("rule", sought->name, "Rule name from 'schedule rules'")->required();
+    find->add_option("--seed", sought->seed, "Random seed; the same seed gives the same result")->capture_default_str();
+    find->add_option("--tries", sought->tries, "Number of attempts")->capture_default_str();
     addScheduleProgram(find, *sought);
     commands.onRun(find, [sought] {
         return runFinder(
             *sought, {sought->name, "--seed", std::to_string(sought->seed), "--tries", std::to_string(sought->tries)});
     });
 
-    auto* shorten = schedules->add_subcommand("shorten", "Writes a schedule without the steps that can be left out");
+    auto* shorten = schedules->add_subcommand("shorten", "Writes a schedule with its unnecessary steps removed");
     auto shortened = std::make_shared<ScheduleArguments>();
-    shorten->add_option("file", shortened->name, "File of the schedule")->required();
+    shorten->add_option("file", shortened->name, "Schedule file")->required();
     addScheduleProgram(shorten, *shortened);
     commands.onRun(shorten, [shortened] { return runFinder(*shortened, {"--shorten", shortened->name}); });
 }

@@ -123,16 +123,17 @@ base::Status recordSchedule(const RecordArguments& arguments) {
 }  // namespace
 
 void addScheduleRecordCommand(Commands& commands, CLI::App* schedules) {
-    auto* command = schedules->add_subcommand("record", "You choose each step on real processes; a file keeps them");
+    auto* command =
+        schedules->add_subcommand("record", "Records a schedule from steps that you choose on real processes");
     auto arguments = std::make_shared<RecordArguments>();
     command->add_option("file", arguments->file, "File to write")->required();
-    command->add_option("--without", arguments->without, "The rule that the members lack");
-    command->add_option("--leader", arguments->leader, "Who leads at the beginning (default: nobody)");
-    command->add_option("--members", arguments->members, "How many")
+    command->add_option("--without", arguments->without, "Rule to disable");
+    command->add_option("--leader", arguments->leader, "Initial leader (default: none)");
+    command->add_option("--members", arguments->members, "Number of members")
         ->check(CLI::Range(1, schedule::kMembersMax))
         ->capture_default_str();
     command->add_option("--node-program", arguments->nodeProgram,
-                        "raftarium-node to run (default: the one beside this)");
+                        "Path of raftarium-node (default: next to this program)");
     commands.onRun(command, [arguments] { return recordSchedule(*arguments); });
 }
 

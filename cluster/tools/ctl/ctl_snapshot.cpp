@@ -128,9 +128,9 @@ void addRestore(Commands& commands, CLI::App* snapshot) {
     auto markCompacted = std::make_shared<bool>(false);
     command->add_option("--bump-revision", options->bumpRevision, "How much to increase the latest revision");
     command->add_flag("--mark-compacted", *markCompacted,
-                      "Count what is before it as compacted (goes with --bump-revision, and only with it)");
+                      "Mark all earlier revisions as compacted (use together with --bump-revision)");
     command->add_option("--initial-memory-map-size", commands.global().ignored,
-                        "Taken as etcdctl takes it; the size follows the snapshot's");
+                        "Accepted for compatibility with etcdctl; the size follows the snapshot");
     if (commands.program() == Program::etcdutl) {
         commands.needs(command, "required flag(s) \"data-dir\" not set");
         command->get_option("--data-dir")->required();

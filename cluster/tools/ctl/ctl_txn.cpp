@@ -160,7 +160,7 @@ void addTxnCommand(Commands& commands) {
     auto* command = commands.app().add_subcommand("txn", "Processes all requests of the input in one transaction");
     commands.needs(command, "txn command does not accept argument");
     auto interactive = std::make_shared<bool>(false);
-    command->add_flag("-i,--interactive", *interactive, "Say what is to be typed");
+    command->add_flag("-i,--interactive", *interactive, "Prompt for each part of the transaction");
     commands.onRun(command, [&commands, interactive]() -> base::Status {
         const auto formatter = commands.formatter();
         if (!formatter) return formatter.error();

@@ -92,11 +92,12 @@ void addNewUserCommand(Commands& commands, CLI::App* user) {
     auto* add = user->add_subcommand("add", "Adds a new user");
     auto wanted = std::make_shared<NewUser>();
     commands.needs(add, "user add command requires user name as its argument");
-    add->add_option("user", wanted->argument, "Its name, or name:password")->required();
+    add->add_option("user", wanted->argument, "User name, or name:password")->required();
     add->add_flag("--interactive", wanted->interactive,
-                  "Ask for the password; with --interactive=false it is read from the input (default: true)");
-    add->add_option("--new-user-password", wanted->password, "Its password");
-    add->add_flag("--no-password", wanted->noPassword, "Only a certificate with this common name makes one that user");
+                  "Prompt for the password; --interactive=false reads it from standard input (default: true)");
+    add->add_option("--new-user-password", wanted->password, "Password of the new user");
+    add->add_flag("--no-password", wanted->noPassword,
+                  "Create a user that can sign in only with a certificate with this common name");
     commands.onRun(add, [&commands, wanted]() -> base::Status {
         if (const auto format = commands.format(); !format) return format.error();
         const auto added = userToAdd(*wanted);
@@ -114,7 +115,7 @@ void addUserPasswordCommand(Commands& commands, CLI::App* user) {
     commands.needs(command, "user passwd command requires user name as its argument");
     command->add_option("user", *who, "Name of the user")->required();
     command->add_flag("--interactive", *interactive,
-                      "Ask for the password; with --interactive=false it is read from the input (default: true)");
+                      "Prompt for the password; --interactive=false reads it from standard input (default: true)");
     commands.onRun(command, [&commands, who, interactive]() -> base::Status {
         if (const auto format = commands.format(); !format) return format.error();
         const auto password = *interactive ? askNewPassword(*who) : base::Result<std::string>(readPassword());
@@ -162,7 +163,7 @@ void addUserGetCommand(Commands& commands, CLI::App* user) {
 }  // namespace
 
 void addAuthCommands(Commands& commands) {
-    auto* auth = commands.app().add_subcommand("auth", "Whether the cluster checks its users");
+    auto* auth = commands.app().add_subcommand("auth", "Enables or disables authentication");
     auth->require_subcommand(1);
     auto* enable = auth->add_subcommand("enable", "Enables authentication");
     commands.needs(enable, "auth enable command does not accept any arguments");
@@ -186,7 +187,7 @@ void addAuthCommands(Commands& commands) {
 }
 
 void addUserCommands(Commands& commands) {
-    auto* user = commands.app().add_subcommand("user", "Users, and their roles");
+    auto* user = commands.app().add_subcommand("user", "Manages users and their roles");
     user->require_subcommand(1);
     addNewUserCommand(commands, user);
     addUserDeleteCommand(commands, user);

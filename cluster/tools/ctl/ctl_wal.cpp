@@ -14,10 +14,10 @@ namespace {
 
 void addDamage(Commands& commands, CLI::App& database) {
     auto* damage = database.add_subcommand(
-        "damage", "Changes one bit of a value in the store of a stopped member, to show how the others find out");
+        "damage", "Flips one bit of a value in a stopped member's store, to demonstrate corruption detection");
     auto directory = std::make_shared<std::string>(), key = std::make_shared<std::string>();
     damage->add_option("directory", *directory, "Data directory of the member")->required();
-    damage->add_option("key", *key, "The key whose newest value is changed")->required();
+    damage->add_option("key", *key, "Key whose latest value is changed")->required();
     commands.onRun(damage, [directory, key]() -> base::Status {
         const auto revision = node::damageStore(storage::posixFileSystem(), *directory, *key);
         if (!revision) return revision.error();
@@ -27,7 +27,7 @@ void addDamage(Commands& commands, CLI::App& database) {
 }
 
 void addDatabaseCommands(Commands& commands) {
-    auto* database = commands.app().add_subcommand("db", "Stores on disk, ours and etcd's");
+    auto* database = commands.app().add_subcommand("db", "Reads Raftarium and etcd stores on disk");
     database->require_subcommand(1);
     auto* dump = database->add_subcommand("dump", "Prints keys by revision, leases and members (text, or -w json)");
     addDamage(commands, *database);
@@ -45,19 +45,19 @@ void addDatabaseCommands(Commands& commands) {
 }  // namespace
 
 void addWalCommands(Commands& commands) {
-    auto* wal = commands.app().add_subcommand("wal", "Write-ahead logs on disk, ours and etcd's");
+    auto* wal = commands.app().add_subcommand("wal", "Reads Raftarium and etcd write-ahead logs");
     wal->require_subcommand(1);
     auto* dump =
-        wal->add_subcommand("dump", "Prints the records of a log, also while its node runs (text, or -w json)");
+        wal->add_subcommand("dump", "Prints the records of a WAL, even while its node is running (text, or -w json)");
     auto path = std::make_shared<std::string>();
     auto options = std::make_shared<inspect::WalDumpOptions>();
     auto types = std::make_shared<std::string>();
     commands.needs(dump, "wal dump needs a data directory, a log directory or a .wal file, or --wal-dir");
-    dump->add_option("path", *path, "Data directory, the log directory itself, or one of its .wal files");
-    dump->add_option("--wal-dir", options->walDir, "Where the log is, if it is not in the data directory");
-    dump->add_flag("--raw", options->raw, "Every record with its place and CRC, instead of the entries");
-    dump->add_option("--start-index", options->startIndex, "Entries from this index on");
-    dump->add_option("--end-index", options->endIndex, "Entries before this index");
+    dump->add_option("path", *path, "Data directory, WAL directory or .wal file");
+    dump->add_option("--wal-dir", options->walDir, "WAL directory, if it is outside the data directory");
+    dump->add_flag("--raw", options->raw, "Print every record with its offset and CRC instead of the entries");
+    dump->add_option("--start-index", options->startIndex, "First entry index to print");
+    dump->add_option("--end-index", options->endIndex, "Stop before this entry index");
     dump->add_option("--entry-type", *types, "Only entries of these types, such as IRRPut,ConfigChange");
     commands.onRun(dump, [&commands, dump, path, options, types]() -> base::Status {
         const auto format = commands.format();

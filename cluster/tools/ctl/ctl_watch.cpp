@@ -77,10 +77,10 @@ base::Status watch(client::EtcdClient& client, const Formatter& formatter, const
 }  // namespace
 
 void WatchArguments::add(CLI::App* command) {
-    command->add_option("key", words, "Key, perhaps the end of a range, and behind -- a program to run for each event");
-    command->add_flag("--prefix", prefix, "All keys that begin with it");
+    command->add_option("key", words, "Key, optional range end, and after -- a command to run for each event");
+    command->add_flag("--prefix", prefix, "Watch all keys with this prefix");
     command->add_option("--rev", options.startRevision, "Revision to start watching");
-    command->add_flag("--prev-kv", options.prevKv, "Print the pair that was there before each event");
+    command->add_flag("--prev-kv", options.prevKv, "Print the previous key-value pair with each event");
     command->add_flag("--progress-notify", options.progressNotify,
                       "Get periodic watch progress notification from server");
 }
@@ -116,12 +116,12 @@ base::Status WatchPrinter::show(const client::WatchUpdate& update, const std::ve
 }
 
 void addWatchCommand(Commands& commands) {
-    auto* command = commands.app().add_subcommand("watch", "Watches events stream on keys or prefixes, until Ctrl-C");
+    auto* command = commands.app().add_subcommand("watch", "Watches a key or prefix for events until Ctrl-C");
     commands.needs(command, "bad number of arguments");
     auto arguments = std::make_shared<WatchArguments>();
     auto interactive = std::make_shared<bool>(false);
     arguments->add(command);
-    command->add_flag("-i,--interactive", *interactive, "Read from the input what to watch: watch KEY …, progress");
+    command->add_flag("-i,--interactive", *interactive, "Read commands from standard input: watch KEY …, progress");
     commands.onRun(command, [&commands, arguments, interactive]() -> base::Status {
         const auto formatter = commands.formatter();
         if (!formatter) return formatter.error();

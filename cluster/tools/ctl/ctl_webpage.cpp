@@ -95,28 +95,29 @@ base::Status film(const FilmArguments& arguments) {
 }
 
 void addFilmCommand(Commands& commands, CLI::App* trace) {
-    auto* command = trace->add_subcommand("lesson", "Takes a lesson by itself and records it, with what it says");
+    auto* command = trace->add_subcommand("lesson", "Runs a lesson automatically and records it with its captions");
     auto arguments = std::make_shared<FilmArguments>();
-    command->add_option("lesson", arguments->lesson, "Name, place in the course (2.3), number or file")->required();
+    command->add_option("lesson", arguments->lesson, "Name, position in the course (2.3), number or file")->required();
     command->add_option("file", arguments->file, "File to write")->required();
     command->add_option("--node-program", arguments->nodeProgram,
-                        "raftarium-node to run (default: the one beside this)");
+                        "Path of raftarium-node (default: next to this program)");
     commands.onRun(command, [arguments] { return film(*arguments); });
 }
 
 }  // namespace
 
 void addPageCommand(Commands& commands, CLI::App* trace) {
-    auto* command = trace->add_subcommand("page", "Makes an HTML page of a recording, which plays in any browser");
+    auto* command = trace->add_subcommand("page", "Exports a recording as an HTML page that plays in any browser");
     auto arguments = std::make_shared<PageArguments>();
     command->add_option("file", arguments->recording, "Recording")->required();
-    command->add_option("-o,--output", arguments->output, "Page to write (default: beside the recording; -: print it)");
-    command->add_option("--from", arguments->from, "Begin so long after the recording's beginning: 90s or 1:30");
-    command->add_option("--to", arguments->to, "End so long after the recording's beginning");
-    command->add_option("--lesson", arguments->lesson, "Only the time in which this lesson was taken");
+    command->add_option("-o,--output", arguments->output,
+                        "Page to write (default: next to the recording; - for standard output)");
+    command->add_option("--from", arguments->from, "Start time within the recording: 90s or 1:30");
+    command->add_option("--to", arguments->to, "End time within the recording");
+    command->add_option("--lesson", arguments->lesson, "Export only this lesson's part of the recording");
     auto* values = command->add_flag("--values", arguments->values,
-                                     "Keep the values of keys (default: only those of a lesson, which are its own)");
-    command->add_flag("--redact-values", arguments->redactValues, "Leave out all values of keys")->excludes(values);
+                                     "Include values (default: only the values written by a lesson)");
+    command->add_flag("--redact-values", arguments->redactValues, "Omit all values")->excludes(values);
     commands.onRun(command, [arguments] { return makePage(*arguments); });
     addFilmCommand(commands, trace);
 }

@@ -13,12 +13,12 @@ ControlGroup {
     readonly property ChaosControl chaos: session.chaos
 
     title: qsTr("Chaos")
-    summary: !chaos.running ? qsTr("off") : qsTr("%n node(s) harmed", "", chaos.harmed)
+    summary: !chaos.running ? qsTr("off") : qsTr("%n nodes affected", "", chaos.harmed)
     unfolded: false
 
     Toggle {
         width: parent.width
-        text: qsTr("Harm a minority")
+        text: qsTr("Affect only a minority")
         checked: root.chaos.running
         onToggled: {
             if (checked) {
@@ -47,7 +47,7 @@ ControlGroup {
     }
     TextLabel {
         width: parent.width
-        text: qsTr("The same seed does the same again. Switched off, all is healed.")
+        text: qsTr("The same seed repeats the same faults. Turning chaos off heals all faults.")
         quiet: true
         wrapMode: Text.WordWrap
         elide: Text.ElideNone

@@ -13,16 +13,16 @@ ControlGroup {
     readonly property FaultSettings faults: session.faults
     readonly property string node: session.roster.selected
 
-    title: node.length > 0 ? qsTr("Disk of %1").arg(node) : qsTr("Disk")
+    title: node.length > 0 ? qsTr("%1’s disk").arg(node) : qsTr("Disk")
     summary: node.length === 0 ? qsTr("select a node")
            : faults.diskFails ? qsTr("will fail")
-           : faults.diskDelayMs >= 86400000 ? qsTr("hangs")
+           : faults.diskDelayMs >= 86400000 ? qsTr("frozen")
            : faults.diskDelayMs > 0 ? qsTr("+%1 ms").arg(faults.diskDelayMs) : qsTr("healthy")
 
     ValueSlider {
         width: parent.width
         enabled: root.node.length > 0
-        name: qsTr("Sync slower by")
+        name: qsTr("Extra fsync delay")
         from: 0; to: 2000; stepSize: 50
         value: root.faults.diskDelayMs
         valueText: qsTr("%1 ms").arg(Math.round(position))
@@ -31,8 +31,8 @@ ControlGroup {
     PushButton {
         width: parent.width
         enabled: root.node.length > 0 && !root.faults.diskFails
-        text: qsTr("Let the next sync fail")
-        hint: qsTr("The node ends, because it can no longer keep what it promises")
+        text: qsTr("Fail next fsync")
+        hint: qsTr("The node exits because it can no longer guarantee durability")
         danger: true
         onClicked: root.faults.failDisk()
     }

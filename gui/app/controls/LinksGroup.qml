@@ -22,7 +22,7 @@ ControlGroup {
 
     // What a slider says: not all links need have the same.
     function told(value: int, position: real, pressed: bool, text: string): string {
-        return value < 0 && !pressed ? qsTr("different") : text.arg(position)
+        return value < 0 && !pressed ? qsTr("mixed") : text.arg(position)
     }
 
     Segments {
@@ -78,7 +78,7 @@ ControlGroup {
         name: qsTr("Loss")
         from: 0; to: 100; stepSize: 5
         value: Math.max(0, root.faults.lossPercent)
-        valueText: root.told(root.faults.lossPercent, position, pressed, qsTr("%1 %"))
+        valueText: root.told(root.faults.lossPercent, position, pressed, qsTr("%1%"))
         onChosen: value => root.faults.setLoss(Math.round(value))
     }
     Row {
@@ -86,14 +86,14 @@ ControlGroup {
         spacing: Theme.gapSmall
         PushButton {
             width: (parent.width - parent.spacing) / 2
-            text: root.faults.held < 0 ? qsTr("Hold (some)") : root.faults.held > 0 ? qsTr("Let go") : qsTr("Hold")
-            hint: qsTr("Each message waits at its sender until you let it go")
+            text: root.faults.held < 0 ? qsTr("Hold (some)") : root.faults.held > 0 ? qsTr("Release") : qsTr("Hold")
+            hint: qsTr("Each message waits at its sender until you release it")
             onClicked: root.faults.setHeld(root.faults.held <= 0)
         }
         PushButton {
             width: (parent.width - parent.spacing) / 2
-            text: root.faults.cut < 0 ? qsTr("Cut (some)") : root.faults.cut > 0 ? qsTr("Join again") : qsTr("Cut")
-            hint: qsTr("No message arrives")
+            text: root.faults.cut < 0 ? qsTr("Cut (some)") : root.faults.cut > 0 ? qsTr("Reconnect") : qsTr("Cut")
+            hint: qsTr("No messages are delivered")
             danger: root.faults.cut <= 0
             onClicked: root.faults.setCut(root.faults.cut <= 0)
         }
@@ -115,10 +115,10 @@ ControlGroup {
         }
         ValueSlider {
             width: parent.width
-            name: qsTr("Sent twice")
+            name: qsTr("Duplicates")
             from: 0; to: 100; stepSize: 5
             value: Math.max(0, root.faults.repeatPercent)
-            valueText: root.told(root.faults.repeatPercent, position, pressed, qsTr("%1 %"))
+            valueText: root.told(root.faults.repeatPercent, position, pressed, qsTr("%1%"))
             onChosen: value => root.faults.setRepeat(Math.round(value))
         }
     }

@@ -18,7 +18,7 @@ ControlGroup {
 
     Toggle {
         width: parent.width
-        text: qsTr("Clients write keys")
+        text: qsTr("Generate client writes")
         enabled: !root.session.api.readOnly
         checked: root.load.running
         onToggled: {
@@ -43,7 +43,7 @@ ControlGroup {
     TextLabel {
         width: parent.width
         visible: root.load.running
-        text: root.load.latencyText.length > 0 ? root.load.latencyText : qsTr("no answer yet")
+        text: root.load.latencyText.length > 0 ? root.load.latencyText : qsTr("no response yet")
         quiet: true
         font.pixelSize: Theme.smallSize
     }

@@ -34,7 +34,7 @@ ControlGroup {
         id: apart
         width: parent.width
         visible: root.session.summary.pace === "classroom"
-        text: qsTr("Keep timeouts apart")
+        text: qsTr("Stagger timeouts")
         checked: true
         onToggled: checked ? root.session.actions.heal("*", "timers", false) : root.session.actions.delay("*", "timers", 0)
         Connections {
@@ -45,7 +45,7 @@ ControlGroup {
     TextLabel {
         width: parent.width
         visible: apart.visible
-        text: apart.checked ? qsTr("One member asks for votes before the others wake.") : qsTr("Chance decides who asks first: votes may split.")
+        text: apart.checked ? qsTr("One node requests votes before the others time out.") : qsTr("Timeouts are random, so the vote may split.")
         quiet: true
         wrapMode: Text.WordWrap
         font.pixelSize: Theme.smallSize

@@ -25,7 +25,7 @@ Column {
 
     TextLabel {
         width: parent.width
-        text: qsTr("A learner joins it, without a vote, and leaves when you close this. Nothing is written there unless you allow it.")
+        text: qsTr("A non-voting learner joins the cluster and leaves when you close it. No keys are written unless you allow it.")
         quiet: true
         wrapMode: Text.Wrap
         elide: Text.ElideNone
@@ -37,12 +37,12 @@ Column {
     }
     FormRow {
         width: parent.width
-        label: qsTr("Who asks")
+        label: qsTr("User")
         option: "--user"
         Row {
             width: parent.width
             spacing: Theme.gap
-            Field { width: (parent.width - parent.spacing) / 2; text: root.form.user; placeholderText: qsTr("name, if it asks"); onTextEdited: root.form.user = text; onAccepted: password.forceActiveFocus() }
+            Field { width: (parent.width - parent.spacing) / 2; text: root.form.user; placeholderText: qsTr("optional"); onTextEdited: root.form.user = text; onAccepted: password.forceActiveFocus() }
             Field { id: password; width: (parent.width - parent.spacing) / 2; text: root.form.password; placeholderText: qsTr("password"); echoMode: TextInput.Password; onTextEdited: root.form.password = text; onAccepted: root.accepted() }
         }
     }
@@ -50,37 +50,37 @@ Column {
         width: parent.width
         label: qsTr("Trusted CA")
         option: "--cacert"
-        PathField { width: parent.width; text: root.form.ca; placeholderText: qsTr("file, if it uses TLS"); onTextChanged: root.form.ca = text; onAccepted: root.accepted() }
+        PathField { width: parent.width; text: root.form.ca; placeholderText: qsTr("file, for TLS"); onTextChanged: root.form.ca = text; onAccepted: root.accepted() }
     }
     FormRow {
         width: parent.width
-        label: qsTr("Certificate")
+        label: qsTr("Client certificate")
         option: "--cert"
-        PathField { width: parent.width; text: root.form.certificate; placeholderText: qsTr("file, if it wants one"); onTextChanged: root.form.certificate = text; onAccepted: root.accepted() }
+        PathField { width: parent.width; text: root.form.certificate; placeholderText: qsTr("file, if required"); onTextChanged: root.form.certificate = text; onAccepted: root.accepted() }
     }
     FormRow {
         width: parent.width
-        label: qsTr("Its key")
+        label: qsTr("Client key")
         option: "--key"
         PathField { width: parent.width; text: root.form.key; placeholderText: qsTr("file"); onTextChanged: root.form.key = text; onAccepted: root.accepted() }
     }
     Toggle {
         width: parent.width
-        text: qsTr("Members use other files, or another address of this machine")
+        text: qsTr("Advanced: peer TLS and peer URL")
         checked: root.more
         onToggled: root.more = checked
     }
     FormRow {
         width: parent.width
         visible: root.more
-        label: qsTr("This machine")
+        label: qsTr("Peer URL")
         option: "--peer-url"
-        Field { width: parent.width; text: root.form.peerUrl; placeholderText: qsTr("address by which they reach it"); onTextEdited: root.form.peerUrl = text; onAccepted: root.accepted() }
+        Field { width: parent.width; text: root.form.peerUrl; placeholderText: qsTr("how the members reach this machine"); onTextEdited: root.form.peerUrl = text; onAccepted: root.accepted() }
     }
     FormRow {
         width: parent.width
         visible: root.more
-        label: qsTr("Their CA")
+        label: qsTr("Peer CA")
         option: "--peer-cacert"
         PathField { width: parent.width; text: root.form.peerCa; placeholderText: qsTr("file"); onTextChanged: root.form.peerCa = text; onAccepted: root.accepted() }
     }

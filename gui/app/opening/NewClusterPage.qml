@@ -35,14 +35,14 @@ Column {
     }
     FormRow {
         width: parent.width
-        label: qsTr("Clients use")
+        label: qsTr("Client security")
         option: "--tls"
-        Segments { width: parent.width; choices: [qsTr("no TLS"), qsTr("TLS"), qsTr("TLS and a certificate")]; current: root.form.tls; onChosen: index => root.form.tls = index }
+        Segments { width: parent.width; choices: [qsTr("no TLS"), qsTr("TLS"), qsTr("Mutual TLS")]; current: root.form.tls; onChosen: index => root.form.tls = index }
     }
     FormRow {
         width: parent.width
         visible: root.form.hasEtcd
-        label: qsTr("Members run")
+        label: qsTr("Engine")
         Segments { width: parent.width; isData: true; choices: ["Raftarium", "etcd"]; current: root.form.etcd ? 1 : 0; onChosen: index => root.form.etcd = index === 1 }
     }
     FormRow {
@@ -57,18 +57,18 @@ Column {
     }
     FormRow {
         width: parent.width
-        label: qsTr("A store may hold")
+        label: qsTr("Storage quota")
         Row {
             width: parent.width
             spacing: Theme.gap
             Field { id: quota; width: 100 * Theme.u; text: root.form.quota; placeholderText: qsTr("2 GB"); Accessible.name: qsTr("Quota"); onTextEdited: root.form.quota = text; onAccepted: root.accepted() }
-            TextLabel { id: between; height: Theme.controlHeight; text: qsTr("a snapshot after") }
+            TextLabel { id: between; height: Theme.controlHeight; text: qsTr("Snapshot every") }
             Field { width: parent.width - quota.width - between.width - 2 * parent.spacing; text: root.form.snapshotCount; placeholderText: qsTr("100000 entries"); Accessible.name: qsTr("Entries between snapshots"); onTextEdited: root.form.snapshotCount = text; onAccepted: root.accepted() }
         }
     }
     FormRow {
         width: parent.width
-        label: qsTr("Keys of a snapshot")
-        PathField { width: parent.width; text: root.form.snapshot; placeholderText: qsTr("none: it begins empty"); onTextChanged: root.form.snapshot = text; onAccepted: root.accepted() }
+        label: qsTr("Restore from snapshot")
+        PathField { width: parent.width; text: root.form.snapshot; placeholderText: qsTr("None"); onTextChanged: root.form.snapshot = text; onAccepted: root.accepted() }
     }
 }

@@ -25,7 +25,7 @@ T.Popup {
     readonly property bool waiting: opener.asking.length > 0
     readonly property string why: page === OpenDialog.NewCluster ? form.wrong
                                 : page === OpenDialog.Saved ? (saved.chosen.length > 0 ? "" : qsTr("Choose a cluster."))
-                                : page === OpenDialog.File ? (browser.canOpen ? "" : qsTr("Choose a recording, a log, a snapshot or the folder of a cluster."))
+                                : page === OpenDialog.File ? (browser.canOpen ? "" : qsTr("Choose a recording, a WAL, a snapshot or a cluster folder."))
                                 : join.wrong
 
     function show(page: int) {
@@ -144,7 +144,7 @@ T.Popup {
                     TextLabel {
                         id: about
                         width: parent.width
-                        text: qsTr("A recording, the write-ahead log or data directory of a member, ours or etcd’s, a snapshot, or the folder of a cluster. It can also be dropped on the window. Nothing there is changed.")
+                        text: qsTr("Open a recording, a WAL or data directory from Raftarium or etcd, a snapshot, or a cluster folder. You can also drop it on the window. The original is never modified.")
                         quiet: true
                         wrapMode: Text.Wrap
                         elide: Text.ElideNone
@@ -191,7 +191,7 @@ T.Popup {
                     PushButton {
                         primary: true
                         enabled: root.why.length === 0 && !root.waiting
-                        text: root.page === OpenDialog.NewCluster ? qsTr("Make it") : root.page === OpenDialog.Address ? qsTr("Ask to join") : qsTr("Open")
+                        text: root.page === OpenDialog.NewCluster ? qsTr("Create") : root.page === OpenDialog.Address ? qsTr("Join…") : qsTr("Open")
                         onClicked: root.accept()
                         Keys.onReturnPressed: root.accept()
                         Keys.onEnterPressed: root.accept()

@@ -27,9 +27,9 @@ Item {
     Dialog {
         id: writing
         objectName: "writingDialog"
-        title: qsTr("Write into the cluster of others?")
-        body: qsTr("Until now it was only looked at. From here on what you put, delete or compact happens there, to everybody who uses it. It ends when you close this cluster, or take it back in the menu.")
-        yes: qsTr("Allow it")
+        title: qsTr("Allow writes to this remote cluster?")
+        body: qsTr("This cluster is open read-only. If you allow writes, your puts, deletes and compactions affect everyone who uses it. Writes stay enabled until you close the cluster or turn them off in the menu.")
+        yes: qsTr("Allow writes")
         danger: true
         onAccepted: guestRights.writes = true
     }
@@ -67,8 +67,8 @@ Item {
         Column {
             anchors.centerIn: parent
             spacing: Theme.gap
-            TextLabel { anchors.horizontalCenter: parent.horizontalCenter; text: qsTr("Drop it to open it"); font.pixelSize: Theme.captionSize; font.weight: Font.DemiBold }
-            TextLabel { anchors.horizontalCenter: parent.horizontalCenter; text: qsTr("A recording, a log, a snapshot or the folder of a cluster"); quiet: true }
+            TextLabel { anchors.horizontalCenter: parent.horizontalCenter; text: qsTr("Drop to open"); font.pixelSize: Theme.captionSize; font.weight: Font.DemiBold }
+            TextLabel { anchors.horizontalCenter: parent.horizontalCenter; text: qsTr("A recording, a WAL, a snapshot or a cluster folder"); quiet: true }
         }
     }
 }

@@ -17,12 +17,12 @@ Column {
     property int most: 8
     readonly property var kinds: ({
         [PathKind.Cluster]: qsTr("cluster"), [PathKind.Recording]: qsTr("recording"),
-        [PathKind.Log]: qsTr("log"), [PathKind.Address]: qsTr("elsewhere")
+        [PathKind.Log]: qsTr("log"), [PathKind.Address]: qsTr("remote")
     })
 
     visible: any
 
-    SectionTitle { text: qsTr("Opened lately") }
+    SectionTitle { text: qsTr("Recently opened") }
     Repeater {
         model: root.opener?.opened ?? null
         Rectangle {

@@ -25,7 +25,7 @@ Item {
         highlightMoveDuration: 0
         activeFocusOnTab: count > 0
         Accessible.role: Accessible.List
-        Accessible.name: qsTr("Clusters that are kept")
+        Accessible.name: qsTr("Saved clusters")
         Keys.onReturnPressed: root.accepted()
         Keys.onEnterPressed: root.accepted()
         delegate: SavedLine {
@@ -42,7 +42,7 @@ Item {
     TextLabel {
         anchors { left: parent.left; right: parent.right }
         visible: list.count === 0
-        text: qsTr("None is kept yet. Each new one is, until it is deleted.")
+        text: qsTr("No saved clusters yet. Every new cluster is saved until you delete it.")
         quiet: true
         wrapMode: Text.Wrap
     }

@@ -21,14 +21,14 @@ std::string pathIn(const QString& typed) { return pathOfTyped(typed).toStdString
 }  // namespace
 
 QString JoinForm::wrong() const {
-    if (m_address.trimmed().isEmpty()) return tr("Type the address of a member.");
+    if (m_address.trimmed().isEmpty()) return tr("Enter the address of a member.");
     if (const auto addresses = addressesOfTyped(m_address); !addresses) return gui::say(addresses.error());
     for (const QString& file : {m_ca, m_certificate, m_key, m_peerCa, m_peerCertificate, m_peerKey})
         if (!file.trimmed().isEmpty() && !QFileInfo(pathOfTyped(file)).isFile())
-            return tr("There is no file %1.").arg(pathOfTyped(file));
+            return tr("The file %1 does not exist.").arg(pathOfTyped(file));
     if (m_certificate.trimmed().isEmpty() != m_key.trimmed().isEmpty())
-        return tr("A certificate and its key belong together: give both.");
-    if (m_user.trimmed().isEmpty() && !m_password.isEmpty()) return tr("Whose password is it? Type the name, too.");
+        return tr("Provide both the certificate and its key.");
+    if (m_user.trimmed().isEmpty() && !m_password.isEmpty()) return tr("Enter a user name for this password.");
     return {};
 }
 

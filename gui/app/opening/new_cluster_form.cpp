@@ -70,19 +70,19 @@ QString NewClusterForm::snapshotPath() const { return pathOfTyped(m_snapshot); }
 
 QString NewClusterForm::wrong() const {
     const control::CreateOptions chosen = options();
-    if (chosen.name.empty()) return tr("Give it a name.");
+    if (chosen.name.empty()) return tr("Enter a name.");
     if (const base::Status name = control::checkClusterName(chosen.name); !name) return gui::say(name.error());
     if (QFileInfo::exists(QString::fromStdString(control::clusterDirectory(chosen.name))))
-        return tr("There is a cluster %1 already: choose another name, or open it under “Saved”.")
+        return tr("A cluster named %1 already exists. Choose another name, or open it under “Saved cluster”.")
             .arg(m_name.trimmed());
     const auto quota = sizeOfTyped(m_quota);
-    if (!quota) return tr("“%1” is no size: type it as 64 MB or 2 GB.").arg(m_quota);
-    if (*quota != 0 && *quota < kQuotaLeast) return tr("A store of less than 1 MB has no room for keys.");
+    if (!quota) return tr("“%1” is not a valid size. Enter a size such as 64 MB or 2 GB.").arg(m_quota);
+    if (*quota != 0 && *quota < kQuotaLeast) return tr("The quota must be at least 1 MB.");
     const auto count = countOfTyped(m_snapshotCount);
     if (!count || *count > control::kSnapshotCountMax)
-        return tr("“%1” is no number of entries: type it as 1000.").arg(m_snapshotCount);
+        return tr("“%1” is not a valid number of entries. Enter a number such as 1000.").arg(m_snapshotCount);
     if (!m_snapshot.trimmed().isEmpty() && !QFileInfo(snapshotPath()).isFile())
-        return tr("There is no file %1.").arg(snapshotPath());
+        return tr("The file %1 does not exist.").arg(snapshotPath());
     return {};
 }
 

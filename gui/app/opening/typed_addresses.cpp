@@ -45,7 +45,7 @@ base::Result<std::vector<std::string>> addressesOfTyped(const QString& typed) {
     }
     if (!addresses.empty()) return addresses;
     return base::sayError(base::Errc::invalidArgument,
-                          {RAFTARIUM_TEXT("Opening", "Type the address of a member, such as 10.0.0.5:2379."), {}});
+                          {RAFTARIUM_TEXT("Opening", "Enter the address of a member, such as 10.0.0.5:2379."), {}});
 }
 
 }  // namespace raftarium::gui

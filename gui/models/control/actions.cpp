@@ -138,16 +138,16 @@ void Actions::tell(const control::Action& action, const QString& command, const 
     if (const auto* made = std::get_if<control::Checkpoint>(&action)) {
         m_copy = QString::fromStdString(made->name);
         emit copyChanged();
-        emit toast(tr("Cluster %1 begins where this one is now.").arg(m_copy), command, false);
+        emit toast(tr("Cluster %1 was forked from this cluster’s current state.").arg(m_copy), command, false);
         emit copied(m_copy);
         return;
     }
     const auto* deleted = std::get_if<control::DeleteKey>(&action);
     if (outcome->sentOnce > 0) {
         const int count = static_cast<int>(outcome->sentOnce);
-        emit toast(
-            tr("%n messages were sent once: a second copy of a client's write would write it again.", nullptr, count),
-            command, false);
+        emit toast(tr("%n messages were not duplicated, because duplicating a client's write would apply it twice.",
+                      nullptr, count),
+                   command, false);
         return;
     }
     if (!deleted) {
@@ -158,7 +158,7 @@ void Actions::tell(const control::Action& action, const QString& command, const 
     if (outcome->keyDeleted)
         emit toast(tr("%1 was deleted at revision %2.").arg(key, QString::number(outcome->revision)), command, false);
     else
-        emit toast(tr("%1 was not deleted: it has changed meanwhile, or is gone.").arg(key), {}, true);
+        emit toast(tr("%1 was not deleted because another client changed or deleted it.").arg(key), {}, true);
 }
 
 // What came of an action on many keys; empty for others.
@@ -166,8 +166,8 @@ QString Actions::keysText(const control::Action& action, const control::ActionOu
     const int count = static_cast<int>(outcome.keys);
     const QString revision = QString::number(outcome.revision);
     if (const auto* back = std::get_if<control::PutBackKeys>(&action)) {
-        if (count == 0) return tr("Nothing differs from revision %1, so nothing was written.").arg(back->revision);
-        return tr("%n keys are again as they were at revision %1.", nullptr, count).arg(back->revision);
+        if (count == 0) return tr("Nothing has changed since revision %1, so nothing was written.").arg(back->revision);
+        return tr("%n keys were restored to revision %1.", nullptr, count).arg(back->revision);
     }
     if (std::holds_alternative<control::DeleteKeys>(action))
         return tr("%n keys were deleted at revision %1.", nullptr, count).arg(revision);

@@ -54,7 +54,7 @@ QString LoadControl::line() const {
 void LoadControl::start() {
     if (m_load || !m_api.reachable()) return;
     if (m_cluster.isEmpty()) {
-        m_problem = tr("This cluster belongs to others: nothing is written into it from here.");
+        m_problem = tr("This remote cluster is open read-only.");
         emit changed();
         return;
     }
@@ -99,7 +99,7 @@ void LoadControl::look() {
         window.seconds > 0 ? static_cast<int>(std::ceil(static_cast<double>(window.errors) / window.seconds)) : 0;
     m_latencyText = window.operations == 0
                         ? QString()
-                        : tr("half in %1, 99 % in %2").arg(durationText(window.p50Ns), durationText(window.p99Ns));
+                        : tr("median %1, p99 %2").arg(durationText(window.p50Ns), durationText(window.p99Ns));
     m_problem = window.errors > 0 ? QString::fromStdString(window.lastError) : QString();
     emit changed();
 }

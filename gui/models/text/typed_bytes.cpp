@@ -34,7 +34,7 @@ base::Result<std::string> readHex(const QString& typed) {
         return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
     });
     if (!all || digits.size() % 2 != 0)
-        return unreadable(RAFTARIUM_TEXT("Bytes", "This is not hex: a byte is two digits, such as 0a ff."));
+        return unreadable(RAFTARIUM_TEXT("Bytes", "Invalid hex: use two digits per byte, such as 0a ff."));
     return QByteArray::fromHex(digits).toStdString();
 }
 
@@ -45,7 +45,7 @@ base::Result<std::string> readBase64(QString typed) {
     while (letters.endsWith('=')) letters.chop(1);
     letters.replace('-', '+').replace('_', '/');
     const auto read = QByteArray::fromBase64Encoding(letters, QByteArray::AbortOnBase64DecodingErrors);
-    if (!read || letters.size() % 4 == 1) return unreadable(RAFTARIUM_TEXT("Bytes", "This is not base64."));
+    if (!read || letters.size() % 4 == 1) return unreadable(RAFTARIUM_TEXT("Bytes", "Invalid base64."));
     return (*read).toStdString();
 }
 

@@ -42,7 +42,7 @@ void Marks::set(qint64 atNs, const QString& name) {
         return std::any_of(m_marks.begin(), m_marks.end(), [&](const Mark& mark) { return mark.name == wanted; });
     };
     for (int number = 1; given.isEmpty() || (name.isEmpty() && taken(given)); ++number)
-        given = tr("Mark %1").arg(number);
+        given = tr("Bookmark %1").arg(number);
     put(atNs, given);
     emit changed();
     emit written(atNs, given);

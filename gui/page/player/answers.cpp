@@ -66,20 +66,20 @@ std::vector<Stage> stagesOf(const observe::PutTrail& trail, const observe::Clust
         if (const observe::TrailInstant* instant = trail.at(step))
             stages.push_back({instant->atNs(), {text, {name(instant->node), trail.index}}});
     };
-    add(PutStep::received, RAFTARIUM_TEXT("Page", "a client asks {0}"));
-    add(PutStep::proposed, RAFTARIUM_TEXT("Page", "{0} puts it into its log, as entry {1}"));
-    add(PutStep::onDisk, RAFTARIUM_TEXT("Page", "it is on the disk of {0}"));
+    add(PutStep::received, RAFTARIUM_TEXT("Page", "a client sends a request to {0}"));
+    add(PutStep::proposed, RAFTARIUM_TEXT("Page", "{0} appends it to its log as entry {1}"));
+    add(PutStep::onDisk, RAFTARIUM_TEXT("Page", "it is on {0}’s disk"));
     for (const observe::PutTrail::Carrier& one : trail.carriers) {
         stages.push_back({one.sentNs, {RAFTARIUM_TEXT("Page", "it is sent to {0}"), {name(one.to)}}});
         if (const auto& way = trail.decisive; way && way->node == one.to)
             stages.push_back({one.sentNs + way->outNs + way->diskNs,
-                              {RAFTARIUM_TEXT("Page", "it is on the disk of {0}"), {name(one.to)}}});
+                              {RAFTARIUM_TEXT("Page", "it is on {0}’s disk"), {name(one.to)}}});
     }
-    add(PutStep::committed, RAFTARIUM_TEXT("Page", "{0} knows that a majority has it: it is committed"));
+    add(PutStep::committed, RAFTARIUM_TEXT("Page", "{0} learns that a majority has it, so it is committed"));
     add(PutStep::applied, RAFTARIUM_TEXT("Page", "{0} applies it to its store"));
     if (trail.answeredNs > 0)
-        stages.push_back({trail.answeredNs, {RAFTARIUM_TEXT("Page", "the client has its answer"), {}}});
-    add(PutStep::eventSeen, RAFTARIUM_TEXT("Page", "a watcher at {0} is told"));
+        stages.push_back({trail.answeredNs, {RAFTARIUM_TEXT("Page", "the client receives the response"), {}}});
+    add(PutStep::eventSeen, RAFTARIUM_TEXT("Page", "a watcher on {0} is notified"));
     std::stable_sort(stages.begin(), stages.end(), [](const Stage& a, const Stage& b) { return a.atNs < b.atNs; });
     return stages;
 }

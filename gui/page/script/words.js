@@ -8,13 +8,13 @@
 const WORDS = {
   en: {
     language: "中文", madeWith: "made with", origin: "recorded from real processes", of: "of", play: "Play", pause: "Pause",
-    back: "Back one event", next: "On one event", link: "Copy link to this moment", copied: "Copied", save: "Save the recording",
-    scrub: "Time", speed: "Speed", keys: "All keys", why: "Why?", way: "How it got there", you: "you said", right: "right",
-    skip: "Skip", from: "leader", none: "Nothing is stored yet.", noValues: "Values were left out when this page was made.",
-    hint: "Click a member to see why it is what it is, or a log entry to see how it got there.",
-    unknown: "Nothing is known about this in the events that are kept.", reading: "Reading the recording…",
-    old: "This browser is too old to play the recording: one of 2023 or later can.", broken: "The recording cannot be read: ",
-    rest: "Nothing changes for a while: skipped.", start: "The recording begins.",
+    back: "Back one event", next: "Forward one event", link: "Copy link to this moment", copied: "Copied", save: "Save recording",
+    scrub: "Time", speed: "Speed", keys: "All keys", why: "Why?", way: "Trace", you: "you chose", right: "correct",
+    skip: "Skip", from: "leader", none: "Nothing is stored yet.", noValues: "Values were omitted from this page.",
+    hint: "Click a node to see why it has its role, or a log entry to trace its path.",
+    unknown: "Nothing about this was recorded.", reading: "Loading the recording…",
+    old: "This browser is too old to play the recording. Use one from 2023 or later.", broken: "The recording cannot be read: ",
+    rest: "Skipped an idle period.", start: "The recording begins.",
   },
   zh: {
     language: "English", madeWith: "制作工具：", origin: "录自真实运行的进程", of: "/", play: "播放", pause: "暂停",

@@ -20,7 +20,7 @@ RecordUnpacker::RecordUnpacker() : m_context(nullptr) {}
 RecordUnpacker::~RecordUnpacker() = default;
 base::Status RecordUnpacker::open(const PackedPart&) {
     return base::sayError(base::Errc::corruption,
-                          {RAFTARIUM_TEXT("Recording", "packed records that cannot be read"), {}});
+                          {RAFTARIUM_TEXT("Recording", "compressed records that cannot be read"), {}});
 }
 base::Result<bool> RecordUnpacker::next(std::string_view&) { return false; }
 

@@ -27,17 +27,17 @@ Item {
         id: head
         width: parent.width
         title: qsTr("Console")
-        note: root.recorded ? "" : qsTr("commands of raftariumctl and etcdctl, for %1").arg(root.session.clusterName)
+        note: root.recorded ? "" : qsTr("raftariumctl and etcdctl commands for %1").arg(root.session.clusterName)
         PushButton { text: qsTr("Clear"); hint: qsTr("Ctrl + L"); visible: !shell.empty; enabled: !shell.running; onClicked: shell.clear() }
     }
 
     EmptyState {
         anchors.centerIn: output
         visible: shell.empty
-        title: root.recorded ? qsTr("This is a recording") : shell.available ? qsTr("Nothing typed yet") : qsTr("There is no raftariumctl")
-        text: root.recorded ? qsTr("Commands go to a running cluster. Open one to type them here.")
-            : shell.available ? qsTr("Try one of these. Tab completes a word, ↑ brings back what was typed before.")
-                                : qsTr("It comes with the app, and is looked for beside it and on the path.")
+        title: root.recorded ? qsTr("This is a recording") : shell.available ? qsTr("No commands yet") : qsTr("raftariumctl was not found")
+        text: root.recorded ? qsTr("Commands need a running cluster. Open one to use the console.")
+            : shell.available ? qsTr("Try one of these. Press Tab to complete a word and ↑ for earlier commands.")
+                                : qsTr("It is installed with the app and must be in the same folder or on your PATH.")
         Flow {
             width: parent.width
             spacing: Theme.gap
@@ -142,7 +142,7 @@ Item {
                 visible: took.visible && pointer.hovered
                 small: true
                 text: qsTr("Copy")
-                hint: qsTr("The whole line, as it runs in a terminal")
+                hint: qsTr("Copy the full command for use in a terminal")
                 onClicked: shell.copyCommand(block.line)
             }
             HoverHandler { id: pointer; enabled: block.isCommand }
@@ -201,7 +201,7 @@ Item {
             anchors { left: parent.left; right: cancel.visible ? cancel.left : parent.right; rightMargin: cancel.visible ? Theme.gap : 0 }
             enabled: shell.available && !root.recorded
             opacity: enabled ? 1 : 0.45
-            placeholderText: shell.running ? qsTr("input of the command; Ctrl + D ends it") : qsTr("command")
+            placeholderText: shell.running ? qsTr("command input; press Ctrl + D to finish") : qsTr("command")
             focus: true
 
             property var found: []

@@ -190,13 +190,13 @@ void ConsoleModel::start(const QStringList& words) {
         read(true);
         const bool crashed = how == QProcess::CrashExit;
         if (m_cancelled)  // a watch ends in no other way
-            finish(false, tr("Ended by you."));
+            finish(false, tr("Canceled."));
         else
-            finish(code != 0 || crashed, crashed ? tr("It was ended by a signal.") : QString());
+            finish(code != 0 || crashed, crashed ? tr("Terminated by a signal.") : QString());
     });
     connect(m_process.get(), &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart)
-            finish(true, tr("It could not be started: %1").arg(m_process->errorString()));
+            finish(true, tr("The command could not be started: %1").arg(m_process->errorString()));
     });
     emit runningChanged();
     m_process->start(etcdctl.isEmpty() ? program() : etcdctl, words);

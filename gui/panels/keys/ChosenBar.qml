@@ -51,7 +51,7 @@ Rectangle {
             width: contentItem.implicitWidth + 2 * Theme.gap
             session: root.session
             visible: root.asOf > 0
-            text: qsTr("Put back as at %1…").arg(String(root.asOf))
+            text: qsTr("Restore to revision %1…").arg(String(root.asOf))
             available: root.session.api.reachable
             onClicked: backDialog.ask()
         }
@@ -62,7 +62,7 @@ Rectangle {
         id: none
         anchors { right: parent.right; rightMargin: 2; verticalCenter: parent.verticalCenter }
         text: "✕"
-        hint: qsTr("Select none")
+        hint: qsTr("Clear selection")
         onClicked: root.tree.chooseNone()
     }
 
@@ -77,16 +77,16 @@ Rectangle {
             root.tree.chooseNone()
         }
         function ask() {
-            body = qsTr("All go in one step, and only if none of them has changed since revision %1. Their history can be read until the store is compacted.").arg(String(root.newest))
+            body = qsTr("The keys are deleted atomically, and only if none has changed since revision %1. Their history remains readable until the store is compacted.").arg(String(root.newest))
             command = root.acts.deleteChosen(root.tree, root.newest)
             open()
         }
     }
     Dialog {
         id: backDialog
-        title: qsTr("Put the keys back as at revision %1?").arg(String(root.asOf))
-        body: qsTr("Keys that have changed get their value of then, deleted ones come back, and those that came later are deleted. What has not changed since is not written.")
-        yes: qsTr("Put back")
+        title: qsTr("Restore these keys to revision %1?").arg(String(root.asOf))
+        body: qsTr("Changed keys get their old values back, deleted keys are recreated, and newer keys are deleted. Unchanged keys are not rewritten.")
+        yes: qsTr("Restore")
         danger: true
         concerned: root.count
         onAccepted: {
@@ -101,7 +101,7 @@ Rectangle {
     Dialog {
         id: exportDialog
         title: qsTr("Export %Ln keys", "", root.count)
-        body: root.asOf > 0 ? qsTr("As they were at revision %1. One key a line, as JSON.").arg(String(root.asOf)) : qsTr("One key a line, as JSON.")
+        body: root.asOf > 0 ? qsTr("Exports the keys as of revision %1, as JSON with one key per line.").arg(String(root.asOf)) : qsTr("Exports the keys as JSON, one key per line.")
         yes: qsTr("Save")
         ready: path.text.length > 0
         onAccepted: {
@@ -119,7 +119,7 @@ Rectangle {
         id: copyDialog
         property string chosen
         title: qsTr("Copy %Ln keys to another cluster", "", root.count)
-        body: root.acts.clusters.length === 0 ? qsTr("No other cluster runs here. Start one, and ask again.")
+        body: root.acts.clusters.length === 0 ? qsTr("No other cluster is running. Start one and try again.")
             : qsTr("Existing keys with the same names are overwritten and detached from their leases.")
         yes: root.acts.clusters.length === 0 ? "" : qsTr("Copy")
         ready: chosen.length > 0

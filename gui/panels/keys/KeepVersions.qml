@@ -17,14 +17,14 @@ Row {
     function effect(versions: int): string {
         const stored = history.versionsStored()
         if (versions === 0)
-            return qsTr("Every version stays until the store is compacted.")
+            return qsTr("Every version is kept until the store is compacted.")
         const kept = history.keptWith(versions)
         const gone = stored - kept.length
         if (history.truncated && gone > 0)
             return qsTr("At least %1 versions will be removed. Revisions before %2 can no longer be read.")
                 .arg(gone).arg(String(kept.length > 0 ? kept[kept.length - 1] : history.newest))
-        return gone <= 0 ? qsTr("Nothing goes now: %Ln versions are stored.", "", stored)
-                         : qsTr("%Ln versions go. What was before revision %1 cannot be read any more.", "", gone).arg(kept.length > 0 ? kept[kept.length - 1] : history.newest)
+        return gone <= 0 ? qsTr("Nothing is discarded now: %Ln versions are stored.", "", stored)
+                         : qsTr("Discards %Ln versions. History before revision %1 will no longer be readable.", "", gone).arg(kept.length > 0 ? kept[kept.length - 1] : history.newest)
     }
 
     spacing: Theme.gap
@@ -60,7 +60,7 @@ Row {
             dialog.versions = versions
             danger = versions > 0
             title = versions === 0 ? qsTr("Keep all versions of %1?").arg(root.history.shortText) : qsTr("Keep %1 versions of %2?").arg(versions).arg(root.history.shortText)
-            body = qsTr("The value is written once more, with this bound. %1").arg(root.effect(versions))
+            body = qsTr("Rewrites the key with this limit. %1").arg(root.effect(versions))
             command = root.acts.keepVersions(root.history.key, versions)
             open()
         }

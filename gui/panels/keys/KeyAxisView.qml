@@ -135,10 +135,10 @@ Item {
             }
             HoverHandler { id: hover; cursorShape: mark.kind === "put" ? Qt.PointingHandCursor : Qt.ArrowCursor }
             Hint {
-                text: mark.kind === "gone" ? qsTr("It was made at revision %1. A compaction has removed this version.").arg(String(mark.modelData.revision))
-                    : mark.modelData.kept ? qsTr("The compaction kept this one, because it was the newest at revision %1.").arg(String(root.history.compactRevision))
+                text: mark.kind === "gone" ? qsTr("Written at revision %1. This version was removed by compaction.").arg(String(mark.modelData.revision))
+                    : mark.modelData.kept ? qsTr("Compaction kept this version because it was the latest at revision %1.").arg(String(root.history.compactRevision))
                     : mark.kind === "delete" ? qsTr("Deleted at revision %1").arg(String(mark.modelData.revision))
-                    : qsTr("Click shows this value. Shift+click compares it with B.")
+                    : qsTr("Click to show this value. Shift+click to compare it with B.")
                 shown: hover.hovered
             }
             TapHandler { acceptedModifiers: Qt.NoModifier; onTapped: root.history.chooseB(mark.modelData.revision) }

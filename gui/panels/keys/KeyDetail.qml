@@ -50,7 +50,7 @@ Item {
                 session: root.session
                 text: qsTr("Edit")
                 available: root.source.ready && (value.editable || root.history.b === 0)
-                purpose: root.history.b > 0 && !value.editable && !value.reading ? qsTr("The value is too long to be typed. Import it from a file.") : ""
+                purpose: root.history.b > 0 && !value.editable && !value.reading ? qsTr("This value is too long to edit here. Import it from a file.") : ""
                 onClicked: root.edit()
             }
             WriteButton {
@@ -68,13 +68,13 @@ Item {
         height: Theme.bodySize * 1.5
         spacing: Theme.gap
         TextLabel {
-            text: root.history.loading ? qsTr("Reading its history …")
+            text: root.history.loading ? qsTr("Loading history…")
                 : !root.history.written ? ""
                 : root.history.exists ? (root.history.asOf > 0 ? qsTr("At %4: version %1 · created %2 · modified %3").arg(root.history.version).arg(String(root.history.created)).arg(String(root.history.modified)).arg(String(root.history.asOf))
                                                              : qsTr("Now: version %1 · created %2 · modified %3").arg(root.history.version).arg(String(root.history.created)).arg(String(root.history.modified)))
                 : root.history.modified > 0 ? qsTr("Deleted at revision %1").arg(String(root.history.modified))
                 : root.history.truncated ? qsTr("Revision %1 is older than the loaded history").arg(String(root.history.asOf))
-                : qsTr("Not there yet at revision %1").arg(String(root.history.asOf))
+                : qsTr("Did not exist at revision %1").arg(String(root.history.asOf))
             quiet: true
             font.pixelSize: Theme.smallSize
             anchors.verticalCenter: parent.verticalCenter
@@ -131,8 +131,8 @@ Item {
             TextLabel {
                 width: parent.width - restore.width - Theme.gap
                 anchors.verticalCenter: parent.verticalCenter
-                text: root.history.newest > 0 ? qsTr("Writes the value of revision %1 again, only if the key has not changed since %2. Else it writes nothing.").arg(root.restorable).arg(root.history.lastChange)
-                                              : qsTr("Makes the key again with the value of revision %1, only if nobody else has made it.").arg(root.restorable)
+                text: root.history.newest > 0 ? qsTr("Restores the value from revision %1, but only if the key is unchanged since revision %2.").arg(root.restorable).arg(root.history.lastChange)
+                                              : qsTr("Recreates the key with the value from revision %1, unless another client has already created it.").arg(root.restorable)
                 quiet: true
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.smallSize
@@ -163,7 +163,7 @@ Item {
     ErrorBox {
         anchors { left: parent.left; right: parent.right; top: facts.bottom }
         visible: root.history.error.length > 0 && !root.history.written  // what is known stays, and is read again
-        text: qsTr("The history of the key could not be read.")
+        text: qsTr("The key’s history could not be read.")
         server: root.history.error
         onAgain: root.history.refresh()
     }
@@ -181,7 +181,7 @@ Item {
             key = root.history.key
             revision = root.history.newest
             title = qsTr("Delete %1?").arg(root.history.shortText)
-            body = qsTr("It is deleted only if it has not changed since revision %1. Its history can be read until the store is compacted.").arg(String(revision))
+            body = qsTr("The key is deleted only if it is unchanged since revision %1. Its history remains readable until the store is compacted.").arg(String(revision))
             command = root.session.actions.deleteCommand(key, revision)
             open()
         }

@@ -143,7 +143,7 @@ Item {
         radius: Theme.radiusSmall
         TextLabel {
             anchors { fill: parent; leftMargin: Theme.gap; rightMargin: Theme.gap }
-            text: qsTr("No member answers now. These keys were read at revision %1.").arg(String(root.tree.shownRevision))
+            text: qsTr("No node is reachable. These keys were read at revision %1.").arg(String(root.tree.shownRevision))
             color: Theme.color.warning
             font.pixelSize: Theme.smallSize
             HoverHandler { id: whyHover }
@@ -153,7 +153,7 @@ Item {
     ErrorBox {
         anchors { left: list.left; right: list.right; top: list.top; topMargin: Theme.gap }
         visible: list.count === 0 && root.tree.error.length > 0 && root.tree.compactRevision === 0
-        text: root.tree.denied ? qsTr("You may not read all keys. Type the beginning of keys that you may read.") : qsTr("The keys could not be read.")
+        text: root.tree.denied ? qsTr("You don’t have permission to read all keys. Enter a prefix that you can read.") : qsTr("The keys could not be read.")
         server: root.tree.error
         grave: !root.tree.denied
         onAgain: root.tree.reload()
@@ -165,8 +165,8 @@ Item {
         visible: root.tree.compactRevision > 0
         EmptyState {
             anchors.horizontalCenter: parent.horizontalCenter
-            title: qsTr("Revision %1 is compacted").arg(String(root.tree.revision))
-            text: qsTr("What the keys were then is gone. The oldest revision that can be read is %1.").arg(String(root.tree.compactRevision))
+            title: qsTr("Revision %1 has been compacted").arg(String(root.tree.revision))
+            text: qsTr("The keys at that revision are no longer available. The oldest readable revision is %1.").arg(String(root.tree.compactRevision))
         }
         PushButton {
             anchors.horizontalCenter: parent.horizontalCenter
@@ -178,12 +178,12 @@ Item {
     EmptyState {
         anchors.centerIn: list
         visible: root.session.phase !== Session.Opening && list.count === 0 && !root.tree.loading && !root.tree.searching && root.tree.error.length === 0
-        title: !root.ready ? (root.session.phase === Session.Replay ? qsTr("Looking through the recording …") : qsTr("No member answers clients now"))
-             : root.tree.typed.length > 0 ? [qsTr("No key begins with “%1”"), qsTr("No key contains “%1”"), qsTr("No value contains “%1”"), qsTr("No deleted key contains “%1”")][root.tree.where].arg(root.tree.typed)
-             : root.tree.where === KeyTree.Deleted ? qsTr("No key was deleted")
-             : root.session.phase === Session.Replay ? qsTr("No key had changed yet") : qsTr("The store is empty")
-        text: !root.ready ? (root.session.phase === Session.Replay ? "" : qsTr("Start a member, or heal what divides them."))
-            : root.session.phase === Session.Replay ? qsTr("A recording knows the keys that changed while it was made.")
+        title: !root.ready ? (root.session.phase === Session.Replay ? qsTr("Searching the recording…") : qsTr("No node is reachable"))
+             : root.tree.typed.length > 0 ? [qsTr("No key starts with “%1”"), qsTr("No key contains “%1”"), qsTr("No value contains “%1”"), qsTr("No deleted key contains “%1”")][root.tree.where].arg(root.tree.typed)
+             : root.tree.where === KeyTree.Deleted ? qsTr("No keys have been deleted")
+             : root.session.phase === Session.Replay ? qsTr("No keys have changed yet") : qsTr("The store is empty")
+        text: !root.ready ? (root.session.phase === Session.Replay ? "" : qsTr("Start a node or heal the partition."))
+            : root.session.phase === Session.Replay ? qsTr("A recording contains only the keys that changed while it was recorded.")
             : root.tree.typed.length > 0 ? "" : qsTr("Put a key above, or from a terminal with etcdctl.")
     }
 }

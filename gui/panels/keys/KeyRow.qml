@@ -97,7 +97,7 @@ Rectangle {
         visible: row.kind === KeyTree.More
         x: label.x
         height: parent.height
-        text: qsTr("reading on …")
+        text: qsTr("Searching…")
         quiet: true
         font.pixelSize: Theme.smallSize
     }

@@ -72,7 +72,7 @@ Item {
             Field {
                 id: search
                 anchors { left: parent.left; right: how.left; rightMargin: Theme.gapSmall }
-                placeholderText: qsTr("Find a key …")
+                placeholderText: qsTr("Find a key…")
                 rightPadding: count.visible ? count.width + 2 * Theme.gap : Theme.gap
                 Keys.onDownPressed: list.forceActiveFocus()
                 Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape && text.length > 0
@@ -120,10 +120,10 @@ Item {
             visible: tree.searches && tree.toSearch > 0
             TextLabel {
                 height: Theme.controlHeight
-                text: tree.where === KeyTree.Deleted ? (tree.searching ? qsTr("Looked through revisions up to %1 of %2").arg(String(tree.searched)).arg(String(tree.toSearch))
+                text: tree.where === KeyTree.Deleted ? (tree.searching ? qsTr("Searched up to revision %1 of %2").arg(String(tree.searched)).arg(String(tree.toSearch))
                                                        : tree.searched < tree.toSearch ? qsTr("Stopped at revision %1 of %2").arg(String(tree.searched)).arg(String(tree.toSearch))
                                                        : tree.foundKeys > tree.listedRows ? qsTr("Showing the first %1 of %2 deleted keys").arg(tree.listedRows).arg(String(tree.foundKeys))
-                                                       : qsTr("What was deleted since the last compaction"))
+                                                       : qsTr("Keys deleted since the last compaction"))
                     : tree.searching ? qsTr("Searched %1 of %Ln keys", "", tree.toSearch).arg(String(tree.searched))
                     : tree.searched < tree.toSearch ? qsTr("Stopped after %1 of %Ln keys", "", tree.toSearch).arg(String(tree.searched))
                     : qsTr("All %Ln keys were searched", "", tree.toSearch)
@@ -137,7 +137,7 @@ Item {
     Dialog {
         id: importDialog
         title: qsTr("Import keys")
-        body: qsTr("A file that was exported here, or what etcdctl printed with the option “-w json”. If a line of it cannot be read, nothing is written.")
+        body: qsTr("Choose a file exported from Raftarium, or the output of etcdctl with “-w json”. If any line is invalid, nothing is written.")
         yes: qsTr("Import")
         ready: file.text.length > 0
         onOpened: file.forceActiveFocus()

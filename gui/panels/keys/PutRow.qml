@@ -202,7 +202,7 @@ Item {
                         id: leaseField
                         width: Math.min(17 * 0.62 * Theme.bodySize + 2 * Theme.gap, form.width * 0.4)
                         placeholderText: qsTr("none")
-                        Accessible.name: qsTr("Lease that the key has afterwards, in hex")
+                        Accessible.name: qsTr("ID of the lease to attach, in hex")
                         text: draft.lease
                         onTextEdited: draft.lease = text
                         validator: RegularExpressionValidator { regularExpression: /[0-9a-fA-F]{0,16}/ }
@@ -213,9 +213,9 @@ Item {
                 TextLabel {
                     anchors { left: leaseRow.visible ? leaseRow.right : parent.left; leftMargin: leaseRow.visible ? Theme.gap : 0; right: others.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
                     readonly property bool looked: draft.modRevision > 0
-                    text: !root.large ? (looked ? qsTr("Written only if the key is still that of revision %1. Shift+Return: a new line.").arg(String(draft.modRevision))
-                                                : qsTr("Return writes, Shift+Return begins a new line."))
-                        : looked ? qsTr("Written only if the key is still that of revision %1. Ctrl+Return writes.").arg(String(draft.modRevision)) : qsTr("Ctrl+Return writes.")
+                    text: !root.large ? (looked ? qsTr("Saves only if the key is unchanged since revision %1. Shift+Enter for a new line.").arg(String(draft.modRevision))
+                                                : qsTr("Enter to save, Shift+Enter for a new line."))
+                        : looked ? qsTr("Saves only if the key is unchanged since revision %1. Ctrl+Enter to save.").arg(String(draft.modRevision)) : qsTr("Ctrl+Enter to save.")
                     quiet: true
                     wrapMode: Text.Wrap
                     maximumLineCount: 2
@@ -225,7 +225,7 @@ Item {
                     id: others
                     anchors.right: parent.right
                     spacing: Theme.gapSmall
-                    IconButton { visible: !root.large; text: "⤢"; hint: qsTr("More room for the value"); onClicked: root.large = true }
+                    IconButton { visible: !root.large; text: "⤢"; hint: qsTr("Expand the editor"); onClicked: root.large = true }
                     WriteButton {
                         session: root.session
                         visible: !root.large

@@ -10,11 +10,11 @@ PushButton {
     id: root
 
     property int where: KeyTree.Beginning
-    readonly property var names: [qsTr("Begins with"), qsTr("Contains"), qsTr("In values"), qsTr("Deleted keys")]
+    readonly property var names: [qsTr("Starts with"), qsTr("Contains"), qsTr("In values"), qsTr("Deleted keys")]
 
     width: Math.max(...names.map(name => metrics.advanceWidth(name))) + 2 * Theme.gapLarge + Theme.bodySize
     text: names[where] + " ▾"
-    hint: menu.opened ? "" : qsTr("Where to look")
+    hint: menu.opened ? "" : qsTr("Search scope")
     onClicked: menu.popup(root, 0, root.height)
 
     FontMetrics { id: metrics; font.family: Theme.sans; font.pixelSize: Theme.bodySize }

@@ -73,7 +73,7 @@ Rectangle {
         x: text.x
         height: parent.height
         visible: item.folded > 0
-        text: item.folded > 0 ? qsTr("%Ln lines are the same", "", item.folded) : ""
+        text: item.folded > 0 ? qsTr("%Ln unchanged lines", "", item.folded) : ""
         quiet: true
         font.pixelSize: Theme.smallSize
     }

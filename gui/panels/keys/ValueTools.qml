@@ -26,7 +26,7 @@ Item {
         id: sought
         anchors { left: form.right; leftMargin: Theme.gap }
         width: Math.min(260 * Theme.u, root.width - form.width - state.width - format.width - 5 * Theme.gap)
-        placeholderText: qsTr("Find in the value …")
+        placeholderText: qsTr("Find in the value…")
         rightPadding: number.width + 2 * Theme.gap
         onTextChanged: {
             root.value.sought = text
@@ -39,7 +39,7 @@ Item {
             id: number
             anchors { right: parent.right; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
             visible: sought.text.length > 0
-            text: root.value.found === 0 ? qsTr("nowhere") : qsTr("%1 of %2").arg(Math.max(1, root.area.sought)).arg(root.value.found)
+            text: root.value.found === 0 ? qsTr("no matches") : qsTr("%1 of %2").arg(Math.max(1, root.area.sought)).arg(root.value.found)
             quiet: true
             font.pixelSize: Theme.smallSize
         }
@@ -47,7 +47,7 @@ Item {
     TextLabel {
         id: state
         anchors { right: format.left; rightMargin: format.visible ? Theme.gap : 0; verticalCenter: parent.verticalCenter }
-        text: root.value.jsonFaultLine > 0 ? qsTr("No JSON from line %1, column %2").arg(root.value.jsonFaultLine).arg(root.value.jsonFaultColumn)
+        text: root.value.jsonFaultLine > 0 ? qsTr("Invalid JSON at line %1, column %2").arg(root.value.jsonFaultLine).arg(root.value.jsonFaultColumn)
             : root.value.jsonFaultLine === 0 ? qsTr("JSON, %Ln bytes", "", root.value.bytes)
             : root.value.windowsLines ? qsTr("%Ln bytes, lines end with CR LF", "", root.value.bytes) : qsTr("%Ln bytes", "", root.value.bytes)
         color: root.value.jsonFaultLine > 0 ? Theme.color.warning : Theme.color.dim
@@ -60,7 +60,7 @@ Item {
         width: visible ? implicitWidth : 0
         enabled: root.value.jsonFaultLine === 0
         text: qsTr("Format JSON")
-        hint: qsTr("New lines and blanks only: numbers and texts stay as they are written.")
+        hint: qsTr("Changes only whitespace. Numbers and strings stay exactly as written.")
         onClicked: root.value.formatJson()
     }
 }

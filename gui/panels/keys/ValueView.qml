@@ -38,7 +38,7 @@ Item {
         id: title
         width: parent.width - form.width - copy.width - 2 * Theme.gapSmall
         height: Theme.controlHeight
-        text: lines.loading ? qsTr("Reading the value …")
+        text: lines.loading ? qsTr("Loading the value…")
             : root.history.b === 0 || lines.error.length > 0 ? ""
             : lines.shownBytes < lines.bytes ? qsTr("%1 of %Ln bytes are in the recording", "", lines.bytes).arg(lines.shownBytes)
             : lines.same ? qsTr("%1 and %2 have the same value").arg(root.history.a).arg(root.history.b)
@@ -99,7 +99,7 @@ Item {
         height: root.wide ? paper.height : root.height * 0.34 - Theme.gapSmall
         radius: Theme.radiusSmall
         color: Theme.color.sunken
-        TextLabel { id: pathHead; x: Theme.gap; y: Theme.gapSmall; text: lines.pathCount > 0 ? qsTr("By path: %Ln changes", "", lines.pathCount) : qsTr("By path the same: only blanks or the order differ."); width: parent.width - 2 * x; quiet: true; font.pixelSize: Theme.smallSize }
+        TextLabel { id: pathHead; x: Theme.gap; y: Theme.gapSmall; text: lines.pathCount > 0 ? qsTr("By path: %Ln changes", "", lines.pathCount) : qsTr("No changes by path. Only whitespace or order differs."); width: parent.width - 2 * x; quiet: true; font.pixelSize: Theme.smallSize }
         ListView {
             id: paths
             anchors { fill: parent; topMargin: pathHead.height + 2 * Theme.gapSmall; leftMargin: Theme.gap; rightMargin: Theme.gap }

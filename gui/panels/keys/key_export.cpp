@@ -108,7 +108,7 @@ void KeyActs::beginExport(KeyTree* tree, double revision, const QString& file, c
     if (m_export || !tree || tree->choice().empty()) return;
     auto made = std::make_shared<Export>(file);
     if (!made->file.open(QIODevice::WriteOnly)) {
-        say(tr("%1 cannot be written: %2").arg(file, made->file.errorString()), {}, true);
+        say(tr("Cannot write %1: %2").arg(file, made->file.errorString()), {}, true);
         return;
     }
     made->cluster = cluster;
@@ -130,7 +130,7 @@ void KeyActs::exportOn() {
                             else
                                 finishExport(status);
                         });
-    if (!asked) finishExport(base::Error{base::Errc::unavailable, tr("No member answers clients now.").toStdString()});
+    if (!asked) finishExport(base::Error{base::Errc::unavailable, tr("No node is reachable.").toStdString()});
 }
 
 void KeyActs::cancelExport() {
@@ -145,7 +145,7 @@ void KeyActs::finishExport(const base::Status& status) {
     if (!status) {
         say(gui::say(status.error()), {}, true);
     } else if (!job->file.commit()) {
-        say(tr("%1 cannot be written: %2").arg(path, job->file.errorString()), {}, true);
+        say(tr("Cannot write %1: %2").arg(path, job->file.errorString()), {}, true);
     } else if (!job->cluster.isEmpty()) {
         importInto(job->cluster, job->passing);
     } else {
@@ -173,7 +173,7 @@ void KeyActs::importInto(const QString& cluster, const std::shared_ptr<PassingFi
                     return;
                 }
                 QString written =
-                    tr("%n keys were written into cluster %1.", nullptr, static_cast<int>(outcome->keys)).arg(cluster);
+                    tr("%n keys were written to cluster %1.", nullptr, static_cast<int>(outcome->keys)).arg(cluster);
                 if (outcome->leasesLost > 0) written += u'\n' + gui::say(control::leasesLostText(outcome->leasesLost));
                 guard->say(written, {}, false);
             },

@@ -61,7 +61,7 @@ QVariant KeyRows::data(const QModelIndex& index, int role) const {
             const QString name = textOfBytes(row.item.key);
             if (hasByteEscapes(name)) return tr("%n bytes, not text", nullptr, static_cast<int>(row.item.key.size()));
             if (!name.contains(u'\\')) return QString();
-            return tr("text, %n letters", nullptr, static_cast<int>(QString::fromStdString(row.item.key).size()));
+            return tr("text, %n characters", nullptr, static_cast<int>(QString::fromStdString(row.item.key).size()));
         }
         case EscapedRole:
             return hasByteEscapes(nameOf(row, false));

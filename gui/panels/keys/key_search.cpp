@@ -143,7 +143,7 @@ base::Result<KeyChanges> readChanges(client::EtcdClient& client, std::int64_t fr
     out.first = first;
     if (out.changes.empty())
         return base::sayError(base::Errc::timeout,
-                              {RAFTARIUM_TEXT("Client", "the changes of the keys did not come within {0} seconds"),
+                              {RAFTARIUM_TEXT("Client", "the key changes did not arrive within {0} seconds"),
                                {static_cast<std::int64_t>(kPartTakes.count())}});
     const bool all = !out.changes.empty() && out.changes.back().modRevision >= newest;
     if (out.next == 0 && !all && !out.changes.empty()) out.next = out.changes.back().modRevision + 1;

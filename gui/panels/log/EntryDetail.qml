@@ -32,7 +32,7 @@ Rectangle {
             note: qsTr("%1 bytes").arg(String(root.entry.bytes))
             PushButton {
                 text: qsTr("Why?")
-                hint: qsTr("The causes of this, one behind the other, in the feed")
+                hint: qsTr("Show the chain of causes in the event feed")
                 onClicked: root.session.why.askEntry(root.entry.index, root.entry.term)
             }
         }

@@ -24,8 +24,8 @@ Item {
     EmptyState {
         anchors.centerIn: parent
         visible: log.member.length === 0 || log.known === 0
-        title: log.member.length === 0 ? qsTr("No node is selected") : qsTr("No entry is known")
-        text: log.member.length === 0 ? qsTr("Click a node to read its log.") : qsTr("Put a key: the change becomes an entry of every log.")
+        title: log.member.length === 0 ? qsTr("No node is selected") : qsTr("No entries yet")
+        text: log.member.length === 0 ? qsTr("Click a node to read its log.") : qsTr("Put a key to add an entry to every log.")
     }
     PanelHead {
         id: head
@@ -47,10 +47,10 @@ Item {
             columns: [
                 {title: qsTr("Index"), width: 46, right: true},
                 {title: qsTr("Term"), width: 38},
-                {title: qsTr("What it asks for")},
+                {title: qsTr("Request")},
                 {title: qsTr("Bytes"), width: 44, right: true, from: 470},
                 {title: "", width: (root.narrow ? 20 : 26) * Math.max(1, log.members.length), from: 200 + 22 * log.members.length},
-                {title: qsTr("Here"), width: 84, from: 520}
+                {title: qsTr("Status"), width: 84, from: 520}
             ]
             Row {  // whose cells stand below
                 visible: heads.places[4].width > 0
@@ -78,7 +78,7 @@ Item {
             height: visible ? 2 * Theme.smallSize : 0
             visible: log.olderFirst > 0
             leftPadding: Theme.gapSmall
-            text: qsTr("Entries %1 to %2 are older than what is reported: see the WAL tab.").arg(log.olderFirst).arg(log.olderLast)
+            text: qsTr("Entries %1 to %2 predate the telemetry. See the WAL tab.").arg(log.olderFirst).arg(log.olderLast)
             quiet: true
             font.pixelSize: Theme.smallSize
         }

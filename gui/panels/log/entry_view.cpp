@@ -29,8 +29,8 @@ QString progressText(const telemetry::Configuration& configuration, const std::v
     const QString has = held(voters), all = QString::number(voters.size());
     if (committed) return EntryView::tr("committed: on the disks of %1 of %2 voters").arg(has, all);
     const QString needs = QString::number(voters.size() / 2 + 1);
-    if (old.empty()) return EntryView::tr("on the disks of %1 of %2 voters, needs %3").arg(has, all, needs);
-    return EntryView::tr("on the disks of %1 of %2 new voters, needs %3, and of %4 of %5 old ones, needs %6")
+    if (old.empty()) return EntryView::tr("on the disks of %1 of %2 voters (quorum: %3)").arg(has, all, needs);
+    return EntryView::tr("on the disks of %1 of %2 new voters (quorum: %3) and %4 of %5 old voters (quorum: %6)")
         .arg(has, all, needs, held(old), QString::number(old.size()), QString::number(old.size() / 2 + 1));
 }
 
@@ -93,7 +93,7 @@ EntryView::Shown EntryView::shownAt(const observe::ClusterState& view) const {
         if (entry->index <= node.log.durableIndex) onDisk.push_back(id);
     }
     if (!known) {
-        shown.progress = tr("no member reported this entry up to this instant");
+        shown.progress = tr("no node has reported this entry yet");
         return shown;
     }
     shown.progress = progressText(view.configuration, onDisk, shown.committed);

@@ -22,20 +22,20 @@ Column {
         PushButton {
             enabled: root.view.whyNoLearner.length === 0 && !root.session.actions.busy
             text: qsTr("Add a learner")
-            hint: qsTr("It gets the log, and has no vote until it is promoted")
+            hint: qsTr("A learner receives the log but cannot vote until it is promoted")
             onClicked: root.view.add(true)
         }
         PushButton {
             enabled: root.view.whyNoVoter.length === 0 && !root.session.actions.busy
             text: qsTr("Add a voter")
-            hint: qsTr("It counts at once: until it has the log, the others have to agree without it")
+            hint: qsTr("A voter counts toward the quorum at once, even before it has caught up")
             onClicked: root.view.add(false)
         }
     }
     TextLabel {
         width: parent.width
         visible: text.length > 0
-        text: root.session.actions.busy ? qsTr("The cluster is at work on a change.") : root.why
+        text: root.session.actions.busy ? qsTr("A membership change is in progress.") : root.why
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

@@ -24,7 +24,7 @@ Column {
         width: parent.width
         title: qsTr("Certificates")
         minor: true
-        PushButton { small: true; text: qsTr("Security ›"); hint: qsTr("Opens the tab with all certificates"); onClicked: root.session.selection.openTab("security") }
+        PushButton { small: true; text: qsTr("Security ›"); hint: qsTr("Show all certificates in the Security tab"); onClicked: root.session.selection.openTab("security") }
     }
     Repeater {
         model: security.summary.length

@@ -26,8 +26,8 @@ Item {
     Keys.onSpacePressed: toggled()
     Keys.onReturnPressed: toggled()
     Accessible.role: Accessible.Button
-    Accessible.name: look === "bad" ? qsTr("Certificate of %1: it cannot be read").arg(shown.whose)
-                                    : qsTr("Certificate of %1: good until %2").arg(shown.whose ?? "").arg(shown.until ?? "")
+    Accessible.name: look === "bad" ? qsTr("Certificate of %1: unreadable").arg(shown.whose)
+                                    : qsTr("Certificate of %1: valid until %2").arg(shown.whose ?? "").arg(shown.until ?? "")
     Accessible.onPressAction: toggled()
 
     Rectangle {
@@ -44,7 +44,7 @@ Item {
         TableCell { at: root.places[0]; text: root.shown.whose ?? ""; isData: root.shown.isName ?? false; font.weight: Font.DemiBold }
         TableCell {
             at: root.places[1]
-            text: root.look === "bad" ? qsTr("cannot be read") : root.shown.issuedBy ?? ""
+            text: root.look === "bad" ? qsTr("unreadable") : root.shown.issuedBy ?? ""
             color: root.look === "bad" ? Theme.color.danger : Theme.color.text
         }
         TableCell { at: root.places[2]; text: root.shown.left ?? ""; color: root.ink }
@@ -67,7 +67,7 @@ Item {
         spacing: Theme.gapSmall
         TextLabel { width: parent.width; visible: text.length > 0; text: root.shown.problem ?? ""; color: Theme.color.danger; wrapMode: Text.Wrap }
         Repeater {
-            model: [[qsTr("name"), root.shown.subject], [qsTr("issued by"), root.shown.issuer], [qsTr("stands for"), root.shown.hosts], [qsTr("good until"), root.shown.until],
+            model: [[qsTr("name"), root.shown.subject], [qsTr("issued by"), root.shown.issuer], [qsTr("valid for"), root.shown.hosts], [qsTr("valid until"), root.shown.until],
                     [qsTr("serial number"), root.shown.serial], [qsTr("file"), root.shown.file]].filter(pair => pair[1])
             Row {
                 id: detail
@@ -83,6 +83,6 @@ Item {
                 }
             }
         }
-        PushButton { text: qsTr("Copy the file's name"); onClicked: root.session.actions.copy(root.shown.file) }
+        PushButton { text: qsTr("Copy file path"); onClicked: root.session.actions.copy(root.shown.file) }
     }
 }

@@ -39,7 +39,7 @@ Rectangle {
             TextLabel {
                 id: titleLabel
                 width: parent.width - figures.width - Theme.gap
-                text: root.refused ? root.refusal.title : root.learner.ready ? qsTr("%1 can get a vote").arg(root.learner.name) : qsTr("%1 catches up").arg(root.learner.name)
+                text: root.refused ? root.refusal.title : root.learner.ready ? qsTr("%1 can be promoted").arg(root.learner.name) : qsTr("%1 is catching up").arg(root.learner.name)
                 color: root.ink
                 font.weight: Font.DemiBold
                 wrapMode: Text.Wrap
@@ -80,7 +80,7 @@ Rectangle {
                 id: needs
                 x: Math.max(0, Math.min(parent.width - width, mark.x - width + Theme.gap))
                 y: mark.height
-                text: qsTr("needs %1, that is 90 %").arg(root.learner.needed)
+                text: qsTr("needs %1 (90%)").arg(root.learner.needed)
                 color: root.ink
                 font.pixelSize: Theme.smallSize
             }
@@ -104,7 +104,7 @@ Rectangle {
                 visible: !root.waits && !root.learner.ready
                 primary: true
                 text: qsTr("Promote %1 when ready").arg(root.learner.name)
-                hint: qsTr("Waits until it has nine tenths of the log, and gives it a vote then")
+                hint: qsTr("Wait until the learner has 90% of the log, then promote it to voter")
                 onClicked: root.view.promoteWhenReady(root.learner.name)
             }
             PushButton {

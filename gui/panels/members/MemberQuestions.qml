@@ -25,8 +25,8 @@ Item {
         property string node
         title: qsTr("Wipe %1?").arg(node)
         body: root.session.roster.names.length > 1
-              ? qsTr("Its data directory is deleted: its log, its vote, its keys. It comes back empty, as a new member, and gets all from the others. There is no undo.")
-              : qsTr("Its data directory is deleted: its log, its vote, its keys. There is no undo.")
+              ? qsTr("This deletes the node’s data directory, including its log, vote and keys. It rejoins as a new, empty member and catches up from the others. This cannot be undone.")
+              : qsTr("This deletes the node’s data directory, including its log, vote and keys. This cannot be undone.")
         command: node.length > 0 ? root.session.actions.nodeCommand(Actions.Wipe, node) : ""
         yes: qsTr("Wipe")
         danger: true
@@ -36,7 +36,7 @@ Item {
         id: removeDialog
         property string node
         title: qsTr("Remove %1 from the cluster?").arg(node)
-        body: qsTr("The others go on without it; its process ends and its data is deleted. There is no undo, but a new node can be added.")
+        body: qsTr("The node is stopped and its data is deleted, and the other members continue without it. This cannot be undone, but you can add a new node.")
         command: node.length > 0 ? root.session.actions.nodeCommand(Actions.Remove, node) : ""
         yes: qsTr("Remove")
         danger: true

@@ -48,7 +48,7 @@ Item {
         id: more
         anchors { right: parent.right; verticalCenter: parent.verticalCenter }
         text: "⋯"
-        hint: qsTr("What can be done to the membership of %1").arg(root.name)
+        hint: qsTr("Membership actions for %1").arg(root.name)
         onClicked: menu.popup(more, more.width - menu.width, more.height)
     }
     PopupMenu {
@@ -57,20 +57,20 @@ Item {
         readonly property string asleep: root.session.controllable ? "" : qsTr("This is a recording: there is no cluster to act on.")
 
         MenuEntry {
-            text: qsTr("Give it a vote")
-            why: menu.asleep.length > 0 ? menu.asleep : root.row.learner ? "" : qsTr("%1 has a vote already.").arg(root.name)
+            text: qsTr("Promote to voter")
+            why: menu.asleep.length > 0 ? menu.asleep : root.row.learner ? "" : qsTr("%1 is already a voter.").arg(root.name)
             onChosen: root.view.promote(root.name)
         }
         MenuEntry {
-            text: qsTr("Give it a vote when it is ready")
-            why: menu.asleep.length > 0 ? menu.asleep : root.row.learner ? "" : qsTr("%1 has a vote already.").arg(root.name)
+            text: qsTr("Promote when ready")
+            why: menu.asleep.length > 0 ? menu.asleep : root.row.learner ? "" : qsTr("%1 is already a voter.").arg(root.name)
             onChosen: root.view.promoteWhenReady(root.name)
         }
-        MenuEntry { text: qsTr("Change its peer URL…"); why: menu.asleep; onChosen: root.moveAsked(root.name) }
+        MenuEntry { text: qsTr("Change peer URL…"); why: menu.asleep; onChosen: root.moveAsked(root.name) }
         MenuLine {}
-        MenuEntry { text: qsTr("Copy its id"); onChosen: root.session.actions.copy(root.row.id) }
-        MenuEntry { text: qsTr("Copy its peer URL"); why: root.row.peerUrl ? "" : qsTr("It has none yet."); onChosen: root.session.actions.copy(root.row.peerUrl) }
-        MenuEntry { text: qsTr("Copy its client URL"); why: root.row.clientUrl ? "" : qsTr("It has not told the others yet."); onChosen: root.session.actions.copy(root.row.clientUrl) }
+        MenuEntry { text: qsTr("Copy member ID"); onChosen: root.session.actions.copy(root.row.id) }
+        MenuEntry { text: qsTr("Copy peer URL"); why: root.row.peerUrl ? "" : qsTr("This member has no peer URL yet."); onChosen: root.session.actions.copy(root.row.peerUrl) }
+        MenuEntry { text: qsTr("Copy client URL"); why: root.row.clientUrl ? "" : qsTr("This member has not published a client URL yet."); onChosen: root.session.actions.copy(root.row.clientUrl) }
         MenuLine {}
         MenuEntry {
             text: qsTr("Remove from the cluster…")

@@ -19,7 +19,7 @@ Item {
         anchors.centerIn: parent
         visible: members.rows.count === 0
         title: qsTr("No members are known yet")
-        text: qsTr("They are listed as soon as one of them reports.")
+        text: qsTr("Members are listed as soon as one of them reports.")
     }
     PanelScroll {
         anchors.fill: parent
@@ -34,7 +34,7 @@ Item {
                 columns: [
                     {title: qsTr("Name"), width: 76}, {title: qsTr("Role")}, {title: qsTr("Last heard"), width: 76, from: 480},
                     {title: qsTr("Version"), width: 64, from: 510}, {title: qsTr("Store"), width: 58, right: true, from: 400},
-                    {title: qsTr("Raft index"), width: 66, right: true}, {title: qsTr("Id"), width: 144, right: true, from: 690}, {title: "", width: 32}]
+                    {title: qsTr("Raft index"), width: 66, right: true}, {title: qsTr("ID"), width: 144, right: true, from: 690}, {title: "", width: 32}]
             }
             Repeater {
                 model: members.rows

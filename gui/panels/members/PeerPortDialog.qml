@@ -20,17 +20,17 @@ Dialog {
         field.forceActiveFocus()
     }
 
-    title: qsTr("Another peer URL for %1?").arg(node)
-    body: qsTr("The others learn the new address first. Then the process of %1 starts again and listens there.").arg(node)
+    title: qsTr("Change %1’s peer URL?").arg(node)
+    body: qsTr("The other members learn the new address first. Then %1 restarts and listens on it.").arg(node)
     command: view.moveCommand(node, port)
-    yes: qsTr("Change it")
+    yes: qsTr("Change")
     ready: field.acceptableInput || field.text.length === 0
     onAccepted: view.movePeerPort(node, port)
 
     Field {
         id: field
         width: parent.width
-        placeholderText: qsTr("Port; empty: a free one")
+        placeholderText: qsTr("Port (empty for any free port)")
         validator: IntValidator { bottom: 1024; top: 65535 }
         Keys.onReturnPressed: root.accept()  // accepted() does not come from an empty field
         Keys.onEnterPressed: root.accept()

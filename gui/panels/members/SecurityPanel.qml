@@ -22,13 +22,13 @@ Item {
         anchors.centerIn: parent
         visible: root.session.phase !== Session.Live
         title: root.session.phase === Session.Replay ? qsTr("This is a recording") : qsTr("No cluster is open")
-        text: root.session.phase === Session.Replay ? qsTr("It holds no certificates. Open a cluster to see who may reach it.")
-                                                    : qsTr("Open one to see who may reach it.")
+        text: root.session.phase === Session.Replay ? qsTr("A recording contains no certificates. Open a cluster to see who can access it.")
+                                                    : qsTr("Open a cluster to see who can access it.")
     }
     ErrorBox {
         width: parent.width
         visible: root.session.phase === Session.Live && view.error.length > 0
-        text: qsTr("The files of the cluster cannot be read.")
+        text: qsTr("The cluster’s files cannot be read.")
         server: view.error
         onAgain: view.readAgain()
     }
@@ -58,11 +58,11 @@ Item {
                         font.weight: Font.Bold
                     }
                 }
-                TextLabel { text: users.checked && !view.tls ? qsTr("Clients must say who they are") : view.title; font.pixelSize: Theme.titleSize; font.weight: Font.DemiBold }
+                TextLabel { text: users.checked && !view.tls ? qsTr("Authentication is enabled") : view.title; font.pixelSize: Theme.titleSize; font.weight: Font.DemiBold }
             }
             TextLabel {
                 width: parent.width
-                text: users.checked && !view.tls ? qsTr("They do it with a name and a password. Without TLS whoever can listen reads both.") : view.text
+                text: users.checked && !view.tls ? qsTr("Clients sign in with a user name and password. Without TLS, anyone who can capture the traffic can read both.") : view.text
                 quiet: true
                 wrapMode: Text.Wrap
             }
@@ -74,7 +74,7 @@ Item {
             TableHead {
                 id: head
                 width: parent.width
-                columns: [{title: qsTr("Certificate of"), width: 128}, {title: qsTr("Issued by"), from: 370}, {title: qsTr("Good until"), width: 100, right: true}, {title: "", width: 20}]
+                columns: [{title: qsTr("Certificate"), width: 128}, {title: qsTr("Issued by"), from: 370}, {title: qsTr("Valid until"), width: 100, right: true}, {title: "", width: 20}]
             }
             Repeater {
                 model: view.certificates.length
@@ -94,11 +94,11 @@ Item {
         Column {
             width: parent.width
             spacing: Theme.gapSmall
-            SectionTitle { text: qsTr("Flags of the members") }
+            SectionTitle { text: qsTr("Node flags") }
             TextLabel {
                 width: parent.width
                 visible: view.flags.length === 0
-                text: qsTr("None about TLS is set.")
+                text: qsTr("No TLS flags are set.")
             }
             TextLabel {
                 width: parent.width
@@ -114,14 +114,14 @@ Item {
         Column {
             width: parent.width
             spacing: Theme.gapSmall
-            SectionTitle { text: qsTr("Between the members") }
-            TextLabel { width: parent.width; text: view.peerTls ? qsTr("They reach each other by TLS.") : qsTr("They talk to each other without TLS, on this machine only."); wrapMode: Text.Wrap }
+            SectionTitle { text: qsTr("Peer connections") }
+            TextLabel { width: parent.width; text: view.peerTls ? qsTr("Nodes connect to each other over TLS.") : qsTr("Nodes connect to each other without TLS, on this machine only."); wrapMode: Text.Wrap }
         }
         Column {
             width: parent.width
             spacing: Theme.gap
             visible: !view.tls
-            SectionTitle { text: qsTr("A new cluster whose clients must show a certificate") }
+            SectionTitle { text: qsTr("New cluster with mutual TLS") }
             CommandBox { width: parent.width; command: view.secureCommand }
         }
     }

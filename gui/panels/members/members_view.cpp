@@ -79,8 +79,8 @@ MemberLine MembersView::lineOf(const observe::Member& member, const LastHeard& h
     const observe::NodeState* leader = state.node(state.leader);  // who alone can tell whom it hears
     line.heard = node && node->process == ProcessState::stopped  ? tr("stopped")
                  : node && node->process == ProcessState::paused ? tr("paused")
-                 : state.leader == 0                             ? tr("nobody leads")
-                 : member.id == state.leader                     ? tr("leads")
+                 : state.leader == 0                             ? tr("no leader")
+                 : member.id == state.leader                     ? tr("leader")
                  : ago                                           ? agoText(*ago)
                  : leader && leader->known                       ? tr("silent")
                                                                  : tr("unknown");
@@ -130,7 +130,7 @@ void MembersView::refresh() {
     const auto& learners = session()->history().live().configuration.learners;
     m_now.whyNoLearner = !m_now.whyNoVoter.isEmpty() || learners.empty()
                              ? m_now.whyNoVoter
-                             : tr("One learner at a time: %1 is one. Give it a vote first, or add a voter.")
+                             : tr("Only one learner is allowed at a time. Promote %1 first, or add a voter.")
                                    .arg(nameOf(learners.front()));
     if (m_now != before) emit changed();
 }

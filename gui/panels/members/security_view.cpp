@@ -69,27 +69,27 @@ void SecurityView::show(control::TlsReport report) {
 QString SecurityView::title() const {
     switch (m_report.tls) {
         case control::ClientTls::off:
-            return tr("Clients need nothing");
+            return tr("No authentication");
         case control::ClientTls::server:
             return tr("Clients use TLS");
         case control::ClientTls::mutual:
             break;
     }
-    return tr("Clients must show a certificate");
+    return tr("Clients must present a certificate");
 }
 
 QString SecurityView::text() const {
     switch (m_report.tls) {
         case control::ClientTls::off:
             return tr(
-                "Whoever reaches the port of a member can read and write every key, and change the members. The ports "
-                "are open on this machine only.");
+                "Anyone who can reach a node’s port can read and write every key and change the membership. The ports "
+                "are open only on this machine.");
         case control::ClientTls::server:
-            return tr("They know a member by its certificate, and nobody can listen. A member takes every client.");
+            return tr("Clients verify a node by its certificate, and traffic is encrypted. Nodes accept any client.");
         case control::ClientTls::mutual:
             break;
     }
-    return tr("A member takes only clients with a certificate from the cluster's own authority.");
+    return tr("Nodes accept only clients with a certificate signed by the cluster's own CA.");
 }
 
 QVariantList SecurityView::certificates() const {
@@ -101,9 +101,9 @@ QVariantList SecurityView::certificates() const {
         if (use.of == Of::peerAuthority) peerAuthority = use.subject;
     }
     const auto whose = [](const control::CertificateUse& use) {
-        if (use.of == Of::authority) return tr("authority");
+        if (use.of == Of::authority) return tr("CA");
         if (use.of == Of::clients) return tr("clients");
-        if (use.of == Of::peerAuthority) return tr("peers' authority");
+        if (use.of == Of::peerAuthority) return tr("peer CA");
         const QString name = QString::fromStdString(use.node);
         return use.of == Of::peer ? tr("%1 to peers").arg(name) : name;
     };
@@ -115,8 +115,8 @@ QVariantList SecurityView::certificates() const {
                         {"subject", QString::fromStdString(use.subject)},
                         {"issuer", QString::fromStdString(use.issuer)},
                         {"issuedBy", use.issuer == use.subject     ? tr("itself")
-                                     : use.issuer == authority     ? tr("the authority")
-                                     : use.issuer == peerAuthority ? tr("the peers' authority")
+                                     : use.issuer == authority     ? tr("the CA")
+                                     : use.issuer == peerAuthority ? tr("the peer CA")
                                                                    : QString::fromStdString(use.issuer)},
                         {"serial", QString::fromStdString(use.serial)},
                         {"file", QString::fromStdString(use.file)},
@@ -130,7 +130,7 @@ QVariantList SecurityView::certificates() const {
         row["hosts"] = hosts.join(QStringLiteral(", "));
         if (!bad) {
             row["until"] = dayOf(use.untilS);
-            row["left"] = over                    ? tr("out of date")
+            row["left"] = over                    ? tr("expired")
                           : days > kYearsFromDays ? tr("%n year(s) left", nullptr, static_cast<int>(days / kYearDays))
                                                   : tr("%n day(s) left", nullptr, static_cast<int>(days));
         }
@@ -145,8 +145,8 @@ QVariantList SecurityView::summary() const {
     const bool mutual = m_report.tls == control::ClientTls::mutual;
     QVariantList out{QVariantMap{{"whose", tr("clients")},
                                  {"text", !tls()   ? tr("need no certificate")
-                                          : mutual ? tr("must show a certificate")
-                                                   : tr("use TLS, and need no certificate")},
+                                          : mutual ? tr("must present a certificate")
+                                                   : tr("use TLS without a certificate")},
                                  {"state", mutual ? "good" : "none"}}};
     static const QStringList kStates{"good", "soon", "over", "bad"};
     QVariantMap worst;
@@ -167,12 +167,12 @@ QVariantList SecurityView::summary() const {
     if (members > 0) {
         const bool bad = worst["state"].toString() == QLatin1String("bad");
         out << QVariantMap{{"whose", members == 1 ? worst["whose"].toString() : tr("members")},
-                           {"text", bad ? tr("the certificate of %1 cannot be read").arg(worst["whose"].toString())
+                           {"text", bad ? tr("%1’s certificate cannot be read").arg(worst["whose"].toString())
                                         : tr("from %1, %2").arg(worst["issuer"].toString(), worst["left"].toString())},
                            {"state", worst["state"]}};
     }
     out << QVariantMap{{"whose", tr("peers")},
-                       {"text", peerTls() ? tr("must show a certificate") : tr("need no certificate")},
+                       {"text", peerTls() ? tr("must present a certificate") : tr("need no certificate")},
                        {"state", peerTls() ? "good" : "none"}};
     return out;
 }

@@ -18,7 +18,7 @@ Column {
     Row {
         TextLabel { width: root.labels; text: qsTr("leader"); quiet: true }
         TextLabel {
-            text: root.following.leader ? root.following.leader : qsTr("none known")
+            text: root.following.leader ? root.following.leader : qsTr("unknown")
             isData: (root.following.leader ?? "").length > 0
             font.weight: isData ? Font.DemiBold : Font.Normal
         }

@@ -26,7 +26,7 @@ Grid {
         width: (root.width - (root.columns - 1) * root.columnSpacing) / root.columns
         spacing: Theme.gapSmall
         Accessible.role: Accessible.Graphic
-        Accessible.name: plot.any ? qsTr("%1: median %2, 99 % under %3").arg(title).arg(plot.median).arg(plot.high) : nothing
+        Accessible.name: plot.any ? qsTr("%1: median %2, p99 %3").arg(title).arg(plot.median).arg(plot.high) : nothing
 
         Item {
             width: parent.width
@@ -61,7 +61,7 @@ Grid {
             TextLabel {
                 anchors.right: parent.right
                 visible: half.plot.any ?? false
-                text: qsTr("99 % under %1").arg(half.plot.high ?? "")
+                text: qsTr("p99 %1").arg(half.plot.high ?? "")
                 quiet: true
                 font.pixelSize: Theme.smallSize
             }
@@ -70,14 +70,14 @@ Grid {
 
     Half {
         title: qsTr("fsync")
-        hint: qsTr("How long its log took to reach the disk")
-        nothing: qsTr("It wrote nothing in this minute.")
+        hint: qsTr("Time taken to fsync the WAL")
+        nothing: qsTr("No writes in the last minute.")
         plot: root.latency.syncs
     }
     Half {
         title: qsTr("apply")
-        hint: qsTr("From the commit of entries until its store had them")
-        nothing: qsTr("It applied nothing in this minute.")
+        hint: qsTr("Time from commit until the entry is applied to the store")
+        nothing: qsTr("No entries applied in the last minute.")
         plot: root.latency.applies
     }
 }

@@ -43,15 +43,15 @@ Item {
         anchors { left: nameLabel.right; right: actButton.visible ? actButton.left : parent.right; leftMargin: Theme.gapLarge; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
         TextLabel {
             width: parent.width
-            text: root.silent ? qsTr("It reports nothing") : root.view.roleLine
+            text: root.silent ? qsTr("No telemetry") : root.view.roleLine
             font.weight: Font.Medium
         }
         TextLabel {
             width: parent.width
             visible: text.length > 0
             text: root.down || root.view.known ? root.view.since.length > 0 ? qsTr("since %1").arg(root.view.since) : ""
-                  : root.silent ? qsTr("what is known of it comes from the others")
-                                : qsTr("it does not report now; this is its last known state")
+                  : root.silent ? qsTr("its state is inferred from the other nodes")
+                                : qsTr("not reporting; this is its last known state")
             quiet: true
             font.pixelSize: Theme.smallSize
         }
@@ -70,8 +70,8 @@ Item {
         id: actButton
         anchors { right: parent.right; verticalCenter: parent.verticalCenter }
         visible: root.session.controllable
-        text: qsTr("Act ▾")
-        Accessible.name: qsTr("What can be done to %1").arg(root.view.name)
+        text: qsTr("Actions ▾")
+        Accessible.name: qsTr("Actions for %1").arg(root.view.name)
         onClicked: {
             const links = root.view.links()
             menu.node = root.view.name

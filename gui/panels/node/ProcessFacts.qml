@@ -57,11 +57,11 @@ Column {
 
     SectionTitle {
         visible: root.process.here && root.session.player.past
-        text: qsTr("Its process, as it is now")
+        text: qsTr("Current process")
     }
     Fact {
         label: qsTr("process")
-        value: root.process.here ? root.process.text.length > 0 ? root.process.text : qsTr("does not run now") : ""
+        value: root.process.here ? root.process.text.length > 0 ? root.process.text : qsTr("not running") : ""
         isData: false
     }
     Fact {

@@ -25,17 +25,17 @@ Column {
             session: root.session
             primary: root.process.canOpenTerminal
             text: qsTr("Open terminal")
-            purpose: root.process.canOpenTerminal ? "" : qsTr("No terminal program is on the path: the line for a shell is copied instead")
+            purpose: root.process.canOpenTerminal ? "" : qsTr("No terminal program was found, so the shell command is copied instead")
             onClicked: root.process.openTerminal()
         }
         PushButton {
             text: qsTr("Copy command")
-            hint: qsTr("The line that makes a shell talk to this member")
+            hint: qsTr("Copy the command that points a shell at this node")
             onClicked: root.session.actions.copy(root.process.setup)
         }
         PushButton {
             text: qsTr("Output")
-            hint: qsTr("What this member printed since it was started")
+            hint: qsTr("Show this node’s output since it started")
             checkable: true
             checked: root.outputShown
             onToggled: root.outputShown = checked
@@ -54,8 +54,8 @@ Column {
             spacing: Theme.gapSmall
             TextLabel {
                 width: parent.width
-                text: root.outputShown ? root.process.output.length > 0 ? qsTr("What it printed since its last start") : qsTr("It has printed nothing since its last start.")
-                                       : qsTr("The terminal opens with this set")
+                text: root.outputShown ? root.process.output.length > 0 ? qsTr("Output since the last start") : qsTr("No output since the last start.")
+                                       : qsTr("The terminal opens with these settings")
                 quiet: true
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.smallSize
@@ -90,7 +90,7 @@ Column {
                     font.preferShaping: false
                     font.pixelSize: Theme.smallSize
                     background: null
-                    Accessible.name: qsTr("What the member printed")
+                    Accessible.name: qsTr("Node output")
                     onTextChanged: cursorPosition = length  // the newest is in view
                 }
             }

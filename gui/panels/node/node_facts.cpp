@@ -119,7 +119,7 @@ QVariantList peersOf(const NodeState& leader, const LastHeard& heard, const Memb
     for (const auto& [name, peer] : peers) {
         const bool silent = heard.silent(peer->peer, electionTimeoutNs(leader));
         const QString flight = silent         ? nodeText(QT_TRANSLATE_NOOP("NodeFacts", "silent"))
-                               : peer->paused ? nodeText(QT_TRANSLATE_NOOP("NodeFacts", "waits"))
+                               : peer->paused ? nodeText(QT_TRANSLATE_NOOP("NodeFacts", "waiting"))
                                               : QString::number(peer->inFlight);
         out << QVariantMap{{"name", name},
                            {"state", progressSignName(peer->state)},
@@ -141,13 +141,15 @@ QString peersNote(const NodeState& leader, const LastHeard& heard, const MemberN
         const QString name = names(peer.peer);
         if (peer.state == ProgressState::snapshot)
             return nodeText(
-                       QT_TRANSLATE_NOOP("NodeFacts", "%1 gets a snapshot: %2 no longer has the entries it lacks."))
+                       QT_TRANSLATE_NOOP("NodeFacts",
+                                         "%1 is receiving a snapshot because %2 no longer has the entries it needs."))
                 .arg(name, names(leader.id));
         if (silent)
-            return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "%1 does not answer. %2 goes on asking."))
+            return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "%1 is not responding. %2 keeps retrying."))
                 .arg(name, names(leader.id));
-        return nodeText(QT_TRANSLATE_NOOP("NodeFacts",
-                                          "%1 gets one message at a time, until its answer says where the logs agree."))
+        return nodeText(
+                   QT_TRANSLATE_NOOP("NodeFacts",
+                                     "%1 is sent one message at a time until its response shows where the logs match."))
             .arg(name);
     }
     return {};
@@ -162,7 +164,7 @@ QString agoText(observe::TimeNs ago) {
 
 QString votesText(const NodeState& node) {
     if (!node.tally || (node.role != Role::candidate && node.role != Role::preCandidate)) return {};
-    return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "It has %1 of the %2 votes that it needs; refused: %3."))
+    return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "It has %1 of the %2 votes it needs; %3 rejected."))
         .arg(node.tally->granted.size())
         .arg(node.tally->needed)
         .arg(node.tally->refused.size());

@@ -39,10 +39,10 @@ QVariantMap NodeView::followingOf(const observe::NodeState& node, const LastHear
     QVariantMap out{{"leader", session()->roster()->nameOf(node.leader)}, {"votes", votesText(node)}};
     if (node.leader != 0) {
         const auto ago = heard.ago(node.leader);
-        out["heard"] = ago ? agoText(*ago) : tr("not for %1").arg(durationText(heard.lookedBackNs()));
+        out["heard"] = ago ? agoText(*ago) : tr("none for %1").arg(durationText(heard.lookedBackNs()));
     }
     if (node.role == observe::Role::learner) {
-        out["deadline"] = tr("none: a learner has no vote and calls no election");
+        out["deadline"] = tr("none: a learner cannot vote or start an election");
     } else if (node.deadline.timeoutNs > 0) {
         const bool stands = node.deadline.deadlineNs < 0;  // held, with so much left
         const observe::TimeNs left =

@@ -97,7 +97,7 @@ QString ProcessView::textOf(int pid, const ProcessFigures& now) {
     m_pid = pid;
     if (!compared) return tr("%1, up %2, %3").arg(QString::number(pid), up, memory);
     const auto share = 100 * (now.cpuMs - before.cpuMs) / (now.upMs - before.upMs);
-    return tr("%1, up %2, %3, %4 % of a core").arg(QString::number(pid), up, memory, QString::number(share));
+    return tr("%1, up %2, %3, %4% CPU").arg(QString::number(pid), up, memory, QString::number(share));
 }
 
 bool ProcessView::canOpenTerminal() const { return findTerminal().has_value(); }
@@ -108,15 +108,16 @@ void ProcessView::openTerminal() {
     QStringList variables = m_variables;
     variables << QStringLiteral("RAFTARIUM_CLUSTER=") + session()->clusterName();
     const QString greeting =
-        tr("etcdctl and raftariumctl talk to %1 here. Try: raftariumctl member list -w table").arg(m_member);
+        tr("etcdctl and raftariumctl connect to %1 in this shell. Try: raftariumctl member list -w table")
+            .arg(m_member);
     if (terminal && gui::openTerminal(*terminal, variables, greeting)) return;
     session()->actions()->copy(m_setup);
     session()->actions()->say(
-        terminal
-            ? tr("%1 did not start. The line that makes a shell talk to %2 is copied: paste it into one.")
-                  .arg(terminal->path, m_member)
-            : tr("No terminal program was found. The line that makes a shell talk to %1 is copied: paste it into one.")
-                  .arg(m_member),
+        terminal ? tr("%1 did not start. The command to connect to %2 was copied instead; paste it into a shell.")
+                       .arg(terminal->path, m_member)
+                 : tr("No terminal program was found. The command to connect to %1 was copied instead; paste it into a "
+                      "shell.")
+                       .arg(m_member),
         m_setup, true);
 }
 

@@ -28,15 +28,15 @@ Item {
     EmptyState {
         anchors.centerIn: parent
         visible: rules.member.length === 0
-        title: qsTr("The rules of the protocol")
-        text: qsTr("Select a member to see which rule decided what it did.")
+        title: qsTr("Protocol rules")
+        text: qsTr("Select a node to see which rule decided each of its actions.")
     }
 
     TextLabel {
         id: heading
         visible: rules.member.length > 0
         width: parent.width
-        text: rules.decided < 0 ? qsTr("%1 has decided nothing yet").arg(rules.member)
+        text: rules.decided < 0 ? qsTr("%1 has made no decisions yet").arg(rules.member)
                                 : qsTr("%1 at %2").arg(rules.member).arg(root.session.player.clockText)
         quiet: true
     }

@@ -31,16 +31,16 @@ Dialog {
             (user.visible ? user : role.visible && act === UserForm.AddRole ? role : password.visible ? password : key.visible ? key : roles).forceActiveFocus()
     }
 
-    title: [qsTr("Add a user"), qsTr("Delete the user %1?").arg(form.user), qsTr("Another password for %1").arg(form.user),
-            qsTr("Give %1 a role").arg(form.user), qsTr("Take the role %1 from %2?").arg(form.role).arg(form.user),
-            qsTr("Add a role"), qsTr("Delete the role %1?").arg(form.role), qsTr("What %1 may do").arg(form.role),
-            qsTr("Take this from %1?").arg(form.role), qsTr("Check users from now on?"), qsTr("Check users no more?")][act]
-    body: act === UserForm.Enable ? (view.hasRoot ? qsTr("Whoever asks must say who he is then, and may do what his roles allow. Raftarium goes on as root.")
-                                                  : qsTr("Whoever asks must say who he is then, and may do what his roles allow. That needs a user called root, who may do everything: choose his password."))
-        : act === UserForm.Disable ? qsTr("Whoever may connect may do everything then. Users and roles stay.")
-        : act === UserForm.DeleteRole ? qsTr("Whoever has it loses what it allows.")
-        : act === UserForm.AddUser ? qsTr("Without a password only a certificate with this common name makes somebody that user.") : ""
-    yes: [qsTr("Add"), qsTr("Delete"), qsTr("Change it"), qsTr("Give it"), qsTr("Take it"), qsTr("Add"), qsTr("Delete"), qsTr("Allow it"), qsTr("Take it"), qsTr("Check them"), qsTr("Check no more")][act]
+    title: [qsTr("Add a user"), qsTr("Delete the user %1?").arg(form.user), qsTr("Change %1’s password").arg(form.user),
+            qsTr("Grant %1 a role").arg(form.user), qsTr("Revoke the role %1 from %2?").arg(form.role).arg(form.user),
+            qsTr("Add a role"), qsTr("Delete the role %1?").arg(form.role), qsTr("Grant %1 a permission").arg(form.role),
+            qsTr("Revoke this permission from %1?").arg(form.role), qsTr("Enable authentication?"), qsTr("Disable authentication?")][act]
+    body: act === UserForm.Enable ? (view.hasRoot ? qsTr("Clients must then sign in and can do only what their roles allow. Raftarium continues as root.")
+                                                  : qsTr("Clients must then sign in and can do only what their roles allow. This requires a user called root with full access. Choose its password."))
+        : act === UserForm.Disable ? qsTr("Anyone who can connect will have full access. Users and roles are kept.")
+        : act === UserForm.DeleteRole ? qsTr("Users with this role lose its permissions.")
+        : act === UserForm.AddUser ? qsTr("A user without a password can sign in only with a certificate that has this common name.") : ""
+    yes: [qsTr("Add"), qsTr("Delete"), qsTr("Change"), qsTr("Grant"), qsTr("Revoke"), qsTr("Add"), qsTr("Delete"), qsTr("Allow"), qsTr("Take it"), qsTr("Enable"), qsTr("Disable")][act]
     readonly property var takesAway: [UserForm.DeleteUser, UserForm.RevokeRole, UserForm.DeleteRole, UserForm.RevokeKeys, UserForm.Disable]
     danger: takesAway.includes(act)
     command: form.command
@@ -67,10 +67,10 @@ Dialog {
         }
     }
     TextLabel { width: parent.width; visible: text.length > 0; text: form.wrong; quiet: true; wrapMode: Text.Wrap; font.pixelSize: Theme.smallSize }
-    ErrorBox { width: parent.width; visible: root.refused.length > 0; text: qsTr("The cluster refused it."); server: root.refused; canRetry: false }
+    ErrorBox { width: parent.width; visible: root.refused.length > 0; text: qsTr("The cluster rejected the request."); server: root.refused; canRetry: false }
     Field { id: user; width: parent.width; visible: root.act === UserForm.AddUser; text: form.user; placeholderText: qsTr("name"); onTextEdited: form.user = text; onAccepted: password.forceActiveFocus() }
-    Field { id: password; width: parent.width; visible: root.asksPassword; text: form.password; placeholderText: root.act === UserForm.Enable ? qsTr("password of root") : qsTr("password"); echoMode: TextInput.Password; onTextEdited: form.password = text; onAccepted: root.accept() }
-    Field { id: role; width: parent.width; visible: root.act === UserForm.AddRole; text: form.role; placeholderText: qsTr("name of the role"); onTextEdited: form.role = text; onAccepted: root.accept() }
+    Field { id: password; width: parent.width; visible: root.asksPassword; text: form.password; placeholderText: root.act === UserForm.Enable ? qsTr("root password") : qsTr("password"); echoMode: TextInput.Password; onTextEdited: form.password = text; onAccepted: root.accept() }
+    Field { id: role; width: parent.width; visible: root.act === UserForm.AddRole; text: form.role; placeholderText: qsTr("role name"); onTextEdited: form.role = text; onAccepted: root.accept() }
     Flow {
         id: roles
         width: parent.width
@@ -86,9 +86,9 @@ Dialog {
                 onClicked: form.role = modelData
             }
         }
-        TextLabel { visible: root.view.roleNames.length === 0; text: qsTr("There are no roles yet: add one first."); quiet: true }
+        TextLabel { visible: root.view.roleNames.length === 0; text: qsTr("There are no roles yet. Add one first."); quiet: true }
     }
     Segments { width: parent.width; visible: root.act === UserForm.GrantKeys; choices: [qsTr("read"), qsTr("write"), qsTr("read and write")]; current: form.access; onChosen: index => form.access = index }
-    Segments { width: parent.width; visible: root.act === UserForm.GrantKeys; choices: [qsTr("keys that begin with"), qsTr("this key"), qsTr("all keys")]; current: form.reach; onChosen: index => form.reach = index }
+    Segments { width: parent.width; visible: root.act === UserForm.GrantKeys; choices: [qsTr("key prefix"), qsTr("this key"), qsTr("all keys")]; current: form.reach; onChosen: index => form.reach = index }
     Field { id: key; width: parent.width; visible: root.act === UserForm.GrantKeys && form.reach < 2; text: form.key; placeholderText: qsTr("key"); onTextEdited: form.key = text; onAccepted: root.accept() }
 }

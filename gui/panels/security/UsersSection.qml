@@ -35,7 +35,7 @@ Column {
         PushButton {
             id: again
             anchors.right: parent.right
-            text: view.reading ? qsTr("Reading…") : qsTr("Read again")
+            text: view.reading ? qsTr("Loading…") : qsTr("Refresh")
             enabled: !view.reading && root.session.api.reachable
             onClicked: view.readAgain()
         }
@@ -43,10 +43,10 @@ Column {
     TextLabel {
         width: parent.width
         visible: view.loaded && view.error.length === 0
-        text: !view.checked ? view.users.count > 0 ? qsTr("Users are not checked: whoever may connect may do everything.")
-                                                    : qsTr("There are none yet: whoever may connect may do everything.")
-              : root.nobody ? qsTr("This cluster checks its users, and to it Raftarium is nobody: the other tabs cannot read its keys. Say who you are.")
-                            : qsTr("This cluster checks its users.")
+        text: !view.checked ? view.users.count > 0 ? qsTr("Authentication is disabled, so anyone who can connect has full access.")
+                                                    : qsTr("No users yet. Anyone who can connect has full access.")
+              : root.nobody ? qsTr("Authentication is enabled on this cluster. Sign in so that the other tabs can read its keys.")
+                            : qsTr("Authentication is enabled on this cluster.")
         wrapMode: Text.Wrap
     }
     Row {
@@ -77,14 +77,14 @@ Column {
     TextLabel {
         width: parent.width
         visible: view.rejected && !view.reading
-        text: qsTr("The cluster knows no such user with this password.")
+        text: qsTr("Incorrect user name or password.")
         color: Theme.color.danger
         wrapMode: Text.Wrap
     }
     TextLabel {
         width: parent.width
         visible: view.checked && root.nobody
-        text: qsTr("The password stays in memory until Raftarium ends. It is written to no file.")
+        text: qsTr("The password is kept in memory until Raftarium exits and is never written to disk.")
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize
@@ -92,7 +92,7 @@ Column {
     Row {
         visible: !root.nobody
         spacing: Theme.gap
-        TextLabel { anchors.verticalCenter: parent.verticalCenter; text: qsTr("Raftarium asks as %1.").arg(view.signedIn) }
+        TextLabel { anchors.verticalCenter: parent.verticalCenter; text: qsTr("Signed in as %1.").arg(view.signedIn) }
         PushButton { text: qsTr("Sign out"); onClicked: view.signOut() }
     }
     ErrorBox {
@@ -105,7 +105,7 @@ Column {
     TextLabel {
         width: parent.width
         visible: view.loaded && view.checked && !view.whole
-        text: qsTr("Only root sees the others.")
+        text: qsTr("Only root can list other users.")
         quiet: true
         wrapMode: Text.Wrap
     }
@@ -116,7 +116,7 @@ Column {
         enabled: !root.session.api.readOnly
         PushButton { text: qsTr("Add a user…"); onClicked: dialog.ask(UserForm.AddUser, {}) }
         PushButton { text: qsTr("Add a role…"); onClicked: dialog.ask(UserForm.AddRole, {}) }
-        PushButton { text: view.checked ? qsTr("Check users no more…") : qsTr("Check users…"); onClicked: dialog.ask(view.checked ? UserForm.Disable : UserForm.Enable, {}) }
+        PushButton { text: view.checked ? qsTr("Disable authentication…") : qsTr("Enable authentication…"); onClicked: dialog.ask(view.checked ? UserForm.Disable : UserForm.Enable, {}) }
     }
     Column {
         width: parent.width
@@ -137,14 +137,14 @@ Column {
                     anchors { right: parent.right; verticalCenter: parent.verticalCenter }
                     visible: root.session.controllable && !root.session.api.readOnly
                     text: "⋯"
-                    hint: qsTr("What can be done to the user %1").arg(user.row.name)
+                    hint: qsTr("Actions for user %1").arg(user.row.name)
                     onClicked: userMenu.popup(userMore, userMore.width - userMenu.width, userMore.height)
                 }
                 PopupMenu {
                     id: userMenu
                     heading: user.row.name
-                    MenuEntry { text: qsTr("Give a role…"); onTriggered: dialog.ask(UserForm.GrantRole, {user: user.row.name}) }
-                    MenuEntry { text: qsTr("Take its last role…"); why: user.row.roles.length > 0 ? "" : qsTr("It has none."); onChosen: dialog.ask(UserForm.RevokeRole, {user: user.row.name, role: user.row.roles[user.row.roles.length - 1]}) }
+                    MenuEntry { text: qsTr("Grant a role…"); onTriggered: dialog.ask(UserForm.GrantRole, {user: user.row.name}) }
+                    MenuEntry { text: qsTr("Revoke the last role…"); why: user.row.roles.length > 0 ? "" : qsTr("This user has no roles."); onChosen: dialog.ask(UserForm.RevokeRole, {user: user.row.name, role: user.row.roles[user.row.roles.length - 1]}) }
                     MenuEntry { text: qsTr("Change the password…"); onTriggered: dialog.ask(UserForm.ChangePassword, {user: user.row.name}) }
                     MenuLine {}
                     MenuEntry { text: qsTr("Delete…"); danger: true; onTriggered: dialog.ask(UserForm.DeleteUser, {user: user.row.name}) }
@@ -155,7 +155,7 @@ Column {
     Column {
         width: parent.width
         visible: view.roles.count > 0
-        TableHead { id: roleHead; width: parent.width; columns: [{title: qsTr("Role"), width: 112}, {title: qsTr("It may"), width: 112}, {title: qsTr("Keys")}, {title: "", width: 32}] }
+        TableHead { id: roleHead; width: parent.width; columns: [{title: qsTr("Role"), width: 112}, {title: qsTr("Permission"), width: 112}, {title: qsTr("Keys")}, {title: "", width: 32}] }
         Repeater {
             model: view.roles
             Column {
@@ -178,16 +178,16 @@ Column {
                             anchors { right: parent.right; verticalCenter: parent.verticalCenter }
                             visible: root.session.controllable && !root.session.api.readOnly
                             text: "⋯"
-                            hint: qsTr("What can be done to the role %1").arg(role.row.name)
+                            hint: qsTr("Actions for role %1").arg(role.row.name)
                             onClicked: roleMenu.popup(roleMore, roleMore.width - roleMenu.width, roleMore.height)
                         }
                         PopupMenu {
                             id: roleMenu
                             heading: role.row.name
-                            MenuEntry { text: qsTr("Allow more…"); why: role.row.name === "root" ? qsTr("It may do everything.") : ""; onChosen: dialog.ask(UserForm.GrantKeys, {role: role.row.name}) }
+                            MenuEntry { text: qsTr("Grant a permission…"); why: role.row.name === "root" ? qsTr("This role has full access.") : ""; onChosen: dialog.ask(UserForm.GrantKeys, {role: role.row.name}) }
                             MenuEntry {
-                                text: qsTr("Take this away…")
-                                why: line.modelData.keys.length > 0 ? "" : qsTr("There is nothing to take away.")
+                                text: qsTr("Revoke this permission…")
+                                why: line.modelData.keys.length > 0 ? "" : qsTr("This role has no permissions.")
                                 onChosen: dialog.ask(UserForm.RevokeKeys, {role: role.row.name, from: line.modelData.from, to: line.modelData.to})
                             }
                             MenuLine {}

@@ -45,15 +45,15 @@ UserAct UserForm::value() const {
 
 QString UserForm::wrong() const {
     if (m_session && m_session->api()->readOnly())
-        return tr("This cluster belongs to others: allow writing in the menu first.");
+        return tr("This remote cluster is open read-only. Allow writes in the menu first.");
     const bool namesUser = m_act <= RevokeRole, namesRole = m_act >= GrantRole && m_act <= RevokeKeys;
-    if (namesUser && m_user.trimmed().isEmpty()) return tr("Whose name is it?");
-    if (namesRole && m_role.trimmed().isEmpty()) return tr("Which role?");
-    if (m_act == ChangePassword && m_password.isEmpty()) return tr("Type the new password.");
+    if (namesUser && m_user.trimmed().isEmpty()) return tr("Enter a name.");
+    if (namesRole && m_role.trimmed().isEmpty()) return tr("Choose a role.");
+    if (m_act == ChangePassword && m_password.isEmpty()) return tr("Enter the new password.");
     if (m_act == Enable && m_password.isEmpty())
-        return m_rootIsThere ? tr("Type the password of root: Raftarium goes on as root.")
+        return m_rootIsThere ? tr("Enter the root password. Raftarium continues as root.")
                              : tr("Choose a password for root.");
-    if (m_act == GrantKeys && m_reach != AllKeys && m_key.isEmpty()) return tr("Which keys?");
+    if (m_act == GrantKeys && m_reach != AllKeys && m_key.isEmpty()) return tr("Enter a key or prefix.");
     return {};
 }
 

@@ -68,7 +68,7 @@ QString keysText(const client::KeyPermission& one) {
     if (one.rangeEnd == zero && one.key == zero) return UsersView::tr("all keys");
     if (one.rangeEnd == zero) return UsersView::tr("all keys from %1 on").arg(shownKey(one.key));
     if (one.rangeEnd == client::prefixEnd(one.key))
-        return UsersView::tr("keys that begin with %1").arg(shownKey(one.key));
+        return UsersView::tr("keys that start with %1").arg(shownKey(one.key));
     return UsersView::tr("keys from %1 to before %2").arg(shownKey(one.key), shownKey(one.rangeEnd));
 }
 

@@ -24,7 +24,7 @@ Flow {
     visible: session.selection.any
     spacing: Theme.gapSmall
     Accessible.role: Accessible.Grouping
-    Accessible.name: qsTr("The selection under its other names")
+    Accessible.name: qsTr("Items linked to the selection")
 
     FontMetrics { id: metrics; font.family: Theme.sans; font.pixelSize: Theme.smallSize; font.weight: Font.DemiBold }
 
@@ -97,7 +97,7 @@ Flow {
         visible: root.session.links.isWrite
         small: true
         text: qsTr("Trace")
-        hint: qsTr("Follow this write from the client's call to the watcher's event")
+        hint: qsTr("Follow this write from the client's request to the watch event")
         checked: root.session.links.traced
         onClicked: root.session.links.traced = !root.session.links.traced
     }

@@ -16,8 +16,8 @@ IconButton {
     size: Theme.controlHeight - 4
     text: ["Aa", "0x", "64"][form]
     hint: problem.length > 0 ? problem
-        : form === TypedBytes.Text ? qsTr("Read as text. Click for bytes as hex, then base64.")
-        : form === TypedBytes.Hex ? qsTr("Read as hex. Click for base64, then text.") : qsTr("Read as base64. Click for text.")
+        : form === TypedBytes.Text ? qsTr("Input is text. Click to switch to hex, then base64.")
+        : form === TypedBytes.Hex ? qsTr("Input is hex. Click to switch to base64, then text.") : qsTr("Input is base64. Click to switch to text.")
     onClicked: next((form + 1) % 3)
     contentItem: TextLabel {
         text: root.text

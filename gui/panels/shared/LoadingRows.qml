@@ -33,7 +33,7 @@ Column {
     }
     Row {
         spacing: Theme.gap
-        TextLabel { height: cancel.height; text: root.text.length > 0 ? root.text : qsTr("Reading …"); quiet: true; font.pixelSize: Theme.smallSize }
+        TextLabel { height: cancel.height; text: root.text.length > 0 ? root.text : qsTr("Loading…"); quiet: true; font.pixelSize: Theme.smallSize }
         PushButton { id: cancel; visible: root.canCancel; text: qsTr("Cancel"); onClicked: root.cancelled() }
     }
 }

@@ -10,7 +10,7 @@ TextLabel {
     required property Session session
 
     visible: session.player.past
-    text: qsTr("The view shows the past. What you do here happens now.")
+    text: qsTr("You are viewing the past. Actions here apply to the live cluster.")
     color: Theme.color.warning
     wrapMode: Text.Wrap
     font.pixelSize: Theme.smallSize

@@ -25,7 +25,7 @@ Dialog {
 
     width: Math.min(600 * Theme.u, parent ? parent.width - 4 * Theme.gapLarge : 600)
     title: qsTr("Save a snapshot")
-    body: qsTr("All keys of one member as they are now, with their past, leases and users, in a file. A new cluster can begin with it, here or with etcd.")
+    body: qsTr("Saves one node’s keys to a file, with their history, leases and users. You can restore it to a new Raftarium or etcd cluster.")
     yes: qsTr("Save")
     command: saver.command
     ready: saver.command.length > 0
@@ -54,7 +54,7 @@ Dialog {
             answered = true
             close()
         }
-        title: qsTr("Saving: %1 %").arg(Math.floor(100 * saver.share))
+        title: qsTr("Saving: %1%").arg(Math.floor(100 * saver.share))
         command: file.text
         onRejected: saver.cancel()
     }

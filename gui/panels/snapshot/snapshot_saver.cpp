@@ -24,7 +24,7 @@ constexpr int kShareEachMs = 100;
 constexpr qsizetype kHashBytes = 32;
 
 base::Error fileError(const QSaveFile& file) {
-    return base::sayError(base::Errc::ioError, {RAFTARIUM_TEXT("Snapshot", "{0} cannot be written: {1}"),
+    return base::sayError(base::Errc::ioError, {RAFTARIUM_TEXT("Snapshot", "cannot write {0}: {1}"),
                                                 {file.fileName().toStdString(), file.errorString().toStdString()}});
 }
 
@@ -47,8 +47,9 @@ public:
     }
     base::Result<qint64> close() {
         if (m_end.size() != kHashBytes || m_hash.result() != m_end)
-            return base::sayError(base::Errc::corruption,
-                                  {RAFTARIUM_TEXT("Snapshot", "What the member sent is not whole: try again."), {}});
+            return base::sayError(
+                base::Errc::corruption,
+                {RAFTARIUM_TEXT("Snapshot", "The snapshot from the node was incomplete. Try again."), {}});
         if (!m_file.commit()) return fileError(m_file);
         return m_size;
     }

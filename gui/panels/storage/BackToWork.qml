@@ -19,8 +19,8 @@ Column {
         id: compactQuestion
         property real revision
         title: qsTr("Compact to revision %1?").arg(String(revision))
-        body: !root.view.counted ? qsTr("All members remove old versions of keys. The newest version of each key stays. Reads at revisions before it, and watches from there, are refused afterwards.")
-            : qsTr("All members remove old versions of keys, about %1. The newest version of each key stays. Reads at revisions before it, and watches from there, are refused afterwards.")
+        body: !root.view.counted ? qsTr("Every node discards old versions of keys and keeps the latest version of each key. Reads and watches at earlier revisions will be rejected.")
+            : qsTr("Every node discards old versions of keys (about %1) and keeps the latest version of each key. Reads and watches at earlier revisions will be rejected.")
             .arg(root.view.size(root.view.bar.old))
         yes: qsTr("Compact")
         danger: true
@@ -30,7 +30,7 @@ Column {
         id: defragmentQuestion
         property string member
         title: qsTr("Defragment %1?").arg(member)
-        body: qsTr("%1 writes its store into a new file without free pages. Until that is done it applies nothing. The others go on.").arg(member)
+        body: qsTr("%1 rewrites its store into a new file without free pages. It applies no entries until it finishes. The other nodes keep running.").arg(member)
         yes: qsTr("Defragment")
         danger: true
         onAccepted: root.view.defragment(member)
@@ -39,16 +39,16 @@ Column {
     PanelHead {
         width: parent.width
         minor: true
-        title: root.view.alarms.count > 0 ? qsTr("Back to work") : qsTr("Make room")
-        note: qsTr("forecast for %1").arg(root.view.member)
+        title: root.view.alarms.count > 0 ? qsTr("Recover") : qsTr("Reclaim space")
+        note: qsTr("estimate for %1").arg(root.view.member)
     }
     StorageStep {
         width: parent.width
         number: 1
         title: qsTr("Compact to revision %1").arg(String(root.view.newest))
-        effect: !root.view.counted ? qsTr("Removes old versions of keys. How much they take is known afterwards.")
-            : possible ? qsTr("In use: %1 → %2. The size stays.").arg(root.view.size(root.view.bar.used)).arg("≈" + root.view.size(root.view.afterCompaction.used))
-                         : qsTr("Nothing was written since the last compaction.")
+        effect: !root.view.counted ? qsTr("Discards old versions of keys. The space saved is shown afterward.")
+            : possible ? qsTr("In use: %1 → %2. The file size does not change.").arg(root.view.size(root.view.bar.used)).arg("≈" + root.view.size(root.view.afterCompaction.used))
+                         : qsTr("Nothing has been written since the last compaction.")
         bar: root.view.afterCompaction
         bytes: root.view.scale
         brought: root.view.compactionBrought
@@ -60,7 +60,7 @@ Column {
     StorageStep {
         width: parent.width
         number: 2
-        title: qsTr("Defragment, one member at a time")
+        title: qsTr("Defragment one node at a time")
         effect: qsTr("Size: %1 → %2.").arg(root.view.size(root.view.bar.size)).arg("≈" + root.view.size(root.view.afterDefragmentation.size))
         bar: root.view.afterDefragmentation
         bytes: root.view.scale
@@ -79,7 +79,7 @@ Column {
                     isData: !row.up
                     enabled: row.up
                     primary: root.view.next === 2 && (row.full || row.name === root.view.member && !root.view.anyFull)
-                    hint: row.up ? qsTr("Defragment %1: %2 are free").arg(row.name).arg(root.view.size(row.free)) : qsTr("%1 does not answer").arg(row.name)
+                    hint: row.up ? qsTr("Defragment %1 (frees %2)").arg(row.name).arg(root.view.size(row.free)) : qsTr("%1 is not responding").arg(row.name)
                     onClicked: { defragmentQuestion.member = row.name; defragmentQuestion.open() }
                 }
             }
@@ -89,7 +89,7 @@ Column {
         width: parent.width
         number: 3
         title: qsTr("Disarm the alarm")
-        effect: root.view.alarms.count > 0 ? qsTr("Until then writes stay refused.") : qsTr("No alarm is raised.")
+        effect: root.view.alarms.count > 0 ? qsTr("Writes are rejected until then.") : qsTr("No alarms are active.")
         button: qsTr("Disarm")
         isNext: root.view.next === 3
         possible: root.view.alarms.count > 0

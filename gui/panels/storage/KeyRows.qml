@@ -32,7 +32,7 @@ Column {
         TextLabel {
             width: parent.width - keyField.width - Theme.gap
             height: keyField.height
-            text: view.key.length > 0 ? view.key : qsTr("Select a change, or type a key")
+            text: view.key.length > 0 ? view.key : qsTr("Select a change or enter a key")
             isData: view.key.length > 0
             fixed: isData
             quiet: !isData
@@ -109,7 +109,7 @@ Column {
             TextLabel {
                 width: parent.width
                 visible: view.keepVersions > 0
-                text: qsTr("Keeps its newest %n versions.", "", view.keepVersions)
+                text: qsTr("Keeps its latest %n versions.", "", view.keepVersions)
                 quiet: true
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.smallSize
@@ -159,7 +159,7 @@ Column {
             }
             TextLabel {
                 visible: view.rowsKnown > view.rows.count
-                text: qsTr("%1 of the newest %2 rows").arg(view.rows.count).arg(view.rowsKnown)
+                text: qsTr("%1 of the latest %2 rows").arg(view.rows.count).arg(view.rowsKnown)
                 quiet: true
                 topPadding: Theme.gapSmall
                 leftPadding: Theme.gapSmall

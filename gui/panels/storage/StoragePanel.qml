@@ -43,13 +43,13 @@ Item {
                     wrapMode: Text.Wrap
                     text: view.foreign ? qsTr("%1 is at revision %2").arg(view.member).arg(String(view.revision))
                         : view.compactRevision > 0 ? qsTr("%1 is at revision %2, compacted up to %3").arg(view.member).arg(String(view.revision)).arg(String(view.compactRevision))
-                                                   : qsTr("%1 is at revision %2, and was never compacted").arg(view.member).arg(String(view.revision))
+                                                   : qsTr("%1 is at revision %2 and has never been compacted").arg(view.member).arg(String(view.revision))
                 }
                 TextLabel {
                     width: parent.width
                     visible: !view.live || root.session.player.past
-                    text: view.live ? qsTr("Sizes are those of now; alarms and revisions are those of the moment shown.")
-                                    : qsTr("A recording has no sizes of files. It tells of alarms, revisions and compactions.")
+                    text: view.live ? qsTr("Sizes are current. Alarms and revisions are as of the playhead.")
+                                    : qsTr("A recording contains alarms, revisions and compactions, but no file sizes.")
                     quiet: true
                     wrapMode: Text.Wrap
                     font.pixelSize: Theme.smallSize
@@ -58,7 +58,7 @@ Item {
             ErrorBox {
                 width: parent.width
                 visible: view.error.length > 0
-                text: qsTr("%1 does not tell what is in its store.").arg(view.member)
+                text: qsTr("%1 does not report its storage usage.").arg(view.member)
                 server: view.error
                 onAgain: view.askAgain()
             }
@@ -80,7 +80,7 @@ Item {
     EmptyState {
         anchors.centerIn: parent
         visible: view.member.length === 0
-        title: qsTr("No member is known yet")
-        text: qsTr("Open a cluster to see what fills its store.")
+        title: qsTr("No nodes yet")
+        text: qsTr("Open a cluster to see its storage usage.")
     }
 }

@@ -35,7 +35,7 @@ Column {
             y: figures.beside ? 0 : sizes.height
             visible: root.view.quota > 0
             text: root.view.toQuota ? qsTr("quota %1").arg(root.view.size(root.view.quota))
-                                    : qsTr("quota %1, under 5 %").arg(root.view.size(root.view.quota))
+                                    : qsTr("quota %1, under 5% used").arg(root.view.size(root.view.quota))
             color: root.view.nearlyFull ? Theme.color.danger : Theme.color.text
         }
     }
@@ -69,7 +69,7 @@ Column {
                     bar: root.view.sample(sign.index)
                 }
                 TextLabel {
-                    text: [qsTr("newest %1"), qsTr("old %1"), qsTr("other %1"), qsTr("free %1")][sign.index].arg(String(sign.bytes))
+                    text: [qsTr("latest %1"), qsTr("old %1"), qsTr("other %1"), qsTr("free %1")][sign.index].arg(String(sign.bytes))
                     quiet: true
                     font.pixelSize: Theme.smallSize
                 }
@@ -79,8 +79,8 @@ Column {
     TextLabel {
         width: parent.width
         visible: text.length > 0
-        text: root.view.crowded ? qsTr("Nearly all of it are newest versions of keys. Delete keys that are no longer needed and compact, or start the members with a larger quota.")
-            : root.view.nearlyFull && root.view.alarms.count === 0 ? qsTr("The store is nearly full: at the quota writes are refused.") : ""
+        text: root.view.crowded ? qsTr("Almost all of the space holds the latest versions of keys. Delete unneeded keys and compact, or restart the nodes with a larger quota.")
+            : root.view.nearlyFull && root.view.alarms.count === 0 ? qsTr("The store is nearly full. Writes are rejected once it reaches the quota.") : ""
         color: Theme.color.warning
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize
@@ -88,8 +88,8 @@ Column {
     TextLabel {
         width: parent.width
         visible: !root.view.whole
-        text: root.view.silent ? qsTr("%1 does not answer. What fills its store can be read while it runs.").arg(root.view.member)
-                               : qsTr("What fills it is not visible from outside: %1 is a real etcd.").arg(root.view.member)
+        text: root.view.silent ? qsTr("%1 is not responding. Storage usage is available only while it is running.").arg(root.view.member)
+                               : qsTr("Storage usage is unavailable because %1 is a real etcd.").arg(root.view.member)
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

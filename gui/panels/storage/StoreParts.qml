@@ -20,8 +20,8 @@ Column {
         visible: root.view.parts.count > 0
         width: parent.width
         inset: 0
-        columns: [{title: qsTr("What fills it")}, {title: "", width: 50, from: 360}, {title: qsTr("keys"), width: 62, right: true, from: 480},
-                  {title: qsTr("newest"), width: 78, right: true}, {title: qsTr("old"), width: 78, right: true}]
+        columns: [{title: qsTr("Usage by prefix")}, {title: "", width: 50, from: 360}, {title: qsTr("keys"), width: 62, right: true, from: 480},
+                  {title: qsTr("latest"), width: 78, right: true}, {title: qsTr("old"), width: 78, right: true}]
     }
     Repeater {
         model: root.view.parts

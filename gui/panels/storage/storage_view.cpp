@@ -98,8 +98,8 @@ AlarmRow StorageView::alarmRow(const observe::Alarm& alarm) const {
     return {space ? QStringLiteral("NOSPACE") : QStringLiteral("CORRUPT"),
             since == 0 ? tr("raised by %1").arg(raiser)
                        : tr("since %1, raised by %2").arg(timeText(since - player.beginNs(), 1), raiser),
-            space ? tr("Writes are refused. Reads, deletes and compactions go on.")
-                  : tr("Its data differs from that of the others: this member answers no more.")};
+            space ? tr("Writes are rejected. Reads, deletes and compactions still work.")
+                  : tr("This node’s data differs from the others’, so it has stopped serving requests.")};
 }
 
 // While the node is still counting, the previous count stays on screen with its revision, unless a compaction has made
@@ -206,7 +206,7 @@ QString StorageView::partsNote() const {
     if (figures.parts.empty()) return {};
     // A node of an earlier release samples large stores.
     if (figures.examinedKeys < figures.keys)
-        return tr("Estimated from %1 of %2 keys, evenly spread.").arg(figures.examinedKeys).arg(figures.keys);
+        return tr("Estimated from an even sample of %1 of %2 keys.").arg(figures.examinedKeys).arg(figures.keys);
     return tr("Counted at revision %1. These sizes exclude page overhead.").arg(figures.revision);
 }
 

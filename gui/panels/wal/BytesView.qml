@@ -34,7 +34,7 @@ ListView {
     C.ScrollBar.vertical: C.ScrollBar {}
     activeFocusOnTab: true
     Accessible.role: Accessible.List
-    Accessible.name: qsTr("Bytes of the record")
+    Accessible.name: qsTr("Record bytes")
 
     function hold(at: int) {
         held = Math.max(0, Math.min(bytes.size - 1, at))

@@ -41,7 +41,7 @@ Column {
     }
     TextLabel {
         width: parent.width
-        text: root.crc.whole ? qsTr("CRC chain holds") : qsTr("CRC chain is broken here")
+        text: root.crc.whole ? qsTr("CRC chain valid") : qsTr("CRC chain breaks here")
         color: root.crc.whole ? Theme.color.text : Theme.color.danger
         font.weight: Font.DemiBold
     }
@@ -53,8 +53,8 @@ Column {
         value: root.crc.own ?? ""
         own: true
         // A crc record has no data: it repeats the value of the record before.
-        note: root.crc.carries ? (root.crc.before ? qsTr("carried on from the segment before") : qsTr("the chain begins here"))
-            : root.crc.whole ? qsTr("= crc(%1, data)").arg(root.crc.before ?? "0") : qsTr("its data has %1").arg(root.crc.computed ?? "")
+        note: root.crc.carries ? (root.crc.before ? qsTr("continued from the previous segment") : qsTr("start of the chain"))
+            : root.crc.whole ? qsTr("= crc(%1, data)").arg(root.crc.before ?? "0") : qsTr("computed from data: %1").arg(root.crc.computed ?? "")
     }
     Link { width: parent.width; number: root.bytes.number + 1; value: root.crc.after ?? "" }
 }

@@ -27,7 +27,7 @@ Column {
         width: parent.width
         height: 0.82 * Theme.controlHeight
         visible: root.held < 0
-        text: qsTr("Click a byte to change it in a copy, and see whether a node starts on it.")
+        text: qsTr("Click a byte to damage it in a copy, then see whether a node can start on that copy.")
         quiet: true
         font.pixelSize: Theme.smallSize
     }
@@ -58,9 +58,9 @@ Column {
         }
         PushButton {
             small: true
-            text: qsTr("Cut the copy off here")
+            text: qsTr("Truncate the copy here")
             enabled: trial.outcome !== DamageTrial.Running
-            hint: qsTr("The copy ends before this byte, as after a write that was interrupted")
+            hint: qsTr("The copy ends before this byte, as it would after an interrupted write")
             onClicked: trial.cut(root.held)
         }
     }
@@ -92,11 +92,11 @@ Column {
                     id: title
                     width: parent.width - (cancel.visible ? cancel.width + Theme.gap : 0)
                     anchors.verticalCenter: parent.verticalCenter
-                    text: trial.outcome === DamageTrial.Running ? qsTr("A node is being started on the copy …")
-                        : trial.outcome === DamageTrial.Refused ? qsTr("The damaged copy does not start")
-                        : trial.outcome === DamageTrial.Repaired ? qsTr("The copy starts: it cut the broken end off")
-                        : trial.outcome === DamageTrial.Unnoticed ? qsTr("The copy starts, and notices nothing")
-                                                                  : qsTr("The copy could not be tried")
+                    text: trial.outcome === DamageTrial.Running ? qsTr("Starting a node on the copy…")
+                        : trial.outcome === DamageTrial.Refused ? qsTr("The damaged copy fails to start")
+                        : trial.outcome === DamageTrial.Repaired ? qsTr("The copy starts after truncating the torn tail")
+                        : trial.outcome === DamageTrial.Unnoticed ? qsTr("The copy starts without detecting any damage")
+                                                                  : qsTr("The copy could not be tested")
                     color: box.ink
                     font.weight: Font.DemiBold
                     wrapMode: Text.Wrap

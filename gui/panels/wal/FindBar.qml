@@ -20,7 +20,7 @@ Item {
     Field {
         id: field
         width: Math.min(300 * Theme.u, parent.width * 0.55)
-        placeholderText: qsTr("Find: an index or a text")
+        placeholderText: qsTr("Find an index or text")
         onAccepted: search.find(text)
         Keys.onPressed: event => {
             event.accepted = (event.key === Qt.Key_Return || event.key === Qt.Key_Enter) && (event.modifiers & Qt.ShiftModifier)
@@ -34,13 +34,13 @@ Item {
         id: ways
         anchors { left: field.right; leftMargin: Theme.gapSmall }
         spacing: Theme.gapSmall
-        IconButton { text: "↑"; hint: qsTr("The one before"); enabled: field.text.length > 0; onClicked: search.find(field.text, true) }
-        IconButton { text: "↓"; hint: qsTr("The next one"); enabled: field.text.length > 0; onClicked: search.find(field.text) }
+        IconButton { text: "↑"; hint: qsTr("Previous match"); enabled: field.text.length > 0; onClicked: search.find(field.text, true) }
+        IconButton { text: "↓"; hint: qsTr("Next match"); enabled: field.text.length > 0; onClicked: search.find(field.text) }
         PushButton { visible: search.searching; text: qsTr("Cancel"); onClicked: search.cancel() }
     }
     TextLabel {
         anchors { left: ways.right; leftMargin: Theme.gap; right: parent.right; verticalCenter: parent.verticalCenter }
-        text: search.searching ? qsTr("%1 % searched").arg(Math.floor(100 * search.share)) : search.note
+        text: search.searching ? qsTr("%1% searched").arg(Math.floor(100 * search.share)) : search.note
         quiet: search.searching
         color: search.searching ? Theme.color.dim : Theme.color.warning
         font.pixelSize: Theme.smallSize

@@ -61,7 +61,7 @@ Column {
         height: 1.3 * Theme.smallSize
         spacing: Theme.gap
         TextLabel { text: root.bytes.bits; isData: true; fixed: true; font.pixelSize: Theme.smallSize }
-        TextLabel { width: parent.width - x; text: root.bytes.pointed < 0 ? qsTr("Point at a byte to read its bits.") : root.bytes.bitsText; quiet: true; font.pixelSize: Theme.smallSize }
+        TextLabel { width: parent.width - x; text: root.bytes.pointed < 0 ? qsTr("Point at a byte to see its bits.") : root.bytes.bitsText; quiet: true; font.pixelSize: Theme.smallSize }
     }
     DamageBox {
         id: damage
@@ -104,7 +104,7 @@ Column {
                 log: root.log
                 moment: root.moment
                 Accessible.role: Accessible.Graphic
-                Accessible.name: qsTr("Commit index and term over the records")
+                Accessible.name: qsTr("Commit index and term by record")
                 readonly property var scale: last
                 MouseArea { anchors.fill: parent; onClicked: event => root.log.choose(plot.recordAt(event.x)) }
                 // The commit indexes at the ends of its scale.

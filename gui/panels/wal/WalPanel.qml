@@ -59,19 +59,19 @@ Item {
             id: back
             visible: root.folder.length > 0 && root.session.phase !== Session.Empty
             text: qsTr("Back")
-            hint: qsTr("Back to the logs of the cluster")
+            hint: qsTr("Back to the cluster’s logs")
             onClicked: root.folder = ""
         }
         PushButton {
             visible: !root.narrow || !back.visible
             text: qsTr("Open folder…")
-            hint: qsTr("Reads the log of any member, ours or etcd's, also without a cluster")
+            hint: qsTr("Read any Raftarium or etcd WAL, even without a cluster")
             onClicked: dialog.ask(wal.directory.length > 0 ? wal.directory : root.folder)
         }
         PushButton {
             visible: wal.total > 0
             text: qsTr("Damage a copy…")
-            hint: qsTr("Changes a bit in a copy of these files, and starts a node on it")
+            hint: qsTr("Flip a bit in a copy of these files and start a node on it")
             onClicked: {
                 root.damaging = !root.detailed
                 if (root.damaging)
@@ -84,10 +84,10 @@ Item {
     EmptyState {
         anchors.centerIn: parent
         visible: !wal.any || (wal.total === 0 && !wal.reading)
-        title: wal.any ? qsTr("No segment here") : wal.member.length === 0 ? qsTr("No node is selected") : qsTr("No files here")
+        title: wal.any ? qsTr("No segments") : wal.member.length === 0 ? qsTr("No node is selected") : qsTr("No files here")
         text: wal.any ? wal.error : wal.member.length === 0 ? qsTr("Click a node to read its write-ahead log, or open a folder.")
-            : root.session.phase === Session.Replay ? qsTr("A recording has no log files; open the cluster itself, or a folder, to read them.")
-                                                    : qsTr("The files of this node are not on this machine. Open a folder to read another log.")
+            : root.session.phase === Session.Replay ? qsTr("A recording contains no WAL files. Open the cluster or a folder to read them.")
+                                                    : qsTr("This node’s files are not on this machine. Open a folder to read another WAL.")
     }
     LoadingRows {
         anchors { left: parent.left; right: parent.right; top: acts.bottom; topMargin: Theme.gapLarge }

@@ -65,10 +65,10 @@ Column {
                     rightPadding: leftPadding
                     horizontalAlignment: tight ? Text.AlignHCenter : Text.AlignLeft
                     isData: tight || whole && !file.about.reserved
-                    text: file.about.reserved ? tight ? "" : qsTr("%1, reserved").arg(file.about.name)
+                    text: file.about.reserved ? tight ? "" : qsTr("%1, preallocated").arg(file.about.name)
                         : whole ? file.about.name
                         : tight ? file.about.sequence
-                        : qsTr("%1, from %2").arg(file.about.sequence).arg(file.about.from)
+                        : qsTr("%1, first index %2").arg(file.about.sequence).arg(file.about.from)
                     fixed: true
                     quiet: file.about.reserved
                     font.pixelSize: Theme.smallSize
@@ -94,7 +94,7 @@ Column {
         moment: root.moment
         segment: root.current ? root.current.sequence : 0
         Accessible.role: Accessible.Graphic
-        Accessible.name: qsTr("The records of the segment, as wide as their bytes")
+        Accessible.name: qsTr("Records in the segment, with width proportional to size")
         MouseArea {
             anchors.fill: parent
             function go(x) { root.picked(strip.segment, strip.offsetAt(x)) }

@@ -37,10 +37,10 @@ Item {
         columns: [
             {title: qsTr("#"), width: 8 * Math.max(3, root.digits), right: true},
             {title: qsTr("Offset"), width: 58, right: true, from: 470},
-            {title: qsTr("Kind"), width: 62, from: 400},
+            {title: qsTr("Type"), width: 62, from: 400},
             {title: qsTr("Term"), width: 38},
             {title: qsTr("Index"), width: 9.3 * Math.max(4, root.digits), right: true},
-            {title: qsTr("What it says")},
+            {title: qsTr("Summary")},
             {title: qsTr("CRC"), width: 30, right: true, from: 420}
         ]
     }

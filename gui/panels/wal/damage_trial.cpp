@@ -85,7 +85,7 @@ void DamageTrial::cut(int byte) {
     if (!record || byte < 0 || byte >= m_bytes->size()) return;
     clear();
     const std::uint64_t offset = record->offset + static_cast<std::uint64_t>(byte);
-    m_change = tr("cut off from byte %1 on").arg(QString::number(offset, 16));
+    m_change = tr("truncated at byte %1").arg(QString::number(offset, 16));
     run([offset](const std::string& segment) { return cutFile(segment, offset); });
 }
 

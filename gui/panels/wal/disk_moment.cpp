@@ -79,7 +79,7 @@ DiskMoment::Shown DiskMoment::momentOf(const observe::NodeState& node) const {
     else if (node.exitSignal == kKillSignal)
         shown.text = tr("on disk when killed, last sync %1").arg(time);
     else
-        shown.text = tr("on disk when it ended, last sync %1").arg(time);
+        shown.text = tr("on disk at exit, last sync %1").arg(time);
     if (shown.ended) addMemory(node, shown);
     return shown;
 }
@@ -89,20 +89,20 @@ void DiskMoment::addMemory(const observe::NodeState& node, Shown& shown) const {
     const std::uint64_t committed = m_session->view().commitIndex;
     for (std::uint64_t index = log.durableIndex + 1; index <= log.lastIndex; ++index) {
         if (shown.memory.size() == static_cast<qsizetype>(kListedMax)) {
-            shown.memory << tr("and all up to entry %1").arg(log.lastIndex);
+            shown.memory << tr("and everything up to entry %1").arg(log.lastIndex);
             break;
         }
         const observe::LogEntry* entry = log.find(index);
         const QString text =
             entry ? withNames(QString::fromStdString(entry->text), *m_session->roster()) : tr("which was not reported");
-        shown.memory << (index <= committed ? tr("entry %1, %2: only in its memory; the others have it")
-                                            : tr("entry %1, %2: only in its memory"))
+        shown.memory << (index <= committed ? tr("entry %1, %2: only in memory; the others have it")
+                                            : tr("entry %1, %2: only in memory"))
                             .arg(QString::number(index), text);
     }
     // The commit index is written with the next entries. A member that starts again learns it from the leader.
     if (log.commitIndex <= commitOnDisk(m_log->log().marks())) return;
     shown.commit = log.commitIndex;
-    shown.memory << tr("commit %1: only in its memory; the leader tells it again").arg(log.commitIndex);
+    shown.memory << tr("commit %1: only in memory; the leader will resend it").arg(log.commitIndex);
 }
 
 }  // namespace raftarium::gui

@@ -80,13 +80,13 @@ void RecordSearch::goToIndex(std::uint64_t index) {
     const auto first = std::find_if(marks.begin(), marks.end(), isEntry);
     const auto last = std::find_if(marks.rbegin(), marks.rend(), isEntry);
     if (first == marks.end()) return end(tr("This log has no entries."));
-    end(tr("This log has no entry %1. It holds %2 to %3.").arg(index).arg(first->index).arg(last->index));
+    end(tr("This log has no entry %1. It contains entries %2 to %3.").arg(index).arg(first->index).arg(last->index));
 }
 
 void RecordSearch::searchOn() {
     const auto& marks = m_log->log().marks();
     const std::size_t all = marks.size();
-    if (m_searched >= all) return end(tr("No record has “%1”.").arg(m_text));
+    if (m_searched >= all) return end(tr("No record contains “%1”.").arg(m_text));
     // A part ends where the log does; the next one begins at its other end.
     const std::size_t room = std::min(kRecordsAtOnce, all - m_searched);
     const std::size_t first = m_back ? m_from + 1 - std::min(m_from + 1, room) : m_from;

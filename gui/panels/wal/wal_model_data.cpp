@@ -158,9 +158,10 @@ QVariantList WalModel::problems() const {
         const QString text = say(problem.text), place = digits(problem.offset);
         const QString segment = QString::fromStdString(problem.segment);
         out << QVariantMap{
-            {"text", problem.unfinished
-                         ? tr("%1 at offset %2: %3. The next start cuts this write off.").arg(segment, place, text)
-                         : tr("%1 at offset %2: %3").arg(segment, place, text)},
+            {"text",
+             problem.unfinished
+                 ? tr("%1 at offset %2: %3. This write is truncated at the next start.").arg(segment, place, text)
+                 : tr("%1 at offset %2: %3").arg(segment, place, text)},
             {"record", static_cast<double>(m_log.recordAt(problem.sequence, problem.offset))},
             {"torn", problem.unfinished}};
     }

@@ -22,7 +22,7 @@ Rectangle {
     activeFocusOnTab: true
     Accessible.role: Accessible.RadioButton
     Accessible.name: qsTr("Lease %1").arg(row.name)
-    Accessible.description: row.counted ? qsTr("%1 s of %2 s are left").arg(Math.ceil(row.left)).arg(row.ttl) : ""
+    Accessible.description: row.counted ? qsTr("%1 s of %2 s remaining").arg(Math.ceil(row.left)).arg(row.ttl) : ""
     Accessible.checked: isChosen
     Keys.onSpacePressed: chosen()
     Keys.onReturnPressed: chosen()

@@ -38,7 +38,7 @@ Column {
         id: question
         property string lease
         title: qsTr("Revoke the lease?")
-        body: root.view.keyCount > 0 ? qsTr("Its %n keys are deleted with it, now.", "", root.view.keyCount) : qsTr("It has no keys.")
+        body: root.view.keyCount > 0 ? qsTr("Its %n keys are deleted immediately.", "", root.view.keyCount) : qsTr("It has no keys.")
         yes: qsTr("Revoke")
         danger: true
         concerned: root.view.keyCount
@@ -50,7 +50,7 @@ Column {
         minor: true
         title: root.view.chosen
         isData: true
-        note: root.view.there ? "" : qsTr("is over")
+        note: root.view.there ? "" : qsTr("expired")
         WriteButton {
             session: root.session
             visible: root.canAct
@@ -75,7 +75,7 @@ Column {
         ByteField {
             id: keyField
             width: (parent.width - putButton.width - 2 * Theme.gapSmall) / 2
-            placeholderText: qsTr("key for it")
+            placeholderText: qsTr("key to attach")
             onTextChanged: draft.dismiss()
             onAccepted: root.put()
         }
@@ -97,7 +97,7 @@ Column {
             draft.overwrite(keyField.bytes(), valueField.bytes())
         }
     }
-    SectionTitle { visible: root.view.keyCount > 0; text: qsTr("Its keys") }
+    SectionTitle { visible: root.view.keyCount > 0; text: qsTr("Attached keys") }
     Repeater {
         model: root.view.keys
         TextLabel {
@@ -116,11 +116,11 @@ Column {
             Keys.onReturnPressed: root.view.openKey(text)
             HoverHandler { id: over; cursorShape: Qt.PointingHandCursor }
             TapHandler { onTapped: root.view.openKey(key.text) }
-            Hint { text: qsTr("Open its history"); shown: over.hovered }
+            Hint { text: qsTr("Show the key’s history"); shown: over.hovered }
         }
     }
     TextLabel { visible: root.view.keyCount > root.view.keys.count; text: qsTr("and %n more", "", root.view.keyCount - root.view.keys.count); quiet: true }
-    SectionTitle { visible: root.view.notes.count > 0; text: qsTr("Why its time is what it is") }
+    SectionTitle { visible: root.view.notes.count > 0; text: qsTr("TTL history") }
     Repeater {
         model: root.view.notes
         Row {

@@ -52,8 +52,8 @@ Item {
                 width: parent.width
                 visible: view.leases.count > 0
                 wrapMode: Text.Wrap
-                text: view.foreign ? qsTr("A real etcd does not report its leases: these are its answers.")
-                    : view.counter.length > 0 ? qsTr("%1 leads, and counts their time").arg(view.counter) : qsTr("Nobody counts their time: there is no leader")
+                text: view.foreign ? qsTr("Polled from etcd’s lease API.")
+                    : view.counter.length > 0 ? qsTr("TTLs are tracked by the leader, %1").arg(view.counter) : qsTr("TTLs are not tracked while there is no leader")
                 quiet: true
                 font.pixelSize: Theme.smallSize
             }
@@ -74,7 +74,7 @@ Item {
             TextLabel {
                 width: parent.width
                 visible: view.leases.count > 0 && view.chosen.length === 0
-                text: qsTr("Click a lease to see its keys and why its time is what it is.")
+                text: qsTr("Click a lease to see its keys and how its TTL was renewed.")
                 quiet: true
                 wrapMode: Text.Wrap
             }
@@ -82,8 +82,8 @@ Item {
                 anchors.horizontalCenter: parent.horizontalCenter
                 topPadding: Theme.gapLarge
                 visible: view.leases.count === 0
-                title: qsTr("There is no lease")
-                text: qsTr("A key that is written with a lease is deleted when the lease ends. Clients renew it as long as they are there.")
+                title: qsTr("No leases")
+                text: qsTr("A key attached to a lease is deleted when the lease expires. Clients renew their leases for as long as they are running.")
             }
             LeaseDetail { width: parent.width; session: root.session; view: view }
         }

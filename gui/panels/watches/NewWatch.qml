@@ -28,14 +28,14 @@ Column {
             objectName: "watchKey"
             width: kind.current === WatchModel.Range ? (parent.width - Theme.gapSmall) / 2 : parent.width
             placeholderText: kind.current === WatchModel.Key ? qsTr("key to watch")
-                           : kind.current === WatchModel.Prefix ? qsTr("keys that begin with … (empty: all)") : qsTr("from this key")
+                           : kind.current === WatchModel.Prefix ? qsTr("key prefix (empty for all keys)") : qsTr("first key")
             onAccepted: root.start()
         }
         ByteField {
             id: endField
             width: (parent.width - Theme.gapSmall) / 2
             visible: kind.current === WatchModel.Range
-            placeholderText: qsTr("up to this key (empty: the last)")
+            placeholderText: qsTr("range end (empty for no limit)")
             onAccepted: root.start()
         }
     }
@@ -54,7 +54,7 @@ Column {
             width: 7.8 * Theme.bodySize
             placeholderText: qsTr("from rev.")
             validator: IntValidator { bottom: 0 }
-            Accessible.name: qsTr("from revision (empty: from now on)")
+            Accessible.name: qsTr("start revision (empty for now)")
             onAccepted: root.start()
         }
         PushButton {

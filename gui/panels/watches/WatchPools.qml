@@ -12,8 +12,8 @@ Item {
     id: root
 
     required property WatchView view
-    readonly property var titles: [qsTr("Synced"), qsTr("Catching up"), qsTr("Waiting")]
-    readonly property var meanings: [qsTr("told at commit"), qsTr("reading history"), qsTr("for a slow client")]
+    readonly property var titles: [qsTr("Synced"), qsTr("Unsynced"), qsTr("Victim")]
+    readonly property var meanings: [qsTr("notified on commit"), qsTr("reading history"), qsTr("blocked by a slow client")]
     readonly property real boxWidth: (width - 2 * Theme.gap) / 3
     readonly property real headHeight: 2 * Theme.gap + Theme.bodySize * 1.35 + Theme.smallSize * 1.35
     readonly property real capsuleHeight: Theme.smallSize * 1.8

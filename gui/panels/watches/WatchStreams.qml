@@ -27,7 +27,7 @@ Column {
         TextLabel {
             anchors { right: parent.right; rightMargin: root.endWidth }
             visible: root.view.counts
-            text: qsTr("answers not read")
+            text: qsTr("unread responses")
             quiet: true
             font.pixelSize: Theme.smallSize
         }
@@ -95,7 +95,7 @@ Column {
                 visible: stream.row.watch.length > 0
                 width: 40 * Theme.u
                 checked: stream.row.slow
-                Accessible.name: qsTr("%1 reads nothing").arg(stream.row.name)
+                Accessible.name: qsTr("%1 is not reading").arg(stream.row.name)
                 onToggled: root.view.own.setSlow(stream.row.watch, checked)
             }
             IconButton {
@@ -168,7 +168,7 @@ Column {
     TextLabel {
         width: parent.width
         visible: root.view.untilQueue
-        text: qsTr("Rings: until the member had it in the stream's queue. When the client read it is not known here.")
+        text: qsTr("Circles show the time until the event was queued. Client read time isn’t measured.")
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

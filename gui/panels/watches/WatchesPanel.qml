@@ -17,8 +17,8 @@ Item {
     readonly property bool replays: true  // see Inspector.qml
     readonly property bool live: session.phase === Session.Live
 
-    readonly property var eventColumns: [{title: qsTr("Revision"), width: 60}, {title: qsTr("Event"), width: 56}, {title: qsTr("Key")}, {title: qsTr("Heard by"), width: 104, from: 500},
-                                         {title: qsTr("Value"), width: width > 560 * Theme.u ? 160 : 96, from: 420}, {title: qsTr("Took"), width: 74, right: true}]
+    readonly property var eventColumns: [{title: qsTr("Revision"), width: 60}, {title: qsTr("Event"), width: 56}, {title: qsTr("Key")}, {title: qsTr("Watcher"), width: 104, from: 500},
+                                         {title: qsTr("Value"), width: width > 560 * Theme.u ? 160 : 96, from: 420}, {title: qsTr("Latency"), width: 74, right: true}]
 
     WatchView { id: service; session: root.session; active: root.visible }
 
@@ -41,7 +41,7 @@ Item {
                 Flow {
                     width: parent.width
                     spacing: Theme.gapSmall
-                    TextLabel { height: Theme.controlHeight * 0.8; text: qsTr("Pools on"); quiet: true }
+                    TextLabel { height: Theme.controlHeight * 0.8; text: qsTr("Watchers on"); quiet: true }
                     Repeater {
                         model: service.members
                         PushButton {
@@ -61,8 +61,8 @@ Item {
                 TextLabel {
                     width: parent.width
                     visible: text.length > 0
-                    text: service.hidden ? qsTr("%1 is a real etcd: how it serves its watches is not visible from outside.").arg(service.member)
-                        : pools.behind ? qsTr("Nothing is dropped: a watch that is behind gets all events later, in order.") : ""
+                    text: service.hidden ? qsTr("%1 is a real etcd, so its watcher groups are not visible.").arg(service.member)
+                        : pools.behind ? qsTr("No events are dropped: a watcher that falls behind receives them later, in order.") : ""
                     quiet: true
                     wrapMode: Text.Wrap
                     font.pixelSize: Theme.smallSize
@@ -137,10 +137,10 @@ Item {
         visible: list.count === 0
         EmptyState {
             anchors.horizontalCenter: parent.horizontalCenter
-            title: service.own.active ? qsTr("Waiting for a change") : qsTr("No watch has got an event yet")
+            title: service.own.active ? qsTr("Waiting for a change") : qsTr("No events yet")
             text: service.own.active ? qsTr("Put or delete a key that a watch covers.")
-                : root.live ? qsTr("Type what keys begin with, and press Watch. From revision 1 on, the past comes first.")
-                            : qsTr("Events that members delivered in the last 60 s stand here.")
+                : root.live ? qsTr("Enter a key prefix and press Watch. Start at revision 1 to replay history.")
+                            : qsTr("Events delivered in the last 60 s appear here.")
         }
         PushButton {
             anchors.horizontalCenter: parent.horizontalCenter

@@ -178,19 +178,19 @@ QString LeaseView::noteText(const observe::LeaseChanged& change, observe::NodeId
         case observe::LeaseChange::granted:
             return tr("Granted for %1 s.").arg(seconds);
         case observe::LeaseChange::renewed:
-            return tr("A client renewed it: it has its %1 s again.").arg(seconds);
+            return tr("A client renewed it, resetting its TTL to %1 s.").arg(seconds);
         case observe::LeaseChange::deadlineMoved:
             return change.cause == observe::LeaseCause::expirySpread
-                       ? tr("Moved, so that not too many leases end at once.")
-                       : tr("%1 leads now. It does not know how much time had passed: it begins anew, or from what was "
-                            "last noted in the log.")
+                       ? tr("Extended so that not too many leases expire at once.")
+                       : tr("%1 is the new leader. It does not know how much time has passed, so it restarts the TTL, "
+                            "or resumes from the last checkpoint.")
                              .arg(who);
         case observe::LeaseChange::checkpoint:
-            return tr("The leader noted in the log that %1 s are left.").arg(seconds);
+            return tr("The leader checkpointed the remaining %1 s in the log.").arg(seconds);
         case observe::LeaseChange::revoked:
             return tr("Revoked, with %n keys.", "", static_cast<int>(change.lease.keys));
         case observe::LeaseChange::expired:
-            return tr("Its time is over.");
+            return tr("Expired.");
     }
     return {};
 }

@@ -101,9 +101,9 @@ bool WatchModel::start(const QByteArray& key, int kind, const QByteArray& end, q
     m_serverText.clear();
     m_oldest = 0;
     if (!m_api || !m_api->reachable()) m_error = tr("There is no running cluster to watch.");
-    if (m_error.isEmpty() && kind == Key && from.empty()) m_error = tr("Type a key to watch.");
+    if (m_error.isEmpty() && kind == Key && from.empty()) m_error = tr("Enter a key to watch.");
     if (m_error.isEmpty() && kind == Range && !to.empty() && to <= from)
-        m_error = tr("A range ends behind its beginning: %1 does not.").arg(textOfBytes(end));
+        m_error = tr("Invalid range %1: the end must come after the start.").arg(textOfBytes(end));
     if (!m_error.isEmpty()) {
         emit stateChanged();
         return false;
@@ -165,8 +165,8 @@ void WatchModel::ended(std::int64_t watch, const QString& serverText, std::int64
     const Own* own = find(watch);
     const QString range = own ? rangeText(own->key, own->rangeEnd) : QString();
     erase(watch);
-    m_error = oldest > 0 ? tr("The watch of %1 cannot begin there: the revision is compacted.").arg(range)
-                         : tr("The watch of %1 has ended.").arg(range);
+    m_error = oldest > 0 ? tr("The watch on %1 cannot start there because the revision has been compacted.").arg(range)
+                         : tr("The watch on %1 was closed.").arg(range);
     m_serverText = serverText;
     m_oldest = oldest;
     emit stateChanged();

@@ -198,10 +198,12 @@ std::vector<WatchStreamRow> WatchView::streamRows(const observe::NodeState& node
     m_verdict = QString();
     const QString comma = QStringLiteral(", ");
     if (!slow.isEmpty())
-        m_verdict = tr("%1 reads too slowly: %n watches wait. The store and all other streams go on.", "", waiting)
-                        .arg(slow.join(comma));
+        m_verdict =
+            tr("%1 is reading too slowly, so %n watches are blocked. The store and all other streams are unaffected.",
+               "", waiting)
+                .arg(slow.join(comma));
     else if (!paused.isEmpty())
-        m_verdict = tr("%1 reads nothing. Its answers wait in the network, and then in a queue of %2 at %3.")
+        m_verdict = tr("%1 is not reading. Its responses back up in the network, then in a queue of %2 on %3.")
                         .arg(paused.join(comma))
                         .arg(kQueuedMax)
                         .arg(m_member);

@@ -78,8 +78,8 @@ Item {
         }
         function test_diskOfTheSelectedNode() {
             bench.session.roster.select("n3")
-            verify(Find.label(controls, "Disk of n3"))
-            does(() => mouseClick(Find.button(controls, "Let the next sync fail")), "disk fail n3")
+            verify(Find.label(controls, "n3’s disk"))
+            does(() => mouseClick(Find.button(controls, "Fail next fsync")), "disk fail n3")
         }
         function test_groupsFoldByKeys() {
             const heading = Find.label(controls, "Cluster").parent
@@ -96,13 +96,13 @@ Item {
             heading.forceActiveFocus()
             keyClick(Qt.Key_Space)
             waitForRendering(controls)
-            const copy = Find.button(controls, "Run a copy from here"), foot = Find.button(controls, "Draw a partition")
+            const copy = Find.button(controls, "Fork this cluster"), foot = Find.button(controls, "Draw a partition")
             verify(heading.mapToItem(controls, 0, 0).y >= 0)
             verify(copy.mapToItem(controls, 0, copy.height).y <= foot.mapToItem(controls, 0, 0).y)
         }
         function test_aCopy() {
             unfold("Cluster")
-            does(() => mouseClick(Find.button(controls, "Run a copy from here")), "checkpoint " + bench.session.clusterName + "-2")
+            does(() => mouseClick(Find.button(controls, "Fork this cluster")), "checkpoint " + bench.session.clusterName + "-2")
             tryCompare(bench.session.actions, "copyName", bench.session.clusterName + "-2")
         }
         function test_healAll() {

@@ -41,18 +41,18 @@ Item {
         function test_thePastAsks() {
             bench.session.player.seek(bench.session.feed.data(bench.session.feed.index(3, 0), Qt.UserRole + 1))
             bench.session.actions.node(Actions.Kill, "n2")
-            tryVerify(() => Find.label(all(), "This happens now: go live?") !== null)
+            tryVerify(() => Find.label(all(), "Return to live first?") !== null)
             compare(bench.done(), [])
-            isFramed(Find.label(all(), "This happens now: go live?"))
+            isFramed(Find.label(all(), "Return to live first?"))
             isFramed(Find.button(all(), "Cancel"))
             mouseClick(Find.button(all(), "Cancel"))
-            tryVerify(() => Find.label(all(), "This happens now: go live?") === null)
+            tryVerify(() => Find.label(all(), "Return to live first?") === null)
             compare(bench.done(), [])
             verify(bench.session.player.past)
             bench.session.actions.node(Actions.Kill, "n2")
-            tryVerify(() => Find.button(all(), "Go live and do it") !== null)
+            tryVerify(() => Find.button(all(), "Go live and continue") !== null)
             wait(20)
-            mouseClick(Find.button(all(), "Go live and do it"))
+            mouseClick(Find.button(all(), "Go live and continue"))
             tryVerify(() => bench.done().length === 1)
             compare(bench.done()[0], "kill n2")
             compare(bench.session.player.mode, Player.Following)
@@ -80,9 +80,9 @@ Item {
             tryVerify(() => Find.button(all(), entry) === null)
         }
         function test_sheet() {
-            mouseClick(Find.first(all(), item => item.hint === "Keys (?)"))
-            tryVerify(() => Find.label(all(), "kill the selected node") !== null)
-            isFramed(Find.label(all(), "kill the selected node"))
+            mouseClick(Find.first(all(), item => item.hint === "Keyboard shortcuts (?)"))
+            tryVerify(() => Find.label(all(), "Kill the selected node") !== null)
+            isFramed(Find.label(all(), "Kill the selected node"))
         }
         // The label lies inside its popup, in the middle of the window.
         function isFramed(label) {
@@ -115,7 +115,7 @@ Item {
         function test_panelsKeepTheirState() {
             window.inspectorShown = true
             const keys = open("keys")
-            const prefix = "Find a key …"
+            const prefix = "Find a key…"
             Find.field(keys, prefix).text = "course/"
             open("watches")
             verify(!keys.visible)

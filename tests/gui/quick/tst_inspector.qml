@@ -40,7 +40,7 @@ Item {
             compare(Find.label(head, "Offset"), null)
             fuzzyCompare(head.places[1].x, head.inset, 0.01)
             // Without a column that takes what is left, the last one at the left does.
-            head.columns = [{title: "Name", width: 50}, {title: "Kind", width: 60}, {title: "Bar", from: 400}, {title: "Size", width: 50, right: true}]
+            head.columns = [{title: "Name", width: 50}, {title: "Type", width: 60}, {title: "Bar", from: 400}, {title: "Size", width: 50, right: true}]
             compare(head.places[2].width, 0)
             fuzzyCompare(head.places[3].x + head.places[3].width, head.width - head.inset, 0.01)
         }

@@ -232,13 +232,13 @@ Item {
             click("long")
             tryVerify(() => Find.beginning(panel, "Now: version 1") !== null, patience)
             press("Edit")
-            tryVerify(() => Find.field(Find.top(panel), "Find in the value …") !== null, patience, "it takes the window")
+            tryVerify(() => Find.field(Find.top(panel), "Find in the value…") !== null, patience, "it takes the window")
             const value = Find.field(Find.top(panel), "value")
             verify(value.height > 300 && Find.label(Find.top(panel), "12") !== null, "lines are numbered")
-            Find.field(Find.top(panel), "Find in the value …").text = "line 39"
+            Find.field(Find.top(panel), "Find in the value…").text = "line 39"
             tryCompare(value, "selectedText", "line 39")
             keyClick(Qt.Key_Escape)
-            tryVerify(() => Find.field(Find.top(panel), "Find in the value …") === null, patience)
+            tryVerify(() => Find.field(Find.top(panel), "Find in the value…") === null, patience)
             compare(Find.field(panel, "value").text, value.text, "the row has it all")
             closeForm()
         }
@@ -300,9 +300,9 @@ Item {
             openBranch("room/")
             tryVerify(() => valueOf("room/1") === "free" && row("room/new") === null, patience)
             tick("room/")
-            press("Put back as at " + then + "…")
-            answer("Put the keys back as at revision " + then, "Put back")
-            tryVerify(() => root.said.startsWith("4 keys are again"), patience, root.said)
+            press("Restore to revision " + then + "…")
+            answer("Restore these keys to revision " + then, "Restore")
+            tryVerify(() => root.said.startsWith("4 keys were restored"), patience, root.said)
             press("Back to now")
             tryVerify(() => valueOf("room/1") === "free" && valueOf("room/3") === "free", patience)
             compare(row("room/new"), null)
@@ -324,13 +324,13 @@ Item {
         }
 
         function look(where) {
-            mouseClick(Find.first(panel, item => item.hint === "Where to look"))
+            mouseClick(Find.first(panel, item => item.hint === "Search scope"))
             let entry = null  // it stands where it belongs once the menu is laid out
             tryVerify(() => (entry = Find.first(Find.top(panel), item => item.text === where && item.ticked !== undefined)) !== null && entry.menu.height > 3 * entry.height, patience)
             mouseClick(entry)
         }
         function test_4_search() {
-            const field = Find.field(panel, "Find a key …")
+            const field = Find.field(panel, "Find a key…")
             field.text = "room/"
             tryVerify(() => row("app/") === null && row("room/2") !== null, patience)
             look("Contains")

@@ -39,8 +39,8 @@ Item {
             verify(!bench.session.invariants.broken)
             mouseClick(lights())
             tryVerify(() => Find.label(all(), "Log matching") !== null)
-            verify(Find.beginning(all(), "Entries compared between logs: ") !== null)
-            verify(Find.beginning(all(), "Calls checked: ") !== null)
+            verify(Find.beginning(all(), "Entries compared: ") !== null)
+            verify(Find.beginning(all(), "Requests checked: ") !== null)
             mouseClick(lights())
             tryVerify(() => Find.label(all(), "Log matching") === null)
         }
@@ -49,9 +49,9 @@ Item {
             bench.twoLeaders()
             verify(bench.session.invariants.broken)
             compare(bench.session.player.mode, Player.Paused)
-            tryVerify(() => Find.label(all(), "This rule was broken: A term has at most one leader.") !== null)
-            verify(Find.label(all(), "n1 leads in term 70.") !== null)
-            verify(Find.label(all(), "n2 leads in term 70.") !== null)
+            tryVerify(() => Find.label(all(), "This rule was violated: A term has at most one leader.") !== null)
+            verify(Find.label(all(), "n1 is the leader in term 70.") !== null)
+            verify(Find.label(all(), "n2 is the leader in term 70.") !== null)
             compare(bench.session.roster.selected, "n2")
             const later = bench.session.player.clockText
             mouseClick(Find.button(all(), "Go to " + bench.session.invariants.earlierTime))

@@ -44,51 +44,51 @@ Item {
         function says(text) { tryVerify(() => Find.label(panel, text) !== null, patience, text) }
 
         function test_1_aLearnerJoins() {
-            says("3 members vote")
-            says("3 running, 2 needed")
+            says("3 voting members")
+            says("3 up (quorum: 2)")
             press("Add a learner")
-            says("learner, does not count")
-            tryVerify(() => Find.beginning(panel, "One learner at a time: n4 is one.") !== null, patience)
+            says("learner (non-voting)")
+            tryVerify(() => Find.beginning(panel, "Only one learner is allowed at a time. Promote n4 first") !== null, patience)
             verify(!Find.button(panel, "Add a learner").enabled)
         }
         function test_2_itIsRefusedAVoteWhileItLacksTheLog() {
-            tryVerify(() => Find.label(panel, "n4 can get a vote") !== null, patience)
+            tryVerify(() => Find.label(panel, "n4 can be promoted") !== null, patience)
             bench.session.actions.node(Actions.Pause, "n4")
             says("paused")
             for (let i = 0; i < 40; ++i)
                 bench.session.actions.put("key", String(i))
-            says("n4 catches up")
+            says("n4 is catching up")
             tryVerify(() => !bench.session.actions.busy, patience)
             press("Promote now")
-            says("n4 cannot get a vote yet")
+            says("n4 cannot be promoted yet")
             says("etcdserver: can only promote a learner member which is in sync with leader")
             verify(Find.beginning(panel, "It has ") !== null, "and why in words")
         }
         function test_3_itGetsItsVoteWhenItIsReady() {
             press("Promote n4 when ready")
-            says("It waits for the log.")
+            says("Waiting for the learner to catch up.")
             press("Cancel")
             press("Promote n4 when ready")
             bench.session.actions.node(Actions.Resume, "n4")
-            says("4 members vote")
-            tryVerify(() => Find.label(panel, "learner, does not count") === null, patience)
+            says("4 voting members")
+            tryVerify(() => Find.label(panel, "learner (non-voting)") === null, patience)
         }
         function test_4_itMovesToAnotherPort() {
             const url = () => Find.first(panel, item => item.name === "n4" && item.row !== undefined).row.peerUrl
             const before = url()
             verify(before.startsWith("http://127.0.0.1:"))
             Find.first(panel, item => item.name === "n4" && item.moveAsked !== undefined).moveAsked("n4")
-            tryVerify(() => Find.button(Find.top(panel), "Change it") !== null, patience)
-            mouseClick(Find.button(Find.top(panel), "Change it"))
+            tryVerify(() => Find.button(Find.top(panel), "Change") !== null, patience)
+            mouseClick(Find.button(Find.top(panel), "Change"))
             tryVerify(() => url() !== before, patience)
             tryVerify(() => !bench.session.actions.busy, patience)
-            says("4 running, 3 needed")
+            says("4 up (quorum: 3)")
         }
         function test_5_itLeaves() {
             Find.first(panel, item => item.name === "n4" && item.removeAsked !== undefined).removeAsked("n4")
             tryVerify(() => Find.button(Find.top(panel), "Remove") !== null, patience)
             mouseClick(Find.button(Find.top(panel), "Remove"))
-            says("3 members vote")
+            says("3 voting members")
             tryVerify(() => Find.label(panel, "n4") === null, patience)
         }
         function test_6_whatIsOpenIsSaid() {
@@ -99,8 +99,8 @@ Item {
             mouseClick(Find.button(panel, "Security ›"))
             compare(asked, "security")
             const security = createTemporaryObject(securityComponent, root)
-            tryVerify(() => Find.label(security, "Clients need nothing") !== null, patience)
-            verify(Find.label(security, "None about TLS is set.") !== null)
+            tryVerify(() => Find.label(security, "No authentication") !== null, patience)
+            verify(Find.label(security, "No TLS flags are set.") !== null)
         }
     }
 }

@@ -66,7 +66,7 @@ Item {
             const follower = bench.session.roster.names.find(name => name !== bench.session.summary.leaderName)
             bench.session.roster.select(follower)
             says("Follower in term ")
-            mouseClick(Find.button(panel, "Act ▾"))
+            mouseClick(Find.button(panel, "Actions ▾"))
             let kill = null
             tryVerify(() => (kill = Find.button(Find.top(panel), "Kill (SIGKILL)")) !== null && kill.menu.height > 3 * kill.height)
             mouseClick(kill)

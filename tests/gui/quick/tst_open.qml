@@ -40,7 +40,7 @@ Item {
         }
         function all() { return Find.top(window.contentItem) }
         function shown(text) { return Find.label(all(), text) !== null }
-        function primary() { return Find.first(all(), item => item.primary === true && item.clicked !== undefined && ["Make it", "Open", "Ask to join"].includes(item.text)) }
+        function primary() { return Find.first(all(), item => item.primary === true && item.clicked !== undefined && ["Create", "Open", "Join…"].includes(item.text)) }
 
         function test_aNewClusterByKeyboard() {
             keyClick(Qt.Key_O, Qt.ControlModifier)
@@ -98,7 +98,7 @@ Item {
         function test_aSnapshotBecomesACluster() {
             bench.opener.snapshotFound("/backup/all.db")
             tryVerify(() => Find.first(all(), item => item.text === "/backup/all.db" && item.selectByMouse !== undefined) !== null)
-            verify(shown("Keys of a snapshot"))
+            verify(shown("Restore from snapshot"))
         }
         function test_thePaletteOpens() {
             keyClick(Qt.Key_K, Qt.ControlModifier)

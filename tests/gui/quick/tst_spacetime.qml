@@ -40,7 +40,7 @@ Item {
 
         function test_selectionShowsTheWrite() {
             bench.session.selection.selectEntry(12, 0)
-            tryVerify(() => Find.label(picture, "One write, six instants") !== null)
+            tryVerify(() => Find.label(picture, "One write in six stages") !== null)
             verify(plot.summary.length > 0)
             mouseClick(Find.button(picture, "Compare"))
             compare(Find.button(picture, "Compare"), null)
@@ -62,7 +62,7 @@ Item {
             field.text = "vote request"
             tryVerify(() => plot.hitCount > 1)
             const first = plot.hit
-            mouseClick(Find.first(picture, item => item.hint === "The next hit"))
+            mouseClick(Find.first(picture, item => item.hint === "Next match"))
             verify(plot.hit !== first)
         }
         function test_whyOpensUnderItsLine() {
@@ -70,7 +70,7 @@ Item {
             const list = Find.first(feed, item => item.positionViewAtIndex !== undefined)
             tryVerify(() => list.count > 3)
             let row = 0
-            while (!bench.session.feed.data(bench.session.feed.index(row, 0), Qt.UserRole).includes("is leader of term 2"))
+            while (!bench.session.feed.data(bench.session.feed.index(row, 0), Qt.UserRole).includes("becomes leader of term 2"))
                 ++row
             list.positionViewAtIndex(row, ListView.Center)
             tryVerify(() => list.itemAtIndex(row) !== null)

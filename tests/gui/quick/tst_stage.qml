@@ -73,7 +73,7 @@ Item {
 
         function test_isolateFromTheMenu() {
             clickNode("n3")
-            choose("Cut off from all")
+            choose("Isolate")
             tryVerify(() => bench.done().length === 1)
             compare(bench.done()[0], "partition n3 n1,n2,n4,n5")
         }
@@ -148,7 +148,7 @@ Item {
                 {tag: "heal", entry: "Heal both ways", does: ["heal n1 n3"]},
                 {tag: "hold", entry: "Hold messages n1 → n3", does: ["hold n1 n3"]},
                 {tag: "delay", entry: "Delay 0.2 s", does: ["delay n1 n3 200ms", "delay n3 n1 200ms"]},
-                {tag: "loss", entry: "Lose half of the messages", does: ["drop n1 n3 50%", "drop n3 n1 50%"]}
+                {tag: "loss", entry: "Drop half of the messages", does: ["drop n1 n3 50%", "drop n3 n1 50%"]}
             ]
         }
         function test_linkMenu(data) {

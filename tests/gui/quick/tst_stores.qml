@@ -64,7 +64,7 @@ Item {
 
         function test_1_watch() {
             const panel = open(watchesComponent)
-            Find.field(panel, "keys that begin with … (empty: all)").text = "course/"
+            Find.field(panel, "key prefix (empty for all keys)").text = "course/"
             press(panel, "Watch")
             tryVerify(() => begins(panel, "you · 1 watch"), patience)
             tryVerify(() => Find.label(panel, "course/…") !== null, patience, "its capsule")
@@ -81,29 +81,29 @@ Item {
             const slow = Find.first(panel, item => item.visualPosition !== undefined)
             mouseClick(slow)
             bench.write("course/load", 900, 2000)
-            tryVerify(() => Find.first(panel, item => String(item.text).includes("reads too slowly")) !== null, patience)
+            tryVerify(() => Find.first(panel, item => String(item.text).includes("is reading too slowly")) !== null, patience)
             verify(slow.checked)
             mouseClick(slow)
-            tryVerify(() => Find.first(panel, item => String(item.text).includes("reads too slowly")) === null, patience, "it caught up")
+            tryVerify(() => Find.first(panel, item => String(item.text).includes("is reading too slowly")) === null, patience, "it caught up")
             mouseClick(Find.first(panel, item => item.hint === "Stop this watch"))
             tryVerify(() => !begins(panel, "you"), patience)
         }
 
         function test_2_lease() {
             const panel = open(leasesComponent)
-            tryVerify(() => Find.label(panel, "There is no lease") !== null, patience)
+            tryVerify(() => Find.label(panel, "No leases") !== null, patience)
             Find.field(panel, "seconds (60)").text = "600"
             press(panel, "Grant a lease")
             tryVerify(() => begins(panel, "of 600 s"), patience)
             tryVerify(() => Find.label(panel, "Granted for 600 s.") !== null, patience, "the new one is chosen")
-            Find.field(panel, "key for it").text = "session/1"
+            Find.field(panel, "key to attach").text = "session/1"
             press(panel, "Put")
             tryVerify(() => Find.label(panel, "session/1") !== null, patience)
             press(panel, "Renew")
             tryVerify(() => begins(panel, "A client renewed it"), patience)
             press(panel, "Revoke…")
             agree(panel, "Revoke the lease?", "Revoke")
-            tryVerify(() => Find.label(panel, "There is no lease") !== null, patience)
+            tryVerify(() => Find.label(panel, "No leases") !== null, patience)
         }
 
         function test_3_fromTheAlarmBackToWork() {
@@ -151,14 +151,14 @@ Item {
             bench.session.actions.put("load/after", "1")  // what the watch will find
             tryVerify(() => !bench.session.actions.busy, patience)
             const panel = open(watchesComponent)
-            Find.field(panel, "keys that begin with … (empty: all)").text = "load/"
+            Find.field(panel, "key prefix (empty for all keys)").text = "load/"
             Find.field(panel, "from rev.").text = "1"
             press(panel, "Watch")
-            tryVerify(() => begins(panel, "The watch of load/… cannot begin there"), patience)
+            tryVerify(() => begins(panel, "The watch on load/… cannot start there"), patience)
             const again = Find.first(panel, item => item.clicked !== undefined && String(item.text).startsWith("From revision "))
             mouseClick(again)
             tryVerify(() => begins(panel, "you · 1 watch"), patience)
-            tryVerify(() => Find.label(panel, "history") !== null, patience, "the past comes first")
+            tryVerify(() => Find.label(panel, "history") !== null, patience, "to replay history")
         }
     }
 }

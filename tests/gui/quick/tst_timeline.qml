@@ -63,13 +63,13 @@ Item {
         }
 
         function test_steps() {
-            mouseClick(hinted("To the event before"))
+            mouseClick(hinted("Previous event"))
             compare(bench.session.player.mode, Player.Paused)
             const before = bench.session.player.clockText
-            mouseClick(hinted("To the event before"))
+            mouseClick(hinted("Previous event"))
             const earlier = bench.session.player.clockText
             verify(earlier < before)
-            mouseClick(hinted("To the next event"))
+            mouseClick(hinted("Next event"))
             compare(bench.session.player.clockText, before)
         }
 
@@ -187,8 +187,8 @@ Item {
         function test_marks() {
             mouseClick(tape, tape.width * 0.3, tape.height * 0.4)
             timeline.mark()
-            const field = Find.field(timeline, "Name of the mark")
-            compare(field.text, "Mark 1")
+            const field = Find.field(timeline, "Bookmark name")
+            compare(field.text, "Bookmark 1")
             keyClick("x")
             keyClick(Qt.Key_Return)
             compare(bench.session.marks.count, 1)
@@ -209,7 +209,7 @@ Item {
             const first = Find.first(timeline, item => item.textAt !== undefined).textAt(0, 0)
             mouseWheel(tape, tape.width - 5, tape.height * 0.4, 0, 600)
             verify(tape.textAt(0, 0) > first, "closer: the left edge is later")
-            mouseClick(Find.button(timeline, "Whole"))
+            mouseClick(Find.button(timeline, "Fit all"))
             compare(tape.textAt(0, 0).substring(0, 5), "00:00")
         }
     }

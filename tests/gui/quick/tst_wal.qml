@@ -48,8 +48,8 @@ Item {
             mouseClick(Find.label(log, text))
             tryVerify(() => Find.beginning(wal, "Record ") !== null, patience, "its record is chosen")
             tryVerify(() => said(wal, "value H-106") !== null, patience, "with its bytes")
-            verify(Find.label(wal, "CRC chain holds") !== null)
-            tryVerify(() => said(log, "In the log of n1: segment 0, byte ") !== null, patience)
+            verify(Find.label(wal, "CRC chain valid") !== null)
+            tryVerify(() => said(log, "In n1’s WAL: segment 0, byte ") !== null, patience)
             // The other way round.
             bench.session.selection.clear()
             tryVerify(() => Find.beginning(wal, "Record ") === null)
@@ -94,10 +94,10 @@ Item {
             mouseClick(bytes, bytes.placeWidth + 7.5 * bytes.cell, bytes.rowHeight * 3.5)
             tryVerify(() => Find.button(wal, "1") !== null || Find.button(wal, "0") !== null)
             mouseClick(flip())
-            tryVerify(() => Find.label(wal, "The damaged copy does not start") !== null, patience)
+            tryVerify(() => Find.label(wal, "The damaged copy fails to start") !== null, patience)
             verify(said(wal, "0000000000000000-0000000000000000.wal at offset ") !== null, "in its own words")
-            mouseClick(Find.button(wal, "Cut the copy off here"))
-            tryVerify(() => said(wal, "cut off from byte ") !== null, patience)
+            mouseClick(Find.button(wal, "Truncate the copy here"))
+            tryVerify(() => said(wal, "truncated at byte ") !== null, patience)
             tryVerify(() => said(wal, "entries that this member confirmed are missing from the log") !== null, patience)
         }
     }
