@@ -24,7 +24,7 @@ struct StorageFigures {
     std::uint64_t size = 0, sizeInUse = 0;  // of the backend's file; without its free pages
     std::uint64_t quota = 0;                // 0: none
     std::int64_t revision = 0, compactRevision = 0;
-    std::uint64_t keys = 0, examinedKeys = 0;  // fewer examined than there are: the parts are estimates
+    std::uint64_t keys = 0, examinedKeys = 0;  // the survey is unfinished while examinedKeys < keys
     std::vector<StoragePart> parts;            // the largest first
 };
 

@@ -4,6 +4,7 @@
 #include "cluster/exercise/forbidden_actions.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/base/json_limits.h"
 #include "cluster/control/action/action.h"
 
 #include <absl/strings/str_split.h>
@@ -93,7 +94,7 @@ ForbiddenActions::ForbiddenActions(const Exercise& exercise, const observe::Clus
 void ForbiddenActions::add(const observe::Event& event, const observe::ClusterState& after) {
     if (m_forbidden.empty()) return;
     if (const auto* taken = std::get_if<observe::ActionTaken>(&event.kind)) {
-        const auto action = control::actionFromJson(nlohmann::json::parse(taken->json, nullptr, false));
+        const auto action = control::actionFromJson(base::parseLimitedJson<nlohmann::json>(taken->json));
         if (!action || taken->outcome != telemetry::ActionOutcome::done) return;
         const std::string verb = control::actionWords(*action).front();
         if (const ActionRule* const rule = taken->by == kByOtherProgram ? ruleFor(verb) : nullptr)

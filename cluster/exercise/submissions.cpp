@@ -3,6 +3,7 @@
 
 #include "cluster/exercise/submissions.h"
 
+#include "cluster/base/json_limits.h"
 #include "cluster/control/text_blocks.h"
 #include "cluster/exercise/submission_tree.h"
 
@@ -87,7 +88,7 @@ std::vector<Grade> gradeSubmissions(const std::vector<std::string>& paths, const
 base::Result<std::vector<std::string>> readGradescopeSubmitters(const std::string& path) {
     const auto text = control::readText(path);
     if (!text) return text.error();
-    const auto metadata = nlohmann::json::parse(*text, nullptr, false);
+    const auto metadata = base::parseLimitedJson<nlohmann::json>(*text);
     std::vector<std::string> submitters;
     if (const auto users = metadata.find("users"); users != metadata.end() && users->is_array()) {
         for (const nlohmann::json& user : *users) {

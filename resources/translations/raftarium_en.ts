@@ -14,10 +14,10 @@
 <context>
     <name>ChaosGroup</name>
     <message numerus="yes">
-        <source>%n node(s) harmed</source>
+        <source>%n nodes affected</source>
         <translation>
-            <numerusform>%n node harmed</numerusform>
-            <numerusform>%n nodes harmed</numerusform>
+            <numerusform>%n node affected</numerusform>
+            <numerusform>%n nodes affected</numerusform>
         </translation>
     </message>
 </context>
@@ -89,13 +89,6 @@
 <context>
     <name>Feed</name>
     <message numerus="yes">
-        <source>%1  (and %n like it)</source>
-        <translation>
-            <numerusform>%1  (and %n like it)</numerusform>
-            <numerusform>%1  (and %n like it)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1  (%n times)</source>
         <translation>
             <numerusform>%1  (%n time)</numerusform>
@@ -103,17 +96,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>fold %n quiet ones</source>
+        <source>hide %n routine events</source>
         <translation>
-            <numerusform>fold %n quiet one</numerusform>
-            <numerusform>fold %n quiet ones</numerusform>
+            <numerusform>hide %n routine event</numerusform>
+            <numerusform>hide %n routine events</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n quiet ones folded</source>
+        <source>%n routine events hidden</source>
         <translation>
-            <numerusform>%n quiet one folded</numerusform>
-            <numerusform>%n quiet ones folded</numerusform>
+            <numerusform>%n routine event hidden</numerusform>
+            <numerusform>%n routine events hidden</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1  (and %n similar events)</source>
+        <translation>
+            <numerusform>%1  (and %n similar event)</numerusform>
+            <numerusform>%1  (and %n similar events)</numerusform>
         </translation>
     </message>
 </context>
@@ -130,24 +130,24 @@
 <context>
     <name>KeepVersions</name>
     <message numerus="yes">
-        <source>Nothing goes now: %Ln versions are stored.</source>
-        <translation>
-            <numerusform>Nothing goes now: %Ln version is stored.</numerusform>
-            <numerusform>Nothing goes now: %Ln versions are stored.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln versions go. What was before revision %1 cannot be read any more.</source>
-        <translation>
-            <numerusform>%Ln version goes. What was before revision %1 cannot be read any more.</numerusform>
-            <numerusform>%Ln versions go. What was before revision %1 cannot be read any more.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The newest %Ln versions are kept.</source>
         <translation>
             <numerusform>Only the newest version is kept.</numerusform>
             <numerusform>The newest %Ln versions are kept.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Nothing is discarded now: %Ln versions are stored.</source>
+        <translation>
+            <numerusform>Nothing is discarded now: %Ln version is stored.</numerusform>
+            <numerusform>Nothing is discarded now: %Ln versions are stored.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Discards %Ln versions. History before revision %1 will no longer be readable.</source>
+        <translation>
+            <numerusform>Discards %Ln version. History before revision %1 will no longer be readable.</numerusform>
+            <numerusform>Discards %Ln versions. History before revision %1 will no longer be readable.</numerusform>
         </translation>
     </message>
 </context>
@@ -181,10 +181,10 @@
 <context>
     <name>KeyRows</name>
     <message numerus="yes">
-        <source>Keeps its newest %n versions.</source>
+        <source>Keeps its latest %n versions.</source>
         <translation>
-            <numerusform>Keeps only its newest version.</numerusform>
-            <numerusform>Keeps its newest %n versions.</numerusform>
+            <numerusform>Keeps its latest %n version.</numerusform>
+            <numerusform>Keeps its latest %n versions.</numerusform>
         </translation>
     </message>
 </context>
@@ -239,27 +239,27 @@
 <context>
     <name>LeaseDetail</name>
     <message numerus="yes">
-        <source>Its %n keys are deleted with it, now.</source>
-        <translation>
-            <numerusform>Its key is deleted with it, now.</numerusform>
-            <numerusform>Its %n keys are deleted with it, now.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>and %n more</source>
         <translation>
             <numerusform>and %n more</numerusform>
             <numerusform>and %n more</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Its %n keys are deleted immediately.</source>
+        <translation>
+            <numerusform>Its %n key is deleted immediately.</numerusform>
+            <numerusform>Its %n keys are deleted immediately.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Members</name>
     <message numerus="yes">
-        <source>%n members vote</source>
+        <source>%n voting members</source>
         <translation>
-            <numerusform>%n member votes</numerusform>
-            <numerusform>%n members vote</numerusform>
+            <numerusform>%n voting member</numerusform>
+            <numerusform>%n voting members</numerusform>
         </translation>
     </message>
 </context>
@@ -286,10 +286,10 @@
 <context>
     <name>ValueLine</name>
     <message numerus="yes">
-        <source>%Ln lines are the same</source>
+        <source>%Ln unchanged lines</source>
         <translation>
-            <numerusform>%Ln line is the same</numerusform>
-            <numerusform>%Ln lines are the same</numerusform>
+            <numerusform>%Ln unchanged line</numerusform>
+            <numerusform>%Ln unchanged lines</numerusform>
         </translation>
     </message>
 </context>
@@ -374,13 +374,6 @@
 <context>
     <name>raftarium::gui::Actions</name>
     <message numerus="yes">
-        <source>%n keys are again as they were at revision %1.</source>
-        <translation>
-            <numerusform>%n key is again as it was at revision %1.</numerusform>
-            <numerusform>%n keys are again as they were at revision %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n keys were deleted at revision %1.</source>
         <translation>
             <numerusform>%n key was deleted at revision %1.</numerusform>
@@ -395,10 +388,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n messages were sent once: a second copy of a client&apos;s write would write it again.</source>
+        <source>%n messages were not duplicated, because duplicating a client&apos;s write would apply it twice.</source>
         <translation>
-            <numerusform>The message was sent once: a second copy of a client&apos;s write would write it again.</numerusform>
-            <numerusform>%n messages were sent once: a second copy of a client&apos;s write would write it again.</numerusform>
+            <numerusform>%n message was not duplicated, because duplicating a client&apos;s write would apply it twice.</numerusform>
+            <numerusform>%n messages were not duplicated, because duplicating a client&apos;s write would apply it twice.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were restored to revision %1.</source>
+        <translation>
+            <numerusform>%n key was restored to revision %1.</numerusform>
+            <numerusform>%n keys were restored to revision %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -415,10 +415,10 @@
 <context>
     <name>raftarium::gui::CrossLinks</name>
     <message numerus="yes">
-        <source>%n watchers told</source>
+        <source>%n watchers notified</source>
         <translation>
-            <numerusform>%n watcher told</numerusform>
-            <numerusform>%n watchers told</numerusform>
+            <numerusform>%n watcher notified</numerusform>
+            <numerusform>%n watchers notified</numerusform>
         </translation>
     </message>
 </context>
@@ -432,10 +432,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n keys were written into cluster %1.</source>
+        <source>%n keys were written to cluster %1.</source>
         <translation>
-            <numerusform>%n key was written into cluster %1.</numerusform>
-            <numerusform>%n keys were written into cluster %1.</numerusform>
+            <numerusform>%n key was written to cluster %1.</numerusform>
+            <numerusform>%n keys were written to cluster %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -449,10 +449,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>text, %n letters</source>
+        <source>text, %n characters</source>
         <translation>
-            <numerusform>text, %n letter</numerusform>
-            <numerusform>text, %n letters</numerusform>
+            <numerusform>text, %n character</numerusform>
+            <numerusform>text, %n characters</numerusform>
         </translation>
     </message>
 </context>
@@ -503,30 +503,30 @@
 <context>
     <name>raftarium::gui::StageItem</name>
     <message numerus="yes">
-        <source>%n entries: what the cluster wrote for itself, and older writes</source>
+        <source>%n entries: internal entries and older writes</source>
         <translation>
-            <numerusform>%n entry: what the cluster wrote for itself, and older writes</numerusform>
-            <numerusform>%n entries: what the cluster wrote for itself, and older writes</numerusform>
+            <numerusform>%n entry: internal entries and older writes</numerusform>
+            <numerusform>%n entries: internal entries and older writes</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::TrailView</name>
     <message numerus="yes">
-        <source>%n candidacies since the leader before</source>
+        <source>%n candidacies since the previous leader</source>
         <translation>
-            <numerusform>%n candidacy since the leader before</numerusform>
-            <numerusform>%n candidacies since the leader before</numerusform>
+            <numerusform>%n candidacy since the previous leader</numerusform>
+            <numerusform>%n candidacies since the previous leader</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::WatchView</name>
     <message numerus="yes">
-        <source>%1 reads too slowly: %n watches wait. The store and all other streams go on.</source>
+        <source>%1 is reading too slowly, so %n watches are blocked. The store and all other streams are unaffected.</source>
         <translation>
-            <numerusform>%1 reads too slowly: %n watch waits. The store and all other streams go on.</numerusform>
-            <numerusform>%1 reads too slowly: %n watches wait. The store and all other streams go on.</numerusform>
+            <numerusform>%1 is reading too slowly, so %n watch is blocked. The store and all other streams are unaffected.</numerusform>
+            <numerusform>%1 is reading too slowly, so %n watches are blocked. The store and all other streams are unaffected.</numerusform>
         </translation>
     </message>
 </context>

@@ -2,25 +2,60 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>AboutDialog</name>
+    <message>
+        <source>About Raftarium</source>
+        <translation>关于 Raftarium</translation>
+    </message>
+    <message>
+        <source>Version %1</source>
+        <translation>版本 %1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Copyright © The Raftarium authors. Licensed under the Apache License, Version 2.0.</source>
+        <translation>版权所有 © Raftarium 作者。依据 Apache 许可证 2.0 版授权。</translation>
+    </message>
+    <message>
+        <source>Raftarium uses Qt %1 under the GNU Lesser General Public License (LGPL), version 3.</source>
+        <translation>Raftarium 依据 GNU 宽通用公共许可证（LGPL）第 3 版使用 Qt %1。</translation>
+    </message>
+    <message>
+        <source>Qt is copyright © The Qt Company Ltd. and other contributors. Its source code is available at:</source>
+        <translation>Qt 版权所有 © The Qt Company Ltd. 及其他贡献者。其源代码可从以下地址获取：</translation>
+    </message>
+    <message>
+        <source>The license texts of the bundled third-party libraries are in:</source>
+        <translation>随附的第三方库的许可证文本位于：</translation>
+    </message>
+    <message>
+        <source>In a Raftarium package, the license texts of the bundled third-party libraries are in:</source>
+        <translation>在 Raftarium 软件包中，随附的第三方库的许可证文本位于：</translation>
+    </message>
+</context>
+<context>
     <name>AddMembers</name>
     <message>
         <source>Add a learner</source>
         <translation>添加学习者</translation>
     </message>
     <message>
-        <source>It gets the log, and has no vote until it is promoted</source>
-        <translation>它会收到日志，转为投票成员之前没有投票权</translation>
-    </message>
-    <message>
         <source>Add a voter</source>
         <translation>添加投票成员</translation>
     </message>
     <message>
-        <source>It counts at once: until it has the log, the others have to agree without it</source>
+        <source>A learner receives the log but cannot vote until it is promoted</source>
+        <translation>它会收到日志，转为投票成员之前没有投票权</translation>
+    </message>
+    <message>
+        <source>A voter counts toward the quorum at once, even before it has caught up</source>
         <translation>它立即计入：在它收齐日志之前，多数派要由其他成员凑足</translation>
     </message>
     <message>
-        <source>The cluster is at work on a change.</source>
+        <source>A membership change is in progress.</source>
         <translation>集群正在进行一项变更。</translation>
     </message>
 </context>
@@ -63,10 +98,6 @@
         <translation>压缩到修订版本&#xa0;%1？</translation>
     </message>
     <message>
-        <source>All members remove old versions of keys, about %1. The newest version of each key stays. Reads at revisions before it, and watches from there, are refused afterwards.</source>
-        <translation>所有成员都会删除键的旧版本，约 %1。每个键的最新版本会保留。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
-    </message>
-    <message>
         <source>Compact</source>
         <translation>压缩</translation>
     </message>
@@ -75,112 +106,123 @@
         <translation>整理 %1 的碎片？</translation>
     </message>
     <message>
-        <source>%1 writes its store into a new file without free pages. Until that is done it applies nothing. The others go on.</source>
-        <translation>%1 会把存储写入一个没有空闲页的新文件。完成之前它不应用任何条目。其他成员照常工作。</translation>
-    </message>
-    <message>
         <source>Defragment</source>
         <translation>整理碎片</translation>
-    </message>
-    <message>
-        <source>Back to work</source>
-        <translation>恢复写入</translation>
-    </message>
-    <message>
-        <source>Make room</source>
-        <translation>腾出空间</translation>
-    </message>
-    <message>
-        <source>forecast for %1</source>
-        <translation>对 %1 的预测</translation>
     </message>
     <message>
         <source>Compact to revision %1</source>
         <translation>压缩到修订版本&#xa0;%1</translation>
     </message>
     <message>
-        <source>Nothing was written since the last compaction.</source>
-        <translation>上次压缩之后没有写入任何内容。</translation>
-    </message>
-    <message>
         <source>Compact…</source>
         <translation>压缩…</translation>
-    </message>
-    <message>
-        <source>Defragment, one member at a time</source>
-        <translation>整理碎片，一次一个成员</translation>
     </message>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Defragment %1: %2 are free</source>
-        <translation>整理 %1 的碎片：可释放 %2</translation>
-    </message>
-    <message>
-        <source>%1 does not answer</source>
-        <translation>%1 没有应答</translation>
-    </message>
-    <message>
         <source>Disarm the alarm</source>
         <translation>解除告警</translation>
-    </message>
-    <message>
-        <source>No alarm is raised.</source>
-        <translation>没有告警。</translation>
     </message>
     <message>
         <source>Disarm</source>
         <translation>解除</translation>
     </message>
     <message>
-        <source>In use: %1 → %2. The size stays.</source>
-        <translation>使用中：%1 → %2。文件大小不变。</translation>
-    </message>
-    <message>
         <source>Size: %1 → %2.</source>
         <translation>大小：%1 → %2。</translation>
     </message>
     <message>
-        <source>Until then writes stay refused.</source>
-        <translation>在此之前，写入仍会被拒绝。</translation>
-    </message>
-    <message>
-        <source>All members remove old versions of keys. The newest version of each key stays. Reads at revisions before it, and watches from there, are refused afterwards.</source>
+        <source>Every node discards old versions of keys and keeps the latest version of each key. Reads and watches at earlier revisions will be rejected.</source>
         <translation>所有成员都会删除键的旧版本。每个键的最新版本会保留。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
     </message>
     <message>
-        <source>Removes old versions of keys. How much they take is known afterwards.</source>
+        <source>Every node discards old versions of keys (about %1) and keeps the latest version of each key. Reads and watches at earlier revisions will be rejected.</source>
+        <translation>所有成员都会删除键的旧版本，约 %1。每个键的最新版本会保留。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 rewrites its store into a new file without free pages. It applies no entries until it finishes. The other nodes keep running.</source>
+        <translation>%1 会把存储写入一个没有空闲页的新文件。完成之前它不应用任何条目。其他成员照常工作。</translation>
+    </message>
+    <message>
+        <source>Recover</source>
+        <translation>恢复写入</translation>
+    </message>
+    <message>
+        <source>Reclaim space</source>
+        <translation>腾出空间</translation>
+    </message>
+    <message>
+        <source>estimate for %1</source>
+        <translation>对 %1 的预测</translation>
+    </message>
+    <message>
+        <source>Discards old versions of keys. The space saved is shown afterward.</source>
         <translation>删除键的旧版本。它们占多少空间，事后才知道。</translation>
+    </message>
+    <message>
+        <source>In use: %1 → %2. The file size does not change.</source>
+        <translation>使用中：%1 → %2。文件大小不变。</translation>
+    </message>
+    <message>
+        <source>Nothing has been written since the last compaction.</source>
+        <translation>上次压缩之后没有写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Defragment one node at a time</source>
+        <translation>整理碎片，一次一个成员</translation>
+    </message>
+    <message>
+        <source>Defragment %1 (frees %2)</source>
+        <translation>整理 %1 的碎片：可释放 %2</translation>
+    </message>
+    <message>
+        <source>%1 is not responding</source>
+        <translation>%1 没有应答</translation>
+    </message>
+    <message>
+        <source>Writes are rejected until then.</source>
+        <translation>在此之前，写入仍会被拒绝。</translation>
+    </message>
+    <message>
+        <source>No alarms are active.</source>
+        <translation>没有告警。</translation>
     </message>
 </context>
 <context>
     <name>Beside</name>
     <message>
-        <source>%1 leads in term %2</source>
+        <source>%1 is the leader in term %2</source>
         <translation>%1 在任期&#xa0;%2 领导</translation>
     </message>
     <message>
-        <source>End the second cluster. Its data stays.</source>
+        <source>Stop the second cluster and keep its data</source>
         <translation>结束第二个集群。它的数据会保留。</translation>
+    </message>
+</context>
+<context>
+    <name>ByteField</name>
+    <message>
+        <source>The text is too long for this field.</source>
+        <translation>文本太长，此输入框无法容纳。</translation>
     </message>
 </context>
 <context>
     <name>Bytes</name>
     <message>
-        <source>This is not hex: a byte is two digits, such as 0a ff.</source>
+        <source>Invalid hex: use two digits per byte, such as 0a ff.</source>
         <translation>这不是十六进制：一个字节是两位数字，例如 0a ff。</translation>
     </message>
     <message>
-        <source>This is not base64.</source>
+        <source>Invalid base64.</source>
         <translation>这不是 base64。</translation>
     </message>
 </context>
 <context>
     <name>BytesView</name>
     <message>
-        <source>Bytes of the record</source>
+        <source>Record bytes</source>
         <translation>记录的字节</translation>
     </message>
 </context>
@@ -189,10 +231,6 @@
     <message>
         <source>no reason given</source>
         <translation>未给出原因</translation>
-    </message>
-    <message>
-        <source>its election timeout passed</source>
-        <translation>选举超时已过</translation>
     </message>
     <message>
         <source>it won the pre-vote</source>
@@ -219,28 +257,12 @@
         <translation>它收到了领导者的消息</translation>
     </message>
     <message>
-        <source>{0} leads this term</source>
-        <translation>{0} 是本任期的领导者</translation>
-    </message>
-    <message>
         <source>it lost contact with a majority</source>
         <translation>它与多数派失去了联系</translation>
     </message>
     <message>
         <source>it was removed from the cluster</source>
         <translation>它已被移出集群</translation>
-    </message>
-    <message>
-        <source>the leader hands leadership over to it</source>
-        <translation>领导者把领导权移交给它</translation>
-    </message>
-    <message>
-        <source>{0} hands leadership over to it</source>
-        <translation>{0} 把领导权移交给它</translation>
-    </message>
-    <message>
-        <source>it was asked to campaign</source>
-        <translation>它收到了竞选的要求</translation>
     </message>
     <message>
         <source>it was told to forget its leader</source>
@@ -263,16 +285,36 @@
         <translation>它的队列又有空位了</translation>
     </message>
     <message>
-        <source>its client cancelled it</source>
+        <source>a snapshot replaced the store</source>
+        <translation>存储已被快照替换</translation>
+    </message>
+    <message>
+        <source>its election timeout elapsed</source>
+        <translation>选举超时已过</translation>
+    </message>
+    <message>
+        <source>{0} is the leader of this term</source>
+        <translation>{0} 是本任期的领导者</translation>
+    </message>
+    <message>
+        <source>the leader is transferring leadership to it</source>
+        <translation>领导者把领导权移交给它</translation>
+    </message>
+    <message>
+        <source>{0} is transferring leadership to it</source>
+        <translation>{0} 把领导权移交给它</translation>
+    </message>
+    <message>
+        <source>it was told to campaign</source>
+        <translation>它收到了竞选的要求</translation>
+    </message>
+    <message>
+        <source>its client canceled it</source>
         <translation>客户端取消了它</translation>
     </message>
     <message>
-        <source>the revision that it needs was compacted</source>
+        <source>the revision it needs has been compacted</source>
         <translation>它需要的修订版本已被压缩</translation>
-    </message>
-    <message>
-        <source>a snapshot replaced the store</source>
-        <translation>存储已被快照替换</translation>
     </message>
 </context>
 <context>
@@ -286,39 +328,19 @@
         <translation>安全 ›</translation>
     </message>
     <message>
-        <source>Opens the tab with all certificates</source>
-        <translation>打开列出全部证书的标签页</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Show all certificates in the Security tab</source>
+        <translation>打开列出全部证书的标签页</translation>
     </message>
 </context>
 <context>
     <name>CertificateRow</name>
     <message>
-        <source>Certificate of %1: it cannot be read</source>
-        <translation>%1 的证书：无法读取</translation>
-    </message>
-    <message>
-        <source>Certificate of %1: good until %2</source>
-        <translation>%1 的证书：有效期至 %2</translation>
-    </message>
-    <message>
-        <source>cannot be read</source>
-        <translation>无法读取</translation>
-    </message>
-    <message>
         <source>name</source>
         <translation>名称</translation>
-    </message>
-    <message>
-        <source>stands for</source>
-        <translation>适用于</translation>
-    </message>
-    <message>
-        <source>good until</source>
-        <translation>有效期至</translation>
     </message>
     <message>
         <source>serial number</source>
@@ -329,12 +351,32 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>Copy the file&apos;s name</source>
-        <translation>复制文件名</translation>
-    </message>
-    <message>
         <source>issued by</source>
         <translation>签发者</translation>
+    </message>
+    <message>
+        <source>Certificate of %1: unreadable</source>
+        <translation>%1 的证书：无法读取</translation>
+    </message>
+    <message>
+        <source>Certificate of %1: valid until %2</source>
+        <translation>%1 的证书：有效期至 %2</translation>
+    </message>
+    <message>
+        <source>unreadable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>valid for</source>
+        <translation>适用于</translation>
+    </message>
+    <message>
+        <source>valid until</source>
+        <translation>有效期至</translation>
+    </message>
+    <message>
+        <source>Copy file path</source>
+        <translation>复制文件名</translation>
     </message>
 </context>
 <context>
@@ -347,86 +389,34 @@
         <source>off</source>
         <translation>关</translation>
     </message>
+    <message>
+        <source>Seed</source>
+        <translation>随机种子</translation>
+    </message>
     <message numerus="yes">
-        <source>%n node(s) harmed</source>
+        <source>%n nodes affected</source>
         <translation>
             <numerusform>%n&#xa0;个节点受影响</numerusform>
         </translation>
     </message>
     <message>
-        <source>Harm a minority</source>
+        <source>Affect only a minority</source>
         <translation>只影响少数派</translation>
     </message>
     <message>
-        <source>Seed</source>
-        <translation>随机种子</translation>
-    </message>
-    <message>
-        <source>The same seed does the same again. Switched off, all is healed.</source>
+        <source>The same seed repeats the same faults. Turning chaos off heals all faults.</source>
         <translation>同一个种子会重现同样的过程。关闭后，一切故障都会修复。</translation>
     </message>
 </context>
 <context>
     <name>Checks</name>
     <message>
-        <source>An answer shows all that was answered before the question was asked.</source>
-        <translation>应答要反映提问之前已经应答过的一切。</translation>
-    </message>
-    <message>
-        <source>{0} answers “{1}” at revision {2}.</source>
-        <translation>{0} 应答“{1}”，修订版本为 {2}。</translation>
-    </message>
-    <message>
-        <source>{0} answers “{1}”, which was asked later, at the older revision {2}.</source>
-        <translation>{0} 应答了后来才提出的“{1}”，修订版本却是更旧的 {2}。</translation>
-    </message>
-    <message>
         <source>{0} changes {1} at revision {2}.</source>
         <translation>{0} 在修订版本&#xa0;{2} 更改了 {1}。</translation>
     </message>
     <message>
-        <source>{0} answers that there is no key {1}.</source>
-        <translation>{0} 应答说没有键 {1}。</translation>
-    </message>
-    <message>
-        <source>{0} answers with {1} as revision {2} made it.</source>
-        <translation>{0} 应答的 {1} 是修订版本&#xa0;{2} 写下的值。</translation>
-    </message>
-    <message>
-        <source>There is an order of all calls about a key that explains every answer.</source>
-        <translation>对同一个键的所有调用，都能排出一个顺序来解释每一个应答。</translation>
-    </message>
-    <message>
-        <source>At an index only one entry is ever committed, and all members apply that one.</source>
-        <translation>同一个索引上只会提交一个条目，所有成员都应用这个条目。</translation>
-    </message>
-    <message>
         <source>{0} reports entry {1} of term {2} as committed.</source>
         <translation>{0} 报告任期&#xa0;{2} 的条目&#xa0;{1} 已提交。</translation>
-    </message>
-    <message>
-        <source>A leader commits entries of earlier terms only together with an entry of its own term.</source>
-        <translation>领导者不单独提交以前任期的条目：要等自己任期的条目提交时，才一并提交。</translation>
-    </message>
-    <message>
-        <source>{0} leads in term {1}.</source>
-        <translation>{0} 是任期 {1} 的领导者。</translation>
-    </message>
-    <message>
-        <source>{0} commits up to entry {1}, which is of term {2}, by counting its copies.</source>
-        <translation>{0} 靠统计副本数提交到条目&#xa0;{1}，而这个条目属于任期&#xa0;{2}。</translation>
-    </message>
-    <message>
-        <source>{0} leads in term {1}, and its log ends at index {2}.</source>
-        <translation>{0} 在任期&#xa0;{1} 领导，它的日志到索引&#xa0;{2} 为止。</translation>
-    </message>
-    <message>
-        <source>{0} leads in term {1}, and has an entry of term {2} at index {3}.</source>
-        <translation>{0} 在任期&#xa0;{1} 领导，它在索引&#xa0;{3}&#xa0;处有任期&#xa0;{2} 的条目。</translation>
-    </message>
-    <message>
-        <source>An entry that is committed is in the logs of all later leaders.</source>
-        <translation>已提交的条目存在于此后所有领导者的日志中。</translation>
     </message>
     <message>
         <source>An entry is committed once a majority of the voters has stored it.</source>
@@ -457,40 +447,12 @@
         <translation>一个任期最多有一个领导者。</translation>
     </message>
     <message>
-        <source>A member votes for one candidate in a term.</source>
-        <translation>一个成员在一个任期内只投票给一个候选人。</translation>
-    </message>
-    <message>
-        <source>A member votes only for a candidate whose log is at least as new as its own.</source>
-        <translation>成员只投票给日志至少和自己一样新的候选人。</translation>
-    </message>
-    <message>
-        <source>The log of {0} ends at term {1}, index {2}.</source>
-        <translation>{0} 的日志到任期&#xa0;{1}、索引&#xa0;{2} 为止。</translation>
-    </message>
-    <message>
         <source>{0} votes in term {1} for {2}, whose log ends at term {3}, index {4}.</source>
         <translation>{0} 在任期&#xa0;{1} 投票给 {2}，后者的日志到任期&#xa0;{3}、索引&#xa0;{4} 为止。</translation>
     </message>
     <message>
-        <source>No client has been answered yet.</source>
-        <translation>还没有应答过任何客户端。</translation>
-    </message>
-    <message>
-        <source>There are too many calls to report each one. The light comes back when they are fewer. Checked so far: {0}.</source>
-        <translation>调用太多，无法逐一报告。调用减少后，指示灯会恢复。目前已检查：{0}。</translation>
-    </message>
-    <message>
-        <source>A part of what {0} reported is missing. The light comes back when {0} has reported its log again.</source>
-        <translation>{0} 报告的内容缺了一部分。{0} 重新报告日志后，指示灯会恢复。</translation>
-    </message>
-    <message>
         <source>No leader has been seen yet.</source>
         <translation>还没有出现过领导者。</translation>
-    </message>
-    <message>
-        <source>No leader has added an entry yet.</source>
-        <translation>还没有领导者添加过条目。</translation>
     </message>
     <message>
         <source>No entry has been seen in two logs yet.</source>
@@ -505,91 +467,171 @@
         <translation>有领导者的任期：{0}。投票：{1}。</translation>
     </message>
     <message>
-        <source>Entries that leaders added: {0}. None was removed or replaced.</source>
-        <translation>领导者添加的条目：{0}。没有一个被删除或替换。</translation>
-    </message>
-    <message>
-        <source>Entries compared between logs: {0}, on {1} members.</source>
-        <translation>在 {1}&#xa0;个成员的日志之间比较过的条目：{0}。</translation>
-    </message>
-    <message>
         <source>Leaders checked: {0}. Entries committed: {1}.</source>
         <translation>检查过的领导者：{0}。已提交的条目：{1}。</translation>
-    </message>
-    <message>
-        <source>Entries applied: {0}, on {1} members.</source>
-        <translation>在 {1}&#xa0;个成员上应用过的条目：{0}。</translation>
-    </message>
-    <message>
-        <source>Calls checked: {0}.</source>
-        <translation>检查过的调用：{0}。</translation>
-    </message>
-    <message>
-        <source>Where two logs have an entry with the same index and term, all entries up to it are the same.</source>
-        <translation>两份日志中若有索引和任期都相同的条目，那么到该条目为止的所有条目都相同。</translation>
     </message>
     <message>
         <source>{0} has entry {1} of term {2}.</source>
         <translation>{0} 有任期&#xa0;{2} 的条目&#xa0;{1}。</translation>
     </message>
     <message>
-        <source>The log of {0} begins with term {1}.</source>
-        <translation>{0} 的日志从任期&#xa0;{1} 开始。</translation>
-    </message>
-    <message>
-        <source>On {0} entry {1} of term {2} follows an entry of term {3}.</source>
-        <translation>在 {0} 上，任期&#xa0;{2} 的条目&#xa0;{1} 排在任期&#xa0;{3} 的条目之后。</translation>
-    </message>
-    <message>
-        <source>{0} stored entry {1} of term {2} with another content.</source>
-        <translation>{0} 存下了任期&#xa0;{2} 的条目&#xa0;{1}，内容却不同。</translation>
-    </message>
-    <message>
         <source>{0} stored entry {1} of term {2}: {3}</source>
         <translation>{0} 存下了任期&#xa0;{2} 的条目&#xa0;{1}：{3}</translation>
-    </message>
-    <message>
-        <source>A member removes entries only where they conflict with the leader&apos;s.</source>
-        <translation>成员只在条目与领导者的日志冲突时才删除它们。</translation>
-    </message>
-    <message>
-        <source>{0} removes its entries from index {1} on, the first of term {2}.</source>
-        <translation>{0} 删除从索引&#xa0;{1} 开始的条目，其中第一个属于任期&#xa0;{2}。</translation>
-    </message>
-    <message>
-        <source>The entry that takes their place on {0} at index {1} is of term {2}, too.</source>
-        <translation>在 {0} 的索引&#xa0;{1}&#xa0;处取而代之的条目也属于任期&#xa0;{2}。</translation>
-    </message>
-    <message>
-        <source>A leader only adds to its log: it never removes or replaces an entry.</source>
-        <translation>领导者只向日志中追加：从不删除或替换条目。</translation>
     </message>
     <message>
         <source>{0} removes its entries {1} to {2}.</source>
         <translation>{0} 删除自己的条目&#xa0;{1} 到 {2}。</translation>
     </message>
     <message>
-        <source>Members that have applied the same entries have the same store.</source>
-        <translation>应用了相同条目的成员，存储也相同。</translation>
-    </message>
-    <message>
-        <source>After entry {1} the store of {0} is at revision {2}.</source>
-        <translation>应用条目&#xa0;{1} 之后，{0} 的存储处于修订版本&#xa0;{2}。</translation>
-    </message>
-    <message>
-        <source>A member applies only committed entries.</source>
-        <translation>成员只应用已提交的条目。</translation>
-    </message>
-    <message>
-        <source>{0} knows the entries up to {1} as committed.</source>
-        <translation>{0} 知道到 {1} 为止的条目已提交。</translation>
-    </message>
-    <message>
         <source>{0} applies entry {1}.</source>
         <translation>{0} 应用条目&#xa0;{1}。</translation>
     </message>
     <message>
-        <source>{0} makes its change of revision {1}.</source>
+        <source>A response reflects every request that completed before its own request began.</source>
+        <translation>应答要反映提问之前已经应答过的一切。</translation>
+    </message>
+    <message>
+        <source>{0} responds to “{1}” at revision {2}.</source>
+        <translation>{0} 应答“{1}”，修订版本为 {2}。</translation>
+    </message>
+    <message>
+        <source>{0} responds to the later request “{1}” at the older revision {2}.</source>
+        <translation>{0} 应答了后来才提出的“{1}”，修订版本却是更旧的 {2}。</translation>
+    </message>
+    <message>
+        <source>{0} responds that key {1} does not exist.</source>
+        <translation>{0} 应答说没有键 {1}。</translation>
+    </message>
+    <message>
+        <source>{0} returns {1} as it was written at revision {2}.</source>
+        <translation>{0} 应答的 {1} 是修订版本&#xa0;{2} 写下的值。</translation>
+    </message>
+    <message>
+        <source>The requests on a key can be put in an order that explains every response.</source>
+        <translation>对同一个键的所有调用，都能排出一个顺序来解释每一个应答。</translation>
+    </message>
+    <message>
+        <source>Only one entry is ever committed at an index, and every node applies that entry.</source>
+        <translation>同一个索引上只会提交一个条目，所有成员都应用这个条目。</translation>
+    </message>
+    <message>
+        <source>A leader commits entries from earlier terms only by committing an entry from its own term.</source>
+        <translation>领导者不单独提交以前任期的条目：要等自己任期的条目提交时，才一并提交。</translation>
+    </message>
+    <message>
+        <source>{0} is the leader in term {1}.</source>
+        <translation>{0} 是任期 {1} 的领导者。</translation>
+    </message>
+    <message>
+        <source>{0} commits up to entry {1}, which is from term {2}, by counting replicas.</source>
+        <translation>{0} 靠统计副本数提交到条目&#xa0;{1}，而这个条目属于任期&#xa0;{2}。</translation>
+    </message>
+    <message>
+        <source>{0} is the leader in term {1}, and its log ends at index {2}.</source>
+        <translation>{0} 在任期&#xa0;{1} 领导，它的日志到索引&#xa0;{2} 为止。</translation>
+    </message>
+    <message>
+        <source>{0} is the leader in term {1} and has an entry from term {2} at index {3}.</source>
+        <translation>{0} 在任期&#xa0;{1} 领导，它在索引&#xa0;{3}&#xa0;处有任期&#xa0;{2} 的条目。</translation>
+    </message>
+    <message>
+        <source>A committed entry is in the log of every later leader.</source>
+        <translation>已提交的条目存在于此后所有领导者的日志中。</translation>
+    </message>
+    <message>
+        <source>A node votes for at most one candidate per term.</source>
+        <translation>一个成员在一个任期内只投票给一个候选人。</translation>
+    </message>
+    <message>
+        <source>A node votes only for a candidate whose log is at least as up to date as its own.</source>
+        <translation>成员只投票给日志至少和自己一样新的候选人。</translation>
+    </message>
+    <message>
+        <source>{0}’s log ends at term {1}, index {2}.</source>
+        <translation>{0} 的日志到任期&#xa0;{1}、索引&#xa0;{2} 为止。</translation>
+    </message>
+    <message>
+        <source>No client request has completed yet.</source>
+        <translation>还没有应答过任何客户端。</translation>
+    </message>
+    <message>
+        <source>There are too many requests to report each one. The check resumes when the load drops. Checked so far: {0}.</source>
+        <translation>调用太多，无法逐一报告。调用减少后，检查会恢复。目前已检查：{0}。</translation>
+    </message>
+    <message>
+        <source>Some telemetry from {0} is missing. The check resumes when {0} reports its log again.</source>
+        <translation>{0} 的遥测数据缺了一部分。{0} 重新报告日志后，检查会恢复。</translation>
+    </message>
+    <message>
+        <source>No leader has appended an entry yet.</source>
+        <translation>还没有领导者添加过条目。</translation>
+    </message>
+    <message>
+        <source>Entries appended by leaders: {0}. None was removed or replaced.</source>
+        <translation>领导者添加的条目：{0}。没有一个被删除或替换。</translation>
+    </message>
+    <message>
+        <source>Entries compared: {0}, across {1} nodes.</source>
+        <translation>在 {1}&#xa0;个成员的日志之间比较过的条目：{0}。</translation>
+    </message>
+    <message>
+        <source>Entries applied: {0}, across {1} nodes.</source>
+        <translation>在 {1}&#xa0;个成员上应用过的条目：{0}。</translation>
+    </message>
+    <message>
+        <source>Requests checked: {0}.</source>
+        <translation>检查过的调用：{0}。</translation>
+    </message>
+    <message>
+        <source>If two logs have an entry with the same index and term, they are identical up to that entry.</source>
+        <translation>两份日志中若有索引和任期都相同的条目，那么到该条目为止的所有条目都相同。</translation>
+    </message>
+    <message>
+        <source>{0}’s log begins with term {1}.</source>
+        <translation>{0} 的日志从任期&#xa0;{1} 开始。</translation>
+    </message>
+    <message>
+        <source>On {0}, entry {1} of term {2} follows an entry of term {3}.</source>
+        <translation>在 {0} 上，任期&#xa0;{2} 的条目&#xa0;{1} 排在任期&#xa0;{3} 的条目之后。</translation>
+    </message>
+    <message>
+        <source>{0} stored entry {1} of term {2} with different content.</source>
+        <translation>{0} 存下了任期&#xa0;{2} 的条目&#xa0;{1}，内容却不同。</translation>
+    </message>
+    <message>
+        <source>A node removes entries only if they conflict with the leader’s log.</source>
+        <translation>成员只在条目与领导者的日志冲突时才删除它们。</translation>
+    </message>
+    <message>
+        <source>{0} removes its entries starting at index {1}, the first of which is from term {2}.</source>
+        <translation>{0} 删除从索引&#xa0;{1} 开始的条目，其中第一个属于任期&#xa0;{2}。</translation>
+    </message>
+    <message>
+        <source>The entry that replaces them on {0} at index {1} is also from term {2}.</source>
+        <translation>在 {0} 的索引&#xa0;{1}&#xa0;处取而代之的条目也属于任期&#xa0;{2}。</translation>
+    </message>
+    <message>
+        <source>A leader only appends to its log. It never removes or replaces an entry.</source>
+        <translation>领导者只向日志中追加：从不删除或替换条目。</translation>
+    </message>
+    <message>
+        <source>Nodes that have applied the same entries have identical stores.</source>
+        <translation>应用了相同条目的成员，存储也相同。</translation>
+    </message>
+    <message>
+        <source>After entry {1}, {0}’s store is at revision {2}.</source>
+        <translation>应用条目&#xa0;{1} 之后，{0} 的存储处于修订版本&#xa0;{2}。</translation>
+    </message>
+    <message>
+        <source>A node applies only committed entries.</source>
+        <translation>成员只应用已提交的条目。</translation>
+    </message>
+    <message>
+        <source>{0}’s commit index is {1}.</source>
+        <translation>{0} 知道到 {1} 为止的条目已提交。</translation>
+    </message>
+    <message>
+        <source>{0} applies the change at revision {1}.</source>
         <translation>{0} 做出修订版本&#xa0;{1} 的更改。</translation>
     </message>
 </context>
@@ -615,20 +657,12 @@
         </translation>
     </message>
     <message>
-        <source>Put back as at %1…</source>
-        <translation>恢复到 %1&#xa0;时…</translation>
-    </message>
-    <message>
         <source>Copy to…</source>
         <translation>复制到…</translation>
     </message>
     <message>
         <source>Export…</source>
         <translation>导出…</translation>
-    </message>
-    <message>
-        <source>Select none</source>
-        <translation>取消选择</translation>
     </message>
     <message numerus="yes">
         <source>Delete %Ln keys?</source>
@@ -640,31 +674,11 @@
         <source>Delete</source>
         <translation>删除</translation>
     </message>
-    <message>
-        <source>All go in one step, and only if none of them has changed since revision %1. Their history can be read until the store is compacted.</source>
-        <translation>全部在一步内完成，而且只在修订版本&#xa0;%1 之后它们都没有变更时才执行。存储压缩之前，仍可查看它们的历史。</translation>
-    </message>
-    <message>
-        <source>Put the keys back as at revision %1?</source>
-        <translation>把这些键恢复到修订版本&#xa0;%1&#xa0;时的样子？</translation>
-    </message>
-    <message>
-        <source>Put back</source>
-        <translation>恢复</translation>
-    </message>
     <message numerus="yes">
         <source>Export %Ln keys</source>
         <translation>
             <numerusform>导出 %Ln&#xa0;个键</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>As they were at revision %1. One key a line, as JSON.</source>
-        <translation>按修订版本&#xa0;%1&#xa0;时的样子导出。每行一个键，格式为 JSON。</translation>
-    </message>
-    <message>
-        <source>One key a line, as JSON.</source>
-        <translation>每行一个键，格式为 JSON。</translation>
     </message>
     <message>
         <source>Save</source>
@@ -681,14 +695,6 @@
         </translation>
     </message>
     <message>
-        <source>No other cluster runs here. Start one, and ask again.</source>
-        <translation>这里没有运行其他集群。请启动一个，然后重试。</translation>
-    </message>
-    <message>
-        <source>Keys that it has by the same names get these values.</source>
-        <translation>那个集群中同名的键会换成这些值。</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>复制</translation>
     </message>
@@ -699,51 +705,91 @@
         </translation>
     </message>
     <message>
-        <source>Keys that have changed get their value of then, deleted ones come back, and those that came later are deleted. What has not changed since is not written.</source>
+        <source>Restore to revision %1…</source>
+        <translation>恢复到 %1&#xa0;时…</translation>
+    </message>
+    <message>
+        <source>Clear selection</source>
+        <translation>取消选择</translation>
+    </message>
+    <message>
+        <source>The keys are deleted atomically, and only if none has changed since revision %1. Their history remains readable until the store is compacted.</source>
+        <translation>全部在一步内完成，而且只在修订版本&#xa0;%1 之后它们都没有变更时才执行。存储压缩之前，仍可查看它们的历史。</translation>
+    </message>
+    <message>
+        <source>Restore these keys to revision %1?</source>
+        <translation>把这些键恢复到修订版本&#xa0;%1&#xa0;时的样子？</translation>
+    </message>
+    <message>
+        <source>Changed keys get their old values back, deleted keys are recreated, and newer keys are deleted. Unchanged keys are not rewritten.</source>
         <translation>变更过的键恢复当时的值，删除的键重新出现，之后新增的键会被删除。此后没有变更的键不会重写。</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Exports the keys as of revision %1, as JSON with one key per line.</source>
+        <translation>按修订版本&#xa0;%1&#xa0;时的样子导出。每行一个键，格式为 JSON。</translation>
+    </message>
+    <message>
+        <source>Exports the keys as JSON, one key per line.</source>
+        <translation>每行一个键，格式为 JSON。</translation>
+    </message>
+    <message>
+        <source>No other cluster is running. Start one and try again.</source>
+        <translation>这里没有运行其他集群。请启动一个，然后重试。</translation>
+    </message>
+    <message>
+        <source>Existing keys with the same names are overwritten and detached from their leases.</source>
+        <translation>同名的现有键会被覆盖，并与其租约解除关联。</translation>
     </message>
 </context>
 <context>
     <name>Client</name>
     <message>
-        <source>a key has changed meanwhile</source>
-        <translation>其间有一个键变更过</translation>
-    </message>
-    <message>
         <source>cannot connect to {0}: {1}</source>
         <translation>无法连接 {0}：{1}</translation>
     </message>
     <message>
-        <source>no endpoint can be reached ({0}): is the cluster running?</source>
+        <source>the key changes did not arrive within {0} seconds</source>
+        <translation>键的变更没有在 {0} 秒内到达</translation>
+    </message>
+    <message>
+        <source>the connection to {0} is read-only, so the request was not sent: allow writes in the app&apos;s menu first</source>
+        <translation>到 {0} 的连接是只读的，因此请求没有发送：请先在应用的菜单中允许写入</translation>
+    </message>
+    <message>
+        <source>no endpoint is reachable ({0}): is the cluster running?</source>
         <translation>没有一个 endpoint 能连上（{0}）：集群在运行吗？</translation>
     </message>
     <message>
-        <source>{0} ended the keep-alive without an answer</source>
+        <source>{0} closed the keepalive stream without a response</source>
         <translation>{0} 没有应答就结束了续约</translation>
     </message>
     <message>
-        <source>{0} ended the watch stream</source>
+        <source>{0} closed the watch stream</source>
         <translation>{0} 结束了监听流</translation>
     </message>
     <message>
-        <source>the history of the key did not come within 10 seconds</source>
+        <source>the key&apos;s history did not arrive within 10 seconds</source>
         <translation>键的历史在 10 秒内没有到达</translation>
     </message>
     <message>
-        <source>this cluster checks its users, and does not know who asks: sign in in the tab Security</source>
-        <translation>这个集群会检查用户，而它不知道是谁在请求：请在“安全”标签页中登录</translation>
+        <source>a key was changed by another client</source>
+        <translation>其间有一个键变更过</translation>
     </message>
     <message>
-        <source>the cluster knows no such user with this password</source>
-        <translation>集群中没有用户名与密码都相符的用户</translation>
+        <source>authentication is enabled on this cluster: sign in on the Security tab</source>
+        <translation>这个集群已启用认证：请在“安全”标签页中登录</translation>
     </message>
     <message>
-        <source>the user who asks may not do that: the tab Security shows what each role may do</source>
+        <source>incorrect user name or password</source>
+        <translation>用户名或密码不正确</translation>
+    </message>
+    <message>
+        <source>permission denied: the Security tab lists each role&apos;s permissions</source>
         <translation>提出请求的用户无权这样做：“安全”标签页列出了每个角色的权限</translation>
-    </message>
-    <message>
-        <source>the changes of the keys did not come within {0} seconds</source>
-        <translation>键的变更没有在 {0} 秒内到达</translation>
     </message>
 </context>
 <context>
@@ -761,11 +807,11 @@
         <translation>已暂停</translation>
     </message>
     <message>
-        <source>Speed of the view: %1</source>
+        <source>Playback speed: %1</source>
         <translation>播放速度：%1</translation>
     </message>
     <message>
-        <source>Speeds and steps</source>
+        <source>Speed and stepping</source>
         <translation>速度与单步</translation>
     </message>
 </context>
@@ -786,53 +832,53 @@
         <translation>+ 投票成员</translation>
     </message>
     <message>
-        <source>Adds a node that votes</source>
-        <translation>添加一个有投票权的节点</translation>
-    </message>
-    <message>
         <source>+ Learner</source>
         <translation>+ 学习者</translation>
     </message>
     <message>
-        <source>Adds a node that gets the log and has no vote yet</source>
+        <source>Add a voting member</source>
+        <translation>添加一个有投票权的节点</translation>
+    </message>
+    <message>
+        <source>Add a member that receives the log but cannot vote yet</source>
         <translation>添加一个接收日志、但还没有投票权的节点</translation>
     </message>
     <message>
-        <source>Run a copy from here</source>
+        <source>Fork this cluster</source>
         <translation>从这里运行一份副本</translation>
     </message>
     <message>
-        <source>Copies all data at this moment into a second cluster, which opens beside this one</source>
+        <source>Copy the current data into a second cluster and open it next to this one</source>
         <translation>把此刻的全部数据复制到第二个集群，并在旁边打开</translation>
     </message>
     <message>
-        <source>Do the same to %1</source>
+        <source>Mirror actions to %1</source>
         <translation>对 %1 也这样做</translation>
     </message>
 </context>
 <context>
     <name>CommandBox</name>
     <message>
-        <source>Copy the command</source>
-        <translation>复制命令</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>复制</translation>
+    </message>
+    <message>
+        <source>Copy command</source>
+        <translation>复制命令</translation>
     </message>
 </context>
 <context>
     <name>CommandPalette</name>
     <message>
-        <source>What to do, or where to go …</source>
-        <translation>要做什么，或者去哪里……</translation>
-    </message>
-    <message>
         <source>Commands</source>
         <translation>命令</translation>
     </message>
     <message>
-        <source>Nothing fits. A few letters are enough: “kn3” finds “Kill n3”.</source>
+        <source>Search for a command…</source>
+        <translation>要做什么，或者去哪里……</translation>
+    </message>
+    <message>
+        <source>No matches. Try a few letters: “kn3” finds “Kill n3”.</source>
         <translation>没有匹配的。几个字母就够了：“kn3”能找到“Kill n3”。</translation>
     </message>
 </context>
@@ -843,28 +889,12 @@
         <translation>控制台</translation>
     </message>
     <message>
-        <source>commands of raftariumctl and etcdctl, for %1</source>
-        <translation>raftariumctl 和 etcdctl 的命令，对象是 %1</translation>
-    </message>
-    <message>
         <source>Clear</source>
         <translation>清屏</translation>
     </message>
     <message>
         <source>Ctrl + L</source>
         <translation>Ctrl + L</translation>
-    </message>
-    <message>
-        <source>Nothing typed yet</source>
-        <translation>还没有输入过命令</translation>
-    </message>
-    <message>
-        <source>Try one of these. Tab completes a word, ↑ brings back what was typed before.</source>
-        <translation>试试下面的命令。Tab 补全单词，↑ 找回以前输入过的命令。</translation>
-    </message>
-    <message>
-        <source>input of the command; Ctrl + D ends it</source>
-        <translation>命令的输入；按 Ctrl + D 结束输入</translation>
     </message>
     <message>
         <source>command</source>
@@ -883,24 +913,40 @@
         <translation>复制</translation>
     </message>
     <message>
-        <source>The whole line, as it runs in a terminal</source>
-        <translation>整行命令，与终端中运行的一样</translation>
-    </message>
-    <message>
         <source>This is a recording</source>
         <translation>这是一段录像</translation>
     </message>
     <message>
-        <source>Commands go to a running cluster. Open one to type them here.</source>
-        <translation>命令会发给正在运行的集群。请打开一个集群，再在这里输入。</translation>
+        <source>raftariumctl and etcdctl commands for %1</source>
+        <translation>raftariumctl 和 etcdctl 的命令，对象是 %1</translation>
     </message>
     <message>
-        <source>There is no raftariumctl</source>
+        <source>No commands yet</source>
+        <translation>还没有输入过命令</translation>
+    </message>
+    <message>
+        <source>raftariumctl was not found</source>
         <translation>没有 raftariumctl</translation>
     </message>
     <message>
-        <source>It comes with the app, and is looked for beside it and on the path.</source>
+        <source>Commands need a running cluster. Open one to use the console.</source>
+        <translation>命令会发给正在运行的集群。请打开一个集群，再在这里输入。</translation>
+    </message>
+    <message>
+        <source>Try one of these. Press Tab to complete a word and ↑ for earlier commands.</source>
+        <translation>试试下面的命令。Tab 补全单词，↑ 找回以前输入过的命令。</translation>
+    </message>
+    <message>
+        <source>It is installed with the app and must be in the same folder or on your PATH.</source>
         <translation>它随本应用提供，会在应用所在目录和 PATH 中查找。</translation>
+    </message>
+    <message>
+        <source>Copy the full command for use in a terminal</source>
+        <translation>整行命令，与终端中运行的一样</translation>
+    </message>
+    <message>
+        <source>command input; press Ctrl + D to finish</source>
+        <translation>命令的输入；按 Ctrl + D 结束输入</translation>
     </message>
 </context>
 <context>
@@ -912,14 +958,6 @@
     <message>
         <source>is missing</source>
         <translation>缺失</translation>
-    </message>
-    <message>
-        <source>must be a text</source>
-        <translation>必须是文本</translation>
-    </message>
-    <message>
-        <source>must be a whole number, not negative</source>
-        <translation>必须是不小于 0 的整数</translation>
     </message>
     <message>
         <source>must be true or false</source>
@@ -942,44 +980,12 @@
         <translation>必须是 deliver、drop 或 duplicate</translation>
     </message>
     <message>
-        <source>must be classroom, paper, etcd, or an object of times</source>
-        <translation>必须是 classroom、paper、etcd，或者一个写明各项时间的对象</translation>
-    </message>
-    <message>
-        <source>has a backslash that begins none of \\ \n \t \r \xNN</source>
-        <translation>中有一个反斜杠，它开头的不是 \\ \n \t \r \xNN 中的任何一个</translation>
-    </message>
-    <message>
-        <source>is not one that it has</source>
-        <translation>不是它应有的字段</translation>
-    </message>
-    <message>
-        <source>an action is an object with a field &quot;action&quot;, such as {0}</source>
-        <translation>动作是一个带有“action”字段的对象，例如 {0}</translation>
-    </message>
-    <message>
-        <source>there is no action &quot;{0}&quot;; the actions are {1}</source>
-        <translation>没有动作“{0}”；可用的动作有&#xa0;{1}</translation>
-    </message>
-    <message>
-        <source>a value must follow {0}</source>
-        <translation>{0} 后面必须有一个值</translation>
-    </message>
-    <message>
         <source>{0} is missing</source>
         <translation>缺少 {0}</translation>
     </message>
     <message>
-        <source>{0} {1}: must be a time in whole milliseconds, such as 200ms or 1.5s</source>
-        <translation>{0} {1}：必须是整数毫秒的时间，例如 200ms 或 1.5s</translation>
-    </message>
-    <message>
         <source>{0} is empty</source>
         <translation>{0} 为空</translation>
-    </message>
-    <message>
-        <source>share {0}: must be 0% to 100%</source>
-        <translation>比例 {0}：必须是 0% 到 100%</translation>
     </message>
     <message>
         <source>group &quot;{0}&quot; has an empty name</source>
@@ -990,96 +996,24 @@
         <translation>消息 {0}：必须是一条被扣下的消息，例如 n1:42，或者 all</translation>
     </message>
     <message>
-        <source>a pace of your own needs --heartbeat and --election</source>
-        <translation>自定义节奏需要 --heartbeat 和 --election</translation>
-    </message>
-    <message>
         <source>{0} {1}: must be on or off</source>
         <translation>{0} {1}：必须是 on 或 off</translation>
-    </message>
-    <message>
-        <source>{0}: a backslash begins none of \\ \n \t \r \xNN</source>
-        <translation>{0}：反斜杠开头的不是 \\ \n \t \r \xNN 中的任何一个</translation>
-    </message>
-    <message>
-        <source>{0} {1}: must be a whole number, not negative</source>
-        <translation>{0} {1}：必须是不小于 0 的整数</translation>
-    </message>
-    <message>
-        <source>there is no option {0} here</source>
-        <translation>这里没有选项 {0}</translation>
-    </message>
-    <message>
-        <source>&quot;{0}&quot; is more than there may be</source>
-        <translation>“{0}”是多余的</translation>
-    </message>
-    <message>
-        <source>say --pre-vote on|off or --check-quorum on|off</source>
-        <translation>请写明 --pre-vote on|off 或 --check-quorum on|off</translation>
-    </message>
-    <message>
-        <source>an action begins with what to do, such as kill n2</source>
-        <translation>一行要以动作开头，例如 kill n2</translation>
-    </message>
-    <message>
-        <source>{0}: {1}; it is written: {2}</source>
-        <translation>{0}：{1}；写法是：{2}</translation>
     </message>
     <message>
         <source>only &quot;raftariumctl cluster&quot; acts on a cluster; the line begins with {0}</source>
         <translation>只有“raftariumctl cluster”能对集群执行动作；这一行却以 {0} 开头</translation>
     </message>
     <message>
-        <source>this format of printf is not one that is written here</source>
-        <translation>这里不使用这种 printf 格式</translation>
-    </message>
-    <message>
-        <source>a quote of this line is not closed</source>
-        <translation>这一行中有一个引号没有闭合</translation>
-    </message>
-    <message>
-        <source>&quot;{0}&quot; has a meaning to the shell: put it in single quotes</source>
-        <translation>“{0}”对 shell 有特殊含义：请放在单引号中</translation>
-    </message>
-    <message>
-        <source>of etcdctl&apos;s commands only put, del of one key, and a transaction of one of these are actions here</source>
-        <translation>etcdctl 的命令中，这里能当作动作的只有 put、删除单个键的 del，以及由其中一个构成的事务</translation>
-    </message>
-    <message>
-        <source>no node is running that could be asked: start one first</source>
-        <translation>没有正在运行、可以询问的节点：请先启动一个</translation>
-    </message>
-    <message>
-        <source>no held message is called {0}: &apos;raftariumctl cluster held&apos; lists those that are held</source>
-        <translation>没有名为 {0} 的被扣消息：“raftariumctl cluster held”会列出所有被扣下的消息</translation>
-    </message>
-    <message>
         <source>{0}: must be classroom, paper or etcd</source>
         <translation>{0}：必须是 classroom、paper 或 etcd</translation>
-    </message>
-    <message>
-        <source>the data of all nodes is deleted only when all are stopped, and {0} is not: stop the nodes first</source>
-        <translation>只有所有节点都停止后，才能删除它们的全部数据，而 {0} 还没有停止：请先停止这些节点</translation>
-    </message>
-    <message>
-        <source>cluster {0} has {1} nodes, as many as there may be: remove one first</source>
-        <translation>集群 {0} 有&#xa0;{1}&#xa0;个节点，已达上限：请先移除一个</translation>
     </message>
     <message>
         <source>{0} is the last node of its cluster: stop the cluster and destroy it instead</source>
         <translation>{0} 是集群的最后一个节点：请改为停止并销毁整个集群</translation>
     </message>
     <message>
-        <source>{0} runs {1}, which has no way to do that: only Raftarium&apos;s own nodes have</source>
-        <translation>{0} 运行的是 {1}，它做不到这件事：只有 Raftarium 自己的节点可以</translation>
-    </message>
-    <message>
         <source>{0} is not running: start it first</source>
         <translation>{0} 没有运行：请先启动它</translation>
-    </message>
-    <message>
-        <source>{0} is paused already</source>
-        <translation>{0} 已经暂停</translation>
     </message>
     <message>
         <source>{0} is not paused</source>
@@ -1088,10 +1022,6 @@
     <message>
         <source>{0} is paused: resume it</source>
         <translation>{0} 已暂停：请让它继续</translation>
-    </message>
-    <message>
-        <source>{0} is running already</source>
-        <translation>{0} 已经在运行</translation>
     </message>
     <message>
         <source>{0} is paused: resume it first</source>
@@ -1108,10 +1038,6 @@
     <message>
         <source>a cluster of {0} nodes: the number of nodes must be 1 to 9</source>
         <translation>{0}&#xa0;个节点的集群：节点数必须是 1 到 9</translation>
-    </message>
-    <message>
-        <source>there is a cluster &quot;{0}&quot; already ({1}): choose another name, or destroy it first</source>
-        <translation>已经有集群“{0}”（{1}）：请换一个名称，或者先销毁它</translation>
     </message>
     <message>
         <source>there is no cluster &quot;{0}&quot; in {1}</source>
@@ -1134,14 +1060,6 @@
         <translation>链路延迟 {0}&#xa0;毫秒：必须是 0 到 60 秒</translation>
     </message>
     <message>
-        <source>{0} is not a directory of this user: the sockets of the nodes would not be safe there; remove it, or set XDG_RUNTIME_DIR to a directory of yours</source>
-        <translation>{0} 不是当前用户的目录，把节点的套接字放在那里不安全；请删除它，或者把 XDG_RUNTIME_DIR 设为自己的目录</translation>
-    </message>
-    <message>
-        <source>cluster name &quot;{0}&quot;: use 1 to 40 of a-z, 0-9 and &apos;-&apos;, not beginning with &apos;-&apos;</source>
-        <translation>集群名称“{0}”：请使用 1 到 40 个 a-z、0-9 和“-”，且不以“-”开头</translation>
-    </message>
-    <message>
         <source>no {0} consecutive free ports between {1} and {2} on 127.0.0.1: stop programs that listen there</source>
         <translation>127.0.0.1 上 {1} 到 {2} 之间没有&#xa0;{0}&#xa0;个连续的空闲端口：请停止在那里监听的程序</translation>
     </message>
@@ -1158,84 +1076,24 @@
         <translation>另一个进程正在管理这个集群（它占用着 {0}）</translation>
     </message>
     <message>
-        <source>a link has two different ends: &quot;{0}&quot; and &quot;{1}&quot; are the same node</source>
-        <translation>链路的两端必须不同：“{0}”和“{1}”是同一个节点</translation>
-    </message>
-    <message>
-        <source>node {0} is in two groups of the partition; each may be in one</source>
-        <translation>节点 {0} 出现在分区的两个组中；每个节点只能属于一个组</translation>
-    </message>
-    <message>
         <source>delay {0} ms with jitter {1} ms: each must be 0 to 60 s</source>
         <translation>延迟 {0}&#xa0;毫秒、抖动 {1}&#xa0;毫秒：两者都必须是 0 到 60 秒</translation>
-    </message>
-    <message>
-        <source>share of lost messages must be 0 to 1 (0% to 100%)</source>
-        <translation>消息丢失的比例必须是 0 到 1（0% 到 100%）</translation>
-    </message>
-    <message>
-        <source>the supervisor is ending</source>
-        <translation>集群的管理进程正在结束</translation>
     </message>
     <message>
         <source>socket path {0} is longer than {1} bytes</source>
         <translation>套接字路径 {0} 超过了 {1}&#xa0;字节</translation>
     </message>
     <message>
-        <source>{0} did not take the setting: {1}</source>
-        <translation>{0} 没有接受这项设置：{1}</translation>
-    </message>
-    <message>
-        <source>no running leader to hand over: wait for an election, or campaign {0}</source>
-        <translation>没有正在运行的领导者可以移交：请等待选举，或者让 {0} 竞选</translation>
-    </message>
-    <message>
-        <source>{0} is a member now, but did not start: {1}</source>
-        <translation>{0} 已经是成员，但没有启动：{1}</translation>
-    </message>
-    <message>
-        <source>wiping {0} alone is not safe: a member that forgot its vote and its log could vote twice in a term and lose acknowledged writes. It has to be removed from the cluster and added again, for which the others must run: {1}</source>
-        <translation>只清空 {0} 的数据并不安全：忘记了投票和日志的成员，可能在同一任期投两次票，并丢掉已确认的写入。必须先把它移出集群再重新添加，为此其他成员必须在运行：{1}</translation>
-    </message>
-    <message>
-        <source>{0} was removed from the cluster and wiped, but not added again: {1}; wipe it again to try that</source>
-        <translation>{0} 已移出集群并清空数据，但没有重新添加：{1}；再次清空数据即可重试</translation>
-    </message>
-    <message>
         <source>{0} was removed from the cluster</source>
         <translation>{0} 已移出集群</translation>
-    </message>
-    <message>
-        <source>port {0} of {1} is used by another program: end that program, then start the node again</source>
-        <translation>{1} 的端口 {0} 被另一个程序占用：请结束那个程序，再启动节点</translation>
-    </message>
-    <message>
-        <source>a killed node has not ended yet; its disk may be stuck</source>
-        <translation>有一个被杀死的节点还没有结束；它的磁盘可能卡住了</translation>
-    </message>
-    <message>
-        <source>{0} ended while it was being paused</source>
-        <translation>{0} 在暂停过程中结束了</translation>
     </message>
     <message>
         <source>node program {0} is not an executable file</source>
         <translation>节点程序 {0} 不是可执行文件</translation>
     </message>
     <message>
-        <source>raftarium-node not found: no executable {0}; it must stand beside this program (set RAFTARIUM_BIN to its directory)</source>
-        <translation>找不到 raftarium-node：没有可执行文件 {0}；它必须与本程序放在一起（或者把 RAFTARIUM_BIN 设为它所在的目录）</translation>
-    </message>
-    <message>
-        <source>there is no program {0} on the path: install it</source>
-        <translation>PATH 中没有程序 {0}：请安装它</translation>
-    </message>
-    <message>
         <source>there is no cluster &quot;{0}&quot; in {1}: create it with &apos;raftariumctl cluster create {2}&apos;</source>
         <translation>{1} 中没有集群“{0}”：请用“raftariumctl cluster create {2}”创建</translation>
-    </message>
-    <message>
-        <source>{0} is the spec of a cluster called &quot;{1}&quot;: rename its directory, or correct the name in it</source>
-        <translation>{0} 描述的是名为“{1}”的集群：请重命名它的目录，或者改正其中的名称</translation>
     </message>
     <message>
         <source>cluster {0} is not running: start it with &apos;raftariumctl cluster start {1}&apos;, or open it in the app</source>
@@ -1244,26 +1102,6 @@
     <message>
         <source>the supervisor of cluster {0} is gone: open the cluster again</source>
         <translation>集群 {0} 的管理进程已经不在了：请重新打开集群</translation>
-    </message>
-    <message>
-        <source>the supervisor&apos;s answer cannot be read: {0}</source>
-        <translation>无法读取管理进程的应答：{0}</translation>
-    </message>
-    <message>
-        <source>the supervisor&apos;s answer is inconsistent</source>
-        <translation>管理进程的应答前后矛盾</translation>
-    </message>
-    <message>
-        <source>what listens on the socket of cluster {0} is not its supervisor</source>
-        <translation>在集群 {0} 的套接字上监听的不是它的管理进程</translation>
-    </message>
-    <message>
-        <source>cluster {0} is supervised by a Raftarium of another version: stop the cluster with that one, then open it again</source>
-        <translation>集群 {0} 由另一版本的 Raftarium 管理：请用那个版本停止集群，再重新打开</translation>
-    </message>
-    <message>
-        <source>the supervisor&apos;s answer cannot be read</source>
-        <translation>无法读取管理进程的应答</translation>
     </message>
     <message>
         <source>{0}</source>
@@ -1302,120 +1140,24 @@
         <translation>已退出，退出码 {0}：{1}</translation>
     </message>
     <message>
-        <source>{0}: {1}; delete the file, and a new one is made at the next start</source>
-        <translation>{0}：{1}；请删除该文件，下次启动时会生成新的</translation>
-    </message>
-    <message>
         <source>there is no &quot;{0}&quot; here</source>
         <translation>这里没有“{0}”</translation>
-    </message>
-    <message>
-        <source>a time of {0} ms for chaos: it must be 100 ms to a day</source>
-        <translation>混沌测试的时间 {0}&#xa0;毫秒：必须是 100 毫秒到一天</translation>
-    </message>
-    <message>
-        <source>of {0} nodes none can be harmed while a majority goes on: use a cluster of three or more, or allow any number</source>
-        <translation>在 {0}&#xa0;个节点中，要让多数派继续工作，就一个也不能影响：请使用三个以上节点的集群，或者允许影响任意数量</translation>
     </message>
     <message>
         <source>done here, but not in cluster {0}: {1}</source>
         <translation>这里已完成，但集群 {0} 中没有完成：{1}</translation>
     </message>
     <message>
-        <source>{0} runs {1}, whose members would talk to the first cluster: only Raftarium&apos;s own nodes can be copied</source>
-        <translation>{0} 运行的是 {1}，它的成员会与第一个集群通信：只有 Raftarium 自己的节点才能复制</translation>
-    </message>
-    <message>
-        <source>share of messages sent twice must be 0 to 1 (0% to 100%)</source>
-        <translation>重复发送的消息比例必须是 0 到 1（0% 到 100%）</translation>
-    </message>
-    <message>
-        <source>{0} changed while the data was copied: take the checkpoint again</source>
-        <translation>复制数据期间 {0} 发生了变化：请重新制作检查点</translation>
-    </message>
-    <message>
         <source>must be a list of keys such as {0}</source>
         <translation>必须是键的列表，例如 {0}</translation>
-    </message>
-    <message>
-        <source>{0} is no port for a node: it must be from {1} to {2}</source>
-        <translation>{0} 不能作为节点的端口：必须是 {1} 到 {2}</translation>
-    </message>
-    <message>
-        <source>it has no field &quot;{0}&quot; with a text</source>
-        <translation>它没有文本字段“{0}”</translation>
     </message>
     <message>
         <source>{0} cannot be read: {1}</source>
         <translation>无法读取 {0}：{1}</translation>
     </message>
     <message>
-        <source>{0} holds no key</source>
-        <translation>{0} 中没有键</translation>
-    </message>
-    <message>
-        <source>port {0} is taken: choose another one</source>
-        <translation>端口 {0} 已被占用：请换一个</translation>
-    </message>
-    <message>
-        <source>nothing was written: {0} has changed at revision {1}, after {2}. Look at it, and try again</source>
-        <translation>没有写入任何内容：{0} 在修订版本&#xa0;{2} 之后，又在修订版本&#xa0;{1} 变更过。请查看后重试</translation>
-    </message>
-    <message>
-        <source>{0} of {1} keys were written and stay so. Then: {2}</source>
-        <translation>{1}&#xa0;个键中有&#xa0;{0}&#xa0;个已经写入，并会保留。然后：{2}</translation>
-    </message>
-    <message>
-        <source>say which revision the keys are put back to: {0}</source>
-        <translation>请写明要把键恢复到哪个修订版本：{0}</translation>
-    </message>
-    <message>
-        <source>{0} keys and prefixes are more than the {1} that one transaction may delete: choose a prefix, or fewer</source>
-        <translation>键和前缀共有&#xa0;{0}&#xa0;个，超过了一个事务能删除的 {1}&#xa0;个：请选择一个前缀，或者少选一些</translation>
-    </message>
-    <message>
-        <source>nothing was deleted: some of the keys have changed after revision {0}. Look at them, and try again</source>
-        <translation>没有删除任何内容：其中一些键在修订版本&#xa0;{0} 之后变更过。请查看后重试</translation>
-    </message>
-    <message>
-        <source>&quot;{0}&quot; is not the id of a lease: it is a number in hex</source>
-        <translation>“{0}”不是租约的 id：它应当是一个十六进制数</translation>
-    </message>
-    <message>
         <source>canceled</source>
         <translation>已取消</translation>
-    </message>
-    <message>
-        <source>the copy neither served nor ended within {0} s</source>
-        <translation>副本在 {0}&#xa0;秒内既没有开始服务，也没有结束</translation>
-    </message>
-    <message>
-        <source>the supervisor of cluster {0} has not answered for {1} seconds; what it was asked for may still be done</source>
-        <translation>集群 {0} 的管理进程已有&#xa0;{1}&#xa0;秒没有应答；要求它做的事仍可能完成</translation>
-    </message>
-    <message>
-        <source>the link between {0} and {1} cannot be touched: neither is one of Raftarium&apos;s own nodes, and one end has to be</source>
-        <translation>{0} 与 {1} 之间的链路无法改动：两端都不是 Raftarium 自己的节点，而至少要有一端是</translation>
-    </message>
-    <message>
-        <source>{0} is run by others: what happens to it is up to them</source>
-        <translation>{0} 由别人运行：它发生什么由他们决定</translation>
-    </message>
-    <message>
-        <source>this cluster belongs to others, and is only looked at from here: change it with etcdctl</source>
-        <translation>这个集群属于别人，这里只是观察：请用 etcdctl 修改它</translation>
-    </message>
-    <message>
-        <source>{0}: the members of this cluster reach each other by {1}, so a new one must, too</source>
-        <translation>{0}：这个集群的成员之间通过 {1} 通信，新成员也必须如此</translation>
-    </message>
-    <message>
-        <source>no way leads from here to the members&apos; address {0}: say with --peer-url by which address of this machine they reach it</source>
-        <translation>从这里没有通往成员地址 {0} 的路：请用 --peer-url 说明它们通过哪个地址访问这台机器</translation>
-    </message>
-    <message>
-        <source>{0} is a cluster of others, in which there is still a learner of yours: &apos;raftariumctl cluster leave {0}&apos; takes it out and deletes what is here</source>
-        <translation>{0} 是别人的集群，其中还留有你的一个学习者：“raftariumctl cluster leave {0}”会移除它，并删除这里的数据</translation>
     </message>
     <message>
         <source>has not started yet</source>
@@ -1426,140 +1168,464 @@
         <translation>在 {0} 没有应答</translation>
     </message>
     <message>
-        <source>these words name no key: say which keys are deleted</source>
-        <translation>这些词没有指明任何键：请说明删除哪些键</translation>
-    </message>
-    <message>
-        <source>there is a single value, which belongs to no key</source>
-        <translation>这里有一个单独的值，它不属于任何键</translation>
-    </message>
-    <message>
-        <source>there is a list in a list</source>
-        <translation>列表中还有列表</translation>
-    </message>
-    <message>
-        <source>&quot;{0}&quot; holds an object or a list; if that is the value, write it as a text in quotation marks</source>
-        <translation>“{0}”的内容是对象或列表；如果它就是值，请写成引号中的文本</translation>
-    </message>
-    <message>
-        <source>&quot;{0}&quot; is null; an empty value is written as {1}</source>
-        <translation>“{0}”是 null；空值请写成 {1}</translation>
-    </message>
-    <message>
-        <source>&quot;{0}&quot; stands twice in one object, with two values</source>
-        <translation>“{0}”在同一个对象中出现两次，值不相同</translation>
-    </message>
-    <message>
         <source>its &quot;{0}&quot; is not Base64</source>
         <translation>其中的“{0}”不是 Base64</translation>
-    </message>
-    <message>
-        <source>the key &quot;{0}&quot; may be a text or Base64; what etcdctl prints can be read whole, with its &quot;kvs&quot;</source>
-        <translation>键“{0}”可能是文本，也可能是 Base64；请保留 etcdctl 的完整输出，包括其中的“kvs”</translation>
     </message>
     <message>
         <source>a key is empty</source>
         <translation>有一个键是空的</translation>
     </message>
     <message>
-        <source>the object that begins here does not end</source>
-        <translation>从这里开始的对象没有结束</translation>
-    </message>
-    <message>
-        <source>the file ends too early</source>
-        <translation>文件提前结束</translation>
-    </message>
-    <message>
-        <source>this is no text in UTF-8: save the file as UTF-8</source>
-        <translation>这里不是 UTF-8 文本：请把文件另存为 UTF-8</translation>
-    </message>
-    <message>
-        <source>a text in quotation marks does not end</source>
-        <translation>引号中的文本没有结束</translation>
-    </message>
-    <message>
-        <source>a comma or a colon is missing before a text in quotation marks</source>
-        <translation>引号中的文本前面缺少逗号或冒号</translation>
-    </message>
-    <message>
-        <source>JSON has no comments</source>
-        <translation>JSON 没有注释</translation>
-    </message>
-    <message>
-        <source>a number is too large: write it as a text</source>
-        <translation>数字过大：请写成文本</translation>
-    </message>
-    <message>
-        <source>{0} cannot stand here</source>
-        <translation>这里不能出现：{0}</translation>
-    </message>
-    <message>
-        <source>{0}, line {1}: {2}. What can be read: rows such as {3}, one a line or in a list; an object of keys and values such as {4}; what &apos;{5}&apos; prints</source>
-        <translation>{0}，第 {1}&#xa0;行：{2}。可以读取的内容有：{3} 这样的行，每行一个或放在列表中；由键和值组成的对象，例如 {4}；以及“{5}”的输出</translation>
-    </message>
-    <message>
-        <source>Keys that had a lease in the file: {0}. They have none now, and stay until they are deleted.</source>
-        <translation>文件中带有租约的键：{0}&#xa0;个。它们现在没有租约，会一直保留到被删除。</translation>
-    </message>
-    <message>
-        <source>process {0} supervises cluster {1} but does not answer: end it with &apos;kill {0}&apos;, then start the cluster again</source>
-        <translation>进程 {0} 正在管理集群 {1}，但没有应答：请用“kill {0}”结束它，再重新启动集群</translation>
-    </message>
-    <message>
         <source>stopped before anything was written</source>
         <translation>已停止，还没有写入任何内容</translation>
-    </message>
-    <message>
-        <source>stopped: {0} of {1} keys were written and stay so, the others are as they were</source>
-        <translation>已停止：{1} 个键中有 {0} 个已经写入并会保留，其余保持原样</translation>
-    </message>
-    <message>
-        <source>{0} was not written: it has changed meanwhile. Look at it, and try again</source>
-        <translation>{0} 没有写入：它在此期间已经改变。请查看后重试</translation>
-    </message>
-    <message>
-        <source>timers can be held, delayed and healed, nothing else</source>
-        <translation>计时器只能停住、延迟和恢复</translation>
-    </message>
-    <message>
-        <source>a sync can take 0 to 60 s longer, or 24 h: then the disk hangs; not {0} ms</source>
-        <translation>一次同步可以延长 0 到 60 秒，或者 24 小时（磁盘卡住）；不能是 {0}&#xa0;毫秒</translation>
-    </message>
-    <message>
-        <source>this cluster belongs to others, and is only looked at from here: allow writing in the menu of the app, or change it with etcdctl</source>
-        <translation>这个集群属于别人，从这里只能查看：请在应用的菜单中允许写入，或者用 etcdctl 更改它</translation>
-    </message>
-    <message>
-        <source>{0} was made to lack a rule of Raft: its data is of no use elsewhere</source>
-        <translation>{0} 特意少了 Raft 的一条规则：它的数据不能用在别处</translation>
-    </message>
-    <message>
-        <source>{0} has no data to go on with: choose another node</source>
-        <translation>{0} 没有数据，无法继续：请选择另一个节点</translation>
-    </message>
-    <message>
-        <source>members that lack a rule need the program {0}, which is not there: install it</source>
-        <translation>缺少规则的成员需要程序 {0}，但找不到它：请先安装</translation>
-    </message>
-    <message>
-        <source>{0} has all rules of Raft, and keeps them</source>
-        <translation>{0} 具备 Raft 的全部规则，不能去掉</translation>
-    </message>
-    <message>
-        <source>{0} was made to lack a rule of Raft: it takes nobody&apos;s data</source>
-        <translation>{0} 特意少了 Raft 的一条规则：它不接收任何数据</translation>
-    </message>
-    <message>
-        <source>{0} was made to lack a rule of Raft: nobody can join it</source>
-        <translation>{0} 特意少了 Raft 的一条规则：不能加入新成员</translation>
     </message>
     <message>
         <source>{0} is still running: stop it first</source>
         <translation>{0} 还在运行：请先停止它</translation>
     </message>
     <message>
-        <source>RAFTARIUM_PORTS={0}: give the first and the last port, from 1024 on, as in 21000-21199</source>
+        <source>must be a string</source>
+        <translation>必须是文本</translation>
+    </message>
+    <message>
+        <source>must be a non-negative integer</source>
+        <translation>必须是不小于 0 的整数</translation>
+    </message>
+    <message>
+        <source>must be classroom, paper, etcd, or an object with timings</source>
+        <translation>必须是 classroom、paper、etcd，或者一个写明各项时间的对象</translation>
+    </message>
+    <message>
+        <source>has an invalid escape; use \\ \n \t \r or \xNN</source>
+        <translation>中有一个反斜杠，它开头的不是 \\ \n \t \r \xNN 中的任何一个</translation>
+    </message>
+    <message>
+        <source>is not a known field</source>
+        <translation>不是它应有的字段</translation>
+    </message>
+    <message>
+        <source>an action must be an object with an &quot;action&quot; field, such as {0}</source>
+        <translation>动作是一个带有“action”字段的对象，例如 {0}</translation>
+    </message>
+    <message>
+        <source>unknown action &quot;{0}&quot;; valid actions are {1}</source>
+        <translation>没有动作“{0}”；可用的动作有&#xa0;{1}</translation>
+    </message>
+    <message>
+        <source>{0} needs a value</source>
+        <translation>{0} 后面必须有一个值</translation>
+    </message>
+    <message>
+        <source>{0} {1}: must be a duration in whole milliseconds, such as 200ms or 1.5s</source>
+        <translation>{0} {1}：必须是整数毫秒的时间，例如 200ms 或 1.5s</translation>
+    </message>
+    <message>
+        <source>percentage {0}: must be 0% to 100%</source>
+        <translation>比例 {0}：必须是 0% 到 100%</translation>
+    </message>
+    <message>
+        <source>a custom pace needs --heartbeat and --election</source>
+        <translation>自定义节奏需要 --heartbeat 和 --election</translation>
+    </message>
+    <message>
+        <source>{0}: invalid escape; use \\ \n \t \r or \xNN</source>
+        <translation>{0}：反斜杠开头的不是 \\ \n \t \r \xNN 中的任何一个</translation>
+    </message>
+    <message>
+        <source>{0} {1}: must be a non-negative integer</source>
+        <translation>{0} {1}：必须是不小于 0 的整数</translation>
+    </message>
+    <message>
+        <source>unknown option {0}</source>
+        <translation>这里没有选项 {0}</translation>
+    </message>
+    <message>
+        <source>unexpected argument &quot;{0}&quot;</source>
+        <translation>“{0}”是多余的</translation>
+    </message>
+    <message>
+        <source>specify --pre-vote on|off or --check-quorum on|off</source>
+        <translation>请写明 --pre-vote on|off 或 --check-quorum on|off</translation>
+    </message>
+    <message>
+        <source>an action starts with a verb, such as kill n2</source>
+        <translation>一行要以动作开头，例如 kill n2</translation>
+    </message>
+    <message>
+        <source>{0}: {1}; usage: {2}</source>
+        <translation>{0}：{1}；写法是：{2}</translation>
+    </message>
+    <message>
+        <source>this printf format is not supported</source>
+        <translation>这里不使用这种 printf 格式</translation>
+    </message>
+    <message>
+        <source>this line has an unclosed quote</source>
+        <translation>这一行中有一个引号没有闭合</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; is special to the shell: put it in single quotes</source>
+        <translation>“{0}”对 shell 有特殊含义：请放在单引号中</translation>
+    </message>
+    <message>
+        <source>the only etcdctl commands supported as actions are put, del of a single key, and a transaction containing one of them</source>
+        <translation>etcdctl 的命令中，这里能当作动作的只有 put、删除单个键的 del，以及由其中一个构成的事务</translation>
+    </message>
+    <message>
+        <source>chaos duration {0} ms: must be between 100 ms and one day</source>
+        <translation>混沌测试的时间 {0}&#xa0;毫秒：必须是 100 毫秒到一天</translation>
+    </message>
+    <message>
+        <source>a cluster of {0} nodes cannot lose any node and keep a quorum: use three or more nodes, or allow faults on any number of nodes</source>
+        <translation>在 {0}&#xa0;个节点中，要让多数派继续工作，就一个也不能影响：请使用三个以上节点的集群，或者允许影响任意数量</translation>
+    </message>
+    <message>
+        <source>{0}: this cluster&apos;s members connect to each other over {1}, so a new member must too</source>
+        <translation>{0}：这个集群的成员之间通过 {1} 通信，新成员也必须如此</translation>
+    </message>
+    <message>
+        <source>there is no route to the members&apos; address {0}: use --peer-url to give an address at which they can reach this machine</source>
+        <translation>从这里没有通往成员地址 {0} 的路：请用 --peer-url 说明它们通过哪个地址访问这台机器</translation>
+    </message>
+    <message>
+        <source>the supervisor of cluster {0} has not responded for {1} seconds; the request may still complete</source>
+        <translation>集群 {0} 的管理进程已有&#xa0;{1}&#xa0;秒没有应答；要求它做的事仍可能完成</translation>
+    </message>
+    <message>
+        <source>cannot read the supervisor&apos;s response: {0}</source>
+        <translation>无法读取管理进程的应答：{0}</translation>
+    </message>
+    <message>
+        <source>the supervisor&apos;s response is inconsistent</source>
+        <translation>管理进程的应答前后矛盾</translation>
+    </message>
+    <message>
+        <source>the process listening on the socket of cluster {0} is not its supervisor</source>
+        <translation>在集群 {0} 的套接字上监听的不是它的管理进程</translation>
+    </message>
+    <message>
+        <source>cluster {0} is supervised by another version of Raftarium: stop the cluster with that version, then open it again</source>
+        <translation>集群 {0} 由另一版本的 Raftarium 管理：请用那个版本停止集群，再重新打开</translation>
+    </message>
+    <message>
+        <source>cannot read the supervisor&apos;s response</source>
+        <translation>无法读取管理进程的应答</translation>
+    </message>
+    <message>
+        <source>port {0} is in use: choose another one</source>
+        <translation>端口 {0} 已被占用：请换一个</translation>
+    </message>
+    <message>
+        <source>cluster &quot;{0}&quot; already exists ({1}): choose another name, or destroy it first</source>
+        <translation>已经有集群“{0}”（{1}）：请换一个名称，或者先销毁它</translation>
+    </message>
+    <message>
+        <source>{0} is a remote cluster that still contains your learner: &apos;raftariumctl cluster leave {0}&apos; removes the learner and deletes its local data</source>
+        <translation>{0} 是别人的集群，其中还留有你的一个学习者：“raftariumctl cluster leave {0}”会移除它，并删除这里的数据</translation>
+    </message>
+    <message>
+        <source>{0} was created with a Raft rule disabled, so its data cannot be used elsewhere</source>
+        <translation>{0} 特意少了 Raft 的一条规则：它的数据不能用在别处</translation>
+    </message>
+    <message>
+        <source>{0} runs {1}, whose copies would connect to the original cluster: only Raftarium nodes can be copied</source>
+        <translation>{0} 运行的是 {1}，它的成员会与第一个集群通信：只有 Raftarium 自己的节点才能复制</translation>
+    </message>
+    <message>
+        <source>{0} is not owned by the current user, so the nodes&apos; sockets would not be safe there; remove it, or set XDG_RUNTIME_DIR to a directory that you own</source>
+        <translation>{0} 不是当前用户的目录，把节点的套接字放在那里不安全；请删除它，或者把 XDG_RUNTIME_DIR 设为自己的目录</translation>
+    </message>
+    <message>
+        <source>cannot locate the cluster directory because HOME is not set: set HOME or XDG_DATA_HOME to the absolute path of a writable directory</source>
+        <translation>未设置 HOME，无法确定集群目录：请将 HOME 或 XDG_DATA_HOME 设为一个可写目录的绝对路径</translation>
+    </message>
+    <message>
+        <source>cluster name &quot;{0}&quot;: use 1 to 40 characters from a-z, 0-9 and &apos;-&apos;, not starting with &apos;-&apos;</source>
+        <translation>集群名称“{0}”：请使用 1 到 40 个 a-z、0-9 和“-”，且不以“-”开头</translation>
+    </message>
+    <message>
+        <source>RAFTARIUM_PORTS={0}: give the first and last port (1024 or higher), as in 21000-21199</source>
         <translation>RAFTARIUM_PORTS={0}：请给出第一个和最后一个端口（不小于 1024），例如 21000-21199</translation>
+    </message>
+    <message>
+        <source>{0}: {1}; delete the file, and it will be recreated at the next start</source>
+        <translation>{0}：{1}；请删除该文件，下次启动时会生成新的</translation>
+    </message>
+    <message>
+        <source>nothing was imported, because the request with the key &quot;{0}&quot; ({1} bytes with its value) is too large. Remove the key, or raise --max-request-bytes. The cluster reported: {2}</source>
+        <translation>未导入任何键，因为包含键“{0}”（连同值共 {1} 字节）的请求过大。请删除该键，或调高 --max-request-bytes。集群返回：{2}</translation>
+    </message>
+    <message>
+        <source>Keys that had a lease in the file: {0}. They were imported without a lease and will not expire.</source>
+        <translation>文件中带有租约的键：{0}&#xa0;个。它们现在没有租约，会一直保留到被删除。</translation>
+    </message>
+    <message>
+        <source>{0} of {1} keys were written before this error: {2}</source>
+        <translation>{1}&#xa0;个键中有&#xa0;{0}&#xa0;个已经写入，并会保留。然后：{2}</translation>
+    </message>
+    <message>
+        <source>stopped after writing {0} of {1} keys; the others are unchanged</source>
+        <translation>已停止：{1} 个键中有 {0} 个已经写入并会保留，其余保持原样</translation>
+    </message>
+    <message>
+        <source>found a value without a key</source>
+        <translation>这里有一个单独的值，它不属于任何键</translation>
+    </message>
+    <message>
+        <source>the JSON is nested more than {0} levels deep</source>
+        <translation>JSON 嵌套超过 {0} 层</translation>
+    </message>
+    <message>
+        <source>the file has more than {0} keys; split it into smaller files</source>
+        <translation>文件中的键超过 {0} 个，请拆分成多个较小的文件</translation>
+    </message>
+    <message>
+        <source>found a nested list</source>
+        <translation>列表中还有列表</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; contains an object or a list; to store it as the value, write it as a quoted string</source>
+        <translation>“{0}”的内容是对象或列表；如果它就是值，请写成引号中的文本</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; is null; write an empty value as {1}</source>
+        <translation>“{0}”是 null；空值请写成 {1}</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; appears twice in one object, with different values</source>
+        <translation>“{0}”在同一个对象中出现两次，值不相同</translation>
+    </message>
+    <message>
+        <source>it has no string field &quot;{0}&quot;</source>
+        <translation>它没有文本字段“{0}”</translation>
+    </message>
+    <message>
+        <source>the key &quot;{0}&quot; could be text or Base64; import etcdctl&apos;s complete output, including &quot;kvs&quot;</source>
+        <translation>键“{0}”可能是文本，也可能是 Base64；请保留 etcdctl 的完整输出，包括其中的“kvs”</translation>
+    </message>
+    <message>
+        <source>the object that starts here is not closed</source>
+        <translation>从这里开始的对象没有结束</translation>
+    </message>
+    <message>
+        <source>unexpected end of file</source>
+        <translation>文件提前结束</translation>
+    </message>
+    <message>
+        <source>the file is not valid UTF-8: save it as UTF-8</source>
+        <translation>这里不是 UTF-8 文本：请把文件另存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>a string is missing its closing quote</source>
+        <translation>引号中的文本没有结束</translation>
+    </message>
+    <message>
+        <source>a comma or colon is missing before a string</source>
+        <translation>引号中的文本前面缺少逗号或冒号</translation>
+    </message>
+    <message>
+        <source>JSON does not allow comments</source>
+        <translation>JSON 没有注释</translation>
+    </message>
+    <message>
+        <source>a number is too large: write it as a string</source>
+        <translation>数字过大：请写成文本</translation>
+    </message>
+    <message>
+        <source>{0} is not allowed here</source>
+        <translation>这里不能出现：{0}</translation>
+    </message>
+    <message>
+        <source>{0} is larger than {1} GiB; split it into smaller files</source>
+        <translation>{0} 超过 {1} GiB，请拆分成多个较小的文件</translation>
+    </message>
+    <message>
+        <source>{0}, line {1}: {2}. Supported formats: rows such as {3}, one per line or in a list; an object of keys and values such as {4}; or the output of &apos;{5}&apos;</source>
+        <translation>{0}，第 {1}&#xa0;行：{2}。可以读取的内容有：{3} 这样的行，每行一个或放在列表中；由键和值组成的对象，例如 {4}；以及“{5}”的输出</translation>
+    </message>
+    <message>
+        <source>{0} contains no keys</source>
+        <translation>{0} 中没有键</translation>
+    </message>
+    <message>
+        <source>nothing was written: {0} changed at revision {1}, after revision {2}. Review it and try again</source>
+        <translation>没有写入任何内容：{0} 在修订版本&#xa0;{2} 之后，又在修订版本&#xa0;{1} 变更过。请查看后重试</translation>
+    </message>
+    <message>
+        <source>specify the revision to restore the keys to: {0}</source>
+        <translation>请写明要把键恢复到哪个修订版本：{0}</translation>
+    </message>
+    <message>
+        <source>no key was given: specify the keys to delete</source>
+        <translation>这些词没有指明任何键：请说明删除哪些键</translation>
+    </message>
+    <message>
+        <source>{0} keys and prefixes exceed the limit of {1} per transaction: select a prefix or fewer keys</source>
+        <translation>键和前缀共有&#xa0;{0}&#xa0;个，超过了一个事务能删除的 {1}&#xa0;个：请选择一个前缀，或者少选一些</translation>
+    </message>
+    <message>
+        <source>nothing was deleted: some of the keys changed after revision {0}. Review them and try again</source>
+        <translation>没有删除任何内容：其中一些键在修订版本&#xa0;{0} 之后变更过。请查看后重试</translation>
+    </message>
+    <message>
+        <source>no node is running: start one first</source>
+        <translation>没有正在运行、可以询问的节点：请先启动一个</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; is not a lease ID: use a hexadecimal number</source>
+        <translation>“{0}”不是租约的 id：它应当是一个十六进制数</translation>
+    </message>
+    <message>
+        <source>{0} was not written because another client changed it. Review it and try again</source>
+        <translation>{0} 没有写入：它在此期间已经改变。请查看后重试</translation>
+    </message>
+    <message>
+        <source>{0} changed while the data was being copied: take the checkpoint again</source>
+        <translation>复制数据期间 {0} 发生了变化：请重新制作检查点</translation>
+    </message>
+    <message>
+        <source>a link needs two different nodes: &quot;{0}&quot; and &quot;{1}&quot; are the same node</source>
+        <translation>链路的两端必须不同：“{0}”和“{1}”是同一个节点</translation>
+    </message>
+    <message>
+        <source>timers can only be held, delayed or healed</source>
+        <translation>计时器只能停住、延迟和恢复</translation>
+    </message>
+    <message>
+        <source>node {0} is in two groups of the partition; each node can be in only one</source>
+        <translation>节点 {0} 出现在分区的两个组中；每个节点只能属于一个组</translation>
+    </message>
+    <message>
+        <source>the message loss rate must be 0 to 1 (0% to 100%)</source>
+        <translation>消息丢失的比例必须是 0 到 1（0% 到 100%）</translation>
+    </message>
+    <message>
+        <source>the message duplication rate must be 0 to 1 (0% to 100%)</source>
+        <translation>重复发送的消息比例必须是 0 到 1（0% 到 100%）</translation>
+    </message>
+    <message>
+        <source>the supervisor is shutting down</source>
+        <translation>集群的管理进程正在结束</translation>
+    </message>
+    <message>
+        <source>{0} was added as a member but did not start: {1}</source>
+        <translation>{0} 已经是成员，但没有启动：{1}</translation>
+    </message>
+    <message>
+        <source>{0} has no data to recover from: choose another node</source>
+        <translation>{0} 没有数据，无法继续：请选择另一个节点</translation>
+    </message>
+    <message>
+        <source>wiping only {0} is not safe: a member that forgets its vote and its log could vote twice in a term and lose acknowledged writes. It must be removed from the cluster and added again, which requires the other nodes to be running: {1}</source>
+        <translation>只清空 {0} 的数据并不安全：忘记了投票和日志的成员，可能在同一任期投两次票，并丢掉已确认的写入。必须先把它移出集群再重新添加，为此其他成员必须在运行：{1}</translation>
+    </message>
+    <message>
+        <source>{0} was removed from the cluster and wiped, but not added back: {1}; wipe it again to retry</source>
+        <translation>{0} 已移出集群并清空数据，但没有重新添加：{1}；再次清空数据即可重试</translation>
+    </message>
+    <message>
+        <source>there is no running leader to transfer from: wait for an election, or run campaign {0}</source>
+        <translation>没有正在运行的领导者可以移交：请等待选举，或者让 {0} 竞选</translation>
+    </message>
+    <message>
+        <source>there is no held message {0}: list them with &apos;raftariumctl cluster held&apos;</source>
+        <translation>没有名为 {0} 的被扣消息：“raftariumctl cluster held”会列出所有被扣下的消息</translation>
+    </message>
+    <message>
+        <source>raftarium-node not found: {0} is not an executable; install it next to this program, or set RAFTARIUM_BIN to its directory</source>
+        <translation>找不到 raftarium-node：没有可执行文件 {0}；它必须与本程序放在一起（或者把 RAFTARIUM_BIN 设为它所在的目录）</translation>
+    </message>
+    <message>
+        <source>nodes with a rule disabled need the program {0}, which was not found: install it</source>
+        <translation>缺少规则的成员需要程序 {0}，但找不到它：请先安装</translation>
+    </message>
+    <message>
+        <source>{0} was not found on the PATH: install it</source>
+        <translation>PATH 中没有程序 {0}：请安装它</translation>
+    </message>
+    <message>
+        <source>{0} describes a cluster called &quot;{1}&quot;: rename its directory, or correct the name in the file</source>
+        <translation>{0} 描述的是名为“{1}”的集群：请重命名它的目录，或者改正其中的名称</translation>
+    </message>
+    <message>
+        <source>process {0} supervises cluster {1} but is not responding: stop it with &apos;kill {0}&apos;, then start the cluster again</source>
+        <translation>进程 {0} 正在管理集群 {1}，但没有应答：请用“kill {0}”结束它，再重新启动集群</translation>
+    </message>
+    <message>
+        <source>port {0} of {1} is in use by another program: stop that program, then start the node again</source>
+        <translation>{1} 的端口 {0} 被另一个程序占用：请结束那个程序，再启动节点</translation>
+    </message>
+    <message>
+        <source>a killed node has not exited yet; its disk may be stuck</source>
+        <translation>有一个被杀死的节点还没有结束；它的磁盘可能卡住了</translation>
+    </message>
+    <message>
+        <source>{0} exited while it was being paused</source>
+        <translation>{0} 在暂停过程中结束了</translation>
+    </message>
+    <message>
+        <source>{0} rejected the setting: {1}</source>
+        <translation>{0} 没有接受这项设置：{1}</translation>
+    </message>
+    <message>
+        <source>invalid fsync delay {0} ms: use 0 to 60 s, or 24 h to freeze the disk</source>
+        <translation>一次同步可以延长 0 到 60 秒，或者 24 小时（磁盘卡住）；不能是 {0}&#xa0;毫秒</translation>
+    </message>
+    <message>
+        <source>the copy neither started serving nor exited within {0} s</source>
+        <translation>副本在 {0}&#xa0;秒内既没有开始服务，也没有结束</translation>
+    </message>
+    <message>
+        <source>{0} is a remote member and cannot be controlled from here</source>
+        <translation>{0} 由别人运行：它发生什么由他们决定</translation>
+    </message>
+    <message>
+        <source>this remote cluster is open read-only: use etcdctl to change it</source>
+        <translation>这个集群属于别人，这里只是观察：请用 etcdctl 修改它</translation>
+    </message>
+    <message>
+        <source>this remote cluster is open read-only: allow writes in the app&apos;s menu, or use etcdctl</source>
+        <translation>这个集群属于别人，从这里只能查看：请在应用的菜单中允许写入，或者用 etcdctl 更改它</translation>
+    </message>
+    <message>
+        <source>{0} was created with all Raft rules, and they cannot be disabled</source>
+        <translation>{0} 具备 Raft 的全部规则，不能去掉</translation>
+    </message>
+    <message>
+        <source>{0} was created with a Raft rule disabled, so it cannot take data from another cluster</source>
+        <translation>{0} 特意少了 Raft 的一条规则：它不接收任何数据</translation>
+    </message>
+    <message>
+        <source>cannot wipe all nodes while {0} is running: stop the nodes first</source>
+        <translation>只有所有节点都停止后，才能删除它们的全部数据，而 {0} 还没有停止：请先停止这些节点</translation>
+    </message>
+    <message>
+        <source>{0} was created with a Raft rule disabled, so no member can join it</source>
+        <translation>{0} 特意少了 Raft 的一条规则：不能加入新成员</translation>
+    </message>
+    <message>
+        <source>cluster {0} already has the maximum of {1} nodes: remove one first</source>
+        <translation>集群 {0} 有&#xa0;{1}&#xa0;个节点，已达上限：请先移除一个</translation>
+    </message>
+    <message>
+        <source>{0} is not a valid node port: it must be from {1} to {2}</source>
+        <translation>{0} 不能作为节点的端口：必须是 {1} 到 {2}</translation>
+    </message>
+    <message>
+        <source>{0} runs {1}, which does not support this action: it needs a Raftarium node</source>
+        <translation>{0} 运行的是 {1}，它做不到这件事：只有 Raftarium 自己的节点可以</translation>
+    </message>
+    <message>
+        <source>{0} is already paused</source>
+        <translation>{0} 已经暂停</translation>
+    </message>
+    <message>
+        <source>{0} is already running</source>
+        <translation>{0} 已经在运行</translation>
+    </message>
+    <message>
+        <source>cannot inject faults between {0} and {1}: at least one of them must be a Raftarium node</source>
+        <translation>{0} 与 {1} 之间的链路无法改动：两端都不是 Raftarium 自己的节点，而至少要有一端是</translation>
     </message>
 </context>
 <context>
@@ -1590,49 +1656,49 @@
         <translation>全部修复</translation>
     </message>
     <message>
-        <source>All links are whole again</source>
+        <source>Restore all links</source>
         <translation>所有链路都完好</translation>
     </message>
 </context>
 <context>
     <name>CrcChain</name>
     <message>
-        <source>CRC chain holds</source>
-        <translation>CRC 链完好</translation>
-    </message>
-    <message>
-        <source>CRC chain is broken here</source>
-        <translation>CRC 链在这里断开</translation>
-    </message>
-    <message>
-        <source>carried on from the segment before</source>
-        <translation>从上一段延续而来</translation>
-    </message>
-    <message>
         <source>= crc(%1, data)</source>
         <translation>= crc（%1，数据）</translation>
     </message>
     <message>
-        <source>its data has %1</source>
-        <translation>它的数据得出 %1</translation>
+        <source>CRC chain valid</source>
+        <translation>CRC 链完好</translation>
     </message>
     <message>
-        <source>the chain begins here</source>
+        <source>CRC chain breaks here</source>
+        <translation>CRC 链在这里断开</translation>
+    </message>
+    <message>
+        <source>continued from the previous segment</source>
+        <translation>从上一段延续而来</translation>
+    </message>
+    <message>
+        <source>start of the chain</source>
         <translation>链从这里开始</translation>
+    </message>
+    <message>
+        <source>computed from data: %1</source>
+        <translation>它的数据得出 %1</translation>
     </message>
 </context>
 <context>
     <name>CrossChips</name>
     <message>
-        <source>The selection under its other names</source>
-        <translation>所选内容的其他名称</translation>
-    </message>
-    <message>
         <source>Trace</source>
         <translation>追踪</translation>
     </message>
     <message>
-        <source>Follow this write from the client&apos;s call to the watcher&apos;s event</source>
+        <source>Items linked to the selection</source>
+        <translation>所选内容的其他名称</translation>
+    </message>
+    <message>
+        <source>Follow this write from the client&apos;s request to the watch event</source>
         <translation>从客户端的调用到监听者的事件，跟随这次写入</translation>
     </message>
 </context>
@@ -1647,40 +1713,40 @@
         <translation>翻转副本中该字节的比特 %1，并启动副本</translation>
     </message>
     <message>
-        <source>Cut the copy off here</source>
-        <translation>从这里截断副本</translation>
-    </message>
-    <message>
-        <source>The copy ends before this byte, as after a write that was interrupted</source>
-        <translation>副本在该字节之前结束，就像写入被中断一样</translation>
-    </message>
-    <message>
-        <source>A node is being started on the copy …</source>
-        <translation>正在用这份副本启动一个节点…</translation>
-    </message>
-    <message>
-        <source>The damaged copy does not start</source>
-        <translation>损坏的副本无法启动</translation>
-    </message>
-    <message>
-        <source>The copy starts: it cut the broken end off</source>
-        <translation>副本启动了：它截掉了损坏的末尾</translation>
-    </message>
-    <message>
-        <source>The copy starts, and notices nothing</source>
-        <translation>副本启动了，什么也没有察觉</translation>
-    </message>
-    <message>
-        <source>The copy could not be tried</source>
-        <translation>无法试验这份副本</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>Click a byte to change it in a copy, and see whether a node starts on it.</source>
+        <source>Click a byte to damage it in a copy, then see whether a node can start on that copy.</source>
         <translation>点击一个字节，在副本中改动它，看看节点能否用它启动。</translation>
+    </message>
+    <message>
+        <source>Truncate the copy here</source>
+        <translation>从这里截断副本</translation>
+    </message>
+    <message>
+        <source>The copy ends before this byte, as it would after an interrupted write</source>
+        <translation>副本在该字节之前结束，就像写入被中断一样</translation>
+    </message>
+    <message>
+        <source>Starting a node on the copy…</source>
+        <translation>正在用这份副本启动一个节点…</translation>
+    </message>
+    <message>
+        <source>The damaged copy fails to start</source>
+        <translation>损坏的副本无法启动</translation>
+    </message>
+    <message>
+        <source>The copy starts after truncating the torn tail</source>
+        <translation>副本启动了：它截掉了损坏的末尾</translation>
+    </message>
+    <message>
+        <source>The copy starts without detecting any damage</source>
+        <translation>副本启动了，什么也没有察觉</translation>
+    </message>
+    <message>
+        <source>The copy could not be tested</source>
+        <translation>无法试验这份副本</translation>
     </message>
 </context>
 <context>
@@ -1700,10 +1766,6 @@
 </context>
 <context>
     <name>DiskGroup</name>
-    <message>
-        <source>Disk of %1</source>
-        <translation>%1 的磁盘</translation>
-    </message>
     <message>
         <source>Disk</source>
         <translation>磁盘</translation>
@@ -1729,20 +1791,24 @@
         <translation>%1&#xa0;毫秒</translation>
     </message>
     <message>
-        <source>Let the next sync fail</source>
-        <translation>让下一次同步失败</translation>
+        <source>%1’s disk</source>
+        <translation>%1 的磁盘</translation>
     </message>
     <message>
-        <source>The node ends, because it can no longer keep what it promises</source>
-        <translation>节点会结束，因为它无法再兑现承诺</translation>
+        <source>frozen</source>
+        <translation>卡住了</translation>
     </message>
     <message>
-        <source>Sync slower by</source>
+        <source>Extra fsync delay</source>
         <translation>同步延长</translation>
     </message>
     <message>
-        <source>hangs</source>
-        <translation>卡住了</translation>
+        <source>Fail next fsync</source>
+        <translation>让下一次同步失败</translation>
+    </message>
+    <message>
+        <source>The node exits because it can no longer guarantee durability</source>
+        <translation>节点会结束，因为它无法再兑现承诺</translation>
     </message>
 </context>
 <context>
@@ -1760,7 +1826,7 @@
         <translation>为什么？</translation>
     </message>
     <message>
-        <source>The causes of this, one behind the other, in the feed</source>
+        <source>Show the chain of causes in the event feed</source>
         <translation>在“发生了什么”中逐层列出它的原因</translation>
     </message>
 </context>
@@ -1774,52 +1840,28 @@
 <context>
     <name>Export</name>
     <message>
-        <source>{0} cannot be written: is there such a folder?</source>
+        <source>{0} is not empty: choose another name</source>
+        <translation>{0} 不是空的：请换一个名字</translation>
+    </message>
+    <message>
+        <source>cannot write {0}: does the folder exist?</source>
         <translation>无法写入 {0}：这个文件夹存在吗？</translation>
     </message>
     <message>
-        <source>ffmpeg could not make {0}: {1}</source>
+        <source>ffmpeg could not create {0}: {1}</source>
         <translation>ffmpeg 无法生成 {0}：{1}</translation>
     </message>
     <message>
-        <source>{0} could not be made: {1}</source>
-        <translation>无法生成 {0}：{1}</translation>
-    </message>
-    <message>
-        <source>Such a film needs ffmpeg, which is not installed. A name that ends in .webp makes a moving picture, which browsers and slides show.</source>
+        <source>This video format needs ffmpeg, which is not installed. Use a name ending in .webp for an animation that plays in browsers and slides.</source>
         <translation>这种影片需要 ffmpeg，而它没有安装。以 .webp 结尾的名称会生成动图，浏览器和幻灯片都能显示。</translation>
     </message>
     <message>
-        <source>{0} is not empty: choose another name</source>
-        <translation>{0} 不是空的：请换一个名字</translation>
+        <source>could not create {0}: {1}</source>
+        <translation>无法生成 {0}：{1}</translation>
     </message>
 </context>
 <context>
     <name>ExportDialog</name>
-    <message>
-        <source>Save the picture</source>
-        <translation>保存图片</translation>
-    </message>
-    <message>
-        <source>Save the picture as a drawing</source>
-        <translation>保存为矢量图</translation>
-    </message>
-    <message>
-        <source>Save a stretch of time</source>
-        <translation>保存一段时间</translation>
-    </message>
-    <message>
-        <source>Save the recording</source>
-        <translation>保存录像</translation>
-    </message>
-    <message>
-        <source>An SVG file stays sharp at any size, and its texts can be changed.</source>
-        <translation>SVG 文件放大后依然清晰，其中的文字也可以修改。</translation>
-    </message>
-    <message>
-        <source>All that happened in this session, to be opened again with --replay.</source>
-        <translation>本次会话中发生的一切，以后可以用 --replay 重新打开。</translation>
-    </message>
     <message>
         <source>Save</source>
         <translation>保存</translation>
@@ -1829,16 +1871,8 @@
         <translation>已保存。</translation>
     </message>
     <message>
-        <source>Writing: %1 %</source>
-        <translation>正在写入：%1%</translation>
-    </message>
-    <message>
         <source>file</source>
         <translation>文件</translation>
-    </message>
-    <message>
-        <source>Seconds in the cluster</source>
-        <translation>集群时间的秒数</translation>
     </message>
     <message>
         <source>seconds</source>
@@ -1849,40 +1883,72 @@
         <translation>速度</translation>
     </message>
     <message>
-        <source>Size, times the window&apos;s</source>
-        <translation>尺寸，为窗口的倍数</translation>
+        <source>Save screenshot</source>
+        <translation>保存图片</translation>
     </message>
     <message>
-        <source>With the caption</source>
-        <translation>带解说</translation>
+        <source>Save as a vector image</source>
+        <translation>保存为矢量图</translation>
     </message>
     <message>
-        <source>With the values of keys</source>
-        <translation>带键的值</translation>
+        <source>Export video</source>
+        <translation>保存一段时间</translation>
     </message>
     <message>
-        <source>Whoever gets the file can read what was written into the store.</source>
-        <translation>拿到文件的人可以读到写入存储的内容。</translation>
+        <source>Export handout</source>
+        <translation>导出课堂讲义</translation>
     </message>
     <message>
-        <source>The file holds keys and sizes, and no values.</source>
-        <translation>文件中有键和大小，没有值。</translation>
+        <source>Save recording</source>
+        <translation>保存录像</translation>
     </message>
     <message>
-        <source>It begins at the playhead. A name that ends in .mp4 or .webm is a film, in .webp a moving picture for browsers and slides; one without an ending is a folder of pictures.</source>
+        <source>An SVG file stays sharp at any size, and its text can be edited.</source>
+        <translation>SVG 文件放大后依然清晰，其中的文字也可以修改。</translation>
+    </message>
+    <message>
+        <source>The video starts at the playhead. Use .mp4 or .webm for a video, .webp for an animation for browsers and slides, or no extension for a folder of images.</source>
         <translation>从播放头处开始。以 .mp4 或 .webm 结尾的名称生成影片，以 .webp 结尾的生成可用于浏览器和幻灯片的动图，没有扩展名的生成图片文件夹。</translation>
     </message>
     <message>
-        <source>It begins at the playhead. A name that ends in .webp is a moving picture for browsers and slides, one without an ending a folder of pictures. With ffmpeg installed it can also be an .mp4.</source>
+        <source>The video starts at the playhead. Use .webp for an animation for browsers and slides, or no extension for a folder of images. Install ffmpeg to export .mp4.</source>
         <translation>从播放头处开始。以 .webp 结尾的名称生成可用于浏览器和幻灯片的动图，没有扩展名的生成图片文件夹。安装 ffmpeg 后也可以生成 .mp4。</translation>
     </message>
     <message>
-        <source>Save what we saw</source>
-        <translation>保存我们看到的</translation>
+        <source>Creates a folder with a page that replays the session in any browser, captioned screenshots of the key moments, the answers, and the recording.</source>
+        <translation>一个可以带回家的文件夹：能在任何浏览器里播放全过程的网页、关键时刻的图片和说明、答案，以及录像。</translation>
     </message>
     <message>
-        <source>A folder to take home: a page that plays all of it in any browser, pictures of the key moments with their sentences, the answers, and the recording.</source>
-        <translation>一个可以带回家的文件夹：能在任何浏览器里播放全过程的网页、关键时刻的图片和说明、答案，以及录像。</translation>
+        <source>Saves everything that happened in this session. Open it again with --replay.</source>
+        <translation>本次会话中发生的一切，以后可以用 --replay 重新打开。</translation>
+    </message>
+    <message>
+        <source>Saving: %1%</source>
+        <translation>正在写入：%1%</translation>
+    </message>
+    <message>
+        <source>Duration in cluster seconds</source>
+        <translation>集群时间的秒数</translation>
+    </message>
+    <message>
+        <source>Scale, relative to the window</source>
+        <translation>尺寸，为窗口的倍数</translation>
+    </message>
+    <message>
+        <source>Include the caption</source>
+        <translation>带解说</translation>
+    </message>
+    <message>
+        <source>Include values</source>
+        <translation>带键的值</translation>
+    </message>
+    <message>
+        <source>Anyone who has the file can read the values in the store.</source>
+        <translation>拿到文件的人可以读到写入存储的内容。</translation>
+    </message>
+    <message>
+        <source>The file contains keys and sizes, but no values.</source>
+        <translation>文件中有键和大小，没有值。</translation>
     </message>
 </context>
 <context>
@@ -1896,12 +1962,6 @@
         <translation>还没有任何事件。</translation>
     </message>
     <message numerus="yes">
-        <source>%1  (and %n like it)</source>
-        <translation>
-            <numerusform>%1（还有&#xa0;%n&#xa0;条类似的）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1  (%n times)</source>
         <translation>
             <numerusform>%1（%n&#xa0;次）</numerusform>
@@ -1912,24 +1972,8 @@
         <translation>请求 {0}</translation>
     </message>
     <message>
-        <source>{0} starts an election for term {1}: no sign of a leader for {2} ms</source>
-        <translation>{0} 发起任期 {1} 的选举：{2} 毫秒没有收到领导者的消息</translation>
-    </message>
-    <message>
         <source>{0} starts an election for term {1}: {2}</source>
         <translation>{0} 发起任期&#xa0;{1} 的选举：{2}</translation>
-    </message>
-    <message>
-        <source>{0} asks whether it could win term {1}, before it raises its term</source>
-        <translation>{0} 先不提高任期，而是问其他成员：会不会在任期 {1} 投票给它</translation>
-    </message>
-    <message>
-        <source>{0} is leader of term {1}: it has {2} of {3} votes</source>
-        <translation>{0} 成为任期&#xa0;{1} 的领导者：{3}&#xa0;票中获得 {2}&#xa0;票</translation>
-    </message>
-    <message>
-        <source>{0} is leader of term {1}</source>
-        <translation>{0} 成为任期&#xa0;{1} 的领导者</translation>
     </message>
     <message>
         <source>{0} steps down as leader in term {1}: {2}</source>
@@ -1944,24 +1988,12 @@
         <translation>{0} 在任期&#xa0;{2} 跟随 {1}</translation>
     </message>
     <message>
-        <source>{0} knows no leader any more in term {1}: {2}</source>
-        <translation>{0} 在任期&#xa0;{1} 已不知道谁是领导者：{2}</translation>
-    </message>
-    <message>
         <source>{0} learns of term {1} from {2}</source>
         <translation>{0} 从 {2} 得知任期&#xa0;{1}</translation>
     </message>
     <message>
         <source>{0} moves to term {1}</source>
         <translation>{0} 进入任期&#xa0;{1}</translation>
-    </message>
-    <message>
-        <source>{0} loses the election of term {1}: {2} granted, {3} refused</source>
-        <translation>{0} 输掉任期&#xa0;{1} 的选举：{2}&#xa0;票同意，{3}&#xa0;票拒绝</translation>
-    </message>
-    <message>
-        <source>{0} would not win term {1}: {2} granted, {3} refused; it stays in its term</source>
-        <translation>{0} 赢不了任期&#xa0;{1}：{2}&#xa0;票同意，{3}&#xa0;票拒绝；它留在自己的任期</translation>
     </message>
     <message>
         <source>{0} would vote for {1} in term {2}</source>
@@ -1976,24 +2008,12 @@
         <translation>{0} 丢弃任期&#xa0;{3} 的条目&#xa0;{1} 到 {2}：它们与领导者的日志冲突</translation>
     </message>
     <message>
-        <source>{0} has caught up with {1}: both end at entry {2}</source>
-        <translation>{0} 已追上 {1}：两者都到条目&#xa0;{2} 为止</translation>
-    </message>
-    <message>
-        <source>{0} no longer knows what {1} has: it probes from entry {2}</source>
-        <translation>{0} 不再知道 {1} 有哪些条目：从条目&#xa0;{2} 开始探测</translation>
-    </message>
-    <message>
         <source>{0} commits up to entry {1}: a majority has it</source>
         <translation>{0} 提交到条目&#xa0;{1}：多数派已经有了它</translation>
     </message>
     <message>
         <source>{0} commits entry {1}, {2}: a majority has it</source>
         <translation>{0} 提交条目&#xa0;{1}（{2}）：多数派已经有了它</translation>
-    </message>
-    <message>
-        <source>{0} removes the entries before {1} from its log</source>
-        <translation>{0} 从日志中删除 {1} 之前的条目</translation>
     </message>
     <message>
         <source>{0} waited {1} ms for its disk</source>
@@ -2004,40 +2024,16 @@
         <translation>{0} 在条目&#xa0;{1}&#xa0;处制作了快照</translation>
     </message>
     <message>
-        <source>{0} sends {1} a snapshot of entry {2}: the entries that {1} lacks are no longer in its log</source>
-        <translation>{0} 向 {1} 发送条目&#xa0;{2} 的快照：{1} 缺少的条目已不在它的日志中</translation>
-    </message>
-    <message>
         <source>The snapshot from {0} to {1} failed at {2} of {3} bytes</source>
         <translation>{0} 发给 {1} 的快照没有传完：共 {3} 字节，传到第 {2} 字节时失败</translation>
-    </message>
-    <message>
-        <source>{0} installed the snapshot of entry {1}</source>
-        <translation>{0} 安装了条目&#xa0;{1} 的快照</translation>
     </message>
     <message>
         <source>The voters are now {0}</source>
         <translation>现在的投票成员是 {0}</translation>
     </message>
     <message>
-        <source>Two majorities must agree while members change: one of {0}, and one of {1}</source>
-        <translation>成员变更期间必须有两个多数派同意：一个来自 {0}，一个来自 {1}</translation>
-    </message>
-    <message>
         <source>{0} starts</source>
         <translation>{0} 启动</translation>
-    </message>
-    <message>
-        <source>{0} ended with exit code {1}: {2}</source>
-        <translation>{0} 结束，退出码 {1}：{2}</translation>
-    </message>
-    <message>
-        <source>{0} is paused: its process stands still</source>
-        <translation>{0} 已暂停：它的进程停住不动</translation>
-    </message>
-    <message>
-        <source>{0} runs again after a pause</source>
-        <translation>{0} 在暂停之后继续运行</translation>
     </message>
     <message>
         <source>{0} reports: term {1}, log up to entry {2}</source>
@@ -2046,10 +2042,6 @@
     <message>
         <source>{0} reports again: term {1}, log up to entry {2}</source>
         <translation>{0} 重新开始报告：任期&#xa0;{1}，日志到条目&#xa0;{2}</translation>
-    </message>
-    <message>
-        <source>{0} serves clients</source>
-        <translation>{0} 开始为客户端服务</translation>
     </message>
     <message>
         <source>{0} is stopping</source>
@@ -2064,32 +2056,12 @@
         <translation>从 {0} 到 {1} 的消息会被扣下</translation>
     </message>
     <message>
-        <source>{2} % of the messages from {0} to {1} are lost</source>
-        <translation>从 {0} 到 {1} 的消息有&#xa0;{2}% 会丢失</translation>
-    </message>
-    <message>
-        <source>Messages from {0} to {1} take {2} ms longer</source>
-        <translation>从 {0} 到 {1} 的消息会晚到 {2} 毫秒</translation>
-    </message>
-    <message>
         <source>{0}&apos;s {2} to {1} is lost: the link is cut</source>
         <translation>{0} 发给 {1} 的“{2}”丢失：链路已切断</translation>
     </message>
     <message>
-        <source>{0}&apos;s {2} to {1} is lost by chance</source>
-        <translation>{0} 发给 {1} 的“{2}”随机丢失</translation>
-    </message>
-    <message>
-        <source>{0}&apos;s {2} is lost: {1} cannot be reached</source>
-        <translation>{0} 的“{2}”丢失：无法到达 {1}</translation>
-    </message>
-    <message>
         <source>{0}&apos;s {2} to {1} is lost: the queue is full</source>
         <translation>{0} 发给 {1} 的“{2}”丢失：队列已满</translation>
-    </message>
-    <message>
-        <source>{0}&apos;s {2} to {1} was dropped by hand</source>
-        <translation>{0} 发给 {1} 的“{2}”被手动丢弃</translation>
     </message>
     <message>
         <source>{1} ignored a {2} from {0}</source>
@@ -2100,20 +2072,12 @@
         <translation>{0} 发给 {1} 的“{2}”被扣下</translation>
     </message>
     <message>
-        <source>{1} tells {0} to start an election at once</source>
-        <translation>{1} 要求 {0} 立即发起选举</translation>
-    </message>
-    <message>
         <source>Lease {0} is granted for {1} s</source>
         <translation>授予租约 {0}，时长 {1}&#xa0;秒</translation>
     </message>
     <message>
         <source>Lease {0} is revoked, and its keys are deleted</source>
         <translation>租约 {0} 已撤销，它的键也已删除</translation>
-    </message>
-    <message>
-        <source>Lease {0} expired: nobody renewed it; its {1} keys are deleted</source>
-        <translation>租约 {0} 已到期：没有人续约；它的 {1}&#xa0;个键已删除</translation>
     </message>
     <message>
         <source>Compaction: revisions before {0} will be removed</source>
@@ -2132,80 +2096,12 @@
         <translation>{1} 的告警 {0} 已解除</translation>
     </message>
     <message>
-        <source>{0} has a new watcher of {1}, from revision {2}</source>
-        <translation>{0} 上新增了一个监听：{1}，从修订版本 {2} 开始</translation>
-    </message>
-    <message>
-        <source>The watcher of {1} on {0} ended: {2}</source>
-        <translation>{0} 上对 {1} 的监听已结束：{2}</translation>
-    </message>
-    <message>
-        <source>The watcher of {1} on {0} is behind, from revision {2}: {3}</source>
-        <translation>{0} 上对 {1} 的监听落后了，从修订版本 {2} 开始：{3}</translation>
-    </message>
-    <message>
-        <source>The watcher of {1} on {0} waits for a slow client: {2}</source>
-        <translation>{0} 上对 {1} 的监听在等待缓慢的客户端：{2}</translation>
-    </message>
-    <message>
-        <source>The watcher of {1} on {0} has caught up to revision {2}</source>
-        <translation>{0} 上对 {1} 的监听已追到修订版本 {2}</translation>
-    </message>
-    <message>
-        <source>A client asks {0}: {1}</source>
-        <translation>客户端请求 {0}：{1}</translation>
-    </message>
-    <message>
         <source>{0} forwards to {1}: {2}</source>
         <translation>{0} 转发给 {1}：{2}</translation>
     </message>
     <message>
-        <source>{0} answers: {1}, revision {2}</source>
-        <translation>{0} 应答：{1}，修订版本&#xa0;{2}</translation>
-    </message>
-    <message>
         <source>{0} failed: {1}: {2}</source>
         <translation>{0} 失败：{1}：{2}</translation>
-    </message>
-    <message>
-        <source>{1} events of {0} are missing: they came faster than they were read</source>
-        <translation>{0} 的 {1}&#xa0;个事件缺失：产生得比读取快</translation>
-    </message>
-    <message>
-        <source>{1} events of {0} were left out under load</source>
-        <translation>{0} 的 {1}&#xa0;个事件因负载过高而被省略</translation>
-    </message>
-    <message>
-        <source>Done by hand: {0}</source>
-        <translation>手动操作：{0}</translation>
-    </message>
-    <message>
-        <source>Tried by hand: {0}; it failed: {1}</source>
-        <translation>尝试手动操作：{0}；失败了：{1}</translation>
-    </message>
-    <message>
-        <source>The disk of {0} is slow: each sync takes {1} ms longer</source>
-        <translation>{0} 的磁盘变慢：每次同步多花 {1}&#xa0;毫秒</translation>
-    </message>
-    <message>
-        <source>The disk of {0} will refuse the next sync</source>
-        <translation>{0} 的磁盘会拒绝下一次同步</translation>
-    </message>
-    <message>
-        <source>The disk of {0} works as it should again</source>
-        <translation>{0} 的磁盘恢复正常</translation>
-    </message>
-    <message numerus="yes">
-        <source>fold %n quiet ones</source>
-        <translation>
-            <numerusform>折叠 %n&#xa0;条次要事件</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n quiet ones folded</source>
-        <translation>
-            <numerusform>已折叠 %n&#xa0;条次要事件</numerusform>
-        </translation>
     </message>
     <message>
         <source>on</source>
@@ -2216,48 +2112,12 @@
         <translation>关闭</translation>
     </message>
     <message>
-        <source>{0} votes for {1} in term {2}: the log of {1} ends at term {3}, index {4}, its own at term {5}, index {6}</source>
-        <translation>{0} 在任期&#xa0;{2} 投票给 {1}：{1} 的日志到任期&#xa0;{3}、索引&#xa0;{4} 为止，自己的到任期&#xa0;{5}、索引&#xa0;{6} 为止</translation>
-    </message>
-    <message>
-        <source>{0} refuses {1} in term {2}: it has already voted for {3}</source>
-        <translation>{0} 在任期&#xa0;{2} 拒绝 {1}：它已经投票给 {3}</translation>
-    </message>
-    <message>
-        <source>{0} refuses {1}: the log of {1} ends at term {2}, index {3}, its own at term {4}, index {5}</source>
-        <translation>{0} 拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，自己的到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
-    </message>
-    <message>
-        <source>{0} would refuse {1}: the log of {1} ends at term {2}, index {3}, its own at term {4}, index {5}</source>
-        <translation>{0} 会拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，自己的到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
-    </message>
-    <message>
-        <source>{0} refuses {1}: term {2} already has a leader</source>
-        <translation>{0} 拒绝 {1}：任期&#xa0;{2} 已经有领导者</translation>
-    </message>
-    <message>
-        <source>{0} refuses {1}: it asks for term {2}, which is over</source>
-        <translation>{0} 拒绝 {1}：它请求的任期&#xa0;{2} 已经过去</translation>
-    </message>
-    <message>
         <source>{0} drops entry {1} of term {2}: it conflicts with the leader&apos;s log</source>
         <translation>{0} 丢弃任期&#xa0;{2} 的条目&#xa0;{1}：它与领导者的日志冲突</translation>
     </message>
     <message>
-        <source>{0} commits entry {1}, {2}, which no client asked for</source>
-        <translation>{0} 提交条目&#xa0;{1}（{2}），它不是客户端请求的</translation>
-    </message>
-    <message>
         <source>{0} joins; the voters are now {1}</source>
         <translation>{0} 加入；现在的投票成员是 {1}</translation>
-    </message>
-    <message>
-        <source>{0} joins as a learner: it gets the log, but has no vote</source>
-        <translation>{0} 作为学习者加入：它接收日志，但没有投票权</translation>
-    </message>
-    <message>
-        <source>{0} may vote from now on; the voters are now {1}</source>
-        <translation>{0} 从现在起可以投票；现在的投票成员是 {1}</translation>
     </message>
     <message>
         <source>{0} is removed from the cluster; the voters are now {1}</source>
@@ -2268,60 +2128,12 @@
         <translation>{0} 被杀死</translation>
     </message>
     <message>
-        <source>{0} was ended by signal {1}</source>
-        <translation>{0} 因信号 {1} 结束</translation>
-    </message>
-    <message>
-        <source>{0} has ended: {1}</source>
-        <translation>{0} 已结束：{1}</translation>
-    </message>
-    <message>
         <source>{0} is stopped</source>
         <translation>{0} 已停止</translation>
     </message>
     <message>
-        <source>{0} no longer reports: what it does now is not known</source>
-        <translation>{0} 不再报告：不知道它现在在做什么</translation>
-    </message>
-    <message>
-        <source>The network is divided: {0}</source>
-        <translation>网络被分区：{0}</translation>
-    </message>
-    <message>
-        <source>{0} and {1} no longer reach each other</source>
-        <translation>{0} 和 {1} 不再互通</translation>
-    </message>
-    <message>
-        <source>No message from {0} reaches {1}; the other way is open</source>
-        <translation>{0} 的消息都到不了 {1}；反方向畅通</translation>
-    </message>
-    <message>
-        <source>{0} and {1} reach each other again</source>
-        <translation>{0} 和 {1} 恢复互通</translation>
-    </message>
-    <message>
-        <source>All links work again</source>
-        <translation>所有链路恢复正常</translation>
-    </message>
-    <message>
         <source>All messages are held</source>
         <translation>所有消息都会被扣下</translation>
-    </message>
-    <message>
-        <source>{0} % of all messages are lost</source>
-        <translation>所有消息有&#xa0;{0}% 会丢失</translation>
-    </message>
-    <message>
-        <source>All messages take {0} ms longer</source>
-        <translation>所有消息都会晚到 {0} 毫秒</translation>
-    </message>
-    <message>
-        <source>Messages from {0} to {1} arrive as usual again</source>
-        <translation>从 {0} 到 {1} 的消息恢复正常到达</translation>
-    </message>
-    <message>
-        <source>The pace is now: a heartbeat every {0} ms, an election after {1} to {2} ms without one</source>
-        <translation>现在的节奏：每 {0}&#xa0;毫秒一次心跳，{1} 到 {2}&#xa0;毫秒没有心跳就选举</translation>
     </message>
     <message>
         <source>PreVote is now {0}, CheckQuorum {1}</source>
@@ -2331,27 +2143,285 @@
         <source>The network between {0} has changed</source>
         <translation>{0} 之间的网络变了</translation>
     </message>
+    <message numerus="yes">
+        <source>hide %n routine events</source>
+        <translation>
+            <numerusform>折叠 %n&#xa0;条次要事件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n routine events hidden</source>
+        <translation>
+            <numerusform>已折叠 %n&#xa0;条次要事件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1  (and %n similar events)</source>
+        <translation>
+            <numerusform>%1（还有&#xa0;%n&#xa0;条类似的）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>{0} (compare failed)</source>
+        <translation>{0}（比较失败）</translation>
+    </message>
+    <message>
+        <source>{0} starts an election for term {1} after {2} ms without hearing from a leader</source>
+        <translation>{0} 发起任期 {1} 的选举：{2} 毫秒没有收到领导者的消息</translation>
+    </message>
+    <message>
+        <source>{0} checks whether it could win term {1} before raising its term</source>
+        <translation>{0} 先不提高任期，而是问其他成员：会不会在任期 {1} 投票给它</translation>
+    </message>
+    <message>
+        <source>{0} becomes leader of term {1} with {2} of {3} votes</source>
+        <translation>{0} 成为任期&#xa0;{1} 的领导者：{3}&#xa0;票中获得 {2}&#xa0;票</translation>
+    </message>
+    <message>
+        <source>{0} becomes leader of term {1}</source>
+        <translation>{0} 成为任期&#xa0;{1} 的领导者</translation>
+    </message>
+    <message>
+        <source>{0} no longer has a leader in term {1}: {2}</source>
+        <translation>{0} 在任期&#xa0;{1} 已不知道谁是领导者：{2}</translation>
+    </message>
+    <message>
+        <source>{0} loses the election for term {1}: {2} granted, {3} rejected</source>
+        <translation>{0} 输掉任期&#xa0;{1} 的选举：{2}&#xa0;票同意，{3}&#xa0;票拒绝</translation>
+    </message>
+    <message>
+        <source>{0} would not win term {1} ({2} granted, {3} rejected), so it keeps its term</source>
+        <translation>{0} 赢不了任期&#xa0;{1}：{2}&#xa0;票同意，{3}&#xa0;票拒绝；它留在自己的任期</translation>
+    </message>
+    <message>
+        <source>{0} votes for {1} in term {2}: {1}&apos;s log ends at term {3}, index {4}, and its own at term {5}, index {6}</source>
+        <translation>{0} 在任期&#xa0;{2} 投票给 {1}：{1} 的日志到任期&#xa0;{3}、索引&#xa0;{4} 为止，自己的到任期&#xa0;{5}、索引&#xa0;{6} 为止</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1} in term {2}: it has already voted for {3}</source>
+        <translation>{0} 在任期&#xa0;{2} 拒绝 {1}：它已经投票给 {3}</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}: {1}&apos;s log ends at term {2}, index {3}, and its own at term {4}, index {5}</source>
+        <translation>{0} 拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，自己的到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
+    </message>
+    <message>
+        <source>{0} would reject {1}: {1}&apos;s log ends at term {2}, index {3}, and its own at term {4}, index {5}</source>
+        <translation>{0} 会拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，自己的到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}: term {2} already has a leader</source>
+        <translation>{0} 拒绝 {1}：任期&#xa0;{2} 已经有领导者</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}: term {2} is out of date</source>
+        <translation>{0} 拒绝 {1}：它请求的任期&#xa0;{2} 已经过去</translation>
+    </message>
+    <message>
+        <source>{0} has caught up with {1}: both logs end at entry {2}</source>
+        <translation>{0} 已追上 {1}：两者都到条目&#xa0;{2} 为止</translation>
+    </message>
+    <message>
+        <source>{0} no longer knows which entries {1} has, so it probes from entry {2}</source>
+        <translation>{0} 不再知道 {1} 有哪些条目：从条目&#xa0;{2} 开始探测</translation>
+    </message>
+    <message>
+        <source>{0} commits entry {1}, {2}, which is internal</source>
+        <translation>{0} 提交条目&#xa0;{1}（{2}），它不是客户端请求的</translation>
+    </message>
+    <message>
+        <source>{0} compacts its log before entry {1}</source>
+        <translation>{0} 从日志中删除 {1} 之前的条目</translation>
+    </message>
+    <message>
+        <source>{0} sends {1} a snapshot at entry {2} because the entries {1} needs have been compacted</source>
+        <translation>{0} 向 {1} 发送条目&#xa0;{2} 的快照：{1} 缺少的条目已不在它的日志中</translation>
+    </message>
+    <message>
+        <source>{0} installed the snapshot at entry {1}</source>
+        <translation>{0} 安装了条目&#xa0;{1} 的快照</translation>
+    </message>
+    <message>
+        <source>{0} joins as a learner: it receives the log but cannot vote</source>
+        <translation>{0} 作为学习者加入：它接收日志，但没有投票权</translation>
+    </message>
+    <message>
+        <source>{0} is promoted; the voters are now {1}</source>
+        <translation>{0} 从现在起可以投票；现在的投票成员是 {1}</translation>
+    </message>
+    <message>
+        <source>During the membership change, both a majority of {0} and a majority of {1} must agree</source>
+        <translation>成员变更期间必须有两个多数派同意：一个来自 {0}，一个来自 {1}</translation>
+    </message>
+    <message>
+        <source>{0} was terminated by signal {1}</source>
+        <translation>{0} 因信号 {1} 结束</translation>
+    </message>
+    <message>
+        <source>{0} is down: {1}</source>
+        <translation>{0} 已结束：{1}</translation>
+    </message>
+    <message>
+        <source>{0} exited with code {1}: {2}</source>
+        <translation>{0} 结束，退出码 {1}：{2}</translation>
+    </message>
+    <message>
+        <source>{0} is paused: its process is frozen</source>
+        <translation>{0} 已暂停：它的进程停住不动</translation>
+    </message>
+    <message>
+        <source>{0} resumes after a pause</source>
+        <translation>{0} 在暂停之后继续运行</translation>
+    </message>
+    <message>
+        <source>{0} stopped reporting, so its current state is unknown</source>
+        <translation>{0} 不再报告：不知道它现在在做什么</translation>
+    </message>
+    <message>
+        <source>{0} is serving clients</source>
+        <translation>{0} 开始为客户端服务</translation>
+    </message>
+    <message>
+        <source>Network partitioned: {0}</source>
+        <translation>网络被分区：{0}</translation>
+    </message>
+    <message>
+        <source>{0} and {1} can no longer reach each other</source>
+        <translation>{0} 和 {1} 不再互通</translation>
+    </message>
+    <message>
+        <source>Messages from {0} no longer reach {1}; the other direction still works</source>
+        <translation>{0} 的消息都到不了 {1}；反方向畅通</translation>
+    </message>
+    <message>
+        <source>{0} and {1} are reconnected</source>
+        <translation>{0} 和 {1} 恢复互通</translation>
+    </message>
+    <message>
+        <source>All links are restored</source>
+        <translation>所有链路恢复正常</translation>
+    </message>
+    <message>
+        <source>{2}% of the messages from {0} to {1} are lost</source>
+        <translation>从 {0} 到 {1} 的消息有&#xa0;{2}% 会丢失</translation>
+    </message>
+    <message>
+        <source>{0}% of all messages are lost</source>
+        <translation>所有消息有&#xa0;{0}% 会丢失</translation>
+    </message>
+    <message>
+        <source>Messages from {0} to {1} are delayed by {2} ms</source>
+        <translation>从 {0} 到 {1} 的消息会晚到 {2} 毫秒</translation>
+    </message>
+    <message>
+        <source>All messages are delayed by {0} ms</source>
+        <translation>所有消息都会晚到 {0} 毫秒</translation>
+    </message>
+    <message>
+        <source>Messages from {0} to {1} are delivered normally again</source>
+        <translation>从 {0} 到 {1} 的消息恢复正常到达</translation>
+    </message>
+    <message>
+        <source>New pace: heartbeat every {0} ms, election timeout {1} to {2} ms</source>
+        <translation>现在的节奏：每 {0}&#xa0;毫秒一次心跳，{1} 到 {2}&#xa0;毫秒没有心跳就选举</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s disk is slow: each fsync takes {1} ms longer</source>
+        <translation>{0} 的磁盘变慢：每次同步多花 {1}&#xa0;毫秒</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s disk will fail the next fsync</source>
+        <translation>{0} 的磁盘会拒绝下一次同步</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s disk is healthy again</source>
+        <translation>{0} 的磁盘恢复正常</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s {2} to {1} is lost at random</source>
+        <translation>{0} 发给 {1} 的“{2}”随机丢失</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s {2} is lost: {1} is unreachable</source>
+        <translation>{0} 的“{2}”丢失：无法到达 {1}</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s {2} to {1} was dropped manually</source>
+        <translation>{0} 发给 {1} 的“{2}”被手动丢弃</translation>
+    </message>
+    <message>
+        <source>{1} tells {0} to start an election immediately</source>
+        <translation>{1} 要求 {0} 立即发起选举</translation>
+    </message>
+    <message>
+        <source>Lease {0} expired without being renewed; its {1} keys are deleted</source>
+        <translation>租约 {0} 已到期：没有人续约；它的 {1}&#xa0;个键已删除</translation>
+    </message>
+    <message>
+        <source>{0} has a new watcher on {1}, starting at revision {2}</source>
+        <translation>{0} 上新增了一个监听：{1}，从修订版本 {2} 开始</translation>
+    </message>
+    <message>
+        <source>The watcher of {1} on {0} was closed: {2}</source>
+        <translation>{0} 上对 {1} 的监听已结束：{2}</translation>
+    </message>
+    <message>
+        <source>The watcher of {1} on {0} is unsynced, from revision {2}: {3}</source>
+        <translation>{0} 上对 {1} 的监听落后了，从修订版本 {2} 开始：{3}</translation>
+    </message>
+    <message>
+        <source>The watcher of {1} on {0} is a victim, blocked by a slow client: {2}</source>
+        <translation>{0} 上对 {1} 的监听在等待缓慢的客户端：{2}</translation>
+    </message>
+    <message>
+        <source>The watcher of {1} on {0} is synced at revision {2}</source>
+        <translation>{0} 上对 {1} 的监听已追到修订版本 {2}</translation>
+    </message>
+    <message>
+        <source>{0} receives a request: {1}</source>
+        <translation>客户端请求 {0}：{1}</translation>
+    </message>
+    <message>
+        <source>{0} responds: {1}, revision {2}</source>
+        <translation>{0} 应答：{1}，修订版本&#xa0;{2}</translation>
+    </message>
+    <message>
+        <source>{1} events from {0} were lost because they arrived faster than they could be read</source>
+        <translation>{0} 的 {1}&#xa0;个事件缺失：产生得比读取快</translation>
+    </message>
+    <message>
+        <source>{1} events from {0} were skipped under load</source>
+        <translation>{0} 的 {1}&#xa0;个事件因负载过高而被省略</translation>
+    </message>
+    <message>
+        <source>Manual action: {0}</source>
+        <translation>手动操作：{0}</translation>
+    </message>
+    <message>
+        <source>Manual action failed: {0}: {1}</source>
+        <translation>尝试手动操作：{0}；失败了：{1}</translation>
+    </message>
 </context>
 <context>
     <name>FindBar</name>
-    <message>
-        <source>Find: an index or a text</source>
-        <translation>查找：索引或文本</translation>
-    </message>
-    <message>
-        <source>The one before</source>
-        <translation>上一个</translation>
-    </message>
-    <message>
-        <source>The next one</source>
-        <translation>下一个</translation>
-    </message>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>%1 % searched</source>
+        <source>Find an index or text</source>
+        <translation>查找：索引或文本</translation>
+    </message>
+    <message>
+        <source>Previous match</source>
+        <translation>上一个</translation>
+    </message>
+    <message>
+        <source>Next match</source>
+        <translation>下一个</translation>
+    </message>
+    <message>
+        <source>%1% searched</source>
         <translation>已搜索 %1%</translation>
     </message>
 </context>
@@ -2362,10 +2432,6 @@
         <translation>领导者</translation>
     </message>
     <message>
-        <source>none known</source>
-        <translation>未知</translation>
-    </message>
-    <message>
         <source>last contact</source>
         <translation>上次联系</translation>
     </message>
@@ -2373,19 +2439,23 @@
         <source>election</source>
         <translation>选举</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
 </context>
 <context>
     <name>FormSign</name>
     <message>
-        <source>Read as text. Click for bytes as hex, then base64.</source>
+        <source>Input is text. Click to switch to hex, then base64.</source>
         <translation>按文本读取。点击改为十六进制字节，再点击改为 base64。</translation>
     </message>
     <message>
-        <source>Read as hex. Click for base64, then text.</source>
+        <source>Input is hex. Click to switch to base64, then text.</source>
         <translation>按十六进制读取。点击改为 base64，再点击改为文本。</translation>
     </message>
     <message>
-        <source>Read as base64. Click for text.</source>
+        <source>Input is base64. Click to switch to text.</source>
         <translation>按 base64 读取。点击改为文本。</translation>
     </message>
 </context>
@@ -2396,43 +2466,43 @@
         <translation>第&#xa0;%1&#xa0;课：%2</translation>
     </message>
     <message>
-        <source>The lesson that shows it</source>
-        <translation>演示它的课程</translation>
-    </message>
-    <message>
         <source>Glossary</source>
         <translation>术语表</translation>
-    </message>
-    <message>
-        <source>Often believed</source>
-        <translation>常见误解</translation>
     </message>
     <message>
         <source>Close (Escape)</source>
         <translation>关闭（Escape）</translation>
     </message>
     <message>
-        <source>Find a word …</source>
-        <translation>查找词语……</translation>
-    </message>
-    <message>
-        <source>Words</source>
-        <translation>词语</translation>
-    </message>
-    <message>
-        <source>All words</source>
-        <translation>全部词语</translation>
-    </message>
-    <message>
-        <source>No word of the course fits “%1”.</source>
-        <translation>课程中没有与“%1”匹配的词语。</translation>
-    </message>
-    <message>
         <source>See also</source>
         <translation>另见</translation>
     </message>
     <message>
-        <source>What people often believe, and what is true</source>
+        <source>Open the lesson that demonstrates this</source>
+        <translation>演示它的课程</translation>
+    </message>
+    <message>
+        <source>Misconceptions</source>
+        <translation>常见误解</translation>
+    </message>
+    <message>
+        <source>Find a term…</source>
+        <translation>查找词语……</translation>
+    </message>
+    <message>
+        <source>Terms</source>
+        <translation>词语</translation>
+    </message>
+    <message>
+        <source>All terms</source>
+        <translation>全部词语</translation>
+    </message>
+    <message>
+        <source>No glossary term matches “%1”.</source>
+        <translation>课程中没有与“%1”匹配的词语。</translation>
+    </message>
+    <message>
+        <source>Common misconceptions, and the facts</source>
         <translation>人们常有的误解，以及事实</translation>
     </message>
 </context>
@@ -2458,10 +2528,6 @@
         <translation>舞台</translation>
     </message>
     <message>
-        <source>Each disc is a real process. Its colour is its term; the double ring with a crown leads. Messages fly between them. Click a node or a link to see what can be done to it.</source>
-        <translation>每个圆盘都是一个真实的进程。颜色表示任期；带皇冠的双环是领导者。消息在它们之间飞行。点击节点或链路，看看可以对它做什么。</translation>
-    </message>
-    <message>
         <source>The caption</source>
         <translation>字幕</translation>
     </message>
@@ -2470,28 +2536,32 @@
         <translation>时间轴</translation>
     </message>
     <message>
-        <source>All that happened stays. Drag here to go back; the cluster runs on meanwhile. L brings you back to now.</source>
+        <source>Each disc is a real process, colored by its term. The leader has a double ring and a crown. Messages travel between the nodes. Click a node or link for actions.</source>
+        <translation>每个圆盘都是一个真实的进程。颜色表示任期；带皇冠的双环是领导者。消息在它们之间飞行。点击节点或链路，看看可以对它做什么。</translation>
+    </message>
+    <message>
+        <source>Each event is described here before it is animated. During a lesson, the lesson’s text appears here.</source>
+        <translation>这里先说刚发生了什么，画面随后才动。上课时，由课程在这里说话。</translation>
+    </message>
+    <message>
+        <source>Everything is recorded. Drag here to go back in time while the cluster keeps running. Press L to return to live.</source>
         <translation>发生过的一切都会保留。在这里拖动可以回到过去；集群同时继续运行。按 L 回到现在。</translation>
     </message>
     <message>
-        <source>The top</source>
+        <source>The header</source>
         <translation>顶部</translation>
     </message>
     <message>
-        <source>The lights say whether Raft’s promises hold. The buttons at the right open the controls, the inspector and what happened. ☰ has the lessons.</source>
+        <source>The safety checks show whether Raft’s guarantees hold. The buttons on the right open the controls, the inspector and the event feed. Lessons are in the ☰ menu.</source>
         <translation>指示灯显示 Raft 的承诺是否成立。右侧的按钮打开控制、检查器和“发生了什么”。课程在 ☰ 里。</translation>
     </message>
     <message>
-        <source>Three pictures</source>
+        <source>Three views</source>
         <translation>三种画面</translation>
     </message>
     <message>
-        <source>V changes between the ring, the logs side by side, and space-time, where each message is an arrow. Ctrl+K finds everything else, and F1 explains the word under the pointer.</source>
+        <source>Press V to switch between the ring, the logs side by side, and space-time, where each message is an arrow. Ctrl+K finds any command, and F1 explains the term under the pointer.</source>
         <translation>按 V 切换画面：环形、并排的日志、时空。在时空中，每条消息是一个箭头。按 Ctrl+K 查找其他一切，按 F1 解释指针下的词语。</translation>
-    </message>
-    <message>
-        <source>It says what just happened, before it moves. During a lesson, the lesson speaks here.</source>
-        <translation>这里先说刚发生了什么，画面随后才动。上课时，由课程在这里说话。</translation>
     </message>
 </context>
 <context>
@@ -2534,16 +2604,8 @@
         <translation>修订版本</translation>
     </message>
     <message>
-        <source>Keys (?)</source>
-        <translation>快捷键（?）</translation>
-    </message>
-    <message>
         <source>TLS</source>
         <translation>TLS</translation>
-    </message>
-    <message>
-        <source>Clients reach the nodes by TLS. The nodes reach each other without it.</source>
-        <translation>客户端通过 TLS 访问节点。节点之间不使用 TLS。</translation>
     </message>
     <message>
         <source>Menu</source>
@@ -2566,24 +2628,40 @@
         <translation>检查</translation>
     </message>
     <message>
-        <source>Room for the inspector, up to two tabs side by side (X)</source>
-        <translation>放大检查器，最多并排两个标签页（X）</translation>
-    </message>
-    <message>
-        <source>%1 · recording, %2 % read</source>
+        <source>%1 · recording, %2% loaded</source>
         <translation>%1 · 录像，已读取 %2%</translation>
     </message>
     <message>
-        <source>Leave the lesson. Your own cluster comes back; the lesson remembers this step.</source>
-        <translation>离开课程。你自己的集群会回来；课程会记住这一步。</translation>
+        <source>Read-only</source>
+        <translation>只读</translation>
     </message>
     <message>
-        <source>A rule can be off here</source>
+        <source>Raftarium does not write to this remote cluster. Click to allow writes.</source>
+        <translation>Raftarium 不会写入这个远程集群。点击以允许写入。</translation>
+    </message>
+    <message>
+        <source>Clients connect to the nodes over TLS. Connections between nodes are not encrypted.</source>
+        <translation>客户端通过 TLS 访问节点。节点之间不使用 TLS。</translation>
+    </message>
+    <message>
+        <source>A rule may be disabled</source>
         <translation>本课会关掉一条规则</translation>
     </message>
     <message>
-        <source>Leave the laboratory. Your own cluster comes back.</source>
+        <source>Expand the inspector to show up to two tabs side by side (X)</source>
+        <translation>放大检查器，最多并排两个标签页（X）</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts (?)</source>
+        <translation>键盘快捷键（?）</translation>
+    </message>
+    <message>
+        <source>Leave Break Raft and return to your cluster</source>
         <translation>离开实验室，回到你自己的集群。</translation>
+    </message>
+    <message>
+        <source>Leave the lesson and return to your cluster. Your progress is saved.</source>
+        <translation>离开课程。你自己的集群会回来；课程会记住这一步。</translation>
     </message>
 </context>
 <context>
@@ -2640,134 +2718,122 @@
         <translation>这是一段录像</translation>
     </message>
     <message>
-        <source>It holds what the members reported: elections, messages, log entries, changes of keys. The store, its watches and the files can be read while a cluster is open.</source>
+        <source>It contains what the nodes reported: elections, messages, log entries and key changes. The store, watches and files are available only while a cluster is open.</source>
         <translation>其中有成员报告的内容：选举、消息、日志条目、键的变更。存储、监听和文件只有在集群打开时才能读取。</translation>
     </message>
 </context>
 <context>
     <name>Join</name>
     <message>
-        <source>{0} runs etcd {1}, and a member of Raftarium can stand beside 3.4 to 3.7 only: what others write into the log it might not know</source>
+        <source>{0} runs etcd {1}, but a Raftarium member can only join etcd 3.4 to 3.7: other versions may write log entries that it cannot apply</source>
         <translation>{0} 运行的是 etcd {1}，而 Raftarium 的成员只能与 3.4 到 3.7 并肩工作：其他版本写入日志的内容它可能不认识</translation>
     </message>
     <message>
-        <source>the cluster of {0} checks its users: say with --user NAME:PASSWORD who you are. Only root may add a member, and who has root&apos;s role</source>
+        <source>authentication is enabled on the cluster at {0}: use --user NAME:PASSWORD. Only root and users with the root role can add a member</source>
         <translation>{0} 的集群会检查用户：请用 --user NAME:PASSWORD 说明你是谁。只有 root 以及拥有 root 角色的用户才能添加成员</translation>
     </message>
     <message>
-        <source>the cluster of {0} lets only root add a member, and who has root&apos;s role, not {1}: say with --user who else you are</source>
-        <translation>{0} 的集群只允许 root 以及拥有 root 角色的用户添加成员，{1} 不行：请用 --user 换一个用户</translation>
-    </message>
-    <message>
-        <source>the cluster of {0} knows no such user with this password</source>
-        <translation>{0} 的集群中没有用户名与密码都相符的用户</translation>
-    </message>
-    <message>
-        <source>{0} answers, but cannot be read from: {1}</source>
+        <source>{0} responds, but reading from it failed: {1}</source>
         <translation>{0} 有应答，但无法从中读取：{1}</translation>
     </message>
     <message>
-        <source>there is a learner in this cluster already, {0} ({1}), and etcd allows only one: promote it or remove it first (etcdctl member promote {1}, etcdctl member remove {1})</source>
+        <source>user {1} cannot add a member to the cluster at {0}: use --user with root or a user with the root role</source>
+        <translation>{0} 的集群只允许 root 以及拥有 root 角色的用户添加成员，{1} 不行：请用 --user 换一个用户</translation>
+    </message>
+    <message>
+        <source>this cluster already has a learner, {0} ({1}), and etcd allows only one: promote or remove it first (etcdctl member promote {1}, etcdctl member remove {1})</source>
         <translation>这个集群里已经有一个学习者 {0}（{1}），而 etcd 只允许一个：请先提升或移除它（etcdctl member promote {1}，etcdctl member remove {1}）</translation>
     </message>
     <message>
-        <source>this cluster has {0} members: with one more they could not all be shown</source>
+        <source>this cluster has {0} members, and Raftarium cannot show any more</source>
         <translation>这个集群有&#xa0;{0}&#xa0;个成员：再加一个就无法全部显示了</translation>
     </message>
     <message>
-        <source>{0} {1}: there is no readable PEM file</source>
+        <source>{0} {1}: not a readable PEM file</source>
         <translation>{0} {1}：没有可读的 PEM 文件</translation>
     </message>
     <message>
-        <source>the members of this cluster reach each other by TLS ({0}), and so must a new one: give its certificate with --peer-cert and --peer-key, and their CA with --peer-cacert</source>
+        <source>this cluster&apos;s members use peer TLS ({0}), so a new member must too: give its certificate with --peer-cert and --peer-key, and their CA with --peer-cacert</source>
         <translation>这个集群的成员之间通过 TLS 通信（{0}），新成员也必须如此：请用 --peer-cert 和 --peer-key 给出它的证书，用 --peer-cacert 给出它们的 CA</translation>
     </message>
     <message>
-        <source>the members of this cluster reach each other by TLS, and {0} would not do with the files of the new one: {1}</source>
+        <source>this cluster&apos;s members use peer TLS, and {0} did not accept the new member&apos;s certificate files: {1}</source>
         <translation>这个集群的成员之间通过 TLS 通信，而 {0} 不接受新成员的文件：{1}</translation>
     </message>
     <message>
-        <source>no member answers at {0} ({1}). It must be a URL for clients, with port 2379 as a rule</source>
+        <source>the cluster at {0} rejected the user name or password</source>
+        <translation>{0} 的集群中没有用户名与密码都相符的用户</translation>
+    </message>
+    <message>
+        <source>no member responds at {0} ({1}). Use a client URL, usually with port 2379</source>
         <translation>在 {0} 没有成员应答（{1}）。它必须是供客户端使用的 URL，端口通常是 2379</translation>
     </message>
     <message>
-        <source>This adds a member to the cluster of {0}: a learner called {1}. The leader sends it every entry, as it does to the others; it has no vote and does not count for a majority. It leaves when you close this.</source>
+        <source>This adds a learner called {1} to the cluster at {0}. The leader replicates every entry to it, but it cannot vote and does not count toward the quorum. It leaves the cluster when you close it here.</source>
         <translation>这会向 {0} 的集群添加一个成员：名为 {1} 的学习者。领导者会像对其他成员一样把每个条目发给它；它没有投票权，也不计入多数派。关闭这里时它会离开。</translation>
     </message>
     <message>
-        <source>{0} is a socket of one machine: give an http:// or https:// URL</source>
+        <source>{0} is a local socket: give an http:// or https:// URL</source>
         <translation>{0} 是本机的套接字：请给出 http:// 或 https:// 的 URL</translation>
     </message>
     <message>
-        <source>the cluster of {0} has no leader now, and without one nobody joins</source>
+        <source>the cluster at {0} has no leader, so no member can join</source>
         <translation>{0} 的集群现在没有领导者，没有领导者就无法加入</translation>
     </message>
     <message>
-        <source>there is a learner in this cluster already, and etcd allows only one: promote it or remove it first</source>
-        <translation>这个集群里已经有一个学习者，而 etcd 只允许一个：请先提升或移除它</translation>
-    </message>
-    <message>
-        <source>the cluster takes no new member while one of its own is down or has just started: {0}</source>
-        <translation>这个集群有成员停机或刚刚启动，此时不接受新成员：{0}</translation>
-    </message>
-    <message>
-        <source>no member of the cluster reaches this machine at {0}: say with --peer-url which address of this machine they reach, and that a firewall lets them in; the learner was removed again</source>
-        <translation>集群中没有成员能在 {0} 访问到这台机器：请用 --peer-url 说明它们能访问的本机地址，并让防火墙放行；学习者已被移除</translation>
-    </message>
-    <message>
-        <source>{0} is a cluster of your own, not one that was joined: destroy it instead</source>
-        <translation>{0} 是你自己的集群，不是加入的集群：请改为销毁它</translation>
-    </message>
-    <message>
-        <source>{0} is open (process {1} supervises it): close it there, and it leaves by itself</source>
-        <translation>{0} 正打开着（由进程 {1} 管理）：请在那里关闭它，它会自行离开</translation>
-    </message>
-    <message>
-        <source>{0}; none of the others could be asked to remove it ({1}). Try again with &apos;raftariumctl cluster leave {2}&apos;; if that cluster is gone for good, add --forget</source>
+        <source>{0}; no other member could be reached to remove it ({1}). Retry with &apos;raftariumctl cluster leave {2}&apos;, and add --forget if that cluster no longer exists</source>
         <translation>{0}；无法请其他任何成员移除它（{1}）。请用“raftariumctl cluster leave {2}”再试；如果那个集群已永久消失，请加上 --forget</translation>
     </message>
     <message>
-        <source>the learner {0} ({1}) is still a member of the cluster of {2}</source>
+        <source>no member can reach this machine at {0}, so the learner was removed: use --peer-url to give an address that they can reach, and check your firewall</source>
+        <translation>集群中没有成员能在 {0} 访问到这台机器：请用 --peer-url 说明它们能访问的本机地址，并让防火墙放行；学习者已被移除</translation>
+    </message>
+    <message>
+        <source>{0} is a local cluster, not one that you joined: destroy it instead</source>
+        <translation>{0} 是你自己的集群，不是加入的集群：请改为销毁它</translation>
+    </message>
+    <message>
+        <source>{0} is open (process {1} supervises it): close it there, and the learner leaves automatically</source>
+        <translation>{0} 正打开着（由进程 {1} 管理）：请在那里关闭它，它会自行离开</translation>
+    </message>
+    <message>
+        <source>the learner {0} ({1}) is still a member of the cluster at {2}</source>
         <translation>学习者 {0}（{1}）仍是 {2} 的集群的成员</translation>
     </message>
     <message>
-        <source>the other members reach {0} at {1}, and from here that leads nowhere ({2}). A new member must reach it there, too: nothing was changed</source>
+        <source>this cluster already has a learner, and etcd allows only one: promote or remove it first</source>
+        <translation>这个集群里已经有一个学习者，而 etcd 只允许一个：请先提升或移除它</translation>
+    </message>
+    <message>
+        <source>the cluster does not accept a new member while another is down or has just started: {0}</source>
+        <translation>这个集群有成员停机或刚刚启动，此时不接受新成员：{0}</translation>
+    </message>
+    <message>
+        <source>a different cluster responds at their addresses</source>
+        <translation>在这些地址上应答的是另一个集群</translation>
+    </message>
+    <message>
+        <source>the other members reach {0} at {1}, which is unreachable from here ({2}). A new member needs that address too, so nothing was changed</source>
         <translation>其他成员通过 {1} 访问 {0}，而从这里无法到达该地址（{2}）。新成员也必须能从那里访问它：没有做任何改动</translation>
     </message>
     <message>
-        <source>{0} tells its clients to reach it at {1}, and from here that leads nowhere ({2}). Without it the new member might not be taken out again: nothing was changed</source>
+        <source>{0} advertises {1} to clients, which is unreachable from here ({2}). It may be needed to remove the new member later, so nothing was changed</source>
         <translation>{0} 让客户端通过 {1} 访问它，而从这里无法到达该地址（{2}）。没有它，新成员之后可能无法移除：没有做任何改动</translation>
     </message>
     <message>
-        <source>nobody can be reached at {0}: say with --peer-url by which address of this machine the members reach it</source>
+        <source>{0} is not a reachable address: use --peer-url to give an address at which the members can reach this machine</source>
         <translation>通过 {0} 访问不到任何人：请用 --peer-url 说明成员通过哪个地址访问本机</translation>
     </message>
     <message>
-        <source>at {0} each member finds itself, and {1} runs on another machine ({2}): say with --peer-url by which address of this machine the members reach it</source>
+        <source>{0} is a loopback address, but {1} runs on another machine ({2}): use --peer-url to give an address at which the members can reach this machine</source>
         <translation>每个成员通过 {0} 访问到的都是它自己，而 {1} 运行在另一台机器上（{2}）：请用 --peer-url 说明成员通过哪个地址访问本机</translation>
-    </message>
-    <message>
-        <source>another cluster answers at their addresses</source>
-        <translation>在这些地址上应答的是另一个集群</translation>
     </message>
 </context>
 <context>
     <name>JoinPage</name>
     <message>
-        <source>A learner joins it, without a vote, and leaves when you close this. Nothing is written there unless you allow it.</source>
-        <translation>一个没有投票权的学习者会加入它，关闭时离开。除非你允许，否则不会向那里写入任何内容。</translation>
-    </message>
-    <message>
         <source>Address</source>
         <translation>地址</translation>
-    </message>
-    <message>
-        <source>Who asks</source>
-        <translation>以谁的身份</translation>
-    </message>
-    <message>
-        <source>name, if it asks</source>
-        <translation>名称，如果它要求</translation>
     </message>
     <message>
         <source>password</source>
@@ -2778,40 +2844,8 @@
         <translation>信任的 CA</translation>
     </message>
     <message>
-        <source>file, if it uses TLS</source>
-        <translation>文件，如果它使用 TLS</translation>
-    </message>
-    <message>
-        <source>Certificate</source>
-        <translation>证书</translation>
-    </message>
-    <message>
-        <source>file, if it wants one</source>
-        <translation>文件，如果它要求</translation>
-    </message>
-    <message>
-        <source>Its key</source>
-        <translation>证书的密钥</translation>
-    </message>
-    <message>
         <source>file</source>
         <translation>文件</translation>
-    </message>
-    <message>
-        <source>Members use other files, or another address of this machine</source>
-        <translation>成员之间使用别的文件，或者本机的另一个地址</translation>
-    </message>
-    <message>
-        <source>This machine</source>
-        <translation>本机</translation>
-    </message>
-    <message>
-        <source>address by which they reach it</source>
-        <translation>它们访问本机的地址</translation>
-    </message>
-    <message>
-        <source>Their CA</source>
-        <translation>它们的 CA</translation>
     </message>
     <message>
         <source>Certificate, key</source>
@@ -2825,25 +2859,53 @@
         <source>key</source>
         <translation>密钥</translation>
     </message>
+    <message>
+        <source>A non-voting learner joins the cluster and leaves when you close it. No keys are written unless you allow it.</source>
+        <translation>一个没有投票权的学习者会加入它，关闭时离开。除非你允许，否则不会向那里写入任何内容。</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>file, for TLS</source>
+        <translation>文件，如果它使用 TLS</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>客户端证书</translation>
+    </message>
+    <message>
+        <source>file, if required</source>
+        <translation>文件，如有需要</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>客户端私钥</translation>
+    </message>
+    <message>
+        <source>Advanced: peer TLS and peer URL</source>
+        <translation>高级：peer TLS 和 peer URL</translation>
+    </message>
+    <message>
+        <source>Peer URL</source>
+        <translation>Peer URL</translation>
+    </message>
+    <message>
+        <source>how the members reach this machine</source>
+        <translation>它们访问本机的地址</translation>
+    </message>
+    <message>
+        <source>Peer CA</source>
+        <translation>Peer CA</translation>
+    </message>
 </context>
 <context>
     <name>KeepVersions</name>
-    <message>
-        <source>Every version stays until the store is compacted.</source>
-        <translation>存储压缩之前，所有版本都会保留。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Nothing goes now: %Ln versions are stored.</source>
-        <translation>
-            <numerusform>现在不会删除：存有&#xa0;%Ln&#xa0;个版本。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln versions go. What was before revision %1 cannot be read any more.</source>
-        <translation>
-            <numerusform>会删除 %Ln&#xa0;个版本。修订版本&#xa0;%1 之前的内容将无法再读取。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Keep versions</source>
         <translation>保留版本</translation>
@@ -2875,7 +2937,27 @@
         <translation>保留 %2 的 %1&#xa0;个版本？</translation>
     </message>
     <message>
-        <source>The value is written once more, with this bound. %1</source>
+        <source>Every version is kept until the store is compacted.</source>
+        <translation>存储压缩之前，所有版本都会保留。</translation>
+    </message>
+    <message>
+        <source>At least %1 versions will be removed. Revisions before %2 can no longer be read.</source>
+        <translation>至少将删除 %1 个版本。%2 之前的修订版本将无法再读取。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nothing is discarded now: %Ln versions are stored.</source>
+        <translation>
+            <numerusform>现在不会删除：存有&#xa0;%Ln&#xa0;个版本。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Discards %Ln versions. History before revision %1 will no longer be readable.</source>
+        <translation>
+            <numerusform>会删除 %Ln&#xa0;个版本。修订版本&#xa0;%1 之前的内容将无法再读取。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rewrites the key with this limit. %1</source>
         <translation>会带着这个上限把值重新写入一次。%1</translation>
     </message>
 </context>
@@ -2906,20 +2988,8 @@
         <translation>版本&#xa0;%1，修订版本&#xa0;%2</translation>
     </message>
     <message>
-        <source>It was made at revision %1. A compaction has removed this version.</source>
-        <translation>它产生于修订版本&#xa0;%1。压缩已经删除了这个版本。</translation>
-    </message>
-    <message>
-        <source>The compaction kept this one, because it was the newest at revision %1.</source>
-        <translation>压缩保留了这个版本，因为它在修订版本&#xa0;%1&#xa0;时是最新的。</translation>
-    </message>
-    <message>
         <source>Deleted at revision %1</source>
         <translation>在修订版本&#xa0;%1 删除</translation>
-    </message>
-    <message>
-        <source>Click shows this value. Shift+click compares it with B.</source>
-        <translation>点击显示这个值。Shift+点击与 B 比较。</translation>
     </message>
     <message>
         <source>as of %1</source>
@@ -2937,6 +3007,30 @@
             <numerusform>%Ln&#xa0;个更新的变更</numerusform>
         </translation>
     </message>
+    <message>
+        <source>created at %1</source>
+        <translation>创建于 %1</translation>
+    </message>
+    <message>
+        <source>revisions %1 to %2</source>
+        <translation>修订版本 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>Written at revision %1. This version was removed by compaction.</source>
+        <translation>它产生于修订版本&#xa0;%1。压缩已经删除了这个版本。</translation>
+    </message>
+    <message>
+        <source>Compaction kept this version because it was the latest at revision %1.</source>
+        <translation>压缩保留了这个版本，因为它在修订版本&#xa0;%1&#xa0;时是最新的。</translation>
+    </message>
+    <message>
+        <source>Click to show this value. Shift+click to compare it with B.</source>
+        <translation>点击显示这个值。Shift+点击与 B 比较。</translation>
+    </message>
+    <message>
+        <source>Older changes. Only the most recent history is loaded.</source>
+        <translation>更早的变更。仅加载了最近的历史。</translation>
+    </message>
 </context>
 <context>
     <name>KeyDetail</name>
@@ -2947,10 +3041,6 @@
     <message>
         <source>Delete</source>
         <translation>删除</translation>
-    </message>
-    <message>
-        <source>Reading its history …</source>
-        <translation>正在读取它的历史…</translation>
     </message>
     <message>
         <source>At %4: version %1 · created %2 · modified %3</source>
@@ -2965,10 +3055,6 @@
         <translation>在修订版本&#xa0;%1 删除</translation>
     </message>
     <message>
-        <source>Not there yet at revision %1</source>
-        <translation>在修订版本&#xa0;%1&#xa0;时还不存在</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1&#xa0;秒</translation>
     </message>
@@ -2979,14 +3065,6 @@
     <message>
         <source>Restore %1</source>
         <translation>恢复 %1</translation>
-    </message>
-    <message>
-        <source>Writes the value of revision %1 again, only if the key has not changed since %2. Else it writes nothing.</source>
-        <translation>重新写入修订版本&#xa0;%1 的值，仅当这个键在 %2 之后没有变更时。否则什么也不写。</translation>
-    </message>
-    <message>
-        <source>Makes the key again with the value of revision %1, only if nobody else has made it.</source>
-        <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
     </message>
     <message>
         <source>Never written</source>
@@ -3001,20 +3079,40 @@
         <translation>写入</translation>
     </message>
     <message>
-        <source>The history of the key could not be read.</source>
-        <translation>无法读取这个键的历史。</translation>
-    </message>
-    <message>
         <source>Delete %1?</source>
         <translation>删除 %1？</translation>
     </message>
     <message>
-        <source>It is deleted only if it has not changed since revision %1. Its history can be read until the store is compacted.</source>
-        <translation>只有在修订版本&#xa0;%1 之后没有变更时才会删除。存储压缩之前，仍可查看它的历史。</translation>
+        <source>This value is too long to edit here. Import it from a file.</source>
+        <translation>值太长，无法手动输入。请从文件导入。</translation>
     </message>
     <message>
-        <source>The value is too long to be typed. Import it from a file.</source>
-        <translation>值太长，无法手动输入。请从文件导入。</translation>
+        <source>Loading history…</source>
+        <translation>正在读取它的历史…</translation>
+    </message>
+    <message>
+        <source>Revision %1 is older than the loaded history</source>
+        <translation>修订版本 %1 早于已加载的历史</translation>
+    </message>
+    <message>
+        <source>Did not exist at revision %1</source>
+        <translation>在修订版本&#xa0;%1&#xa0;时还不存在</translation>
+    </message>
+    <message>
+        <source>Restores the value from revision %1, but only if the key is unchanged since revision %2.</source>
+        <translation>重新写入修订版本&#xa0;%1 的值，仅当这个键在 %2 之后没有变更时。否则什么也不写。</translation>
+    </message>
+    <message>
+        <source>Recreates the key with the value from revision %1, unless another client has already created it.</source>
+        <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
+    </message>
+    <message>
+        <source>The key’s history could not be read.</source>
+        <translation>无法读取这个键的历史。</translation>
+    </message>
+    <message>
+        <source>The key is deleted only if it is unchanged since revision %1. Its history remains readable until the store is compacted.</source>
+        <translation>只有在修订版本&#xa0;%1 之后没有变更时才会删除。存储压缩之前，仍可查看它的历史。</translation>
     </message>
 </context>
 <context>
@@ -3040,64 +3138,24 @@
         <translation>键</translation>
     </message>
     <message>
-        <source>You may not read all keys. Type the beginning of keys that you may read.</source>
-        <translation>没有读取全部键的权限。请输入可以读取的键的开头。</translation>
-    </message>
-    <message>
         <source>The keys could not be read.</source>
         <translation>无法读取键。</translation>
-    </message>
-    <message>
-        <source>Revision %1 is compacted</source>
-        <translation>修订版本&#xa0;%1 已被压缩</translation>
-    </message>
-    <message>
-        <source>What the keys were then is gone. The oldest revision that can be read is %1.</source>
-        <translation>当时的键已经无从得知。可以读取的最旧修订版本是 %1。</translation>
     </message>
     <message>
         <source>Go to %1</source>
         <translation>转到 %1</translation>
     </message>
     <message>
-        <source>Looking through the recording …</source>
-        <translation>正在查找录像…</translation>
-    </message>
-    <message>
-        <source>No member answers clients now</source>
-        <translation>现在没有成员为客户端服务</translation>
-    </message>
-    <message>
         <source>No key contains “%1”</source>
         <translation>没有键包含“%1”</translation>
-    </message>
-    <message>
-        <source>No key begins with “%1”</source>
-        <translation>没有键以“%1”开头</translation>
-    </message>
-    <message>
-        <source>No key had changed yet</source>
-        <translation>还没有键变更过</translation>
     </message>
     <message>
         <source>The store is empty</source>
         <translation>存储是空的</translation>
     </message>
     <message>
-        <source>Start a member, or heal what divides them.</source>
-        <translation>启动一个成员，或者修复隔开它们的故障。</translation>
-    </message>
-    <message>
-        <source>A recording knows the keys that changed while it was made.</source>
-        <translation>录像只知道录制期间变更过的键。</translation>
-    </message>
-    <message>
         <source>Put a key above, or from a terminal with etcdctl.</source>
         <translation>在上方写入一个键，或者在终端中使用 etcdctl。</translation>
-    </message>
-    <message>
-        <source>No member answers now. These keys were read at revision %1.</source>
-        <translation>现在没有成员应答。这些键是在修订版本&#xa0;%1 读取的。</translation>
     </message>
     <message>
         <source>No value contains “%1”</source>
@@ -3108,8 +3166,48 @@
         <translation>没有已删除的键包含“%1”</translation>
     </message>
     <message>
-        <source>No key was deleted</source>
+        <source>No node is reachable. These keys were read at revision %1.</source>
+        <translation>现在没有成员应答。这些键是在修订版本&#xa0;%1 读取的。</translation>
+    </message>
+    <message>
+        <source>You don’t have permission to read all keys. Enter a prefix that you can read.</source>
+        <translation>没有读取全部键的权限。请输入可以读取的键的开头。</translation>
+    </message>
+    <message>
+        <source>Revision %1 has been compacted</source>
+        <translation>修订版本&#xa0;%1 已被压缩</translation>
+    </message>
+    <message>
+        <source>The keys at that revision are no longer available. The oldest readable revision is %1.</source>
+        <translation>当时的键已经无从得知。可以读取的最旧修订版本是 %1。</translation>
+    </message>
+    <message>
+        <source>Searching the recording…</source>
+        <translation>正在查找录像…</translation>
+    </message>
+    <message>
+        <source>No node is reachable</source>
+        <translation>现在没有成员为客户端服务</translation>
+    </message>
+    <message>
+        <source>No key starts with “%1”</source>
+        <translation>没有键以“%1”开头</translation>
+    </message>
+    <message>
+        <source>No keys have been deleted</source>
         <translation>没有删除过键</translation>
+    </message>
+    <message>
+        <source>No keys have changed yet</source>
+        <translation>还没有键变更过</translation>
+    </message>
+    <message>
+        <source>Start a node or heal the partition.</source>
+        <translation>启动一个成员，或者修复隔开它们的故障。</translation>
+    </message>
+    <message>
+        <source>A recording contains only the keys that changed while it was recorded.</source>
+        <translation>录像只知道录制期间变更过的键。</translation>
     </message>
 </context>
 <context>
@@ -3121,7 +3219,7 @@
         </translation>
     </message>
     <message>
-        <source>reading on …</source>
+        <source>Searching…</source>
         <translation>继续读取…</translation>
     </message>
 </context>
@@ -3134,12 +3232,6 @@
     <message>
         <source>Key index, in memory</source>
         <translation>键索引，在内存中</translation>
-    </message>
-    <message numerus="yes">
-        <source>Keeps its newest %n versions.</source>
-        <translation>
-            <numerusform>保留它最新的 %n&#xa0;个版本。</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 deleted</source>
@@ -3166,12 +3258,22 @@
         <translation>记录</translation>
     </message>
     <message>
-        <source>%1 of the newest %2 rows</source>
-        <translation>最新 %2&#xa0;行中的 %1&#xa0;行</translation>
+        <source>Select a change or enter a key</source>
+        <translation>选择一个变更，或者输入键</translation>
     </message>
     <message>
-        <source>Select a change, or type a key</source>
-        <translation>选择一个变更，或者输入键</translation>
+        <source>Only the newest %1 revisions are shown.</source>
+        <translation>仅显示最新的 %1 个修订版本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Keeps its latest %n versions.</source>
+        <translation>
+            <numerusform>保留它最新的 %n&#xa0;个版本。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of the latest %2 rows</source>
+        <translation>最新 %2&#xa0;行中的 %1&#xa0;行</translation>
     </message>
 </context>
 <context>
@@ -3181,184 +3283,184 @@
         <translation>空格</translation>
     </message>
     <message>
-        <source>pause, play</source>
-        <translation>暂停、播放</translation>
-    </message>
-    <message>
         <source>Shift + ←  →</source>
         <translation>Shift + ←  →</translation>
-    </message>
-    <message>
-        <source>to the message before, after</source>
-        <translation>到上一条、下一条消息</translation>
-    </message>
-    <message>
-        <source>slower, faster</source>
-        <translation>更慢、更快</translation>
-    </message>
-    <message>
-        <source>go live</source>
-        <translation>回到实时</translation>
-    </message>
-    <message>
-        <source>select a node</source>
-        <translation>选择节点</translation>
-    </message>
-    <message>
-        <source>kill the selected node</source>
-        <translation>杀死所选节点</translation>
-    </message>
-    <message>
-        <source>draw a partition</source>
-        <translation>划出网络分区</translation>
-    </message>
-    <message>
-        <source>heal all links</source>
-        <translation>修复所有链路</translation>
-    </message>
-    <message>
-        <source>the other theme</source>
-        <translation>切换主题</translation>
     </message>
     <message>
         <source>Ctrl + +  −  0</source>
         <translation>Ctrl + +  −  0</translation>
     </message>
     <message>
-        <source>larger, smaller, as it was</source>
-        <translation>放大、缩小、还原</translation>
-    </message>
-    <message>
-        <source>this page</source>
-        <translation>本页</translation>
-    </message>
-    <message>
         <source>Time</source>
         <translation>时间</translation>
-    </message>
-    <message>
-        <source>set a mark in time, and name it</source>
-        <translation>在时间上做标记，并为它命名</translation>
     </message>
     <message>
         <source>Cluster</source>
         <translation>集群</translation>
     </message>
     <message>
-        <source>why? of what is selected</source>
-        <translation>所选内容的原因</translation>
-    </message>
-    <message>
         <source>Window</source>
         <translation>窗口</translation>
-    </message>
-    <message>
-        <source>the next picture</source>
-        <translation>下一种图</translation>
-    </message>
-    <message>
-        <source>the picture alone</source>
-        <translation>只显示图</translation>
-    </message>
-    <message>
-        <source>which messages the ring shows</source>
-        <translation>环形图中显示哪些消息</translation>
-    </message>
-    <message>
-        <source>controls</source>
-        <translation>控制</translation>
-    </message>
-    <message>
-        <source>inspector</source>
-        <translation>检查器</translation>
-    </message>
-    <message>
-        <source>what happened</source>
-        <translation>发生了什么</translation>
-    </message>
-    <message>
-        <source>lanes of the timeline</source>
-        <translation>时间轴的泳道</translation>
-    </message>
-    <message>
-        <source>Look</source>
-        <translation>外观</translation>
-    </message>
-    <message>
-        <source>less motion</source>
-        <translation>减少动画</translation>
     </message>
     <message>
         <source>Escape</source>
         <translation>Esc</translation>
     </message>
     <message>
-        <source>back: out of a text, a tool, the selection</source>
-        <translation>返回：退出文本、工具、选择</translation>
-    </message>
-    <message>
-        <source>room for the inspector</source>
-        <translation>放大检查器</translation>
-    </message>
-    <message>
-        <source>a second tab beside the first</source>
-        <translation>在旁边打开第二个标签页</translation>
-    </message>
-    <message>
         <source>Ctrl + Page ↑ ↓</source>
         <translation>Ctrl + Page ↑ ↓</translation>
-    </message>
-    <message>
-        <source>the tab before, after</source>
-        <translation>上一个、下一个标签页</translation>
     </message>
     <message>
         <source>Page ↑ ↓</source>
         <translation>Page ↑ ↓</translation>
     </message>
     <message>
-        <source>back, on in a lesson; ← → too</source>
-        <translation>在课程中后退、前进；← → 也可以</translation>
-    </message>
-    <message>
-        <source>choose an answer in a lesson</source>
-        <translation>在课程中选择答案</translation>
-    </message>
-    <message>
         <source>Help</source>
         <translation>帮助</translation>
     </message>
     <message>
-        <source>find anything, and do it</source>
-        <translation>查找任何东西，并执行</translation>
+        <source>Play or pause</source>
+        <translation>暂停、播放</translation>
     </message>
     <message>
-        <source>what the word under the pointer means</source>
-        <translation>指针下的词语是什么意思</translation>
-    </message>
-    <message>
-        <source>a second window for the class</source>
-        <translation>给全班看的第二个窗口</translation>
-    </message>
-    <message>
-        <source>to the sentence before, after</source>
+        <source>Previous or next caption</source>
         <translation>到上一句、下一句</translation>
     </message>
     <message>
-        <source>again, slowly</source>
+        <source>Replay slowly</source>
         <translation>慢放一遍</translation>
     </message>
     <message>
-        <source>open a cluster, a file, a folder</source>
+        <source>Previous or next message</source>
+        <translation>到上一条、下一条消息</translation>
+    </message>
+    <message>
+        <source>Slower or faster</source>
+        <translation>更慢、更快</translation>
+    </message>
+    <message>
+        <source>Go live</source>
+        <translation>回到实时</translation>
+    </message>
+    <message>
+        <source>Add a named bookmark</source>
+        <translation>在时间上做标记，并为它命名</translation>
+    </message>
+    <message>
+        <source>Previous or next lesson step (also ← →)</source>
+        <translation>在课程中后退、前进；← → 也可以</translation>
+    </message>
+    <message>
+        <source>Choose an answer in a lesson</source>
+        <translation>在课程中选择答案</translation>
+    </message>
+    <message>
+        <source>Select a node</source>
+        <translation>选择节点</translation>
+    </message>
+    <message>
+        <source>Kill the selected node</source>
+        <translation>杀死所选节点</translation>
+    </message>
+    <message>
+        <source>Explain the selection</source>
+        <translation>所选内容的原因</translation>
+    </message>
+    <message>
+        <source>Draw a partition</source>
+        <translation>划出网络分区</translation>
+    </message>
+    <message>
+        <source>Heal all links</source>
+        <translation>修复所有链路</translation>
+    </message>
+    <message>
+        <source>Next view</source>
+        <translation>下一种图</translation>
+    </message>
+    <message>
+        <source>Hide panels</source>
+        <translation>隐藏面板</translation>
+    </message>
+    <message>
+        <source>Filter messages on the ring</source>
+        <translation>环形图中显示哪些消息</translation>
+    </message>
+    <message>
+        <source>Controls</source>
+        <translation>控制</translation>
+    </message>
+    <message>
+        <source>Inspector</source>
+        <translation>检查器</translation>
+    </message>
+    <message>
+        <source>Expand the inspector</source>
+        <translation>放大检查器</translation>
+    </message>
+    <message>
+        <source>Show two tabs side by side</source>
+        <translation>在旁边打开第二个标签页</translation>
+    </message>
+    <message>
+        <source>Previous or next tab</source>
+        <translation>上一个、下一个标签页</translation>
+    </message>
+    <message>
+        <source>Event feed</source>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
+        <source>Timeline lanes</source>
+        <translation>时间轴的泳道</translation>
+    </message>
+    <message>
+        <source>Appearance</source>
+        <translation>外观</translation>
+    </message>
+    <message>
+        <source>Switch theme</source>
+        <translation>切换主题</translation>
+    </message>
+    <message>
+        <source>Reduce motion</source>
+        <translation>减少动画</translation>
+    </message>
+    <message>
+        <source>Zoom in, out or reset</source>
+        <translation>放大、缩小、还原</translation>
+    </message>
+    <message>
+        <source>Leave a field or tool, or deselect</source>
+        <translation>返回：退出文本、工具、选择</translation>
+    </message>
+    <message>
+        <source>Search for a command</source>
+        <translation>查找任何东西，并执行</translation>
+    </message>
+    <message>
+        <source>Open a cluster, file or folder</source>
         <translation>打开集群、文件或文件夹</translation>
+    </message>
+    <message>
+        <source>Explain the term under the pointer</source>
+        <translation>指针下的词语是什么意思</translation>
+    </message>
+    <message>
+        <source>Presenter mode</source>
+        <translation>演示者模式</translation>
+    </message>
+    <message>
+        <source>Show these shortcuts</source>
+        <translation>本页</translation>
+    </message>
+    <message>
+        <source>quit Raftarium</source>
+        <translation>退出 Raftarium</translation>
     </message>
 </context>
 <context>
     <name>KeysPanel</name>
-    <message>
-        <source>Find a key …</source>
-        <translation>查找键…</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln found</source>
         <translation>
@@ -3370,10 +3472,6 @@
         <translation>
             <numerusform>%Ln&#xa0;个键</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Put…</source>
-        <translation>写入…</translation>
     </message>
     <message numerus="yes">
         <source>Searched %1 of %Ln keys</source>
@@ -3402,10 +3500,6 @@
         <translation>导入键</translation>
     </message>
     <message>
-        <source>A file that was exported here, or what etcdctl printed with the option “-w json”. If a line of it cannot be read, nothing is written.</source>
-        <translation>这里导出的文件，或者 etcdctl 带选项“-w json”时的输出。只要有一行无法读取，就什么也不写入。</translation>
-    </message>
-    <message>
         <source>Import</source>
         <translation>导入</translation>
     </message>
@@ -3414,16 +3508,36 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>Looked through revisions up to %1 of %2</source>
-        <translation>已查看到修订版本 %1，共到 %2</translation>
-    </message>
-    <message>
         <source>Stopped at revision %1 of %2</source>
         <translation>停在修订版本 %1，共到 %2</translation>
     </message>
     <message>
-        <source>What was deleted since the last compaction</source>
+        <source>Find a key…</source>
+        <translation>查找键…</translation>
+    </message>
+    <message>
+        <source>New Key…</source>
+        <translation>新建键…</translation>
+    </message>
+    <message>
+        <source>Searched up to revision %1 of %2</source>
+        <translation>已查看到修订版本 %1，共到 %2</translation>
+    </message>
+    <message>
+        <source>Showing the first %1 of %2 deleted keys</source>
+        <translation>共 %2 个已删除的键，显示前 %1 个</translation>
+    </message>
+    <message>
+        <source>Keys deleted since the last compaction</source>
         <translation>上次压缩之后删除的键</translation>
+    </message>
+    <message>
+        <source>Choose a file exported from Raftarium, or the output of etcdctl with “-w json”. If any line is invalid, nothing is written.</source>
+        <translation>这里导出的文件，或者 etcdctl 带选项“-w json”时的输出。只要有一行无法读取，就什么也不写入。</translation>
+    </message>
+    <message>
+        <source>Existing keys with the same names are overwritten and detached from their leases.</source>
+        <translation>同名的现有键会被覆盖，并与其租约解除关联。</translation>
     </message>
 </context>
 <context>
@@ -3433,11 +3547,11 @@
         <translation>破坏 Raft</translation>
     </message>
     <message>
-        <source>Real processes, with the rule</source>
+        <source>Real processes, rule enabled</source>
         <translation>真实进程，规则齐全</translation>
     </message>
     <message>
-        <source>Real processes, one rule off</source>
+        <source>Real processes, one rule disabled</source>
         <translation>真实进程，关掉了一条规则</translation>
     </message>
 </context>
@@ -3448,28 +3562,20 @@
         <translation>破坏 Raft</translation>
     </message>
     <message>
-        <source>What is a rule good for? Real processes run without it, step by step. Your cluster is kept, and comes back afterwards.</source>
+        <source>Without: %1</source>
+        <translation>去掉：%1</translation>
+    </message>
+    <message>
+        <source>Why does Raft need each rule? Step through real processes that run without it. Your own cluster is restored afterward.</source>
         <translation>一条规则有什么用？让真实进程去掉它，一步一步地运行。你的集群会保留，结束后再回来。</translation>
     </message>
     <message>
-        <source>Without: %1. Nothing is lost, but it costs time.</source>
+        <source>Without: %1. No data is lost, but it costs time.</source>
         <translation>去掉：%1。不丢数据，但会耽误时间。</translation>
-    </message>
-    <message>
-        <source>Without: %1</source>
-        <translation>去掉：%1</translation>
     </message>
 </context>
 <context>
     <name>LaboratoryScene</name>
-    <message>
-        <source>✕ %1 is broken</source>
-        <translation>✕ 已被破坏：%1</translation>
-    </message>
-    <message>
-        <source>✓ Nothing is broken</source>
-        <translation>✓ 各项保证都成立</translation>
-    </message>
     <message>
         <source>Without the rule</source>
         <translation>没有这条规则</translation>
@@ -3478,51 +3584,55 @@
         <source>With the rule</source>
         <translation>有这条规则</translation>
     </message>
+    <message>
+        <source>✕ %1 is violated</source>
+        <translation>✕ 已被破坏：%1</translation>
+    </message>
+    <message>
+        <source>✓ All safety checks pass</source>
+        <translation>✓ 各项保证都成立</translation>
+    </message>
 </context>
 <context>
     <name>LaboratorySide</name>
-    <message>
-        <source>%1 is broken</source>
-        <translation>已被破坏：%1</translation>
-    </message>
-    <message>
-        <source>Nothing is broken</source>
-        <translation>各项保证都成立</translation>
-    </message>
     <message>
         <source>step %1</source>
         <translation>第 %1 步</translation>
     </message>
     <message>
-        <source>Shows the cluster after this step</source>
+        <source>Instead: %1</source>
+        <translation>实际却是：%1</translation>
+    </message>
+    <message>
+        <source>%1 is violated</source>
+        <translation>已被破坏：%1</translation>
+    </message>
+    <message>
+        <source>All safety checks pass</source>
+        <translation>各项保证都成立</translation>
+    </message>
+    <message>
+        <source>Show the cluster after this step</source>
         <translation>显示这一步之后的集群</translation>
     </message>
     <message>
-        <source>Switched off: %1 at step %2</source>
+        <source>Disabled: %1 at step %2</source>
         <translation>已关掉：%1，第 %2 步</translation>
     </message>
     <message>
-        <source>This rule is switched off</source>
+        <source>This rule is disabled</source>
         <translation>这条规则已关掉</translation>
     </message>
     <message>
-        <source>The rule says “%1”</source>
+        <source>With the rule: “%1”</source>
         <translation>按规则应当是“%1”</translation>
-    </message>
-    <message>
-        <source>Instead: %1</source>
-        <translation>实际却是：%1</translation>
     </message>
 </context>
 <context>
     <name>LaboratorySteps</name>
     <message>
-        <source>What the rule costs: %1</source>
-        <translation>规则的代价：%1</translation>
-    </message>
-    <message>
         <source>%1 · messages held: %2</source>
-        <translation>%1 · 扣住的消息：%2</translation>
+        <translation>%1 · 暂扣的消息：%2</translation>
     </message>
     <message>
         <source>← Step</source>
@@ -3531,10 +3641,6 @@
     <message>
         <source>Step →</source>
         <translation>下一步 →</translation>
-    </message>
-    <message>
-        <source>Again</source>
-        <translation>重来</translation>
     </message>
     <message>
         <source>Pause</source>
@@ -3549,59 +3655,59 @@
         <translation>没有这条规则</translation>
     </message>
     <message>
-        <source>The same with the rule →</source>
+        <source>Cost of the rule: %1</source>
+        <translation>规则的代价：%1</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>重来</translation>
+    </message>
+    <message>
+        <source>Replay with the rule →</source>
         <translation>加上规则再来一次 →</translation>
     </message>
 </context>
 <context>
     <name>LatencyPlots</name>
     <message>
-        <source>%1: median %2, 99 % under %3</source>
-        <translation>%1：中位数 %2，99% 低于 %3</translation>
-    </message>
-    <message>
         <source>median %1</source>
         <translation>中位数 %1</translation>
-    </message>
-    <message>
-        <source>99 % under %1</source>
-        <translation>99% 低于 %1</translation>
     </message>
     <message>
         <source>fsync</source>
         <translation>fsync</translation>
     </message>
     <message>
-        <source>How long its log took to reach the disk</source>
-        <translation>它的日志写到磁盘所花的时间</translation>
-    </message>
-    <message>
-        <source>It wrote nothing in this minute.</source>
-        <translation>这一分钟里它没有写入。</translation>
-    </message>
-    <message>
         <source>apply</source>
         <translation>应用</translation>
     </message>
     <message>
-        <source>From the commit of entries until its store had them</source>
+        <source>%1: median %2, p99 %3</source>
+        <translation>%1：中位数 %2，99% 低于 %3</translation>
+    </message>
+    <message>
+        <source>p99 %1</source>
+        <translation>99% 低于 %1</translation>
+    </message>
+    <message>
+        <source>Time taken to fsync the WAL</source>
+        <translation>它的日志写到磁盘所花的时间</translation>
+    </message>
+    <message>
+        <source>No writes in the last minute.</source>
+        <translation>这一分钟里它没有写入。</translation>
+    </message>
+    <message>
+        <source>Time from commit until the entry is applied to the store</source>
         <translation>从条目提交到进入它的存储</translation>
     </message>
     <message>
-        <source>It applied nothing in this minute.</source>
+        <source>No entries applied in the last minute.</source>
         <translation>这一分钟里它没有应用条目。</translation>
     </message>
 </context>
 <context>
     <name>LearnerBox</name>
-    <message>
-        <source>%1 can get a vote</source>
-        <translation>%1 可以获得投票权</translation>
-    </message>
-    <message>
-        <source>%1 catches up</source>
-        <translation>%1 正在追赶</translation>
-    </message>
     <message>
         <source>%1 of %2</source>
         <translation>%1，共&#xa0;%2</translation>
@@ -3611,16 +3717,8 @@
         <translation>%1 有&#xa0;%3&#xa0;个条目中的 %2&#xa0;个，需要&#xa0;%4&#xa0;个</translation>
     </message>
     <message>
-        <source>needs %1, that is 90 %</source>
-        <translation>需要&#xa0;%1，即 90%</translation>
-    </message>
-    <message>
         <source>Promote %1 when ready</source>
         <translation>%1 就绪后授予投票权</translation>
-    </message>
-    <message>
-        <source>Waits until it has nine tenths of the log, and gives it a vote then</source>
-        <translation>等它收到日志的九成，再授予投票权</translation>
     </message>
     <message>
         <source>Promote now</source>
@@ -3630,16 +3728,28 @@
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
+    <message>
+        <source>%1 can be promoted</source>
+        <translation>%1 可以获得投票权</translation>
+    </message>
+    <message>
+        <source>%1 is catching up</source>
+        <translation>%1 正在追赶</translation>
+    </message>
+    <message>
+        <source>needs %1 (90%)</source>
+        <translation>需要&#xa0;%1，即 90%</translation>
+    </message>
+    <message>
+        <source>Wait until the learner has 90% of the log, then promote it to voter</source>
+        <translation>等它收到日志的九成，再授予投票权</translation>
+    </message>
 </context>
 <context>
     <name>LeaseCard</name>
     <message>
         <source>Lease %1</source>
         <translation>租约 %1</translation>
-    </message>
-    <message>
-        <source>%1 s of %2 s are left</source>
-        <translation>共&#xa0;%2&#xa0;秒，还剩 %1&#xa0;秒</translation>
     </message>
     <message numerus="yes">
         <source>of %1 s · %n keys</source>
@@ -3651,18 +3761,16 @@
         <source>of %1 s</source>
         <translation>共&#xa0;%1&#xa0;秒</translation>
     </message>
+    <message>
+        <source>%1 s of %2 s remaining</source>
+        <translation>共&#xa0;%2&#xa0;秒，还剩 %1&#xa0;秒</translation>
+    </message>
 </context>
 <context>
     <name>LeaseDetail</name>
     <message>
         <source>Revoke the lease?</source>
         <translation>撤销这个租约？</translation>
-    </message>
-    <message numerus="yes">
-        <source>Its %n keys are deleted with it, now.</source>
-        <translation>
-            <numerusform>它的 %n&#xa0;个键会立即随之删除。</numerusform>
-        </translation>
     </message>
     <message>
         <source>It has no keys.</source>
@@ -3673,20 +3781,12 @@
         <translation>撤销</translation>
     </message>
     <message>
-        <source>is over</source>
-        <translation>已到期</translation>
-    </message>
-    <message>
         <source>Renew</source>
         <translation>续约</translation>
     </message>
     <message>
         <source>Revoke…</source>
         <translation>撤销…</translation>
-    </message>
-    <message>
-        <source>key for it</source>
-        <translation>带此租约的键</translation>
     </message>
     <message>
         <source>value</source>
@@ -3696,22 +3796,36 @@
         <source>Put</source>
         <translation>写入</translation>
     </message>
-    <message>
-        <source>Its keys</source>
-        <translation>它的键</translation>
-    </message>
-    <message>
-        <source>Open its history</source>
-        <translation>打开它的历史</translation>
-    </message>
     <message numerus="yes">
         <source>and %n more</source>
         <translation>
             <numerusform>还有&#xa0;%n&#xa0;个</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Its %n keys are deleted immediately.</source>
+        <translation>
+            <numerusform>它的 %n&#xa0;个键会立即随之删除。</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Why its time is what it is</source>
+        <source>expired</source>
+        <translation>已到期</translation>
+    </message>
+    <message>
+        <source>key to attach</source>
+        <translation>带此租约的键</translation>
+    </message>
+    <message>
+        <source>Attached keys</source>
+        <translation>它的键</translation>
+    </message>
+    <message>
+        <source>Show the key’s history</source>
+        <translation>打开它的历史</translation>
+    </message>
+    <message>
+        <source>TTL history</source>
         <translation>为什么剩下这些时间</translation>
     </message>
 </context>
@@ -3726,28 +3840,28 @@
         <translation>授予租约</translation>
     </message>
     <message>
-        <source>%1 leads, and counts their time</source>
-        <translation>%1 是领导者，由它计时</translation>
-    </message>
-    <message>
-        <source>Nobody counts their time: there is no leader</source>
-        <translation>没有人计时：没有领导者</translation>
-    </message>
-    <message>
-        <source>There is no lease</source>
-        <translation>没有租约</translation>
-    </message>
-    <message>
-        <source>A key that is written with a lease is deleted when the lease ends. Clients renew it as long as they are there.</source>
-        <translation>带租约写入的键会在租约结束时删除。客户端只要还在，就会续约。</translation>
-    </message>
-    <message>
-        <source>A real etcd does not report its leases: these are its answers.</source>
+        <source>Polled from etcd’s lease API.</source>
         <translation>真正的 etcd 不报告它的租约：这些是它的应答。</translation>
     </message>
     <message>
-        <source>Click a lease to see its keys and why its time is what it is.</source>
+        <source>TTLs are tracked by the leader, %1</source>
+        <translation>%1 是领导者，由它计时</translation>
+    </message>
+    <message>
+        <source>TTLs are not tracked while there is no leader</source>
+        <translation>没有人计时：没有领导者</translation>
+    </message>
+    <message>
+        <source>Click a lease to see its keys and how its TTL was renewed.</source>
         <translation>点击一个租约，查看它的键，以及剩余时间的由来。</translation>
+    </message>
+    <message>
+        <source>No leases</source>
+        <translation>没有租约</translation>
+    </message>
+    <message>
+        <source>A key attached to a lease is deleted when the lease expires. Clients renew their leases for as long as they are running.</source>
+        <translation>带租约写入的键会在租约结束时删除。客户端只要还在，就会续约。</translation>
     </message>
 </context>
 <context>
@@ -3793,10 +3907,6 @@
         <translation>缺失</translation>
     </message>
     <message>
-        <source>time to election</source>
-        <translation>距选举</translation>
-    </message>
-    <message>
         <source>in the log</source>
         <translation>已入日志</translation>
     </message>
@@ -3821,10 +3931,6 @@
         <translation>畅通</translation>
     </message>
     <message>
-        <source>end unknown</source>
-        <translation>去向未知</translation>
-    </message>
-    <message>
         <source>snapshot</source>
         <translation>快照</translation>
     </message>
@@ -3837,10 +3943,6 @@
         <translation>反对</translation>
     </message>
     <message>
-        <source>refused</source>
-        <translation>已拒绝</translation>
-    </message>
-    <message>
         <source>pre-vote?</source>
         <translation>请求预投票</translation>
     </message>
@@ -3849,16 +3951,8 @@
         <translation>心跳</translation>
     </message>
     <message>
-        <source>answer</source>
-        <translation>应答</translation>
-    </message>
-    <message>
         <source>candidate</source>
         <translation>候选人</translation>
-    </message>
-    <message>
-        <source>learner, no vote</source>
-        <translation>学习者，无投票权</translation>
     </message>
     <message>
         <source>stopped</source>
@@ -3889,10 +3983,6 @@
         <translation>已压缩</translation>
     </message>
     <message>
-        <source>answer to a heartbeat</source>
-        <translation>心跳应答</translation>
-    </message>
-    <message>
         <source>Legend</source>
         <translation>图例</translation>
     </message>
@@ -3909,84 +3999,108 @@
         <translation>next</translation>
     </message>
     <message>
-        <source>refuses writes</source>
+        <source>rejects writes</source>
         <translation>拒绝写入</translation>
+    </message>
+    <message>
+        <source>election timer</source>
+        <translation>选举倒计时</translation>
+    </message>
+    <message>
+        <source>delivery unknown</source>
+        <translation>去向未知</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>response</source>
+        <translation>应答</translation>
+    </message>
+    <message>
+        <source>learner (non-voting)</source>
+        <translation>学习者，无投票权</translation>
+    </message>
+    <message>
+        <source>heartbeat response</source>
+        <translation>心跳应答</translation>
     </message>
 </context>
 <context>
     <name>LessonAbout</name>
     <message>
-        <source>%1 minutes alone · %2 questions</source>
-        <translation>独自学习 %1&#xa0;分钟 · %2&#xa0;个问题</translation>
-    </message>
-    <message>
-        <source>A class hour</source>
-        <translation>一节课</translation>
-    </message>
-    <message>
         <source>%1 min</source>
         <translation>%1&#xa0;分钟</translation>
     </message>
     <message>
-        <source>Often believed</source>
+        <source>%1 min self-study · %2 questions</source>
+        <translation>独自学习 %1&#xa0;分钟 · %2&#xa0;个问题</translation>
+    </message>
+    <message>
+        <source>Lesson plan</source>
+        <translation>一节课</translation>
+    </message>
+    <message>
+        <source>Common misconceptions</source>
         <translation>常见误解</translation>
     </message>
     <message>
-        <source>Go on at step %1</source>
+        <source>Resume at step %1</source>
         <translation>从第&#xa0;%1&#xa0;步继续</translation>
     </message>
     <message>
-        <source>The cluster is brought there first, with your answers</source>
+        <source>Replay the lesson up to that step, keeping your answers</source>
         <translation>先把集群带到那一步，并保留你的回答</translation>
     </message>
     <message>
-        <source>Begin</source>
+        <source>Start</source>
         <translation>开始</translation>
     </message>
 </context>
 <context>
     <name>LessonAnswer</name>
     <message>
-        <source>You said %1. It was %2: %3</source>
+        <source>You chose %1. The answer is %2: %3</source>
         <translation>你说的是 %1。结果是 %2：%3</translation>
     </message>
     <message>
-        <source>Nothing predicted. It was %1: %2</source>
+        <source>No prediction. The answer is %1: %2</source>
         <translation>没有预测。结果是 %1：%2</translation>
     </message>
 </context>
 <context>
     <name>LessonCaption</name>
     <message>
-        <source>First choose an answer. “Reveal” once more goes on without one.</source>
-        <translation>请先选择一个答案。不选也可以：再按一次“揭晓”就继续。</translation>
-    </message>
-    <message>
         <source>Show me</source>
         <translation>演示给我看</translation>
-    </message>
-    <message>
-        <source>Does it in one of the ways that there are</source>
-        <translation>用其中一种可行的办法来做</translation>
-    </message>
-    <message>
-        <source>Set it up again</source>
-        <translation>重新布置</translation>
-    </message>
-    <message>
-        <source>A new cluster, brought to this step</source>
-        <translation>一个新集群，带到这一步</translation>
-    </message>
-    <message>
-        <source>Go on waiting</source>
-        <translation>继续等待</translation>
     </message>
     <message>
         <source>Count hands</source>
         <translation>统计举手</translation>
     </message>
     <message>
-        <source>Vote, talk, and vote again: type in how many hands went up</source>
+        <source>Choose an answer first, or press “Reveal” again to skip.</source>
+        <translation>请先选择一个答案。不选也可以：再按一次“揭晓”就继续。</translation>
+    </message>
+    <message>
+        <source>Show one possible solution</source>
+        <translation>用其中一种可行的办法来做</translation>
+    </message>
+    <message>
+        <source>Reset this step</source>
+        <translation>重新布置</translation>
+    </message>
+    <message>
+        <source>Start a new cluster and replay it up to this step</source>
+        <translation>一个新集群，带到这一步</translation>
+    </message>
+    <message>
+        <source>Keep waiting</source>
+        <translation>继续等待</translation>
+    </message>
+    <message>
+        <source>Vote, discuss, then vote again, and enter the number of hands raised</source>
         <translation>投票，讨论，再投票：输入举手的人数</translation>
     </message>
 </context>
@@ -3997,16 +4111,8 @@
         <translation>✓ 和你的预测一样</translation>
     </message>
     <message>
-        <source>✓ this happened</source>
-        <translation>✓ 发生的是这个</translation>
-    </message>
-    <message>
         <source>✕ predicted</source>
         <translation>✕ 你的预测</translation>
-    </message>
-    <message>
-        <source>✓ right</source>
-        <translation>✓ 正确</translation>
     </message>
     <message>
         <source>✓ the answer</source>
@@ -4016,29 +4122,17 @@
         <source>✕ your answer</source>
         <translation>✕ 你的回答</translation>
     </message>
+    <message>
+        <source>✓ actual result</source>
+        <translation>✓ 实际结果</translation>
+    </message>
+    <message>
+        <source>✓ correct</source>
+        <translation>✓ 正确</translation>
+    </message>
 </context>
 <context>
     <name>LessonEnd</name>
-    <message>
-        <source>%1 of %2 right</source>
-        <translation>答对 %1&#xa0;个，共&#xa0;%2&#xa0;个</translation>
-    </message>
-    <message>
-        <source>The others are worth a second look: go back to them with ←.</source>
-        <translation>其余的值得再看一遍：用 ← 回到那里。</translation>
-    </message>
-    <message>
-        <source>You saw all of it coming.</source>
-        <translation>你全都预料到了。</translation>
-    </message>
-    <message>
-        <source>The questions at the end</source>
-        <translation>最后的问题</translation>
-    </message>
-    <message>
-        <source>Often believed</source>
-        <translation>常见误解</translation>
-    </message>
     <message>
         <source>Saved as %1</source>
         <translation>已保存为 %1</translation>
@@ -4048,32 +4142,52 @@
         <translation>你的名字</translation>
     </message>
     <message>
-        <source>Save the sheet</source>
-        <translation>保存成绩单</translation>
-    </message>
-    <message>
-        <source>As a text file among your documents</source>
-        <translation>作为文本文件保存到你的文档中</translation>
-    </message>
-    <message>
         <source>Leave</source>
         <translation>离开</translation>
-    </message>
-    <message>
-        <source>Your own cluster comes back.</source>
-        <translation>你自己的集群会回来。</translation>
     </message>
     <message>
         <source>Lesson %1</source>
         <translation>第&#xa0;%1&#xa0;课</translation>
     </message>
     <message>
-        <source>Save what we saw…</source>
-        <translation>保存我们看到的…</translation>
+        <source>%1 of %2 correct</source>
+        <translation>共 %2 题，答对 %1 题</translation>
     </message>
     <message>
-        <source>A page for any browser, pictures, the answers and the recording</source>
+        <source>The others are worth a second look. Press ← to go back to them.</source>
+        <translation>其余的值得再看一遍：用 ← 回到那里。</translation>
+    </message>
+    <message>
+        <source>You predicted every outcome.</source>
+        <translation>你全都预料到了。</translation>
+    </message>
+    <message>
+        <source>Review questions</source>
+        <translation>最后的问题</translation>
+    </message>
+    <message>
+        <source>Common misconceptions</source>
+        <translation>常见误解</translation>
+    </message>
+    <message>
+        <source>Save answers</source>
+        <translation>保存成绩单</translation>
+    </message>
+    <message>
+        <source>Save a text file in your Documents folder</source>
+        <translation>作为文本文件保存到你的文档中</translation>
+    </message>
+    <message>
+        <source>Export handout…</source>
+        <translation>导出课堂讲义…</translation>
+    </message>
+    <message>
+        <source>Export a web page, screenshots, the answers and the recording</source>
         <translation>任何浏览器都能打开的网页、图片、答案和录像</translation>
+    </message>
+    <message>
+        <source>Return to your own cluster</source>
+        <translation>你自己的集群会回来。</translation>
     </message>
 </context>
 <context>
@@ -4087,24 +4201,24 @@
         <translation>第&#xa0;%1&#xa0;步，共&#xa0;%2&#xa0;步</translation>
     </message>
     <message>
-        <source>Bringing the cluster to this step …</source>
-        <translation>正在把集群带到这一步……</translation>
-    </message>
-    <message>
-        <source>The cluster is at work …</source>
-        <translation>集群正在工作…</translation>
-    </message>
-    <message>
         <source>Your turn</source>
         <translation>轮到你了</translation>
     </message>
     <message>
-        <source>You are looking back</source>
-        <translation>你正在回看过去</translation>
-    </message>
-    <message>
         <source>Not yet</source>
         <translation>还没有</translation>
+    </message>
+    <message>
+        <source>Replaying the cluster up to this step…</source>
+        <translation>正在把集群带到这一步……</translation>
+    </message>
+    <message>
+        <source>Waiting for the cluster…</source>
+        <translation>集群正在工作…</translation>
+    </message>
+    <message>
+        <source>Viewing the past</source>
+        <translation>你正在回看过去</translation>
     </message>
 </context>
 <context>
@@ -4114,19 +4228,19 @@
         <translation>课程</translation>
     </message>
     <message>
-        <source>Quick pass: fewer stops</source>
-        <translation>快速浏览：停顿更少</translation>
-    </message>
-    <message>
-        <source>Each runs on real processes of its own. Your cluster is kept, and comes back afterwards.</source>
-        <translation>每一课都在自己的真实进程上运行。现有的集群会保留，课后恢复。</translation>
-    </message>
-    <message>
         <source>%1 min</source>
         <translation>%1&#xa0;分钟</translation>
     </message>
     <message>
-        <source>taken</source>
+        <source>Quick mode: fewer pauses</source>
+        <translation>快速浏览：停顿更少</translation>
+    </message>
+    <message>
+        <source>Each lesson runs on its own real processes. Your cluster is restored afterward.</source>
+        <translation>每一课都在自己的真实进程上运行。现有的集群会保留，课后恢复。</translation>
+    </message>
+    <message>
+        <source>completed</source>
         <translation>已学</translation>
     </message>
 </context>
@@ -4137,16 +4251,8 @@
         <translation>导览</translation>
     </message>
     <message>
-        <source>One minute through the window</source>
-        <translation>一分钟了解这个窗口</translation>
-    </message>
-    <message>
         <source>Not now</source>
         <translation>现在不用</translation>
-    </message>
-    <message>
-        <source>They are in the menu ☰.</source>
-        <translation>它们在菜单 ☰ 里。</translation>
     </message>
     <message>
         <source>New here? Watch it happen first.</source>
@@ -4159,6 +4265,14 @@
     <message>
         <source>Lesson 1</source>
         <translation>第 1 课</translation>
+    </message>
+    <message>
+        <source>Take a one-minute tour of the window</source>
+        <translation>一分钟了解这个窗口</translation>
+    </message>
+    <message>
+        <source>Lessons are in the ☰ menu.</source>
+        <translation>它们在菜单 ☰ 里。</translation>
     </message>
 </context>
 <context>
@@ -4188,27 +4302,27 @@
         <translation>第&#xa0;%1&#xa0;题，共&#xa0;%2&#xa0;题</translation>
     </message>
     <message>
-        <source>First choose an answer. “Reveal” once more goes on without one.</source>
-        <translation>请先选择一个答案。不选也可以：再按一次“揭晓”就继续。</translation>
-    </message>
-    <message>
-        <source>Nothing is done before you reveal it.</source>
-        <translation>在你揭晓之前，什么都不会做。</translation>
-    </message>
-    <message>
         <source>Count hands</source>
         <translation>统计举手</translation>
-    </message>
-    <message>
-        <source>Vote, talk, and vote again: type in how many hands went up</source>
-        <translation>投票，讨论，再投票：输入举手的人数</translation>
     </message>
     <message>
         <source>Reveal</source>
         <translation>揭晓</translation>
     </message>
     <message>
-        <source>→ or Page ↓</source>
+        <source>Choose an answer first, or press “Reveal” again to skip.</source>
+        <translation>请先选择一个答案。不选也可以：再按一次“揭晓”就继续。</translation>
+    </message>
+    <message>
+        <source>Nothing happens until you press “Reveal”.</source>
+        <translation>点击“揭晓”后才会执行。</translation>
+    </message>
+    <message>
+        <source>Vote, discuss, then vote again, and enter the number of hands raised</source>
+        <translation>投票，讨论，再投票：输入举手的人数</translation>
+    </message>
+    <message>
+        <source>→ or Page Down</source>
         <translation>→ 或 Page ↓</translation>
     </message>
 </context>
@@ -4217,10 +4331,6 @@
     <message>
         <source>Whose timer ran out first?</source>
         <translation>谁的计时器最先走完？</translation>
-    </message>
-    <message>
-        <source>Seconds without a word from the leader</source>
-        <translation>没有收到领导者消息的秒数</translation>
     </message>
     <message>
         <source>✓ voted</source>
@@ -4235,38 +4345,42 @@
         <translation>%1&#xa0;秒</translation>
     </message>
     <message>
-        <source>With less than a message’s way, the votes could split. At the classroom’s pace the timeouts are drawn further apart than that.</source>
-        <translation>领先的时间要是不够送一条消息，选票就可能分散。课堂节奏下，各个超时特意拉得比这更开。</translation>
+        <source>Seconds since the leader was last heard from</source>
+        <translation>没有收到领导者消息的秒数</translation>
+    </message>
+    <message>
+        <source>If the gap were shorter than the network delay, the vote could split. At classroom pace, the timeouts are spread further apart than that.</source>
+        <translation>如果间隔小于网络延迟，就可能出现选票瓜分（split vote）。课堂节奏下，各个超时特意拉得比这更开。</translation>
     </message>
 </context>
 <context>
     <name>LessonVotes</name>
     <message>
-        <source>after talking</source>
+        <source>after discussion</source>
         <translation>讨论后</translation>
     </message>
     <message>
-        <source>before talking</source>
+        <source>before discussion</source>
         <translation>讨论前</translation>
     </message>
 </context>
 <context>
     <name>Lights</name>
     <message>
-        <source>Safety properties: %1</source>
+        <source>checking</source>
+        <translation>检查中</translation>
+    </message>
+    <message>
+        <source>Safety checks: %1</source>
         <translation>安全性质：%1</translation>
     </message>
     <message>
-        <source>broken</source>
+        <source>violated</source>
         <translation>被破坏</translation>
     </message>
     <message>
-        <source>all hold</source>
+        <source>all pass</source>
         <translation>全部成立</translation>
-    </message>
-    <message>
-        <source>checking</source>
-        <translation>检查中</translation>
     </message>
 </context>
 <context>
@@ -4276,32 +4390,32 @@
         <translation>转到 %1</translation>
     </message>
     <message>
-        <source>This rule was broken: %1</source>
+        <source>This rule was violated: %1</source>
         <translation>这条规则被破坏：%1</translation>
     </message>
     <message>
-        <source>Shows this instant, and selects what happened</source>
+        <source>Go to this moment and select the event</source>
         <translation>显示这一时刻，并选中当时发生的事</translation>
     </message>
     <message>
-        <source>Both cannot be in a cluster that keeps the rule. The checks ended here: what follows may only come of it.</source>
+        <source>These cannot both happen in a cluster that follows the rule. Checking stopped here, because later violations may only be consequences of this one.</source>
         <translation>遵守规则的集群不可能两者同时出现。检查到此为止：之后的现象可能只是它的后果。</translation>
     </message>
     <message>
-        <source>Save the recording…</source>
+        <source>Save recording…</source>
         <translation>保存录像…</translation>
     </message>
     <message>
-        <source>All lights</source>
-        <translation>全部指示灯</translation>
-    </message>
-    <message>
-        <source>Check on from here</source>
+        <source>Resume checking</source>
         <translation>从这里继续检查</translation>
     </message>
     <message>
-        <source>The checks begin again with what the nodes have now. The mark on the timeline stays.</source>
+        <source>Restart the checks from the nodes’ current state. The mark stays on the timeline.</source>
         <translation>检查从各节点现在的状态重新开始。时间轴上的标记会保留。</translation>
+    </message>
+    <message>
+        <source>All safety checks</source>
+        <translation>所有安全检查</translation>
     </message>
 </context>
 <context>
@@ -4335,16 +4449,16 @@
         <translation>不延迟</translation>
     </message>
     <message>
-        <source>Lose half of the messages</source>
+        <source>Hold messages %1 → %2</source>
+        <translation>扣下消息 %1 → %2</translation>
+    </message>
+    <message>
+        <source>Drop half of the messages</source>
         <translation>丢失一半消息</translation>
     </message>
     <message>
-        <source>Lose no messages</source>
+        <source>Stop dropping messages</source>
         <translation>不丢失消息</translation>
-    </message>
-    <message>
-        <source>Hold messages %1 → %2</source>
-        <translation>扣下消息 %1 → %2</translation>
     </message>
 </context>
 <context>
@@ -4356,10 +4470,6 @@
     <message>
         <source>%1 – %2</source>
         <translation>%1 – %2</translation>
-    </message>
-    <message>
-        <source>different</source>
-        <translation>各不相同</translation>
     </message>
     <message>
         <source>All links</source>
@@ -4390,40 +4500,20 @@
         <translation>丢失</translation>
     </message>
     <message>
-        <source>%1 %</source>
-        <translation>%1%</translation>
-    </message>
-    <message>
         <source>Hold (some)</source>
         <translation>扣下（部分）</translation>
-    </message>
-    <message>
-        <source>Let go</source>
-        <translation>放行</translation>
     </message>
     <message>
         <source>Hold</source>
         <translation>扣下</translation>
     </message>
     <message>
-        <source>Each message waits at its sender until you let it go</source>
-        <translation>每条消息都在发送方等待，直到放行</translation>
-    </message>
-    <message>
         <source>Cut (some)</source>
         <translation>切断（部分）</translation>
     </message>
     <message>
-        <source>Join again</source>
-        <translation>重新连通</translation>
-    </message>
-    <message>
         <source>Cut</source>
         <translation>切断</translation>
-    </message>
-    <message>
-        <source>No message arrives</source>
-        <translation>没有消息能到达</translation>
     </message>
     <message>
         <source>Jitter and duplicates</source>
@@ -4442,7 +4532,31 @@
         <translation>最多 %1&#xa0;毫秒</translation>
     </message>
     <message>
-        <source>Sent twice</source>
+        <source>mixed</source>
+        <translation>各不相同</translation>
+    </message>
+    <message>
+        <source>%1%</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>放行</translation>
+    </message>
+    <message>
+        <source>Each message waits at its sender until you release it</source>
+        <translation>每条消息都在发送方等待，直到放行</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>重新连通</translation>
+    </message>
+    <message>
+        <source>No messages are delivered</source>
+        <translation>没有消息能到达</translation>
+    </message>
+    <message>
+        <source>Duplicates</source>
         <translation>重复发送</translation>
     </message>
 </context>
@@ -4461,10 +4575,6 @@
         <translation>关</translation>
     </message>
     <message>
-        <source>Clients write keys</source>
-        <translation>客户端写入键</translation>
-    </message>
-    <message>
         <source>Writes</source>
         <translation>写入</translation>
     </message>
@@ -4473,23 +4583,27 @@
         <translation>%1/秒</translation>
     </message>
     <message>
-        <source>no answer yet</source>
-        <translation>还没有应答</translation>
-    </message>
-    <message>
         <source>%1 failed/s</source>
         <translation>每秒 %1&#xa0;次失败</translation>
+    </message>
+    <message>
+        <source>Generate client writes</source>
+        <translation>客户端写入键</translation>
+    </message>
+    <message>
+        <source>no response yet</source>
+        <translation>还没有应答</translation>
     </message>
 </context>
 <context>
     <name>LoadingRows</name>
     <message>
-        <source>Reading …</source>
-        <translation>正在读取…</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在读取…</translation>
     </message>
 </context>
 <context>
@@ -4522,16 +4636,8 @@
         <translation>没有选择节点</translation>
     </message>
     <message>
-        <source>No entry is known</source>
-        <translation>没有已知的条目</translation>
-    </message>
-    <message>
         <source>Click a node to read its log.</source>
         <translation>点击一个节点，查看它的日志。</translation>
-    </message>
-    <message>
-        <source>Put a key: the change becomes an entry of every log.</source>
-        <translation>写入一个键：这次变更会成为每份日志中的一个条目。</translation>
     </message>
     <message>
         <source>%1 of %2 entries</source>
@@ -4550,24 +4656,12 @@
         <translation>任期</translation>
     </message>
     <message>
-        <source>What it asks for</source>
-        <translation>请求的内容</translation>
-    </message>
-    <message>
         <source>Bytes</source>
         <translation>字节</translation>
     </message>
     <message>
-        <source>Here</source>
-        <translation>在本节点</translation>
-    </message>
-    <message>
         <source>Log entries</source>
         <translation>日志条目</translation>
-    </message>
-    <message>
-        <source>Entries %1 to %2 are older than what is reported: see the WAL tab.</source>
-        <translation>条目&#xa0;%1 到 %2 早于报告的范围：见 WAL 标签页。</translation>
     </message>
     <message>
         <source>Entry %1, term %2: %3</source>
@@ -4585,6 +4679,26 @@
         <source>text or index</source>
         <translation>文本或索引</translation>
     </message>
+    <message>
+        <source>No entries yet</source>
+        <translation>没有已知的条目</translation>
+    </message>
+    <message>
+        <source>Put a key to add an entry to every log.</source>
+        <translation>写入一个键：这次变更会成为每份日志中的一个条目。</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求的内容</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>在本节点</translation>
+    </message>
+    <message>
+        <source>Entries %1 to %2 predate the telemetry. See the WAL tab.</source>
+        <translation>条目&#xa0;%1 到 %2 早于报告的范围：见 WAL 标签页。</translation>
+    </message>
 </context>
 <context>
     <name>LogSteps</name>
@@ -4600,47 +4714,23 @@
         <translation>%1 – Raftarium</translation>
     </message>
     <message>
-        <source>There is no display here. Run a cluster without one: raftariumctl cluster start demo</source>
-        <translation>这里没有显示器。不带显示器也能运行集群：raftariumctl cluster start demo</translation>
+        <source>Drag a line between nodes to partition them.</source>
+        <translation>在图上拖出一条线：它把两侧的节点隔开。</translation>
     </message>
     <message>
-        <source>The app ended before the picture was taken.</source>
+        <source>The app exited before the screenshot was taken.</source>
         <translation>应用在拍下图片之前就结束了。</translation>
     </message>
     <message>
-        <source>Drag a line across the stage: it divides the nodes on its two sides.</source>
-        <translation>在图上拖出一条线：它把两侧的节点隔开。</translation>
+        <source>No display is available. To run a cluster without one, use: raftariumctl cluster start demo</source>
+        <translation>这里没有显示器。不带显示器也能运行集群：raftariumctl cluster start demo</translation>
     </message>
 </context>
 <context>
     <name>MainMenu</name>
     <message>
-        <source>Pictures</source>
-        <translation>导出</translation>
-    </message>
-    <message>
-        <source>Picture (PNG)…</source>
-        <translation>图片（PNG）…</translation>
-    </message>
-    <message>
-        <source>Drawing (SVG)…</source>
-        <translation>矢量图（SVG）…</translation>
-    </message>
-    <message>
-        <source>A stretch of time…</source>
-        <translation>一段时间…</translation>
-    </message>
-    <message>
         <source>Recording…</source>
         <translation>录像…</translation>
-    </message>
-    <message>
-        <source>The picture alone</source>
-        <translation>只显示图</translation>
-    </message>
-    <message>
-        <source>Lanes of the timeline</source>
-        <translation>时间轴的泳道</translation>
     </message>
     <message>
         <source>Theme: Projector</source>
@@ -4651,32 +4741,12 @@
         <translation>主题：夜间</translation>
     </message>
     <message>
-        <source>Less motion</source>
-        <translation>减少动画</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>快捷键</translation>
-    </message>
-    <message>
         <source>Lessons…</source>
         <translation>课程……</translation>
     </message>
     <message>
-        <source>Find anything…</source>
-        <translation>查找任何东西……</translation>
-    </message>
-    <message>
         <source>Glossary</source>
         <translation>术语表</translation>
-    </message>
-    <message>
-        <source>A second window for the class</source>
-        <translation>给全班看的第二个窗口</translation>
-    </message>
-    <message>
-        <source>Save what we saw…</source>
-        <translation>保存我们看到的…</translation>
     </message>
     <message>
         <source>New cluster…</source>
@@ -4691,41 +4761,93 @@
         <translation>加入运行中的 etcd…</translation>
     </message>
     <message>
-        <source>Opened lately</source>
-        <translation>最近打开</translation>
-    </message>
-    <message>
         <source>Save a snapshot…</source>
         <translation>保存快照…</translation>
-    </message>
-    <message>
-        <source>No cluster runs here.</source>
-        <translation>这里没有运行中的集群。</translation>
-    </message>
-    <message>
-        <source>Write into this cluster</source>
-        <translation>允许写入这个集群</translation>
-    </message>
-    <message>
-        <source>It belongs to others: Raftarium only looks, until you allow more</source>
-        <translation>它属于别人：在你允许之前，Raftarium 只是查看</translation>
     </message>
     <message>
         <source>Break Raft…</source>
         <translation>破坏 Raft…</translation>
     </message>
+    <message>
+        <source>Open recent</source>
+        <translation>最近打开</translation>
+    </message>
+    <message>
+        <source>No cluster is running.</source>
+        <translation>这里没有运行中的集群。</translation>
+    </message>
+    <message>
+        <source>Allow writes to this cluster</source>
+        <translation>允许写入这个集群</translation>
+    </message>
+    <message>
+        <source>A remote cluster is read-only until you allow writes</source>
+        <translation>它属于别人：在你允许之前，Raftarium 只是查看</translation>
+    </message>
+    <message>
+        <source>Export handout…</source>
+        <translation>导出课堂讲义…</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Screenshot (PNG)…</source>
+        <translation>图片（PNG）…</translation>
+    </message>
+    <message>
+        <source>Vector image (SVG)…</source>
+        <translation>矢量图（SVG）…</translation>
+    </message>
+    <message>
+        <source>Video…</source>
+        <translation>视频…</translation>
+    </message>
+    <message>
+        <source>Hide panels</source>
+        <translation>隐藏面板</translation>
+    </message>
+    <message>
+        <source>Timeline lanes</source>
+        <translation>时间轴的泳道</translation>
+    </message>
+    <message>
+        <source>Reduce motion</source>
+        <translation>减少动画</translation>
+    </message>
+    <message>
+        <source>Search commands…</source>
+        <translation>查找任何东西……</translation>
+    </message>
+    <message>
+        <source>Presenter mode</source>
+        <translation>演示者模式</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+    <message>
+        <source>About Raftarium</source>
+        <translation>关于 Raftarium</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
+    </message>
 </context>
 <context>
     <name>MarkField</name>
     <message>
-        <source>Name of the mark</source>
+        <source>Bookmark name</source>
         <translation>标记的名称</translation>
     </message>
 </context>
 <context>
     <name>MarkNames</name>
     <message>
-        <source>Go to this mark. Click again to name it or to remove it</source>
+        <source>Go to this bookmark. Click again to rename or remove it</source>
         <translation>转到这个标记。再次点击可以命名或删除</translation>
     </message>
 </context>
@@ -4736,27 +4858,27 @@
         <translation>预测</translation>
     </message>
     <message>
-        <source>right</source>
-        <translation>正确</translation>
-    </message>
-    <message>
-        <source>hands before talking: %1</source>
-        <translation>讨论前举手：%1</translation>
-    </message>
-    <message>
-        <source>hands after talking: %1</source>
-        <translation>讨论后举手：%1</translation>
-    </message>
-    <message>
         <source>Name: %1</source>
         <translation>姓名：%1</translation>
     </message>
     <message>
-        <source>%1 of %2 right</source>
-        <translation>答对 %1&#xa0;个，共&#xa0;%2&#xa0;个</translation>
+        <source>correct</source>
+        <translation>正确</translation>
     </message>
     <message>
-        <source>{0} cannot be written: {1}</source>
+        <source>hands before discussion: %1</source>
+        <translation>讨论前举手：%1</translation>
+    </message>
+    <message>
+        <source>hands after discussion: %1</source>
+        <translation>讨论后举手：%1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 correct</source>
+        <translation>共 %2 题，答对 %1 题</translation>
+    </message>
+    <message>
+        <source>cannot write {0}: {1}</source>
         <translation>{0} 无法写入：{1}</translation>
     </message>
 </context>
@@ -4767,14 +4889,6 @@
         <translation>清空 %1 的数据？</translation>
     </message>
     <message>
-        <source>Its data directory is deleted: its log, its vote, its keys. It comes back empty, as a new member, and gets all from the others. There is no undo.</source>
-        <translation>它的数据目录会被删除：日志、投票和键。它会作为新成员空手归来，再从其他成员取得全部内容。此操作无法撤消。</translation>
-    </message>
-    <message>
-        <source>Its data directory is deleted: its log, its vote, its keys. There is no undo.</source>
-        <translation>它的数据目录会被删除：日志、投票和键。此操作无法撤消。</translation>
-    </message>
-    <message>
         <source>Wipe</source>
         <translation>清空数据</translation>
     </message>
@@ -4783,12 +4897,20 @@
         <translation>把 %1 移出集群？</translation>
     </message>
     <message>
-        <source>The others go on without it; its process ends and its data is deleted. There is no undo, but a new node can be added.</source>
-        <translation>其他成员会继续工作；它的进程结束，数据也会删除。此操作无法撤消，但可以添加新的节点。</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>移除</translation>
+    </message>
+    <message>
+        <source>This deletes the node’s data directory, including its log, vote and keys. It rejoins as a new, empty member and catches up from the others. This cannot be undone.</source>
+        <translation>它的数据目录会被删除：日志、投票和键。它会作为新成员空手归来，再从其他成员取得全部内容。此操作无法撤消。</translation>
+    </message>
+    <message>
+        <source>This deletes the node’s data directory, including its log, vote and keys. This cannot be undone.</source>
+        <translation>它的数据目录会被删除：日志、投票和键。此操作无法撤消。</translation>
+    </message>
+    <message>
+        <source>The node is stopped and its data is deleted, and the other members continue without it. This cannot be undone, but you can add a new node.</source>
+        <translation>其他成员会继续工作；它的进程结束，数据也会删除。此操作无法撤消，但可以添加新的节点。</translation>
     </message>
 </context>
 <context>
@@ -4796,10 +4918,6 @@
     <message>
         <source>%1: %2, last heard: %3</source>
         <translation>%1：%2，上次收到消息：%3</translation>
-    </message>
-    <message>
-        <source>What can be done to the membership of %1</source>
-        <translation>可以对 %1 的成员身份做什么</translation>
     </message>
     <message>
         <source>%1, member %2</source>
@@ -4810,75 +4928,55 @@
         <translation>这是录像：没有可以操作的集群。</translation>
     </message>
     <message>
-        <source>Give it a vote</source>
+        <source>Remove from the cluster…</source>
+        <translation>移出集群…</translation>
+    </message>
+    <message>
+        <source>Membership actions for %1</source>
+        <translation>可以对 %1 的成员身份做什么</translation>
+    </message>
+    <message>
+        <source>Promote to voter</source>
         <translation>授予投票权</translation>
     </message>
     <message>
-        <source>%1 has a vote already.</source>
+        <source>%1 is already a voter.</source>
         <translation>%1 已经有投票权。</translation>
     </message>
     <message>
-        <source>Give it a vote when it is ready</source>
+        <source>Promote when ready</source>
         <translation>就绪后授予投票权</translation>
     </message>
     <message>
-        <source>Change its peer URL…</source>
+        <source>Change peer URL…</source>
         <translation>更改它的 peer URL…</translation>
     </message>
     <message>
-        <source>Copy its id</source>
+        <source>Copy member ID</source>
         <translation>复制它的 id</translation>
     </message>
     <message>
-        <source>Copy its peer URL</source>
+        <source>Copy peer URL</source>
         <translation>复制它的 peer URL</translation>
     </message>
     <message>
-        <source>It has none yet.</source>
+        <source>This member has no peer URL yet.</source>
         <translation>它还没有。</translation>
     </message>
     <message>
-        <source>Copy its client URL</source>
+        <source>Copy client URL</source>
         <translation>复制它的 client URL</translation>
     </message>
     <message>
-        <source>It has not told the others yet.</source>
+        <source>This member has not published a client URL yet.</source>
         <translation>它还没有告诉其他成员。</translation>
-    </message>
-    <message>
-        <source>Remove from the cluster…</source>
-        <translation>移出集群…</translation>
     </message>
 </context>
 <context>
     <name>Members</name>
     <message>
-        <source>It has %1 of the leader&apos;s %2 entries and needs %3, that is 90 %.</source>
-        <translation>它有领导者 %2&#xa0;个条目中的 %1&#xa0;个，需要&#xa0;%3&#xa0;个，即 90%。</translation>
-    </message>
-    <message>
-        <source>All voters must have been connected for five seconds. Wait, or start those that are stopped.</source>
-        <translation>所有投票成员都必须已连接满五秒。请等待，或者启动已停止的成员。</translation>
-    </message>
-    <message>
-        <source>Too few voters run: after this change they would be no majority. Start the others first.</source>
-        <translation>运行中的投票成员太少：变更之后它们将不足多数。请先启动其他成员。</translation>
-    </message>
-    <message>
-        <source>There may be one learner at a time: give it a vote or remove it first.</source>
-        <translation>同一时间只能有一个学习者：请先授予它投票权，或者移除它。</translation>
-    </message>
-    <message>
         <source>Another member has this peer URL.</source>
         <translation>另一个成员使用了这个 peer URL。</translation>
-    </message>
-    <message>
-        <source>It has a vote already.</source>
-        <translation>它已经有投票权。</translation>
-    </message>
-    <message>
-        <source>The cluster has no such member any more.</source>
-        <translation>集群中已经没有这个成员。</translation>
     </message>
     <message>
         <source>%1 joins as a voter</source>
@@ -4889,52 +4987,16 @@
         <translation>%1 作为学习者加入</translation>
     </message>
     <message>
-        <source>%1 gets a vote</source>
-        <translation>%1 获得投票权</translation>
-    </message>
-    <message>
         <source>%1 leaves</source>
         <translation>%1 离开</translation>
-    </message>
-    <message>
-        <source>%1 gets another address</source>
-        <translation>%1 更换地址</translation>
-    </message>
-    <message>
-        <source>Two groups of voters decide together</source>
-        <translation>由两组投票成员共同决定</translation>
-    </message>
-    <message>
-        <source>both groups decide</source>
-        <translation>两组共同决定</translation>
-    </message>
-    <message>
-        <source>the new one alone</source>
-        <translation>只由新的一组决定</translation>
-    </message>
-    <message>
-        <source>the new one alone, with entry %1</source>
-        <translation>只由新的一组决定，见条目&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>entry %1 is in the log of %2</source>
-        <translation>条目&#xa0;%1 在 %2 的日志中</translation>
     </message>
     <message>
         <source>committed</source>
         <translation>已提交</translation>
     </message>
     <message>
-        <source>in force</source>
-        <translation>已生效</translation>
-    </message>
-    <message>
         <source>will need %1</source>
         <translation>将需要&#xa0;%1&#xa0;个</translation>
-    </message>
-    <message>
-        <source>%1 running, %2 needed</source>
-        <translation>%1&#xa0;个在运行，需要&#xa0;%2&#xa0;个</translation>
     </message>
     <message>
         <source>has %1, needs %2</source>
@@ -4957,22 +5019,6 @@
         <translation>现在</translation>
     </message>
     <message>
-        <source>then</source>
-        <translation>之后</translation>
-    </message>
-    <message>
-        <source>voter, leaves</source>
-        <translation>投票成员，离开</translation>
-    </message>
-    <message>
-        <source>learner, does not count</source>
-        <translation>学习者，不计入</translation>
-    </message>
-    <message>
-        <source>voter, leads</source>
-        <translation>投票成员，领导者</translation>
-    </message>
-    <message>
         <source>voter</source>
         <translation>投票成员</translation>
     </message>
@@ -4985,10 +5031,6 @@
         <translation>没有添加投票成员</translation>
     </message>
     <message>
-        <source>%1 cannot get a vote yet</source>
-        <translation>%1 还不能获得投票权</translation>
-    </message>
-    <message>
         <source>%1 was not removed</source>
         <translation>%1 没有被移除</translation>
     </message>
@@ -4996,11 +5038,91 @@
         <source>%1 keeps its address</source>
         <translation>%1 保留原地址</translation>
     </message>
+    <message>
+        <source>It has %1 of the leader&apos;s %2 entries and needs %3 (90%).</source>
+        <translation>它有领导者 %2&#xa0;个条目中的 %1&#xa0;个，需要&#xa0;%3&#xa0;个，即 90%。</translation>
+    </message>
+    <message>
+        <source>All voters must have been connected for five seconds. Wait, or start the stopped nodes.</source>
+        <translation>所有投票成员都必须已连接满五秒。请等待，或者启动已停止的成员。</translation>
+    </message>
+    <message>
+        <source>Too few voters are running to keep a quorum after this change. Start the others first.</source>
+        <translation>运行中的投票成员太少：变更之后它们将不足多数。请先启动其他成员。</translation>
+    </message>
+    <message>
+        <source>Only one learner is allowed at a time. Promote or remove it first.</source>
+        <translation>同一时间只能有一个学习者：请先授予它投票权，或者移除它。</translation>
+    </message>
+    <message>
+        <source>It is already a voter.</source>
+        <translation>它已经有投票权。</translation>
+    </message>
+    <message>
+        <source>This member is no longer in the cluster.</source>
+        <translation>集群中已经没有这个成员。</translation>
+    </message>
+    <message>
+        <source>%1 is promoted</source>
+        <translation>%1 获得投票权</translation>
+    </message>
+    <message>
+        <source>%1 changes its address</source>
+        <translation>%1 更换地址</translation>
+    </message>
+    <message>
+        <source>Joint consensus: both configurations must agree</source>
+        <translation>由两组投票成员共同决定</translation>
+    </message>
     <message numerus="yes">
-        <source>%n members vote</source>
+        <source>%n voting members</source>
         <translation>
             <numerusform>%n&#xa0;个成员投票</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>both configurations</source>
+        <translation>两组共同决定</translation>
+    </message>
+    <message>
+        <source>new configuration only</source>
+        <translation>只由新的一组决定</translation>
+    </message>
+    <message>
+        <source>new configuration only, from entry %1</source>
+        <translation>只由新的一组决定，见条目&#xa0;%1</translation>
+    </message>
+    <message>
+        <source>entry %1 is in %2’s log</source>
+        <translation>条目&#xa0;%1 在 %2 的日志中</translation>
+    </message>
+    <message>
+        <source>in effect</source>
+        <translation>已生效</translation>
+    </message>
+    <message>
+        <source>%1 up (quorum: %2)</source>
+        <translation>%1&#xa0;个在运行，需要&#xa0;%2&#xa0;个</translation>
+    </message>
+    <message>
+        <source>after</source>
+        <translation>之后</translation>
+    </message>
+    <message>
+        <source>voter (leaving)</source>
+        <translation>投票成员，离开</translation>
+    </message>
+    <message>
+        <source>learner (non-voting)</source>
+        <translation>学习者，不计入</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>投票成员，领导者</translation>
+    </message>
+    <message>
+        <source>%1 cannot be promoted yet</source>
+        <translation>%1 还不能获得投票权</translation>
     </message>
 </context>
 <context>
@@ -5008,10 +5130,6 @@
     <message>
         <source>No members are known yet</source>
         <translation>还没有已知的成员</translation>
-    </message>
-    <message>
-        <source>They are listed as soon as one of them reports.</source>
-        <translation>只要有一个成员开始报告，就会列出它们。</translation>
     </message>
     <message>
         <source>Name</source>
@@ -5038,7 +5156,11 @@
         <translation>Raft 索引</translation>
     </message>
     <message>
-        <source>Id</source>
+        <source>Members are listed as soon as one of them reports.</source>
+        <translation>只要有一个成员开始报告，就会列出它们。</translation>
+    </message>
+    <message>
+        <source>ID</source>
         <translation>编号</translation>
     </message>
 </context>
@@ -5057,16 +5179,8 @@
         <translation>选票</translation>
     </message>
     <message>
-        <source>refusal</source>
-        <translation>拒绝</translation>
-    </message>
-    <message>
         <source>append</source>
         <translation>追加</translation>
-    </message>
-    <message>
-        <source>acknowledgement</source>
-        <translation>确认</translation>
     </message>
     <message>
         <source>rejection</source>
@@ -5077,24 +5191,12 @@
         <translation>心跳</translation>
     </message>
     <message>
-        <source>heartbeat answer</source>
-        <translation>心跳应答</translation>
-    </message>
-    <message>
         <source>snapshot</source>
         <translation>快照</translation>
     </message>
     <message>
-        <source>call to campaign</source>
-        <translation>竞选指令</translation>
-    </message>
-    <message>
         <source>read request</source>
         <translation>读请求</translation>
-    </message>
-    <message>
-        <source>read answer</source>
-        <translation>读应答</translation>
     </message>
     <message>
         <source>proposal</source>
@@ -5113,20 +5215,8 @@
         <translation>同意投票</translation>
     </message>
     <message>
-        <source>vote refused</source>
-        <translation>拒绝投票</translation>
-    </message>
-    <message>
         <source>append accepted</source>
         <translation>接受追加</translation>
-    </message>
-    <message>
-        <source>append refused</source>
-        <translation>拒绝追加</translation>
-    </message>
-    <message>
-        <source>answer to a heartbeat</source>
-        <translation>心跳应答</translation>
     </message>
     <message>
         <source>campaign now</source>
@@ -5137,72 +5227,104 @@
         <translation>ReadIndex</translation>
     </message>
     <message>
-        <source>answer to a read index</source>
-        <translation>ReadIndex 应答</translation>
-    </message>
-    <message>
         <source>forwarded request</source>
         <translation>转发的请求</translation>
-    </message>
-    <message>
-        <source>request to transfer leadership</source>
-        <translation>移交领导权的请求</translation>
-    </message>
-    <message>
-        <source>It waits for you.</source>
-        <translation>它在等待放行。</translation>
-    </message>
-    <message>
-        <source>%1 got it twice.</source>
-        <translation>%1 收到了两次。</translation>
-    </message>
-    <message>
-        <source>%1 got it after %2.</source>
-        <translation>%1 收到了它，用时 %2。</translation>
-    </message>
-    <message>
-        <source>It is on its way.</source>
-        <translation>它还在路上。</translation>
-    </message>
-    <message>
-        <source>Nobody reported its end.</source>
-        <translation>没有成员报告它的去向。</translation>
     </message>
     <message>
         <source>Lost: the link is cut.</source>
         <translation>丢失：链路已切断。</translation>
     </message>
     <message>
-        <source>Lost: the link loses messages.</source>
-        <translation>丢失：链路会丢失消息。</translation>
-    </message>
-    <message>
-        <source>Lost: %1 cannot be reached.</source>
-        <translation>丢失：无法到达 %1。</translation>
-    </message>
-    <message>
         <source>Lost: the queue was full.</source>
         <translation>丢失：队列已满。</translation>
-    </message>
-    <message>
-        <source>Dropped by hand.</source>
-        <translation>已手动丢弃。</translation>
-    </message>
-    <message>
-        <source>%1 refused it.</source>
-        <translation>%1 拒绝了它。</translation>
     </message>
     <message>
         <source>Lost.</source>
         <translation>已丢失。</translation>
     </message>
     <message>
-        <source>%1 does not report when it got it.</source>
+        <source>vote rejected</source>
+        <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>append rejected</source>
+        <translation>拒绝追加</translation>
+    </message>
+    <message>
+        <source>response to a heartbeat</source>
+        <translation>心跳应答</translation>
+    </message>
+    <message>
+        <source>read index response</source>
+        <translation>ReadIndex 应答</translation>
+    </message>
+    <message>
+        <source>leadership transfer request</source>
+        <translation>移交领导权的请求</translation>
+    </message>
+    <message>
+        <source>Held until you release it.</source>
+        <translation>它在等待放行。</translation>
+    </message>
+    <message>
+        <source>%1 does not report when it received it.</source>
         <translation>%1 不报告它何时收到。</translation>
     </message>
     <message>
-        <source>%1 got it. Its sender does not report when it sent it.</source>
+        <source>%1 received it. The sender does not report when it was sent.</source>
         <translation>%1 收到了它。发送方不报告它何时发出。</translation>
+    </message>
+    <message>
+        <source>%1 received it twice.</source>
+        <translation>%1 收到了两次。</translation>
+    </message>
+    <message>
+        <source>%1 received it after %2.</source>
+        <translation>%1 收到了它，用时 %2。</translation>
+    </message>
+    <message>
+        <source>In flight.</source>
+        <translation>它还在路上。</translation>
+    </message>
+    <message>
+        <source>Delivery unknown.</source>
+        <translation>没有成员报告它的去向。</translation>
+    </message>
+    <message>
+        <source>Lost: the link drops messages.</source>
+        <translation>丢失：链路会丢失消息。</translation>
+    </message>
+    <message>
+        <source>Lost: %1 is unreachable.</source>
+        <translation>丢失：无法到达 %1。</translation>
+    </message>
+    <message>
+        <source>Dropped manually.</source>
+        <translation>已手动丢弃。</translation>
+    </message>
+    <message>
+        <source>%1 rejected it.</source>
+        <translation>%1 拒绝了它。</translation>
+    </message>
+    <message>
+        <source>vote rejection</source>
+        <translation>拒绝</translation>
+    </message>
+    <message>
+        <source>acknowledgment</source>
+        <translation>确认</translation>
+    </message>
+    <message>
+        <source>heartbeat response</source>
+        <translation>心跳应答</translation>
+    </message>
+    <message>
+        <source>order to campaign</source>
+        <translation>竞选指令</translation>
+    </message>
+    <message>
+        <source>read response</source>
+        <translation>读应答</translation>
     </message>
 </context>
 <context>
@@ -5220,158 +5342,158 @@
         <translation>复制一份</translation>
     </message>
     <message>
-        <source>Look inside</source>
-        <translation>查看内容</translation>
-    </message>
-    <message>
         <source>%1 more held</source>
         <translation>还有&#xa0;%1&#xa0;条被扣下</translation>
+    </message>
+    <message>
+        <source>Inspect</source>
+        <translation>查看内容</translation>
     </message>
 </context>
 <context>
     <name>MissingRule</name>
     <message>
-        <source>One vote a term</source>
-        <translation>一个任期一张选票</translation>
-    </message>
-    <message>
-        <source>A member votes for everybody who asks in a term.</source>
-        <translation>同一个任期里，谁来请求，成员就投给谁。</translation>
-    </message>
-    <message>
-        <source>The candidate’s log must be as new</source>
-        <translation>候选人的日志不能比自己的旧</translation>
-    </message>
-    <message>
-        <source>A member votes for candidates that lack entries which it has.</source>
-        <translation>候选人缺少自己已有的条目，成员也照样投票。</translation>
-    </message>
-    <message>
-        <source>Only copies of the own term’s entries count</source>
-        <translation>只统计自己任期的条目</translation>
-    </message>
-    <message>
-        <source>A leader commits an entry of an older term as soon as a majority has it.</source>
-        <translation>旧任期的条目只要多数派有了，领导者就提交。</translation>
-    </message>
-    <message>
-        <source>Only entries that differ are cut off</source>
-        <translation>只截掉不一致的条目</translation>
-    </message>
-    <message>
-        <source>An append removes whatever stands behind its last entry.</source>
-        <translation>每次追加都会删掉它后面的所有条目。</translation>
-    </message>
-    <message>
         <source>Learners do not count</source>
         <translation>学习者不算在内</translation>
-    </message>
-    <message>
-        <source>A learner’s copy counts towards the majority.</source>
-        <translation>学习者的副本也计入多数派。</translation>
-    </message>
-    <message>
-        <source>Committed first, then applied</source>
-        <translation>先提交，再应用</translation>
-    </message>
-    <message>
-        <source>A member applies what it has stored, committed or not.</source>
-        <translation>不管是否提交，成员存下条目就应用。</translation>
-    </message>
-    <message>
-        <source>Before a read a majority confirms the leader (ReadIndex)</source>
-        <translation>读之前由多数派确认领导者（ReadIndex）</translation>
-    </message>
-    <message>
-        <source>Whoever believes that it leads answers reads at once.</source>
-        <translation>谁自认为是领导者，就立刻应答读请求。</translation>
-    </message>
-    <message>
-        <source>A vote is on disk before it is told</source>
-        <translation>选票先写进磁盘再发出</translation>
-    </message>
-    <message>
-        <source>A member that starts again has forgotten its vote.</source>
-        <translation>成员重启后就忘了自己投过票。</translation>
-    </message>
-    <message>
-        <source>Answer after the disk</source>
-        <translation>磁盘存好再应答</translation>
-    </message>
-    <message>
-        <source>A member confirms entries that its disk does not have yet.</source>
-        <translation>磁盘还没存下条目，成员就确认。</translation>
-    </message>
-    <message>
-        <source>A higher term ends the lead</source>
-        <translation>遇到更高的任期就下台</translation>
-    </message>
-    <message>
-        <source>A leader that hears of a higher term leads on in that term.</source>
-        <translation>领导者得知有更高的任期，就接着当那个任期的领导者。</translation>
-    </message>
-    <message>
-        <source>A new leader commits an entry before it answers reads</source>
-        <translation>新领导者先提交一个条目，再应答读请求</translation>
-    </message>
-    <message>
-        <source>A new leader answers reads before it knows what is committed.</source>
-        <translation>新领导者还不知道提交到了哪里，就应答读请求。</translation>
-    </message>
-    <message>
-        <source>Only what matches the leader’s log is committed</source>
-        <translation>只提交与领导者日志一致的部分</translation>
-    </message>
-    <message>
-        <source>A follower commits up to the leader’s index, whatever stands there.</source>
-        <translation>不管那里是什么条目，跟随者都提交到领导者给的索引。</translation>
     </message>
     <message>
         <source>A majority of both configurations</source>
         <translation>新旧配置都要有多数派</translation>
     </message>
     <message>
-        <source>While members change, a majority of the new ones decides alone.</source>
-        <translation>成员变更期间，新配置的多数派独自决定。</translation>
-    </message>
-    <message>
         <source>The entry before an append must match</source>
         <translation>追加位置的前一个条目必须一致</translation>
-    </message>
-    <message>
-        <source>A follower takes an append behind any entry at all.</source>
-        <translation>不管前一个条目是什么，跟随者都接受追加。</translation>
-    </message>
-    <message>
-        <source>Each read has an id of its own</source>
-        <translation>每次读都有自己的 ID</translation>
-    </message>
-    <message>
-        <source>The answer to an older question confirms a newer read.</source>
-        <translation>旧询问的应答也能确认新的读请求。</translation>
     </message>
     <message>
         <source>A new leader writes an empty entry</source>
         <translation>新领导者先写一个空条目</translation>
     </message>
     <message>
-        <source>What an earlier leader left uncommitted waits until somebody writes.</source>
-        <translation>前任领导者没提交的条目，要等下一次写入。</translation>
-    </message>
-    <message>
         <source>PreVote: ask first, then raise the term</source>
         <translation>PreVote：先询问，再提高任期</translation>
-    </message>
-    <message>
-        <source>A member that was cut off comes back and ends the lead of a healthy leader.</source>
-        <translation>被隔开的成员一回来，就会赶走健康的领导者。</translation>
     </message>
     <message>
         <source>CheckQuorum: a leader without a majority steps down</source>
         <translation>CheckQuorum：失去多数派的领导者主动下台</translation>
     </message>
     <message>
-        <source>A leader that was cut off goes on believing that it leads.</source>
+        <source>One vote per term</source>
+        <translation>一个任期一张选票</translation>
+    </message>
+    <message>
+        <source>A node votes for every candidate that asks in a term.</source>
+        <translation>同一个任期里，谁来请求，成员就投给谁。</translation>
+    </message>
+    <message>
+        <source>The candidate’s log must be up to date</source>
+        <translation>候选人的日志不能比自己的旧</translation>
+    </message>
+    <message>
+        <source>A node votes for candidates that are missing entries it has.</source>
+        <translation>候选人缺少自己已有的条目，成员也照样投票。</translation>
+    </message>
+    <message>
+        <source>Only count replicas of current-term entries</source>
+        <translation>只统计自己任期的条目</translation>
+    </message>
+    <message>
+        <source>A leader commits an entry from an older term as soon as a majority has it.</source>
+        <translation>旧任期的条目只要多数派有了，领导者就提交。</translation>
+    </message>
+    <message>
+        <source>Only truncate conflicting entries</source>
+        <translation>只截掉不一致的条目</translation>
+    </message>
+    <message>
+        <source>An append removes everything after its last entry.</source>
+        <translation>每次追加都会删掉它后面的所有条目。</translation>
+    </message>
+    <message>
+        <source>A learner’s replica counts toward the majority.</source>
+        <translation>学习者的副本也计入多数派。</translation>
+    </message>
+    <message>
+        <source>Commit before applying</source>
+        <translation>先提交，再应用</translation>
+    </message>
+    <message>
+        <source>A node applies every entry it has stored, committed or not.</source>
+        <translation>不管是否提交，成员存下条目就应用。</translation>
+    </message>
+    <message>
+        <source>A majority confirms the leader before a read (ReadIndex)</source>
+        <translation>读之前由多数派确认领导者（ReadIndex）</translation>
+    </message>
+    <message>
+        <source>Any node that believes it is the leader serves reads immediately.</source>
+        <translation>谁自认为是领导者，就立刻应答读请求。</translation>
+    </message>
+    <message>
+        <source>Persist a vote before sending it</source>
+        <translation>选票先写进磁盘再发出</translation>
+    </message>
+    <message>
+        <source>A node forgets its vote when it restarts.</source>
+        <translation>成员重启后就忘了自己投过票。</translation>
+    </message>
+    <message>
+        <source>Acknowledge only after fsync</source>
+        <translation>磁盘存好再应答</translation>
+    </message>
+    <message>
+        <source>A node acknowledges entries that are not on its disk yet.</source>
+        <translation>磁盘还没存下条目，成员就确认。</translation>
+    </message>
+    <message>
+        <source>Step down on a higher term</source>
+        <translation>遇到更高的任期就下台</translation>
+    </message>
+    <message>
+        <source>A leader that sees a higher term stays leader in that term.</source>
+        <translation>领导者得知有更高的任期，就接着当那个任期的领导者。</translation>
+    </message>
+    <message>
+        <source>A new leader commits an entry before serving reads</source>
+        <translation>新领导者先提交一个条目，再应答读请求</translation>
+    </message>
+    <message>
+        <source>A new leader serves reads before it knows what is committed.</source>
+        <translation>新领导者还不知道提交到了哪里，就应答读请求。</translation>
+    </message>
+    <message>
+        <source>Only commit entries that match the leader’s log</source>
+        <translation>只提交与领导者日志一致的部分</translation>
+    </message>
+    <message>
+        <source>A follower commits up to the leader’s commit index, whichever entries it has there.</source>
+        <translation>不管那里是什么条目，跟随者都提交到领导者给的索引。</translation>
+    </message>
+    <message>
+        <source>During a membership change, a majority of the new configuration decides alone.</source>
+        <translation>成员变更期间，新配置的多数派独自决定。</translation>
+    </message>
+    <message>
+        <source>A follower accepts an append after any entry.</source>
+        <translation>不管前一个条目是什么，跟随者都接受追加。</translation>
+    </message>
+    <message>
+        <source>Each read has a unique ID</source>
+        <translation>每次读都有自己的 ID</translation>
+    </message>
+    <message>
+        <source>The response to an older request confirms a newer read.</source>
+        <translation>旧询问的应答也能确认新的读请求。</translation>
+    </message>
+    <message>
+        <source>Entries left uncommitted by an earlier leader wait for the next write.</source>
+        <translation>前任领导者没提交的条目，要等下一次写入。</translation>
+    </message>
+    <message>
+        <source>A node returns from a partition and deposes a healthy leader.</source>
+        <translation>被隔开的成员一回来，就会赶走健康的领导者。</translation>
+    </message>
+    <message>
+        <source>An isolated leader keeps believing that it is the leader.</source>
         <translation>被隔开的领导者一直以为自己还是领导者。</translation>
     </message>
 </context>
@@ -5406,24 +5528,12 @@
         <translation>etcd</translation>
     </message>
     <message>
-        <source>Clients use</source>
-        <translation>客户端使用</translation>
-    </message>
-    <message>
         <source>no TLS</source>
         <translation>不用 TLS</translation>
     </message>
     <message>
         <source>TLS</source>
         <translation>TLS</translation>
-    </message>
-    <message>
-        <source>TLS and a certificate</source>
-        <translation>TLS 和证书</translation>
-    </message>
-    <message>
-        <source>Members run</source>
-        <translation>成员程序</translation>
     </message>
     <message>
         <source>Elections</source>
@@ -5438,28 +5548,12 @@
         <translation>CheckQuorum</translation>
     </message>
     <message>
-        <source>A store may hold</source>
-        <translation>存储上限</translation>
-    </message>
-    <message>
         <source>Quota</source>
         <translation>配额</translation>
     </message>
     <message>
         <source>Entries between snapshots</source>
         <translation>两次快照之间的条目数</translation>
-    </message>
-    <message>
-        <source>Keys of a snapshot</source>
-        <translation>快照中的键</translation>
-    </message>
-    <message>
-        <source>none: it begins empty</source>
-        <translation>无：从空存储开始</translation>
-    </message>
-    <message>
-        <source>a snapshot after</source>
-        <translation>快照间隔</translation>
     </message>
     <message>
         <source>100000 entries</source>
@@ -5469,24 +5563,40 @@
         <source>2 GB</source>
         <translation>2&#xa0;GB</translation>
     </message>
+    <message>
+        <source>Client security</source>
+        <translation>客户端使用</translation>
+    </message>
+    <message>
+        <source>Mutual TLS</source>
+        <translation>双向 TLS</translation>
+    </message>
+    <message>
+        <source>Engine</source>
+        <translation>引擎</translation>
+    </message>
+    <message>
+        <source>Storage quota</source>
+        <translation>存储上限</translation>
+    </message>
+    <message>
+        <source>Snapshot every</source>
+        <translation>快照间隔</translation>
+    </message>
+    <message>
+        <source>Restore from snapshot</source>
+        <translation>从快照恢复</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>无</translation>
+    </message>
 </context>
 <context>
     <name>NewWatch</name>
     <message>
         <source>key to watch</source>
         <translation>要监听的键</translation>
-    </message>
-    <message>
-        <source>keys that begin with … (empty: all)</source>
-        <translation>以…开头的键（留空：全部）</translation>
-    </message>
-    <message>
-        <source>from this key</source>
-        <translation>从这个键</translation>
-    </message>
-    <message>
-        <source>up to this key (empty: the last)</source>
-        <translation>到这个键（留空：到最后）</translation>
     </message>
     <message>
         <source>Key</source>
@@ -5505,10 +5615,6 @@
         <translation>起始版本</translation>
     </message>
     <message>
-        <source>from revision (empty: from now on)</source>
-        <translation>从修订版本（留空：从现在起）</translation>
-    </message>
-    <message>
         <source>Watch</source>
         <translation>监听</translation>
     </message>
@@ -5519,6 +5625,22 @@
     <message>
         <source>Try again</source>
         <translation>重试</translation>
+    </message>
+    <message>
+        <source>key prefix (empty for all keys)</source>
+        <translation>以…开头的键（留空：全部）</translation>
+    </message>
+    <message>
+        <source>first key</source>
+        <translation>从这个键</translation>
+    </message>
+    <message>
+        <source>range end (empty for no limit)</source>
+        <translation>到这个键（留空：到最后）</translation>
+    </message>
+    <message>
+        <source>start revision (empty for now)</source>
+        <translation>从修订版本（留空：从现在起）</translation>
     </message>
 </context>
 <context>
@@ -5608,32 +5730,32 @@
         <translation>无音讯</translation>
     </message>
     <message>
-        <source>waits</source>
-        <translation>等待中</translation>
-    </message>
-    <message>
-        <source>%1 gets a snapshot: %2 no longer has the entries it lacks.</source>
-        <translation>%1 会收到快照：%2 已没有它缺少的条目。</translation>
-    </message>
-    <message>
-        <source>%1 does not answer. %2 goes on asking.</source>
-        <translation>%1 没有应答。%2 继续询问。</translation>
-    </message>
-    <message>
-        <source>%1 gets one message at a time, until its answer says where the logs agree.</source>
-        <translation>%1 每次只收到一条消息，直到它的应答说明两份日志到哪里为止一致。</translation>
-    </message>
-    <message>
         <source>%1 s ago</source>
         <translation>%1&#xa0;秒前</translation>
     </message>
     <message>
-        <source>It has %1 of the %2 votes that it needs; refused: %3.</source>
-        <translation>它需要&#xa0;%2&#xa0;票，已得 %1&#xa0;票；拒绝：%3。</translation>
-    </message>
-    <message>
         <source>just now</source>
         <translation>刚刚</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>%1 is receiving a snapshot because %2 no longer has the entries it needs.</source>
+        <translation>%1 会收到快照：%2 已没有它缺少的条目。</translation>
+    </message>
+    <message>
+        <source>%1 is not responding. %2 keeps retrying.</source>
+        <translation>%1 没有应答。%2 继续询问。</translation>
+    </message>
+    <message>
+        <source>%1 is sent one message at a time until its response shows where the logs match.</source>
+        <translation>%1 每次只收到一条消息，直到它的应答说明两份日志到哪里为止一致。</translation>
+    </message>
+    <message>
+        <source>It has %1 of the %2 votes it needs; %3 rejected.</source>
+        <translation>它需要&#xa0;%2&#xa0;票，已得 %1&#xa0;票；拒绝：%3。</translation>
     </message>
 </context>
 <context>
@@ -5643,24 +5765,24 @@
         <translation>从 %1 起</translation>
     </message>
     <message>
-        <source>it does not report now; this is its last known state</source>
-        <translation>它现在没有报告；这是它最后已知的状态</translation>
-    </message>
-    <message>
-        <source>Act ▾</source>
-        <translation>操作 ▾</translation>
-    </message>
-    <message>
-        <source>What can be done to %1</source>
-        <translation>可以对 %1 做什么</translation>
-    </message>
-    <message>
-        <source>It reports nothing</source>
+        <source>No telemetry</source>
         <translation>它不报告任何情况</translation>
     </message>
     <message>
-        <source>what is known of it comes from the others</source>
+        <source>its state is inferred from the other nodes</source>
         <translation>对它的了解都来自其他成员</translation>
+    </message>
+    <message>
+        <source>not reporting; this is its last known state</source>
+        <translation>它现在没有报告；这是它最后已知的状态</translation>
+    </message>
+    <message>
+        <source>Actions ▾</source>
+        <translation>操作 ▾</translation>
+    </message>
+    <message>
+        <source>Actions for %1</source>
+        <translation>可以对 %1 做什么</translation>
     </message>
 </context>
 <context>
@@ -5694,64 +5816,64 @@
         <translation>重启</translation>
     </message>
     <message>
-        <source>Call an election now</source>
-        <translation>立即发起选举</translation>
-    </message>
-    <message>
-        <source>Hand leadership to it</source>
-        <translation>把领导权移交给它</translation>
-    </message>
-    <message>
-        <source>Cut off from all</source>
-        <translation>与所有节点切断</translation>
-    </message>
-    <message>
-        <source>Give it a vote</source>
-        <translation>授予投票权</translation>
-    </message>
-    <message>
-        <source>Wipe its data…</source>
-        <translation>清空数据…</translation>
-    </message>
-    <message>
         <source>Remove from the cluster…</source>
         <translation>移出集群…</translation>
-    </message>
-    <message>
-        <source>Why is it so?</source>
-        <translation>为什么会这样？</translation>
-    </message>
-    <message>
-        <source>%1 is a learner: it has no vote and cannot lead.</source>
-        <translation>%1 是学习者：没有投票权，也不能当领导者。</translation>
-    </message>
-    <message>
-        <source>%1 leads already.</source>
-        <translation>%1 已经是领导者。</translation>
-    </message>
-    <message>
-        <source>%1 has a vote already.</source>
-        <translation>%1 已经有投票权。</translation>
-    </message>
-    <message>
-        <source>%1 is cut off already.</source>
-        <translation>%1 已经被切断。</translation>
     </message>
     <message>
         <source>Heal all its links</source>
         <translation>修复它的所有链路</translation>
     </message>
     <message>
-        <source>All links of %1 are whole.</source>
+        <source>Explain this state</source>
+        <translation>为什么会这样？</translation>
+    </message>
+    <message>
+        <source>Start an election now</source>
+        <translation>立即发起选举</translation>
+    </message>
+    <message>
+        <source>%1 is a learner, so it cannot vote or become leader.</source>
+        <translation>%1 是学习者：没有投票权，也不能当领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is already the leader.</source>
+        <translation>%1 已经是领导者。</translation>
+    </message>
+    <message>
+        <source>Transfer leadership</source>
+        <translation>把领导权移交给它</translation>
+    </message>
+    <message>
+        <source>Promote to voter</source>
+        <translation>授予投票权</translation>
+    </message>
+    <message>
+        <source>%1 is already a voter.</source>
+        <translation>%1 已经有投票权。</translation>
+    </message>
+    <message>
+        <source>Isolate</source>
+        <translation>与所有节点切断</translation>
+    </message>
+    <message>
+        <source>%1 is already isolated.</source>
+        <translation>%1 已经被切断。</translation>
+    </message>
+    <message>
+        <source>All of %1’s links are healthy.</source>
         <translation>%1 的所有链路都完好。</translation>
     </message>
     <message>
-        <source>Slow its disk down by 0.5 s</source>
+        <source>Slow its disk by 0.5 s</source>
         <translation>让它的磁盘慢 0.5 秒</translation>
     </message>
     <message>
-        <source>Heal its disk</source>
+        <source>Heal disk</source>
         <translation>修复它的磁盘</translation>
+    </message>
+    <message>
+        <source>Wipe data…</source>
+        <translation>清空数据…</translation>
     </message>
 </context>
 <context>
@@ -5783,7 +5905,7 @@
 <context>
     <name>NowNote</name>
     <message>
-        <source>The view shows the past. What you do here happens now.</source>
+        <source>You are viewing the past. Actions here apply to the live cluster.</source>
         <translation>画面显示的是过去。这里的操作发生在现在。</translation>
     </message>
 </context>
@@ -5794,36 +5916,12 @@
         <translation>集群</translation>
     </message>
     <message>
-        <source>End the load</source>
-        <translation>结束负载</translation>
-    </message>
-    <message>
-        <source>Write keys without pause</source>
-        <translation>不停地写入键</translation>
-    </message>
-    <message>
-        <source>End the chaos, and heal all</source>
-        <translation>结束混沌，并修复一切</translation>
-    </message>
-    <message>
-        <source>Chaos: faults at random</source>
-        <translation>混沌：随机故障</translation>
-    </message>
-    <message>
-        <source>Copy the cluster as it is now</source>
-        <translation>按现在的样子复制集群</translation>
-    </message>
-    <message>
         <source>Draw a partition</source>
         <translation>划出网络分区</translation>
     </message>
     <message>
         <source>New five-node cluster</source>
         <translation>新建五节点集群</translation>
-    </message>
-    <message>
-        <source>Picture</source>
-        <translation>画面</translation>
     </message>
     <message>
         <source>Tab</source>
@@ -5834,10 +5932,6 @@
         <translation>窗口</translation>
     </message>
     <message>
-        <source>The picture alone</source>
-        <translation>只显示图</translation>
-    </message>
-    <message>
         <source>Controls</source>
         <translation>控制</translation>
     </message>
@@ -5846,52 +5940,16 @@
         <translation>检查器</translation>
     </message>
     <message>
-        <source>Room for the inspector</source>
-        <translation>给检查器的空间</translation>
-    </message>
-    <message>
         <source>What happened</source>
         <translation>发生了什么</translation>
-    </message>
-    <message>
-        <source>Lanes of the timeline</source>
-        <translation>时间轴的泳道</translation>
-    </message>
-    <message>
-        <source>Present on a second window</source>
-        <translation>在第二个窗口上演示</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>快捷键</translation>
     </message>
     <message>
         <source>Glossary</source>
         <translation>术语表</translation>
     </message>
     <message>
-        <source>What people often believe that is not so</source>
-        <translation>人们常有的误解</translation>
-    </message>
-    <message>
-        <source>A tour of the window, one minute</source>
-        <translation>窗口导览，一分钟</translation>
-    </message>
-    <message>
         <source>Export</source>
         <translation>导出</translation>
-    </message>
-    <message>
-        <source>Picture (PNG)…</source>
-        <translation>图片（PNG）…</translation>
-    </message>
-    <message>
-        <source>Drawing (SVG)…</source>
-        <translation>矢量图（SVG）…</translation>
-    </message>
-    <message>
-        <source>A stretch of time…</source>
-        <translation>一段时间…</translation>
     </message>
     <message>
         <source>Recording…</source>
@@ -5906,10 +5964,6 @@
         <translation>回到实时</translation>
     </message>
     <message>
-        <source>Pause, play</source>
-        <translation>暂停，播放</translation>
-    </message>
-    <message>
         <source>Space</source>
         <translation>空格</translation>
     </message>
@@ -5922,18 +5976,6 @@
         <translation>更快</translation>
     </message>
     <message>
-        <source>Set a mark</source>
-        <translation>设置标记</translation>
-    </message>
-    <message>
-        <source>Why is it so?</source>
-        <translation>为什么会这样？</translation>
-    </message>
-    <message>
-        <source>Look</source>
-        <translation>外观</translation>
-    </message>
-    <message>
         <source>Theme: Projector</source>
         <translation>主题：投影</translation>
     </message>
@@ -5944,22 +5986,6 @@
     <message>
         <source>Full motion</source>
         <translation>完整动画</translation>
-    </message>
-    <message>
-        <source>Less motion</source>
-        <translation>减少动画</translation>
-    </message>
-    <message>
-        <source>Larger</source>
-        <translation>放大</translation>
-    </message>
-    <message>
-        <source>Smaller</source>
-        <translation>缩小</translation>
-    </message>
-    <message>
-        <source>Sizes as they were</source>
-        <translation>恢复原来的大小</translation>
     </message>
     <message>
         <source>Lesson %1</source>
@@ -5982,14 +6008,6 @@
         <translation>转到 %1</translation>
     </message>
     <message>
-        <source>Save what we saw…</source>
-        <translation>保存我们看到的…</translation>
-    </message>
-    <message>
-        <source>save film open page hand-out</source>
-        <translation>保存 录像 打开 网页 讲义 save film open page</translation>
-    </message>
-    <message>
         <source>save film video</source>
         <translation>保存 录像 视频 save film video</translation>
     </message>
@@ -6010,20 +6028,12 @@
         <translation>已保存的集群…</translation>
     </message>
     <message>
-        <source>A recording, a log or a snapshot…</source>
-        <translation>录像、日志或快照…</translation>
-    </message>
-    <message>
         <source>Join a running etcd…</source>
         <translation>加入运行中的 etcd…</translation>
     </message>
     <message>
         <source>Save a snapshot…</source>
         <translation>保存快照…</translation>
-    </message>
-    <message>
-        <source>Opened lately</source>
-        <translation>最近打开</translation>
     </message>
     <message>
         <source>Break Raft…</source>
@@ -6033,16 +6043,140 @@
         <source>laboratory rule schedule bug</source>
         <translation>实验室 规则 剧本 缺陷</translation>
     </message>
+    <message>
+        <source>Stop the load</source>
+        <translation>结束负载</translation>
+    </message>
+    <message>
+        <source>Write keys continuously</source>
+        <translation>不停地写入键</translation>
+    </message>
+    <message>
+        <source>Stop chaos and heal all faults</source>
+        <translation>结束混沌，并修复一切</translation>
+    </message>
+    <message>
+        <source>Chaos: inject random faults</source>
+        <translation>混沌：随机故障</translation>
+    </message>
+    <message>
+        <source>Fork this cluster</source>
+        <translation>按现在的样子复制集群</translation>
+    </message>
+    <message>
+        <source>Open recent</source>
+        <translation>最近打开</translation>
+    </message>
+    <message>
+        <source>A recording, WAL or snapshot…</source>
+        <translation>录像、日志或快照…</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>画面</translation>
+    </message>
+    <message>
+        <source>Hide panels</source>
+        <translation>隐藏面板</translation>
+    </message>
+    <message>
+        <source>Expand the inspector</source>
+        <translation>给检查器的空间</translation>
+    </message>
+    <message>
+        <source>Timeline lanes</source>
+        <translation>时间轴的泳道</translation>
+    </message>
+    <message>
+        <source>Presenter mode</source>
+        <translation>演示者模式</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+    <message>
+        <source>Common misconceptions</source>
+        <translation>人们常有的误解</translation>
+    </message>
+    <message>
+        <source>One-minute tour</source>
+        <translation>窗口导览，一分钟</translation>
+    </message>
+    <message>
+        <source>About Raftarium</source>
+        <translation>关于 Raftarium</translation>
+    </message>
+    <message>
+        <source>version license</source>
+        <translation>版本 许可证</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>exit close</source>
+        <translation>退出 关闭</translation>
+    </message>
+    <message>
+        <source>Export handout…</source>
+        <translation>导出课堂讲义…</translation>
+    </message>
+    <message>
+        <source>save film open page handout hand-out</source>
+        <translation>保存 录像 打开 网页 讲义 save film open page</translation>
+    </message>
+    <message>
+        <source>Screenshot (PNG)…</source>
+        <translation>图片（PNG）…</translation>
+    </message>
+    <message>
+        <source>Vector image (SVG)…</source>
+        <translation>矢量图（SVG）…</translation>
+    </message>
+    <message>
+        <source>Video…</source>
+        <translation>视频…</translation>
+    </message>
+    <message>
+        <source>Play or pause</source>
+        <translation>暂停，播放</translation>
+    </message>
+    <message>
+        <source>Add a bookmark</source>
+        <translation>设置标记</translation>
+    </message>
+    <message>
+        <source>Explain the selection</source>
+        <translation>为什么会这样？</translation>
+    </message>
+    <message>
+        <source>Appearance</source>
+        <translation>外观</translation>
+    </message>
+    <message>
+        <source>Reduce motion</source>
+        <translation>减少动画</translation>
+    </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>放大</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>缩小</translation>
+    </message>
+    <message>
+        <source>Reset zoom</source>
+        <translation>恢复原来的大小</translation>
+    </message>
 </context>
 <context>
     <name>OpenDialog</name>
     <message>
         <source>Choose a cluster.</source>
         <translation>请选择一个集群。</translation>
-    </message>
-    <message>
-        <source>Choose a recording, a log, a snapshot or the folder of a cluster.</source>
-        <translation>请选择录像、日志、快照或集群的文件夹。</translation>
     </message>
     <message>
         <source>Open</source>
@@ -6065,42 +6199,46 @@
         <translation>运行中的 etcd</translation>
     </message>
     <message>
-        <source>A recording, the write-ahead log or data directory of a member, ours or etcd’s, a snapshot, or the folder of a cluster. It can also be dropped on the window. Nothing there is changed.</source>
-        <translation>录像、成员（我们的或 etcd 的）的预写日志或数据目录、快照，或者集群的文件夹。也可以把它拖到窗口上。那里的内容不会被更改。</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>Make it</source>
+        <source>Choose a recording, a WAL, a snapshot or a cluster folder.</source>
+        <translation>请选择录像、日志、快照或集群的文件夹。</translation>
+    </message>
+    <message>
+        <source>Open a recording, a WAL or data directory from Raftarium or etcd, a snapshot, or a cluster folder. You can also drop it on the window. The original is never modified.</source>
+        <translation>录像、成员（我们的或 etcd 的）的预写日志或数据目录、快照，或者集群的文件夹。也可以把它拖到窗口上。那里的内容不会被更改。</translation>
+    </message>
+    <message>
+        <source>Create</source>
         <translation>创建</translation>
     </message>
     <message>
-        <source>Ask to join</source>
+        <source>Join…</source>
         <translation>请求加入</translation>
     </message>
 </context>
 <context>
     <name>OpenRoom</name>
     <message>
-        <source>Write into the cluster of others?</source>
+        <source>Allow writes to this remote cluster?</source>
         <translation>要写入别人的集群吗？</translation>
     </message>
     <message>
-        <source>Until now it was only looked at. From here on what you put, delete or compact happens there, to everybody who uses it. It ends when you close this cluster, or take it back in the menu.</source>
+        <source>This cluster is open read-only. If you allow writes, your puts, deletes and compactions affect everyone who uses it. Writes stay enabled until you close the cluster or turn them off in the menu.</source>
         <translation>到目前为止只是查看它。从现在起，你写入、删除或压缩的内容会在那里生效，影响所有使用它的人。关闭这个集群，或者在菜单中收回许可后，即告结束。</translation>
     </message>
     <message>
-        <source>Allow it</source>
+        <source>Allow writes</source>
         <translation>允许</translation>
     </message>
     <message>
-        <source>Drop it to open it</source>
+        <source>Drop to open</source>
         <translation>松开即可打开</translation>
     </message>
     <message>
-        <source>A recording, a log, a snapshot or the folder of a cluster</source>
+        <source>A recording, a WAL, a snapshot or a cluster folder</source>
         <translation>录像、日志、快照或集群的文件夹</translation>
     </message>
 </context>
@@ -6119,86 +6257,38 @@
         <translation>日志</translation>
     </message>
     <message>
-        <source>elsewhere</source>
+        <source>remote</source>
         <translation>别处</translation>
     </message>
     <message>
-        <source>Opened lately</source>
+        <source>Recently opened</source>
         <translation>最近打开</translation>
     </message>
 </context>
 <context>
     <name>Opening</name>
     <message>
-        <source>The cluster {0} is not there any more.</source>
+        <source>The cluster {0} no longer exists.</source>
         <translation>集群 {0} 已经不存在。</translation>
     </message>
     <message>
-        <source>The cluster in {0} runs: stop it first, so that it can be copied.</source>
+        <source>The cluster in {0} is running. Stop it first so that it can be copied.</source>
         <translation>{0} 中的集群正在运行：请先停止它，才能复制。</translation>
     </message>
     <message>
-        <source>{0} cannot be made into a cluster: {1}</source>
-        <translation>无法用 {0} 创建集群：{1}</translation>
+        <source>Enter the address of a member, such as 10.0.0.5:2379.</source>
+        <translation>请输入一个成员的地址，例如 10.0.0.5:2379。</translation>
     </message>
     <message>
-        <source>Type the address of a member, such as 10.0.0.5:2379.</source>
-        <translation>请输入一个成员的地址，例如 10.0.0.5:2379。</translation>
+        <source>Cannot create a cluster from {0}: {1}</source>
+        <translation>无法用 {0} 创建集群：{1}</translation>
     </message>
 </context>
 <context>
     <name>Options</name>
     <message>
-        <source>Open the cluster of this name. If there is none, it is made.</source>
-        <translation>打开这个名称的集群。如果没有，就新建一个。</translation>
-    </message>
-    <message>
-        <source>Number of nodes of a new cluster, 1 to 9 (5).</source>
-        <translation>新集群的节点数，1 到 9（5）。</translation>
-    </message>
-    <message>
         <source>Pace of a new cluster: classroom, paper or etcd.</source>
         <translation>新集群的节奏：classroom、paper 或 etcd。</translation>
-    </message>
-    <message>
-        <source>Show a recording.</source>
-        <translation>显示一段录像。</translation>
-    </message>
-    <message>
-        <source>A recording to show, as with --replay.</source>
-        <translation>要显示的录像，同 --replay。</translation>
-    </message>
-    <message>
-        <source>Record this session into a file.</source>
-        <translation>把本次会话录制到文件。</translation>
-    </message>
-    <message>
-        <source>The theme: night or projector.</source>
-        <translation>主题：night 或 projector。</translation>
-    </message>
-    <message>
-        <source>The language: en or zh_CN.</source>
-        <translation>语言：en 或 zh_CN。</translation>
-    </message>
-    <message>
-        <source>Size of the window in pixels, such as 1600x1000.</source>
-        <translation>窗口的像素尺寸，例如 1600x1000。</translation>
-    </message>
-    <message>
-        <source>Size of text and controls, 0.7 to 2 (1).</source>
-        <translation>文字和控件的大小，0.7 到 2（1）。</translation>
-    </message>
-    <message>
-        <source>Save a picture of the window, print the state that it shows as JSON, and exit.</source>
-        <translation>保存窗口的图片，以 JSON 输出它显示的状态，然后退出。</translation>
-    </message>
-    <message>
-        <source>Measure what a frame costs, and write it to a file at the end.</source>
-        <translation>测量每一帧的开销，并在结束时写入文件。</translation>
-    </message>
-    <message>
-        <source>--{0} {1}: give {2}</source>
-        <translation>--{0} {1}：请给出 {2}</translation>
     </message>
     <message>
         <source>Watch a real Raft cluster at work.</source>
@@ -6211,10 +6301,6 @@
     <message>
         <source>Print the version and exit.</source>
         <translation>输出版本并退出。</translation>
-    </message>
-    <message>
-        <source>“{0}” is not an option; see --help</source>
-        <translation>“{0}”不是选项；见 --help</translation>
     </message>
     <message>
         <source>night or projector</source>
@@ -6241,48 +6327,12 @@
         <translation>0.7 到 2 之间的数</translation>
     </message>
     <message>
-        <source>Clients of a new cluster use TLS.</source>
-        <translation>新集群的客户端使用 TLS。</translation>
-    </message>
-    <message>
-        <source>They also need a certificate of the cluster&apos;s CA.</source>
-        <translation>它们还需要由集群的 CA 签发的证书。</translation>
-    </message>
-    <message>
-        <source>The picture to show: ring, logs or space-time.</source>
-        <translation>要显示的图：ring、logs 或 space-time。</translation>
-    </message>
-    <message>
-        <source>The node to select.</source>
-        <translation>要选择的节点。</translation>
-    </message>
-    <message>
-        <source>Where to stand in time, paused: seconds after the beginning.</source>
-        <translation>停在哪个时刻（暂停）：从开始算起的秒数。</translation>
-    </message>
-    <message>
-        <source>When to take the picture: seconds after the cluster opened (10; with --seek 1).</source>
-        <translation>何时拍下图片：集群打开后的秒数（10；使用 --seek 时为 1）。</translation>
-    </message>
-    <message>
         <source>ring, logs or space-time</source>
         <translation>ring、logs 或 space-time</translation>
     </message>
     <message>
         <source>seconds, 0 or more</source>
         <translation>秒数，不小于 0</translation>
-    </message>
-    <message>
-        <source>How much of the cluster&apos;s time the film shows (5).</source>
-        <translation>影片展示多长的集群时间（5）。</translation>
-    </message>
-    <message>
-        <source>How fast it shows that, 0.001 to 1 (1).</source>
-        <translation>以多快的速度展示，0.001 到 1（1）。</translation>
-    </message>
-    <message>
-        <source>--record leaves out the values of keys.</source>
-        <translation>--record 不记录键的值。</translation>
     </message>
     <message>
         <source>seconds up to 3600</source>
@@ -6297,76 +6347,175 @@
         <translation>以像素计的宽 x 高，至少 900x600，例如 1600x1000</translation>
     </message>
     <message>
-        <source>Show the write-ahead log in a folder, of ours or etcd&apos;s; no cluster is opened.</source>
-        <translation>显示文件夹中的预写日志（Raftarium 或 etcd 的）；不打开集群。</translation>
-    </message>
-    <message>
-        <source>The tab to open: node, log, keys, watches, leases, wal, storage, members, security, console or rules. Two with a comma between stand side by side.</source>
-        <translation>要打开的标签页：node、log、keys、watches、leases、wal、storage、members、security、console 或 rules。用逗号隔开的两个会并排显示。</translation>
-    </message>
-    <message>
-        <source>The inspector has most of the window.</source>
-        <translation>检查器占据窗口的大部分。</translation>
-    </message>
-    <message>
         <source>one or two of node, log, keys, watches, leases, wal, storage, members, security, console and rules</source>
         <translation>node、log、keys、watches、leases、wal、storage、members、security、console 和 rules 中的一个或两个</translation>
     </message>
     <message>
-        <source>Look at a running etcd cluster from inside: a learner is added to it, and leaves when the window closes. The URL is that of a member for its clients.</source>
-        <translation>从内部观察一个正在运行的 etcd 集群：向它添加一个学习者，窗口关闭时离开。URL 是某个成员供客户端使用的 URL。</translation>
-    </message>
-    <message>
-        <source>For --join: the CA of the members&apos; certificates.</source>
-        <translation>用于 --join：成员证书的 CA。</translation>
-    </message>
-    <message>
-        <source>For --join: the certificate of a client, if they want one.</source>
-        <translation>用于 --join：客户端的证书（如果它们要求）。</translation>
-    </message>
-    <message>
-        <source>For --join: its key.</source>
-        <translation>用于 --join：它的私钥。</translation>
-    </message>
-    <message>
-        <source>For --join: the address by which the members reach this machine.</source>
-        <translation>用于 --join：成员访问这台机器所用的地址。</translation>
-    </message>
-    <message>
-        <source>For --join: the CA of the members among themselves (that of --cacert).</source>
-        <translation>用于 --join：成员之间使用的 CA（默认为 --cacert 的）。</translation>
-    </message>
-    <message>
-        <source>For --join: a certificate of a member (that of --cert).</source>
-        <translation>用于 --join：成员的证书（默认为 --cert 的）。</translation>
-    </message>
-    <message>
-        <source>Begin a lesson: its name, its number, or a file.</source>
-        <translation>开始一课：名称、编号或文件。</translation>
-    </message>
-    <message>
-        <source>The step of the lesson to begin at (1).</source>
-        <translation>从课程的哪一步开始（1）。</translation>
-    </message>
-    <message>
-        <source>For --join: agree beforehand, and do not ask.</source>
+        <source>For --join: do not ask for confirmation.</source>
         <translation>用于 --join：事先同意，不再询问。</translation>
     </message>
     <message>
-        <source>a number from 1</source>
-        <translation>从 1 开始的数字</translation>
+        <source>Omit values from the file written by --record.</source>
+        <translation>--record 不记录键的值。</translation>
     </message>
     <message>
-        <source>For --join: who adds the learner, if the cluster checks its users: root:PASSWORD. Without a colon the password is taken from ETCDCTL_PASSWORD.</source>
+        <source>Expand the inspector to fill most of the window.</source>
+        <translation>检查器占据窗口的大部分。</translation>
+    </message>
+    <message>
+        <source>Use TLS for a new cluster&apos;s clients.</source>
+        <translation>新集群的客户端使用 TLS。</translation>
+    </message>
+    <message>
+        <source>Also require a client certificate signed by the cluster&apos;s CA.</source>
+        <translation>它们还需要由集群的 CA 签发的证书。</translation>
+    </message>
+    <message>
+        <source>Open the cluster with this name, creating it if needed.</source>
+        <translation>打开这个名称的集群。如果没有，就新建一个。</translation>
+    </message>
+    <message>
+        <source>Number of nodes in a new cluster, 1 to 9 (default 5).</source>
+        <translation>新集群的节点数，1 到 9（5）。</translation>
+    </message>
+    <message>
+        <source>Replay a recording.</source>
+        <translation>显示一段录像。</translation>
+    </message>
+    <message>
+        <source>Join a running etcd cluster as a learner, which leaves when the window closes. Give a member&apos;s client URL.</source>
+        <translation>从内部观察一个正在运行的 etcd 集群：向它添加一个学习者，窗口关闭时离开。URL 是某个成员供客户端使用的 URL。</translation>
+    </message>
+    <message>
+        <source>For --join: CA of the members&apos; certificates.</source>
+        <translation>用于 --join：成员证书的 CA。</translation>
+    </message>
+    <message>
+        <source>For --join: client certificate, if required.</source>
+        <translation>用于 --join：客户端的证书（如果它们要求）。</translation>
+    </message>
+    <message>
+        <source>For --join: the certificate&apos;s key.</source>
+        <translation>用于 --join：它的私钥。</translation>
+    </message>
+    <message>
+        <source>For --join: user that adds the learner if authentication is enabled, as root:PASSWORD. Without a colon, the password is read from ETCDCTL_PASSWORD.</source>
         <translation>用于 --join：如果集群会检查用户，由谁来添加学习者：root:PASSWORD。没有冒号时，密码取自 ETCDCTL_PASSWORD。</translation>
     </message>
     <message>
-        <source>Save a stretch of time as a moving picture (.webp), a film (.mp4, .webm; needs ffmpeg) or a folder of pictures, and exit.</source>
+        <source>For --join: address at which the members can reach this machine.</source>
+        <translation>用于 --join：成员访问这台机器所用的地址。</translation>
+    </message>
+    <message>
+        <source>For --join: CA for peer connections (default: same as --cacert).</source>
+        <translation>用于 --join：成员之间使用的 CA（默认为 --cacert 的）。</translation>
+    </message>
+    <message>
+        <source>For --join: peer certificate (default: same as --cert).</source>
+        <translation>用于 --join：成员的证书（默认为 --cert 的）。</translation>
+    </message>
+    <message>
+        <source>Start a lesson, given by name, number or file.</source>
+        <translation>开始一课：名称、编号或文件。</translation>
+    </message>
+    <message>
+        <source>Lesson step to start at (default 1).</source>
+        <translation>从课程的哪一步开始（1）。</translation>
+    </message>
+    <message>
+        <source>Break Raft: play a schedule on nodes with one rule disabled. Give a file or a name from raftariumctl schedule list.</source>
+        <translation>破坏 Raft：让缺少一条规则的进程按剧本运行。给出名称或文件（raftariumctl schedule list）。</translation>
+    </message>
+    <message>
+        <source>Show a Raftarium or etcd write-ahead log in a folder, without opening a cluster.</source>
+        <translation>显示文件夹中的预写日志（Raftarium 或 etcd 的）；不打开集群。</translation>
+    </message>
+    <message>
+        <source>Record this session to a file.</source>
+        <translation>把本次会话录制到文件。</translation>
+    </message>
+    <message>
+        <source>Theme: night or projector.</source>
+        <translation>主题：night 或 projector。</translation>
+    </message>
+    <message>
+        <source>Language: en or zh_CN.</source>
+        <translation>语言：en 或 zh_CN。</translation>
+    </message>
+    <message>
+        <source>Window size in pixels, such as 1600x1000.</source>
+        <translation>窗口的像素尺寸，例如 1600x1000。</translation>
+    </message>
+    <message>
+        <source>Scale of text and controls, 0.7 to 2 (default 1).</source>
+        <translation>文字和控件的大小，0.7 到 2（1）。</translation>
+    </message>
+    <message>
+        <source>View to show: ring, logs or space-time.</source>
+        <translation>要显示的图：ring、logs 或 space-time。</translation>
+    </message>
+    <message>
+        <source>Tab to open: node, log, keys, watches, leases, wal, storage, members, security, console or rules. Separate two with a comma to show them side by side.</source>
+        <translation>要打开的标签页：node、log、keys、watches、leases、wal、storage、members、security、console 或 rules。用逗号隔开的两个会并排显示。</translation>
+    </message>
+    <message>
+        <source>Node to select.</source>
+        <translation>要选择的节点。</translation>
+    </message>
+    <message>
+        <source>Start paused at this time, in seconds from the beginning.</source>
+        <translation>停在哪个时刻（暂停）：从开始算起的秒数。</translation>
+    </message>
+    <message>
+        <source>Save a screenshot, print the displayed state as JSON, and exit.</source>
+        <translation>保存窗口的图片，以 JSON 输出它显示的状态，然后退出。</translation>
+    </message>
+    <message>
+        <source>Export an animation (.webp), a video (.mp4 or .webm; needs ffmpeg) or a folder of images, and exit.</source>
         <translation>将一段时间保存为动图（.webp）、影片（.mp4、.webm，需要 ffmpeg）或图片文件夹，然后退出。</translation>
     </message>
     <message>
-        <source>Break Raft: play a schedule on processes that lack a rule. Its name, or a file (raftariumctl schedule list).</source>
-        <translation>破坏 Raft：让缺少一条规则的进程按剧本运行。给出名称或文件（raftariumctl schedule list）。</translation>
+        <source>Seconds of cluster time that the video covers (default 5).</source>
+        <translation>影片展示多长的集群时间（5）。</translation>
+    </message>
+    <message>
+        <source>Playback speed of the video, 0.001 to 1 (default 1).</source>
+        <translation>以多快的速度展示，0.001 到 1（1）。</translation>
+    </message>
+    <message>
+        <source>Measure frame times and write them to a file on exit.</source>
+        <translation>测量每一帧的开销，并在结束时写入文件。</translation>
+    </message>
+    <message>
+        <source>When to take the screenshot, in seconds after the cluster opens (default 10, or 1 with --seek).</source>
+        <translation>何时拍下图片：集群打开后的秒数（10；使用 --seek 时为 1）。</translation>
+    </message>
+    <message>
+        <source>--{0} {1}: expected {2}</source>
+        <translation>--{0} {1}：请给出 {2}</translation>
+    </message>
+    <message>
+        <source>A recording to replay, as with --replay.</source>
+        <translation>要显示的录像，同 --replay。</translation>
+    </message>
+    <message>
+        <source>unknown option “{0}”; see --help</source>
+        <translation>“{0}”不是选项；见 --help</translation>
+    </message>
+    <message>
+        <source>a number, 1 or higher</source>
+        <translation>从 1 开始的数字</translation>
+    </message>
+</context>
+<context>
+    <name>OverwritePrompt</name>
+    <message>
+        <source>Overwrite revision %1</source>
+        <translation>覆盖修订版本 %1</translation>
+    </message>
+    <message>
+        <source>Create it again</source>
+        <translation>重新创建</translation>
     </message>
 </context>
 <context>
@@ -6396,74 +6545,74 @@
         <translation>CheckQuorum</translation>
     </message>
     <message>
-        <source>Keep timeouts apart</source>
+        <source>Stagger timeouts</source>
         <translation>错开选举超时</translation>
     </message>
     <message>
-        <source>One member asks for votes before the others wake.</source>
+        <source>One node requests votes before the others time out.</source>
         <translation>总有一个成员先请求投票，其他成员还没醒来。</translation>
     </message>
     <message>
-        <source>Chance decides who asks first: votes may split.</source>
-        <translation>谁先请求全凭运气：选票可能分散。</translation>
+        <source>Timeouts are random, so the vote may split.</source>
+        <translation>超时完全随机，可能出现选票瓜分（split vote）。</translation>
     </message>
 </context>
 <context>
     <name>Page</name>
     <message>
-        <source>a client asks {0}</source>
-        <translation>客户端向 {0} 发出请求</translation>
-    </message>
-    <message>
-        <source>{0} puts it into its log, as entry {1}</source>
-        <translation>{0} 把它写进日志，成为条目 {1}</translation>
-    </message>
-    <message>
-        <source>it is on the disk of {0}</source>
-        <translation>它已存到 {0} 的磁盘上</translation>
-    </message>
-    <message>
         <source>it is sent to {0}</source>
         <translation>它被发给 {0}</translation>
-    </message>
-    <message>
-        <source>{0} knows that a majority has it: it is committed</source>
-        <translation>{0} 知道多数派已经有了它：它已提交</translation>
     </message>
     <message>
         <source>{0} applies it to its store</source>
         <translation>{0} 把它应用到自己的存储</translation>
     </message>
     <message>
-        <source>the client has its answer</source>
-        <translation>客户端收到了应答</translation>
-    </message>
-    <message>
-        <source>a watcher at {0} is told</source>
-        <translation>{0} 上的一个监听者收到通知</translation>
-    </message>
-    <message>
-        <source>the page would have {0}, and may have {1}: choose a shorter part of the time</source>
-        <translation>网页将有 {0}，最多只能有 {1}：请选短一些的时间段</translation>
-    </message>
-    <message>
-        <source>no lesson was taken in this recording</source>
-        <translation>这段录像里没有上过课</translation>
-    </message>
-    <message>
-        <source>the lesson {0} was not taken in this recording; {1} was</source>
-        <translation>这段录像里没有上过课程 {0}；上过的有：{1}</translation>
-    </message>
-    <message>
         <source>the recording {0} is empty</source>
         <translation>录像 {0} 是空的</translation>
     </message>
     <message>
-        <source>nothing was recorded in that time</source>
+        <source>a client sends a request to {0}</source>
+        <translation>客户端向 {0} 发出请求</translation>
+    </message>
+    <message>
+        <source>{0} appends it to its log as entry {1}</source>
+        <translation>{0} 把它写进日志，成为条目 {1}</translation>
+    </message>
+    <message>
+        <source>it is on {0}’s disk</source>
+        <translation>它已存到 {0} 的磁盘上</translation>
+    </message>
+    <message>
+        <source>{0} learns that a majority has it, so it is committed</source>
+        <translation>{0} 知道多数派已经有了它：它已提交</translation>
+    </message>
+    <message>
+        <source>the client receives the response</source>
+        <translation>客户端收到了应答</translation>
+    </message>
+    <message>
+        <source>a watcher on {0} is notified</source>
+        <translation>{0} 上的一个监听者收到通知</translation>
+    </message>
+    <message>
+        <source>the page would be {0}, over the limit of {1}: choose a shorter time range</source>
+        <translation>网页将有 {0}，最多只能有 {1}：请选短一些的时间段</translation>
+    </message>
+    <message>
+        <source>this recording contains no lesson</source>
+        <translation>这段录像里没有上过课</translation>
+    </message>
+    <message>
+        <source>this recording does not contain the lesson {0}; it contains {1}</source>
+        <translation>这段录像里没有上过课程 {0}；上过的有：{1}</translation>
+    </message>
+    <message>
+        <source>nothing was recorded in that time range</source>
         <translation>那段时间里没有录到任何内容</translation>
     </message>
     <message>
-        <source>more than {0} events, which a browser cannot hold: choose a shorter part of the time</source>
+        <source>more than {0} events, which is too many for a browser: choose a shorter time range</source>
         <translation>超过 {0} 个事件，浏览器放不下：请选短一些的时间段</translation>
     </message>
 </context>
@@ -6474,10 +6623,6 @@
         <translation>录像</translation>
     </message>
     <message>
-        <source>has a log</source>
-        <translation>有日志</translation>
-    </message>
-    <message>
         <source>snapshot</source>
         <translation>快照</translation>
     </message>
@@ -6486,20 +6631,12 @@
         <translation>集群</translation>
     </message>
     <message>
-        <source>One folder up</source>
-        <translation>上一级文件夹</translation>
-    </message>
-    <message>
         <source>file</source>
         <translation>文件</translation>
     </message>
     <message>
         <source>file or folder</source>
         <translation>文件或文件夹</translation>
-    </message>
-    <message>
-        <source>What is there</source>
-        <translation>这里的内容</translation>
     </message>
     <message>
         <source>There is no such file or folder.</source>
@@ -6513,13 +6650,21 @@
         <source>This folder is empty.</source>
         <translation>这个文件夹是空的。</translation>
     </message>
+    <message>
+        <source>contains a WAL</source>
+        <translation>有日志</translation>
+    </message>
+    <message>
+        <source>Parent folder</source>
+        <translation>上一级文件夹</translation>
+    </message>
+    <message>
+        <source>Folder contents</source>
+        <translation>这里的内容</translation>
+    </message>
 </context>
 <context>
     <name>PathDialog</name>
-    <message>
-        <source>Where to save it</source>
-        <translation>保存到哪里</translation>
-    </message>
     <message>
         <source>Choose a file</source>
         <translation>选择文件</translation>
@@ -6527,6 +6672,10 @@
     <message>
         <source>Choose</source>
         <translation>选择</translation>
+    </message>
+    <message>
+        <source>Save as</source>
+        <translation>保存到哪里</translation>
     </message>
 </context>
 <context>
@@ -6539,19 +6688,19 @@
 <context>
     <name>PeerPortDialog</name>
     <message>
-        <source>Another peer URL for %1?</source>
+        <source>Change %1’s peer URL?</source>
         <translation>为 %1 换一个 peer URL？</translation>
     </message>
     <message>
-        <source>The others learn the new address first. Then the process of %1 starts again and listens there.</source>
+        <source>The other members learn the new address first. Then %1 restarts and listens on it.</source>
         <translation>其他成员先得知新地址。然后 %1 的进程重新启动，在那里监听。</translation>
     </message>
     <message>
-        <source>Change it</source>
+        <source>Change</source>
         <translation>更改</translation>
     </message>
     <message>
-        <source>Port; empty: a free one</source>
+        <source>Port (empty for any free port)</source>
         <translation>端口；留空：选一个空闲的</translation>
     </message>
 </context>
@@ -6619,7 +6768,7 @@
         <translation>显示播放头</translation>
     </message>
     <message>
-        <source>The playhead is here: show it</source>
+        <source>The playhead is here. Click to show it</source>
         <translation>播放头在这里：显示它</translation>
     </message>
 </context>
@@ -6645,24 +6794,12 @@
         <translation>另一个屏幕</translation>
     </message>
     <message>
-        <source>Puts the window for the class on the other screen</source>
-        <translation>把给全班看的窗口放到另一个屏幕上</translation>
-    </message>
-    <message>
         <source>End</source>
         <translation>结束</translation>
     </message>
     <message>
-        <source>Closes the window for the class (F5)</source>
-        <translation>关闭给全班看的窗口（F5）</translation>
-    </message>
-    <message>
         <source>Next: a question</source>
         <translation>接下来：一个问题</translation>
-    </message>
-    <message>
-        <source>Next: the class does something</source>
-        <translation>接下来：全班动手</translation>
     </message>
     <message>
         <source>Next</source>
@@ -6677,22 +6814,34 @@
         <translation>%1&#xa0;分钟</translation>
     </message>
     <message>
-        <source>The class may believe</source>
+        <source>Only you see this.</source>
+        <translation>只有你能看到。</translation>
+    </message>
+    <message>
+        <source>Move the audience window to the other screen</source>
+        <translation>把给全班看的窗口放到另一个屏幕上</translation>
+    </message>
+    <message>
+        <source>Close the audience window (F5)</source>
+        <translation>关闭给全班看的窗口（F5）</translation>
+    </message>
+    <message>
+        <source>Next: a class activity</source>
+        <translation>接下来：全班动手</translation>
+    </message>
+    <message>
+        <source>Common misconceptions</source>
         <translation>全班可能认为</translation>
     </message>
     <message>
-        <source>Own notes</source>
+        <source>Your notes</source>
         <translation>自己的笔记</translation>
-    </message>
-    <message>
-        <source>Only you see this.</source>
-        <translation>只有你能看到。</translation>
     </message>
 </context>
 <context>
     <name>PresenterWindow</name>
     <message>
-        <source>%1 – for the class</source>
+        <source>%1 – audience view</source>
         <translation>%1 – 给全班看</translation>
     </message>
 </context>
@@ -6705,10 +6854,6 @@
     <message>
         <source>process</source>
         <translation>进程</translation>
-    </message>
-    <message>
-        <source>does not run now</source>
-        <translation>现在没有运行</translation>
     </message>
     <message>
         <source>data</source>
@@ -6731,12 +6876,16 @@
         <translation>对端</translation>
     </message>
     <message>
-        <source>Its process, as it is now</source>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>Current process</source>
         <translation>它的进程现在的样子</translation>
     </message>
     <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
+        <source>not running</source>
+        <translation>现在没有运行</translation>
     </message>
 </context>
 <context>
@@ -6746,16 +6895,8 @@
         <translation>键</translation>
     </message>
     <message>
-        <source>Put</source>
-        <translation>写入</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Return writes, Shift+Return begins a new line.</source>
-        <translation>回车写入，Shift+回车换行。</translation>
     </message>
     <message>
         <source>Import…</source>
@@ -6770,54 +6911,70 @@
         <translation>无</translation>
     </message>
     <message>
-        <source>Lease that the key has afterwards, in hex</source>
-        <translation>写入后键所属的租约，十六进制</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1&#xa0;秒</translation>
     </message>
     <message>
-        <source>Written only if the key is still that of revision %1. Shift+Return: a new line.</source>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>创建</translation>
+    </message>
+    <message>
+        <source>Base64 mode: the decoded bytes are stored.</source>
+        <translation>Base64 模式：存储的是解码后的字节。</translation>
+    </message>
+    <message>
+        <source>Hex mode, because this value cannot be edited as text. Every two digits are one byte.</source>
+        <translation>此值无法作为文本编辑，因此使用十六进制模式。每两位数字是一个字节。</translation>
+    </message>
+    <message>
+        <source>Hex mode: every two digits are stored as one byte.</source>
+        <translation>十六进制模式：每两位数字存储为一个字节。</translation>
+    </message>
+    <message>
+        <source>ID of the lease to attach, in hex</source>
+        <translation>写入后键所属的租约，十六进制</translation>
+    </message>
+    <message>
+        <source>Saves only if the key is unchanged since revision %1. Shift+Enter for a new line.</source>
         <translation>仅当键仍是修订版本 %1 时才写入。Shift+回车换行。</translation>
     </message>
     <message>
-        <source>Written only if the key is still that of revision %1. Ctrl+Return writes.</source>
+        <source>Enter to save, Shift+Enter for a new line.</source>
+        <translation>回车写入，Shift+回车换行。</translation>
+    </message>
+    <message>
+        <source>Saves only if the key is unchanged since revision %1. Ctrl+Enter to save.</source>
         <translation>仅当键仍是修订版本 %1 时才写入。Ctrl+回车写入。</translation>
     </message>
     <message>
-        <source>Ctrl+Return writes.</source>
+        <source>Ctrl+Enter to save.</source>
         <translation>Ctrl+回车写入。</translation>
     </message>
     <message>
-        <source>More room for the value</source>
+        <source>Expand the editor</source>
         <translation>为值留出更多空间</translation>
-    </message>
-    <message>
-        <source>Write over revision %1</source>
-        <translation>覆盖修订版本&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>Make it again</source>
-        <translation>重新创建</translation>
     </message>
 </context>
 <context>
     <name>PutTrail</name>
     <message>
-        <source>Where %1 went</source>
-        <translation>%1 去了哪里</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>kept</source>
+        <source>Path of %1</source>
+        <translation>%1 去了哪里</translation>
+    </message>
+    <message>
+        <source>pinned</source>
         <translation>对照</translation>
     </message>
     <message>
-        <source>this one</source>
+        <source>selected</source>
         <translation>当前</translation>
     </message>
 </context>
@@ -6843,15 +7000,15 @@
 <context>
     <name>Questions</name>
     <message>
-        <source>This happens now: go live?</source>
+        <source>Return to live first?</source>
         <translation>这会在现在发生：回到实时？</translation>
     </message>
     <message>
-        <source>You are looking at the past, which cannot be changed. The cluster has gone on since; this acts on it as it is now.</source>
+        <source>You are viewing the past, which cannot be changed. This action applies to the cluster as it is now.</source>
         <translation>画面显示的是过去，过去无法改变。集群此后仍在运行；这个操作针对它现在的状态。</translation>
     </message>
     <message>
-        <source>Go live and do it</source>
+        <source>Go live and continue</source>
         <translation>回到实时并执行</translation>
     </message>
 </context>
@@ -6882,14 +7039,6 @@
         <translation>填充</translation>
     </message>
     <message>
-        <source>Point at a byte to read its bits.</source>
-        <translation>指向一个字节，查看它的各个比特。</translation>
-    </message>
-    <message>
-        <source>Commit index and term over the records</source>
-        <translation>各条记录处的提交索引与任期</translation>
-    </message>
-    <message>
         <source>none yet</source>
         <translation>还没有</translation>
     </message>
@@ -6900,6 +7049,14 @@
     <message>
         <source>commit %1, term %2, no vote</source>
         <translation>提交 %1，任期&#xa0;%2，未投票</translation>
+    </message>
+    <message>
+        <source>Point at a byte to see its bits.</source>
+        <translation>指向一个字节，查看它的各个比特。</translation>
+    </message>
+    <message>
+        <source>Commit index and term by record</source>
+        <translation>各条记录处的提交索引与任期</translation>
     </message>
 </context>
 <context>
@@ -6915,10 +7072,6 @@
     <message>
         <source>a record of {0} bytes</source>
         <translation>一条 {0}&#xa0;字节的记录</translation>
-    </message>
-    <message>
-        <source>checksum {0} where the file says {1}</source>
-        <translation>校验和是 {0}，而文件中写的是 {1}</translation>
     </message>
     <message>
         <source>cannot read the recording {0}: {1}</source>
@@ -6945,16 +7098,20 @@
         <translation>没有文件头</translation>
     </message>
     <message>
-        <source>it ends before its header</source>
-        <translation>它在文件头之前就结束了</translation>
-    </message>
-    <message>
         <source>cannot create the recording {0}: {1}</source>
         <translation>无法创建录像 {0}：{1}</translation>
     </message>
     <message>
-        <source>packed records that cannot be read</source>
+        <source>compressed records that cannot be read</source>
         <translation>压缩的记录无法读取</translation>
+    </message>
+    <message>
+        <source>the file ends before its header</source>
+        <translation>它在文件头之前就结束了</translation>
+    </message>
+    <message>
+        <source>checksum is {0}, expected {1}</source>
+        <translation>校验和是 {0}，而文件中写的是 {1}</translation>
     </message>
 </context>
 <context>
@@ -7012,163 +7169,43 @@
 <context>
     <name>RulebookPanel</name>
     <message>
-        <source>The rules of the protocol</source>
+        <source>%1 at %2</source>
+        <translation>%1，%2&#xa0;时</translation>
+    </message>
+    <message>
+        <source>Protocol rules</source>
         <translation>协议的规则</translation>
     </message>
     <message>
-        <source>Select a member to see which rule decided what it did.</source>
+        <source>Select a node to see which rule decided each of its actions.</source>
         <translation>选择一个成员，看看哪条规则决定了它的行为。</translation>
     </message>
     <message>
-        <source>%1 has decided nothing yet</source>
+        <source>%1 has made no decisions yet</source>
         <translation>%1 还没有做过决定</translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <translation>%1，%2&#xa0;时</translation>
     </message>
 </context>
 <context>
     <name>Rules</name>
     <message>
-        <source>An older term: refuse</source>
-        <translation>任期更旧：拒绝</translation>
-    </message>
-    <message>
-        <source>A higher term: adopt it</source>
-        <translation>任期更高：采用它</translation>
-    </message>
-    <message>
-        <source>Answers count from members only</source>
-        <translation>只统计成员的应答</translation>
-    </message>
-    <message>
-        <source>A leader heard lately: ignore the candidate</source>
-        <translation>刚收到过领导者的消息：忽略候选人</translation>
-    </message>
-    <message>
-        <source>One vote a term</source>
-        <translation>一个任期一张选票</translation>
-    </message>
-    <message>
-        <source>Candidate&apos;s log is not behind mine</source>
-        <translation>候选人的日志不落后于自己</translation>
-    </message>
-    <message>
         <source>A learner never campaigns</source>
         <translation>学习者从不竞选</translation>
-    </message>
-    <message>
-        <source>No leader heard in time: campaign</source>
-        <translation>超时没有领导者的消息：竞选</translation>
     </message>
     <message>
         <source>PreVote: ask before raising the term</source>
         <translation>PreVote：先询问，再提高任期</translation>
     </message>
     <message>
-        <source>A majority of votes makes a leader</source>
-        <translation>获得多数选票才成为领导者</translation>
-    </message>
-    <message>
-        <source>The leader of this term is followed</source>
-        <translation>跟随本任期的领导者</translation>
-    </message>
-    <message>
-        <source>What is committed is never compared again</source>
-        <translation>已提交的条目不再比较</translation>
-    </message>
-    <message>
-        <source>The entry before it must match mine</source>
-        <translation>前一个条目必须与自己的一致</translation>
-    </message>
-    <message>
-        <source>Conflict: delete from there on</source>
-        <translation>冲突：从那里开始删除</translation>
-    </message>
-    <message>
-        <source>Commit up to the leader&apos;s commit</source>
-        <translation>提交到领导者的提交索引</translation>
-    </message>
-    <message>
-        <source>A snapshot counts if it holds more</source>
-        <translation>快照包含更多才算数</translation>
-    </message>
-    <message>
-        <source>A late refusal changes nothing</source>
-        <translation>迟到的拒绝不改变任何东西</translation>
-    </message>
-    <message>
-        <source>An answer moves match and next</source>
-        <translation>应答会推进 match 和 next</translation>
-    </message>
-    <message>
-        <source>Refused: try earlier entries</source>
-        <translation>被拒绝：尝试更早的条目</translation>
-    </message>
-    <message>
-        <source>Entries are gone: send a snapshot</source>
-        <translation>条目已不在：发送快照</translation>
-    </message>
-    <message>
-        <source>A learner stores all and is never counted</source>
-        <translation>学习者保存全部日志，但从不计入多数派</translation>
-    </message>
-    <message>
         <source>A majority has the entry</source>
         <translation>多数派有了这个条目</translation>
-    </message>
-    <message>
-        <source>Only an entry of the own term is committed by counting</source>
-        <translation>只有自己任期的条目，才能靠统计份数来提交</translation>
-    </message>
-    <message>
-        <source>CheckQuorum: a majority must be heard</source>
-        <translation>CheckQuorum：必须收到多数派的消息</translation>
-    </message>
-    <message>
-        <source>A proposal that cannot be taken is dropped</source>
-        <translation>丢弃无法接受的提案</translation>
-    </message>
-    <message>
-        <source>Reads wait for a commit of the own term</source>
-        <translation>读取要等自己任期的提交</translation>
-    </message>
-    <message>
-        <source>A majority confirms the leader before it answers</source>
-        <translation>多数派确认领导者之后才应答</translation>
-    </message>
-    <message>
-        <source>One change of members at a time</source>
-        <translation>一次只变更一个成员</translation>
-    </message>
-    <message>
-        <source>Leadership is handed over on request</source>
-        <translation>领导权应要求移交</translation>
     </message>
     <message>
         <source>The successor must have the whole log</source>
         <translation>继任者必须有完整的日志</translation>
     </message>
     <message>
-        <source>A hand-over that takes too long is given up</source>
-        <translation>移交耗时过长就放弃</translation>
-    </message>
-    <message>
-        <source>When any message comes</source>
-        <translation>收到任何消息时</translation>
-    </message>
-    <message>
-        <source>When a vote is asked</source>
-        <translation>收到投票请求时</translation>
-    </message>
-    <message>
         <source>To become leader</source>
         <translation>要成为领导者</translation>
-    </message>
-    <message>
-        <source>When an append comes</source>
-        <translation>收到追加时</translation>
     </message>
     <message>
         <source>As leader</source>
@@ -7179,28 +7216,8 @@
         <translation>读取</translation>
     </message>
     <message>
-        <source>Members and hand-over</source>
-        <translation>成员与移交</translation>
-    </message>
-    <message>
-        <source>{0} speaks of</source>
-        <translation>{0} 所说的任期</translation>
-    </message>
-    <message>
         <source>own term</source>
         <translation>自己的任期</translation>
-    </message>
-    <message>
-        <source>refused: term {1} is over</source>
-        <translation>拒绝：任期&#xa0;{1} 已经过去</translation>
-    </message>
-    <message>
-        <source>{2} speaks of</source>
-        <translation>{2} 所说的任期</translation>
-    </message>
-    <message>
-        <source>term {1} is adopted; whoever led or campaigned follows</source>
-        <translation>采用任期&#xa0;{1}；领导者和候选人都转为跟随者</translation>
     </message>
     <message>
         <source>ignored: {0} is not a member</source>
@@ -7211,64 +7228,16 @@
         <translation>距 {2} 的滴答数</translation>
     </message>
     <message>
-        <source>ticks it holds</source>
-        <translation>有效滴答数</translation>
-    </message>
-    <message>
-        <source>no leader was heard lately: go on</source>
-        <translation>近来没有领导者的消息：继续</translation>
-    </message>
-    <message>
-        <source>ignored: {2} was heard lately, so {1} gets no answer</source>
-        <translation>忽略：刚收到过 {2} 的消息，所以不应答 {1}</translation>
-    </message>
-    <message>
-        <source>term {0}: the vote is free for {2}</source>
-        <translation>任期&#xa0;{0}：选票可以投给 {2}</translation>
-    </message>
-    <message>
-        <source>refused: in term {0} the vote or the lead is taken</source>
-        <translation>拒绝：任期&#xa0;{0} 的选票或领导者已定</translation>
-    </message>
-    <message>
-        <source>{4} asks with</source>
-        <translation>{4} 请求时带着</translation>
-    </message>
-    <message>
         <source>own log ends</source>
         <translation>自己的日志末尾</translation>
-    </message>
-    <message>
-        <source>its log is new enough: {4} gets the vote</source>
-        <translation>它的日志足够新：{4} 得到选票</translation>
-    </message>
-    <message>
-        <source>refused: {5}</source>
-        <translation>拒绝：{5}</translation>
     </message>
     <message>
         <source>ticks without leader</source>
         <translation>已等滴答数</translation>
     </message>
     <message>
-        <source>drawn timeout</source>
-        <translation>抽到的超时</translation>
-    </message>
-    <message>
         <source>it waits for a leader</source>
         <translation>它等待领导者</translation>
-    </message>
-    <message>
-        <source>it asks for votes</source>
-        <translation>它请求投票</translation>
-    </message>
-    <message>
-        <source>term asked about</source>
-        <translation>所问的任期</translation>
-    </message>
-    <message>
-        <source>the term stays {0} until a majority would vote</source>
-        <translation>在多数派愿意投票之前，任期保持 {0}</translation>
     </message>
     <message>
         <source>votes</source>
@@ -7283,16 +7252,8 @@
         <translation>获胜：{4}&#xa0;票中得到 {1}&#xa0;票</translation>
     </message>
     <message>
-        <source>lost: {2} refused</source>
-        <translation>落败：{2}&#xa0;票拒绝</translation>
-    </message>
-    <message>
         <source>{1} of {4} votes, {3} needed</source>
         <translation>{4}&#xa0;票中得到 {1}&#xa0;票，需要&#xa0;{3}&#xa0;票</translation>
-    </message>
-    <message>
-        <source>{1} leads term {0}</source>
-        <translation>{1} 在任期&#xa0;{0} 领导</translation>
     </message>
     <message>
         <source>append begins at</source>
@@ -7303,20 +7264,8 @@
         <translation>已提交到</translation>
     </message>
     <message>
-        <source>answered with {1}, nothing is compared</source>
-        <translation>以 {1} 应答，不做比较</translation>
-    </message>
-    <message>
-        <source>{4} has at {0}</source>
-        <translation>{4} 在 {0}&#xa0;处有</translation>
-    </message>
-    <message>
         <source>own term there</source>
         <translation>自己在那里有</translation>
-    </message>
-    <message>
-        <source>the logs agree up to {0}</source>
-        <translation>两份日志到 {0} 为止一致</translation>
     </message>
     <message>
         <source>own term at {0}</source>
@@ -7347,40 +7296,8 @@
         <translation>快照到</translation>
     </message>
     <message>
-        <source>taken: it replaces the log up to {0}</source>
-        <translation>采用：它替换 {0} 为止的日志</translation>
-    </message>
-    <message>
-        <source>ignored: all of it is committed here</source>
-        <translation>忽略：其中的全部内容在这里都已提交</translation>
-    </message>
-    <message>
-        <source>ignored: {0} has answered a newer append since</source>
-        <translation>忽略：{0} 此后已经应答过更新的追加</translation>
-    </message>
-    <message>
         <source>{0} has</source>
         <translation>{0} 有</translation>
-    </message>
-    <message>
-        <source>known before</source>
-        <translation>此前已知</translation>
-    </message>
-    <message>
-        <source>match of {0} is now {1}</source>
-        <translation>{0} 的 match 现在是 {1}</translation>
-    </message>
-    <message>
-        <source>refused at</source>
-        <translation>被拒绝的位置</translation>
-    </message>
-    <message>
-        <source>next try</source>
-        <translation>下次尝试</translation>
-    </message>
-    <message>
-        <source>{0} is asked again from {3}</source>
-        <translation>从 {3} 开始重新询问 {0}</translation>
     </message>
     <message>
         <source>{0} needs</source>
@@ -7389,14 +7306,6 @@
     <message>
         <source>log begins at</source>
         <translation>日志开始于</translation>
-    </message>
-    <message>
-        <source>{0} gets a snapshot</source>
-        <translation>{0} 会收到快照</translation>
-    </message>
-    <message>
-        <source>{0} has {1}, which counts for no majority</source>
-        <translation>{0} 有&#xa0;{1}，但不计入多数派</translation>
     </message>
     <message>
         <source>have entry {0}</source>
@@ -7427,10 +7336,6 @@
         <translation>有音讯的成员</translation>
     </message>
     <message>
-        <source>it goes on leading</source>
-        <translation>它继续领导</translation>
-    </message>
-    <message>
         <source>it steps down: others may have elected a leader</source>
         <translation>它下台：其他成员可能已经选出领导者</translation>
     </message>
@@ -7451,14 +7356,6 @@
         <translation>读取要等待任期&#xa0;{2} 的第一次提交</translation>
     </message>
     <message>
-        <source>confirm</source>
-        <translation>确认的成员</translation>
-    </message>
-    <message>
-        <source>reads up to {0} are answered</source>
-        <translation>到 {0} 为止的读取都已应答</translation>
-    </message>
-    <message>
         <source>reads wait</source>
         <translation>读取在等待</translation>
     </message>
@@ -7475,32 +7372,8 @@
         <translation>可以提议这次变更</translation>
     </message>
     <message>
-        <source>refused: the last change is not applied yet</source>
-        <translation>拒绝：上次变更还没有应用</translation>
-    </message>
-    <message>
-        <source>{0} is to lead</source>
-        <translation>要由 {0} 领导</translation>
-    </message>
-    <message>
         <source>log ends at</source>
         <translation>日志结束于</translation>
-    </message>
-    <message>
-        <source>{0} campaigns at once</source>
-        <translation>{0} 立即竞选</translation>
-    </message>
-    <message>
-        <source>{0} gets the rest first</source>
-        <translation>{0} 先收齐剩余的部分</translation>
-    </message>
-    <message>
-        <source>given up: {0} did not take over in time</source>
-        <translation>放弃：{0} 没有及时接手</translation>
-    </message>
-    <message>
-        <source>term counts before length</source>
-        <translation>先比任期，再比长度</translation>
     </message>
     <message>
         <source>its log is shorter</source>
@@ -7511,70 +7384,334 @@
         <translation>日志到 {0} 为止</translation>
     </message>
     <message>
-        <source>another entry is there</source>
-        <translation>那里是另一个条目</translation>
-    </message>
-    <message>
         <source>no leader is known</source>
         <translation>没有已知的领导者</translation>
-    </message>
-    <message>
-        <source>leadership is being handed over</source>
-        <translation>领导权正在移交</translation>
     </message>
     <message>
         <source>this leader was removed</source>
         <translation>这个领导者已被移除</translation>
     </message>
     <message>
-        <source>this member does not forward</source>
+        <source>old voters that have entry {0}</source>
+        <translation>存有条目&#xa0;{0}&#xa0;的旧投票成员</translation>
+    </message>
+    <message>
+        <source>Older term: reject</source>
+        <translation>任期更旧：拒绝</translation>
+    </message>
+    <message>
+        <source>Higher term: adopt it</source>
+        <translation>任期更高：采用它</translation>
+    </message>
+    <message>
+        <source>Only count responses from members</source>
+        <translation>只统计成员的应答</translation>
+    </message>
+    <message>
+        <source>Leader heard recently: ignore the candidate</source>
+        <translation>刚收到过领导者的消息：忽略候选人</translation>
+    </message>
+    <message>
+        <source>One vote per term</source>
+        <translation>一个任期一张选票</translation>
+    </message>
+    <message>
+        <source>The candidate&apos;s log must be up to date</source>
+        <translation>候选人的日志不落后于自己</translation>
+    </message>
+    <message>
+        <source>Election timeout elapsed: campaign</source>
+        <translation>超时没有领导者的消息：竞选</translation>
+    </message>
+    <message>
+        <source>A majority of votes elects a leader</source>
+        <translation>获得多数选票才成为领导者</translation>
+    </message>
+    <message>
+        <source>Follow the leader of this term</source>
+        <translation>跟随本任期的领导者</translation>
+    </message>
+    <message>
+        <source>Committed entries are never compared again</source>
+        <translation>已提交的条目不再比较</translation>
+    </message>
+    <message>
+        <source>The previous entry must match</source>
+        <translation>前一个条目必须与自己的一致</translation>
+    </message>
+    <message>
+        <source>Conflict: truncate from that entry</source>
+        <translation>冲突：从那里开始删除</translation>
+    </message>
+    <message>
+        <source>Commit up to the leader&apos;s commit index</source>
+        <translation>提交到领导者的提交索引</translation>
+    </message>
+    <message>
+        <source>Accept a snapshot only if it is newer</source>
+        <translation>快照包含更多才算数</translation>
+    </message>
+    <message>
+        <source>Ignore a stale rejection</source>
+        <translation>迟到的拒绝不改变任何东西</translation>
+    </message>
+    <message>
+        <source>A response advances match and next</source>
+        <translation>应答会推进 match 和 next</translation>
+    </message>
+    <message>
+        <source>Rejected: retry with earlier entries</source>
+        <translation>被拒绝：尝试更早的条目</translation>
+    </message>
+    <message>
+        <source>Entries compacted: send a snapshot</source>
+        <translation>条目已不在：发送快照</translation>
+    </message>
+    <message>
+        <source>A learner replicates but is never counted</source>
+        <translation>学习者保存全部日志，但从不计入多数派</translation>
+    </message>
+    <message>
+        <source>Only commit current-term entries by counting replicas</source>
+        <translation>只有自己任期的条目，才能靠统计份数来提交</translation>
+    </message>
+    <message>
+        <source>CheckQuorum: must hear from a majority</source>
+        <translation>CheckQuorum：必须收到多数派的消息</translation>
+    </message>
+    <message>
+        <source>Drop a proposal that cannot be accepted</source>
+        <translation>丢弃无法接受的提案</translation>
+    </message>
+    <message>
+        <source>Reads wait for a commit in the current term</source>
+        <translation>读取要等自己任期的提交</translation>
+    </message>
+    <message>
+        <source>A majority confirms the leader before a read</source>
+        <translation>多数派确认领导者之后才应答</translation>
+    </message>
+    <message>
+        <source>One membership change at a time</source>
+        <translation>一次只变更一个成员</translation>
+    </message>
+    <message>
+        <source>Transfer leadership on request</source>
+        <translation>领导权应要求移交</translation>
+    </message>
+    <message>
+        <source>Abort a transfer that takes too long</source>
+        <translation>移交耗时过长就放弃</translation>
+    </message>
+    <message>
+        <source>On any message</source>
+        <translation>收到任何消息时</translation>
+    </message>
+    <message>
+        <source>On RequestVote</source>
+        <translation>收到 RequestVote 时</translation>
+    </message>
+    <message>
+        <source>On AppendEntries</source>
+        <translation>收到 AppendEntries 时</translation>
+    </message>
+    <message>
+        <source>Membership and transfer</source>
+        <translation>成员与移交</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s term</source>
+        <translation>{0} 所说的任期</translation>
+    </message>
+    <message>
+        <source>rejected: term {1} is out of date</source>
+        <translation>拒绝：任期&#xa0;{1} 已经过去</translation>
+    </message>
+    <message>
+        <source>{2}&apos;s term</source>
+        <translation>{2} 所说的任期</translation>
+    </message>
+    <message>
+        <source>adopts term {1}; a leader or candidate becomes a follower</source>
+        <translation>采用任期&#xa0;{1}；领导者和候选人都转为跟随者</translation>
+    </message>
+    <message>
+        <source>lease in ticks</source>
+        <translation>有效滴答数</translation>
+    </message>
+    <message>
+        <source>no leader heard recently: continue</source>
+        <translation>近来没有领导者的消息：继续</translation>
+    </message>
+    <message>
+        <source>ignored: {2} was heard recently, so {1} gets no response</source>
+        <translation>忽略：刚收到过 {2} 的消息，所以不应答 {1}</translation>
+    </message>
+    <message>
+        <source>term {0}: free to vote for {2}</source>
+        <translation>任期&#xa0;{0}：选票可以投给 {2}</translation>
+    </message>
+    <message>
+        <source>rejected: term {0} already has a vote or a leader</source>
+        <translation>拒绝：任期&#xa0;{0} 的选票或领导者已定</translation>
+    </message>
+    <message>
+        <source>{4}&apos;s log ends</source>
+        <translation>{4} 请求时带着</translation>
+    </message>
+    <message>
+        <source>its log is up to date, so {4} gets the vote</source>
+        <translation>它的日志足够新：{4} 得到选票</translation>
+    </message>
+    <message>
+        <source>rejected: {5}</source>
+        <translation>拒绝：{5}</translation>
+    </message>
+    <message>
+        <source>random timeout</source>
+        <translation>抽到的超时</translation>
+    </message>
+    <message>
+        <source>it requests votes</source>
+        <translation>它请求投票</translation>
+    </message>
+    <message>
+        <source>proposed term</source>
+        <translation>所问的任期</translation>
+    </message>
+    <message>
+        <source>the term stays {0} until a majority would grant a vote</source>
+        <translation>在多数派愿意投票之前，任期保持 {0}</translation>
+    </message>
+    <message>
+        <source>lost: {2} rejected</source>
+        <translation>落败：{2}&#xa0;票拒绝</translation>
+    </message>
+    <message>
+        <source>{1} is the leader of term {0}</source>
+        <translation>{1} 在任期&#xa0;{0} 领导</translation>
+    </message>
+    <message>
+        <source>responds with {1} without comparing</source>
+        <translation>以 {1} 应答，不做比较</translation>
+    </message>
+    <message>
+        <source>{4}&apos;s term at {0}</source>
+        <translation>{4} 在 {0}&#xa0;处有</translation>
+    </message>
+    <message>
+        <source>the logs match up to {0}</source>
+        <translation>两份日志到 {0} 为止一致</translation>
+    </message>
+    <message>
+        <source>accepted: it replaces the log up to {0}</source>
+        <translation>采用：它替换 {0} 为止的日志</translation>
+    </message>
+    <message>
+        <source>ignored: all of it is already committed here</source>
+        <translation>忽略：其中的全部内容在这里都已提交</translation>
+    </message>
+    <message>
+        <source>ignored: {0} has already responded to a newer append</source>
+        <translation>忽略：{0} 此后已经应答过更新的追加</translation>
+    </message>
+    <message>
+        <source>previous match</source>
+        <translation>此前已知</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s match index is now {1}</source>
+        <translation>{0} 的 match 现在是 {1}</translation>
+    </message>
+    <message>
+        <source>rejected at</source>
+        <translation>被拒绝的位置</translation>
+    </message>
+    <message>
+        <source>retry from</source>
+        <translation>下次尝试</translation>
+    </message>
+    <message>
+        <source>{0} is retried from {3}</source>
+        <translation>从 {3} 开始重新询问 {0}</translation>
+    </message>
+    <message>
+        <source>{0} is sent a snapshot</source>
+        <translation>{0} 会收到快照</translation>
+    </message>
+    <message>
+        <source>{0} has {1}, which does not count toward the quorum</source>
+        <translation>{0} 有&#xa0;{1}，但不计入多数派</translation>
+    </message>
+    <message>
+        <source>it stays leader</source>
+        <translation>它继续领导</translation>
+    </message>
+    <message>
+        <source>confirmations</source>
+        <translation>确认的成员</translation>
+    </message>
+    <message>
+        <source>reads up to {0} are served</source>
+        <translation>到 {0} 为止的读取都已应答</translation>
+    </message>
+    <message>
+        <source>rejected: the last change is not applied yet</source>
+        <translation>拒绝：上次变更还没有应用</translation>
+    </message>
+    <message>
+        <source>{0} will take over</source>
+        <translation>要由 {0} 领导</translation>
+    </message>
+    <message>
+        <source>{0} campaigns immediately</source>
+        <translation>{0} 立即竞选</translation>
+    </message>
+    <message>
+        <source>{0} must catch up first</source>
+        <translation>{0} 先收齐剩余的部分</translation>
+    </message>
+    <message>
+        <source>aborted: {0} did not take over in time</source>
+        <translation>放弃：{0} 没有及时接手</translation>
+    </message>
+    <message>
+        <source>term is compared before length</source>
+        <translation>先比任期，再比长度</translation>
+    </message>
+    <message>
+        <source>a different entry is there</source>
+        <translation>那里是另一个条目</translation>
+    </message>
+    <message>
+        <source>leadership is being transferred</source>
+        <translation>领导权正在移交</translation>
+    </message>
+    <message>
+        <source>this node does not forward proposals</source>
         <translation>这个成员不转发</translation>
     </message>
     <message>
-        <source>too much is not committed yet</source>
+        <source>too many entries are uncommitted</source>
         <translation>未提交的内容太多</translation>
-    </message>
-    <message>
-        <source>old voters that have entry {0}</source>
-        <translation>存有条目 {0} 的旧投票成员</translation>
     </message>
 </context>
 <context>
     <name>SavedPage</name>
     <message>
-        <source>Clusters that are kept</source>
+        <source>Saved clusters</source>
         <translation>已保存的集群</translation>
     </message>
     <message>
-        <source>None is kept yet. Each new one is, until it is deleted.</source>
+        <source>No saved clusters yet. Every new cluster is saved until you delete it.</source>
         <translation>还没有保存的集群。每个新集群都会保存，直到被删除。</translation>
     </message>
 </context>
 <context>
     <name>Schedule</name>
     <message>
-        <source>{0} leads on in term {1}</source>
-        <translation>{0} 接着当任期 {1} 的领导者</translation>
-    </message>
-    <message>
-        <source>{0} has a majority, and leads term {1}</source>
-        <translation>{0} 得到多数票，成了任期 {1} 的领导者</translation>
-    </message>
-    <message>
         <source>{0} votes for itself in term {1}</source>
         <translation>{0} 在任期 {1} 投给自己</translation>
-    </message>
-    <message>
-        <source>{0} asks first whether it could win</source>
-        <translation>{0} 先询问自己能否当选</translation>
-    </message>
-    <message>
-        <source>{0} leads no more</source>
-        <translation>{0} 下台了</translation>
-    </message>
-    <message>
-        <source>{0} gives up its election</source>
-        <translation>{0} 放弃竞选</translation>
     </message>
     <message>
         <source>{0} follows {1}</source>
@@ -7587,22 +7724,6 @@
     <message>
         <source>{0} votes for {1}</source>
         <translation>{0} 投给 {1}</translation>
-    </message>
-    <message>
-        <source>{0} refuses {1}: it voted for {2} in this term</source>
-        <translation>{0} 拒绝 {1}：本任期已投给 {2}</translation>
-    </message>
-    <message>
-        <source>{0} refuses {1}, whose log is older</source>
-        <translation>{0} 拒绝 {1}：对方的日志比较旧</translation>
-    </message>
-    <message>
-        <source>{0} refuses {1}: it has a leader</source>
-        <translation>{0} 拒绝 {1}：已有领导者</translation>
-    </message>
-    <message>
-        <source>{0} refuses {1}, whose term is over</source>
-        <translation>{0} 拒绝 {1}：对方的任期已过</translation>
     </message>
     <message>
         <source>{0} has {1} in its log</source>
@@ -7629,22 +7750,6 @@
         <translation>{0} 提交条目 {1}</translation>
     </message>
     <message>
-        <source>{0} has what is on its disk</source>
-        <translation>{0} 只有磁盘上的内容</translation>
-    </message>
-    <message>
-        <source>The memory of {0} is gone</source>
-        <translation>{0} 的内存没有了</translation>
-    </message>
-    <message>
-        <source>{0} finds that its own log cannot be, and ends</source>
-        <translation>{0} 发现自己的日志自相矛盾，于是退出</translation>
-    </message>
-    <message>
-        <source>{0} stores nothing from now on</source>
-        <translation>{0} 从此存不下任何内容</translation>
-    </message>
-    <message>
         <source>{0} keeps its log</source>
         <translation>{0} 保持日志不变</translation>
     </message>
@@ -7653,40 +7758,12 @@
         <translation>{0} 发出下一条 {1}</translation>
     </message>
     <message>
-        <source>{0} does not answer yet</source>
-        <translation>{0} 暂不应答</translation>
-    </message>
-    <message>
-        <source>{0} keeps the rule ({1})</source>
-        <translation>{0} 遵守规则（{1}）</translation>
-    </message>
-    <message>
         <source>Nothing changes</source>
         <translation>没有变化</translation>
     </message>
     <message>
-        <source>{0}, and confirms the append</source>
-        <translation>{0}，并确认这次追加</translation>
-    </message>
-    <message>
         <source>{0}, and rejects the append</source>
         <translation>{0}，并驳回这次追加</translation>
-    </message>
-    <message>
-        <source>The client is told that {1} = {2} is written</source>
-        <translation>客户端得知 {1} = {2} 已写入</translation>
-    </message>
-    <message>
-        <source>{0} answers that there is no {1}</source>
-        <translation>{0} 应答说没有 {1}</translation>
-    </message>
-    <message>
-        <source>{0} answers {1} = {2}</source>
-        <translation>{0} 应答 {1} = {2}</translation>
-    </message>
-    <message>
-        <source>{0} does not run any more</source>
-        <translation>{0} 已不在运行</translation>
     </message>
     <message>
         <source>{0} has not sent {2} any {1}</source>
@@ -7695,10 +7772,6 @@
     <message>
         <source>{0} does not start: {1}</source>
         <translation>{0} 无法启动：{1}</translation>
-    </message>
-    <message>
-        <source>the schedule is for {0} members, and {1} has {2}</source>
-        <translation>剧本需要 {0} 个成员，而 {1} 有 {2} 个</translation>
     </message>
     <message>
         <source>{0}’s timer runs out</source>
@@ -7717,26 +7790,6 @@
         <translation>{0} 被杀死</translation>
     </message>
     <message>
-        <source>{0} starts again</source>
-        <translation>{0} 重新启动</translation>
-    </message>
-    <message>
-        <source>{0}’s disk hangs</source>
-        <translation>{0} 的磁盘卡住</translation>
-    </message>
-    <message>
-        <source>{0} loses its power, and what its disk had not stored</source>
-        <translation>{0} 断电，丢掉了未落盘的内容</translation>
-    </message>
-    <message>
-        <source>A client writes {1} = {2} at {0}</source>
-        <translation>客户端在 {0} 写入 {1} = {2}</translation>
-    </message>
-    <message>
-        <source>A client reads {1} at {0}</source>
-        <translation>客户端向 {0} 读 {1}</translation>
-    </message>
-    <message>
         <source>{0} now counts only {1}</source>
         <translation>{0} 现在只把 {1} 算作投票成员</translation>
     </message>
@@ -7745,11 +7798,115 @@
         <translation>{0} 有两组投票成员：旧的是 {1}，新的是 {2}</translation>
     </message>
     <message>
-        <source>{0} does not lead</source>
+        <source>{0} stays leader in term {1}</source>
+        <translation>{0} 接着当任期 {1} 的领导者</translation>
+    </message>
+    <message>
+        <source>{0} wins a majority and becomes leader of term {1}</source>
+        <translation>{0} 得到多数票，成了任期 {1} 的领导者</translation>
+    </message>
+    <message>
+        <source>{0} first checks whether it could win</source>
+        <translation>{0} 先询问自己能否当选</translation>
+    </message>
+    <message>
+        <source>{0} steps down</source>
+        <translation>{0} 下台了</translation>
+    </message>
+    <message>
+        <source>{0} abandons its election</source>
+        <translation>{0} 放弃竞选</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}: it voted for {2} in this term</source>
+        <translation>{0} 拒绝 {1}：本任期已投给 {2}</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}, whose log is behind</source>
+        <translation>{0} 拒绝 {1}：对方的日志比较旧</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}: it has a leader</source>
+        <translation>{0} 拒绝 {1}：已有领导者</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1}, whose term is out of date</source>
+        <translation>{0} 拒绝 {1}：对方的任期已过</translation>
+    </message>
+    <message>
+        <source>{0} has only what is on its disk</source>
+        <translation>{0} 只有磁盘上的内容</translation>
+    </message>
+    <message>
+        <source>{0} loses everything in memory</source>
+        <translation>{0} 的内存没有了</translation>
+    </message>
+    <message>
+        <source>{0} finds its own log inconsistent and exits</source>
+        <translation>{0} 发现自己的日志自相矛盾，于是退出</translation>
+    </message>
+    <message>
+        <source>{0} can no longer write to disk</source>
+        <translation>{0} 从此存不下任何内容</translation>
+    </message>
+    <message>
+        <source>{0} does not respond yet</source>
+        <translation>{0} 暂不应答</translation>
+    </message>
+    <message>
+        <source>{0} follows the rule ({1})</source>
+        <translation>{0} 遵守规则（{1}）</translation>
+    </message>
+    <message>
+        <source>{0}, and acknowledges the append</source>
+        <translation>{0}，并确认这次追加</translation>
+    </message>
+    <message>
+        <source>The client’s write {1} = {2} is acknowledged</source>
+        <translation>客户端得知 {1} = {2} 已写入</translation>
+    </message>
+    <message>
+        <source>{0} responds that {1} does not exist</source>
+        <translation>{0} 应答说没有 {1}</translation>
+    </message>
+    <message>
+        <source>{0} returns {1} = {2}</source>
+        <translation>{0} 应答 {1} = {2}</translation>
+    </message>
+    <message>
+        <source>{0} is no longer running</source>
+        <translation>{0} 已不在运行</translation>
+    </message>
+    <message>
+        <source>{0} is not the leader</source>
         <translation>{0} 不是领导者</translation>
     </message>
     <message>
-        <source>{0} is asked to let only {1} vote</source>
+        <source>the schedule needs {0} nodes, but {1} has {2}</source>
+        <translation>剧本需要 {0} 个成员，而 {1} 有 {2} 个</translation>
+    </message>
+    <message>
+        <source>{0} restarts</source>
+        <translation>{0} 重新启动</translation>
+    </message>
+    <message>
+        <source>{0}’s disk freezes</source>
+        <translation>{0} 的磁盘卡住</translation>
+    </message>
+    <message>
+        <source>{0} loses power, along with everything not yet on disk</source>
+        <translation>{0} 断电，丢掉了未落盘的内容</translation>
+    </message>
+    <message>
+        <source>A client writes {1} = {2} to {0}</source>
+        <translation>客户端在 {0} 写入 {1} = {2}</translation>
+    </message>
+    <message>
+        <source>A client reads {1} from {0}</source>
+        <translation>客户端向 {0} 读 {1}</translation>
+    </message>
+    <message>
+        <source>{0} is asked to change the voters to {1}</source>
         <translation>有人请 {0} 把投票成员改为 {1}</translation>
     </message>
 </context>
@@ -7768,20 +7925,16 @@
         <translation>无</translation>
     </message>
     <message>
-        <source>The hit before</source>
+        <source>Previous match</source>
         <translation>上一个结果</translation>
     </message>
     <message>
-        <source>The next hit</source>
+        <source>Next match</source>
         <translation>下一个结果</translation>
     </message>
 </context>
 <context>
     <name>SearchPlace</name>
-    <message>
-        <source>Begins with</source>
-        <translation>开头是</translation>
-    </message>
     <message>
         <source>Contains</source>
         <translation>包含</translation>
@@ -7795,7 +7948,11 @@
         <translation>已删除的键</translation>
     </message>
     <message>
-        <source>Where to look</source>
+        <source>Starts with</source>
+        <translation>开头是</translation>
+    </message>
+    <message>
+        <source>Search scope</source>
         <translation>在哪里查找</translation>
     </message>
 </context>
@@ -7806,101 +7963,101 @@
         <translation>没有打开集群</translation>
     </message>
     <message>
-        <source>The files of the cluster cannot be read.</source>
-        <translation>无法读取集群的文件。</translation>
-    </message>
-    <message>
-        <source>Certificate of</source>
-        <translation>证书持有者</translation>
-    </message>
-    <message>
         <source>Issued by</source>
         <translation>签发者</translation>
-    </message>
-    <message>
-        <source>Good until</source>
-        <translation>有效期至</translation>
-    </message>
-    <message>
-        <source>Flags of the members</source>
-        <translation>成员的命令行选项</translation>
-    </message>
-    <message>
-        <source>None about TLS is set.</source>
-        <translation>没有设置任何与 TLS 有关的选项。</translation>
-    </message>
-    <message>
-        <source>Between the members</source>
-        <translation>成员之间</translation>
-    </message>
-    <message>
-        <source>They talk to each other without TLS, on this machine only.</source>
-        <translation>它们之间通信不使用 TLS，并且只在本机上进行。</translation>
-    </message>
-    <message>
-        <source>A new cluster whose clients must show a certificate</source>
-        <translation>一个客户端必须出示证书的新集群</translation>
-    </message>
-    <message>
-        <source>They reach each other by TLS.</source>
-        <translation>它们之间使用 TLS。</translation>
     </message>
     <message>
         <source>This is a recording</source>
         <translation>这是一段录像</translation>
     </message>
     <message>
-        <source>It holds no certificates. Open a cluster to see who may reach it.</source>
+        <source>A recording contains no certificates. Open a cluster to see who can access it.</source>
         <translation>它没有证书。打开一个集群，查看谁可以访问它。</translation>
     </message>
     <message>
-        <source>Open one to see who may reach it.</source>
+        <source>Open a cluster to see who can access it.</source>
         <translation>打开一个集群，查看谁可以访问它。</translation>
     </message>
     <message>
-        <source>Clients must say who they are</source>
-        <translation>客户端必须说明自己是谁</translation>
+        <source>The cluster’s files cannot be read.</source>
+        <translation>无法读取集群的文件。</translation>
     </message>
     <message>
-        <source>They do it with a name and a password. Without TLS whoever can listen reads both.</source>
+        <source>Authentication is enabled</source>
+        <translation>已启用认证</translation>
+    </message>
+    <message>
+        <source>Clients sign in with a user name and password. Without TLS, anyone who can capture the traffic can read both.</source>
         <translation>它们用用户名和密码来说明。没有 TLS，能窃听的人两者都读得到。</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>证书持有者</translation>
+    </message>
+    <message>
+        <source>Valid until</source>
+        <translation>有效期至</translation>
+    </message>
+    <message>
+        <source>Node flags</source>
+        <translation>成员的命令行选项</translation>
+    </message>
+    <message>
+        <source>No TLS flags are set.</source>
+        <translation>没有设置任何与 TLS 有关的选项。</translation>
+    </message>
+    <message>
+        <source>Peer connections</source>
+        <translation>成员之间</translation>
+    </message>
+    <message>
+        <source>Nodes connect to each other over TLS.</source>
+        <translation>它们之间使用 TLS。</translation>
+    </message>
+    <message>
+        <source>Nodes connect to each other without TLS, on this machine only.</source>
+        <translation>它们之间通信不使用 TLS，并且只在本机上进行。</translation>
+    </message>
+    <message>
+        <source>New cluster with mutual TLS</source>
+        <translation>一个客户端必须出示证书的新集群</translation>
     </message>
 </context>
 <context>
     <name>SelectionFoot</name>
     <message>
-        <source>Select nothing (Escape)</source>
-        <translation>取消选择（Esc）</translation>
+        <source>Select an entry to see its message, WAL record and revision.</source>
+        <translation>选中一个条目，查看它的消息、WAL 记录和修订版本。</translation>
     </message>
     <message>
-        <source>Select something: its other names stand here.</source>
-        <translation>选中一项，它的其他名称会显示在这里。</translation>
+        <source>Clear selection (Escape)</source>
+        <translation>取消选择（Esc）</translation>
     </message>
 </context>
 <context>
     <name>SheetFoot</name>
     <message>
-        <source>Go on by itself (Space)</source>
-        <translation>自动播放（空格）</translation>
-    </message>
-    <message>
-        <source>Stay with this sentence (Space)</source>
-        <translation>停在这一句（空格）</translation>
-    </message>
-    <message>
-        <source>Once more</source>
-        <translation>再看一遍</translation>
-    </message>
-    <message>
-        <source>To the lessons: %1</source>
-        <translation>去上课：%1</translation>
-    </message>
-    <message>
         <source>Try it yourself</source>
         <translation>自己动手</translation>
     </message>
     <message>
-        <source>Your own cluster, and everything that can be done to it</source>
+        <source>Play automatically (Space)</source>
+        <translation>自动播放（空格）</translation>
+    </message>
+    <message>
+        <source>Pause at this step (Space)</source>
+        <translation>停在这一句（空格）</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>再看一遍</translation>
+    </message>
+    <message>
+        <source>Start lesson 1: %1</source>
+        <translation>去上课：%1</translation>
+    </message>
+    <message>
+        <source>Experiment with a cluster of your own</source>
         <translation>你自己的集群，想怎么试都可以</translation>
     </message>
 </context>
@@ -7911,7 +8068,7 @@
         <translation>离开 ✕</translation>
     </message>
     <message>
-        <source>Your own cluster comes back.</source>
+        <source>Return to your own cluster</source>
         <translation>回到你自己的集群。</translation>
     </message>
 </context>
@@ -7922,39 +8079,39 @@
         <translation>打开终端</translation>
     </message>
     <message>
-        <source>No terminal program is on the path: the line for a shell is copied instead</source>
-        <translation>PATH 中没有终端程序：改为复制用于 shell 的那一行</translation>
-    </message>
-    <message>
         <source>Copy command</source>
         <translation>复制命令</translation>
-    </message>
-    <message>
-        <source>The line that makes a shell talk to this member</source>
-        <translation>让 shell 与这个成员对话的那一行</translation>
     </message>
     <message>
         <source>Output</source>
         <translation>输出</translation>
     </message>
     <message>
-        <source>What this member printed since it was started</source>
+        <source>No terminal program was found, so the shell command is copied instead</source>
+        <translation>PATH 中没有终端程序：改为复制用于 shell 的那一行</translation>
+    </message>
+    <message>
+        <source>Copy the command that points a shell at this node</source>
+        <translation>让 shell 与这个成员对话的那一行</translation>
+    </message>
+    <message>
+        <source>Show this node’s output since it started</source>
         <translation>这个成员启动以来输出的内容</translation>
     </message>
     <message>
-        <source>What it printed since its last start</source>
+        <source>Output since the last start</source>
         <translation>它上次启动以来输出的内容</translation>
     </message>
     <message>
-        <source>It has printed nothing since its last start.</source>
+        <source>No output since the last start.</source>
         <translation>上次启动以来它没有输出任何内容。</translation>
     </message>
     <message>
-        <source>The terminal opens with this set</source>
+        <source>The terminal opens with these settings</source>
         <translation>终端打开时已设置好这些</translation>
     </message>
     <message>
-        <source>What the member printed</source>
+        <source>Node output</source>
         <translation>成员的输出</translation>
     </message>
 </context>
@@ -7982,11 +8139,11 @@
 <context>
     <name>Snapshot</name>
     <message>
-        <source>{0} cannot be written: {1}</source>
+        <source>cannot write {0}: {1}</source>
         <translation>{0} 无法写入：{1}</translation>
     </message>
     <message>
-        <source>What the member sent is not whole: try again.</source>
+        <source>The snapshot from the node was incomplete. Try again.</source>
         <translation>成员发来的内容不完整：请重试。</translation>
     </message>
 </context>
@@ -7997,10 +8154,6 @@
         <translation>保存快照</translation>
     </message>
     <message>
-        <source>All keys of one member as they are now, with their past, leases and users, in a file. A new cluster can begin with it, here or with etcd.</source>
-        <translation>把一个成员现在的所有键，连同它们的历史、租约和用户，保存到一个文件中。新集群可以从它开始，在这里或者用 etcd 都行。</translation>
-    </message>
-    <message>
         <source>Save</source>
         <translation>保存</translation>
     </message>
@@ -8009,12 +8162,16 @@
         <translation>已保存，%1。</translation>
     </message>
     <message>
-        <source>Saving: %1 %</source>
-        <translation>正在保存：%1%</translation>
-    </message>
-    <message>
         <source>file</source>
         <translation>文件</translation>
+    </message>
+    <message>
+        <source>Saves one node’s keys to a file, with their history, leases and users. You can restore it to a new Raftarium or etcd cluster.</source>
+        <translation>把一个成员现在的所有键，连同它们的历史、租约和用户，保存到一个文件中。新集群可以从它开始，在这里或者用 etcd 都行。</translation>
+    </message>
+    <message>
+        <source>Saving: %1%</source>
+        <translation>正在保存：%1%</translation>
     </message>
 </context>
 <context>
@@ -8022,10 +8179,6 @@
     <message>
         <source>Fit</source>
         <translation>适应</translation>
-    </message>
-    <message>
-        <source>Show the selected write, or the latest stretch in which something happened (wheel: zoom, drag: move)</source>
-        <translation>显示所选的写入，或者最近有事发生的一段（滚轮：缩放，拖动：移动）</translation>
     </message>
     <message>
         <source>End comparison</source>
@@ -8036,20 +8189,8 @@
         <translation>比较</translation>
     </message>
     <message>
-        <source>Keep this picture, and put what is selected next beside it</source>
-        <translation>保留这幅图，把接下来选择的内容放在旁边</translation>
-    </message>
-    <message>
         <source>OK, revision %1</source>
         <translation>OK，修订版本&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>event of revision %1</source>
-        <translation>修订版本&#xa0;%1 的事件</translation>
-    </message>
-    <message>
-        <source>%1 of heartbeats folded</source>
-        <translation>已折叠心跳：%1</translation>
     </message>
     <message>
         <source>fsync %1</source>
@@ -8060,47 +8201,55 @@
         <translation>提交 %1</translation>
     </message>
     <message>
-        <source>asks for votes</source>
+        <source>Fit the selected write or the latest activity (scroll to zoom, drag to pan)</source>
+        <translation>显示所选的写入，或者最近有事发生的一段（滚轮：缩放，拖动：移动）</translation>
+    </message>
+    <message>
+        <source>Pin this diagram and show the next selection beside it</source>
+        <translation>保留这幅图，把接下来选择的内容放在旁边</translation>
+    </message>
+    <message>
+        <source>completed</source>
+        <translation>已应答</translation>
+    </message>
+    <message>
+        <source>event at revision %1</source>
+        <translation>修订版本&#xa0;%1 的事件</translation>
+    </message>
+    <message>
+        <source>%1 of heartbeats hidden</source>
+        <translation>已折叠心跳：%1</translation>
+    </message>
+    <message>
+        <source>requests votes</source>
         <translation>请求投票</translation>
     </message>
     <message>
-        <source>leads term %1</source>
+        <source>leader, term %1</source>
         <translation>在任期&#xa0;%1 领导</translation>
     </message>
     <message>
-        <source>ends</source>
+        <source>stops</source>
         <translation>结束</translation>
     </message>
     <message>
-        <source>runs</source>
+        <source>starts</source>
         <translation>启动</translation>
-    </message>
-    <message>
-        <source>answered</source>
-        <translation>已应答</translation>
     </message>
 </context>
 <context>
     <name>SpeedDial</name>
     <message>
-        <source>Speed of the view: %1</source>
+        <source>Playback speed: %1</source>
         <translation>播放速度：%1</translation>
     </message>
     <message>
-        <source>How fast the view plays. The pace of the cluster stays the same.</source>
+        <source>Playback speed. This does not change the cluster’s pace.</source>
         <translation>画面播放的快慢。集群的节奏不变。</translation>
     </message>
 </context>
 <context>
     <name>SpeedMenu</name>
-    <message>
-        <source>How fast the view plays</source>
-        <translation>画面播放的快慢</translation>
-    </message>
-    <message>
-        <source>As it happens</source>
-        <translation>原速</translation>
-    </message>
     <message>
         <source>10 times slower</source>
         <translation>慢 10 倍</translation>
@@ -8114,11 +8263,19 @@
         <translation>慢 1000 倍</translation>
     </message>
     <message>
-        <source>To the event before</source>
+        <source>Playback speed</source>
+        <translation>画面播放的快慢</translation>
+    </message>
+    <message>
+        <source>Real time</source>
+        <translation>原速</translation>
+    </message>
+    <message>
+        <source>Previous event</source>
         <translation>到上一个事件</translation>
     </message>
     <message>
-        <source>To the next event</source>
+        <source>Next event</source>
         <translation>到下一个事件</translation>
     </message>
 </context>
@@ -8137,24 +8294,12 @@
         <translation>慢动作观看</translation>
     </message>
     <message>
-        <source>Messages are too quick for the eye here. This plays what happened slowly; the cluster goes on.</source>
-        <translation>这里的消息快得看不清。慢慢重放刚才发生的事；集群照常运行。</translation>
-    </message>
-    <message>
         <source>Messages: focus</source>
         <translation>消息：仅重点</translation>
     </message>
     <message>
-        <source>Messages: context</source>
-        <translation>消息：突出重点</translation>
-    </message>
-    <message>
         <source>Messages: all</source>
         <translation>消息：全部</translation>
-    </message>
-    <message>
-        <source>Focus: only votes, entries and refusals. Context: the others pale. All: everything alike. (G)</source>
-        <translation>仅重点：只有投票、条目和拒绝。突出重点：其他消息变淡。全部：一视同仁。（G）</translation>
     </message>
     <message>
         <source>Cells: values</source>
@@ -8165,8 +8310,20 @@
         <translation>格子：任期</translation>
     </message>
     <message>
-        <source>Values: what a client wrote stands in the cells, in the discs and on messages. Terms: every entry has a cell with its term.</source>
+        <source>Messages: dimmed</source>
+        <translation>消息：突出重点</translation>
+    </message>
+    <message>
+        <source>Focus: only votes, entries and rejections. Dimmed: other messages are faded. All: every message is shown. (G)</source>
+        <translation>仅重点：只有投票、条目和拒绝。突出重点：其他消息变淡。全部：一视同仁。（G）</translation>
+    </message>
+    <message>
+        <source>Values: cells, nodes and messages show what clients wrote. Terms: each entry’s cell shows its term.</source>
         <translation>值：格子、圆盘和消息上写着客户端写入的内容。任期：每个条目一格，写着它的任期。</translation>
+    </message>
+    <message>
+        <source>Messages are too fast to see at this pace. Replay them slowly while the cluster keeps running.</source>
+        <translation>这里的消息快得看不清。慢慢重放刚才发生的事；集群照常运行。</translation>
     </message>
 </context>
 <context>
@@ -8192,14 +8349,6 @@
         <translation>日志到任期&#xa0;%2 的索引&#xa0;%1 为止</translation>
     </message>
     <message>
-        <source>Has all up to index %1</source>
-        <translation>到索引&#xa0;%1 为止都有</translation>
-    </message>
-    <message>
-        <source>Refused index %1, asks for %2</source>
-        <translation>拒绝索引&#xa0;%1，要求从 %2 开始</translation>
-    </message>
-    <message>
         <source>%1 %2 → %3</source>
         <translation>%1 %2 → %3</translation>
     </message>
@@ -8212,20 +8361,28 @@
         <translation>已落盘：%1</translation>
     </message>
     <message>
-        <source>Known as committed: %1</source>
-        <translation>知道已提交：%1</translation>
-    </message>
-    <message>
-        <source>Without it: %1</source>
-        <translation>还没有的：%1</translation>
-    </message>
-    <message>
         <source>Entry %1 of term %2</source>
         <translation>任期&#xa0;%2 的条目&#xa0;%1</translation>
     </message>
     <message>
-        <source>Older than what members report</source>
+        <source>Matches up to index %1</source>
+        <translation>到索引&#xa0;%1 为止都有</translation>
+    </message>
+    <message>
+        <source>Rejected index %1, asks for %2</source>
+        <translation>拒绝索引&#xa0;%1，要求从 %2 开始</translation>
+    </message>
+    <message>
+        <source>Predates the telemetry</source>
         <translation>比成员报告的更早</translation>
+    </message>
+    <message>
+        <source>Known to be committed: %1</source>
+        <translation>知道已提交：%1</translation>
+    </message>
+    <message>
+        <source>Missing on: %1</source>
+        <translation>还没有的：%1</translation>
     </message>
 </context>
 <context>
@@ -8239,16 +8396,16 @@
         <translation>%1 扣下消息</translation>
     </message>
     <message>
-        <source>%1 loses %2 %</source>
-        <translation>%1 丢失 %2%</translation>
-    </message>
-    <message>
         <source>%1 takes %2</source>
         <translation>%1 需要&#xa0;%2</translation>
     </message>
     <message>
         <source>%1 open</source>
         <translation>%1 畅通</translation>
+    </message>
+    <message>
+        <source>%1 loses %2%</source>
+        <translation>%1 丢失 %2%</translation>
     </message>
 </context>
 <context>
@@ -8266,10 +8423,6 @@
         <translation>已暂停</translation>
     </message>
     <message>
-        <source>No report</source>
-        <translation>没有报告</translation>
-    </message>
-    <message>
         <source>%1 · timeout %2</source>
         <translation>%1 · 超时 %2</translation>
     </message>
@@ -8282,20 +8435,8 @@
         <translation>%1 · 磁盘缓慢</translation>
     </message>
     <message>
-        <source>%1 · gets a snapshot</source>
-        <translation>%1 · 正在接收快照</translation>
-    </message>
-    <message>
-        <source>%1 · no vote</source>
-        <translation>%1 · 无投票权</translation>
-    </message>
-    <message>
         <source>done, revision %1</source>
         <translation>完成，修订版本&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>answered</source>
-        <translation>已应答</translation>
     </message>
     <message>
         <source>forwarded to %1</source>
@@ -8306,14 +8447,6 @@
         <translation>等待提交</translation>
     </message>
     <message>
-        <source>%1 of %2, %3 needed</source>
-        <translation>%2 个里已有 %1 个，需要 %3 个</translation>
-    </message>
-    <message>
-        <source>Leader · no report</source>
-        <translation>领导者 · 无报告</translation>
-    </message>
-    <message>
         <source>%1 · store full</source>
         <translation>%1 · 存储已满</translation>
     </message>
@@ -8322,28 +8455,12 @@
         <translation>存储已满</translation>
     </message>
     <message>
-        <source>%1 · store damaged</source>
-        <translation>%1 · 存储已损坏</translation>
-    </message>
-    <message>
-        <source>Store damaged</source>
-        <translation>存储已损坏</translation>
-    </message>
-    <message>
         <source>log not visible from here</source>
         <translation>从这里看不到日志</translation>
     </message>
     <message>
-        <source>%1 · disk hangs</source>
-        <translation>%1 · 磁盘卡住</translation>
-    </message>
-    <message>
         <source>✓ voted %1</source>
         <translation>✓ 投给 %1</translation>
-    </message>
-    <message>
-        <source>refused %1</source>
-        <translation>拒绝 %1</translation>
     </message>
     <message>
         <source>not asked yet</source>
@@ -8352,10 +8469,6 @@
     <message>
         <source>done</source>
         <translation>完成</translation>
-    </message>
-    <message>
-        <source>waits</source>
-        <translation>等待答复</translation>
     </message>
     <message>
         <source>client</source>
@@ -8397,6 +8510,54 @@
         <source>term %1</source>
         <translation>任期&#xa0;%1</translation>
     </message>
+    <message>
+        <source>rejected %1</source>
+        <translation>拒绝 %1</translation>
+    </message>
+    <message>
+        <source>compare failed</source>
+        <translation>比较失败</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待答复</translation>
+    </message>
+    <message>
+        <source>completed</source>
+        <translation>已应答</translation>
+    </message>
+    <message>
+        <source>%1 of %2 (need %3)</source>
+        <translation>已复制 %1/%2（需 %3）</translation>
+    </message>
+    <message>
+        <source>Leader · no telemetry</source>
+        <translation>领导者 · 无报告</translation>
+    </message>
+    <message>
+        <source>No telemetry</source>
+        <translation>没有报告</translation>
+    </message>
+    <message>
+        <source>%1 · store corrupt</source>
+        <translation>%1 · 存储已损坏</translation>
+    </message>
+    <message>
+        <source>Store corrupt</source>
+        <translation>存储已损坏</translation>
+    </message>
+    <message>
+        <source>%1 · disk frozen</source>
+        <translation>%1 · 磁盘卡住</translation>
+    </message>
+    <message>
+        <source>%1 · receiving snapshot</source>
+        <translation>%1 · 正在接收快照</translation>
+    </message>
+    <message>
+        <source>%1 · non-voting</source>
+        <translation>%1 · 无投票权</translation>
+    </message>
 </context>
 <context>
     <name>StageNotes</name>
@@ -8412,16 +8573,12 @@
 <context>
     <name>StagePointer</name>
     <message>
-        <source>That line has all nodes on one side: draw it between them.</source>
+        <source>All nodes are on the same side of that line. Draw it between them.</source>
         <translation>所有节点都在线的同一侧：请把线画在它们之间。</translation>
     </message>
 </context>
 <context>
     <name>StateScreen</name>
-    <message>
-        <source>The cluster did not open</source>
-        <translation>集群没有打开</translation>
-    </message>
     <message>
         <source>Opening %1</source>
         <translation>正在打开 %1</translation>
@@ -8443,7 +8600,11 @@
         <translation>打开…</translation>
     </message>
     <message>
-        <source>A cluster, a recording, a log, a running etcd (Ctrl+O)</source>
+        <source>The cluster could not be opened</source>
+        <translation>集群没有打开</translation>
+    </message>
+    <message>
+        <source>Open a cluster, a recording, a WAL or a running etcd (Ctrl+O)</source>
         <translation>集群、录像、日志、运行中的 etcd（Ctrl+O）</translation>
     </message>
 </context>
@@ -8457,36 +8618,36 @@
 <context>
     <name>StoragePanel</name>
     <message>
-        <source>Sizes are those of now; alarms and revisions are those of the moment shown.</source>
-        <translation>大小是现在的；告警和修订版本是画面所示时刻的。</translation>
-    </message>
-    <message>
-        <source>A recording has no sizes of files. It tells of alarms, revisions and compactions.</source>
-        <translation>录像中没有文件大小。它记录了告警、修订版本和压缩。</translation>
-    </message>
-    <message>
         <source>%1 is at revision %2, compacted up to %3</source>
         <translation>%1 在修订版本&#xa0;%2，已压缩到 %3</translation>
     </message>
     <message>
-        <source>%1 is at revision %2, and was never compacted</source>
+        <source>%1 is at revision %2</source>
+        <translation>%1 在修订版本&#xa0;%2</translation>
+    </message>
+    <message>
+        <source>%1 is at revision %2 and has never been compacted</source>
         <translation>%1 在修订版本&#xa0;%2，从未压缩过</translation>
     </message>
     <message>
-        <source>%1 does not tell what is in its store.</source>
+        <source>Sizes are current. Alarms and revisions are as of the playhead.</source>
+        <translation>大小是现在的；告警和修订版本是画面所示时刻的。</translation>
+    </message>
+    <message>
+        <source>A recording contains alarms, revisions and compactions, but no file sizes.</source>
+        <translation>录像中没有文件大小。它记录了告警、修订版本和压缩。</translation>
+    </message>
+    <message>
+        <source>%1 does not report its storage usage.</source>
         <translation>%1 没有说明它的存储中有什么。</translation>
     </message>
     <message>
-        <source>No member is known yet</source>
+        <source>No nodes yet</source>
         <translation>还没有已知的成员</translation>
     </message>
     <message>
-        <source>Open a cluster to see what fills its store.</source>
+        <source>Open a cluster to see its storage usage.</source>
         <translation>打开一个集群，看看它的存储被什么占用。</translation>
-    </message>
-    <message>
-        <source>%1 is at revision %2</source>
-        <translation>%1 在修订版本&#xa0;%2</translation>
     </message>
 </context>
 <context>
@@ -8512,55 +8673,47 @@
         <translation>使用中：%1，共&#xa0;%2</translation>
     </message>
     <message>
-        <source>newest %1</source>
-        <translation>最新 %1</translation>
-    </message>
-    <message>
         <source>other %1</source>
         <translation>其他 %1</translation>
-    </message>
-    <message>
-        <source>Nearly all of it are newest versions of keys. Delete keys that are no longer needed and compact, or start the members with a larger quota.</source>
-        <translation>几乎全部都是键的最新版本。请删除不再需要的键并压缩，或者用更大的配额启动成员。</translation>
-    </message>
-    <message>
-        <source>The store is nearly full: at the quota writes are refused.</source>
-        <translation>存储快要满了：达到配额后，写入会被拒绝。</translation>
-    </message>
-    <message>
-        <source>%1 does not answer. What fills its store can be read while it runs.</source>
-        <translation>%1 没有应答。它运行时才能读取存储中有什么。</translation>
-    </message>
-    <message>
-        <source>What fills it is not visible from outside: %1 is a real etcd.</source>
-        <translation>从外部看不到其中有什么：%1 是真正的 etcd。</translation>
     </message>
     <message>
         <source>old %1</source>
         <translation>旧版本&#xa0;%1</translation>
     </message>
     <message>
-        <source>quota %1, under 5 %</source>
+        <source>free %1</source>
+        <translation>空闲 %1</translation>
+    </message>
+    <message>
+        <source>quota %1, under 5% used</source>
         <translation>配额 %1，用量不到 5%</translation>
     </message>
     <message>
-        <source>free %1</source>
-        <translation>空闲 %1</translation>
+        <source>latest %1</source>
+        <translation>最新 %1</translation>
+    </message>
+    <message>
+        <source>Almost all of the space holds the latest versions of keys. Delete unneeded keys and compact, or restart the nodes with a larger quota.</source>
+        <translation>几乎全部都是键的最新版本。请删除不再需要的键并压缩，或者用更大的配额启动成员。</translation>
+    </message>
+    <message>
+        <source>The store is nearly full. Writes are rejected once it reaches the quota.</source>
+        <translation>存储快要满了：达到配额后，写入会被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 is not responding. Storage usage is available only while it is running.</source>
+        <translation>%1 没有应答。它运行时才能读取存储中有什么。</translation>
+    </message>
+    <message>
+        <source>Storage usage is unavailable because %1 is a real etcd.</source>
+        <translation>从外部看不到其中有什么：%1 是真正的 etcd。</translation>
     </message>
 </context>
 <context>
     <name>StoreParts</name>
     <message>
-        <source>What fills it</source>
-        <translation>存储被什么占用</translation>
-    </message>
-    <message>
         <source>keys</source>
         <translation>键</translation>
-    </message>
-    <message>
-        <source>newest</source>
-        <translation>最新</translation>
     </message>
     <message>
         <source>old</source>
@@ -8574,6 +8727,18 @@
         <source>other keys</source>
         <translation>其他键</translation>
     </message>
+    <message>
+        <source>Usage by prefix</source>
+        <translation>按前缀统计用量</translation>
+    </message>
+    <message>
+        <source>latest</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>Counting keys by prefix… %1%</source>
+        <translation>正在按前缀统计键… %1%</translation>
+    </message>
 </context>
 <context>
     <name>TabStrip</name>
@@ -8584,11 +8749,11 @@
         </translation>
     </message>
     <message>
-        <source>One tab alone (B)</source>
+        <source>Show one tab (B)</source>
         <translation>只留一个标签页（B）</translation>
     </message>
     <message>
-        <source>A second tab beside it (B)</source>
+        <source>Show two tabs side by side (B)</source>
         <translation>在旁边打开第二个标签页（B）</translation>
     </message>
 </context>
@@ -8690,40 +8855,40 @@
 <context>
     <name>Timeline</name>
     <message>
-        <source>Whole</source>
-        <translation>全部</translation>
-    </message>
-    <message>
-        <source>Show the whole recording (wheel: zoom, Shift+wheel: move)</source>
-        <translation>显示整段录像（滚轮：缩放，Shift+滚轮：移动）</translation>
-    </message>
-    <message>
-        <source>%1 idle left out</source>
-        <translation>已略去空闲 %1</translation>
-    </message>
-    <message>
-        <source>Leave idle time out</source>
-        <translation>略去空闲时间</translation>
-    </message>
-    <message>
-        <source>Stretches in which only heartbeats were sent take little room.</source>
-        <translation>只有心跳的时段只占很小的位置。</translation>
-    </message>
-    <message>
         <source>By index</source>
         <translation>按索引</translation>
     </message>
     <message>
-        <source>Each committed entry takes the same room, however long it took.</source>
-        <translation>每个已提交的条目占同样的宽度，无论花了多长时间。</translation>
-    </message>
-    <message>
-        <source>To the event before. Shift + ←: to the message before</source>
+        <source>Previous event. Shift + ←: previous message</source>
         <translation>到上一个事件。Shift + ←：上一条消息</translation>
     </message>
     <message>
-        <source>To the next event. Shift + →: to the next message</source>
+        <source>Next event. Shift + →: next message</source>
         <translation>到下一个事件。Shift + →：下一条消息</translation>
+    </message>
+    <message>
+        <source>%1 of idle time hidden</source>
+        <translation>已略去空闲 %1</translation>
+    </message>
+    <message>
+        <source>Hide idle time</source>
+        <translation>略去空闲时间</translation>
+    </message>
+    <message>
+        <source>Collapse periods that contain only heartbeats</source>
+        <translation>只有心跳的时段只占很小的位置。</translation>
+    </message>
+    <message>
+        <source>Give each committed entry the same width, however long it took</source>
+        <translation>每个已提交的条目占同样的宽度，无论花了多长时间。</translation>
+    </message>
+    <message>
+        <source>Fit all</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Show the whole recording (scroll to zoom, Shift+scroll to pan)</source>
+        <translation>显示整段录像（滚轮：缩放，Shift+滚轮：移动）</translation>
     </message>
 </context>
 <context>
@@ -8756,16 +8921,16 @@
 <context>
     <name>TraceStrip</name>
     <message>
-        <source>Only the line</source>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Hide details</source>
         <translation>只显示轨迹</translation>
     </message>
     <message>
-        <source>Say what happened at each instant</source>
+        <source>Describe each stage</source>
         <translation>说明每一时刻发生了什么</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -8779,60 +8944,12 @@
         <translation>删除用户 %1？</translation>
     </message>
     <message>
-        <source>Another password for %1</source>
-        <translation>更改 %1 的密码</translation>
-    </message>
-    <message>
-        <source>Give %1 a role</source>
-        <translation>授予 %1 一个角色</translation>
-    </message>
-    <message>
-        <source>Take the role %1 from %2?</source>
-        <translation>收回 %2 的角色 %1？</translation>
-    </message>
-    <message>
         <source>Add a role</source>
         <translation>添加角色</translation>
     </message>
     <message>
         <source>Delete the role %1?</source>
         <translation>删除角色 %1？</translation>
-    </message>
-    <message>
-        <source>What %1 may do</source>
-        <translation>%1 可以做什么</translation>
-    </message>
-    <message>
-        <source>Take this from %1?</source>
-        <translation>收回 %1 的这项权限？</translation>
-    </message>
-    <message>
-        <source>Check users from now on?</source>
-        <translation>从现在起检查用户？</translation>
-    </message>
-    <message>
-        <source>Check users no more?</source>
-        <translation>不再检查用户？</translation>
-    </message>
-    <message>
-        <source>Whoever asks must say who he is then, and may do what his roles allow. Raftarium goes on as root.</source>
-        <translation>此后每个请求都必须说明身份，并且只能做其角色允许的事。Raftarium 会以 root 的身份继续。</translation>
-    </message>
-    <message>
-        <source>Whoever asks must say who he is then, and may do what his roles allow. That needs a user called root, who may do everything: choose his password.</source>
-        <translation>此后每个请求都必须说明身份，并且只能做其角色允许的事。这需要一个可以做任何事的用户 root：请为他设定密码。</translation>
-    </message>
-    <message>
-        <source>Whoever may connect may do everything then. Users and roles stay.</source>
-        <translation>此后能连接的人可以做任何事。用户和角色会保留。</translation>
-    </message>
-    <message>
-        <source>Whoever has it loses what it allows.</source>
-        <translation>拥有它的人会失去它允许的权限。</translation>
-    </message>
-    <message>
-        <source>Without a password only a certificate with this common name makes somebody that user.</source>
-        <translation>没有密码时，只有通用名与之相同的证书才能成为这个用户。</translation>
     </message>
     <message>
         <source>Add</source>
@@ -8843,56 +8960,20 @@
         <translation>删除</translation>
     </message>
     <message>
-        <source>Change it</source>
-        <translation>更改</translation>
-    </message>
-    <message>
-        <source>Give it</source>
-        <translation>授予</translation>
-    </message>
-    <message>
         <source>Take it</source>
         <translation>收回</translation>
-    </message>
-    <message>
-        <source>Allow it</source>
-        <translation>允许</translation>
-    </message>
-    <message>
-        <source>Check them</source>
-        <translation>检查</translation>
-    </message>
-    <message>
-        <source>Check no more</source>
-        <translation>不再检查</translation>
     </message>
     <message>
         <source>Done.</source>
         <translation>完成。</translation>
     </message>
     <message>
-        <source>The cluster refused it.</source>
-        <translation>集群拒绝了它。</translation>
-    </message>
-    <message>
         <source>name</source>
         <translation>名称</translation>
     </message>
     <message>
-        <source>password of root</source>
-        <translation>root 的密码</translation>
-    </message>
-    <message>
         <source>password</source>
         <translation>密码</translation>
-    </message>
-    <message>
-        <source>name of the role</source>
-        <translation>角色名称</translation>
-    </message>
-    <message>
-        <source>There are no roles yet: add one first.</source>
-        <translation>还没有角色：请先添加一个。</translation>
     </message>
     <message>
         <source>read</source>
@@ -8907,10 +8988,6 @@
         <translation>读和写</translation>
     </message>
     <message>
-        <source>keys that begin with</source>
-        <translation>以此开头的键</translation>
-    </message>
-    <message>
         <source>this key</source>
         <translation>这个键</translation>
     </message>
@@ -8922,36 +8999,104 @@
         <source>key</source>
         <translation>键</translation>
     </message>
+    <message>
+        <source>Change %1’s password</source>
+        <translation>更改 %1 的密码</translation>
+    </message>
+    <message>
+        <source>Grant %1 a role</source>
+        <translation>授予 %1 一个角色</translation>
+    </message>
+    <message>
+        <source>Revoke the role %1 from %2?</source>
+        <translation>收回 %2 的角色 %1？</translation>
+    </message>
+    <message>
+        <source>Grant %1 a permission</source>
+        <translation>%1 可以做什么</translation>
+    </message>
+    <message>
+        <source>Revoke this permission from %1?</source>
+        <translation>收回 %1 的这项权限？</translation>
+    </message>
+    <message>
+        <source>Enable authentication?</source>
+        <translation>启用认证？</translation>
+    </message>
+    <message>
+        <source>Disable authentication?</source>
+        <translation>关闭认证？</translation>
+    </message>
+    <message>
+        <source>Clients must then sign in and can do only what their roles allow. Raftarium continues as root.</source>
+        <translation>此后每个请求都必须说明身份，并且只能做其角色允许的事。Raftarium 会以 root 的身份继续。</translation>
+    </message>
+    <message>
+        <source>Clients must then sign in and can do only what their roles allow. This requires a user called root with full access. Choose its password.</source>
+        <translation>此后每个请求都必须说明身份，并且只能做其角色允许的事。这需要一个可以做任何事的用户 root：请为他设定密码。</translation>
+    </message>
+    <message>
+        <source>Anyone who can connect will have full access. Users and roles are kept.</source>
+        <translation>此后能连接的人可以做任何事。用户和角色会保留。</translation>
+    </message>
+    <message>
+        <source>Users with this role lose its permissions.</source>
+        <translation>拥有它的人会失去它允许的权限。</translation>
+    </message>
+    <message>
+        <source>A user without a password can sign in only with a certificate that has this common name.</source>
+        <translation>没有密码时，只有通用名与之相同的证书才能成为这个用户。</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Grant</source>
+        <translation>授予</translation>
+    </message>
+    <message>
+        <source>Revoke</source>
+        <translation>收回</translation>
+    </message>
+    <message>
+        <source>Allow</source>
+        <translation>允许</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>启用</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>The cluster rejected the request.</source>
+        <translation>集群拒绝了它。</translation>
+    </message>
+    <message>
+        <source>root password</source>
+        <translation>root 的密码</translation>
+    </message>
+    <message>
+        <source>role name</source>
+        <translation>角色名称</translation>
+    </message>
+    <message>
+        <source>There are no roles yet. Add one first.</source>
+        <translation>还没有角色：请先添加一个。</translation>
+    </message>
+    <message>
+        <source>key prefix</source>
+        <translation>以此开头的键</translation>
+    </message>
 </context>
 <context>
     <name>UsersSection</name>
     <message>
         <source>Users and roles</source>
         <translation>用户与角色</translation>
-    </message>
-    <message>
-        <source>Reading…</source>
-        <translation>正在读取…</translation>
-    </message>
-    <message>
-        <source>Read again</source>
-        <translation>重新读取</translation>
-    </message>
-    <message>
-        <source>Users are not checked: whoever may connect may do everything.</source>
-        <translation>不检查用户：能连接的人可以做任何事。</translation>
-    </message>
-    <message>
-        <source>There are none yet: whoever may connect may do everything.</source>
-        <translation>还没有：能连接的人什么都可以做。</translation>
-    </message>
-    <message>
-        <source>This cluster checks its users, and to it Raftarium is nobody: the other tabs cannot read its keys. Say who you are.</source>
-        <translation>这个集群会检查用户，而 Raftarium 对它来说谁也不是：其他标签页无法读取它的键。请说明你是谁。</translation>
-    </message>
-    <message>
-        <source>This cluster checks its users.</source>
-        <translation>这个集群会检查用户。</translation>
     </message>
     <message>
         <source>user</source>
@@ -8966,28 +9111,12 @@
         <translation>登录</translation>
     </message>
     <message>
-        <source>The password stays in memory until Raftarium ends. It is written to no file.</source>
-        <translation>密码只留在内存中，直到 Raftarium 结束，不会写入任何文件。</translation>
-    </message>
-    <message>
-        <source>Raftarium asks as %1.</source>
-        <translation>Raftarium 以 %1 的身份发出请求。</translation>
-    </message>
-    <message>
         <source>Sign out</source>
         <translation>退出登录</translation>
     </message>
     <message>
-        <source>The cluster knows no such user with this password.</source>
-        <translation>集群中没有用户名与密码都相符的用户。</translation>
-    </message>
-    <message>
         <source>The users cannot be read.</source>
         <translation>无法读取用户。</translation>
-    </message>
-    <message>
-        <source>Only root sees the others.</source>
-        <translation>只有 root 能看到其他用户。</translation>
     </message>
     <message>
         <source>User</source>
@@ -9002,10 +9131,6 @@
         <translation>角色</translation>
     </message>
     <message>
-        <source>It may</source>
-        <translation>权限</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>键</translation>
     </message>
@@ -9018,30 +9143,6 @@
         <translation>添加角色…</translation>
     </message>
     <message>
-        <source>Check users no more…</source>
-        <translation>不再检查用户…</translation>
-    </message>
-    <message>
-        <source>Check users…</source>
-        <translation>检查用户…</translation>
-    </message>
-    <message>
-        <source>What can be done to the user %1</source>
-        <translation>可以对用户 %1 做什么</translation>
-    </message>
-    <message>
-        <source>Give a role…</source>
-        <translation>授予角色…</translation>
-    </message>
-    <message>
-        <source>Take its last role…</source>
-        <translation>收回最后一个角色…</translation>
-    </message>
-    <message>
-        <source>It has none.</source>
-        <translation>它没有角色。</translation>
-    </message>
-    <message>
         <source>Change the password…</source>
         <translation>更改密码…</translation>
     </message>
@@ -9050,28 +9151,96 @@
         <translation>删除…</translation>
     </message>
     <message>
-        <source>What can be done to the role %1</source>
+        <source>Delete the role…</source>
+        <translation>删除角色…</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在读取…</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>重新读取</translation>
+    </message>
+    <message>
+        <source>Authentication is disabled, so anyone who can connect has full access.</source>
+        <translation>未启用认证：能连接的人可以做任何事。</translation>
+    </message>
+    <message>
+        <source>No users yet. Anyone who can connect has full access.</source>
+        <translation>还没有：能连接的人什么都可以做。</translation>
+    </message>
+    <message>
+        <source>Authentication is enabled on this cluster. Sign in so that the other tabs can read its keys.</source>
+        <translation>这个集群已启用认证。请登录，其他标签页才能读取它的键。</translation>
+    </message>
+    <message>
+        <source>Authentication is enabled on this cluster.</source>
+        <translation>这个集群已启用认证。</translation>
+    </message>
+    <message>
+        <source>Incorrect user name or password.</source>
+        <translation>用户名或密码不正确。</translation>
+    </message>
+    <message>
+        <source>The password is kept in memory until Raftarium exits and is never written to disk.</source>
+        <translation>密码只留在内存中，直到 Raftarium 结束，不会写入任何文件。</translation>
+    </message>
+    <message>
+        <source>Signed in as %1.</source>
+        <translation>Raftarium 以 %1 的身份发出请求。</translation>
+    </message>
+    <message>
+        <source>Only root can list other users.</source>
+        <translation>只有 root 能看到其他用户。</translation>
+    </message>
+    <message>
+        <source>Disable authentication…</source>
+        <translation>关闭认证…</translation>
+    </message>
+    <message>
+        <source>Enable authentication…</source>
+        <translation>启用认证…</translation>
+    </message>
+    <message>
+        <source>Actions for user %1</source>
+        <translation>可以对用户 %1 做什么</translation>
+    </message>
+    <message>
+        <source>Grant a role…</source>
+        <translation>授予角色…</translation>
+    </message>
+    <message>
+        <source>Revoke the last role…</source>
+        <translation>收回最后一个角色…</translation>
+    </message>
+    <message>
+        <source>This user has no roles.</source>
+        <translation>它没有角色。</translation>
+    </message>
+    <message>
+        <source>Permission</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>Actions for role %1</source>
         <translation>可以对角色 %1 做什么</translation>
     </message>
     <message>
-        <source>Allow more…</source>
+        <source>Grant a permission…</source>
         <translation>增加权限…</translation>
     </message>
     <message>
-        <source>It may do everything.</source>
+        <source>This role has full access.</source>
         <translation>它可以做任何事。</translation>
     </message>
     <message>
-        <source>Take this away…</source>
+        <source>Revoke this permission…</source>
         <translation>收回这项权限…</translation>
     </message>
     <message>
-        <source>There is nothing to take away.</source>
+        <source>This role has no permissions.</source>
         <translation>没有可以收回的权限。</translation>
-    </message>
-    <message>
-        <source>Delete the role…</source>
-        <translation>删除角色…</translation>
     </message>
 </context>
 <context>
@@ -9084,7 +9253,7 @@
 <context>
     <name>ValueLine</name>
     <message numerus="yes">
-        <source>%Ln lines are the same</source>
+        <source>%Ln unchanged lines</source>
         <translation>
             <numerusform>%Ln&#xa0;行相同</numerusform>
         </translation>
@@ -9095,6 +9264,29 @@
     <message>
         <source>Value</source>
         <translation>值</translation>
+    </message>
+</context>
+<context>
+    <name>ValuePager</name>
+    <message>
+        <source>Showing characters %L1 to %L2 of %L3. The whole value is searched and saved.</source>
+        <translation>正在显示第 %L1 至 %L2 个字符，共 %L3 个。搜索和保存针对整个值。</translation>
+    </message>
+    <message>
+        <source>First page</source>
+        <translation>第一页</translation>
+    </message>
+    <message>
+        <source>Previous page</source>
+        <translation>上一页</translation>
+    </message>
+    <message>
+        <source>Next page</source>
+        <translation>下一页</translation>
+    </message>
+    <message>
+        <source>Last page</source>
+        <translation>最后一页</translation>
     </message>
 </context>
 <context>
@@ -9119,20 +9311,8 @@
         <translation>Base64</translation>
     </message>
     <message>
-        <source>Find in the value …</source>
-        <translation>在值中查找……</translation>
-    </message>
-    <message>
-        <source>nowhere</source>
-        <translation>没有找到</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>No JSON from line %1, column %2</source>
-        <translation>从第 %1 行第 %2 列起不是 JSON</translation>
     </message>
     <message numerus="yes">
         <source>JSON, %Ln bytes</source>
@@ -9157,16 +9337,24 @@
         <translation>格式化 JSON</translation>
     </message>
     <message>
-        <source>New lines and blanks only: numbers and texts stay as they are written.</source>
+        <source>Find in the value…</source>
+        <translation>在值中查找……</translation>
+    </message>
+    <message>
+        <source>no matches</source>
+        <translation>没有找到</translation>
+    </message>
+    <message>
+        <source>Invalid JSON at line %1, column %2</source>
+        <translation>从第 %1 行第 %2 列起不是 JSON</translation>
+    </message>
+    <message>
+        <source>Changes only whitespace. Numbers and strings stay exactly as written.</source>
         <translation>只改变换行和空格：数字和文本保持原样。</translation>
     </message>
 </context>
 <context>
     <name>ValueView</name>
-    <message>
-        <source>Reading the value …</source>
-        <translation>正在读取值…</translation>
-    </message>
     <message>
         <source>%1 and %2 have the same value</source>
         <translation>%1 和 %2 的值相同</translation>
@@ -9178,7 +9366,7 @@
     <message numerus="yes">
         <source>Value at %1 · %Ln bytes</source>
         <translation>
-            <numerusform>%1 的值 · %Ln&#xa0;字节</numerusform>
+            <numerusform>revision %1 时的值 · %Ln 字节</numerusform>
         </translation>
     </message>
     <message>
@@ -9226,18 +9414,22 @@
         <translation>复制</translation>
     </message>
     <message>
-        <source>By path the same: only blanks or the order differ.</source>
+        <source>Loading the value…</source>
+        <translation>正在读取值…</translation>
+    </message>
+    <message>
+        <source>No changes by path. Only whitespace or order differs.</source>
         <translation>按路径相同：只有空格或顺序不同。</translation>
     </message>
 </context>
 <context>
     <name>VoterDisc</name>
     <message>
-        <source>Its disk has entry %1</source>
+        <source>Entry %1 is on its disk</source>
         <translation>它的磁盘上有条目&#xa0;%1</translation>
     </message>
     <message>
-        <source>Entry %1 is on its way to it</source>
+        <source>Entry %1 is in flight to it</source>
         <translation>条目&#xa0;%1 正在发往它的路上</translation>
     </message>
 </context>
@@ -9271,10 +9463,6 @@
         <translation>任期&#xa0;{0}，投票 {1}，提交 {2}</translation>
     </message>
     <message>
-        <source>carried on</source>
-        <translation>延续</translation>
-    </message>
-    <message>
         <source>index {0}, term {1}, {2} voters, {3} learners</source>
         <translation>索引&#xa0;{0}，任期&#xa0;{1}，{2}&#xa0;个投票成员，{3}&#xa0;个学习者</translation>
     </message>
@@ -9295,36 +9483,12 @@
         <translation>记录长度的第&#xa0;{0} 到 {1} 位</translation>
     </message>
     <message>
-        <source>the first bit is 0: no padding follows the record</source>
-        <translation>第一个比特是 0：记录后面没有填充</translation>
-    </message>
-    <message>
-        <source>the first bit says that padding follows, the last three how much: {0}</source>
-        <translation>第一个比特说明后面有填充，最后三个比特说明有多少：{0}</translation>
-    </message>
-    <message>
-        <source>seven bits of a number; the first bit says that more follow</source>
-        <translation>一个数的七个比特；第一个比特说明后面还有</translation>
-    </message>
-    <message>
-        <source>the last seven bits of a number: {0}</source>
-        <translation>一个数的最后七个比特：{0}</translation>
-    </message>
-    <message>
         <source>length {0}, padding {1}</source>
         <translation>长度 {0}，填充 {1}</translation>
     </message>
     <message>
         <source>padding {0}</source>
         <translation>填充 {0}</translation>
-    </message>
-    <message>
-        <source>fills the frame up to a multiple of eight bytes</source>
-        <translation>把帧补足到八字节的倍数</translation>
-    </message>
-    <message>
-        <source>field {0}; the last three bits say its kind: {1}</source>
-        <translation>字段 {0}；最后三个比特说明它的种类：{1}</translation>
     </message>
     <message>
         <source>the character {0}</source>
@@ -9335,68 +9499,20 @@
         <translation>长度字为零</translation>
     </message>
     <message>
-        <source>{0}, but {1}. A sector was lost if the store has applied these (the node then refuses the log); else a power cut left a part of the last write</source>
-        <translation>{0}，但是：{1}。如果存储已经应用了这些，就是丢失了一个扇区（节点会拒绝这份日志）；否则是断电时只写下了最后一次写入的一部分</translation>
-    </message>
-    <message>
         <source>CRC mismatch: the crc record does not continue the records before it</source>
         <translation>CRC 不符：这条 crc 记录没有接续它前面的记录</translation>
-    </message>
-    <message>
-        <source>the segments between {0} and {1} are gone</source>
-        <translation>{0} 和 {1} 之间的段不见了</translation>
-    </message>
-    <message>
-        <source>{0}, but a whole one of {1} bytes is there</source>
-        <translation>{0}，但是那里有一个完整的段，共&#xa0;{1}&#xa0;字节</translation>
     </message>
     <message>
         <source>the length word is zero, but data follows</source>
         <translation>长度字为零，但后面还有数据</translation>
     </message>
     <message>
-        <source>the length word is zero, but a whole record follows in the next sector</source>
-        <translation>长度字为零，但下一个扇区中有一条完整的记录</translation>
-    </message>
-    <message>
         <source>the file ends within a length word</source>
         <translation>文件在一个长度字中间结束</translation>
     </message>
     <message>
-        <source>the length word {0} is not one</source>
-        <translation>长度字 {0} 不是有效的长度</translation>
-    </message>
-    <message>
-        <source>the record of {0} bytes goes beyond the end of the file</source>
-        <translation>这条 {0}&#xa0;字节的记录超出了文件末尾</translation>
-    </message>
-    <message>
-        <source>CRC mismatch: the record says {0}, its data has {1}</source>
-        <translation>CRC 不符：记录写的是 {0}，它的数据得出 {1}</translation>
-    </message>
-    <message>
         <source>the record of {0} bytes cannot be decoded</source>
         <translation>这条 {0}&#xa0;字节的记录无法解码</translation>
-    </message>
-    <message>
-        <source>whole records follow at offset {0}</source>
-        <translation>偏移 {0}&#xa0;处还有完整的记录</translation>
-    </message>
-    <message>
-        <source>whole records follow at offset {0}, with entry {1}</source>
-        <translation>偏移 {0}&#xa0;处还有完整的记录，含条目&#xa0;{1}</translation>
-    </message>
-    <message>
-        <source>whole records follow at offset {0}, with the entries {1} to {2}</source>
-        <translation>偏移 {0}&#xa0;处还有完整的记录，含条目&#xa0;{1} 到 {2}</translation>
-    </message>
-    <message>
-        <source>the log was changed while it was read: read it again</source>
-        <translation>日志在读取期间被改动：请重新读取</translation>
-    </message>
-    <message>
-        <source>{0} holds no write-ahead log (no *.wal files there, in member/wal or in wal)</source>
-        <translation>{0} 中没有预写日志（那里、member/wal 和 wal 中都没有 *.wal 文件）</translation>
     </message>
     <message>
         <source>{0}: {1} bytes</source>
@@ -9423,12 +9539,88 @@
         <translation>类型 5，快照</translation>
     </message>
     <message>
-        <source>a type that nobody knows</source>
+        <source>index {0}, term {1}</source>
+        <translation>索引 {0}，任期 {1}</translation>
+    </message>
+    <message>
+        <source>unknown type</source>
         <translation>未知的类型</translation>
     </message>
     <message>
-        <source>index {0}, term {1}</source>
-        <translation>索引 {0}，任期 {1}</translation>
+        <source>high bit clear: no padding follows the record</source>
+        <translation>第一个比特是 0：记录后面没有填充</translation>
+    </message>
+    <message>
+        <source>high bit set: padding follows, and the low three bits give its length: {0}</source>
+        <translation>第一个比特说明后面有填充，最后三个比特说明有多少：{0}</translation>
+    </message>
+    <message>
+        <source>varint: 7 data bits, continuation bit set</source>
+        <translation>一个数的七个比特；第一个比特说明后面还有</translation>
+    </message>
+    <message>
+        <source>varint: last 7 bits of {0}</source>
+        <translation>一个数的最后七个比特：{0}</translation>
+    </message>
+    <message>
+        <source>pads the frame to a multiple of eight bytes</source>
+        <translation>把帧补足到八字节的倍数</translation>
+    </message>
+    <message>
+        <source>field {0}; the low three bits give its wire type: {1}</source>
+        <translation>字段 {0}；最后三个比特说明它的种类：{1}</translation>
+    </message>
+    <message>
+        <source>the log changed while it was being read: read it again</source>
+        <translation>日志在读取期间被改动：请重新读取</translation>
+    </message>
+    <message>
+        <source>{0}, but {1}. If the store has applied these, a sector was lost and the node rejects the log; otherwise a power cut tore the last write</source>
+        <translation>{0}，但是：{1}。如果存储已经应用了这些，就是丢失了一个扇区（节点会拒绝这份日志）；否则是断电时只写下了最后一次写入的一部分</translation>
+    </message>
+    <message>
+        <source>{0} contains no write-ahead log (no *.wal files there, in member/wal or in wal)</source>
+        <translation>{0} 中没有预写日志（那里、member/wal 和 wal 中都没有 *.wal 文件）</translation>
+    </message>
+    <message>
+        <source>CRC seed</source>
+        <translation>延续</translation>
+    </message>
+    <message>
+        <source>the segments between {0} and {1} are missing</source>
+        <translation>{0} 和 {1} 之间的段不见了</translation>
+    </message>
+    <message>
+        <source>{0}, but a complete one of {1} bytes is present</source>
+        <translation>{0}，但是那里有一个完整的段，共&#xa0;{1}&#xa0;字节</translation>
+    </message>
+    <message>
+        <source>the length word is zero, but a complete record follows in the next sector</source>
+        <translation>长度字为零，但下一个扇区中有一条完整的记录</translation>
+    </message>
+    <message>
+        <source>the length word {0} is invalid</source>
+        <translation>长度字 {0} 不是有效的长度</translation>
+    </message>
+    <message>
+        <source>the record of {0} bytes extends past the end of the file</source>
+        <translation>这条 {0}&#xa0;字节的记录超出了文件末尾</translation>
+    </message>
+    <message>
+        <source>CRC mismatch: stored {0}, computed {1}</source>
+        <translation>CRC 不符：记录写的是 {0}，它的数据得出 {1}</translation>
+    </message>
+    <message>
+        <source>complete records follow at offset {0}</source>
+        <translation>偏移 {0}&#xa0;处还有完整的记录</translation>
+    </message>
+    <message>
+        <source>complete records follow at offset {0}, with entry {1}</source>
+        <translation>偏移 {0}&#xa0;处还有完整的记录，含条目&#xa0;{1}</translation>
+    </message>
+    <message>
+        <source>complete records follow at offset {0}, with entries {1} to {2}</source>
+        <translation>偏移 {0}&#xa0;处还有完整的记录，含条目&#xa0;{1} 到 {2}</translation>
     </message>
 </context>
 <context>
@@ -9454,28 +9646,12 @@
         <translation>打开文件夹…</translation>
     </message>
     <message>
-        <source>Reads the log of any member, ours or etcd&apos;s, also without a cluster</source>
-        <translation>读取任何成员的日志（Raftarium 或 etcd 的），没有集群也可以</translation>
-    </message>
-    <message>
         <source>Damage a copy…</source>
         <translation>弄坏一份副本…</translation>
     </message>
     <message>
-        <source>Changes a bit in a copy of these files, and starts a node on it</source>
-        <translation>改动这些文件副本中的一个比特，再用它启动节点</translation>
-    </message>
-    <message>
-        <source>No segment here</source>
-        <translation>这里没有段文件</translation>
-    </message>
-    <message>
         <source>Click a node to read its write-ahead log, or open a folder.</source>
         <translation>点击一个节点，查看它的预写日志，或者打开文件夹。</translation>
-    </message>
-    <message>
-        <source>A recording has no log files; open the cluster itself, or a folder, to read them.</source>
-        <translation>录像中没有日志文件；要查看它们，请打开集群本身或文件夹。</translation>
     </message>
     <message>
         <source>stopped, %1</source>
@@ -9486,32 +9662,36 @@
         <translation>返回</translation>
     </message>
     <message>
-        <source>Back to the logs of the cluster</source>
+        <source>Open a write-ahead log</source>
+        <translation>打开预写日志</translation>
+    </message>
+    <message>
+        <source>Back to the cluster’s logs</source>
         <translation>回到集群的日志</translation>
     </message>
     <message>
-        <source>The files of this node are not on this machine. Open a folder to read another log.</source>
-        <translation>这个节点的文件不在本机。要读取别的日志，请打开文件夹。</translation>
+        <source>Read any Raftarium or etcd WAL, even without a cluster</source>
+        <translation>读取任何成员的日志（Raftarium 或 etcd 的），没有集群也可以</translation>
     </message>
     <message>
-        <source>Open a write-ahead log</source>
-        <translation>打开预写日志</translation>
+        <source>Flip a bit in a copy of these files and start a node on it</source>
+        <translation>改动这些文件副本中的一个比特，再用它启动节点</translation>
+    </message>
+    <message>
+        <source>No segments</source>
+        <translation>这里没有段文件</translation>
+    </message>
+    <message>
+        <source>A recording contains no WAL files. Open the cluster or a folder to read them.</source>
+        <translation>录像中没有日志文件；要查看它们，请打开集群本身或文件夹。</translation>
+    </message>
+    <message>
+        <source>This node’s files are not on this machine. Open a folder to read another WAL.</source>
+        <translation>这个节点的文件不在本机。要读取别的日志，请打开文件夹。</translation>
     </message>
 </context>
 <context>
     <name>WalSegments</name>
-    <message>
-        <source>%1, reserved</source>
-        <translation>%1，预留</translation>
-    </message>
-    <message>
-        <source>%1, from %2</source>
-        <translation>%1，从 %2 起</translation>
-    </message>
-    <message>
-        <source>The records of the segment, as wide as their bytes</source>
-        <translation>段中的记录，宽度按字节数</translation>
-    </message>
     <message>
         <source>entry, by term</source>
         <translation>条目，按任期着色</translation>
@@ -9523,6 +9703,18 @@
     <message>
         <source>%1 of %2 bytes used</source>
         <translation>已用 %2&#xa0;字节中的 %1</translation>
+    </message>
+    <message>
+        <source>%1, preallocated</source>
+        <translation>%1，预留</translation>
+    </message>
+    <message>
+        <source>%1, first index %2</source>
+        <translation>%1，从 %2 起</translation>
+    </message>
+    <message>
+        <source>Records in the segment, with width proportional to size</source>
+        <translation>段中的记录，宽度按字节数</translation>
     </message>
 </context>
 <context>
@@ -9536,20 +9728,12 @@
         <translation>偏移</translation>
     </message>
     <message>
-        <source>Kind</source>
-        <translation>种类</translation>
-    </message>
-    <message>
         <source>Term</source>
         <translation>任期</translation>
     </message>
     <message>
         <source>Index</source>
         <translation>索引</translation>
-    </message>
-    <message>
-        <source>What it says</source>
-        <translation>内容</translation>
     </message>
     <message>
         <source>CRC</source>
@@ -9567,6 +9751,14 @@
         <source>Show</source>
         <translation>显示</translation>
     </message>
+    <message>
+        <source>Type</source>
+        <translation>种类</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>内容</translation>
+    </message>
 </context>
 <context>
     <name>WatchPools</name>
@@ -9575,24 +9767,8 @@
         <translation>已同步</translation>
     </message>
     <message>
-        <source>Catching up</source>
-        <translation>追赶中</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation>等待中</translation>
-    </message>
-    <message>
-        <source>told at commit</source>
-        <translation>提交时即通知</translation>
-    </message>
-    <message>
         <source>reading history</source>
         <translation>正在读取历史</translation>
-    </message>
-    <message>
-        <source>for a slow client</source>
-        <translation>客户端太慢</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -9607,6 +9783,22 @@
     <message>
         <source>%1 watches %2</source>
         <translation>%1 监听：%2</translation>
+    </message>
+    <message>
+        <source>Unsynced</source>
+        <translation>未同步（unsynced）</translation>
+    </message>
+    <message>
+        <source>Victim</source>
+        <translation>阻塞（victim）</translation>
+    </message>
+    <message>
+        <source>notified on commit</source>
+        <translation>提交时即通知</translation>
+    </message>
+    <message>
+        <source>blocked by a slow client</source>
+        <translation>客户端太慢</translation>
     </message>
 </context>
 <context>
@@ -9630,10 +9822,6 @@
         <translation>已满</translation>
     </message>
     <message>
-        <source>%1 reads nothing</source>
-        <translation>%1：什么也没有读取</translation>
-    </message>
-    <message>
         <source>Stop this watch</source>
         <translation>停止这个监听</translation>
     </message>
@@ -9650,11 +9838,15 @@
         <translation>从提交到客户端的时间</translation>
     </message>
     <message>
-        <source>answers not read</source>
+        <source>unread responses</source>
         <translation>未读取的应答</translation>
     </message>
     <message>
-        <source>Rings: until the member had it in the stream&apos;s queue. When the client read it is not known here.</source>
+        <source>%1 is not reading</source>
+        <translation>%1：什么也没有读取</translation>
+    </message>
+    <message>
+        <source>Circles show the time until the event was queued. Client read time isn’t measured.</source>
         <translation>圆环：计到成员把它放进流的队列为止。客户端何时读到，这里不知道。</translation>
     </message>
 </context>
@@ -9693,14 +9885,6 @@
         <translation>值</translation>
     </message>
     <message>
-        <source>Took</source>
-        <translation>耗时</translation>
-    </message>
-    <message>
-        <source>Pools on</source>
-        <translation>监听池</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -9711,10 +9895,6 @@
         </translation>
     </message>
     <message>
-        <source>%1 is a real etcd: how it serves its watches is not visible from outside.</source>
-        <translation>%1 是真正的 etcd：从外部看不到它如何服务监听。</translation>
-    </message>
-    <message>
         <source>history</source>
         <translation>历史</translation>
     </message>
@@ -9723,28 +9903,40 @@
         <translation>监听：%1</translation>
     </message>
     <message>
-        <source>No watch has got an event yet</source>
-        <translation>还没有监听收到事件</translation>
-    </message>
-    <message>
         <source>Put or delete a key that a watch covers.</source>
         <translation>写入或删除一个被监听的键。</translation>
     </message>
     <message>
-        <source>Type what keys begin with, and press Watch. From revision 1 on, the past comes first.</source>
-        <translation>输入键的开头，再按“监听”。从修订版本 1 开始时，先收到过去的变更。</translation>
+        <source>Watcher</source>
+        <translation>接收者</translation>
     </message>
     <message>
-        <source>Events that members delivered in the last 60 s stand here.</source>
-        <translation>这里显示各成员最近 60 秒送出的事件。</translation>
+        <source>Latency</source>
+        <translation>耗时</translation>
     </message>
     <message>
-        <source>Nothing is dropped: a watch that is behind gets all events later, in order.</source>
+        <source>Watchers on</source>
+        <translation>监听池</translation>
+    </message>
+    <message>
+        <source>%1 is a real etcd, so its watcher groups are not visible.</source>
+        <translation>%1 是真正的 etcd：从外部看不到它如何服务监听。</translation>
+    </message>
+    <message>
+        <source>No events are dropped: a watcher that falls behind receives them later, in order.</source>
         <translation>什么都不会丢：落后的监听稍后会按顺序收到所有事件。</translation>
     </message>
     <message>
-        <source>Heard by</source>
-        <translation>接收者</translation>
+        <source>No events yet</source>
+        <translation>还没有监听收到事件</translation>
+    </message>
+    <message>
+        <source>Enter a key prefix and press Watch. Start at revision 1 to replay history.</source>
+        <translation>输入键的开头，再按“监听”。从修订版本 1 开始时，先收到过去的变更。</translation>
+    </message>
+    <message>
+        <source>Events delivered in the last 60 s appear here.</source>
+        <translation>这里显示各成员最近 60 秒送出的事件。</translation>
     </message>
 </context>
 <context>
@@ -9756,26 +9948,6 @@
     <message>
         <source>Back</source>
         <translation>上一步</translation>
-    </message>
-    <message>
-        <source>The caption before, and the cluster as it was then (←, Page ↑)</source>
-        <translation>上一条字幕，以及当时的集群（←，Page ↑）</translation>
-    </message>
-    <message>
-        <source>The sentence before, and the cluster as it was then (←)</source>
-        <translation>上一句，以及集群当时的样子（←）</translation>
-    </message>
-    <message>
-        <source>↻ Again, slowly</source>
-        <translation>↻ 慢放</translation>
-    </message>
-    <message>
-        <source>Again, slowly</source>
-        <translation>慢放</translation>
-    </message>
-    <message>
-        <source>What this sentence tells of once more, at a tenth of its speed; the cluster goes on meanwhile (S)</source>
-        <translation>把这句话讲的事按十分之一的速度再放一遍；集群照常运行（S）</translation>
     </message>
     <message>
         <source>Reveal</source>
@@ -9790,40 +9962,36 @@
         <translation>下一步</translation>
     </message>
     <message>
-        <source>→ or Page ↓, as presenter remotes send it</source>
+        <source>Go back to the previous step and the cluster’s state at that time (← or Page Up)</source>
+        <translation>上一条字幕，以及当时的集群（←，Page ↑）</translation>
+    </message>
+    <message>
+        <source>Go back to the previous caption and the cluster’s state at that time (←)</source>
+        <translation>上一句，以及集群当时的样子（←）</translation>
+    </message>
+    <message>
+        <source>↻ Replay slowly</source>
+        <translation>↻ 慢放</translation>
+    </message>
+    <message>
+        <source>Replay slowly</source>
+        <translation>慢放</translation>
+    </message>
+    <message>
+        <source>Replay this step at 1/10 speed. The cluster keeps running. (S)</source>
+        <translation>把这句话讲的事按十分之一的速度再放一遍；集群照常运行（S）</translation>
+    </message>
+    <message>
+        <source>→ or Page Down (works with clickers)</source>
         <translation>→ 或 Page ↓，翻页笔也可以用</translation>
     </message>
     <message>
-        <source>What happened next; behind the last sentence it is live (→)</source>
+        <source>Go to the next caption, or to live after the last one (→)</source>
         <translation>接下来发生的事；最后一句之后回到实时（→）</translation>
     </message>
 </context>
 <context>
     <name>Why</name>
-    <message>
-        <source>{0} follows {1}, which leads term {2}</source>
-        <translation>{0} 跟随 {1}，后者在任期&#xa0;{2} 领导</translation>
-    </message>
-    <message>
-        <source>{0} has reported nothing of this message from {1}</source>
-        <translation>{0} 没有报告过来自 {1} 的这条消息</translation>
-    </message>
-    <message>
-        <source>{0} hears from no leader for {1} ms and asks for votes in term {2}</source>
-        <translation>{0} 在 {1}&#xa0;毫秒内没有收到领导者的消息，于是在任期&#xa0;{2} 请求投票</translation>
-    </message>
-    <message>
-        <source>{0} writes entry {1} into its log and sends it to the others</source>
-        <translation>{0} 把条目&#xa0;{1} 写入自己的日志，并发给其他成员</translation>
-    </message>
-    <message>
-        <source>{0} of {1}, {2} needed</source>
-        <translation>{1} 个里已有 {0} 个，需要 {2} 个</translation>
-    </message>
-    <message>
-        <source>{0} has the votes of {1} in term {2}: its log is not behind theirs</source>
-        <translation>{0} 在任期&#xa0;{2} 得到 {1} 的选票：它的日志不落后于它们</translation>
-    </message>
     <message>
         <source>Entry {0} is on the disks of {1}</source>
         <translation>条目&#xa0;{0} 在这些成员的磁盘上：{1}</translation>
@@ -9833,44 +10001,68 @@
         <translation>{0} 还剩 {1}&#xa0;毫秒</translation>
     </message>
     <message>
-        <source>by hand</source>
-        <translation>手动操作</translation>
-    </message>
-    <message>
         <source>by {0}</source>
         <translation>由 {0} 执行</translation>
     </message>
     <message>
-        <source>Entry {0} is not committed: no member leads, so nobody counts</source>
-        <translation>条目 {0} 没有提交：没有领导者，也就没有人统计它存了几份</translation>
+        <source>{0} follows {1}, the leader of term {2}</source>
+        <translation>{0} 跟随 {1}，后者在任期&#xa0;{2} 领导</translation>
     </message>
     <message>
-        <source>Entry {0} is on a majority of disks, but it is of term {1}: the leader of term {2} commits it together with the first entry of its own term</source>
-        <translation>条目&#xa0;{0} 已在多数派的磁盘上，但它属于任期&#xa0;{1}：任期&#xa0;{2} 的领导者会连同自己任期的第一个条目一起提交它</translation>
-    </message>
-    <message>
-        <source>Entry {0} is not committed: {1} of {2} voters have it, {3} are needed</source>
-        <translation>条目&#xa0;{0} 没有提交：{2}&#xa0;个投票成员中有&#xa0;{1}&#xa0;个拥有它，需要&#xa0;{3}&#xa0;个</translation>
-    </message>
-    <message>
-        <source>{0} does not run</source>
-        <translation>{0} 没有运行</translation>
-    </message>
-    <message>
-        <source>{0} and {1} do not reach each other</source>
-        <translation>{0} 和 {1} 不能互通</translation>
-    </message>
-    <message>
-        <source>{0} has not confirmed entry {1} yet</source>
-        <translation>{0} 还没有确认条目&#xa0;{1}</translation>
-    </message>
-    <message>
-        <source>{0} has been so since before the first event that is kept</source>
+        <source>{0} has been in this state since before the recording began</source>
         <translation>早在所保留的第一个事件之前，{0} 就已经是这样</translation>
     </message>
     <message>
-        <source>Entry {0} of term {1} will never be committed: an entry of term {2} is committed in its place</source>
+        <source>{0} has not reported this message from {1}</source>
+        <translation>{0} 没有报告过来自 {1} 的这条消息</translation>
+    </message>
+    <message>
+        <source>{0} hears from no leader for {1} ms and requests votes in term {2}</source>
+        <translation>{0} 在 {1}&#xa0;毫秒内没有收到领导者的消息，于是在任期&#xa0;{2} 请求投票</translation>
+    </message>
+    <message>
+        <source>{0} appends entry {1} to its log and sends it to the others</source>
+        <translation>{0} 把条目&#xa0;{1} 写入自己的日志，并发给其他成员</translation>
+    </message>
+    <message>
+        <source>{0} of {1} (need {2})</source>
+        <translation>已有 {0}/{1}（需 {2}）</translation>
+    </message>
+    <message>
+        <source>{0} has the votes of {1} in term {2} because its log is at least as up to date as theirs</source>
+        <translation>{0} 在任期&#xa0;{2} 得到 {1} 的选票：它的日志不落后于它们</translation>
+    </message>
+    <message>
+        <source>manually</source>
+        <translation>手动操作</translation>
+    </message>
+    <message>
+        <source>Entry {0} of term {1} will never be committed because an entry of term {2} was committed in its place</source>
         <translation>任期&#xa0;{1} 的条目&#xa0;{0} 永远不会提交：取代它提交的是任期&#xa0;{2} 的条目</translation>
+    </message>
+    <message>
+        <source>Entry {0} is not committed because there is no leader to count its replicas</source>
+        <translation>条目 {0} 没有提交：没有领导者，也就没有人统计它存了几份</translation>
+    </message>
+    <message>
+        <source>Entry {0} is on a majority of disks, but it is from term {1}, so the leader of term {2} commits it together with the first entry of its own term</source>
+        <translation>条目&#xa0;{0} 已在多数派的磁盘上，但它属于任期&#xa0;{1}：任期&#xa0;{2} 的领导者会连同自己任期的第一个条目一起提交它</translation>
+    </message>
+    <message>
+        <source>Entry {0} is not committed: {1} of {2} voters have it (quorum: {3})</source>
+        <translation>条目&#xa0;{0} 没有提交：{2}&#xa0;个投票成员中有&#xa0;{1}&#xa0;个拥有它，需要&#xa0;{3}&#xa0;个</translation>
+    </message>
+    <message>
+        <source>{0} is down</source>
+        <translation>{0} 没有运行</translation>
+    </message>
+    <message>
+        <source>{0} and {1} cannot reach each other</source>
+        <translation>{0} 和 {1} 不能互通</translation>
+    </message>
+    <message>
+        <source>{0} has not acknowledged entry {1} yet</source>
+        <translation>{0} 还没有确认条目&#xa0;{1}</translation>
     </message>
 </context>
 <context>
@@ -9884,60 +10076,67 @@
         <translation>为什么？</translation>
     </message>
     <message>
-        <source>Close the causes</source>
+        <source>Hide the causes</source>
         <translation>关闭原因</translation>
     </message>
 </context>
 <context>
     <name>WhySheet</name>
     <message>
-        <source>Close the causes</source>
+        <source>Hide the causes</source>
         <translation>收起原因</translation>
     </message>
 </context>
 <context>
     <name>WhySteps</name>
     <message>
-        <source>No earlier cause is among the events that are kept.</source>
+        <source>No earlier cause was recorded.</source>
         <translation>所保留的事件中没有更早的原因。</translation>
     </message>
     <message>
-        <source>Some causes are not among the events that are kept.</source>
+        <source>Some causes were not recorded.</source>
         <translation>有些原因不在所保留的事件中。</translation>
     </message>
 </context>
 <context>
     <name>Window</name>
     <message>
-        <source>The window could not be drawn: is there a display?</source>
+        <source>OpenGL is unavailable, so the window uses software rendering with reduced motion.</source>
+        <translation>这里无法使用 OpenGL。窗口改用软件绘制，动画较少。</translation>
+    </message>
+    <message>
+        <source>The window could not be drawn. Is a display available?</source>
         <translation>无法绘制窗口：有显示器吗？</translation>
     </message>
     <message>
-        <source>{0} cannot be written: is there such a folder, and does the name end in .png?</source>
+        <source>Cannot write {0}. Check that the folder exists and the name ends in .png.</source>
         <translation>无法写入 {0}：这个文件夹存在吗？名称以 .png 结尾吗？</translation>
-    </message>
-    <message>
-        <source>OpenGL cannot be used here. The window is drawn without it, and moves less.</source>
-        <translation>这里无法使用 OpenGL。窗口改用软件绘制，动画较少。</translation>
     </message>
 </context>
 <context>
     <name>WorkDialog</name>
     <message>
-        <source>Stopping …</source>
-        <translation>正在停止……</translation>
-    </message>
-    <message>
         <source>Writing keys: %1 of %2</source>
         <translation>正在写入键：%1 / %2</translation>
     </message>
     <message>
-        <source>Reading the keys …</source>
+        <source>Stopping…</source>
+        <translation>正在停止……</translation>
+    </message>
+    <message>
+        <source>Reading keys…</source>
         <translation>正在读取键……</translation>
     </message>
     <message>
-        <source>What is written when you cancel stays written.</source>
+        <source>Keys already written are kept if you cancel.</source>
         <translation>取消时已经写入的会保留。</translation>
+    </message>
+</context>
+<context>
+    <name>WriteButton</name>
+    <message>
+        <source>This connection is read-only. You can allow writes in the menu.</source>
+        <translation>此连接是只读的。可以在菜单中允许写入。</translation>
     </message>
 </context>
 <context>
@@ -9970,26 +10169,8 @@
         <translation>%1 已在修订版本&#xa0;%2 删除。</translation>
     </message>
     <message>
-        <source>%1 was not deleted: it has changed meanwhile, or is gone.</source>
-        <translation>%1 没有删除：其间它变更过，或者已经不在。</translation>
-    </message>
-    <message>
         <source>There is no running cluster to write to.</source>
         <translation>没有正在运行、可以写入的集群。</translation>
-    </message>
-    <message>
-        <source>Cluster %1 begins where this one is now.</source>
-        <translation>集群 %1 从当前集群此刻的状态开始。</translation>
-    </message>
-    <message>
-        <source>Nothing differs from revision %1, so nothing was written.</source>
-        <translation>与修订版本&#xa0;%1 没有差别，所以什么也没有写。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n keys are again as they were at revision %1.</source>
-        <translation>
-            <numerusform>%n&#xa0;个键已恢复到修订版本&#xa0;%1&#xa0;时的样子。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n keys were deleted at revision %1.</source>
@@ -10003,36 +10184,54 @@
             <numerusform>已写入 %n&#xa0;个键，直到修订版本&#xa0;%1。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The value was written at revision %1.</source>
+        <translation>值已写入，修订版本 %1。</translation>
+    </message>
+    <message>
+        <source>Cluster %1 was forked from this cluster’s current state.</source>
+        <translation>集群 %1 从当前集群此刻的状态开始。</translation>
+    </message>
     <message numerus="yes">
-        <source>%n messages were sent once: a second copy of a client&apos;s write would write it again.</source>
+        <source>%n messages were not duplicated, because duplicating a client&apos;s write would apply it twice.</source>
         <translation>
             <numerusform>有 %n&#xa0;条消息只发送了一次：客户端的写入若再来一份，就会被再写一次。</numerusform>
         </translation>
     </message>
     <message>
-        <source>The value was written at revision %1.</source>
-        <translation>值已写入，修订版本 %1。</translation>
+        <source>%1 was not deleted because another client changed or deleted it.</source>
+        <translation>%1 没有删除：其间它变更过，或者已经不在。</translation>
+    </message>
+    <message>
+        <source>Nothing has changed since revision %1, so nothing was written.</source>
+        <translation>与修订版本&#xa0;%1 没有差别，所以什么也没有写。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were restored to revision %1.</source>
+        <translation>
+            <numerusform>%n&#xa0;个键已恢复到修订版本&#xa0;%1&#xa0;时的样子。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::Awake</name>
     <message>
-        <source>A class is watching</source>
+        <source>A presentation is running</source>
         <translation>正在上课演示</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::Caption</name>
     <message>
-        <source>%1 leads in term %2. It is the only voter.</source>
+        <source>%1 is the leader in term %2 and the only voter.</source>
         <translation>%1 是任期 %2 的领导者，也是唯一的投票成员。</translation>
     </message>
     <message>
-        <source>Term %1 has no leader. %2 of %3 voters run; %4 are needed.</source>
+        <source>Term %1 has no leader. %2 of %3 voters are up (quorum: %4).</source>
         <translation>任期&#xa0;%1 没有领导者。%3&#xa0;个投票成员中有&#xa0;%2&#xa0;个在运行，需要&#xa0;%4&#xa0;个。</translation>
     </message>
     <message>
-        <source>%1 leads in term %2. %3 of %4 voters run; %5 are needed.</source>
+        <source>%1 is the leader in term %2. %3 of %4 voters are up (quorum: %5).</source>
         <translation>%1 是任期 %2 的领导者。%4 个投票成员中有 %3 个在运行，需要 %5 个。</translation>
     </message>
 </context>
@@ -10061,34 +10260,6 @@
     <message>
         <source>Restart %1</source>
         <translation>重启 %1</translation>
-    </message>
-    <message>
-        <source>Give %1 a vote</source>
-        <translation>给 %1 投票权</translation>
-    </message>
-    <message>
-        <source>Let %1 call an election now</source>
-        <translation>让 %1 现在发起选举</translation>
-    </message>
-    <message>
-        <source>Hand leadership to %1</source>
-        <translation>把领导权移交给 %1</translation>
-    </message>
-    <message>
-        <source>Slow the disk of %1 down by 0.5 s</source>
-        <translation>让 %1 的磁盘慢 0.5 秒</translation>
-    </message>
-    <message>
-        <source>Heal the disk of %1</source>
-        <translation>修复 %1 的磁盘</translation>
-    </message>
-    <message>
-        <source>Cut %1 off from all</source>
-        <translation>切断 %1 与所有节点的链路</translation>
-    </message>
-    <message>
-        <source>Wipe the data of %1…</source>
-        <translation>清空 %1 的数据……</translation>
     </message>
     <message>
         <source>Remove %1 from the cluster…</source>
@@ -10135,54 +10306,82 @@
         <translation>节奏：etcd</translation>
     </message>
     <message>
-        <source>Switch PreVote off</source>
-        <translation>关闭 PreVote</translation>
+        <source>Promote %1 to voter</source>
+        <translation>给 %1 投票权</translation>
     </message>
     <message>
-        <source>Switch PreVote on</source>
-        <translation>打开 PreVote</translation>
+        <source>Start an election on %1</source>
+        <translation>让 %1 现在发起选举</translation>
     </message>
     <message>
-        <source>Switch CheckQuorum off</source>
-        <translation>关闭 CheckQuorum</translation>
+        <source>Transfer leadership to %1</source>
+        <translation>把领导权移交给 %1</translation>
     </message>
     <message>
-        <source>Switch CheckQuorum on</source>
-        <translation>打开 CheckQuorum</translation>
+        <source>Slow %1’s disk by 0.5 s</source>
+        <translation>让 %1 的磁盘慢 0.5 秒</translation>
     </message>
     <message>
-        <source>Let the disk of %1 hang</source>
+        <source>Freeze %1’s disk</source>
         <translation>让 %1 的磁盘卡住</translation>
     </message>
     <message>
-        <source>Let the timers go on</source>
+        <source>Heal %1’s disk</source>
+        <translation>修复 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>Isolate %1</source>
+        <translation>隔离 %1</translation>
+    </message>
+    <message>
+        <source>Wipe %1’s data…</source>
+        <translation>清空 %1 的数据……</translation>
+    </message>
+    <message>
+        <source>Resume election timers</source>
         <translation>让计时器继续走</translation>
     </message>
     <message>
-        <source>Hold the timers: no election begins</source>
+        <source>Hold election timers</source>
         <translation>停住计时器：不会开始选举</translation>
+    </message>
+    <message>
+        <source>Turn PreVote off</source>
+        <translation>关闭 PreVote</translation>
+    </message>
+    <message>
+        <source>Turn PreVote on</source>
+        <translation>打开 PreVote</translation>
+    </message>
+    <message>
+        <source>Turn CheckQuorum off</source>
+        <translation>关闭 CheckQuorum</translation>
+    </message>
+    <message>
+        <source>Turn CheckQuorum on</source>
+        <translation>打开 CheckQuorum</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::ClusterLink</name>
     <message>
-        <source>Looking for its files</source>
+        <source>Looking for the cluster’s files</source>
         <translation>正在查找它的文件</translation>
     </message>
     <message>
-        <source>Making a cluster: %1 data directories and ports</source>
+        <source>Creating a cluster: %1 data directories and ports</source>
         <translation>正在创建集群：%1&#xa0;个数据目录和端口</translation>
     </message>
     <message>
-        <source>Starting its nodes</source>
+        <source>Starting the nodes</source>
         <translation>正在启动它的节点</translation>
     </message>
     <message>
-        <source>The recording ended: %1</source>
+        <source>Recording stopped: %1</source>
         <translation>录制结束：%1</translation>
     </message>
     <message>
-        <source>The cluster was stopped from outside. Starting a node takes it up again.</source>
+        <source>The cluster was stopped externally. Start a node to resume.</source>
         <translation>集群从外部被停止了。启动一个节点即可重新接管它。</translation>
     </message>
 </context>
@@ -10195,44 +10394,24 @@
         </translation>
     </message>
     <message>
-        <source>runs</source>
+        <source>running</source>
         <translation>正在运行</translation>
     </message>
     <message>
-        <source>There is no %1 any more.</source>
+        <source>%1 no longer exists.</source>
         <translation>%1 已经不存在。</translation>
     </message>
     <message>
-        <source>%1 holds no log and no cluster. Choose a folder in it, or a file.</source>
+        <source>%1 contains no WAL or cluster. Choose a subfolder or a file.</source>
         <translation>%1 中没有日志，也没有集群。请选择其中的文件夹或文件。</translation>
     </message>
     <message>
-        <source>%1 is no recording, log or snapshot.</source>
+        <source>%1 is not a recording, WAL or snapshot.</source>
         <translation>%1 不是录像、日志或快照。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::ClusterVisit</name>
-    <message>
-        <source>A visit was left open</source>
-        <translation>上次的加入没有结束</translation>
-    </message>
-    <message>
-        <source>Raftarium ended without leaving: %1. Its leader goes on trying to reach it.</source>
-        <translation>Raftarium 没有离开就结束了：%1。它的领导者仍在尝试联系它。</translation>
-    </message>
-    <message>
-        <source>Remove it</source>
-        <translation>移除它</translation>
-    </message>
-    <message>
-        <source>Go on with it</source>
-        <translation>继续使用它</translation>
-    </message>
-    <message>
-        <source>Asking who is in it</source>
-        <translation>正在询问集群中有谁</translation>
-    </message>
     <message>
         <source>Join this cluster as a learner?</source>
         <translation>作为学习者加入这个集群？</translation>
@@ -10253,19 +10432,39 @@
         <source>The learner was removed.</source>
         <translation>学习者已被移除。</translation>
     </message>
+    <message>
+        <source>A learner is still in a remote cluster</source>
+        <translation>上次的加入没有结束</translation>
+    </message>
+    <message>
+        <source>Raftarium exited without leaving: %1. That cluster’s leader is still trying to reach the learner.</source>
+        <translation>Raftarium 没有离开就结束了：%1。它的领导者仍在尝试联系它。</translation>
+    </message>
+    <message>
+        <source>Remove learner</source>
+        <translation>移除它</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>继续使用它</translation>
+    </message>
+    <message>
+        <source>Fetching members</source>
+        <translation>正在询问集群中有谁</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::ConsoleModel</name>
     <message>
-        <source>Ended by you.</source>
+        <source>Canceled.</source>
         <translation>已手动结束。</translation>
     </message>
     <message>
-        <source>It was ended by a signal.</source>
+        <source>Terminated by a signal.</source>
         <translation>它因信号结束。</translation>
     </message>
     <message>
-        <source>It could not be started: %1</source>
+        <source>The command could not be started: %1</source>
         <translation>无法启动它：%1</translation>
     </message>
 </context>
@@ -10311,12 +10510,6 @@
         <source>revision</source>
         <translation>修订版本</translation>
     </message>
-    <message numerus="yes">
-        <source>%n watchers told</source>
-        <translation>
-            <numerusform>已通知 %n&#xa0;个监听者</numerusform>
-        </translation>
-    </message>
     <message>
         <source>watch event</source>
         <translation>监听事件</translation>
@@ -10324,10 +10517,6 @@
     <message>
         <source>%1 sent it to %2 at %3</source>
         <translation>%1 在 %3 把它发给 %2</translation>
-    </message>
-    <message>
-        <source>The message that is selected</source>
-        <translation>所选的消息</translation>
     </message>
     <message>
         <source>Entry %1 of term %2</source>
@@ -10338,55 +10527,65 @@
         <translation>任期&#xa0;%2 的条目&#xa0;%1：%3</translation>
     </message>
     <message>
-        <source>In the log of %1: segment %2, byte %3</source>
-        <translation>在 %1 的日志中：段 %2，字节 %3</translation>
-    </message>
-    <message>
-        <source>The revision that entry %1 made</source>
-        <translation>条目&#xa0;%1 产生的修订版本</translation>
-    </message>
-    <message>
-        <source>The revision that is selected</source>
-        <translation>所选的修订版本</translation>
-    </message>
-    <message>
         <source>%1 sent revision %2 to watch %3 of stream %4</source>
         <translation>%1 把修订版本&#xa0;%2 发给流 %4 的监听 %3</translation>
     </message>
+    <message numerus="yes">
+        <source>%n watchers notified</source>
+        <translation>
+            <numerusform>已通知 %n&#xa0;个监听者</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>This message belongs to no write.</source>
+        <source>The selected message</source>
+        <translation>所选的消息</translation>
+    </message>
+    <message>
+        <source>In %1’s WAL: segment %2, byte %3</source>
+        <translation>在 %1 的日志中：段 %2，字节 %3</translation>
+    </message>
+    <message>
+        <source>The revision created by entry %1</source>
+        <translation>条目&#xa0;%1 产生的修订版本</translation>
+    </message>
+    <message>
+        <source>The selected revision</source>
+        <translation>所选的修订版本</translation>
+    </message>
+    <message>
+        <source>This message is not part of a write.</source>
         <translation>这条消息不属于任何写入。</translation>
     </message>
     <message>
-        <source>What happened then is not among the events that are kept.</source>
+        <source>The events at that time were not recorded.</source>
         <translation>当时发生的事不在所保留的事件中。</translation>
     </message>
     <message>
-        <source>It needed no message: the cluster has one member.</source>
+        <source>No message was needed because the cluster has one member.</source>
         <translation>它不需要消息：集群只有一个成员。</translation>
     </message>
     <message>
-        <source>No message that carried it is among the events that are kept.</source>
+        <source>No message carrying this entry was recorded.</source>
         <translation>所保留的事件中没有携带它的消息。</translation>
     </message>
     <message>
-        <source>No member has it on disk yet.</source>
+        <source>No node has this entry on disk yet.</source>
         <translation>还没有成员把它存到磁盘。</translation>
     </message>
     <message>
-        <source>It changed no key.</source>
+        <source>This entry changed no keys.</source>
         <translation>它没有更改任何键。</translation>
     </message>
     <message>
-        <source>It is not applied yet.</source>
+        <source>This entry has not been applied yet.</source>
         <translation>它还没有应用。</translation>
     </message>
     <message>
-        <source>It changed no key, so there is nothing to tell.</source>
+        <source>This entry changed no keys, so there is no watch event.</source>
         <translation>它没有更改任何键，所以没有可通知的内容。</translation>
     </message>
     <message>
-        <source>No watcher has been told of it.</source>
+        <source>No watcher has been notified.</source>
         <translation>还没有监听者得知它。</translation>
     </message>
 </context>
@@ -10401,7 +10600,7 @@
         <translation>“%1”变成了“%2”</translation>
     </message>
     <message>
-        <source>cut off from byte %1 on</source>
+        <source>truncated at byte %1</source>
         <translation>从字节 %1 开始截断</translation>
     </message>
 </context>
@@ -10416,27 +10615,27 @@
         <translation>被杀死时磁盘上的内容，上次同步 %1</translation>
     </message>
     <message>
-        <source>on disk when it ended, last sync %1</source>
-        <translation>结束时磁盘上的内容，上次同步 %1</translation>
-    </message>
-    <message>
-        <source>and all up to entry %1</source>
-        <translation>以及到条目&#xa0;%1 为止的全部条目</translation>
-    </message>
-    <message>
         <source>which was not reported</source>
         <translation>这一点没有报告</translation>
     </message>
     <message>
-        <source>entry %1, %2: only in its memory; the others have it</source>
+        <source>on disk at exit, last sync %1</source>
+        <translation>结束时磁盘上的内容，上次同步 %1</translation>
+    </message>
+    <message>
+        <source>and everything up to entry %1</source>
+        <translation>以及到条目&#xa0;%1 为止的全部条目</translation>
+    </message>
+    <message>
+        <source>entry %1, %2: only in memory; the others have it</source>
         <translation>条目&#xa0;%1（%2）：只在它的内存中；其他成员有它</translation>
     </message>
     <message>
-        <source>entry %1, %2: only in its memory</source>
+        <source>entry %1, %2: only in memory</source>
         <translation>条目&#xa0;%1（%2）：只在它的内存中</translation>
     </message>
     <message>
-        <source>commit %1: only in its memory; the leader tells it again</source>
+        <source>commit %1: only in memory; the leader will resend it</source>
         <translation>提交 %1：只在它的内存中；领导者会再次告诉它</translation>
     </message>
 </context>
@@ -10447,22 +10646,22 @@
         <translation>已提交：在 %2&#xa0;个投票成员中 %1&#xa0;个的磁盘上</translation>
     </message>
     <message>
-        <source>on the disks of %1 of %2 voters, needs %3</source>
+        <source>on the disks of %1 of %2 voters (quorum: %3)</source>
         <translation>在 %2&#xa0;个投票成员中 %1&#xa0;个的磁盘上，需要&#xa0;%3&#xa0;个</translation>
     </message>
     <message>
-        <source>on the disks of %1 of %2 new voters, needs %3, and of %4 of %5 old ones, needs %6</source>
+        <source>on the disks of %1 of %2 new voters (quorum: %3) and %4 of %5 old voters (quorum: %6)</source>
         <translation>在 %2&#xa0;个新投票成员中 %1&#xa0;个的磁盘上，需要&#xa0;%3&#xa0;个；在 %5&#xa0;个旧投票成员中 %4&#xa0;个的磁盘上，需要&#xa0;%6&#xa0;个</translation>
     </message>
     <message>
-        <source>no member reported this entry up to this instant</source>
+        <source>no node has reported this entry yet</source>
         <translation>到这一时刻为止，没有成员报告过这个条目</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::Explanation</name>
     <message>
-        <source>Nothing is known about this in the events that are kept.</source>
+        <source>Nothing about this was recorded.</source>
         <translation>所保留的事件中没有关于它的内容。</translation>
     </message>
 </context>
@@ -10476,10 +10675,6 @@
 <context>
     <name>raftarium::gui::Invariants</name>
     <message>
-        <source>%1 is broken</source>
-        <translation>已被破坏：%1</translation>
-    </message>
-    <message>
         <source>Election safety</source>
         <translation>选举安全性</translation>
     </message>
@@ -10492,82 +10687,101 @@
         <translation>领导者只追加</translation>
     </message>
     <message>
-        <source>A leader only adds to its log. It never removes or replaces an entry.</source>
-        <translation>领导者只向日志中追加，从不删除或替换条目。</translation>
-    </message>
-    <message>
         <source>Log matching</source>
         <translation>日志匹配</translation>
-    </message>
-    <message>
-        <source>Two logs that have an entry with the same index and term are the same up to that entry.</source>
-        <translation>两份日志若有索引和任期都相同的条目，则到该条目为止完全相同。</translation>
     </message>
     <message>
         <source>Leader completeness</source>
         <translation>领导者完整性</translation>
     </message>
     <message>
-        <source>A committed entry is in the logs of all later leaders.</source>
-        <translation>已提交的条目存在于此后所有领导者的日志中。</translation>
-    </message>
-    <message>
         <source>State machine safety</source>
         <translation>状态机安全性</translation>
-    </message>
-    <message>
-        <source>All nodes apply the same entry at an index.</source>
-        <translation>所有节点在同一索引应用同一个条目。</translation>
     </message>
     <message>
         <source>Linearizability</source>
         <translation>线性一致性</translation>
     </message>
     <message>
-        <source>To its clients the cluster is one store: an answer shows all that was answered before.</source>
+        <source>%1 is violated</source>
+        <translation>已被破坏：%1</translation>
+    </message>
+    <message>
+        <source>A leader only appends to its log. It never removes or replaces an entry.</source>
+        <translation>领导者只向日志中追加，从不删除或替换条目。</translation>
+    </message>
+    <message>
+        <source>If two logs have an entry with the same index and term, they are identical up to that entry.</source>
+        <translation>两份日志若有索引和任期都相同的条目，则到该条目为止完全相同。</translation>
+    </message>
+    <message>
+        <source>A committed entry is in the log of every later leader.</source>
+        <translation>已提交的条目存在于此后所有领导者的日志中。</translation>
+    </message>
+    <message>
+        <source>All nodes apply the same entry at each index.</source>
+        <translation>所有节点在同一索引应用同一个条目。</translation>
+    </message>
+    <message>
+        <source>To clients, the cluster behaves like a single store: each response reflects all earlier responses.</source>
         <translation>对客户端来说，集群就是一个存储：应答反映此前已经应答过的一切。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::JoinForm</name>
     <message>
-        <source>Type the address of a member.</source>
+        <source>Enter the address of a member.</source>
         <translation>请输入一个成员的地址。</translation>
     </message>
     <message>
-        <source>There is no file %1.</source>
+        <source>The file %1 does not exist.</source>
         <translation>没有文件 %1。</translation>
     </message>
     <message>
-        <source>A certificate and its key belong together: give both.</source>
+        <source>Provide both the certificate and its key.</source>
         <translation>证书和它的密钥必须一起提供。</translation>
     </message>
     <message>
-        <source>Whose password is it? Type the name, too.</source>
+        <source>Enter a user name for this password.</source>
         <translation>这是谁的密码？请同时输入名称。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::KeyActs</name>
-    <message>
-        <source>%1 cannot be written: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message>
-        <source>No member answers clients now.</source>
-        <translation>现在没有成员为客户端服务。</translation>
-    </message>
     <message numerus="yes">
         <source>%n keys were saved.</source>
         <translation>
             <numerusform>已保存 %n&#xa0;个键。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>No node is reachable.</source>
+        <translation>现在没有成员为客户端服务。</translation>
+    </message>
     <message numerus="yes">
-        <source>%n keys were written into cluster %1.</source>
+        <source>%n keys were written to cluster %1.</source>
         <translation>
             <numerusform>已把 %n&#xa0;个键写入集群 %1。</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::KeyDraft</name>
+    <message>
+        <source>Nothing was written, because the key has been deleted.</source>
+        <translation>未写入任何内容，因为该键已被删除。</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because this key already exists.</source>
+        <translation>未写入任何内容，因为该键已存在。</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the key was changed at revision %1.</source>
+        <translation>未写入任何内容，因为该键已在修订版本 %1 被修改。</translation>
     </message>
 </context>
 <context>
@@ -10579,7 +10793,7 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>text, %n letters</source>
+        <source>text, %n characters</source>
         <translation>
             <numerusform>文本，%n&#xa0;个字符</numerusform>
         </translation>
@@ -10591,32 +10805,16 @@
         <source>generation %1</source>
         <translation>第&#xa0;%1&#xa0;代</translation>
     </message>
+    <message>
+        <source>created at %1</source>
+        <translation>创建于 %1</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::Laboratory</name>
     <message>
-        <source>A schedule is being played: nothing else may happen to its members.</source>
-        <translation>正在按剧本运行：不能对这些成员做别的操作。</translation>
-    </message>
-    <message>
-        <source>New processes start, with the rule.</source>
-        <translation>正在启动新进程，这次规则齐全。</translation>
-    </message>
-    <message>
-        <source>The processes start. They lack a rule.</source>
-        <translation>正在启动进程。它们少了一条规则。</translation>
-    </message>
-    <message>
         <source>%1.</source>
         <translation>%1。</translation>
-    </message>
-    <message>
-        <source>The rule is back. The same steps follow, on new processes.</source>
-        <translation>规则回来了。换一批新进程，步骤不变。</translation>
-    </message>
-    <message>
-        <source>These members lack a rule. %1</source>
-        <translation>这些成员少了一条规则。%1</translation>
     </message>
     <message>
         <source>This step cannot happen: %1.</source>
@@ -10634,6 +10832,26 @@
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>Nodes cannot be controlled while a schedule is playing.</source>
+        <translation>正在按剧本运行：不能对这些成员做别的操作。</translation>
+    </message>
+    <message>
+        <source>Starting new processes with the rule enabled.</source>
+        <translation>正在启动新进程，这次规则齐全。</translation>
+    </message>
+    <message>
+        <source>Starting the processes with one rule disabled.</source>
+        <translation>正在启动进程。它们少了一条规则。</translation>
+    </message>
+    <message>
+        <source>The rule is enabled again. The same steps now run on new processes.</source>
+        <translation>规则回来了。换一批新进程，步骤不变。</translation>
+    </message>
+    <message>
+        <source>These nodes are missing a rule. %1</source>
+        <translation>这些成员少了一条规则。%1</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::LeaseView</name>
@@ -10645,18 +10863,6 @@
         <source>Granted for %1 s.</source>
         <translation>授予时长为 %1&#xa0;秒。</translation>
     </message>
-    <message>
-        <source>A client renewed it: it has its %1 s again.</source>
-        <translation>客户端续了约：它又有了 %1&#xa0;秒。</translation>
-    </message>
-    <message>
-        <source>Moved, so that not too many leases end at once.</source>
-        <translation>已错开，以免太多租约同时结束。</translation>
-    </message>
-    <message>
-        <source>The leader noted in the log that %1 s are left.</source>
-        <translation>领导者在日志中记录了还剩 %1&#xa0;秒。</translation>
-    </message>
     <message numerus="yes">
         <source>Revoked, with %n keys.</source>
         <translation>
@@ -10664,51 +10870,63 @@
         </translation>
     </message>
     <message>
-        <source>Its time is over.</source>
-        <translation>它的时间已到。</translation>
+        <source>A client renewed it, resetting its TTL to %1 s.</source>
+        <translation>客户端续了约：它又有了 %1&#xa0;秒。</translation>
     </message>
     <message>
-        <source>%1 leads now. It does not know how much time had passed: it begins anew, or from what was last noted in the log.</source>
+        <source>Extended so that not too many leases expire at once.</source>
+        <translation>已错开，以免太多租约同时结束。</translation>
+    </message>
+    <message>
+        <source>%1 is the new leader. It does not know how much time has passed, so it restarts the TTL, or resumes from the last checkpoint.</source>
         <translation>现在 %1 是领导者。它不知道已经过去了多久：从头计时，或者从日志中上次记录的剩余时间开始。</translation>
+    </message>
+    <message>
+        <source>The leader checkpointed the remaining %1 s in the log.</source>
+        <translation>领导者在日志中记录了还剩 %1&#xa0;秒。</translation>
+    </message>
+    <message>
+        <source>Expired.</source>
+        <translation>它的时间已到。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::LessonCluster</name>
     <message>
-        <source>The lesson&apos;s cluster is taken away</source>
+        <source>Shutting down the lesson&apos;s cluster</source>
         <translation>正在撤走课程的集群</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::LessonPlayer</name>
     <message>
-        <source>The lesson is still on its way to the step where you left it.</source>
+        <source>The lesson is still replaying up to the step where you left off.</source>
         <translation>课程仍在前往你上次离开的那一步。</translation>
     </message>
     <message>
-        <source>First answer the question. After the reveal the cluster is yours.</source>
-        <translation>请先回答问题。揭晓之后，集群就交给你了。</translation>
+        <source>Nodes cannot be controlled while a schedule is playing.</source>
+        <translation>正在按剧本运行：不能对这些成员做别的操作。</translation>
     </message>
     <message>
-        <source>A schedule is being played: nothing else may happen to its members.</source>
-        <translation>正在按剧本运行：不能对这些成员做别的操作。</translation>
+        <source>Answer the question first. You can control the cluster after the reveal.</source>
+        <translation>请先回答问题。揭晓之后，集群就交给你了。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::LoadControl</name>
     <message>
-        <source>half in %1, 99 % in %2</source>
-        <translation>中位数 %1，99% 低于 %2</translation>
+        <source>This remote cluster is open read-only.</source>
+        <translation>这个集群属于别人：不会从这里向它写入任何东西。</translation>
     </message>
     <message>
-        <source>This cluster belongs to others: nothing is written into it from here.</source>
-        <translation>这个集群属于别人：不会从这里向它写入任何东西。</translation>
+        <source>median %1, p99 %2</source>
+        <translation>中位数 %1，99% 低于 %2</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::Marks</name>
     <message>
-        <source>Mark %1</source>
+        <source>Bookmark %1</source>
         <translation>标记 %1</translation>
     </message>
 </context>
@@ -10751,10 +10969,6 @@
         <translation>已暂停</translation>
     </message>
     <message>
-        <source>no vote</source>
-        <translation>无投票权</translation>
-    </message>
-    <message>
         <source>%1: %2, %3, log up to %4, committed up to %5</source>
         <translation>%1：%2，%3，日志到 %4，提交到 %5</translation>
     </message>
@@ -10787,10 +11001,6 @@
         <translation>它自己的日志</translation>
     </message>
     <message>
-        <source>gets a snapshot</source>
-        <translation>正在接收快照</translation>
-    </message>
-    <message>
         <source>probing</source>
         <translation>探测中</translation>
     </message>
@@ -10806,6 +11016,14 @@
         <source>log not visible</source>
         <translation>日志不可见</translation>
     </message>
+    <message>
+        <source>non-voting</source>
+        <translation>无投票权</translation>
+    </message>
+    <message>
+        <source>receiving snapshot</source>
+        <translation>正在接收快照</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::MembersView</name>
@@ -10816,14 +11034,6 @@
     <message>
         <source>paused</source>
         <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>nobody leads</source>
-        <translation>没有领导者</translation>
-    </message>
-    <message>
-        <source>leads</source>
-        <translation>领导者</translation>
     </message>
     <message>
         <source>silent</source>
@@ -10838,47 +11048,47 @@
         <translation>某个成员</translation>
     </message>
     <message>
-        <source>One learner at a time: %1 is one. Give it a vote first, or add a voter.</source>
+        <source>no leader</source>
+        <translation>没有领导者</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>Only one learner is allowed at a time. Promote %1 first, or add a voter.</source>
         <translation>同一时间只能有一个学习者，现在是：%1。请先授予它投票权，或者添加投票成员。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::NewClusterForm</name>
     <message>
-        <source>Give it a name.</source>
+        <source>Enter a name.</source>
         <translation>请为它命名。</translation>
     </message>
     <message>
-        <source>There is a cluster %1 already: choose another name, or open it under “Saved”.</source>
+        <source>A cluster named %1 already exists. Choose another name, or open it under “Saved cluster”.</source>
         <translation>已经有集群 %1：请换一个名称，或者在“已保存的集群”中打开它。</translation>
     </message>
     <message>
-        <source>“%1” is no size: type it as 64 MB or 2 GB.</source>
+        <source>“%1” is not a valid size. Enter a size such as 64 MB or 2 GB.</source>
         <translation>“%1”不是大小：请写成 64&#xa0;MB 或 2&#xa0;GB。</translation>
     </message>
     <message>
-        <source>A store of less than 1 MB has no room for keys.</source>
+        <source>The quota must be at least 1 MB.</source>
         <translation>小于 1&#xa0;MB 的存储放不下键。</translation>
     </message>
     <message>
-        <source>“%1” is no number of entries: type it as 1000.</source>
+        <source>“%1” is not a valid number of entries. Enter a number such as 1000.</source>
         <translation>“%1”不是条目数：请写成 1000。</translation>
     </message>
     <message>
-        <source>There is no file %1.</source>
+        <source>The file %1 does not exist.</source>
         <translation>没有文件 %1。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::NodeView</name>
-    <message>
-        <source>not for %1</source>
-        <translation>已中断 %1</translation>
-    </message>
-    <message>
-        <source>none: a learner has no vote and calls no election</source>
-        <translation>无：学习者没有投票权，也不发起选举</translation>
-    </message>
     <message>
         <source>in %1 of %2</source>
         <translation>还有&#xa0;%1，共&#xa0;%2</translation>
@@ -10886,6 +11096,14 @@
     <message>
         <source>held, %1 of %2 left</source>
         <translation>停住了，还剩 %1（共 %2）</translation>
+    </message>
+    <message>
+        <source>none for %1</source>
+        <translation>已中断 %1</translation>
+    </message>
+    <message>
+        <source>none: a learner cannot vote or start an election</source>
+        <translation>无：学习者没有投票权，也不发起选举</translation>
     </message>
 </context>
 <context>
@@ -10895,11 +11113,11 @@
         <translation>正在复制 %1</translation>
     </message>
     <message>
-        <source>This is longer than can be kept: its beginning cannot be visited any more.</source>
+        <source>This session is too long to keep in full, so its beginning is no longer available.</source>
         <translation>内容太长，无法全部保留：开头已经无法再查看。</translation>
     </message>
     <message>
-        <source>Its beginning cannot be visited any more: %1</source>
+        <source>The beginning is no longer available: %1</source>
         <translation>开头已经无法再查看：%1</translation>
     </message>
 </context>
@@ -10960,39 +11178,39 @@
         <translation>%1，已运行 %2，%3</translation>
     </message>
     <message>
-        <source>%1, up %2, %3, %4 % of a core</source>
+        <source>%1, up %2, %3, %4% CPU</source>
         <translation>%1，已运行 %2，%3，CPU %4%</translation>
     </message>
     <message>
-        <source>etcdctl and raftariumctl talk to %1 here. Try: raftariumctl member list -w table</source>
+        <source>etcdctl and raftariumctl connect to %1 in this shell. Try: raftariumctl member list -w table</source>
         <translation>etcdctl 和 raftariumctl 在这里与 %1 对话。试试：raftariumctl member list -w table</translation>
     </message>
     <message>
-        <source>%1 did not start. The line that makes a shell talk to %2 is copied: paste it into one.</source>
+        <source>%1 did not start. The command to connect to %2 was copied instead; paste it into a shell.</source>
         <translation>%1 没有启动。让 shell 与 %2 对话的那一行已复制：请粘贴到 shell 中。</translation>
     </message>
     <message>
-        <source>No terminal program was found. The line that makes a shell talk to %1 is copied: paste it into one.</source>
+        <source>No terminal program was found. The command to connect to %1 was copied instead; paste it into a shell.</source>
         <translation>没有找到终端程序。让 shell 与 %1 对话的那一行已复制：请粘贴到 shell 中。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::Promotion</name>
     <message>
-        <source>It is ready, and gets its vote when you are back at now.</source>
+        <source>About %1 to go</source>
+        <translation>大约还需&#xa0;%1</translation>
+    </message>
+    <message>
+        <source>The learner is ready and will be promoted when you return to live.</source>
         <translation>它已就绪，回到现在时就会获得投票权。</translation>
     </message>
     <message>
-        <source>It is ready: the cluster is asked.</source>
+        <source>The learner is ready. Requesting promotion.</source>
         <translation>它已就绪：正在请求集群。</translation>
     </message>
     <message>
-        <source>It waits for the log.</source>
+        <source>Waiting for the learner to catch up.</source>
         <translation>它在等待日志。</translation>
-    </message>
-    <message>
-        <source>About %1 to go</source>
-        <translation>大约还需&#xa0;%1</translation>
     </message>
 </context>
 <context>
@@ -11002,51 +11220,23 @@
         <translation>这个日志没有条目。</translation>
     </message>
     <message>
-        <source>This log has no entry %1. It holds %2 to %3.</source>
+        <source>This log has no entry %1. It contains entries %2 to %3.</source>
         <translation>这个日志没有条目 %1。它包含 %2 到 %3。</translation>
     </message>
     <message>
-        <source>No record has “%1”.</source>
+        <source>No record contains “%1”.</source>
         <translation>没有记录包含“%1”。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::SecurityView</name>
     <message>
-        <source>Clients need nothing</source>
-        <translation>客户端无需凭据</translation>
-    </message>
-    <message>
         <source>Clients use TLS</source>
         <translation>客户端使用 TLS</translation>
     </message>
     <message>
-        <source>Clients must show a certificate</source>
-        <translation>客户端必须出示证书</translation>
-    </message>
-    <message>
-        <source>Whoever reaches the port of a member can read and write every key, and change the members. The ports are open on this machine only.</source>
-        <translation>能连到成员端口的人，都可以读写每一个键，并变更成员。这些端口只在本机开放。</translation>
-    </message>
-    <message>
-        <source>They know a member by its certificate, and nobody can listen. A member takes every client.</source>
-        <translation>客户端凭证书认出成员，别人无法窃听。成员接受任何客户端。</translation>
-    </message>
-    <message>
-        <source>A member takes only clients with a certificate from the cluster&apos;s own authority.</source>
-        <translation>成员只接受持有集群自己的证书颁发机构所签证书的客户端。</translation>
-    </message>
-    <message>
-        <source>authority</source>
-        <translation>证书颁发机构</translation>
-    </message>
-    <message>
         <source>clients</source>
         <translation>客户端</translation>
-    </message>
-    <message>
-        <source>out of date</source>
-        <translation>已过期</translation>
     </message>
     <message numerus="yes">
         <source>%n day(s) left</source>
@@ -11059,20 +11249,8 @@
         <translation>无需证书</translation>
     </message>
     <message>
-        <source>must show a certificate</source>
-        <translation>必须出示证书</translation>
-    </message>
-    <message>
-        <source>use TLS, and need no certificate</source>
-        <translation>使用 TLS，无需证书</translation>
-    </message>
-    <message>
         <source>members</source>
         <translation>成员</translation>
-    </message>
-    <message>
-        <source>the certificate of %1 cannot be read</source>
-        <translation>无法读取 %1 的证书</translation>
     </message>
     <message>
         <source>from %1, %2</source>
@@ -11086,10 +11264,6 @@
         <source>itself</source>
         <translation>自己</translation>
     </message>
-    <message>
-        <source>the authority</source>
-        <translation>证书颁发机构</translation>
-    </message>
     <message numerus="yes">
         <source>%n year(s) left</source>
         <translation>
@@ -11097,16 +11271,60 @@
         </translation>
     </message>
     <message>
-        <source>peers&apos; authority</source>
-        <translation>成员间颁发机构</translation>
-    </message>
-    <message>
         <source>%1 to peers</source>
         <translation>%1（对其他成员）</translation>
     </message>
     <message>
-        <source>the peers&apos; authority</source>
+        <source>No authentication</source>
+        <translation>客户端无需凭据</translation>
+    </message>
+    <message>
+        <source>Clients must present a certificate</source>
+        <translation>客户端必须出示证书</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach a node’s port can read and write every key and change the membership. The ports are open only on this machine.</source>
+        <translation>能连到成员端口的人，都可以读写每一个键，并变更成员。这些端口只在本机开放。</translation>
+    </message>
+    <message>
+        <source>Clients verify a node by its certificate, and traffic is encrypted. Nodes accept any client.</source>
+        <translation>客户端凭证书认出成员，别人无法窃听。成员接受任何客户端。</translation>
+    </message>
+    <message>
+        <source>Nodes accept only clients with a certificate signed by the cluster&apos;s own CA.</source>
+        <translation>成员只接受持有集群自己的证书颁发机构所签证书的客户端。</translation>
+    </message>
+    <message>
+        <source>CA</source>
+        <translation>证书颁发机构</translation>
+    </message>
+    <message>
+        <source>peer CA</source>
+        <translation>成员间颁发机构</translation>
+    </message>
+    <message>
+        <source>the CA</source>
+        <translation>证书颁发机构</translation>
+    </message>
+    <message>
+        <source>the peer CA</source>
         <translation>成员之间的证书颁发机构</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>must present a certificate</source>
+        <translation>必须出示证书</translation>
+    </message>
+    <message>
+        <source>use TLS without a certificate</source>
+        <translation>使用 TLS，无需证书</translation>
+    </message>
+    <message>
+        <source>%1’s certificate cannot be read</source>
+        <translation>无法读取 %1 的证书</translation>
     </message>
 </context>
 <context>
@@ -11128,20 +11346,12 @@
         </translation>
     </message>
     <message>
-        <source>%1; some causes are not known</source>
-        <translation>%1；有些原因不清楚</translation>
-    </message>
-    <message>
         <source>%1  %2 from %3 to %4, lost</source>
         <translation>%1  %2，从 %3 到 %4，已丢失</translation>
     </message>
     <message>
         <source>%1  %2 from %3 to %4</source>
         <translation>%1  %2，从 %3 到 %4</translation>
-    </message>
-    <message>
-        <source>%1  %2 from %3 to %4, %5 on its way</source>
-        <translation>%1  %2，从 %3 到 %4，途中 %5</translation>
     </message>
     <message>
         <source>clients</source>
@@ -11159,16 +11369,20 @@
         <source>%1 ms</source>
         <translation>%1&#xa0;毫秒</translation>
     </message>
+    <message>
+        <source>%1; some causes are unknown</source>
+        <translation>%1；有些原因不清楚</translation>
+    </message>
+    <message>
+        <source>%1  %2 from %3 to %4, %5 in flight</source>
+        <translation>%1  %2，从 %3 到 %4，途中 %5</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::StageItem</name>
     <message>
         <source>index %1: %2 does not have it yet</source>
         <translation>索引&#xa0;%1：%2 还没有它</translation>
-    </message>
-    <message>
-        <source>index %1: compacted away</source>
-        <translation>索引&#xa0;%1：已被压缩</translation>
     </message>
     <message>
         <source>index %1</source>
@@ -11198,15 +11412,19 @@
         <source>%1 is stopped: %2</source>
         <translation>%1 已停止：%2</translation>
     </message>
-    <message>
-        <source>%1 refuses writes: %2 raised an alarm. See the Storage tab.</source>
-        <translation>%1 拒绝写入：%2 触发了告警。见“存储”标签页。</translation>
-    </message>
     <message numerus="yes">
-        <source>%n entries: what the cluster wrote for itself, and older writes</source>
+        <source>%n entries: internal entries and older writes</source>
         <translation>
             <numerusform>%n 个条目：集群自己写的，以及较早的写入</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>index %1: compacted</source>
+        <translation>索引&#xa0;%1：已被压缩</translation>
+    </message>
+    <message>
+        <source>%1 rejects writes because %2 raised an alarm. See the Storage tab.</source>
+        <translation>%1 拒绝写入：%2 触发了告警。见“存储”标签页。</translation>
     </message>
 </context>
 <context>
@@ -11228,7 +11446,7 @@
         <translation>%1 已停止：%2</translation>
     </message>
     <message>
-        <source>ended by signal %1</source>
+        <source>terminated by signal %1</source>
         <translation>因信号 %1 结束</translation>
     </message>
 </context>
@@ -11243,14 +11461,6 @@
         <translation>从 %1 起，由 %2 发出</translation>
     </message>
     <message>
-        <source>Writes are refused. Reads, deletes and compactions go on.</source>
-        <translation>写入被拒绝。读取、删除和压缩照常进行。</translation>
-    </message>
-    <message>
-        <source>Its data differs from that of the others: this member answers no more.</source>
-        <translation>它的数据与其他成员不同：这个成员不再应答。</translation>
-    </message>
-    <message>
         <source>in use: %1 → %2</source>
         <translation>使用中：%1 → %2</translation>
     </message>
@@ -11259,8 +11469,20 @@
         <translation>大小：%1 → %2</translation>
     </message>
     <message>
-        <source>Estimated from %1 of %2 keys, evenly spread.</source>
+        <source>Writes are rejected. Reads, deletes and compactions still work.</source>
+        <translation>写入被拒绝。读取、删除和压缩照常进行。</translation>
+    </message>
+    <message>
+        <source>This node’s data differs from the others’, so it has stopped serving requests.</source>
+        <translation>它的数据与其他成员不同：这个成员不再应答。</translation>
+    </message>
+    <message>
+        <source>Estimated from an even sample of %1 of %2 keys.</source>
         <translation>根据 %2&#xa0;个键中均匀选取的 %1&#xa0;个估算。</translation>
+    </message>
+    <message>
+        <source>Counted at revision %1. These sizes exclude page overhead.</source>
+        <translation>统计于修订版本 %1。这些大小不含页开销。</translation>
     </message>
 </context>
 <context>
@@ -11297,19 +11519,19 @@
         <translation>%1：%2，任期&#xa0;%3</translation>
     </message>
     <message>
-        <source>no calls of clients</source>
+        <source>no client requests</source>
         <translation>没有客户端调用</translation>
     </message>
     <message>
-        <source>calls of clients: %1 failed, %2 answered</source>
+        <source>client requests: %1 failed, %2 completed</source>
         <translation>客户端调用：%1&#xa0;次失败，%2&#xa0;次已应答</translation>
     </message>
     <message>
-        <source>calls of clients: %1 answered, the slowest after %2</source>
+        <source>client requests: %1 completed, the slowest in %2</source>
         <translation>客户端调用：%1&#xa0;次已应答，最慢的用了 %2</translation>
     </message>
     <message>
-        <source>calls of clients: %1 waiting</source>
+        <source>client requests: %1 pending</source>
         <translation>客户端调用：%1&#xa0;次在等待</translation>
     </message>
 </context>
@@ -11323,22 +11545,8 @@
 <context>
     <name>raftarium::gui::TrailView</name>
     <message>
-        <source>One election, six instants</source>
-        <translation>一次选举，六个时刻</translation>
-    </message>
-    <message>
-        <source>One write, six instants</source>
-        <translation>一次写入，六个时刻</translation>
-    </message>
-    <message>
         <source>%1 wins term %2</source>
         <translation>%1 赢得任期&#xa0;%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n candidacies since the leader before</source>
-        <translation>
-            <numerusform>上一个领导者之后有&#xa0;%n&#xa0;次竞选</numerusform>
-        </translation>
     </message>
     <message>
         <source>term %1, index %2</source>
@@ -11373,20 +11581,8 @@
         <translation>看到事件</translation>
     </message>
     <message>
-        <source>last sign</source>
-        <translation>最后音讯</translation>
-    </message>
-    <message>
-        <source>asks for votes</source>
-        <translation>请求投票</translation>
-    </message>
-    <message>
         <source>first vote</source>
         <translation>第一票</translation>
-    </message>
-    <message>
-        <source>leads</source>
-        <translation>领导</translation>
     </message>
     <message>
         <source>followed</source>
@@ -11401,28 +11597,12 @@
         <translation>还没有监听者看到它</translation>
     </message>
     <message>
-        <source>not known</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>%1 takes it from the client</source>
-        <translation>%1 从客户端接收它</translation>
-    </message>
-    <message>
-        <source>entry %1 joins the log of %2</source>
-        <translation>条目&#xa0;%1 加入 %2 的日志</translation>
-    </message>
-    <message>
         <source>%1 has synced it</source>
         <translation>%1 已同步它</translation>
     </message>
     <message>
         <source>on the disks of %1</source>
         <translation>在 %1 的磁盘上</translation>
-    </message>
-    <message>
-        <source>in the store; the client has its answer</source>
-        <translation>已在存储中；客户端得到应答</translation>
     </message>
     <message>
         <source>in the store</source>
@@ -11437,24 +11617,12 @@
         <translation>%1 最后一次收到领导者的消息</translation>
     </message>
     <message>
-        <source>its election timeout has passed</source>
-        <translation>它的选举超时已过</translation>
-    </message>
-    <message>
-        <source>the first answer that says yes</source>
-        <translation>第一个同意的应答</translation>
-    </message>
-    <message>
         <source>%1 has a majority of the votes</source>
         <translation>%1 获得多数选票</translation>
     </message>
     <message>
         <source>%1 is the last to learn of it</source>
         <translation>%1 最后一个得知</translation>
-    </message>
-    <message>
-        <source>from now on clients have answers</source>
-        <translation>从现在起客户端能得到应答</translation>
     </message>
     <message>
         <source>+%1</source>
@@ -11485,55 +11653,109 @@
         <translation>超时</translation>
     </message>
     <message>
-        <source>question</source>
-        <translation>询问</translation>
-    </message>
-    <message>
         <source>votes</source>
         <translation>选票</translation>
-    </message>
-    <message>
-        <source>news</source>
-        <translation>通告</translation>
     </message>
     <message>
         <source>first entry</source>
         <translation>第一个条目</translation>
     </message>
     <message>
-        <source>%1 made the majority: %2 out, %3 for its disk, %4 back</source>
+        <source>One election in six stages</source>
+        <translation>一次选举，六个时刻</translation>
+    </message>
+    <message>
+        <source>One write in six stages</source>
+        <translation>一次写入，六个时刻</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n candidacies since the previous leader</source>
+        <translation>
+            <numerusform>上一个领导者之后有&#xa0;%n&#xa0;次竞选</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>last contact</source>
+        <translation>最后音讯</translation>
+    </message>
+    <message>
+        <source>votes requested</source>
+        <translation>请求投票</translation>
+    </message>
+    <message>
+        <source>elected</source>
+        <translation>领导</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1 receives it from the client</source>
+        <translation>%1 从客户端接收它</translation>
+    </message>
+    <message>
+        <source>entry %1 is appended to %2’s log</source>
+        <translation>条目&#xa0;%1 加入 %2 的日志</translation>
+    </message>
+    <message>
+        <source>in the store; the client has its response</source>
+        <translation>已在存储中；客户端得到应答</translation>
+    </message>
+    <message>
+        <source>its election timeout elapses</source>
+        <translation>它的选举超时已过</translation>
+    </message>
+    <message>
+        <source>the first vote is granted</source>
+        <translation>第一个同意的应答</translation>
+    </message>
+    <message>
+        <source>client requests can complete again</source>
+        <translation>从现在起客户端能得到应答</translation>
+    </message>
+    <message>
+        <source>request</source>
+        <translation>询问</translation>
+    </message>
+    <message>
+        <source>announcement</source>
+        <translation>通告</translation>
+    </message>
+    <message>
+        <source>%1 completed the majority: %2 out, %3 for fsync, %4 back</source>
         <translation>%1 凑成多数派：去程 %2，磁盘 %3，回程 %4</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::UserForm</name>
     <message>
-        <source>Whose name is it?</source>
-        <translation>这是谁的名称？</translation>
-    </message>
-    <message>
-        <source>Which role?</source>
-        <translation>哪个角色？</translation>
-    </message>
-    <message>
-        <source>Type the new password.</source>
-        <translation>请输入新密码。</translation>
-    </message>
-    <message>
-        <source>Type the password of root: Raftarium goes on as root.</source>
-        <translation>请输入 root 的密码：Raftarium 会以 root 的身份继续。</translation>
-    </message>
-    <message>
         <source>Choose a password for root.</source>
         <translation>请为 root 设定密码。</translation>
     </message>
     <message>
-        <source>Which keys?</source>
-        <translation>哪些键？</translation>
+        <source>This remote cluster is open read-only. Allow writes in the menu first.</source>
+        <translation>这个集群属于别人：请先在菜单中允许写入。</translation>
     </message>
     <message>
-        <source>This cluster belongs to others: allow writing in the menu first.</source>
-        <translation>这个集群属于别人：请先在菜单中允许写入。</translation>
+        <source>Enter a name.</source>
+        <translation>这是谁的名称？</translation>
+    </message>
+    <message>
+        <source>Choose a role.</source>
+        <translation>哪个角色？</translation>
+    </message>
+    <message>
+        <source>Enter the new password.</source>
+        <translation>请输入新密码。</translation>
+    </message>
+    <message>
+        <source>Enter the root password. Raftarium continues as root.</source>
+        <translation>请输入 root 的密码：Raftarium 会以 root 的身份继续。</translation>
+    </message>
+    <message>
+        <source>Enter a key or prefix.</source>
+        <translation>哪些键？</translation>
     </message>
 </context>
 <context>
@@ -11549,10 +11771,6 @@
     <message>
         <source>all keys from %1 on</source>
         <translation>从 %1 起的所有键</translation>
-    </message>
-    <message>
-        <source>keys that begin with %1</source>
-        <translation>以 %1 开头的键</translation>
     </message>
     <message>
         <source>keys from %1 to before %2</source>
@@ -11577,6 +11795,10 @@
     <message>
         <source>nothing yet</source>
         <translation>暂无</translation>
+    </message>
+    <message>
+        <source>keys that start with %1</source>
+        <translation>以 %1 开头的键</translation>
     </message>
 </context>
 <context>
@@ -11618,10 +11840,6 @@
         <translation>记录 %1 到 %2：条目&#xa0;%3 到 %4 及其提交</translation>
     </message>
     <message>
-        <source>%1 at offset %2: %3. The next start cuts this write off.</source>
-        <translation>%1，偏移 %2&#xa0;处：%3。下次启动会截掉这次写入。</translation>
-    </message>
-    <message>
         <source>%1 at offset %2: %3</source>
         <translation>%1，偏移 %2&#xa0;处：%3</translation>
     </message>
@@ -11632,6 +11850,10 @@
     <message>
         <source>commit %1, vote %2</source>
         <translation>提交 %1，投票 %2</translation>
+    </message>
+    <message>
+        <source>%1 at offset %2: %3. This write is truncated at the next start.</source>
+        <translation>%1，偏移 %2&#xa0;处：%3。下次启动会截掉这次写入。</translation>
     </message>
 </context>
 <context>
@@ -11653,19 +11875,19 @@
         <translation>%1 到 %2</translation>
     </message>
     <message>
-        <source>Type a key to watch.</source>
+        <source>Enter a key to watch.</source>
         <translation>输入要监听的键。</translation>
     </message>
     <message>
-        <source>A range ends behind its beginning: %1 does not.</source>
+        <source>Invalid range %1: the end must come after the start.</source>
         <translation>范围的末尾必须在开头之后：%1 不是。</translation>
     </message>
     <message>
-        <source>The watch of %1 cannot begin there: the revision is compacted.</source>
+        <source>The watch on %1 cannot start there because the revision has been compacted.</source>
         <translation>监听无法从那里开始，该修订版本已被压缩：%1。</translation>
     </message>
     <message>
-        <source>The watch of %1 has ended.</source>
+        <source>The watch on %1 was closed.</source>
         <translation>监听已结束：%1。</translation>
     </message>
 </context>
@@ -11687,19 +11909,19 @@
         <source>a client</source>
         <translation>客户端</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
     <message numerus="yes">
-        <source>%1 reads too slowly: %n watches wait. The store and all other streams go on.</source>
+        <source>%1 is reading too slowly, so %n watches are blocked. The store and all other streams are unaffected.</source>
         <translation>
             <numerusform>%1：读取得太慢，%n&#xa0;个监听在等待。存储和其他所有流照常工作。</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 reads nothing. Its answers wait in the network, and then in a queue of %2 at %3.</source>
+        <source>%1 is not reading. Its responses back up in the network, then in a queue of %2 on %3.</source>
         <translation>%1：什么也没有读取。它的应答先积在网络中，再积在 %3 上可容纳 %2&#xa0;个的队列中。</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
     </message>
 </context>
 </TS>

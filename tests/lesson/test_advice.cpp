@@ -94,7 +94,7 @@ private slots:
             "S, zh_CN: S}}",
             "no button or menu of the app says “Fly” and “起飞”");
         row("another label in Chinese",
-            "{task: {en: Choose “Hand leadership to it”, zh_CN: 选择“移交领导权”}, solution: [start], wait: calm, say: "
+            "{task: {en: Choose “Transfer leadership”, zh_CN: 选择“移交领导权”}, solution: [start], wait: calm, say: "
             "{en: S, "
             "zh_CN: S}}",
             "in Chinese it is “把领导权移交给它”");
