@@ -29,28 +29,28 @@ private:
 private slots:
     void hugeNumbersInUnknownFieldsAreSkipped() {
         for (const std::string& value : std::vector<std::string>{"1e999", "-1.5E+999", "1e-999", std::string(400, '9'),
-                                                                 R"([1e999,"\"1e999",true,{"a":2e308}])"})
-            QCOMPARE(keyOrError(R"({"note":)" + value + R"(,"key":"Zm9v"})"), std::string("foo"));
+                                                                 "[1e999,\"\\\"1e999\",true,{\"a\":2e308}]"})
+            QCOMPARE(keyOrError("{\"note\":" + value + ",\"key\":\"Zm9v\"}"), std::string("foo"));
     }
 
     // The first two texts are etcd 3.4's.
     void hugeNumbersInKnownFieldsAreRejected() {
-        QCOMPARE(keyOrError(R"({"limit":1e999})"),
+        QCOMPARE(keyOrError("{\"limit\":1e999}"),
                  std::string("json: cannot unmarshal number 1e999 into Go value of type int64"));
-        QCOMPARE(keyOrError(R"({"key":1e999999})"),
+        QCOMPARE(keyOrError("{\"key\":1e999999}"),
                  std::string("json: cannot unmarshal number into Go value of type []uint8"));
         QVERIFY(keyOrError("1e999").starts_with("json: cannot unmarshal number into"));
     }
 
     void hugeNumbersDoNotHideSyntaxErrors() {
         for (const char* rest : {"01e999}", "1.e999}", "1e999e}", "1e999-1}", "", "\"\\"}) {
-            const std::string result = keyOrError(std::string(R"({"key":"Zm9v","a":1e999,"b":)") + rest);
+            const std::string result = keyOrError(std::string("{\"key\":\"Zm9v\",\"a\":1e999,\"b\":") + rest);
             QVERIFY2(!result.empty() && result != "foo", rest);
         }
     }
 
     void tooManyValues() {
-        std::string text = R"({"note":[0)";
+        std::string text = "{\"note\":[0";
         for (std::size_t i = 0; i < rpc::JsonRequests::kValuesMax; ++i) text += ",0";
         QCOMPARE(keyOrError(text + "]}"), std::string("the JSON text has more than 500000 values"));
     }
