@@ -70,7 +70,7 @@ review:
     choices:
       - {en: "Remove the failed member, then add a new one.", zh_CN: "先移除坏的，再添加新的。", right: true}
       - {en: "Add a new voter, then remove the failed member.", zh_CN: "先添加新的投票成员，再移除坏的。"}
-    say: {en: "Adding first raises the quorum to three of four. If the new member fails to start, nothing can be committed, not even its removal.", zh_CN: "先添加，就有四个投票成员，要三个同意。万一新的启动不了，什么也决定不了，连移除它都不行。"}
+    say: {en: "If you add first, the quorum rises to three out of four. If the new member fails to start, nothing can be committed, not even its removal.", zh_CN: "先添加，就有四个投票成员，要三个同意。万一新的启动不了，什么也决定不了，连移除它都不行。"}
   - ask: {en: "Can clients read from a learner?", zh_CN: "客户端可以从学习者读取吗？"}
     choices:
       - {en: "Yes, but only with serializable reads.", zh_CN: "可以，但只限可串行化读。", right: true}

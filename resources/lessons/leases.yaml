@@ -20,7 +20,7 @@ steps:
     ask: {en: "The leader, {boss}, crashes before the TTL runs out. What happens to the lease?", zh_CN: "计时过程中，领导者 {boss} 宕机了。租约会怎样？"}
     choices:
       - {en: "It expires, because {boss} was timing it.", zh_CN: "它结束了：时钟在 {boss} 那里。", right: "leases(leader) == 0"}
-      - {en: "It survives, and the next leader times it.", zh_CN: "它还在：由下一个领导者计时。", right: "leases(leader) == 1"}
+      - {en: "It survives, and the next leader takes over the countdown.", zh_CN: "它还在：由下一个领导者计时。", right: "leases(leader) == 1"}
     do: ["kill {boss}"]
     wait: "leader != '' and leader != boss and left(lease) > 0"
     say:

@@ -57,7 +57,7 @@ steps:
       zh_CN: "现在有 {running} 个节点在运行。停掉几个，让谁也无法当选。"
     hints:
       - {en: "A candidate needs three votes. How many nodes can you leave running?", zh_CN: "当选要三票。最多可以剩下几个节点？"}
-      - {en: "Leave at most two. Choose “Kill” from the menus of the others.", zh_CN: "最多两个：在其余节点的菜单里选择“杀死”。"}
+      - {en: "Leave at most two nodes running. Choose “Kill” for each of the others.", zh_CN: "最多两个：在其余节点的菜单里选择“杀死”。"}
     solution: ["kill {one}", "kill {two}"]
     wait: "in_touch < majority"
     say:

@@ -35,7 +35,7 @@ steps:
       zh_CN: "n1 又当选了，n2 的 RequestVote 又在去 n3 的路上。"
   - ask: {en: "n3 doesn’t know that n1 has won. Does it vote for n2?", zh_CN: "n3 还不知道 n1 已经当选。它会投给 n2 吗？"}
     choices:
-      - {en: "Yes, it doesn’t know of any leader.", zh_CN: "会：它不知道有领导者。", right: "vote(n3) == n2"}
+      - {en: "Yes, because it doesn’t know of a leader.", zh_CN: "会：它不知道有领导者。", right: "vote(n3) == n2"}
       - {en: "No, it remembers that it already voted.", zh_CN: "不会：它记得自己投过票。", right: "vote(n3) == n1"}
     do: ["play two-leaders --with-rule as light"]
     wait: "roles('leader') == 1 and light == ''"

@@ -103,7 +103,7 @@ review:
 plan:
   - {minutes: 10, en: "Ask the class what would happen to their data if their laptop died right now.", zh_CN: "先问学生：如果这台电脑现在坏了，你的数据在哪里？"}
   - {minutes: 15, en: "Run the lesson. Have the class vote before each reveal.", zh_CN: "上这一课；每次揭晓前先让大家投票。"}
-  - {minutes: 10, en: "In pairs, try to draw two majorities of five nodes that don’t overlap. Why is it impossible?", zh_CN: "两人一组：试画出五个节点里两个不重叠的多数派。为什么画不出来？"}
+  - {minutes: 10, en: "In pairs, draw five nodes and try to find two majorities that don’t overlap. Why is it impossible?", zh_CN: "两人一组：试画出五个节点里两个不重叠的多数派。为什么画不出来？"}
   - {minutes: 10, en: "Go through the three review questions, then ask what the class would like to break next.", zh_CN: "最后三道题，以及大家接下来想弄坏什么。"}
 misconceptions:
   - wrong: {en: "Adding a node always makes a cluster more fault tolerant.", zh_CN: "节点越多，集群总是越安全。"}
