@@ -36,7 +36,7 @@ private:
     template <typename Before>
     struct Act {
         Event first;
-        TimeNs lastNs = 0;
+        TimeNs lastNs;  // no default value: Clang 14 crashes on one in a nested template inside std::optional
         Before before;
     };
     void add(FeedLine line, bool silence = false);
