@@ -35,6 +35,7 @@ std::string lineOf(const MessageChoice& message) {
 
 }  // namespace
 
+// Schedule files contain these names, so the English message names must never be reworded.
 std::string kindName(MessageKind kind) { return observe::nameOf(kind).english(); }
 
 std::optional<MessageKind> kindOfName(std::string_view name) {

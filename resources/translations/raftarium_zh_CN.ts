@@ -5307,23 +5307,23 @@
         <translation>%1 拒绝了它。</translation>
     </message>
     <message>
-        <source>vote rejection</source>
+        <source>refusal</source>
         <translation>拒绝</translation>
     </message>
     <message>
-        <source>acknowledgment</source>
+        <source>acknowledgement</source>
         <translation>确认</translation>
     </message>
     <message>
-        <source>heartbeat response</source>
+        <source>heartbeat answer</source>
         <translation>心跳应答</translation>
     </message>
     <message>
-        <source>order to campaign</source>
+        <source>call to campaign</source>
         <translation>竞选指令</translation>
     </message>
     <message>
-        <source>read response</source>
+        <source>read answer</source>
         <translation>读应答</translation>
     </message>
 </context>

@@ -14,25 +14,25 @@ base::Text nameOf(MessageKind kind) {
         case MessageKind::voteGranted:
             return {RAFTARIUM_TEXT("Message", "vote"), {}};
         case MessageKind::voteRefused:
-            return {RAFTARIUM_TEXT("Message", "vote rejection"), {}};
+            return {RAFTARIUM_TEXT("Message", "refusal"), {}};
         case MessageKind::append:
             return {RAFTARIUM_TEXT("Message", "append"), {}};
         case MessageKind::appendAck:
-            return {RAFTARIUM_TEXT("Message", "acknowledgment"), {}};
+            return {RAFTARIUM_TEXT("Message", "acknowledgement"), {}};
         case MessageKind::appendReject:
             return {RAFTARIUM_TEXT("Message", "rejection"), {}};
         case MessageKind::heartbeat:
             return {RAFTARIUM_TEXT("Message", "heartbeat"), {}};
         case MessageKind::heartbeatAck:
-            return {RAFTARIUM_TEXT("Message", "heartbeat response"), {}};
+            return {RAFTARIUM_TEXT("Message", "heartbeat answer"), {}};
         case MessageKind::snapshot:
             return {RAFTARIUM_TEXT("Message", "snapshot"), {}};
         case MessageKind::timeoutNow:
-            return {RAFTARIUM_TEXT("Message", "order to campaign"), {}};
+            return {RAFTARIUM_TEXT("Message", "call to campaign"), {}};
         case MessageKind::readIndex:
             return {RAFTARIUM_TEXT("Message", "read request"), {}};
         case MessageKind::readIndexAnswer:
-            return {RAFTARIUM_TEXT("Message", "read response"), {}};
+            return {RAFTARIUM_TEXT("Message", "read answer"), {}};
         case MessageKind::proposal:
             return {RAFTARIUM_TEXT("Message", "proposal"), {}};
         case MessageKind::transferRequest:
