@@ -5,19 +5,12 @@
 
 #include "cluster/mvcc/key_rows.h"
 #include "cluster/mvcc/store_impl.h"
-#include "cluster/mvcc/store_scanner.h"
 #include "cluster/mvcc/store_survey.h"
 #include "cluster/mvcc/txn/request_check.h"
 
 #include <utility>
 
 namespace raftarium::mvcc {
-namespace {
-// For callers that keep the writer out themselves.
-StoreScanner scannerWithoutGate(const Store& store) {
-    return StoreScanner([&store](const std::function<void(const Store&)>& step) { step(store); });
-}
-}  // namespace
 
 Store::Store(Backend& backend, const StoreOptions& options) : m_impl(std::make_unique<StoreImpl>(backend, options)) {}
 Store::~Store() = default;
@@ -108,16 +101,12 @@ base::Status Store::checkQuota(const Request& request) const {
     return m_impl->admitted(request);
 }
 
-base::Result<HashKvResult> Store::hashKv(std::int64_t revision) const {
-    return scannerWithoutGate(*this).hashKv(revision);
-}
 std::vector<HashKvResult> Store::compactionHashes() const {
     std::vector<HashKvResult> out;
     for (const StoredHash& stored : m_impl->compactor.hashes().all())
         out.push_back({stored.hash, m_impl->core.revision, stored.compactRevision, stored.revision});
     return out;
 }
-std::uint32_t Store::hashAll() const { return scannerWithoutGate(*this).hashAll(); }
 
 std::vector<LeaseView> Store::leases(base::Nanoseconds now) const { return m_impl->lessor.views(now); }
 base::Result<LeaseView> Store::lease(std::int64_t id, base::Nanoseconds now, bool keys) const {

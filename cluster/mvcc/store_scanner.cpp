@@ -19,7 +19,19 @@ void forEachRangeOp(const TxnOp& txn, Visit visit) {
             if (const auto* range = std::get_if<RangeOp>(&operation.op)) visit(*range);
 }
 
+// For callers that keep the writer out themselves.
+StoreScanner scannerWithoutGate(const Store& store) {
+    return StoreScanner([&store](const std::function<void(const Store&)>& step) { step(store); });
+}
+
 }  // namespace
+
+// The Store's own hashes are scans without a gate.
+base::Result<HashKvResult> Store::hashKv(std::int64_t revision) const {
+    return scannerWithoutGate(*this).hashKv(revision);
+}
+
+std::uint32_t Store::hashAll() const { return scannerWithoutGate(*this).hashAll(); }
 
 std::unique_ptr<ReadSnapshot> StoreScanner::takeSnapshot(const Store& store) const {
     return std::make_unique<ReadSnapshot>(

@@ -16,6 +16,11 @@ bool UnaryCall::parse(google::protobuf::Message& message) {
     return false;
 }
 
+// Defined here because it is the only part of the guard that needs the complete UnaryCall.
+void UnaryGuard::fail(CallStatus status) {
+    if (m_call != nullptr) m_call->fail(std::move(status));
+}
+
 void UnaryCall::reply(Payload response) {
     UnaryGuard::release(*this);
     if (m_edge.onThread()) {

@@ -3,8 +3,6 @@
 
 #include "cluster/rpc/call/handler_guard.h"
 
-#include "cluster/rpc/call/call.h"
-
 #include <cstdio>
 #include <exception>
 #include <string>
@@ -36,10 +34,6 @@ UnaryGuard::~UnaryGuard() { innermostGuard = m_outer; }
 void UnaryGuard::release(const UnaryCall& call) {
     for (UnaryGuard* guard = innermostGuard; guard != nullptr; guard = guard->m_outer)
         if (guard->m_call == &call) guard->m_call = nullptr;
-}
-
-void UnaryGuard::fail(CallStatus status) {
-    if (m_call != nullptr) m_call->fail(std::move(status));
 }
 
 }  // namespace raftarium::rpc
