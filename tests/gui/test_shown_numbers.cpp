@@ -153,7 +153,7 @@ private slots:
 
     void aFailedCompareIsReported() {
         client::Txn txn;
-        txn.compares.push_back({.key = "absent", .number = 5});
+        txn.compares.push_back({.key = "absent", .number = 5, .value = {}});
         txn.success.emplace_back(client::TxnPut{"absent", "1", {}});
         const auto result = client::TxnClient::create(m_options)->run(txn);
         QVERIFY(result.ok() && !result->succeeded);
