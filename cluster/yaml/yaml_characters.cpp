@@ -88,8 +88,8 @@ private:
     bool note() {
         const auto odd = base::oddCharacterAt(m_rest);
         if (!odd) return false;
-        const std::string text = odd->name.english() +
-                                 " stands here, where YAML takes only plain blanks, colons, commas and quotation marks";
+        const std::string text =
+            odd->name.english() + " is not allowed here; use plain ASCII spaces, colons, commas and quotation marks";
         if (m_found.empty() || m_found.back().first != m_line) m_found.emplace_back(m_line, text);
         m_rest.remove_prefix(odd->bytes.size());
         return true;

@@ -30,9 +30,11 @@ std::string tooManyNodes() {
 // Measures the document as if its aliases were expanded, without expanding them.
 class LimitChecker final : public YAML::EventHandler {
 public:
-    void OnDocumentStart(const YAML::Mark&) override {}
+    void OnDocumentStart(const YAML::Mark&) override { ++m_documents; }
     void OnDocumentEnd() override {}
-    void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override { addLeaf(mark, anchor, {1, 0, 0}); }
+    void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
+        if (m_documents == 1) addLeaf(mark, anchor, {1, 0, 0});  // a trailing "---" starts an empty document
+    }
     void OnScalar(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
                   const std::string& value) override {
         if (!base::isValidUtf8(value))
@@ -65,6 +67,9 @@ private:
     };
 
     void count(const YAML::Mark& mark, const Size& size) {
+        if (m_documents > 1)
+            throw RejectedDocument(
+                mark, "this is a second YAML document, which would be ignored; remove the \"---\" line above it");
         m_nodes += size.nodes;
         m_bytes += size.bytes;
         if (m_nodes > kYamlNodesMax) throw RejectedDocument(mark, tooManyNodes());
@@ -96,7 +101,7 @@ private:
         addToParent(closed.anchor, closed.size);
     }
 
-    std::size_t m_nodes = 0, m_bytes = 0;
+    std::size_t m_documents = 0, m_nodes = 0, m_bytes = 0;
     std::vector<Collection> m_open;
     std::map<YAML::anchor_t, Size> m_anchors;
 };
@@ -110,7 +115,10 @@ void checkLimits(const std::string& text) {
         throw RejectedDocument({}, tooManyNodes());
     std::istringstream in(text);
     LimitChecker checker;
-    YAML::Parser(in).HandleNextDocument(checker);
+    YAML::Parser parser(in);
+    // The bound is needed because the parser reports empty documents forever after some stray characters.
+    std::size_t documentsLeft = kYamlNodesMax;
+    while (documentsLeft > 0 && parser.HandleNextDocument(checker)) --documentsLeft;
 }
 
 }  // namespace

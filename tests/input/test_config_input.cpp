@@ -33,6 +33,19 @@ private slots:
         QCOMPARE(parsed->config.dataDir, std::string("d"));
     }
 
+    void aTrailingDocumentMarkerIsAccepted() { QVERIFY(parse("---\nname: n1\n---\n").ok()); }
+
+    void aMistypedSectionIsNotIgnored() {
+        const auto list = parse("client-transport-security:\n  - cert-file: a.crt\n");
+        QVERIFY(!list.ok());
+        QVERIFY2(list.error().text.find("line 2: \"client-transport-security\" must") != std::string::npos,
+                 list.error().text.c_str());
+        const auto colon = parse("client-transport-security:\n  cert-file\uFF1Aa.crt\n");
+        QVERIFY(!colon.ok());
+        QVERIFY2(colon.error().text.find("line 2: a full-width colon") != std::string::npos,
+                 colon.error().text.c_str());
+    }
+
     void logSettings() {
         QVERIFY(parse("log-outputs: [stderr, a.log]\nenable-log-rotation: true\n").ok());
         QVERIFY(parse("log-rotation-config-json: '{maxsize:50}'\n").ok());

@@ -40,6 +40,8 @@ private slots:
             doubling += QString("a%1: &a%1 [*a%2, *a%2]\n").arg(i).arg(i - 1).toUtf8();
             chain += QString("a%1: &a%1 [*a%2]\n").arg(i).arg(i - 1).toUtf8();
         }
+        QTest::newRow("second document") << QByteArray("---\ntitle: T\n---\n---\nabout: A\n")
+                                         << "f.yaml:5: this is a second YAML document";
         QTest::newRow("cycle") << QByteArray("a: &x\n  b: *x\n")
                                << "f.yaml:2: this alias refers to a value that contains it";
         QTest::newRow("doubling aliases") << doubling << "more than 100000 keys and values";

@@ -150,7 +150,7 @@ private slots:
         const auto lesson = parseLesson(text.toStdString(), "bad.yaml", "bad");
         QVERIFY(!lesson.ok());
         QVERIFY2(QString::fromStdString(lesson.error().text).startsWith(says), lesson.error().text.c_str());
-        QCOMPARE(QString::fromStdString(lesson.error().text).count(" stands here, where YAML takes "), 1);
+        QCOMPARE(QString::fromStdString(lesson.error().text).count(" is not allowed here; use plain "), 1);
     }
 
     // Texts may hold all of them, and are not to blame for another fault.
@@ -163,7 +163,7 @@ private slots:
         text.replace(text.find("number: 3"), 9, "number: x");
         const auto bad = parseLesson(text, "bad.yaml", "bad");
         QVERIFY(!bad.ok());
-        QVERIFY2(bad.error().text.find("stands here") == std::string::npos, bad.error().text.c_str());
+        QVERIFY2(bad.error().text.find("is not allowed here") == std::string::npos, bad.error().text.c_str());
     }
 
     void rightMaySayYes() {

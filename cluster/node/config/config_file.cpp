@@ -114,6 +114,8 @@ private:
         // The name of an unknown section is repeated for each key in it, so it is cut short.
         if (value.IsMap() && flag == nullptr)
             return add(value, absl::AsciiStrToLower(shown.substr(0, kSectionNameMax)));
+        if (flag == nullptr && section.empty() && !prefixesOf(absl::AsciiStrToLower(written)).empty())
+            throw YAML::Exception(value.Mark(), "\"" + written + "\" must contain indented \"name: value\" settings");
         FileSetting setting{flag, shown, textOf(value, flag != nullptr && flag->boolean)};
         if (value.IsScalar()) normalizeNumber(setting);
         if (!setting.value.empty()) settings.push_back(std::move(setting));
@@ -148,6 +150,8 @@ base::Result<std::vector<FileSetting>> parseConfigFile(std::string_view bytes, c
                                                     : "has no settings, such as name: n1");
     try {
         collector.add(*document.root, {});
+    } catch (const YAML::BadConversion& error) {
+        return failure(collector.describe(error.mark.line + 1, "expected a single value or a list of values"));
     } catch (const YAML::Exception& error) {
         return failure(collector.describe(error.mark.line + 1, error.msg));
     }
