@@ -28,7 +28,7 @@ struct SealScan {
     Digest records;  // of everything before the seal
     std::string goalsDigest;
     std::optional<ExerciseSeal> seal;
-    bool hasTrailingData = false;  // the file continues after the seal
+    bool hasTrailingData = false;  // a complete record follows the seal; zero padding does not count
 };
 
 base::Status readUpToSeal(const InputFile& file, SealScan& out) {
@@ -39,7 +39,7 @@ base::Status readUpToSeal(const InputFile& file, SealScan& out) {
         const auto more = (*records)->next(record);
         if (!more) return more.error();
         if (!*more || out.seal) {
-            out.hasTrailingData = *more || (*records)->cut();
+            out.hasTrailingData = *more;
             return {};
         }
         base::FieldReader fields(record);

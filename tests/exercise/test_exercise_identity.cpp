@@ -6,6 +6,7 @@
 #include "tests/exercise/released_recordings.h"
 #include "tests/runner/test_class.h"
 
+#include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -46,6 +47,14 @@ private slots:
         seal.goalsDigest = builtInExercise("restore")->goalsDigest;
         QVERIFY(fixtures::reseal("restore", m_path, seal));
         QVERIFY(gradeRecording({m_path, {}}, {}).passed());
+    }
+
+    void zeroPaddingAfterTheSealIsHarmless() {
+        QFile original(QString::fromStdString(fixtures::pathOf("restore"))), padded(QString::fromStdString(m_path));
+        QVERIFY(original.open(QIODevice::ReadOnly) && padded.open(QIODevice::WriteOnly));
+        QVERIFY(padded.write(original.readAll() + QByteArray(4096, 0)) > 0 && padded.flush());
+        const Grade grade = gradeRecording({m_path, {}}, {});
+        QVERIFY2(grade.passed(), grade.reason().en.c_str());
     }
 
     void feedbackDoesNotShowConditions() {
