@@ -145,7 +145,7 @@ private:
         {"mixed-logs", {9, "n1 steps down, and rejects the append"}},
         {"new-leader-reads", {7, "n2 does not respond yet"}},
         {"older-log", {5, "n2 rejects n3"}},
-        {"pre-vote", {3, "n3 asks first"}},
+        {"pre-vote", {3, "n3 first checks"}},
         {"read-from-yesterday", {9, "n1 does not respond yet"}},
         {"two-leaders", {5, "n3 rejects n2"}},
         {"two-majorities", {3, "n1 has two sets of voters"}}};
