@@ -65,7 +65,7 @@ T.Popup {
             ["F1", qsTr("Explain the term under the pointer"), "F1"],
             ["F5", qsTr("Presenter mode"), "F5"],
             ["?", qsTr("Show these shortcuts"), "?", "Shift+?"],
-            ["Ctrl + Q", qsTr("quit Raftarium"), "Ctrl+Q"]]}
+            ["Ctrl + Q", qsTr("Quit"), "Ctrl+Q"]]}
     ]
     // Three columns where the window is wide enough for them, else two; in a small window all of it gets smaller.
     readonly property bool wide: parent !== null && parent.Window.width > 88 * Theme.bodySize

@@ -75,17 +75,22 @@ PopupMenu {
     MenuEntry { text: qsTr("Timeline lanes"); keys: "D"; ticked: root.panes.lanesShown; onTriggered: root.panes.lanesShown = !root.panes.lanesShown }
     MenuEntry { text: Theme.dark ? qsTr("Theme: Projector") : qsTr("Theme: Night"); keys: "T"; onTriggered: Theme.toggle() }
     MenuEntry { text: qsTr("Reduce motion"); keys: "R"; ticked: Theme.reducedMotion; onTriggered: Theme.reducedMotion = !Theme.reducedMotion }
-    MenuLine {}
-    MenuEntry { text: "English"; isData: true; ticked: root.session.settings.language === "en"; onTriggered: root.session.settings.language = "en" }
-    MenuEntry { text: "简体中文"; isData: true; ticked: root.session.settings.language === "zh_CN"; onTriggered: root.session.settings.language = "zh_CN" }
+    PopupMenu {
+        title: qsTr("Language")
+        MenuEntry { text: "English"; isData: true; ticked: root.session.settings.language === "en"; onTriggered: root.session.settings.language = "en" }
+        MenuEntry { text: "简体中文"; isData: true; ticked: root.session.settings.language === "zh_CN"; onTriggered: root.session.settings.language = "zh_CN" }
+    }
     MenuLine {}
     MenuEntry { text: qsTr("Search commands…"); keys: "Ctrl+K"; onTriggered: root.guidanceAsked("palette") }
-    MenuEntry { text: qsTr("Glossary"); keys: "F1"; onTriggered: root.guidanceAsked("glossary") }
     MenuEntry { text: qsTr("Presenter mode"); keys: "F5"; onTriggered: root.guidanceAsked("presentation") }
-    MenuEntry { text: qsTr("Keyboard shortcuts"); keys: "?"; onTriggered: root.sheetAsked() }
-    MenuEntry {
-        text: qsTr("About Raftarium")
-        onTriggered: root.aboutRequested()
+    PopupMenu {
+        title: qsTr("Help")
+        MenuEntry { text: qsTr("Glossary"); keys: "F1"; onTriggered: root.guidanceAsked("glossary") }
+        MenuEntry { text: qsTr("Keyboard shortcuts"); keys: "?"; onTriggered: root.sheetAsked() }
+        MenuEntry {
+            text: qsTr("About Raftarium")
+            onTriggered: root.aboutRequested()
+        }
     }
     MenuEntry {
         text: qsTr("Quit")
