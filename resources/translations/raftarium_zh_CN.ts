@@ -3455,8 +3455,8 @@
         <translation>本页</translation>
     </message>
     <message>
-        <source>quit Raftarium</source>
-        <translation>退出 Raftarium</translation>
+        <source>Quit</source>
+        <translation>退出</translation>
     </message>
 </context>
 <context>
@@ -4835,6 +4835,14 @@
     <message>
         <source>Quit</source>
         <translation>退出</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>语言</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>帮助</translation>
     </message>
 </context>
 <context>
