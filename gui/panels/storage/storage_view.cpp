@@ -158,8 +158,8 @@ FillParts StorageView::sample(int part) {
 
 // After a step that made room the scale stays, so that the room is seen.
 bool StorageView::toQuota() const {
-    const bool madeRoom = m_alarms.count() > 0 || !m_compactionBrought.isEmpty() || !m_defragmentationBrought.isEmpty();
-    return quota() > 0 && (madeRoom || static_cast<double>(m_bar.size()) >= kVisible * quota());
+    const auto largest = static_cast<double>(std::max(m_bar.size(), m_usedBefore));
+    return quota() > 0 && (m_alarms.count() > 0 || largest >= kVisible * quota());
 }
 
 double StorageView::scale() const {
