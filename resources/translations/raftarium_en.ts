@@ -218,13 +218,6 @@
             <numerusform>Stopped after %1 of %Ln keys</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>All %Ln keys were searched</source>
-        <translation>
-            <numerusform>%Ln key was searched</numerusform>
-            <numerusform>All %Ln keys were searched</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>LeaseCard</name>

@@ -3485,12 +3485,6 @@
             <numerusform>在 %Ln&#xa0;个键中的第&#xa0;%1&#xa0;个处停止</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>All %Ln keys were searched</source>
-        <translation>
-            <numerusform>已搜索全部 %Ln&#xa0;个键</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
@@ -3538,6 +3532,10 @@
     <message>
         <source>Existing keys with the same names are overwritten and detached from their leases.</source>
         <translation>同名的现有键会被覆盖，并与其租约解除关联。</translation>
+    </message>
+    <message>
+        <source>Search complete. Results update live.</source>
+        <translation>搜索完成，结果会实时更新。</translation>
     </message>
 </context>
 <context>
@@ -9374,7 +9372,7 @@
     <message numerus="yes">
         <source>Value at %1 · %Ln bytes</source>
         <translation>
-            <numerusform>revision %1 时的值 · %Ln 字节</numerusform>
+            <numerusform>修订版本 %1 时的值 · %Ln 字节</numerusform>
         </translation>
     </message>
     <message>

@@ -126,7 +126,7 @@ Item {
                                                        : qsTr("Keys deleted since the last compaction"))
                     : tree.searching ? qsTr("Searched %1 of %Ln keys", "", tree.toSearch).arg(String(tree.searched))
                     : tree.searched < tree.toSearch ? qsTr("Stopped after %1 of %Ln keys", "", tree.toSearch).arg(String(tree.searched))
-                    : qsTr("All %Ln keys were searched", "", tree.toSearch)
+                    : qsTr("Search complete. Results update live.")
                 quiet: true
                 font.pixelSize: Theme.smallSize
             }
