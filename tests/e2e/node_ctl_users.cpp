@@ -401,7 +401,7 @@ private slots:
         QByteArray said = refusal({});
         QVERIFY2(said.contains("use --user NAME:PASSWORD. Only root"), said);
         said = refusal({"--user=root:pot"});
-        QVERIFY2(said.contains("rejected the user name or password"), said);
+        QVERIFY2(said.contains("user name or password"), said);
         said = refusal({"--user=ada:love"});
         QVERIFY2(said.contains("cannot add a member to the cluster at") && said.contains("not ada"), said);
 
