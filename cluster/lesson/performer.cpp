@@ -19,6 +19,8 @@
 namespace raftarium::lesson {
 namespace {
 
+using Verb = Call::Verb;
+
 constexpr std::int64_t kAnswerWithinMs = 20'000;
 constexpr std::int64_t kRefusedWithinMs = 4'000;  // who gets no answer for so long takes it for a refusal
 constexpr std::int64_t kConnectWithinMs = 10'000;
@@ -230,7 +232,6 @@ base::Result<client::ClientOptions> Performer::optionsOf(const std::string& node
 }
 
 Performer::Found Performer::call(const Call& call, std::int64_t withinMs) {
-    using Verb = Call::Verb;
     if (call.verb == Verb::hold || call.verb == Verb::read || call.verb == Verb::await) return onWatch(call, withinMs);
     auto options = optionsOf(call.node, withinMs);
     if (!options) return options.error();
