@@ -2893,7 +2893,7 @@
     </message>
     <message>
         <source>Peer URL</source>
-        <translation>Peer URL</translation>
+        <translation>本机的 peer URL</translation>
     </message>
     <message>
         <source>how the members reach this machine</source>
@@ -2901,7 +2901,7 @@
     </message>
     <message>
         <source>Peer CA</source>
-        <translation>Peer CA</translation>
+        <translation>成员间的 CA</translation>
     </message>
 </context>
 <context>
@@ -9774,7 +9774,7 @@
     </message>
     <message>
         <source>reading history</source>
-        <translation>正在读取历史</translation>
+        <translation>unsynced：读取历史</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -9792,11 +9792,11 @@
     </message>
     <message>
         <source>Unsynced</source>
-        <translation>未同步（unsynced）</translation>
+        <translation>未同步</translation>
     </message>
     <message>
         <source>Victim</source>
-        <translation>阻塞（victim）</translation>
+        <translation>阻塞</translation>
     </message>
     <message>
         <source>notified on commit</source>
@@ -9804,7 +9804,7 @@
     </message>
     <message>
         <source>blocked by a slow client</source>
-        <translation>客户端太慢</translation>
+        <translation>victim：客户端太慢</translation>
     </message>
 </context>
 <context>

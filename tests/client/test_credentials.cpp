@@ -222,8 +222,8 @@ private slots:
         };
         row("no such CA", "none", "", "", "open %1/none: no such file or directory");
         row("CA is a folder", ".", "", "", "read %1/.: is a directory");
-        row("CA is garbage", "garbage", "", "", "cacert %1/garbage: it holds no certificate");
-        row("CA is empty", "empty", "", "", "cacert %1/empty: it holds no certificate");
+        row("CA is garbage", "garbage", "", "", "cacert %1/garbage: it contains no readable PEM certificate");
+        row("CA is empty", "empty", "", "", "cacert %1/empty: it contains no readable PEM certificate");
         row("CA is a key", "ca.key", "", "", "cacert %1/ca.key: it contains no readable PEM certificate");
         row("no key", "", "client.crt", "", "KeyFile and CertFile must both be present[key: , cert: %1/client.crt]");
         row("no certificate", "", "", "client.key",

@@ -249,12 +249,12 @@ private slots:
         row("kill ''", "NODE is empty");
         row("kill n1 n2", "unexpected argument \"n2\"");
         row("kill n1 --hard", "unknown option --hard");
-        row("stop n1 n2", "it is written: stop NODE");
-        row("heal n1", "TO is missing; it is written: heal FROM TO [--one-way]");
+        row("stop n1 n2", "usage: stop NODE");
+        row("heal n1", "TO is missing; usage: heal FROM TO [--one-way]");
         row("delay n1 n2", "TIME is missing");
-        row("delay n1 n2 soon", "TIME soon: must be a time");
+        row("delay n1 n2 soon", "TIME soon: must be a duration");
         row("delay n1 n2 1.5ms", "whole milliseconds");
-        row("delay n1 n2 -- -5ms", "must be a time");
+        row("delay n1 n2 -- -5ms", "must be a duration");
         row("delay n1 n2 5ms --jitter", "--jitter needs a value");
         row("drop n1 n2 130%", "percentage 130%: must be 0% to 100%");
         row("drop n1 n2 nan", "must be 0% to 100%");
@@ -274,7 +274,7 @@ private slots:
         row("etcdctl get a", "the only etcdctl commands supported as actions are put");
         row("etcdctl put a b c", "the only etcdctl commands supported as actions are put");
         row("put k 'a\\q'", "invalid escape");
-        row("del k --mod-revision x", "--mod-revision x: must be a whole number");
+        row("del k --mod-revision x", "--mod-revision x: must be a non-negative integer");
     }
     void badLines() {
         QFETCH(QString, line);
@@ -292,16 +292,16 @@ private slots:
         const auto row = [](const char* object, const char* says) {
             QTest::newRow(object) << QString::fromLatin1(object) << QString::fromLatin1(says);
         };
-        row("[]", "an object with a field \"action\"");
-        row("{}", "an object with a field \"action\"");
-        row(R"({"action":7})", "an object with a field \"action\"");
+        row("[]", "an object with an \"action\" field");
+        row("{}", "an object with an \"action\" field");
+        row(R"({"action":7})", "an object with an \"action\" field");
         row(R"({"action":"explode"})", "unknown action \"explode\"");
         row(R"({"action":"killNode"})", "action killNode: field \"node\" is missing");
-        row(R"({"action":"killNode","node":[]})", "field \"node\" must be a text");
+        row(R"({"action":"killNode","node":[]})", "field \"node\" must be a string");
         row(R"({"action":"killNode","node":"n1","hard":true})", "field \"hard\" is not a known field");
         row(R"({"action":"cutLink","from":"n1","to":"n2","bothWays":1})", "must be true or false");
-        row(R"({"action":"delayLink","from":"n1","to":"n2","delayMs":-1})", "whole number");
-        row(R"({"action":"delayLink","from":"n1","to":"n2","delayMs":99999999999999999999})", "whole number");
+        row(R"({"action":"delayLink","from":"n1","to":"n2","delayMs":-1})", "non-negative integer");
+        row(R"({"action":"delayLink","from":"n1","to":"n2","delayMs":99999999999999999999})", "non-negative integer");
         row(R"({"action":"dropOnLink","from":"n1","to":"n2","share":"all"})", "must be a number from 0 to 1");
         row(R"({"action":"partition","groups":[1]})", "list of lists");
         row(R"({"action":"resolveHeld","message":"n1","how":"drop"})", "must be a held message");

@@ -184,14 +184,14 @@ private slots:
         row("Latin-1", "{\"a\":\"\xE9\"}", "line 1: the file is not valid UTF-8");
         row("a list of numbers", "[1]", "line 1: found a value without a key");
         row("a list of lists", "[[\"a\",\"1\"]]", "line 1: found a nested list");
-        row("no value", "{\"key\":\"a\"}", "no field \"value\"");
-        row("no key", "{\"key\":\"\",\"value\":\"\"}", "no field \"key\"");
+        row("no value", "{\"key\":\"a\"}", "no string field \"value\"");
+        row("no key", "{\"key\":\"\",\"value\":\"\"}", "no string field \"key\"");
         row("an empty key", "{\"\":\"a\"}", "a key is empty");
         row("nested", "{\"a\":\"1\",\"app\":{\"theme\":\"dark\"}}", "\"app\" contains an object or a list");
         row("a nested value", "{\"key\":\"a\",\"value\":[1]}", "\"value\" contains an object or a list");
         row("null", "{\"a\":null}", "\"a\" is null; write an empty value as \"\"");
-        row("twice", "{\"a\":1,\"a\":2}", "\"a\" stands twice");
-        row("two values", "{\"key\":\"a\",\"value\":\"1\",\"value\":\"2\"}", "\"value\" stands twice");
+        row("twice", "{\"a\":1,\"a\":2}", "\"a\" appears twice");
+        row("two values", "{\"key\":\"a\",\"value\":\"1\",\"value\":\"2\"}", "\"value\" appears twice");
         row("bad Base64", "{\"key64\":\"*\",\"value\":\"\"}", "\"key64\" is not Base64");
         row("bad list", "{\"kvs\":[{\"key\":7}]}", "\"key\" is not Base64");
         row("text or Base64", "{\"key\":\"app/size\",\"mod_revision\":3,\"value\":\"dark\"}",

@@ -124,7 +124,7 @@ private slots:
         const auto after = readWalRecords(fs, kDirectory, old, 10'000);
         QVERIFY(after.ok());
         QCOMPARE(after->problems.size(), 1ULL);
-        QVERIFY(after->problems[0].text.english().find("gone") != std::string::npos);
+        QVERIFY(after->problems[0].text.english().find("are missing") != std::string::npos);
         QCOMPARE(after->records.back().index, 200ULL);
     }
     void damageIsReportedAndTheRestRead() {
