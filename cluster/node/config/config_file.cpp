@@ -123,6 +123,7 @@ private:
 
     // A full-width colon can turn a whole line into one unknown key, which would otherwise be ignored.
     void rejectOddCharacter(const YAML::Node& key) const {
+        if (std::all_of(key.Scalar().begin(), key.Scalar().end(), absl::ascii_isascii)) return;
         const int line = key.Mark().line + 1;
         const auto odd = std::partition_point(m_oddCharacters.begin(), m_oddCharacters.end(),
                                               [line](const auto& one) { return one.first < line; });
