@@ -82,6 +82,10 @@ struct FakeApi {
         maintenance.stop();
         auth.stop();
         node.stop();
+        // A watch stream that was canceled while opening needs two more turns, one to close and one to be deleted.
+        // Both use the services, which are destroyed before the edge.
+        served.edge.runAndWait([] {});
+        served.edge.runAndWait([] {});
     }
 
     Outcome call(const std::string& path, std::string request, rpc::CallInfo info = {}) {
