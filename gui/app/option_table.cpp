@@ -45,8 +45,8 @@ constexpr KnownOption kOptions[] = {
     {"step", QT_TRANSLATE_NOOP("Options", "Lesson step to start at (default 1)."), "number"},
     {"schedule",
      QT_TRANSLATE_NOOP("Options",
-                       "Break Raft: play a schedule on nodes with one rule disabled. Give a file or a name from "
-                       "raftariumctl schedule list."),
+                       "Break Raft: play a schedule on nodes with one rule disabled. Give a name or a file (see"
+                       " raftariumctl schedule list)."),
      "schedule"},
     {"wal",
      QT_TRANSLATE_NOOP("Options", "Show a Raftarium or etcd write-ahead log in a folder, without opening a cluster."),

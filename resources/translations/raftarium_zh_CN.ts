@@ -6429,10 +6429,6 @@
         <translation>从课程的哪一步开始（1）。</translation>
     </message>
     <message>
-        <source>Break Raft: play a schedule on nodes with one rule disabled. Give a file or a name from raftariumctl schedule list.</source>
-        <translation>破坏 Raft：让缺少一条规则的进程按剧本运行。给出名称或文件（raftariumctl schedule list）。</translation>
-    </message>
-    <message>
         <source>Show a Raftarium or etcd write-ahead log in a folder, without opening a cluster.</source>
         <translation>显示文件夹中的预写日志（Raftarium 或 etcd 的）；不打开集群。</translation>
     </message>
@@ -6511,6 +6507,10 @@
     <message>
         <source>a number, 1 or higher</source>
         <translation>从 1 开始的数字</translation>
+    </message>
+    <message>
+        <source>Break Raft: play a schedule on nodes with one rule disabled. Give a name or a file (see raftariumctl schedule list).</source>
+        <translation>破坏 Raft：让缺少一条规则的进程按剧本运行。给出名称或文件（raftariumctl schedule list）。</translation>
     </message>
 </context>
 <context>
