@@ -403,7 +403,7 @@ private slots:
         said = refusal({"--user=root:pot"});
         QVERIFY2(said.contains("user name or password"), said);
         said = refusal({"--user=ada:love"});
-        QVERIFY2(said.contains("cannot add a member to the cluster at") && said.contains("not ada"), said);
+        QVERIFY2(said.contains("cannot add a member to the cluster at") && said.contains("user ada"), said);
 
         QProcess visit;
         visit.setProcessChannelMode(QProcess::MergedChannels);

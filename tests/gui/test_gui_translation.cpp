@@ -229,11 +229,11 @@ void TestTranslation::walkFindsABadText() {
 void TestTranslation::textsWithValues() {
     const base::Text inner{RAFTARIUM_TEXT("Options", "night or projector"), {}};
     const base::Text outer{RAFTARIUM_TEXT("Options", "--{0} {1}: expected {2}"), {"theme", "{2} %1", inner}};
-    QCOMPARE(say(outer), QStringLiteral("⟦--theme {2} %1: ğíṽé ⟦ñíğĥť óŕ þŕóĵéçťóŕ⟧⟧"));
+    QCOMPARE(say(outer), QStringLiteral("⟦--theme {2} %1: éẋþéçťéď ⟦ñíğĥť óŕ þŕóĵéçťóŕ⟧⟧"));
     QCOMPARE(say(base::sayError(base::Errc::invalidArgument, inner)), QStringLiteral("⟦ñíğĥť óŕ þŕóĵéçťóŕ⟧"));
     QCOMPARE(say(base::Error{base::Errc::internal, "etcdserver: no leader"}), QStringLiteral("etcdserver: no leader"));
     m_language->use(QStringLiteral("en"));
-    QCOMPARE(say(outer), QStringLiteral("--theme {2} %1: give night or projector"));
+    QCOMPARE(say(outer), QStringLiteral("--theme {2} %1: expected night or projector"));
 }
 
 void TestTranslation::languagesChangeWhileRunning() {

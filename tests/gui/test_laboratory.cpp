@@ -45,10 +45,10 @@ private slots:
         QCOMPARE(lab.held(), 2);
         press(Qt::Key_Space);
         QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Ended, kPatienceMs);
-        QCOMPARE(shown("laboratoryLight"), "Election safety is broken");
+        QCOMPARE(shown("laboratoryLight"), "Election safety is violated");
         QCOMPARE(lab.facts(), (QList<FactRow>{{"n1 is the leader in term 2.", 4}, {"n2 is the leader in term 2.", 6}}));
         QCOMPARE(lab.objection().step, 5);
-        QVERIFY(shown("laboratoryObjection").contains("refused"));
+        QVERIFY(shown("laboratoryObjection").contains("rejected"));
         QTRY_COMPARE(leadersOf(session), 2);  // the red light did not stop the picture at the second vote
 
         press(Qt::Key_Left);

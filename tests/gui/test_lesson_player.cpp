@@ -229,7 +229,7 @@ void TestLessonPlayer::byKeyboardAlone() {
     const QString text = QString::fromUtf8(sheet.readAll());
     QVERIFY2(text.contains(QStringLiteral("Name: Li Lei\n")) &&
                  text.contains(QStringLiteral("B  Nothing  [predicted]")) &&
-                 text.contains(QStringLiteral("A  5  [right]")),
+                 text.contains(QStringLiteral("A  5  [correct]")),
              qPrintable(text));
     QVERIFY2(m_lessons->saveMarks({}) != sheet.fileName(), "a second sheet does not replace the first");
 

@@ -37,7 +37,7 @@ private slots:
         QCOMPARE(view.roleLines()[0].may.first().what, QStringLiteral("everything"));
         QStringList may;
         for (const PermissionLine& one : view.roleLines()[1].may) may << one.what + QStringLiteral(": ") + one.keys;
-        QCOMPARE(may, QStringList({"read: the key k", "write: keys that begin with w/",
+        QCOMPARE(may, QStringList({"read: the key k", "write: keys that start with w/",
                                    "read and write: keys from a to before c", "read: all keys from x on",
                                    "read: all keys"}));
     }

@@ -45,7 +45,7 @@ Item {
             mouseClick(Find.button(picture, "Compare"))
             compare(Find.button(picture, "Compare"), null)
             bench.session.selection.selectEntry(14, 0)
-            tryVerify(() => Find.label(picture, "kept") !== null, 5000, "the times of both stand side by side")
+            tryVerify(() => Find.label(picture, "pinned") !== null, 5000, "the times of both stand side by side")
             mouseClick(Find.button(picture, "End comparison"))
             verify(Find.button(picture, "Compare") !== null)
         }
