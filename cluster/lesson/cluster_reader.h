@@ -4,6 +4,7 @@
 // The key "cluster" of a lesson or an exercise.
 #pragma once
 
+#include "cluster/control/controller.h"
 #include "cluster/lesson/yaml_reader.h"
 
 namespace raftarium::lesson {
