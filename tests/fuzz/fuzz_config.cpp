@@ -14,7 +14,7 @@ using namespace raftarium;
 
 std::vector<std::string> fuzz::seeds() {
     std::vector<std::string> out{
-        "name: n1\nlisten-client-urls: http://127.0.0.1:2379,unix://a:1\nadvertise-client-urls: http://[::1]:2379\n"
+        "name: n1\nlisten-client-urls: http://127.0.0.1:2379,unix://a:1\nadvertise-client-urls: http://[::1]:2379\n",
         "initial-cluster: n1=http://localhost:2380\nquota-backend-bytes: 4.294967296e+09\nelection-timeout: 1_000\n",
         "base: &b {auto-tls: yes}\nclient-transport-security: {<<: *b}\npeer-transport-security: *b\n",
         "log-outputs: [stderr, a.log]\nenable-log-rotation: true\nlog-rotation-config-json: '{\"maxsize\": 5}'\n",
