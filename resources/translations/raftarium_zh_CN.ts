@@ -917,16 +917,8 @@
         <translation>这是一段录像</translation>
     </message>
     <message>
-        <source>raftariumctl and etcdctl commands for %1</source>
-        <translation>raftariumctl 和 etcdctl 的命令，对象是 %1</translation>
-    </message>
-    <message>
         <source>No commands yet</source>
         <translation>还没有输入过命令</translation>
-    </message>
-    <message>
-        <source>raftariumctl was not found</source>
-        <translation>没有 raftariumctl</translation>
     </message>
     <message>
         <source>Commands need a running cluster. Open one to use the console.</source>
@@ -947,6 +939,14 @@
     <message>
         <source>command input; press Ctrl + D to finish</source>
         <translation>命令的输入；按 Ctrl + D 结束输入</translation>
+    </message>
+    <message>
+        <source>runs raftariumctl and etcdctl commands on %1</source>
+        <translation>raftariumctl 和 etcdctl 的命令，对象是 %1</translation>
+    </message>
+    <message>
+        <source>Cannot find raftariumctl</source>
+        <translation>没有 raftariumctl</translation>
     </message>
 </context>
 <context>
@@ -9774,7 +9774,7 @@
     </message>
     <message>
         <source>reading history</source>
-        <translation>unsynced：读取历史</translation>
+        <translation>unsynced 组</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -9804,7 +9804,7 @@
     </message>
     <message>
         <source>blocked by a slow client</source>
-        <translation>victim：客户端太慢</translation>
+        <translation>victim 组</translation>
     </message>
 </context>
 <context>

@@ -27,14 +27,14 @@ Item {
         id: head
         width: parent.width
         title: qsTr("Console")
-        note: root.recorded ? "" : qsTr("raftariumctl and etcdctl commands for %1").arg(root.session.clusterName)
+        note: root.recorded ? "" : qsTr("runs raftariumctl and etcdctl commands on %1").arg(root.session.clusterName)
         PushButton { text: qsTr("Clear"); hint: qsTr("Ctrl + L"); visible: !shell.empty; enabled: !shell.running; onClicked: shell.clear() }
     }
 
     EmptyState {
         anchors.centerIn: output
         visible: shell.empty
-        title: root.recorded ? qsTr("This is a recording") : shell.available ? qsTr("No commands yet") : qsTr("raftariumctl was not found")
+        title: root.recorded ? qsTr("This is a recording") : shell.available ? qsTr("No commands yet") : qsTr("Cannot find raftariumctl")
         text: root.recorded ? qsTr("Commands need a running cluster. Open one to use the console.")
             : shell.available ? qsTr("Try one of these. Press Tab to complete a word and ↑ for earlier commands.")
                                 : qsTr("It is installed with the app and must be in the same folder or on your PATH.")
