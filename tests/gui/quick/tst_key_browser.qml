@@ -336,7 +336,7 @@ Item {
             look("Contains")
             field.text = "hem"
             tryVerify(() => row("app/theme") !== null && row("room/2") === null, patience)
-            tryVerify(() => Find.beginning(panel, "All") !== null, patience)
+            tryVerify(() => Find.beginning(panel, "Search complete") !== null, patience)
             field.text = ""
             tryVerify(() => row("room/") !== null, patience)
         }
