@@ -36,12 +36,13 @@ base::Result<std::string> hashPassword(const std::string& password, int cost) {
     if (password.size() > kPasswordBytesMax)
         return base::Error{base::Errc::invalidArgument, "bcrypt: password length exceeds 72 bytes"};
     if (password.find('\0') != std::string::npos)
-        return base::Error{base::Errc::invalidArgument, "a password cannot have a zero byte"};
+        return base::Error{base::Errc::invalidArgument, "a password cannot contain a NUL byte"};
     std::array<char, CRYPT_GENSALT_OUTPUT_SIZE> setting{};
     const bool salted = crypt_gensalt_rn("$2b$", static_cast<unsigned long>(cost), nullptr, 0, setting.data(),
                                          static_cast<int>(setting.size())) != nullptr;
     std::string hash = salted ? crypted(password, setting.data()) : std::string();
-    if (hash.empty()) return base::Error{base::Errc::internal, "libcrypt has no bcrypt: the password cannot be kept"};
+    if (hash.empty())
+        return base::Error{base::Errc::internal, "cannot hash the password because libcrypt does not support bcrypt"};
     hash[kVersionAt] = 'a';
     return hash;
 }

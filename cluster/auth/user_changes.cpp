@@ -71,7 +71,7 @@ base::Result<std::string> UserStore::hashOf(std::string_view password, std::stri
     if (!password.empty() && encodedHash.empty()) return hashPassword(std::string(password), m_options.bcryptCost);
     std::string hash;
     if (!absl::Base64Unescape(absl::string_view(encodedHash.data(), encodedHash.size()), &hash))
-        return base::Error{base::Errc::invalidArgument, "the hash of the password is not in base64"};
+        return base::Error{base::Errc::invalidArgument, "the password hash is not valid base64"};
     return hash;
 }
 

@@ -28,8 +28,8 @@ std::vector<std::string> namesIn(const Map& map) {
 }
 
 base::Error damagedRow(std::string_view bucket) {
-    return {base::Errc::corruption, "bucket " + std::string(bucket) +
-                                        ": a row does not decode; restore the member from a snapshot or its peers"};
+    return {base::Errc::corruption,
+            "bucket " + std::string(bucket) + ": cannot decode a row; restore the member from a snapshot or its peers"};
 }
 
 }  // namespace

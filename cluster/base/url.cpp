@@ -48,7 +48,7 @@ public:
             m_url.scheme = rest.substr(0, rest.find(':'));
             rest.remove_prefix(m_url.scheme.size() + 1);
         } else if (!asEndpoint) {
-            return invalid("it must begin with http://, https://, unix:// or unixs://");
+            return invalid("it must start with http://, https://, unix:// or unixs://");
         }
         if (m_url.isUnix()) return socket(rest);
         if (m_url.scheme != "http" && m_url.scheme != "https")
@@ -63,8 +63,8 @@ private:
     }
 
     Result<Url> socket(std::string_view path) {
-        if (path.empty()) return invalid("the path of the socket is missing");
-        if (path.size() > kMaxSocketPath) return invalid("a socket path can have at most 107 characters");
+        if (path.empty()) return invalid("the socket path is missing");
+        if (path.size() > kMaxSocketPath) return invalid("the socket path must be at most 107 characters long");
         if (path.find_first_of("?#") != std::string_view::npos) return invalid("it must not contain ? or #");
         m_url.host = path;
         return m_url;
@@ -82,7 +82,7 @@ private:
         const char* end = portText.data() + portText.size();
         const auto parsed = std::from_chars(portText.data(), end, m_url.port);
         if (parsed.ec != std::errc() || parsed.ptr != end || m_url.port < 0 || m_url.port > kMaxPort)
-            return invalid("\"" + std::string(portText) + "\" is not a port (0 to 65535)");
+            return invalid("\"" + std::string(portText) + "\" is not a valid port (0 to 65535)");
         return host(rest.substr(0, colon));
     }
 

@@ -178,7 +178,7 @@ std::string whyUnreachable(const Endpoint& endpoint) {
     etcdserverpb::StatusResponse answer;
     const auto stub = etcdserverpb::Maintenance::NewStub(endpoint.channel);
     const grpc::Status status = stub->Status(&context, etcdserverpb::StatusRequest(), &answer);
-    if (status.error_code() != grpc::StatusCode::UNAVAILABLE) return "it does not answer";
+    if (status.error_code() != grpc::StatusCode::UNAVAILABLE) return "it is not responding";
     constexpr std::string_view kWhy = "Failed to connect to remote host: ";
     std::string text = status.error_message();
     const std::size_t at = text.rfind(kWhy);
@@ -201,7 +201,7 @@ base::Error errorOf(const grpc::Status& status, const std::string& where) {
                                               "writes in the app's menu first"),
                                {where}});
     base::Error error{codeOf(status.error_code()), status.error_message()};
-    if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED) error.text = "no answer in time";
+    if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED) error.text = "timed out waiting for a response";
     if (status.error_code() == grpc::StatusCode::UNAVAILABLE && saysClosed(error.text))
         error.text = "it closed the connection before it responded";
     if (error.text.empty()) error.text = "gRPC status " + std::to_string(status.error_code()) + " without a message";
@@ -236,7 +236,7 @@ base::Result<Endpoint> Dialer::dial(const std::string& address, Probe probe, std
 
 Endpoints::Endpoints(const Servers& servers, Probe probe, std::int64_t dialTimeoutMs)
     : m_session(servers.credentials, servers.endpoints.size() > 1) {
-    if (servers.endpoints.empty()) m_bad = "no endpoint is given";
+    if (servers.endpoints.empty()) m_bad = "no endpoint specified";
     const auto dialer = Dialer::create(servers.credentials);
     if (!dialer.ok()) m_bad = dialer.error().text;
     for (const std::string& address : servers.endpoints) {

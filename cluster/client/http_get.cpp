@@ -18,7 +18,7 @@ constexpr std::size_t kLongestAnswer = 16 << 20;
 base::Result<std::string> bodyOf(const std::string& answer, const std::string& what) {
     const std::size_t end = answer.find("\r\n\r\n");
     const std::string status = answer.substr(0, answer.find("\r\n"));
-    if (end == std::string::npos) return base::Error{base::Errc::unavailable, what + ": no answer"};
+    if (end == std::string::npos) return base::Error{base::Errc::unavailable, what + ": no response"};
     if (status.find(" 200 ") == std::string::npos) return base::Error{base::Errc::notFound, what + ": " + status};
     return answer.substr(end + 4);
 }
@@ -30,7 +30,7 @@ base::Result<std::string> httpGet(const std::string& endpoint, const Credentials
     const auto url = base::Url::parseEndpoint(endpoint);
     if (!url) return url.error();
     if (url->isUnix())
-        return base::Error{base::Errc::unimplemented, endpoint + ": " + path + " is not read from sockets"};
+        return base::Error{base::Errc::unimplemented, endpoint + ": " + path + " cannot be fetched over a Unix socket"};
     const std::string target = url->address(), what = target + path;
     const WithoutSigpipe guard;
     Bio connection = connectTo(target);
@@ -43,7 +43,8 @@ base::Result<std::string> httpGet(const std::string& endpoint, const Credentials
         if (!files) return files.error();
         context = contextOf({*files, credentials.skipVerify}, Protocol::http1);
         session = sessionOver(*context, std::move(connection), hostOf(target));
-        if (SSL_connect(session.get()) != 1) return base::Error{base::Errc::unavailable, what + ": TLS fails"};
+        if (SSL_connect(session.get()) != 1)
+            return base::Error{base::Errc::unavailable, what + ": TLS handshake failed"};
     }
     const std::string request = "GET " + path + " HTTP/1.0\r\nHost: " + target + "\r\nConnection: close\r\n\r\n";
     const int size = static_cast<int>(request.size());

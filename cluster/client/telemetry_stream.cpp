@@ -83,8 +83,8 @@ private:
     std::string take(const telemetrypb::EventBatch& batch) {
         if (batch.has_node()) {
             if (m_node != 0 && batch.node().node_id() != m_node)
-                return "node " + base::hexId(batch.node().node_id()) + " answers where " + base::hexId(m_node) +
-                       " was expected";
+                return "node " + base::hexId(batch.node().node_id()) + " responded instead of the expected node " +
+                       base::hexId(m_node);
             m_node = batch.node().node_id();
             if (batch.node().incarnation() != m_incarnation) m_sequence = 0;
             m_incarnation = batch.node().incarnation();

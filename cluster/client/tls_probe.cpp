@@ -23,21 +23,21 @@ std::string reasonOf(SSL* session, const TlsSide& side, const std::string& host)
     const long verified = SSL_get_verify_result(session);
     if (!side.skipVerify && verified != X509_V_OK) {
         if (verified == X509_V_ERR_HOSTNAME_MISMATCH || verified == X509_V_ERR_IP_ADDRESS_MISMATCH)
-            return "its certificate is not for " + host;
+            return "its certificate is not valid for " + host;
         return std::string("its certificate is not trusted (") + X509_verify_cert_error_string(verified) +
-               "); --cacert names the file of the CA that issued it";
+               "); use --cacert to specify the CA that issued it";
     }
     const char* const text = ERR_reason_error_string(error);
     const std::string said = text != nullptr ? text : "it closed the connection";
     if (isAlert(error)) {
         if (side.files.cert.empty() && said.find("certificate") != std::string::npos)
-            return "it requires a client certificate (" + said + "): give one with --cert and --key";
+            return "it requires a client certificate (" + said + "); specify one with --cert and --key";
         return "it rejected this client (" + said + ")";
     }
     const int reason = ERR_GET_REASON(error);
     if (text == nullptr || reason == SSL_R_WRONG_VERSION_NUMBER || reason == SSL_R_UNEXPECTED_EOF_WHILE_READING)
-        return "it does not use TLS (" + said + "): is it http://?";
-    return "TLS fails (" + said + ")";
+        return "it does not use TLS (" + said + "); try http:// instead";
+    return "the TLS handshake failed (" + said + ")";
 }
 
 }  // namespace
@@ -63,7 +63,7 @@ std::string whyTlsFails(const std::string& target, const Credentials& credential
     if (silent) return {};
     // Some servers close without an alert.
     return side.files.cert.empty()
-               ? "it closed the connection; if it requires a client certificate, give one with --cert and --key"
+               ? "it closed the connection; if it requires a client certificate, specify one with --cert and --key"
                : "it closed the connection; it may not trust this client's certificate";
 }
 

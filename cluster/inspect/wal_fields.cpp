@@ -113,7 +113,7 @@ public:
                          0,
                          0,
                          false,
-                         {RAFTARIUM_TEXT("Wal", "{0} bytes, not decodable"), {rest}}});
+                         {RAFTARIUM_TEXT("Wal", "{0} bytes, cannot be decoded"), {rest}}});
     }
 
 private:

@@ -46,7 +46,7 @@ base::Result<WalRecordInfo> readSeen(const WalSeen& seen) {
     if (!raw) return raw.error();
     if (raw->size() != bytes)
         return base::sayError(base::Errc::unavailable,
-                              {RAFTARIUM_TEXT("Wal", "the log changed while it was being read: read it again"), {}});
+                              {RAFTARIUM_TEXT("Wal", "the log changed while it was being read; try again"), {}});
     WalRecordInfo record = recordOf(frame, std::string(*raw));
     record.sequence = seen.sequence;
     record.crcComputed = seen.crcComputed;
@@ -96,18 +96,19 @@ base::Result<std::optional<WalProblem>> findLostPart(base::FileSystem& fs, const
     const auto state = storage::parseWalFrame(bytes, end.offset, end.crc, true, frame, reason);
     if (!state) return state.error();
     if (*state == WalFrameState::record) return problem;
-    if (*state == WalFrameState::end) reason.text = {RAFTARIUM_TEXT("Wal", "the length word is zero"), {}};
-    problem = WalProblem{segment.path.substr(segment.path.rfind('/') + 1),
-                         end.sequence,
-                         end.offset,
-                         {RAFTARIUM_TEXT("Wal",
-                                         "{0}, but {1}. If the store has applied these, a sector was lost and the node "
-                                         "rejects the log; otherwise a power cut tore the last write"),
-                          {reason.text, storage::textOf(**beyond)}},
-                         false,
-                         reason.crcDiffers,
-                         reason.crcStored,
-                         reason.crcComputed};
+    if (*state == WalFrameState::end) reason.text = {RAFTARIUM_TEXT("Wal", "the length field is zero"), {}};
+    problem = WalProblem{
+        segment.path.substr(segment.path.rfind('/') + 1),
+        end.sequence,
+        end.offset,
+        {RAFTARIUM_TEXT("Wal",
+                        "{0}, but {1}. If the store has already applied these entries, a sector was lost and the node "
+                        "will reject the log. Otherwise, a power failure interrupted the last write"),
+         {reason.text, storage::textOf(**beyond)}},
+        false,
+        reason.crcDiffers,
+        reason.crcStored,
+        reason.crcComputed};
     return problem;
 }
 

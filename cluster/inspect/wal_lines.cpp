@@ -70,7 +70,7 @@ std::string rawLine(const WalRecordInfo& record) {
         line += "term " + std::to_string(record.term) + " index " + std::to_string(record.index) + "  ";
     }
     line += record.text.english();
-    if (!record.crcOk) line += "  (CRC of the data is " + base::hexDigits(record.crcComputed, 8) + ")";
+    if (!record.crcOk) line += "  (computed CRC is " + base::hexDigits(record.crcComputed, 8) + ")";
     return line;
 }
 

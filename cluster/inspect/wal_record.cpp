@@ -72,7 +72,7 @@ void describe(const WalFrame& frame, WalRecordInfo& record) {
         case WalRecordKind::unknown:
             break;
     }
-    if (*record.text.pattern.source == '\0') record.text = {RAFTARIUM_TEXT("Wal", "not decodable"), {}};
+    if (*record.text.pattern.source == '\0') record.text = {RAFTARIUM_TEXT("Wal", "cannot be decoded"), {}};
 }
 
 void markSpans(WalRecordInfo& record) {

@@ -52,11 +52,12 @@ private:
     base::Status visit(storage::WalBytes& bytes, const WalFrame& frame, storage::WalFrameProblem& problem) {
         WalPosition& position = m_walked.next;
         if (!frame.hasData && position.started && position.crc != frame.crc) {
-            problem = {
-                {RAFTARIUM_TEXT("Wal", "CRC mismatch: the crc record does not continue the records before it"), {}},
-                true,
-                frame.crc,
-                position.crc};
+            problem = {{RAFTARIUM_TEXT(
+                            "Wal", "CRC mismatch: the crc record does not match the checksum of the preceding records"),
+                        {}},
+                       true,
+                       frame.crc,
+                       position.crc};
             addProblem(problem, false);
         }
         const std::uint64_t end = frame.end();

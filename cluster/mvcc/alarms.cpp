@@ -33,7 +33,7 @@ base::Status Alarms::open() {
         }
         if (!reader.ok() || type > static_cast<std::uint64_t>(AlarmType::corrupt)) {
             error = base::Error{base::Errc::corruption,
-                                "bucket alarm: a row does not decode; restore the member from a snapshot or its peers"};
+                                "bucket alarm: cannot decode a row; restore the member from a snapshot or its peers"};
             return false;
         }
         alarm.type = static_cast<AlarmType>(type);

@@ -29,7 +29,7 @@ base::Result<std::uint64_t> readCounter(Backend& backend, std::string_view name)
     if (value->size() != 8) {
         return base::Error{base::Errc::corruption,
                            "bucket meta, " + std::string(name) +
-                               ": not 8 bytes long; restore the member from a snapshot or its peers"};
+                               ": the value is not 8 bytes long; restore the member from a snapshot or its peers"};
     }
     return base::readFixed64Be(value->data());
 }
@@ -56,9 +56,9 @@ public:
             const auto row = decodeRevision(key);
             KeyValueView kv;
             if (!row) {
-                m_error = corruptRow(key, "not a revision");
+                m_error = corruptRow(key, "invalid revision");
             } else if (!decodeKeyValue(value, kv)) {
-                m_error = corruptRow(key, "the record does not decode");
+                m_error = corruptRow(key, "cannot decode the record");
             } else {
                 rows.push_back({kv.key, row->revision, row->tombstone, kv.createRevision, kv.version, kv.lease});
                 if (rows.size() < kRowsPerBatch) return true;

@@ -17,20 +17,21 @@ base::Error outOfRange(std::string text) { return {base::Errc::invalidArgument, 
 
 base::Status checkDelay(const char* field, base::Nanoseconds value) {
     if (value >= 0 && value <= kDelayMax) return {};
-    return outOfRange(std::string(field) + " is " + std::to_string(value) + "; allowed are 0 to 60,000,000,000 (60 s)");
+    return outOfRange(std::string(field) + " is " + std::to_string(value) +
+                      "; it must be between 0 and 60,000,000,000 (60 s)");
 }
 
 base::Status checkShare(const char* field, double value) {
     if (value >= 0 && value <= 1) return {};  // false for NaN
-    return outOfRange(std::string(field) + " is " + std::to_string(value) + "; allowed are 0 to 1");
+    return outOfRange(std::string(field) + " is " + std::to_string(value) + "; it must be between 0 and 1");
 }
 
 }  // namespace
 
 base::Status checkLinkFaults(const LinkFaults& faults, std::uint64_t self) {
     const std::string link = base::hexId(faults.from) + " to " + base::hexId(faults.to);
-    if (faults.from == 0 || faults.to == 0) return outOfRange("link " + link + ": both ends must be named");
-    if (faults.from == faults.to) return outOfRange("link " + link + ": a member has no link to itself");
+    if (faults.from == 0 || faults.to == 0) return outOfRange("link " + link + ": both ends must be specified");
+    if (faults.from == faults.to) return outOfRange("link " + link + ": a member cannot have a link to itself");
     if (faults.from != self && faults.to != self) {
         return outOfRange("link " + link + ": one end must be this member, " + base::hexId(self));
     }
@@ -50,15 +51,16 @@ base::Status checkDiskFaults(const DiskFaults& faults) {
 base::Status checkPace(const Pace& pace) {
     if (pace.tickNs < base::kMillisecond || pace.tickNs > 60 * base::kSecond) {
         return outOfRange("tick_ns is " + std::to_string(pace.tickNs) +
-                          "; allowed are 1,000,000 (1 ms) to 60,000,000,000 (60 s)");
+                          "; it must be between 1,000,000 (1 ms) and 60,000,000,000 (60 s)");
     }
     if (pace.heartbeatTicks < 1 || pace.heartbeatTicks > kElectionTicksMax / 2) {
-        return outOfRange("heartbeat_ticks is " + std::to_string(pace.heartbeatTicks) + "; allowed are 1 to 5,000");
+        return outOfRange("heartbeat_ticks is " + std::to_string(pace.heartbeatTicks) +
+                          "; it must be between 1 and 5,000");
     }
     if (pace.electionTicks < 2 * pace.heartbeatTicks || pace.electionTicks > kElectionTicksMax) {
         return outOfRange("election_ticks is " + std::to_string(pace.electionTicks) +
-                          "; allowed are twice heartbeat_ticks (" + std::to_string(2 * pace.heartbeatTicks) +
-                          ") to 10,000");
+                          "; it must be in the range from twice heartbeat_ticks (" +
+                          std::to_string(2 * pace.heartbeatTicks) + ") to 10,000");
     }
     return {};
 }

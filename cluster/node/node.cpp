@@ -102,8 +102,10 @@ public:
                 [this, ready](RaftLoop&) { m_loop->prepareStop(kHandOverNs, [ready] { ready->set_value(); }); }))
             future.wait_for(std::chrono::nanoseconds(2 * kHandOverNs));
         m_thread->end();
-        if (auto status = m_walWriter->stop(); !status) m_logger->error("closing the log: {}", status.error().text);
-        if (auto status = m_backend->commit(); !status) m_logger->error("last commit: {}", status.error().text);
+        if (auto status = m_walWriter->stop(); !status)
+            m_logger->error("cannot close the WAL: {}", status.error().text);
+        if (auto status = m_backend->commit(); !status)
+            m_logger->error("the final backend commit failed: {}", status.error().text);
         m_logger->info("stopped");
     }
     void abandon() override {
@@ -254,8 +256,8 @@ base::Result<std::unique_ptr<Node>> Node::create(const Config& config, Transport
                              });
     if (!opened) return opened.error();
     if (!opened->note.empty()) (*logger)->warn("{}", opened->note);
-    (*logger)->info("member {} ({}) of cluster {} with data in {}", base::hexId(opened->start.nodeId), config.name,
-                    base::hexId(opened->start.clusterId), memberPaths(config).data);
+    (*logger)->info("starting member {} ({}) of cluster {} with data directory {}", base::hexId(opened->start.nodeId),
+                    config.name, base::hexId(opened->start.clusterId), memberPaths(config).data);
     return std::unique_ptr<Node>(std::make_unique<NodeOnThreads>(config, transport, std::move(measures),
                                                                  std::move(*opened), std::move(*logger)));
 }

@@ -30,10 +30,11 @@ Fault logFault(const Raft& core) {
     Term previous = log.termOrZero(log.committed());
     for (Index index = log.committed() + 1; index <= log.lastIndex(); ++index) {
         const Term term = log.termOrZero(index);
-        if (term < previous) return name(core) + ": terms fall at index " + std::to_string(index);
+        if (term < previous) return name(core) + ": the term decreases at index " + std::to_string(index);
         previous = term;
     }
-    if (log.lastEntry().term > core.term()) return name(core) + ": an entry is of a later term than the member";
+    if (log.lastEntry().term > core.term())
+        return name(core) + ": an entry has a higher term than the member's current term";
     return std::nullopt;
 }
 
@@ -41,13 +42,13 @@ Fault roleFault(const Raft& core) {
     const NodeId vote = core.hardState().vote;
     switch (core.role()) {
         case Role::leader:
-            if (core.lead() != core.id()) return name(core) + ": leads, but knows another leader";
+            if (core.lead() != core.id()) return name(core) + ": is the leader, but follows another leader";
             break;
         case Role::candidate:
             if (vote != core.id()) return name(core) + ": a candidate did not vote for itself";
             [[fallthrough]];
         case Role::preCandidate:
-            if (core.lead() != kNone) return name(core) + ": campaigns, yet knows a leader";
+            if (core.lead() != kNone) return name(core) + ": is campaigning although it has a leader";
             break;
         case Role::follower:
             if (core.lead() == core.id()) return name(core) + ": follows itself";
@@ -85,12 +86,12 @@ CoreMark markOf(const Raft& core) {
 
 Fault deltaFault(const CoreMark& before, const Raft& after) {
     const CoreMark now = markOf(after);
-    if (now.term < before.term) return name(after) + ": its term fell";
+    if (now.term < before.term) return name(after) + ": its term decreased";
     if (now.term == before.term && before.vote != kNone && now.vote != before.vote) {
         return name(after) + ": changed its vote in term " + std::to_string(now.term);
     }
-    if (now.committed < before.committed) return name(after) + ": its commit index fell";
-    if (now.applied < before.applied) return name(after) + ": its applied index fell";
+    if (now.committed < before.committed) return name(after) + ": its commit index decreased";
+    if (now.applied < before.applied) return name(after) + ": its applied index decreased";
     const bool stillLeads = before.role == Role::leader && now.role == Role::leader && now.term == before.term;
     if (stillLeads && (now.last.index < before.last.index ||
                        (before.last.index >= after.log().firstIndex() && !after.log().matches(before.last)))) {
@@ -123,7 +124,7 @@ Fault ClusterInvariants::observeApplied(NodeId member, const Entry& entry) {
     const Entry* known = committedEntry(entry.index);
     if (known && *known == entry) return std::nullopt;
     return "member " + std::to_string(member) + ": applied " + text({entry.term, entry.index}) +
-           (known ? ", but another entry is committed there" : ", which is not committed");
+           (known ? ", but a different entry is committed at that index" : ", which is not committed");
 }
 
 void ClusterInvariants::forget(NodeId member) { m_members.erase(member); }
@@ -148,8 +149,8 @@ Fault ClusterInvariants::leaderCompleteness(const Raft& core) {
         if (it->first < core.log().firstIndex()) break;
         if (it->second.seenInTerm >= core.term()) continue;
         if (core.log().termOrZero(it->first) != it->second.entry.term) {
-            return name(core) + ": leads in term " + std::to_string(core.term()) + " without the committed entry " +
-                   text({it->second.entry.term, it->first});
+            return name(core) + ": is the leader in term " + std::to_string(core.term()) +
+                   " without the committed entry " + text({it->second.entry.term, it->first});
         }
     }
     return std::nullopt;
@@ -171,7 +172,7 @@ Fault ClusterInvariants::logMatching(const Raft& core, Member& member) {
         const bool same = known->second.entry == mine.entry && known->second.previousTerm == mine.previousTerm;
         if (!first && !same) {
             return name(core) + ": entry " + text({entry->term, index}) +
-                   " differs from another member's of that index and term, or follows another one";
+                   " differs from another member's entry with the same index and term, or has a different predecessor";
         }
     }
     return std::nullopt;
@@ -186,7 +187,7 @@ Fault ClusterInvariants::committedOnce(const Raft& core, Member& member) {
         const auto [known, first] = m_committed.try_emplace(index, CommittedEntry{*entry, core.term()});
         if (!first && known->second.entry != *entry) {
             return name(core) + ": committed " + text({entry->term, index}) + ", but " +
-                   text({known->second.entry.term, index}) + " was committed before";
+                   text({known->second.entry.term, index}) + " was committed earlier";
         }
     }
     member.committed = log.committed();

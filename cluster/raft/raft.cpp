@@ -13,13 +13,13 @@ namespace raftarium::raft {
 namespace {
 
 Config validated(const Config& config) {
-    RAFTARIUM_CHECK_MSG(config.id != kNone && !isLocalTarget(config.id), "the id must be a member's");
+    RAFTARIUM_CHECK_MSG(config.id != kNone && !isLocalTarget(config.id), "the ID must be a valid member ID");
     RAFTARIUM_CHECK_MSG(config.heartbeatTicks > 0, "heartbeatTicks must be positive");
     RAFTARIUM_CHECK_MSG(config.electionTicks > config.heartbeatTicks, "electionTicks must exceed heartbeatTicks");
     RAFTARIUM_CHECK_MSG(config.storage != nullptr, "storage must be set");
     RAFTARIUM_CHECK_MSG(config.maxInflightMessages > 0, "maxInflightMessages must be positive");
     RAFTARIUM_CHECK_MSG(config.readOnly != ReadOnlyOption::leaseBased || config.checkQuorum,
-                        "lease reads need checkQuorum");
+                        "lease reads require checkQuorum");
     Config out = config;
     if (out.maxCommittedBytesPerReady == 0) out.maxCommittedBytesPerReady = out.maxBytesPerMessage;
     if (out.maxCommittedBytesPerReady == 0) out.maxCommittedBytesPerReady = 1;  // one entry each
@@ -76,7 +76,7 @@ void Raft::send(Message message) {
     if (isVoteMessage(type)) {
         RAFTARIUM_CHECK_MSG(message.term != 0, "a vote message must carry a term");
     } else {
-        RAFTARIUM_CHECK_MSG(message.term == 0, "only vote messages bring their term along");
+        RAFTARIUM_CHECK_MSG(message.term == 0, "only vote messages may set their own term");
         // Proposals and read requests are not bound to a term.
         if (type != MessageType::prop && type != MessageType::readIndex) message.term = m_term;
     }
@@ -92,7 +92,7 @@ void Raft::send(Message message) {
     if (needsStableState) {
         m_messagesAfterAppend.push_back(std::move(message));
     } else {
-        RAFTARIUM_CHECK_MSG(message.to != id(), "a message must not go to its sender");
+        RAFTARIUM_CHECK_MSG(message.to != id(), "a message must not be addressed to its sender");
         m_messages.push_back(std::move(message));
     }
 }
@@ -347,7 +347,7 @@ void Raft::becomeFollower(Term term, NodeId lead, RoleCause cause) {
 }
 
 void Raft::becomeCandidate(RoleCause cause) {
-    RAFTARIUM_CHECK_MSG(m_role != Role::leader, "a leader does not become candidate");
+    RAFTARIUM_CHECK_MSG(m_role != Role::leader, "invalid transition from leader to candidate");
     m_messageFrom = id();
     reset(m_term + 1);
     m_vote = id();
@@ -356,7 +356,7 @@ void Raft::becomeCandidate(RoleCause cause) {
 }
 
 void Raft::becomePreCandidate(RoleCause cause) {
-    RAFTARIUM_CHECK_MSG(m_role != Role::leader, "a leader does not become pre-candidate");
+    RAFTARIUM_CHECK_MSG(m_role != Role::leader, "invalid transition from leader to pre-candidate");
     // Term, vote and timers do not change.
     m_tracker.resetVotes();
     m_lead = kNone;
@@ -365,7 +365,7 @@ void Raft::becomePreCandidate(RoleCause cause) {
 }
 
 void Raft::becomeLeader() {
-    RAFTARIUM_CHECK_MSG(m_role != Role::follower, "a follower does not become leader");
+    RAFTARIUM_CHECK_MSG(m_role != Role::follower, "invalid transition from follower to leader");
     reset(m_term);
     m_lead = id();
     m_role = Role::leader;

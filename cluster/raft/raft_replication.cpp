@@ -78,7 +78,7 @@ bool Raft::maybeSendSnapshot(NodeId to, Progress& progress) {
     LogResult<std::shared_ptr<const Snapshot>> found = m_log.snapshot();
     if (std::holds_alternative<LogError>(found)) return false;  // it is being made; the next message tries again
     auto& snapshot = std::get<std::shared_ptr<const Snapshot>>(found);
-    RAFTARIUM_CHECK_MSG(snapshot && !snapshot->empty(), "entries are compacted, yet there is no snapshot");
+    RAFTARIUM_CHECK_MSG(snapshot && !snapshot->empty(), "entries were compacted, but there is no snapshot");
     tested(Rule::snapshotInstead, {to, progress.next, m_log.firstIndex()});
     progress.becomeSnapshot(snapshot->metadata.index);
     Message message;

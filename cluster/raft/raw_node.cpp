@@ -304,7 +304,7 @@ Index RawNode::firstIndex() const { return m_raft->m_log.firstIndex(); }
 
 void RawNode::setTicks(int electionTicks, int heartbeatTicks) {
     RAFTARIUM_CHECK_MSG(heartbeatTicks > 0 && electionTicks > heartbeatTicks,
-                        "ticks must be positive, and the election's more than the heartbeat's");
+                        "tick counts must be positive, and election ticks must exceed heartbeat ticks");
     const int before = std::exchange(m_raft->m_config.electionTicks, electionTicks);
     m_raft->m_config.heartbeatTicks = heartbeatTicks;
     if (before == electionTicks) return;
@@ -317,7 +317,8 @@ void RawNode::setTicks(int electionTicks, int heartbeatTicks) {
 void RawNode::setPreVote(bool on) { m_raft->m_config.preVote = on; }
 
 void RawNode::setCheckQuorum(bool on) {
-    RAFTARIUM_CHECK_MSG(on || m_raft->m_config.readOnly != ReadOnlyOption::leaseBased, "lease reads need checkQuorum");
+    RAFTARIUM_CHECK_MSG(on || m_raft->m_config.readOnly != ReadOnlyOption::leaseBased,
+                        "lease reads require checkQuorum");
     m_raft->m_config.checkQuorum = on;
 }
 

@@ -18,7 +18,7 @@ const char* stepErrorText(StepError error) {
         case StepError::malformed:
             return "raft: malformed message";
         case StepError::logLost:
-            return "raft: the leader counts on entries that this member's log does not have";
+            return "raft: the leader expects entries that are missing from this member's log";
     }
     return "unknown";
 }

@@ -23,7 +23,7 @@ base::Status notifyServiceManager(std::string_view state) {
     if ((name[0] != '/' && name[0] != '@') || size >= sizeof address.sun_path) {
         return base::Error{base::Errc::invalidArgument,
                            "NOTIFY_SOCKET is " + std::string(name) +
-                               ": it must be an absolute path, or @ and a name, of less than " +
+                               ", but it must be an absolute path or @NAME, and shorter than " +
                                std::to_string(sizeof address.sun_path) + " characters"};
     }
     std::memcpy(address.sun_path, name, size);

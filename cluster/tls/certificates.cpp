@@ -88,18 +88,18 @@ base::Result<CertificatePtr> makeCertificate(const CertificateSpec& spec, Kind k
     CertificatePtr out(X509_new());
     X509* certificate = out.get();
     if (!certificate || X509_set_version(certificate, X509_VERSION_3) != 1 || !setSerial(certificate))
-        return failed("cannot be begun");
+        return failed("initialization failed");
     if (!setName(certificate, spec.commonName))
         return wrong("certificate: \"" + spec.commonName +
-                     "\" cannot be its name (at most 64 characters): " + opensslReason());
+                     "\" is not a valid name (at most 64 characters): " + opensslReason());
     const base::Nanoseconds from = spec.notBefore != 0 ? spec.notBefore : base::SystemClock().wallNow() - kBackdated;
     const base::Nanoseconds until = spec.notAfter != 0 ? spec.notAfter : from + kBackdated + spec.validDays * kDay;
     if (!setTime(X509_getm_notBefore(certificate), from) || !setTime(X509_getm_notAfter(certificate), until))
-        return failed("its times cannot be set");
+        return failed("cannot set the validity period");
     X509* signer = issuer ? issuer : certificate;
     if (X509_set_issuer_name(certificate, X509_get_subject_name(signer)) != 1 ||
         X509_set_pubkey(certificate, ownKey) != 1)
-        return failed("its key cannot be set");
+        return failed("cannot set the public key");
     const bool authority = kind == Kind::authority;
     bool added = addExtension(certificate, signer, NID_basic_constraints,
                               authority ? "critical,CA:TRUE" : "critical,CA:FALSE") &&
@@ -112,8 +112,8 @@ base::Result<CertificatePtr> makeCertificate(const CertificateSpec& spec, Kind k
                                       spec.forServers && spec.forClients ? "serverAuth,clientAuth"
                                       : spec.forServers                  ? "serverAuth"
                                                                          : "clientAuth");
-    if (!added || !addHosts(certificate, spec.hosts)) return failed("an extension cannot be added");
-    if (X509_sign(certificate, issuerKey, EVP_sha256()) == 0) return failed("cannot be signed");
+    if (!added || !addHosts(certificate, spec.hosts)) return failed("cannot add an extension");
+    if (X509_sign(certificate, issuerKey, EVP_sha256()) == 0) return failed("signing failed");
     return out;
 }
 
@@ -167,7 +167,7 @@ CertificateAuthority& CertificateAuthority::operator=(CertificateAuthority&& oth
 base::Result<CertificateAuthority> CertificateAuthority::make(const std::string& commonName, int validDays) {
     auto parts = std::make_unique<Parts>();
     parts->key = makeKey();
-    if (!parts->key) return failed("no key");
+    if (!parts->key) return failed("cannot generate a key");
     CertificateSpec spec;
     spec.commonName = commonName;
     spec.validDays = validDays;
@@ -194,10 +194,10 @@ base::Result<CertificateAuthority> CertificateAuthority::load(const CertificateF
     parts->certificate = std::move(certificates->front());
     parts->key = std::move(*key);
     X509* own = parts->certificate.get();
-    if (X509_check_ca(own) == 0) return wrong(files.certFile + ": not the certificate of an authority (CA)");
+    if (X509_check_ca(own) == 0) return wrong(files.certFile + ": not a CA certificate");
     if (X509_check_private_key(own, parts->key.get()) != 1) {
         ERR_clear_error();
-        return wrong(files.keyFile + ": does not belong to the certificate in " + files.certFile);
+        return wrong(files.keyFile + ": does not match the certificate in " + files.certFile);
     }
     parts->issuedByAnother = X509_NAME_cmp(X509_get_subject_name(own), X509_get_issuer_name(own)) != 0;
     return CertificateAuthority(std::move(parts));
@@ -221,7 +221,7 @@ base::Result<CertificateAuthority> CertificateAuthority::issueAuthority(const st
                                                                         int validDays) const {
     auto parts = std::make_unique<Parts>();
     parts->key = makeKey();
-    if (!parts->key) return failed("no key");
+    if (!parts->key) return failed("cannot generate a key");
     CertificateSpec spec;
     spec.commonName = commonName;
     spec.validDays = validDays;
@@ -237,7 +237,7 @@ base::Result<CertificateAuthority> CertificateAuthority::issueAuthority(const st
 
 base::Result<IssuedCertificate> CertificateAuthority::issue(const CertificateSpec& spec) const {
     const KeyPtr key = makeKey();
-    if (!key) return failed("no key");
+    if (!key) return failed("cannot generate a key");
     const auto certificate =
         makeCertificate(spec, Kind::leaf, key.get(), m_parts->certificate.get(), m_parts->key.get());
     if (!certificate) return certificate.error();
@@ -255,12 +255,12 @@ base::Result<std::string> CertificateAuthority::revocationList(const std::vector
     if (!list || !from || !next || X509_CRL_set_version(list.get(), X509_CRL_VERSION_2) != 1 ||
         X509_CRL_set_issuer_name(list.get(), X509_get_subject_name(m_parts->certificate.get())) != 1 ||
         X509_CRL_set1_lastUpdate(list.get(), from.get()) != 1 || X509_CRL_set1_nextUpdate(list.get(), next.get()) != 1)
-        return failed("its revocation list cannot be begun");
+        return failed("cannot create the revocation list");
     for (const std::string& serial : serials) {
         BIGNUM* parsed = nullptr;
         const bool whole = !serial.empty() && BN_hex2bn(&parsed, serial.c_str()) == static_cast<int>(serial.size());
         const BignumPtr number(parsed);
-        if (!whole) return wrong("certificate: \"" + serial + "\" is not a serial number in hexadecimal");
+        if (!whole) return wrong("certificate: \"" + serial + "\" is not a hexadecimal serial number");
         const std::unique_ptr<ASN1_INTEGER, Free<ASN1_INTEGER_free>> value(BN_to_ASN1_INTEGER(number.get(), nullptr));
         std::unique_ptr<X509_REVOKED, Free<X509_REVOKED_free>> entry(X509_REVOKED_new());
         if (!value || !entry || X509_REVOKED_set_serialNumber(entry.get(), value.get()) != 1 ||
@@ -271,7 +271,7 @@ base::Result<std::string> CertificateAuthority::revocationList(const std::vector
     }
     X509_CRL_sort(list.get());
     if (X509_CRL_sign(list.get(), m_parts->key.get(), EVP_sha256()) == 0)
-        return failed("its revocation list cannot be signed");
+        return failed("cannot sign the revocation list");
     const BioPtr memory(BIO_new(BIO_s_mem()));
     PEM_write_bio_X509_CRL(memory.get(), list.get());
     return bytesWritten(memory.get());
@@ -279,7 +279,7 @@ base::Result<std::string> CertificateAuthority::revocationList(const std::vector
 
 base::Result<IssuedCertificate> makeSelfSigned(const CertificateSpec& spec) {
     const KeyPtr key = makeKey();
-    if (!key) return failed("no key");
+    if (!key) return failed("cannot generate a key");
     const auto certificate = makeCertificate(spec, Kind::leaf, key.get(), nullptr, key.get());
     if (!certificate) return certificate.error();
     return IssuedCertificate{pemOf(certificate->get()), pemOf(key.get()), serialOf(certificate->get())};

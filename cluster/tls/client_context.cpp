@@ -77,11 +77,11 @@ base::Result<SslPtr> ClientContext::connect(int socket, const std::string& host)
     const base::Status loaded = state.load();
     const std::string fault = loaded ? std::string() : loaded.error().text;
     if (fault != std::exchange(state.lastFault, fault) && !fault.empty() && state.log)
-        state.log("TLS: " + fault + "; what was read before stays in use");
+        state.log("TLS: " + fault + "; still using the previously loaded files");
     ERR_clear_error();
     SslPtr ssl(SSL_new(state.context.get()));
     if (!ssl || SSL_set_fd(ssl.get(), socket) != 1 || (state.checksServers && !expectHost(ssl.get(), host)))
-        return base::Error{base::Errc::internal, "TLS: a connection cannot be begun: " + opensslReason()};
+        return base::Error{base::Errc::internal, "TLS: cannot set up the connection: " + opensslReason()};
     SSL_set_connect_state(ssl.get());
     return ssl;
 }

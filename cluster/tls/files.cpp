@@ -64,7 +64,8 @@ base::Result<std::string> readFile(const std::string& path) {
         if (got < 0) return base::Error{base::Errc::ioError, std::strerror(errno)};
         if (got == 0) return out;
         out.append(part.data(), static_cast<std::size_t>(got));
-        if (out.size() > kMaxFileBytes) return base::Error{base::Errc::invalidArgument, "larger than 16 MiB"};
+        if (out.size() > kMaxFileBytes)
+            return base::Error{base::Errc::invalidArgument, "the file is larger than 16 MiB"};
     }
 }
 
@@ -72,7 +73,7 @@ base::Status writePrivateFile(const std::string& path, std::string_view content)
     std::string temporary = path + ".XXXXXX";
     {
         const Descriptor file{mkostemp(temporary.data(), O_CLOEXEC)};  // mode 0600
-        if (file.fd < 0) return fileFailed(path + ": cannot be made");
+        if (file.fd < 0) return fileFailed(path + ": cannot be created");
         if (!writeAll(file.fd, content) || fsync(file.fd) != 0) {
             const base::Error error = fileFailed(path + ": cannot be written");
             unlink(temporary.c_str());
@@ -89,7 +90,7 @@ base::Status makePrivateDirectories(const std::string& path) {
     for (std::size_t slash = path.find('/', 1);; slash = path.find('/', slash + 1)) {
         const std::string part = path.substr(0, slash);
         if (!part.empty() && mkdir(part.c_str(), 0700) != 0 && errno != EEXIST)
-            return fileFailed(part + ": cannot be made");
+            return fileFailed(part + ": cannot be created");
         if (slash == std::string::npos) return {};
     }
 }

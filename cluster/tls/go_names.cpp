@@ -107,10 +107,10 @@ base::Result<std::string> cipherSuite(std::string_view name) {
     };
     if (standard.empty() || std::find(kGoSuites.begin(), kGoSuites.end(), standard) == kGoSuites.end())
         return wants("unknown cipher suite \"" + std::string(name) +
-                     "\"; names are such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
+                     "\"; expected a name such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
     const std::string openssl = OPENSSL_cipher_name(standard.c_str());
     if (openssl == "(NONE)")
-        return wants("cipher suite " + std::string(name) + " is too weak: OpenSSL no longer has it");
+        return wants("cipher suite " + std::string(name) + " is too weak and is no longer supported by OpenSSL");
     return openssl;
 }
 

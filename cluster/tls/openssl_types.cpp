@@ -52,9 +52,10 @@ base::Result<std::vector<CertificatePtr>> readCertificates(std::string_view pem)
     const BioPtr bytes = bytesToRead(pem);
     std::vector<CertificatePtr> out;
     while (X509* certificate = PEM_read_bio_X509(bytes.get(), nullptr, nullptr, nullptr)) out.emplace_back(certificate);
-    if (!atEndOfPem()) return invalid("certificate " + std::to_string(out.size() + 1) + " in it: " + opensslReason());
+    if (!atEndOfPem())
+        return invalid("certificate " + std::to_string(out.size() + 1) + " in the file is invalid: " + opensslReason());
     ERR_clear_error();
-    if (out.empty()) return invalid("no certificate in it (PEM is expected)");
+    if (out.empty()) return invalid("no PEM certificate found");
     return out;
 }
 
@@ -64,11 +65,10 @@ base::Result<KeyPtr> readKey(std::string_view pem) {
     bool passwordAsked = false;
     KeyPtr key(PEM_read_bio_PrivateKey(bytes.get(), nullptr, noPassword, &passwordAsked));
     if (key) return key;
-    if (passwordAsked) return invalid("the key is encrypted; keys with a password cannot be used");
+    if (passwordAsked) return invalid("the key is encrypted; password-protected keys are not supported");
     const std::string reason = opensslReason();
-    if (pem.find("PRIVATE KEY-----") == std::string_view::npos)
-        return invalid("no private key in it (PEM is expected)");
-    return invalid("its private key cannot be read: " + reason);
+    if (pem.find("PRIVATE KEY-----") == std::string_view::npos) return invalid("no PEM private key found");
+    return invalid("cannot read the private key: " + reason);
 }
 
 base::Result<std::vector<RevocationListPtr>> readRevocationLists(std::string_view bytes) {
@@ -76,14 +76,16 @@ base::Result<std::vector<RevocationListPtr>> readRevocationLists(std::string_vie
     std::vector<RevocationListPtr> out;
     const BioPtr pem = bytesToRead(bytes);
     while (X509_CRL* list = PEM_read_bio_X509_CRL(pem.get(), nullptr, nullptr, nullptr)) out.emplace_back(list);
-    if (!atEndOfPem()) return invalid("list " + std::to_string(out.size() + 1) + " in it: " + opensslReason());
+    if (!atEndOfPem())
+        return invalid("revocation list " + std::to_string(out.size() + 1) +
+                       " in the file is invalid: " + opensslReason());
     if (out.empty()) {
         const auto* begin = reinterpret_cast<const unsigned char*>(bytes.data());
         RevocationListPtr list(d2i_X509_CRL(nullptr, &begin, static_cast<long>(bytes.size())));
         if (list) out.push_back(std::move(list));
     }
     ERR_clear_error();
-    if (out.empty()) return invalid("no certificate revocation list in it (PEM or DER is expected)");
+    if (out.empty()) return invalid("no certificate revocation list found (expected PEM or DER)");
     return out;
 }
 
@@ -127,7 +129,7 @@ AlternativeNames alternativeNamesOf(const X509* certificate) {
 
 std::string textOf(const ASN1_TIME* time) {
     std::tm parts{};
-    if (ASN1_TIME_to_tm(time, &parts) != 1) return "an unreadable time";
+    if (ASN1_TIME_to_tm(time, &parts) != 1) return "an invalid time";
     std::array<char, 40> out{};
     std::strftime(out.data(), out.size(), "%Y-%m-%d %H:%M:%S UTC", &parts);
     return out.data();

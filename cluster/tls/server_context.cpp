@@ -55,7 +55,7 @@ base::Status checkRevoked(const std::vector<RevocationListPtr>& lists, X509* cer
             std::string serial = hex;
             OPENSSL_free(hex);
             return refused(whoIs(certificate) + " was revoked: its serial number " + serial +
-                           " is in --client-crl-file");
+                           " is listed in --client-crl-file");
         }
     }
     return {};
@@ -66,15 +66,15 @@ base::Status checkNames(const Settings& settings, X509* certificate) {
     if (!commonNames.empty()) {
         const std::string own = lastCommonName(X509_get_subject_name(certificate));
         if (std::find(commonNames.begin(), commonNames.end(), own) == commonNames.end())
-            return refused(whoIs(certificate) +
-                           " has no CN that --client-cert-allowed-cn allows: " + absl::StrJoin(commonNames, ", "));
+            return refused(whoIs(certificate) + " does not have a CN allowed by --client-cert-allowed-cn: " +
+                           absl::StrJoin(commonNames, ", "));
     }
     const auto& hosts = settings.allowedHostnames;
     if (hosts.empty()) return {};
     const AlternativeNames names = alternativeNamesOf(certificate);
     if (std::any_of(hosts.begin(), hosts.end(), [&](const std::string& host) { return isFor(names, host); })) return {};
-    return refused(whoIs(certificate) +
-                   " is for no host that --client-cert-allowed-hostname allows: " + absl::StrJoin(hosts, ", "));
+    return refused(whoIs(certificate) + " is not valid for any host allowed by --client-cert-allowed-hostname: " +
+                   absl::StrJoin(hosts, ", "));
 }
 
 }  // namespace
@@ -164,7 +164,7 @@ base::Result<std::shared_ptr<ServerContext>> ServerContext::create(const Setting
         state->settings.certFile = files->certFile;
         state->settings.keyFile = files->keyFile;
     } else if (settings.autoTls) {
-        state->say("--auto-tls is ignored, because --cert-file is given");
+        state->say("--auto-tls is ignored because --cert-file is set");
     }
     state->files = filesOf(state->settings);
     if (auto status = state->load(); !status) return status.error();
@@ -178,11 +178,11 @@ std::shared_ptr<const ServerContext::Loaded> ServerContext::current() {
     const std::shared_ptr<const Loaded> before = state.loaded;
     if (const base::Status status = state.load(); !status) {
         const std::string& fault = status.error().text;
-        if (fault != state.lastFault) state.say("TLS: " + fault + "; what was read before stays in use");
+        if (fault != state.lastFault) state.say("TLS: " + fault + "; still using the previously loaded files");
         state.lastFault = fault;
     } else if (state.loaded != before) {
         state.lastFault.clear();
-        state.say("TLS: the files of certificates have changed and were read again");
+        state.say("TLS: reloaded the certificate files because they changed");
     }
     return state.loaded;
 }
@@ -192,7 +192,7 @@ base::Result<SslPtr> ServerContext::accept(int socket) {
     ERR_clear_error();
     SslPtr ssl(SSL_new(loaded->ssl.context.get()));
     if (!ssl || SSL_set_fd(ssl.get(), socket) != 1)
-        return base::Error{base::Errc::internal, "TLS: a connection cannot be begun: " + opensslReason()};
+        return base::Error{base::Errc::internal, "TLS: cannot set up the connection: " + opensslReason()};
     SSL_set_accept_state(ssl.get());
     return ssl;
 }

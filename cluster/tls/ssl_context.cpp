@@ -84,15 +84,15 @@ base::Status setVersionsAndSuites(SSL_CTX* context, const Settings& settings) {
     SSL_CTX_set_max_proto_version(context, *protocolVersion(settings.maxVersion));
     ERR_clear_error();
     if (!suites->onlyNewest && SSL_CTX_set_cipher_list(context, suites->forTls12.c_str()) != 1)
-        return wrongSetting("--cipher-suites: OpenSSL uses none of these: " + opensslReason());
+        return wrongSetting("--cipher-suites: OpenSSL supports none of these suites: " + opensslReason());
     if (SSL_CTX_set_ciphersuites(context, kNewestSuites) != 1 || SSL_CTX_set1_groups_list(context, kGroups) != 1)
-        return base::Error{base::Errc::internal, "TLS: OpenSSL refuses the usual cipher suites: " + opensslReason()};
+        return base::Error{base::Errc::internal, "TLS: OpenSSL rejected the default cipher suites: " + opensslReason()};
     return {};
 }
 
 void warnOfTime(const char* flag, const std::string& path, X509* certificate, std::vector<std::string>& warnings) {
     const std::string where =
-        std::string(flag) + " " + path + ": the certificate of " + textOf(X509_get_subject_name(certificate));
+        std::string(flag) + " " + path + ": the certificate for " + textOf(X509_get_subject_name(certificate));
     if (X509_cmp_current_time(X509_get0_notAfter(certificate)) < 0)
         warnings.push_back(where + " expired at " + textOf(X509_get0_notAfter(certificate)));
     if (X509_cmp_current_time(X509_get0_notBefore(certificate)) > 0)
@@ -108,15 +108,16 @@ base::Status setCertificate(SSL_CTX* context, const Settings& settings, const Fi
     X509* own = certificates->front().get();
     if (X509_check_private_key(own, key->get()) != 1) {
         ERR_clear_error();
-        return wrongFile("--key-file", settings.keyFile, "does not belong to the certificate in " + settings.certFile);
+        return wrongFile("--key-file", settings.keyFile, "does not match the certificate in " + settings.certFile);
     }
     ERR_clear_error();
     for (std::size_t i = 0; i < certificates->size(); ++i) {
         X509* each = (*certificates)[i].get();
         const long taken = i == 0 ? SSL_CTX_use_certificate(context, each) : SSL_CTX_add1_chain_cert(context, each);
         if (taken != 1)
-            return wrongFile("--cert-file", settings.certFile,
-                             "certificate " + std::to_string(i + 1) + " in it cannot be used: " + opensslReason());
+            return wrongFile(
+                "--cert-file", settings.certFile,
+                "certificate " + std::to_string(i + 1) + " in the file cannot be used: " + opensslReason());
         warnOfTime("--cert-file", settings.certFile, each, warnings);
     }
     if (SSL_CTX_use_PrivateKey(context, key->get()) != 1)
@@ -179,26 +180,27 @@ base::Status checkSettings(const Settings& settings) {
     if (settings.certFile.empty() != settings.keyFile.empty())
         return wrongSetting(settings.certFile.empty() ? "--key-file " + settings.keyFile + ": --cert-file is missing"
                                                       : "--cert-file " + settings.certFile + ": --key-file is missing");
-    if (!settings.given()) return wrongSetting("TLS needs --cert-file and --key-file, or --auto-tls");
+    if (!settings.given()) return wrongSetting("TLS requires --cert-file and --key-file, or --auto-tls");
     const auto lowest = protocolVersion(settings.minVersion);
     if (!lowest) return wrongSetting("--tls-min-version=" + settings.minVersion + ": " + lowest.error().text);
     const auto highest = protocolVersion(settings.maxVersion);
     if (!highest) return wrongSetting("--tls-max-version=" + settings.maxVersion + ": " + highest.error().text);
     if (*highest != 0 && *lowest > *highest)
-        return wrongSetting("--tls-max-version=" + settings.maxVersion + ": is below --tls-min-version " +
+        return wrongSetting("--tls-max-version=" + settings.maxVersion + ": must not be lower than --tls-min-version " +
                             settings.minVersion);
     const auto suites = suitesOf(settings);
     if (!suites) return suites.error();
     if (!settings.cipherSuites.empty() && *lowest == TLS1_3_VERSION)
         return wrongSetting(
-            "--cipher-suites: those of TLS1.3 cannot be chosen, and --tls-min-version allows no other version");
+            "--cipher-suites: TLS1.3 cipher suites are not configurable, and --tls-min-version allows only TLS1.3");
     if (suites->onlyNewest && *highest == TLS1_2_VERSION)
         return wrongSetting(
-            "--cipher-suites: none of these is for TLS1.2, the highest version that --tls-max-version allows");
+            "--cipher-suites: none of these suites works with TLS1.2, the highest version that --tls-max-version "
+            "allows");
     if (!settings.allowedCommonNames.empty() && !settings.allowedHostnames.empty())
-        return wrongSetting("--client-cert-allowed-cn and --client-cert-allowed-hostname cannot be given together");
+        return wrongSetting("--client-cert-allowed-cn and --client-cert-allowed-hostname are mutually exclusive");
     if ((!settings.allowedCommonNames.empty() || !settings.allowedHostnames.empty()) && !asksForCertificate(settings))
-        return wrongSetting("--client-cert-allowed-cn and --client-cert-allowed-hostname need --trusted-ca-file");
+        return wrongSetting("--client-cert-allowed-cn and --client-cert-allowed-hostname require --trusted-ca-file");
     if (settings.autoTls && settings.certFile.empty() && settings.selfSignedValidityYears < 1)
         return wrongSetting("--self-signed-cert-validity: must be at least 1 year");
     return {};
@@ -208,7 +210,8 @@ base::Result<SslContext> makeSslContext(const Settings& settings, bool http2, co
     ERR_clear_error();
     SslContext out;
     out.context.reset(SSL_CTX_new(TLS_server_method()));
-    if (!out.context) return base::Error{base::Errc::internal, "TLS: OpenSSL makes no context: " + opensslReason()};
+    if (!out.context)
+        return base::Error{base::Errc::internal, "TLS: cannot create an OpenSSL context: " + opensslReason()};
     SSL_CTX* context = out.context.get();
     setBehaviour(context);
     setProtocols(context, http2);
@@ -227,7 +230,7 @@ base::Result<SslContextPtr> makeClientSslContext(const Settings& settings, const
                                                  bool checksServers) {
     ERR_clear_error();
     SslContextPtr made(SSL_CTX_new(TLS_client_method()));
-    if (!made) return base::Error{base::Errc::internal, "TLS: OpenSSL makes no context: " + opensslReason()};
+    if (!made) return base::Error{base::Errc::internal, "TLS: cannot create an OpenSSL context: " + opensslReason()};
     std::vector<std::string> warnings;  // the listening side says them
     setBehaviour(made.get());
     if (auto status = setVersionsAndSuites(made.get(), settings); !status) return status.error();

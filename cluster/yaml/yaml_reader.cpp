@@ -25,7 +25,7 @@ std::optional<YAML::Node> YamlReader::load(const std::string& text) {
     // What looks right and is not often shows at a later place only.
     const auto odd = oddCharactersOf(m_text);
     if (odd.empty() || odd.front().first > document.errorLine)
-        note(document.errorLine, "this is no YAML: " + document.error);
+        note(document.errorLine, "invalid YAML: " + document.error);
     return std::nullopt;
 }
 
@@ -50,16 +50,16 @@ bool YamlReader::isMap(const YAML::Node& node, std::string_view what, std::initi
     std::string known;
     for (const std::string_view key : keys) known += (known.empty() ? "" : ", ") + std::string(key);
     if (!node || !node.IsMap()) {
-        note(node, std::string(what) + " must have keys with values: " + known);
+        note(node, std::string(what) + " must be a map with these keys: " + known);
         return false;
     }
     std::set<std::string> seen;
     for (const auto& pair : node) {
         const std::string key = pair.first.IsScalar() ? pair.first.Scalar() : std::string("?");
         if (std::find(keys.begin(), keys.end(), key) == keys.end())
-            note(pair.first, std::string(what) + " has no \"" + key + "\"; it can have " + known);
+            note(pair.first, std::string(what) + " has an unknown key \"" + key + "\"; allowed keys: " + known);
         else if (!seen.insert(key).second)
-            note(pair.first, "\"" + key + "\" stands here twice");
+            note(pair.first, "\"" + key + "\" appears twice");
     }
     return true;
 }
@@ -69,7 +69,7 @@ std::vector<YAML::Node> YamlReader::list(const YAML::Node& map, const char* key)
     const YAML::Node node = field(map, key);
     if (!node) return out;
     if (!node.IsSequence()) {
-        note(node, "\"" + std::string(key) + "\" must be a list, each item after a dash");
+        note(node, "\"" + std::string(key) + "\" must be a list, with a dash before each item");
         return out;
     }
     for (const YAML::Node& item : node) out.push_back(item);
@@ -78,7 +78,7 @@ std::vector<YAML::Node> YamlReader::list(const YAML::Node& map, const char* key)
 
 std::string YamlReader::text(const YAML::Node& node) {
     if (node && node.IsScalar() && !node.Scalar().empty()) return node.Scalar();
-    note(node, "there must be a text here");
+    note(node, "expected a string");
     return {};
 }
 

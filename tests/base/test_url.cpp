@@ -55,20 +55,20 @@ private slots:
         const auto row = [](const char* text, const char* fault) {
             QTest::newRow(text) << QString::fromLatin1(text) << QString::fromLatin1(fault);
         };
-        row("", "must begin with http://");
-        row("127.0.0.1:2379", "must begin with http://");
-        row("unix:/run/x", "must begin with http://");
+        row("", "must start with http://");
+        row("127.0.0.1:2379", "must start with http://");
+        row("unix:/run/x", "must start with http://");
         row("ftp://a:1", "unknown scheme \"ftp\"");
         row("HTTP://a:1", "unknown scheme \"HTTP\"");
         row("://a:1", "unknown scheme \"\"");
         row("http://a", "the port is missing");
         row("http://[::1]", "the port is missing");
-        row("http://a:", "\"\" is not a port");
-        row("http://a:65536", "\"65536\" is not a port");
-        row("http://a:-1", "\"-1\" is not a port");
-        row("http://a:+1", "\"+1\" is not a port");
-        row("http://a:1x", "\"1x\" is not a port");
-        row("http://a:99999999999999999999", "is not a port");
+        row("http://a:", "\"\" is not a valid port");
+        row("http://a:65536", "\"65536\" is not a valid port");
+        row("http://a:-1", "\"-1\" is not a valid port");
+        row("http://a:+1", "\"+1\" is not a valid port");
+        row("http://a:1x", "\"1x\" is not a valid port");
+        row("http://a:99999999999999999999", "is not a valid port");
         row("http://:1", "the host is missing");
         row("http://[]:1", "the host is missing");
         row("http://a:1/", "path after the port");
@@ -85,7 +85,7 @@ private slots:
         row("http://a b:1", "must not contain spaces");
         row(" http://a:1", "must not contain spaces");
         row("http://a:1\n", "must not contain spaces");
-        row("unix://", "the path of the socket is missing");
+        row("unix://", "the socket path is missing");
         row("unix:///a?b", "must not contain ? or #");
     }
     void faults() {

@@ -170,9 +170,9 @@ private slots:
         QTest::newRow("another CA") << "https://" + secure << "other-ca.crt"
                                     << "its certificate is not trusted";
         QTest::newRow("another host") << "https://127.0.0.1:" + QString::number(m_server->elsewherePort) << "ca.crt"
-                                      << "its certificate is not for 127.0.0.1";
+                                      << "its certificate is not valid for 127.0.0.1";
         QTest::newRow("no certificate") << "https://" + mutual << "ca.crt"
-                                        << "if it requires a client certificate, give one";
+                                        << "if it requires a client certificate, specify one";
         QTest::newRow("a stranger's certificate") << "https://" + mutual << "ca.crt stranger"
                                                   << "it may not trust this client's certificate";
         QTest::newRow("nobody there") << "https://127.0.0.1:1"

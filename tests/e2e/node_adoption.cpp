@@ -137,7 +137,7 @@ private slots:
         copyDirectory(etcd.dataDir(0), ours.dataDir(0));
         ours.start(0);
         QVERIFY2(ours.waitHealthy(), ours.log(0));
-        QVERIFY2(ours.log(0).contains("adopted the data directory of an etcd member"), ours.log(0));
+        QVERIFY2(ours.log(0).contains("imported the data directory of an etcd member"), ours.log(0));
         QCOMPARE(view(ours, 0), wanted);
         QVERIFY(!QFile::exists(ours.dataDir(0) + kTheirs));
         QCOMPARE(contentOf(ours.dataDir(0) + kKept), contentOf(etcd.dataDir(0) + kTheirs));
@@ -154,7 +154,7 @@ private slots:
             QFile::remove(ours.dataDir(0) + ".log");
             ours.start(0);
             QVERIFY2(ours.waitHealthy(), ours.log(0));
-            QVERIFY2(!ours.log(0).contains("adopted"), ours.log(0));
+            QVERIFY2(!ours.log(0).contains("imported the data directory"), ours.log(0));
             QCOMPARE(view(ours, 0), after);
         }
     }
@@ -287,7 +287,7 @@ private slots:
         QTest::addColumn<int>("offset");  // where 64 bytes become 0x55; -1: cut to a third
         QTest::addColumn<QByteArray>("says");
         QTest::newRow("both metas") << 0 << QByteArray("no valid meta page");
-        QTest::newRow("cut") << -1 << QByteArray("cut short");
+        QTest::newRow("cut") << -1 << QByteArray("truncated");
         QTest::newRow("page heads") << 8 << QByteArray("/member/snap/db, page");
     }
     void damageIsRefused() {
@@ -310,10 +310,10 @@ private slots:
     void otherRefusals_data() {
         QTest::addColumn<QString>("remove");  // below member/
         QTest::addColumn<QByteArray>("says");
-        QTest::newRow("no log") << "wal" << QByteArray("no log in");
+        QTest::newRow("no log") << "wal" << QByteArray("no WAL in");
         // The database has more than a log without its newest entries.
         QTest::newRow("log behind the database") << "tail" << QByteArray("has applied index");
-        QTest::newRow("database behind the log") << "database" << QByteArray("is not there");
+        QTest::newRow("database behind the log") << "database" << QByteArray("is missing");
     }
     void otherRefusals() {
         QFETCH(QString, remove);

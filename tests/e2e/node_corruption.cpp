@@ -56,7 +56,7 @@ private slots:
         cluster->start(2);
         QVERIFY2(cluster->waitEnded(2), cluster->log(2));
         QCOMPARE(cluster->exitCode(2), 1);
-        QVERIFY2(cluster->log(2).contains("the store of this member differs from that of n"), cluster->log(2));
+        QVERIFY2(cluster->log(2).contains("this member's store differs from the store of n"), cluster->log(2));
         // A sound one starts with the flag.
         cluster->terminate(1);
         cluster->start(1);

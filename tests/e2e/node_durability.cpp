@@ -155,13 +155,14 @@ private slots:
         QTest::newRow("bad number") << QStringList{"--heartbeat-interval=x"} << QByteArray("heartbeat-interval");
         QTest::newRow("tls") << QStringList{"--listen-client-urls=https://127.0.0.1:2379",
                                             "--advertise-client-urls=https://127.0.0.1:2379"}
-                             << QByteArray("needs --cert-file and --key-file, or --auto-tls");
+                             << QByteArray("requires --cert-file and --key-file, or --auto-tls");
         QTest::newRow("no certificate") << QStringList{"--listen-client-urls=https://127.0.0.1:2379",
                                                        "--advertise-client-urls=https://127.0.0.1:2379",
                                                        "--cert-file=/nonexistent/c", "--key-file=/nonexistent/k"}
                                         << QByteArray("--cert-file /nonexistent/c: cannot be read: No such file");
         QTest::newRow("peers with tls") << QStringList{"--listen-peer-urls=https://127.0.0.1:2380"}
-                                        << QByteArray("needs --peer-cert-file and --peer-key-file, or --peer-auto-tls");
+                                        << QByteArray(
+                                               "requires --peer-cert-file and --peer-key-file, or --peer-auto-tls");
         QTest::newRow("long socket") << QStringList{"--admin-socket=/tmp/" + QString(108, QLatin1Char('x'))}
                                      << QByteArray("107");
         QTest::newRow("no directory") << QStringList{"--data-dir=/proc/none"} << QByteArray("--data-dir");

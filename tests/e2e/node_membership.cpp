@@ -260,7 +260,7 @@ private slots:
         const qsizetype before = cluster.log(2).size();
         cluster.start(2);
         if (!othersRun) {
-            QVERIFY(waitUntil([&] { return cluster.log(2).mid(before).contains("with data in"); }));
+            QVERIFY(waitUntil([&] { return cluster.log(2).mid(before).contains("with data directory"); }));
             for (int i = 0; i < 2; ++i) cluster.start(i);
         }
         QVERIFY(cluster.waitEnded(2));
@@ -294,7 +294,7 @@ private slots:
     void aFirstStartMayBeRepeated() {
         NodeCluster cluster(Engine::raftarium, findPorts(3));
         cluster.start(0);
-        QVERIFY(waitUntil([&] { return cluster.log(0).contains("with data in"); }));
+        QVERIFY(waitUntil([&] { return cluster.log(0).contains("with data directory"); }));
         cluster.kill(0);
         cluster.loseData(0);
         cluster.startAll();
@@ -322,7 +322,7 @@ private slots:
         QVERIFY(write(400));
         cluster.start(2);
         QVERIFY(waitUntil([&] { return sameHash(cluster, {0, 1, 2}); }));
-        QVERIFY2(cluster.log(2).contains("installed the store at index"), cluster.log(2).right(3000));
+        QVERIFY2(cluster.log(2).contains("installed the leader's snapshot at index"), cluster.log(2).right(3000));
 
         // It starts again from what it received, also after being killed.
         QVERIFY(write(20));
@@ -337,7 +337,7 @@ private slots:
             return added.exitCode == 0;
         }));
         cluster.start(joining);
-        QVERIFY2(waitUntil([&] { return cluster.log(joining).contains("installed the store at index"); }),
+        QVERIFY2(waitUntil([&] { return cluster.log(joining).contains("installed the leader's snapshot at index"); }),
                  cluster.log(joining).right(3000));
         // A learner's store can be saved.
         const QTemporaryDir saved;

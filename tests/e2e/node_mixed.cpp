@@ -83,7 +83,8 @@ private slots:
                 return false;
             });
         };
-        QVERIFY2(ask(etcdserverpb::DowngradeRequest::ENABLE, "a downgrade of the cluster to 3."), logsOf(*cluster));
+        QVERIFY2(ask(etcdserverpb::DowngradeRequest::ENABLE, "started downgrading the cluster to 3."),
+                 logsOf(*cluster));
         QVERIFY2(ask(etcdserverpb::DowngradeRequest::CANCEL, "the cluster downgrade was canceled"), logsOf(*cluster));
         QVERIFY(putEventually(openChannel(cluster->endpoint(2)), "after", "1"));
         QVERIFY2(waitUntil([&] { return sameStore(cluster->endpoints()); }), logsOf(*cluster));

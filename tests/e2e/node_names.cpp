@@ -35,12 +35,11 @@ private slots:
         // One that is gone stands in the log, with its address and the reason; and so does its return.
         cluster.kill(2);
         const QByteArray gone = "member n3 (";
-        QVERIFY(
-            waitUntil([&] { return cluster.log(0).contains("cannot be reached: " + cluster.peerUrl(2).toUtf8()); }));
+        QVERIFY(waitUntil([&] { return cluster.log(0).contains("is unreachable: " + cluster.peerUrl(2).toUtf8()); }));
         QVERIFY2(cluster.log(0).contains(gone) && cluster.log(0).contains("Connection refused"), cluster.log(0));
         cluster.start(2);
-        QVERIFY(waitUntil([&] { return cluster.log(0).contains("is reached again, after"); }));
-        QCOMPARE(cluster.log(0).count("cannot be reached"), 1);
+        QVERIFY(waitUntil([&] { return cluster.log(0).contains("is reachable again after"); }));
+        QCOMPARE(cluster.log(0).count("is unreachable"), 1);
     }
 
     // The third member's name is asked of a name server that never answers: the others have a leader all the same.
@@ -71,8 +70,7 @@ private slots:
         cluster.kill(0);
         cluster.start(0);
         QVERIFY(cluster.waitHealthy());
-        QVERIFY(
-            waitUntil([&] { return cluster.log(0).contains("no name server answers for \"silent.example.org\""); }));
+        QVERIFY(waitUntil([&] { return cluster.log(0).contains("the DNS lookup of \"silent.example.org\""); }));
         close(silent);
     }
 

@@ -33,7 +33,7 @@ private slots:
                                   << "x.yaml:4: expected a list of steps";
         QTest::newRow("a question") << "{do:"
                                     << "{ask: Why, do:"
-                                    << "x.yaml:4: a step of an exercise has no \"ask\"";
+                                    << "x.yaml:4: a step of an exercise has an unknown key \"ask\"";
         QTest::newRow("a file elsewhere") << "put x 1"
                                           << "at n1 save ../x.db as bytes"
                                           << "x.yaml:4:";

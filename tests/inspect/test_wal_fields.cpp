@@ -90,7 +90,7 @@ private slots:
             }
             QCOMPARE(fieldAt(fields, offset), -1);
         }
-        QVERIFY(textsOf(read->records[4]).contains("2 bytes, not decodable"));
+        QVERIFY(textsOf(read->records[4]).contains("2 bytes, cannot be decoded"));
         QVERIFY(textsOf(read->records[5]).contains("node_id 5"));
     }
     void whatAChangedByteMakesOfARecord() {

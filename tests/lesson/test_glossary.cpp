@@ -46,7 +46,7 @@ private slots:
                 const bool same = std::any_of(english.begin(), english.end(), [&chinese](const Term* term) {
                     return std::find(chinese.begin(), chinese.end(), term) != chinese.end();
                 });
-                QVERIFY2(same, (lesson.name + ": the glossary has no \"" + step.term.en + "\" that is \"" +
+                QVERIFY2(same, (lesson.name + ": the glossary has an unknown key \"" + step.term.en + "\" that is \"" +
                                 step.term.zh + "\" in Chinese")
                                    .c_str());
             }
@@ -80,14 +80,15 @@ private slots:
         QTest::newRow("good") << good << QByteArray();
         QTest::newRow("no list") << QByteArray("log: 1\n") << QByteArray("x.yaml:1: a glossary is a list");
         QTest::newRow("empty") << QByteArray() << QByteArray("x.yaml:1: a glossary is a list");
-        QTest::newRow("no YAML") << QByteArray("- {id: a\n") << QByteArray("this is no YAML");
+        QTest::newRow("no YAML") << QByteArray("- {id: a\n") << QByteArray("invalid YAML");
         QTest::newRow("one language") << QByteArray("- id: log\n  name: {en: log}\n  says: {en: a, zh_CN: b}\n")
                                       << QByteArray("x.yaml:2: the text is missing in zh_CN");
         QTest::newRow("no text") << QByteArray("- id: log\n  name: {en: log, zh_CN: 日志}\n")
                                  << QByteArray("x.yaml:1: \"says\" is missing");
         QTest::newRow("no id") << QByteArray("- name: {en: log, zh_CN: 日志}\n  says: {en: a, zh_CN: b}\n")
                                << QByteArray("x.yaml:1: \"id\" is missing");
-        QTest::newRow("unknown key") << good + "  color: red\n" << QByteArray("x.yaml:4: a term has no \"color\"");
+        QTest::newRow("unknown key") << good + "  color: red\n"
+                                     << QByteArray("x.yaml:4: a term has an unknown key \"color\"");
         QTest::newRow("unknown relation") << good + "  see: [moon]\n"
                                           << QByteArray("x.yaml:4: there is no term with the id \"moon\"");
         QTest::newRow("twice") << good + good << QByteArray("x.yaml:4: there is another term with the id \"log\"");

@@ -73,10 +73,10 @@ private slots:
         const auto row = [](const char* name, const std::string& text, const char* says) {
             QTest::newRow(name) << QByteArray::fromStdString(text) << says;
         };
-        row("empty", "", "bad.yaml:1: a lesson must have keys");
-        row("no YAML", "title: {", "this is no YAML");
-        row("unknown key", with("number: 3", "nummer: 3"), "bad.yaml:1: a lesson has no \"nummer\"");
-        row("twice", with("number: 3", "number: 3\nnumber: 4"), "bad.yaml:2: \"number\" stands here twice");
+        row("empty", "", "bad.yaml:1: a lesson must be a map with these keys");
+        row("no YAML", "title: {", "invalid YAML");
+        row("unknown key", with("number: 3", "nummer: 3"), "bad.yaml:1: a lesson has an unknown key \"nummer\"");
+        row("twice", with("number: 3", "number: 3\nnumber: 4"), "bad.yaml:2: \"number\" appears twice");
         row("place", with("number: 3", "place: 3"), "bad.yaml:1: \"place\" is a part of the course");
         row("place of what", with("number: 3", "place: 0.3"), "bad.yaml:1: \"place\" is a part of the course");
         row("a task says it itself",
@@ -85,7 +85,7 @@ private slots:
         row("until what", with("[\"kill {old}\"]", "[{until: \"leader =\"}]"), "bad.yaml:7: in \"leader =\"");
         row("no number", with("number: 3", "number: three"), "bad.yaml:1: \"number\" must be a number from 0 to 999");
         row("no Chinese", with(", zh_CN: \"标题\"", ""), "bad.yaml:2: the text is missing in zh_CN");
-        row("empty text", with("\"标题\"", "\"\""), "bad.yaml:2: there must be a text here");
+        row("empty text", with("\"标题\"", "\"\""), "bad.yaml:2: expected a string");
         row("long title", with("A title", std::string(80, 'a').c_str()), "too long for its place: 80 of 60");
         row("nodes", with("nodes: 3", "nodes: 10"), "bad.yaml:4: \"nodes\" must be a number from 1 to 9");
         row("switch", with("pre-vote: off", "pre-vote: maybe"), "bad.yaml:4: \"pre-vote\" must be on or off");

@@ -161,46 +161,47 @@ private slots:
             QTest::newRow(line.constData()) << line << QByteArray(says);
         };
         row("--listen-client-urls https://127.0.0.1:1 --advertise-client-urls https://127.0.0.1:1",
-            "--listen-client-urls=https://127.0.0.1:1: needs --cert-file and --key-file, or --auto-tls");
+            "--listen-client-urls=https://127.0.0.1:1: requires --cert-file and --key-file, or --auto-tls");
         row("--listen-client-urls unixs://x --advertise-client-urls unixs://x",
-            "--listen-client-urls=unixs://x: needs --cert-file");
+            "--listen-client-urls=unixs://x: requires --cert-file");
         row("--listen-metrics-urls https://127.0.0.1:1",
-            "--listen-metrics-urls=https://127.0.0.1:1: needs --cert-file and --key-file, or --auto-tls");
+            "--listen-metrics-urls=https://127.0.0.1:1: requires --cert-file and --key-file, or --auto-tls");
         row("--listen-client-http-urls https://127.0.0.1:1", "--listen-client-http-urls=https://127.0.0.1:1: needs");
-        row("--listen-client-urls https://example.org:1", "expected an IP address");
-        row("--listen-metrics-urls http://example.org:1", "expected an IP address");
+        row("--listen-client-urls https://example.org:1", "must contain an IP address");
+        row("--listen-metrics-urls http://example.org:1", "must contain an IP address");
         row("--listen-client-http-urls http://127.0.0.1", "the port is missing");
-        row("--listen-metrics-urls ,", "must be URLs, separated by commas");
-        row("--listen-client-urls unix:// --advertise-client-urls http://a:1", "the path of the socket is missing");
+        row("--listen-metrics-urls ,", "must be a comma-separated list of URLs");
+        row("--listen-client-urls unix:// --advertise-client-urls http://a:1", "the socket path is missing");
         row("--advertise-client-urls ftp://a:1", "unknown scheme \"ftp\"");
-        row("--listen-metrics-urls http://localhost:2379", "this address is also in --listen-client-urls");
+        row("--listen-metrics-urls http://localhost:2379", "this address is also used by --listen-client-urls");
         row("--listen-metrics-urls http://127.0.0.1:9 --listen-client-http-urls http://127.0.0.1:9",
-            "--listen-metrics-urls=http://127.0.0.1:9: this address is also in --listen-client-http-urls");
+            "--listen-metrics-urls=http://127.0.0.1:9: this address is also used by --listen-client-http-urls");
         row(kSecure + "--cert-file c.pem", "--cert-file c.pem: --key-file is missing");
         row(kSecure + "--key-file k.pem", "--key-file k.pem: --cert-file is missing");
-        row(kSecure + "--client-cert-auth --trusted-ca-file x", "needs --cert-file and --key-file, or --auto-tls");
+        row(kSecure + "--client-cert-auth --trusted-ca-file x", "requires --cert-file and --key-file, or --auto-tls");
         row("--client-cert-auth=perhaps", "--client-cert-auth=perhaps: must be true or false");
         row("--auto-tls=x", "--auto-tls=x: must be true or false");
         row("--client-cert-file x", "--client-cert-file and --client-key-file must be given together");
         row("--client-key-file x", "--client-cert-file and --client-key-file must be given together");
-        row("--client-cert-allowed-hostname ,", "must be names, separated by commas");
-        row(kSecure + kCertificate + "--client-cert-allowed-cn a", "need --trusted-ca-file");
+        row("--client-cert-allowed-hostname ,", "must be a comma-separated list of names");
+        row(kSecure + kCertificate + "--client-cert-allowed-cn a", "require --trusted-ca-file");
         row(kSecure + kCertificate + "--trusted-ca-file x --client-cert-allowed-cn a --client-cert-allowed-hostname b",
-            "cannot be given together");
+            "are mutually exclusive");
         row("--auto-tls --self-signed-cert-validity 0" + kSecure,
             "--self-signed-cert-validity: must be at least 1 year");
-        row("--self-signed-cert-validity 1001", "must be a whole number within 0 .. 1000");
+        row("--self-signed-cert-validity 1001", "must be an integer in the range 0 to 1000");
         row("--cipher-suites X", "--cipher-suites=X: unknown cipher suite \"X\"");
         row("--cipher-suites TLS_RSA_WITH_RC4_128_SHA", "is too weak");
-        row("--cipher-suites ,", "must be names, separated by commas");
+        row("--cipher-suites ,", "must be a comma-separated list of names");
         row("--tls-min-version TLS1.1", "--tls-min-version=TLS1.1: must be TLS1.2 or TLS1.3");
         row("--tls-max-version 1.3", "--tls-max-version=1.3: must be TLS1.2 or TLS1.3");
-        row(kSecure + kCertificate + "--tls-min-version TLS1.3 --tls-max-version TLS1.2", "is below --tls-min-version");
+        row(kSecure + kCertificate + "--tls-min-version TLS1.3 --tls-max-version TLS1.2",
+            "must not be lower than --tls-min-version");
         row(kSecure + kCertificate + "--tls-min-version TLS1.3 --cipher-suites TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-            "those of TLS1.3 cannot be chosen");
+            "TLS1.3 cipher suites are not configurable");
         row("--max-concurrent-streams -1",
-            "--max-concurrent-streams=-1: must be a whole number within 0 .. 4294967295");
-        row("--max-concurrent-streams 4294967296", "must be a whole number within 0 .. 4294967295");
+            "--max-concurrent-streams=-1: must be an integer in the range 0 to 4294967295");
+        row("--max-concurrent-streams 4294967296", "must be an integer in the range 0 to 4294967295");
         row("--grpc-keepalive-min-time 5", "--grpc-keepalive-min-time=5: must be a duration");
         row("--grpc-keepalive-min-time=-1s", "--grpc-keepalive-min-time=-1s: must not be negative");
         row("--grpc-keepalive-interval x", "--grpc-keepalive-interval=x: must be a duration");
@@ -210,10 +211,11 @@ private slots:
         row("--socket-reuse-port=2", "--socket-reuse-port=2: must be true or false");
         row("--socket-reuse-address=2", "--socket-reuse-address=2: must be true or false");
         row("--metrics wild", "--metrics=wild: must be one of basic, extensive");
-        row("--cors example.org", "--cors=example.org: must be * or origins");
-        row("--cors http://a/x", "must be * or origins");
-        row("--host-whitelist a:1", "--host-whitelist=a:1: must be * or host names without ports");
-        row("--host-whitelist http://a", "must be * or host names without ports");
+        row("--cors example.org", "--cors=example.org: must be * or a comma-separated list of origins");
+        row("--cors http://a/x", "must be * or a comma-separated list of origins");
+        row("--host-whitelist a:1",
+            "--host-whitelist=a:1: must be * or a comma-separated list of host names without ports");
+        row("--host-whitelist http://a", "must be * or a comma-separated list of host names without ports");
     }
     void bad() {
         QFETCH(QByteArray, line);
@@ -232,18 +234,18 @@ private slots:
         row("", "");
         row(kSecure + kCertificate, "");
         row(kCertificate,
-            "--listen-client-urls http://localhost:2379: clients are served without TLS here; certificates "
-            "do not count");
-        row("--auto-tls", "clients are served without TLS here");
-        row("--client-cert-auth", "--client-cert-auth and certificates do not count");
+            "--listen-client-urls http://localhost:2379: this URL serves clients without TLS, so the certificates are "
+            "ignored for it");
+        row("--auto-tls", "this URL serves clients without TLS");
+        row("--client-cert-auth", "--client-cert-auth and the certificates are ignored for it");
         row(kSecure + kCertificate + "--listen-metrics-urls http://127.0.0.1:9", "");
-        row(kSecure + kCertificate + "--client-cert-auth", "--client-cert-auth without --trusted-ca-file");
+        row(kSecure + kCertificate + "--client-cert-auth", "--client-cert-auth is set without --trusted-ca-file");
         row(kSecure + kCertificate + "--client-crl-file x",
             "--client-crl-file has no effect without --trusted-ca-file");
         row("--auto-tls --listen-client-urls https://127.0.0.1:1 --advertise-client-urls http://127.0.0.1:1",
-            "--advertise-client-urls http://127.0.0.1:1: no URL of --listen-client-urls is without TLS");
+            "--advertise-client-urls http://127.0.0.1:1: none of the --listen-client-urls is served without TLS");
         row("--advertise-client-urls https://127.0.0.1:1",
-            "--advertise-client-urls https://127.0.0.1:1: no URL of --listen-client-urls is with TLS");
+            "--advertise-client-urls https://127.0.0.1:1: none of the --listen-client-urls is served with TLS");
     }
     void warnings() {
         QFETCH(QByteArray, line);

@@ -38,7 +38,7 @@ void checkSample(const ParsedConfig& parsed) {
     QCOMPARE(config.peerTls.certFile, std::string("p.pem"));
     QCOMPARE(config.keepaliveTimeoutNs, 3 * base::kSecond);
     QVERIFY(checkInitialCluster(config).ok());
-    QVERIFY(hasWarning(parsed, "\"no-such-setting\" is no setting"));
+    QVERIFY(hasWarning(parsed, "\"no-such-setting\" is not a known setting"));
 }
 
 }  // namespace
@@ -144,10 +144,9 @@ private slots:
         for (const char* variable : {"ETCD_NAME=y", "ETCD_NAME=x", "ETCD_NAME="}) {
             const auto parsed = parseConfig({"--name", "x"}, {variable});
             QVERIFY(!parsed.ok());
-            QCOMPARE(
-                parsed.error().text,
-                std::string("ETCD_NAME: --name is given on the command line, too; unset the variable, or leave out "
-                            "the flag"));
+            QCOMPARE(parsed.error().text,
+                     std::string(
+                         "ETCD_NAME: --name is also set on the command line; unset the variable or remove the flag"));
         }
     }
     void numbersAsGoReadsThem_data() {
@@ -271,10 +270,9 @@ private slots:
             return parsed ? std::string() : parsed.error().text;
         };
         QVERIFY(fault("name: [x\n").find(": line ") != std::string::npos);
-        QVERIFY(fault("name n1").find("has no settings") != std::string::npos);
+        QVERIFY(fault("name n1").find("contains no settings") != std::string::npos);
         QCOMPARE(fault("# nothing\n"), std::string());
-        QVERIFY(fault("snapshot-count: many\n").find(": snapshot-count=many: must be a whole number") !=
-                std::string::npos);
+        QVERIFY(fault("snapshot-count: many\n").find(": snapshot-count=many: must be an integer") != std::string::npos);
     }
     void bad_data() {
         QTest::addColumn<QByteArray>("line");
@@ -282,27 +280,28 @@ private slots:
         const auto row = [](const char* line, const char* says) {
             QTest::newRow(line) << QByteArray(line) << QByteArray(says);
         };
-        row("--no-such-flag x", "--no-such-flag: no such flag");
+        row("--no-such-flag x", "--no-such-flag: unknown flag");
         row("stray", "\"stray\" is not a flag");
-        row("--name", "--name: needs a value");
+        row("--name", "--name: requires a value");
         row("--name=", "--name=: must not be empty");
-        row("--heartbeat-interval 0", "--heartbeat-interval=0: must be a whole number within 1");
-        row("--heartbeat-interval 10x", "--heartbeat-interval=10x: must be a whole number");
-        row("--heartbeat-interval 99999999999999999999", "must be a whole number");
+        row("--heartbeat-interval 0", "--heartbeat-interval=0: must be an integer in the range 1");
+        row("--heartbeat-interval 10x", "--heartbeat-interval=10x: must be an integer");
+        row("--heartbeat-interval 99999999999999999999", "must be an integer");
         row("--heartbeat-interval 100 --election-timeout 499", "at least 5 times --heartbeat-interval");
         row("--election-timeout 50001", "at most 50000");
         row("--snapshot-count -1", "--snapshot-count=-1");
         row("--pre-vote=maybe", "--pre-vote=maybe: must be true or false");
-        row("--listen-peer-urls localhost:1", "it must begin with http://");
+        row("--listen-peer-urls localhost:1", "it must start with http://");
         row("--listen-peer-urls ftp://localhost:1", "unknown scheme \"ftp\"");
         row("--listen-peer-urls http://localhost", "the port is missing");
-        row("--listen-peer-urls http://localhost:70000", "\"70000\" is not a port");
+        row("--listen-peer-urls http://localhost:70000", "\"70000\" is not a valid port");
         row("--listen-peer-urls http://localhost:1/path", "path after the port");
-        row("--listen-peer-urls http://example.org:1", "expected an IP address");
-        row("--listen-peer-urls https://127.0.0.1:1", "needs --peer-cert-file and --peer-key-file, or --peer-auto-tls");
+        row("--listen-peer-urls http://example.org:1", "must contain an IP address");
+        row("--listen-peer-urls https://127.0.0.1:1",
+            "requires --peer-cert-file and --peer-key-file, or --peer-auto-tls");
         row("--listen-client-urls http://127.0.0.1:1", "--advertise-client-urls is required");
-        row("--initial-cluster x", "must be NAME=URL pairs");
-        row("--initial-cluster =http://a:1", "must be NAME=URL pairs");
+        row("--initial-cluster x", "must be a comma-separated list of NAME=URL pairs");
+        row("--initial-cluster =http://a:1", "must be a comma-separated list of NAME=URL pairs");
         row("--initial-cluster-state maybe", "must be one of new, existing");
         row("--log-level loud", "must be one of debug");
         row("--backend-batch-interval 5", "must be a duration");
@@ -312,19 +311,19 @@ private slots:
         row("--peer-client-cert-file x.pem",
             "--peer-client-cert-file and --peer-client-key-file must be given together");
         row("--peer-auto-tls --peer-cert-allowed-cn a", "--peer-cert-allowed-hostname need --peer-trusted-ca-file");
-        row("--auto-compaction-retention soon", "must be hours, or a duration");
+        row("--auto-compaction-retention soon", "must be a number of hours, or a duration");
         row("--auto-compaction-mode yearly", "must be one of periodic, revision");
-        row("--auto-compaction-mode revision --auto-compaction-retention 1h", "must be a whole number of revisions");
+        row("--auto-compaction-mode revision --auto-compaction-retention 1h", "must be an integer number of revisions");
         row("--config-file /no/such/file", "--config-file=/no/such/file: cannot be read: No such file or directory");
-        row("--proxy on", "--proxy=on: this program is a member, and no proxy");
-        row("grpc-proxy start", "this program is a member, and no proxy");
-        row("--auth-token signed", "give simple, or jwt and its options");
+        row("--proxy on", "--proxy=on: proxy mode is not supported; connect clients directly");
+        row("grpc-proxy start", "not supported; connect clients directly");
+        row("--auth-token signed", "must be simple, or jwt followed by its options");
         row("--enable-log-rotation", "--log-outputs must include exactly one file");
         row("--enable-log-rotation --log-rotation-config-json x", "must be JSON such as");
         row("--wal-segment-bytes 1", "--wal-segment-bytes=1");
         row("--experimental-compact-hash-check-time soon", "must be a duration");
         row("--experimental-enable-lease-checkpoint=false --experimental-enable-lease-checkpoint-persist",
-            "needs --experimental-enable-lease-checkpoint");
+            "requires --experimental-enable-lease-checkpoint");
     }
     void bad() {
         QFETCH(QByteArray, line);

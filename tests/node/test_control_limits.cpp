@@ -38,8 +38,8 @@ private slots:
         QVERIFY(checkLinkFaults(link, kSelf).ok());
         QCOMPARE(textOf(checkLinkFaults(link, 3)), std::string("link 2 to 1: one end must be this member, 3"));
         QCOMPARE(textOf(checkLinkFaults(linkTo(kSelf), kSelf)),
-                 std::string("link 1 to 1: a member has no link to itself"));
-        QCOMPARE(textOf(checkLinkFaults(linkTo(0), kSelf)), std::string("link 1 to 0: both ends must be named"));
+                 std::string("link 1 to 1: a member cannot have a link to itself"));
+        QCOMPARE(textOf(checkLinkFaults(linkTo(0), kSelf)), std::string("link 1 to 0: both ends must be specified"));
     }
     void delayAndJitterAreAtMostAMinute() {
         for (const auto field : {&LinkFaults::delayNs, &LinkFaults::jitterNs}) {
@@ -54,7 +54,7 @@ private slots:
         LinkFaults link = linkTo(2);
         link.delayNs = -5;
         QCOMPARE(textOf(checkLinkFaults(link, kSelf)),
-                 std::string("link 1 to 2: delay_ns is -5; allowed are 0 to 60,000,000,000 (60 s)"));
+                 std::string("link 1 to 2: delay_ns is -5; it must be between 0 and 60,000,000,000 (60 s)"));
     }
     void sharesAreWithinZeroAndOne() {
         for (const auto field : {&LinkFaults::dropShare, &LinkFaults::duplicateShare}) {
@@ -86,8 +86,9 @@ private slots:
         pace.electionTicks = 12;
         QVERIFY(checkPace(pace).ok());
         pace.electionTicks = 11;
-        QCOMPARE(textOf(checkPace(pace)),
-                 std::string("election_ticks is 11; allowed are twice heartbeat_ticks (12) to 10,000"));
+        QCOMPARE(
+            textOf(checkPace(pace)),
+            std::string("election_ticks is 11; it must be in the range from twice heartbeat_ticks (12) to 10,000"));
         pace.electionTicks = 10'001;
         QVERIFY(!checkPace(pace).ok());
         pace.electionTicks = 10'000;

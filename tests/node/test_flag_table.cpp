@@ -140,10 +140,10 @@ private slots:
         QVERIFY(!gates->config.leaseCheckpoint && !gates->config.leaseCheckpointPersist);
         const auto unknown = parseConfig({"--feature-gates=NoSuchGate=true,SetMemberLocalAddr=true,AllBeta=true"}, {});
         QVERIFY(unknown.ok());
-        QCOMPARE(textOf(unknown), std::string("--feature-gates: etcd has no feature gate NoSuchGate; it is ignored\n"));
+        QCOMPARE(textOf(unknown), std::string("--feature-gates: unknown feature gate NoSuchGate; ignoring it\n"));
         for (const char* bad : {"LeaseCheckpoint", "LeaseCheckpoint=maybe", "=true,LeaseCheckpoint="})
-            QVERIFY2(textOf(parseConfig({std::string("--feature-gates=") + bad}, {})).find("must be NAME=true") !=
-                         std::string::npos,
+            QVERIFY2(textOf(parseConfig({std::string("--feature-gates=") + bad}, {}))
+                             .find("must be a comma-separated list of NAME=true") != std::string::npos,
                      bad);
         // The same switch by two names, once as a variable: as any other setting.
         const auto twice =
@@ -164,7 +164,7 @@ private slots:
             parseConfig({"--discovery-srv=example.org", "--initial-cluster=default=http://localhost:2380"}, {});
         QVERIFY(both.ok() && checkInitialCluster(both->config).ok());
         QCOMPARE(textOf(both),
-                 std::string("--discovery-srv=example.org has no effect: --initial-cluster has the members\n"));
+                 std::string("--discovery-srv=example.org is ignored because --initial-cluster lists the members\n"));
     }
 
     // As people write them: sections, lists, YAML's own words for true and false, JSON with tabs.
@@ -208,14 +208,14 @@ private slots:
         QCOMPARE(config.peerTls.allowedCommonNames, std::vector<std::string>{"c"});
         QVERIFY(config.socketReusePort && !config.leaseCheckpoint);
         QCOMPARE(config.watchProgressIntervalNs, 5 * base::kSecond);
-        QVERIFY2(textOf(parsed).find("no setting") == std::string::npos, textOf(parsed).c_str());
+        QVERIFY2(textOf(parsed).find("not a known setting") == std::string::npos, textOf(parsed).c_str());
     }
     void unknownSettingsAreNamed() {
         const auto parsed = readFile("peer-transport-security:\n  cipher: x\nmy-section:\n  name: x\n");
         QVERIFY2(parsed.ok(), textOf(parsed).c_str());
         QCOMPARE(parsed->config.name, std::string("default"));
-        for (const char* part :
-             {"\"peer-transport-security: cipher\" is no setting", "\"my-section: name\" is no setting"})
+        for (const char* part : {"\"peer-transport-security: cipher\" is not a known setting",
+                                 "\"my-section: name\" is not a known setting"})
             QVERIFY2(textOf(parsed).find(part) != std::string::npos, textOf(parsed).c_str());
     }
 
@@ -224,8 +224,11 @@ private slots:
                                          "--distributed-tracing-address=a:1", "--distributed-tracing-sampling-rate=5"},
                                         {});
         QVERIFY(parsed.ok());
-        QCOMPARE(textOf(parsed), std::string("--enable-v2=true has no effect: the API of etcd 2 is not served\n"
-                                             "--enable-distributed-tracing=true has no effect: nothing is traced\n"));
+        QCOMPARE(
+            textOf(parsed),
+            std::string(
+                "--enable-v2=true has no effect: the etcd v2 API is not supported\n--enable-distributed-tracing=true "
+                "has no effect: distributed tracing is not supported\n"));
     }
 };
 

@@ -262,7 +262,7 @@ private slots:
         }
         const QString text = refusal(cluster);
         QVERIFY2(
-            text.contains("has committed index 500, but its entries end at " + QString::number(content.lastIndex())),
+            text.contains("has commit index 500, but its entries end at index " + QString::number(content.lastIndex())),
             qPrintable(text));
     }
 
@@ -278,7 +278,7 @@ private slots:
         QVERIFY(QFile::remove(snapDirectory(second) + "/backend.lmdb"));
         QVERIFY(QFile::copy(snapDirectory(first) + "/backend.lmdb", snapDirectory(second) + "/backend.lmdb"));
         const QString text = refusal(second);
-        QVERIFY2(text.contains("has applied the entry (term ") && text.contains("are not of the same member"),
+        QVERIFY2(text.contains("has applied entry (term ") && text.contains("come from different members"),
                  qPrintable(text));
     }
 
@@ -301,7 +301,7 @@ private slots:
             const QString text = refusal(cluster);
             const QRegularExpression wanted(name + " at offset \\d+");
             QVERIFY2(wanted.match(text).hasMatch(), qPrintable(QString("sector at %1: ").arg(sector) + text));
-            if (text.contains("complete records follow at offset ") && text.contains("with entries ")) ++beyond;
+            if (text.contains("complete records follow at offset ") && text.contains("including entries ")) ++beyond;
             QVERIFY2(filesOf(walDirectory(cluster)) == Files({{name, damaged}}), qPrintable(QString::number(sector)));
         }
         QVERIFY2(beyond > 10, qPrintable(QString::number(beyond)));
@@ -365,8 +365,8 @@ private slots:
         node.propose(id, request.SerializeAsString(), [](const base::Result<Applied>&) {});
         QVERIFY(Cluster::waitFor([&] { return cluster.fatal(0).has_value(); }));
         const std::string text = cluster.fatal(0)->text;
-        static const QRegularExpression kSays(
-            QStringLiteral("^log entry (\\d+) \\(term (\\d+)\\): this version does not know the kind of this request"));
+        static const QRegularExpression kSays(QStringLiteral(
+            "^log entry (\\d+) \\(term (\\d+)\\) contains an etcd request type that this version does not support"));
         const QRegularExpressionMatch said = kSays.match(QString::fromStdString(text));
         QVERIFY2(said.hasMatch(), text.c_str());
         QCOMPARE(said.captured(1).toULongLong(), node.status().lastIndex);
@@ -404,7 +404,7 @@ private slots:
         existing.clusterVersion = "3.8.0";
         const auto joined = Node::create(joining.config(0), transport, &existing);
         QVERIFY(!joined.ok());
-        QVERIFY(joined.error().text.find("the cluster to join: cluster cannot be downgraded") == 0);
+        QVERIFY(joined.error().text.find("the existing cluster: cluster cannot be downgraded") == 0);
     }
 
     void aPutIsReportedFromCallToAnswer() {

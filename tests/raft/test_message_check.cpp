@@ -49,14 +49,14 @@ private slots:
         QCOMPARE(faultOf(append(7, 3, {{3, 8}, {3, 8}})), std::string("its entries are out of order"));
     }
     void termsOfEntriesDoNotFall() {
-        QCOMPARE(faultOf(append(7, 3, {{2, 8}})), std::string("the terms of its entries fall"));
-        QCOMPARE(faultOf(append(7, 3, {{4, 8}, {3, 9}})), std::string("the terms of its entries fall"));
-        QCOMPARE(faultOf(append(0, 0, {{0, 1}})), std::string("the terms of its entries fall"));
+        QCOMPARE(faultOf(append(7, 3, {{2, 8}})), std::string("the terms of its entries decrease"));
+        QCOMPARE(faultOf(append(7, 3, {{4, 8}, {3, 9}})), std::string("the terms of its entries decrease"));
+        QCOMPARE(faultOf(append(0, 0, {{0, 1}})), std::string("the terms of its entries decrease"));
     }
     void noEntryIsNewerThanItsLeader() {
         QCOMPARE(faultOf(append(7, 5, {{5, 8}})), std::string());
-        QCOMPARE(faultOf(append(7, 5, {{6, 8}})), std::string("an entry is of a later term than the leader's"));
-        QCOMPARE(faultOf(append(7, 6, {})), std::string("the entry before it is of a later term than the leader's"));
+        QCOMPARE(faultOf(append(7, 5, {{6, 8}})), std::string("an entry has a higher term than the leader"));
+        QCOMPARE(faultOf(append(7, 6, {})), std::string("the preceding entry has a higher term than the leader"));
     }
     void aForwardedMessageHasNoTerm() {
         for (const MessageType type : {MessageType::prop, MessageType::readIndex}) {
@@ -64,7 +64,7 @@ private slots:
             message.entries.push_back({0, 0, EntryType::normal, base::Bytes("x")});
             QCOMPARE(faultOf(message), std::string());
             message.term = 5;
-            QCOMPARE(faultOf(message), std::string("it has a term, which no such message has"));
+            QCOMPARE(faultOf(message), std::string("it has a term, but messages of this type must not"));
         }
         QCOMPARE(faultOf(messageOf(MessageType::heartbeat, 0)), std::string("it has no term"));
     }
@@ -81,7 +81,7 @@ private slots:
         QCOMPARE(faultOf(transfer), std::string());
         Message heartbeat = messageOf(MessageType::heartbeat);
         heartbeat.from = kSelf;
-        QCOMPARE(faultOf(heartbeat), std::string("it comes from this member itself"));
+        QCOMPARE(faultOf(heartbeat), std::string("it was sent by this member"));
     }
     void aTransferMayHaveATermOrNone() {
         QCOMPARE(faultOf(messageOf(MessageType::transferLeader, 0)), std::string());
@@ -103,12 +103,12 @@ private slots:
         message.snapshot = snapshot;
         QCOMPARE(faultOf(message), std::string());
         snapshot->metadata.term = 6;
-        QCOMPARE(faultOf(message), std::string("the term of its snapshot is not possible"));
+        QCOMPARE(faultOf(message), std::string("its snapshot has an invalid term"));
     }
     void localMessagesNeverComeFromTheNetwork() {
         for (const MessageType type : {MessageType::hup, MessageType::beat, MessageType::checkQuorum,
                                        MessageType::storageAppend, MessageType::forgetLeader}) {
-            QCOMPARE(faultOf(messageOf(type)), std::string("a member sends it only to itself"));
+            QCOMPARE(faultOf(messageOf(type)), std::string("its type is only for local messages"));
         }
     }
     void aConfigurationIsConsistent() {
@@ -116,9 +116,9 @@ private slots:
         QCOMPARE(confStateFault({{1, 2}, {4}, {1, 3}, {3}, true}), std::string());
         QCOMPARE(confStateFault({{}, {1}, {}, {}, false}), std::string("its configuration has no voters"));
         QCOMPARE(confStateFault({{0, 1}, {}, {}, {}, false}),
-                 std::string("its configuration names a member that cannot be"));
+                 std::string("its configuration contains an invalid member ID"));
         QCOMPARE(confStateFault({{1, kLocalApplyThread}, {}, {}, {}, false}),
-                 std::string("its configuration names a member that cannot be"));
+                 std::string("its configuration contains an invalid member ID"));
         QVERIFY(!confStateFault({{1, 2}, {2}, {}, {}, false}).empty());
         QVERIFY(!confStateFault({{1}, {}, {}, {}, true}).empty());
     }

@@ -259,7 +259,8 @@ private slots:
                                      << "delay_ns";
         QTest::newRow("jitter") << 0.0 << 0.0 << qint64(0) << qint64(-5) << self << quint64(2) << "jitter_ns";
         QTest::newRow("no end") << 0.0 << 0.0 << qint64(0) << qint64(0) << self << quint64(0) << "both ends";
-        QTest::newRow("itself") << 0.0 << 0.0 << qint64(0) << qint64(0) << self << self << "no link to itself";
+        QTest::newRow("itself") << 0.0 << 0.0 << qint64(0) << qint64(0) << self << self
+                                << "cannot have a link to itself";
         QTest::newRow("others") << 0.0 << 0.0 << qint64(0) << qint64(0) << quint64(2) << quint64(3)
                                 << "one end must be this member";
     }

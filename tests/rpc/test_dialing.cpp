@@ -144,8 +144,7 @@ private slots:
             for (int i = 0; i < 20; ++i) {
                 waiting.push_back(dialer.begin(server.url("silent"), 50 * base::kMillisecond));
                 QCOMPARE(dialer.dial(server.url("name")), QByteArray("connected"));
-                QCOMPARE(waiting.back().get(),
-                         server.url("silent") + ": no name server answers for \"silent\" in time");
+                QCOMPARE(waiting.back().get(), server.url("silent") + ": the DNS lookup of \"silent\" timed out");
             }
             const std::lock_guard lock(gate->mutex);
             QCOMPARE(gate->waiting, 1);

@@ -67,8 +67,8 @@ private slots:
         for (const char* url : {"https://127.0.0.1:1", "unixs://x"}) {
             const base::Status none = rpc::checkListenable("--listen-client-urls", url);
             QVERIFY(!none);
-            QCOMPARE(none.error().text,
-                     "--listen-client-urls " + std::string(url) + ": needs --cert-file and --key-file, or --auto-tls");
+            QCOMPARE(none.error().text, "--listen-client-urls " + std::string(url) +
+                                            ": requires --cert-file and --key-file, or --auto-tls");
         }
         const std::string url = "https://127.0.0.1:" + std::to_string(test::freePort());
         settings.autoTls = true;
@@ -140,7 +140,7 @@ private slots:
         QVERIFY(!refused);
         QCOMPARE(refused.error().text, "--listen-peer-urls " + url +
                                            ": cannot listen on [::1]:" + std::to_string(port) +
-                                           ": Address already in use (does another process use this address?)");
+                                           ": Address already in use (is another process using this address?)");
         close(taken);
         QVERIFY(rpc::checkListenable("--listen-peer-urls", url).ok());
     }
@@ -177,9 +177,9 @@ private slots:
         const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
         QCOMPARE(bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address), 0);
         QCOMPARE(listen(fd, 1), 0);
-        QCOMPARE(fault("unix://" + path), "--listen-client-urls unix://" + path +
-                                              ": cannot listen: Address already in use (does another process use this "
-                                              "address?)");
+        QCOMPARE(fault("unix://" + path),
+                 "--listen-client-urls unix://" + path +
+                     ": cannot listen: Address already in use (is another process using this address?)");
         close(fd);  // the file stays, as after a crash
         QCOMPARE(fault("unix://" + path), std::string());
         QFile file(QString::fromStdString(path + "2"));

@@ -167,7 +167,7 @@ private slots:
         served.transport().setPeer(2, {"http://127.0.0.1:1"});
         const std::string first = getText("/raft/stream/message/2", introduction() + "X-First-Start: 1\r\n");
         QCOMPARE(outcome(PeerClient::ask(served.peerUrl(), first)),
-                 QByteArray("404 this member has just started: ask again"));
+                 QByteArray("404 this member is still starting; try again"));
         served.node().isBehind = false;
         PeerClient client(served.peerUrl());
         client.send(first);

@@ -108,18 +108,19 @@ private slots:
         const auto row = [](const char* flag, const char* error) {
             QTest::newRow(flag) << QString::fromLatin1(flag) << QString::fromLatin1(error);
         };
-        row("jwt", "sign-method=: the method is HS, RS, PS or ES, and 256, 384 or 512");
+        row("jwt", "sign-method=: the method must be HS, RS, PS or ES followed by 256, 384 or 512");
         row("jwt,sign-method=RS255", "sign-method=RS255");
-        row("jwt,sign-method", "sign-method: an option is NAME=VALUE");
+        row("jwt,sign-method", "sign-method: options must have the form NAME=VALUE");
         row("jwt,ttl=1s,ttl=1s", "given twice");
         row("jwt,sign-method=HS256", "priv-key=FILE: is missing");
-        row("jwt,sign-method=RS256", "one of them is needed");
+        row("jwt,sign-method=RS256", "one of these options is required");
         row("jwt,sign-method=RS256,priv-key=%1/none", "none: No such file or directory");
-        row("jwt,sign-method=RS256,priv-key=%1/secret", "it is no such key in PEM");
-        row("jwt,sign-method=RS256,priv-key=%1/prime256v1.pem", "it is no RSA key");
-        row("jwt,sign-method=ES384,priv-key=%1/prime256v1.pem", "its curve has 256 bits, and the method needs 384");
-        row("jwt,sign-method=ES256,pub-key=%1/secp521r1.pub", "its curve has 521 bits");
-        row("jwt,sign-method=ES256,ttl=soon,priv-key=%1/prime256v1.pem", "the time to live is a number and its unit");
+        row("jwt,sign-method=RS256,priv-key=%1/secret", "the file does not contain a PEM key of this kind");
+        row("jwt,sign-method=RS256,priv-key=%1/prime256v1.pem", "not an RSA key");
+        row("jwt,sign-method=ES384,priv-key=%1/prime256v1.pem",
+            "the key's curve has 256 bits, but the signing method requires 384");
+        row("jwt,sign-method=ES256,pub-key=%1/secp521r1.pub", "the key's curve has 521 bits");
+        row("jwt,sign-method=ES256,ttl=soon,priv-key=%1/prime256v1.pem", "the TTL must be a duration");
     }
     void flags() {
         QFETCH(QString, flag);

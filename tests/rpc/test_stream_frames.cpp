@@ -131,9 +131,9 @@ private slots:
         QTest::addColumn<int>("kind");
         QTest::addColumn<QByteArray>("hex");
         QTest::addColumn<QByteArray>("fault");
-        QTest::newRow("unknown kind") << 1 << QByteArray("07") << QByteArray("a frame of the unknown kind 7");
+        QTest::newRow("unknown kind") << 1 << QByteArray("07") << QByteArray("unknown frame type 7");
         QTest::newRow("endless message") << 0 << QByteArray("ffffffffffffffff")
-                                         << QByteArray("a frame of 18446744073709551615 bytes");
+                                         << QByteArray("oversized frame of 18446744073709551615 bytes");
         QTest::newRow("no message") << 0 << QByteArray("0000000000000002ffff")
                                     << QByteArray("raftpb.Message: malformed field");
         QTest::newRow("no entry") << 1 << QByteArray("0100000000000000010000000000000001ff")

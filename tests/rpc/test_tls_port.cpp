@@ -258,7 +258,7 @@ private slots:
             fetch(node.peerUrl(), "/version", certificates.path("ca.pem"), certificates.issue(spec, "member"));
         QCOMPARE(answer.has("etcdserver"), served);
         if (served) return;
-        QTRY_VERIFY(node.node().log().find("the certificate is for 10.9.9.9, and not for 127.0.0.1") !=
+        QTRY_VERIFY(node.node().log().find("the certificate is valid for 10.9.9.9, but not for 127.0.0.1") !=
                     std::string::npos);
     }
     void ownCertificateIsMade() {

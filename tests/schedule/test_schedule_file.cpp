@@ -76,7 +76,8 @@ private slots:
             QTest::newRow(name) << QString(text) << QString(message);
         };
         row("no steps", "title: x\n", "f:1: a schedule needs \"steps\"");
-        row("an unknown key", "steps:\n  - timer: n1\nrule: x\n", "f:3: a schedule has no \"rule\"; it can have title");
+        row("an unknown key", "steps:\n  - timer: n1\nrule: x\n",
+            "f:3: a schedule has an unknown key \"rule\"; allowed keys: title");
         row("an unknown rule", "without: votes\nsteps:\n  - timer: n1\n",
             "f:1: there is no rule \"votes\"; the rules are one-vote-a-term");
         row("an unknown light", "breaks: it\nsteps:\n  - timer: n1\n",
@@ -90,7 +91,7 @@ private slots:
         row("a write without a member", "leader: n1\nsteps:\n  - writes: x = 1\n",
             "f:3: a write says what and where: x = 1 at n1");
         row("a step of two", "steps:\n  - timer: n1\n    dies: n1\n",
-            "f:3: this step has no \"dies\"; it can have timer, say");
+            "f:3: this step has an unknown key \"dies\"; allowed keys: timer, say");
         row("nth of nothing", "steps:\n  - arrives: vote from n1 to n2\n    nth: 0\n",
             "f:3: \"nth\" must be a number from 1 to 100");
         row("voters without a leader", "voters: n1\nsteps:\n  - timer: n1\n", "f:1: \"voters\" needs a \"leader\"");

@@ -277,9 +277,9 @@ private slots:
     void badFilesAreRefused_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("text");
-        QTest::newRow("foreign") << QByteArray(100'000, 'x') << "not a database";
-        QTest::newRow("short") << QByteArray("hello") << "not a database";
-        QTest::newRow("zeros") << QByteArray(100'000, '\0') << "not a database";
+        QTest::newRow("foreign") << QByteArray(100'000, 'x') << "not a Raftarium database";
+        QTest::newRow("short") << QByteArray("hello") << "not a Raftarium database";
+        QTest::newRow("zeros") << QByteArray(100'000, '\0') << "not a Raftarium database";
     }
     void badFilesAreRefused() {
         QFETCH(QByteArray, bytes);

@@ -282,7 +282,8 @@ private slots:
             ++ends;
             QCOMPARE(opened.error().text, std::string("entries are missing"));
             QVERIFY2(end.find(image.lastPath + " at offset ") != std::string::npos, end.c_str());
-            const QRegularExpression behind("complete records follow at offset (\\d+), with entries (\\d+) to (\\d+)");
+            const QRegularExpression behind(
+                "complete records follow at offset (\\d+), including entries (\\d+) to (\\d+)");
             const auto match = behind.match(QString::fromStdString(end));
             if (!match.hasMatch()) continue;
             ++holes;

@@ -91,9 +91,9 @@ private slots:
     void theTextNamesThePlaceAndTheEntries() {
         QCOMPARE(textOf({1536, 2, 0, 0}).english(), std::string("complete records follow at offset 1536"));
         QCOMPARE(textOf({1536, 2, 12, 12}).english(),
-                 std::string("complete records follow at offset 1536, with entry 12"));
+                 std::string("complete records follow at offset 1536, including entry 12"));
         QCOMPARE(textOf({1536, 29, 12, 40}).english(),
-                 std::string("complete records follow at offset 1536, with entries 12 to 40"));
+                 std::string("complete records follow at offset 1536, including entries 12 to 40"));
     }
 };
 

@@ -90,11 +90,10 @@ private slots:
         };
         QVERIFY(files.authority().write({files.path("own.pem"), files.path("own.key")}).ok());
         QCOMPARE(fault("none.pem", "own.key"), files.path("none.pem") + ": cannot be read: No such file or directory");
-        QCOMPARE(fault("own.key", "own.key"), files.path("own.key") + ": no certificate in it (PEM is expected)");
-        QCOMPARE(fault("server.pem", "server.key"),
-                 files.path("server.pem") + ": not the certificate of an authority (CA)");
+        QCOMPARE(fault("own.key", "own.key"), files.path("own.key") + ": no PEM certificate found");
+        QCOMPARE(fault("server.pem", "server.key"), files.path("server.pem") + ": not a CA certificate");
         QCOMPARE(fault("own.pem", "server.key"),
-                 files.path("server.key") + ": does not belong to the certificate in " + files.path("own.pem"));
+                 files.path("server.key") + ": does not match the certificate in " + files.path("own.pem"));
     }
     void chainThroughAnIntermediateAuthority() {
         TlsFiles files;
@@ -118,7 +117,7 @@ private slots:
         const auto tooLong = files.authority().issue(spec);
         QVERIFY(!tooLong && tooLong.error().text.find("at most 64 characters") != std::string::npos);
         const auto list = files.authority().revocationList({"xyz"});
-        QVERIFY(!list && list.error().text.find("\"xyz\" is not a serial number") != std::string::npos);
+        QVERIFY(!list && list.error().text.find("\"xyz\" is not a hexadecimal serial number") != std::string::npos);
         QVERIFY(!files.authority().revocationList({""}).ok());
     }
     // What --auto-tls and its clients do: the certificate is trusted by itself.

@@ -78,29 +78,27 @@ private slots:
         QCOMPARE(with([&](S& s) { s.certFile = files.path(""); }),
                  "--cert-file " + files.path("") + ": cannot be read: Is a directory");
         QCOMPARE(with([&](S& s) { s.certFile = files.path("empty.pem"); }),
-                 "--cert-file " + files.path("empty.pem") + ": no certificate in it (PEM is expected)");
+                 "--cert-file " + files.path("empty.pem") + ": no PEM certificate found");
         QVERIFY(contains(with([&](S& s) { s.certFile = files.path("torn.pem"); }),
-                         "--cert-file " + files.path("torn.pem") + ": certificate 1 in it: "));
+                         "--cert-file " + files.path("torn.pem") + ": certificate 1 in the file is invalid: "));
         QCOMPARE(with([&](S& s) { s.keyFile = files.path("none.key"); }),
                  "--key-file " + files.path("none.key") + ": cannot be read: No such file or directory");
         QCOMPARE(with([&](S& s) { s.keyFile = certificate; }),
-                 "--key-file " + certificate + ": no private key in it (PEM is expected)");
+                 "--key-file " + certificate + ": no PEM private key found");
         QVERIFY(contains(with([&](S& s) { s.keyFile = files.path("torn.key"); }),
-                         "--key-file " + files.path("torn.key") + ": its private key cannot be read: "));
+                         "--key-file " + files.path("torn.key") + ": cannot read the private key: "));
         QCOMPARE(with([&](S& s) { s.keyFile = files.path("encrypted.key"); }),
                  "--key-file " + files.path("encrypted.key") +
-                     ": the key is encrypted; keys with a password cannot be used");
+                     ": the key is encrypted; password-protected keys are not supported");
         QCOMPARE(with([&](S& s) { s.keyFile = other.path("server.key"); }),
-                 "--key-file " + other.path("server.key") + ": does not belong to the certificate in " + certificate);
+                 "--key-file " + other.path("server.key") + ": does not match the certificate in " + certificate);
         QCOMPARE(with([&](S& s) { s.trustedCaFile = files.path("none.pem"); }),
                  "--trusted-ca-file " + files.path("none.pem") + ": cannot be read: No such file or directory");
-        QCOMPARE(with([&](S& s) { s.trustedCaFile = key; }),
-                 "--trusted-ca-file " + key + ": no certificate in it (PEM is expected)");
+        QCOMPARE(with([&](S& s) { s.trustedCaFile = key; }), "--trusted-ca-file " + key + ": no PEM certificate found");
         QCOMPARE(with([&](S& s) { s.crlFile = files.path("none.pem"); }),
                  "--client-crl-file " + files.path("none.pem") + ": cannot be read: No such file or directory");
-        QCOMPARE(
-            with([&](S& s) { s.crlFile = certificate; }),
-            "--client-crl-file " + certificate + ": no certificate revocation list in it (PEM or DER is expected)");
+        QCOMPARE(with([&](S& s) { s.crlFile = certificate; }),
+                 "--client-crl-file " + certificate + ": no certificate revocation list found (expected PEM or DER)");
     }
     void settingsThatDoNotFit() {
         const TlsFiles files;
@@ -110,7 +108,7 @@ private slots:
             return faultOf(settings);
         };
         using S = tls::Settings;
-        QCOMPARE(with([](S& s) { s = {}; }), std::string("TLS needs --cert-file and --key-file, or --auto-tls"));
+        QCOMPARE(with([](S& s) { s = {}; }), std::string("TLS requires --cert-file and --key-file, or --auto-tls"));
         QCOMPARE(with([](S& s) { s.keyFile.clear(); }),
                  "--cert-file " + files.path("server.pem") + ": --key-file is missing");
         QCOMPARE(with([](S& s) { s.certFile.clear(); }),
@@ -119,27 +117,27 @@ private slots:
                  std::string("--tls-min-version=TLS1.1: must be TLS1.2 or TLS1.3"));
         QCOMPARE(with([](S& s) { s.maxVersion = "x"; }), std::string("--tls-max-version=x: must be TLS1.2 or TLS1.3"));
         QCOMPARE(with([](S& s) { s.minVersion = "TLS1.3", s.maxVersion = "TLS1.2"; }),
-                 std::string("--tls-max-version=TLS1.2: is below --tls-min-version TLS1.3"));
+                 std::string("--tls-max-version=TLS1.2: must not be lower than --tls-min-version TLS1.3"));
         QVERIFY(
             contains(with([](S& s) { s.cipherSuites = {"AES"}; }), "--cipher-suites: unknown cipher suite \"AES\""));
         QVERIFY(contains(with([](S& s) {
                              s.minVersion = "TLS1.3";
                              s.cipherSuites = {"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"};
                          }),
-                         "--cipher-suites: those of TLS1.3 cannot be chosen"));
+                         "--cipher-suites: TLS1.3 cipher suites are not configurable"));
         QVERIFY(contains(with([](S& s) {
                              s.maxVersion = "TLS1.2";
                              s.cipherSuites = {"TLS_AES_128_GCM_SHA256"};
                          }),
-                         "--cipher-suites: none of these is for TLS1.2"));
-        QVERIFY(contains(with([](S& s) { s.allowedCommonNames = {"x"}; }), "need --trusted-ca-file"));
-        QVERIFY(contains(with([](S& s) { s.allowedHostnames = {"x"}; }), "need --trusted-ca-file"));
+                         "--cipher-suites: none of these suites works with TLS1.2"));
+        QVERIFY(contains(with([](S& s) { s.allowedCommonNames = {"x"}; }), "require --trusted-ca-file"));
+        QVERIFY(contains(with([](S& s) { s.allowedHostnames = {"x"}; }), "require --trusted-ca-file"));
         QVERIFY(contains(with([](S& s) {
                              s.clientCertAuth = true;
                              s.allowedHostnames = {"x"};
                              s.allowedCommonNames = {"x"};
                          }),
-                         "cannot be given together"));
+                         "are mutually exclusive"));
     }
     void autoTlsIsCheckedWithoutMakingIt() {
         const TlsFiles files;
@@ -161,7 +159,7 @@ private slots:
         tls::Settings settings = files.settings();
         settings.autoTls = true;
         const auto context = files.context(settings);
-        QCOMPARE(files.log, std::vector<std::string>{"--auto-tls is ignored, because --cert-file is given"});
+        QCOMPARE(files.log, std::vector<std::string>{"--auto-tls is ignored because --cert-file is set"});
         QCOMPARE(served(*context, files.client()), std::string("server"));
         QVERIFY(!QDir(QString::fromStdString(files.path("fixtures"))).exists());
     }
@@ -176,7 +174,7 @@ private slots:
         const auto context = files.context(files.settings());
         QCOMPARE(files.log.size(), 1U);
         QCOMPARE(files.log[0], "--cert-file " + files.path("server.pem") +
-                                   ": the certificate of O = raftarium, CN = old expired at 1970-01-03 00:00:00 UTC");
+                                   ": the certificate for O = raftarium, CN = old expired at 1970-01-03 00:00:00 UTC");
         spec.notAfter = 4'000'000'000 * base::kSecond;
         spec.notBefore = 3'900'000'000 * base::kSecond;
         QVERIFY(files.issue(spec).write({files.path("server.pem"), files.path("server.key")}).ok());
@@ -198,7 +196,7 @@ private slots:
         }
         QCOMPARE(before.toServer("still"), std::string("still"));  // with the certificate of its time
         QCOMPARE(files.log.size(), 2U);
-        QCOMPARE(files.log[0], std::string("TLS: the files of certificates have changed and were read again"));
+        QCOMPARE(files.log[0], std::string("TLS: reloaded the certificate files because they changed"));
     }
     void unchangedFilesAreNotReadAgain() {
         TlsFiles files;
@@ -219,9 +217,9 @@ private slots:
         const TlsClient client = files.client();
         files.write("server.pem", "nonsense");
         for (int i = 0; i < 3; ++i) QCOMPARE(served(*context, client), std::string("server"));
-        QCOMPARE(files.log, std::vector<std::string>{"TLS: --cert-file " + files.path("server.pem") +
-                                                     ": no certificate in it (PEM is expected); what was read before "
-                                                     "stays in use"});
+        QCOMPARE(files.log,
+                 std::vector<std::string>{"TLS: --cert-file " + files.path("server.pem") +
+                                          ": no PEM certificate found; still using the previously loaded files"});
         QVERIFY(QFile::remove(QString::fromStdString(files.path("server.pem"))));
         for (int i = 0; i < 3; ++i) QCOMPARE(served(*context, client), std::string("server"));
         QCOMPARE(files.log.size(), 2U);
@@ -241,10 +239,10 @@ private slots:
         const tls::IssuedCertificate renewed = files.issue(spec);
         files.write("server.pem", renewed.certificate);
         QCOMPARE(served(*context, client), std::string("server"));
-        QVERIFY(contains(files.log.back(), "does not belong to the certificate"));
+        QVERIFY(contains(files.log.back(), "does not match the certificate"));
         files.write("server.key", renewed.key);
         QCOMPARE(served(*context, client), std::string("renewed"));
-        QVERIFY(contains(files.log.back(), "were read again"));
+        QVERIFY(contains(files.log.back(), "reloaded the certificate files"));
     }
     void renewedAuthorityAndBrokenRevocations() {
         TlsFiles files;

@@ -138,7 +138,7 @@ private slots:
         files.write("member.pem", "nothing");
         for (int i = 0; i < 2; ++i) QCOMPARE(meet(*listening, **calling, "localhost").caller, std::string("new"));
         QCOMPARE(log.size(), 1U);
-        QVERIFY2(contains(log[0], "what was read before stays in use"), log[0].c_str());
+        QVERIFY2(contains(log[0], "still using the previously loaded files"), log[0].c_str());
     }
 
     // With --peer-auto-tls nobody knows the others' certificates.

@@ -19,9 +19,9 @@ base::Result<std::int64_t> readRevision(Backend& backend, std::string_view name)
     if (!value) return kNeverCompacted;
     const auto decoded = decodeRevision(*value);
     if (!decoded) {
-        return base::Error{
-            base::Errc::corruption,
-            "bucket meta, " + std::string(name) + ": not a revision; restore the member from a snapshot or its peers"};
+        return base::Error{base::Errc::corruption,
+                           "bucket meta, " + std::string(name) +
+                               ": invalid revision; restore the member from a snapshot or its peers"};
     }
     return decoded->revision.main;
 }

@@ -58,7 +58,7 @@ base::Status KeyBounds::open(Backend& backend) {
             }
         }
         if (!row || !reader.ok()) {
-            error = corruptBound("a row does not decode");
+            error = corruptBound("cannot decode a row");
             return false;
         }
         bound.row = row->revision;

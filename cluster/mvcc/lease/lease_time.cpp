@@ -113,7 +113,8 @@ std::vector<std::int64_t> Lessor::expired(base::Nanoseconds now, std::size_t lim
 base::Result<std::int64_t> Lessor::renew(std::int64_t id, base::Nanoseconds now) {
     advance(now);
     if (!m_primary) {
-        return base::Error{base::Errc::unavailable, "leases are counted by the leader, which this member is not",
+        return base::Error{base::Errc::unavailable,
+                           "this member is not the leader, and only the leader tracks lease expiry",
                            static_cast<int>(ApiError::notLeader)};
     }
     const auto it = m_leases.find(id);

@@ -51,7 +51,7 @@ base::Status Lessor::open() {
         }
         if (!reader.ok() || key != rowKeyOf(id)) {
             error = base::Error{base::Errc::corruption,
-                                "bucket lease: a row does not decode; restore the member from a snapshot or its peers"};
+                                "bucket lease: cannot decode a row; restore the member from a snapshot or its peers"};
             return false;
         }
         lease.ttlSeconds = std::max(lease.ttlSeconds, m_core.options.minLeaseTtlSeconds);

@@ -113,9 +113,9 @@ base::Error corruptRecord(Revision revision, std::string_view what) {
 base::Result<KeyValueView> Rows::record(const Change& change) const {
     const RowKey key(change.revision(), false);
     const auto row = get(Bucket::key, key.view());
-    if (!row) return corruptRecord(change.revision(), "the index has it, the backend does not");
+    if (!row) return corruptRecord(change.revision(), "the revision is in the index but missing from the backend");
     KeyValueView kv;
-    if (!decodeKeyValue(*row, kv)) return corruptRecord(change.revision(), "the record does not decode");
+    if (!decodeKeyValue(*row, kv)) return corruptRecord(change.revision(), "cannot decode the record");
     return kv;
 }
 

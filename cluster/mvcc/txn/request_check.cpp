@@ -28,9 +28,10 @@ base::Status check(const PutOp& op) {
     if (op.ignoreValue && !op.value.empty()) return makeError(ApiError::valueProvided);
     if (op.ignoreLease && op.lease != 0) return makeError(ApiError::leaseProvided);
     if (op.keepVersions < -1) {
-        return base::Error{base::Errc::invalidArgument,
-                           "keep_versions is " + std::to_string(op.keepVersions) +
-                               "; give the number of versions to keep, 0 to leave the bound, -1 to remove it"};
+        return base::Error{
+            base::Errc::invalidArgument,
+            "keep_versions is " + std::to_string(op.keepVersions) +
+                "; specify the number of versions to keep, 0 to leave the limit unchanged, or -1 to remove it"};
     }
     return {};
 }

@@ -121,7 +121,7 @@ base::Result<TxnResult> runReadOnly(const RangeRead& reads, const TxnOp& op) {
     for (const Operation& operation : branch) {
         const auto* range = std::get_if<RangeOp>(&operation.op);
         if (range == nullptr) {
-            return base::Error{base::Errc::invalidArgument, "a read-only txn holds an operation that is not a range"};
+            return base::Error{base::Errc::invalidArgument, "a read-only txn contains an operation other than a range"};
         }
         if (auto status = reads.check(*range); !status) return status.error();
     }

@@ -37,7 +37,8 @@ base::Status checkAddresses(const std::vector<Listening>& listening) {
     for (auto one = listening.begin(); one != listening.end(); ++one)
         for (auto other = listening.begin(); other != one; ++other)
             if (std::string_view(one->flag) != other->flag && one->url.sameAddress(other->url) && one->url.port != 0)
-                return wants(std::string(one->flag) + "=" + one->text + ": this address is also in " + other->flag);
+                return wants(std::string(one->flag) + "=" + one->text + ": this address is also used by " +
+                             other->flag);
     return {};
 }
 
@@ -48,19 +49,22 @@ void warnOfPlainUrls(const Config& config, const std::vector<Listening>& listeni
     // Those of --listen-metrics-urls are without TLS on purpose: probes and scrapers have no certificates.
     for (const Listening& each : listening)
         if (!each.url.isTls() && std::string_view(each.flag) != "--listen-metrics-urls")
-            warnings.push_back(std::string(each.flag) + " " + each.text + ": clients are served without TLS here; " +
-                               (tls.clientCertAuth ? "--client-cert-auth and certificates do" : "certificates do") +
-                               " not count");
+            warnings.push_back(
+                std::string(each.flag) + " " + each.text + ": this URL serves clients without TLS, so " +
+                (tls.clientCertAuth ? "--client-cert-auth and the certificates are" : "the certificates are") +
+                " ignored for it");
 }
 
 void warnOfClientChecks(const tls::Settings& tls, std::vector<std::string>& warnings) {
     const bool asks = tls.clientCertAuth || !tls.trustedCaFile.empty();
     if (tls.clientCertAuth && tls.trustedCaFile.empty())
         warnings.push_back(
-            "--client-cert-auth without --trusted-ca-file: clients may have a certificate of any authority that this "
-            "machine trusts");
+            "--client-cert-auth is set without --trusted-ca-file, so client certificates from any CA that this machine "
+            "trusts are accepted");
     if (!tls.crlFile.empty() && !asks)
-        warnings.push_back("--client-crl-file has no effect without --trusted-ca-file: clients send no certificate");
+        warnings.push_back(
+            "--client-crl-file has no effect without --trusted-ca-file, because clients are not asked for a "
+            "certificate");
 }
 
 void warnOfAdvertisedUrls(const Config& config, const std::vector<Listening>& listening,
@@ -72,7 +76,7 @@ void warnOfAdvertisedUrls(const Config& config, const std::vector<Listening>& li
             return each.url.isTls() == advertised->isTls() && std::string_view(each.flag) == "--listen-client-urls";
         });
         if (!served)
-            warnings.push_back("--advertise-client-urls " + url + ": no URL of --listen-client-urls is " +
+            warnings.push_back("--advertise-client-urls " + url + ": none of the --listen-client-urls is served " +
                                (advertised->isTls() ? "with" : "without") + " TLS");
     }
 }
@@ -99,13 +103,13 @@ base::Status checkClientPort(Config& config, const std::map<std::string, std::st
     if (secure != listening.end()) {
         if (!tls.given())
             return wants(std::string(secure->flag) + "=" + secure->text +
-                         ": needs --cert-file and --key-file, or --auto-tls");
+                         ": requires --cert-file and --key-file, or --auto-tls");
         if (auto status = tls::ServerContext::checkWithoutFiles(tls); !status) return status;
         warnOfClientChecks(tls, warnings);
     }
     if (const std::string cost = valueOf(given, "bcrypt-cost"); !cost.empty() && config.bcryptCost == 10)
         if (const auto number = parseWholeNumber(cost, 0, std::numeric_limits<int>::max()); number && *number != 10)
-            warnings.push_back("--bcrypt-cost=" + cost + ": must be within 4 .. 31; 10 is used");
+            warnings.push_back("--bcrypt-cost=" + cost + ": must be between 4 and 31; using 10");
     completeKeepAlive(config);
     warnOfPlainUrls(config, listening, warnings);
     warnOfAdvertisedUrls(config, listening, warnings);

@@ -50,7 +50,8 @@ base::Status setOrigins(Config& config, const std::string& value) {
         const std::size_t mark = origin.find("://");
         const bool port = mark != std::string::npos && base::Url::parse(origin).ok();
         if (!port && (mark == std::string::npos || !base::Url::parse(origin + ":80").ok()))
-            return wants("must be * or origins such as https://example.org, separated by commas (\"" + origin + "\")");
+            return wants("must be * or a comma-separated list of origins such as https://example.org (\"" + origin +
+                         "\")");
     }
     config.corsOrigins = std::move(origins);
     return {};
@@ -64,7 +65,7 @@ base::Status setHosts(Config& config, const std::string& value) {
         const bool bracketed = host.starts_with('[') && host.ends_with(']');
         const bool v6 = std::count(host.begin(), host.end(), ':') > 1;
         const auto url = base::Url::parse("http://" + (v6 && !bracketed ? "[" + host + "]" : host) + ":80");
-        if (!url) return wants("must be * or host names without ports, separated by commas (\"" + host + "\")");
+        if (!url) return wants("must be * or a comma-separated list of host names without ports (\"" + host + "\")");
         host = url->host;
     }
     config.hostWhitelist = std::move(hosts);
@@ -78,30 +79,31 @@ std::vector<Flag> tlsFlags() {
          [](C& c, S& v) { return setPath(c.clientTls.certFile, v); }},
         {"key-file", group, "private key for --cert-file (PEM)", false,
          [](C& c, S& v) { return setPath(c.clientTls.keyFile, v); }},
-        {"trusted-ca-file", group, "CA certificates that client certificates must be signed by (PEM)", false,
+        {"trusted-ca-file", group, "trusted CA certificates for verifying clients (PEM)", false,
          [](C& c, S& v) { return setPath(c.clientTls.trustedCaFile, v); }},
-        {"ca-file", group, "older form of --trusted-ca-file with --client-cert-auth", false,
+        {"ca-file", group, "deprecated: use --trusted-ca-file and --client-cert-auth", false,
          [](C& c, S& v) { return setOlderCa(c.clientTls, v); }},
         {"client-cert-auth", group, "require a client certificate and use its CN as the user name (false)", true,
          [](C& c, S& v) { return setBoolean(c.clientTls.clientCertAuth, v); }},
         {"client-crl-file", group, "revocation list for client certificates", false,
          [](C& c, S& v) { return setPath(c.clientTls.crlFile, v); }},
-        {"client-cert-allowed-cn", group, "client certificates must have one of these CNs", false,
+        {"client-cert-allowed-cn", group, "allowed Common Names (CNs) for client certificates", false,
          [](C& c, S& v) { return setNames(c.clientTls.allowedCommonNames, v); }},
-        {"client-cert-allowed-hostname", group, "client certificates must be valid for one of these hosts", false,
+        {"client-cert-allowed-hostname", group, "allowed host names for client certificates", false,
          [](C& c, S& v) { return setNames(c.clientTls.allowedHostnames, v); }},
-        {"client-cert-file", group, "accepted together with --client-key-file, but not needed here", false,
+        {"client-cert-file", group, "ignored; accepted for etcd compatibility together with --client-key-file", false,
          [](C&, S&) { return base::Status(); }},
-        {"client-key-file", group, "accepted together with --client-cert-file, but not needed here", false,
+        {"client-key-file", group, "ignored; accepted for etcd compatibility together with --client-cert-file", false,
          [](C&, S&) { return base::Status(); }},
         {"auto-tls", group, "generate a self-signed server certificate if none is given (false)", true,
          [](C& c, S& v) { return setBoolean(c.clientTls.autoTls, v); }},
-        {"self-signed-cert-validity", group, "validity of a self-signed certificate, in years (1)", false,
+        {"self-signed-cert-validity", group, "validity period of self-signed certificates, in years (1)", false,
          [](C& c, S& v) { return setNumber(c.clientTls.selfSignedValidityYears, v, 0, kMaxValidityYears); }},
-        {"cipher-suites", group, "TLS 1.2 cipher suites, by their Go names (standard suites)", false, setCipherSuites},
-        {"tls-min-version", group, "TLS1.2 or TLS1.3 (TLS1.2)", false,
+        {"cipher-suites", group, "allowed TLS 1.2 cipher suites, named as in Go (standard suites)", false,
+         setCipherSuites},
+        {"tls-min-version", group, "minimum TLS version: TLS1.2 or TLS1.3 (TLS1.2)", false,
          [](C& c, S& v) { return setVersion(c.clientTls.minVersion, v); }},
-        {"tls-max-version", group, "TLS1.2 or TLS1.3 (TLS1.3)", false,
+        {"tls-max-version", group, "maximum TLS version: TLS1.2 or TLS1.3 (TLS1.3)", false,
          [](C& c, S& v) { return setVersion(c.clientTls.maxVersion, v); }},
         {"auth-token-ttl", group, "seconds until an unused token expires (300)", false,
          [](C& c, S& v) -> base::Status {
@@ -109,11 +111,12 @@ std::vector<Flag> tlsFlags() {
              if (c.authTokenTtlSeconds == 0) c.authTokenTtlSeconds = 300;
              return {};
          }},
-        {"auth-token", group, "simple, or jwt,sign-method=RS256,priv-key=FILE,pub-key=FILE,ttl=5m (simple)", false,
+        {"auth-token", group, "token type: simple, or jwt,sign-method=RS256,priv-key=FILE,pub-key=FILE,ttl=5m (simple)",
+         false,
          [](C& c, S& v) -> base::Status {
              const std::string kind = v.substr(0, v.find(','));
              if (!kind.empty() && kind != "simple" && kind != "jwt")
-                 return wants("give simple, or jwt and its options");
+                 return wants("must be simple, or jwt followed by its options");
              c.authToken = v;
              return {};
          }},
@@ -157,7 +160,7 @@ std::vector<Flag> clientPortFlags() {
          [](C& c, S& v) { return setBoolean(c.socketReusePort, v); }},
         {"socket-reuse-address", group, "allow listening on a port that has connections in TIME_WAIT (false)", true,
          [](C& c, S& v) { return setBoolean(c.socketReuseAddress, v); }},
-        {"metrics", group, "basic, or extensive to add request latency histograms (basic)", false,
+        {"metrics", group, "metrics level: basic, or extensive to add request latency histograms (basic)", false,
          [](C& c, S& v) -> base::Status {
              // Another word is "basic" for etcd, and would be a surprise.
              std::string level;

@@ -148,7 +148,7 @@ base::Result<std::vector<FileSetting>> parseConfigFile(std::string_view bytes, c
     if (document.root->IsNull()) return std::vector<FileSetting>();
     if (!document.root->IsMap())
         return failure(collector.hasOddCharacters() ? collector.describe(std::numeric_limits<int>::max(), {})
-                                                    : "has no settings, such as name: n1");
+                                                    : "contains no settings (expected lines such as \"name: n1\")");
     try {
         collector.add(*document.root, {});
     } catch (const YAML::BadConversion& error) {

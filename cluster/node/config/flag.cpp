@@ -49,7 +49,7 @@ base::Status setBoolean(bool& target, const std::string& value) {
 base::Status setNames(std::vector<std::string>& target, const std::string& value) {
     std::vector<std::string> names = splitList(value);
     // Nobody means "everybody" by it.
-    if (names.empty() && !value.empty()) return wants("must be names, separated by commas");
+    if (names.empty() && !value.empty()) return wants("must be a comma-separated list of names");
     target = std::move(names);
     return {};
 }
@@ -62,7 +62,7 @@ base::Status setUrls(std::vector<std::string>& target, const std::string& value,
         if (auto status = checkUrl(url, use); !status) return status;
         if (std::find(urls.begin(), urls.end(), url) == urls.end()) urls.push_back(std::move(url));
     }
-    if (urls.empty()) return wants("must be URLs, separated by commas");
+    if (urls.empty()) return wants("must be a comma-separated list of URLs");
     target = std::move(urls);
     return {};
 }

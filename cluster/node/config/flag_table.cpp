@@ -60,7 +60,7 @@ base::Result<std::vector<FeatureGate>> readFeatureGates(const std::string& value
         const std::string name(absl::StripAsciiWhitespace(item.substr(0, equals)));
         const auto on =
             parseBoolean(equals == item.size() ? "" : std::string(absl::StripAsciiWhitespace(item.substr(equals + 1))));
-        if (!on) return wants("must be NAME=true or NAME=false, separated by commas (\"" + item + "\")");
+        if (!on) return wants("must be a comma-separated list of NAME=true or NAME=false (\"" + item + "\")");
         const std::string asked = *on ? "true" : "false";
         bool known = std::find(kOtherGates.begin(), kOtherGates.end(), name) != kOtherGates.end() || name == kAllBeta;
         for (const Flag& flag : flagTable()) {
@@ -68,7 +68,7 @@ base::Result<std::vector<FeatureGate>> readFeatureGates(const std::string& value
             known = true;
             out.push_back({name, flag.name, asked});
         }
-        if (!known) warnings.push_back("--feature-gates: etcd has no feature gate " + name + "; it is ignored");
+        if (!known) warnings.push_back("--feature-gates: unknown feature gate " + name + "; ignoring it");
     }
     return out;
 }

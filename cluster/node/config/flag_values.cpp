@@ -61,7 +61,7 @@ std::vector<std::string> splitList(const std::string& text) {
 base::Result<std::int64_t> parseWholeNumber(const std::string& text, std::int64_t low, std::int64_t high) {
     const auto number = parseGoInteger(text);
     if (!number || *number < low || *number > high)
-        return wants("must be a whole number within " + std::to_string(low) + " .. " + std::to_string(high));
+        return wants("must be an integer in the range " + std::to_string(low) + " to " + std::to_string(high));
     return *number;
 }
 
@@ -78,7 +78,7 @@ base::Status checkUrl(const std::string& url, UrlUse use) {
     if (parsed->host == "localhost" || inet_pton(AF_INET, parsed->host.c_str(), &address) == 1 ||
         inet_pton(AF_INET6, parsed->host.c_str(), &address) == 1)
         return {};
-    return wants("expected an IP address in the URL to listen on, not a name (\"" + url + "\")");
+    return wants("the listen URL must contain an IP address, not a host name (\"" + url + "\")");
 }
 
 base::Result<bool> parseBoolean(const std::string& text) {

@@ -14,18 +14,18 @@ namespace raftarium::node {
 base::Status checkInitialCluster(const Config& config) {
     if (!config.discovery.empty())
         return wants(config.discovery +
-                     ": members are not found by a discovery service or by DNS records here; give all of them the same "
-                     "list instead, --initial-cluster NAME=URL,...");
+                     ": discovery services and DNS discovery are not supported; start every member with the same "
+                     "--initial-cluster NAME=URL,... instead");
     const auto own = std::find_if(config.initialCluster.begin(), config.initialCluster.end(),
                                   [&](const auto& member) { return member.first == config.name; });
     if (own == config.initialCluster.end())
-        return wants("--initial-cluster has no member named \"" + config.name + "\" (the --name of this one)");
+        return wants("--initial-cluster has no member named \"" + config.name + "\" (this member's --name)");
     std::vector<std::string> listed = own->second;
     std::vector<std::string> advertised = config.initialAdvertisePeerUrls;
     std::sort(listed.begin(), listed.end());
     std::sort(advertised.begin(), advertised.end());
     if (listed == advertised) return {};
-    return wants("--initial-cluster gives member \"" + config.name + "\" the URLs " + absl::StrJoin(listed, ",") +
+    return wants("--initial-cluster lists member \"" + config.name + "\" with the URLs " + absl::StrJoin(listed, ",") +
                  ", but --initial-advertise-peer-urls is " + absl::StrJoin(advertised, ","));
 }
 

@@ -20,7 +20,7 @@ constexpr std::int64_t kLogDaysMax = 36500;  // much longer ages overflow the fi
 
 base::Status setOutputs(Config& config, const std::string& value) {
     std::vector<std::string> outputs = splitList(value);
-    if (outputs.empty()) return wants("must be default, stderr, stdout or file names, separated by commas");
+    if (outputs.empty()) return wants("must be a comma-separated list of default, stderr, stdout or file names");
     // systemd forwards a service's standard error to the journal.
     if (std::erase(outputs, "systemd/journal") > 0 &&
         std::none_of(outputs.begin(), outputs.end(),
@@ -79,12 +79,12 @@ bool isFile(const std::string& output) { return output != "default" && output !=
 std::vector<Flag> logFlags() {
     const char* group = "Logging";
     return {
-        {"log-level", group, "debug, info, warn, error, panic or fatal (info)", false, setLevel},
-        {"debug", group, "older form of --log-level=debug", true, setDebug},
+        {"log-level", group, "log level: debug, info, warn, error, panic or fatal (info)", false, setLevel},
+        {"debug", group, "deprecated: use --log-level=debug", true, setDebug},
         {"log-outputs", group, "log destinations: default, stderr, stdout or file names", false, setOutputs,
          FlagNames{.older = "log-output"}},
-        {"log-format", group, "console for readable lines, or json for one object per line (console)", false,
-         setFormat},
+        {"log-format", group, "log format: console for readable lines, or json for one object per line (console)",
+         false, setFormat},
         {"enable-log-rotation", group, "rotate the log file when it is full (false)", true,
          [](Config& c, const std::string& v) { return setBoolean(c.logRotates, v); }},
         {"log-rotation-config-json", group,
@@ -95,12 +95,13 @@ std::vector<Flag> logFlags() {
 
 base::Status checkLog(const Config& config, std::vector<std::string>& warnings) {
     if (config.logRotates && config.logCompressionAsked)
-        warnings.push_back("--log-rotation-config-json: \"compress\" has no effect: older files stay as they are");
+        warnings.push_back(
+            "--log-rotation-config-json: \"compress\" is not supported; rotated files are left uncompressed");
     if (!config.logRotates) return {};
     if (config.logRotationInvalid)
         return wants(
             R"(--log-rotation-config-json: must be JSON such as {"maxsize": 100, "maxbackups": 5, "maxage": 30}: )"
-            "megabytes, files and days");
+            "the values are in megabytes, files and days");
     if (std::count_if(config.logOutputs.begin(), config.logOutputs.end(), isFile) == 1) return {};
     return wants("--enable-log-rotation: --log-outputs must include exactly one file");
 }

@@ -25,7 +25,8 @@ base::Status setInitialCluster(C& config, S& value) {
     std::vector<std::pair<std::string, std::vector<std::string>>> cluster;
     for (const std::string& item : splitList(value)) {
         const std::size_t equals = item.find('=');
-        if (equals == std::string::npos || equals == 0) return wants("must be NAME=URL pairs, separated by commas");
+        if (equals == std::string::npos || equals == 0)
+            return wants("must be a comma-separated list of NAME=URL pairs");
         const std::string name(absl::StripAsciiWhitespace(item.substr(0, equals)));
         const std::string url = withSchemeInLowerCase(std::string(absl::StripAsciiWhitespace(item.substr(equals + 1))));
         if (auto status = checkUrl(url, UrlUse::peers); !status) return status;
@@ -55,8 +56,7 @@ base::Status setDiscovery(C& config, const char* flag, S& value) {
 base::Status refuseProxy(C&, S& value) {
     if (value.empty() || value == "off") return {};
     return wants(
-        "this program is a member, and no proxy: let the clients connect to the members, or put a TCP proxy between "
-        "them");
+        "proxy mode is not supported; connect clients directly to the members, or put a TCP proxy in front of them");
 }
 
 std::vector<Flag> identityFlags() {
@@ -93,7 +93,8 @@ std::vector<Flag> clusterFlags() {
         {"advertise-client-urls", group, "client URLs to advertise: http, https, unix or unixs (http://localhost:2379)",
          false, [](C& c, S& v) { return setUrls(c.advertiseClientUrls, v, UrlUse::clients); }},
         {"initial-cluster", group, "initial members of the cluster: NAME=URL,...", false, setInitialCluster},
-        {"initial-cluster-state", group, "new, or existing for a member that was added to a running cluster", false,
+        {"initial-cluster-state", group,
+         "initial cluster state: new, or existing for a member that was added to a running cluster", false,
          setInitialState},
         {"initial-cluster-token", group, "token that makes the cluster ID and member IDs unique (etcd-cluster)", false,
          [](C& c, S& v) { return setPath(c.initialClusterToken, v); }},
@@ -104,7 +105,7 @@ std::vector<Flag> clusterFlags() {
         {"discovery-endpoints", group, "not supported: use --initial-cluster", false,
          [](C& c, S& v) { return setDiscovery(c, "discovery-endpoints", v); }},
         {"proxy", group, "only off is supported (off)", false, refuseProxy},
-        {"strict-reconfig-check", group, "reject membership changes that would lose the quorum (true)", true,
+        {"strict-reconfig-check", group, "reject membership changes that would cause quorum loss (true)", true,
          [](C& c, S& v) { return setBoolean(c.strictReconfigCheck, v); }},
         {"max-learners", group, "maximum number of learners; use the same value on all members (1)", false,
          [](C& c, S& v) { return setNumber(c.maxLearners, v, 0, kLearnersMax); }, FlagNames{.experimental = true}},

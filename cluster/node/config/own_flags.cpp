@@ -19,7 +19,7 @@ base::Status setPeerAddresses(C& config, S& value) {
     std::map<std::string, std::string> addresses;
     for (const std::string& item : splitList(value)) {
         const std::size_t equals = item.find('=');
-        if (equals == std::string::npos) return wants("must be KNOWN-URL=REAL-URL pairs, separated by commas");
+        if (equals == std::string::npos) return wants("must be a comma-separated list of KNOWN-URL=REAL-URL pairs");
         const std::string known = item.substr(0, equals), real = item.substr(equals + 1);
         if (auto status = known == "*" ? base::Status() : checkUrl(known, UrlUse::peers); !status) return status;
         if (auto status = checkUrl(real, UrlUse::peers); !status) return status;
@@ -55,10 +55,10 @@ base::Status setApiLevel(C& config, S& value) {
 std::vector<Flag> ownFlags() {
     const char* group = "Raftarium";
     return {
-        {"admin-socket", group, "unix socket for telemetry and control; only its owner can open it", false,
+        {"admin-socket", group, "Unix socket for telemetry and control; only its owner can open it", false,
          setAdminSocket},
         {"api-level", group, "behave like etcd 3.4 or 3.5 where the two differ (3.5)", false, setApiLevel},
-        {"wal-segment-bytes", group, "size of a WAL segment (64000000)", false,
+        {"wal-segment-bytes", group, "size of a WAL segment in bytes (64000000)", false,
          [](C& c, S& v) { return setNumber(c.walSegmentBytes, v, 4096, std::int64_t{1} << 40); }},
         {"check-quorum", group, "make a leader step down when it cannot reach a majority (true)", true,
          [](C& c, S& v) { return setBoolean(c.checkQuorum, v); }},

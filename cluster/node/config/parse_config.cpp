@@ -57,8 +57,8 @@ base::Status applyValue(ParsedConfig& out, Given& given, const Flag& flag, const
 
 std::string helpText() {
     std::string out =
-        "Usage: raftarium-node [flags]\n\nOne member of a cluster; the flags are etcd's, also as ETCD_* "
-        "environment variables.\n";
+        "Usage: raftarium-node [flags]\n\nRun one member of a cluster. It accepts etcd's flags, which can also be set "
+        "as ETCD_* environment variables.\n";
     std::string group;
     for (const Flag& flag : flagTable()) {
         if (group != flag.group) {
@@ -73,7 +73,8 @@ std::string helpText() {
         out += line + describe(flag) + "\n";
     }
     return out +
-           "\n  --version                         print the version\n  --help                            this text\n";
+           "\n  --version                         print the version\n  --help                            print this "
+           "help\n";
 }
 
 base::Status readArguments(const std::vector<std::string>& arguments, ParsedConfig& out, Given& given) {
@@ -83,9 +84,9 @@ base::Status readArguments(const std::vector<std::string>& arguments, ParsedConf
         const std::size_t dashes = argument.starts_with("--") ? 2 : argument.starts_with("-") ? 1 : 0;
         if (argument == "gateway" || argument == "grpc-proxy")
             return invalid("\"" + argument +
-                           "\": this program is a member, and no proxy; clients can connect to the members themselves");
+                           "\": proxy and gateway modes are not supported; connect clients directly to the members");
         if (dashes == 0 || argument.size() == dashes)
-            return invalid("\"" + argument + "\" is not a flag; flags begin with -- (see --help)");
+            return invalid("\"" + argument + "\" is not a flag; flags start with -- (see --help)");
         const std::size_t equals = argument.find('=');
         const std::string name = argument.substr(dashes, equals == std::string::npos ? equals : equals - dashes);
         if (name == "help" || name == "h") {
@@ -100,12 +101,12 @@ base::Status readArguments(const std::vector<std::string>& arguments, ParsedConf
             return {};
         }
         const Flag* flag = findFlag(name);
-        if (flag == nullptr) return invalid("--" + name + ": no such flag; see --help");
+        if (flag == nullptr) return invalid("--" + name + ": unknown flag; see --help");
         std::string value = "true";
         if (equals != std::string::npos) {
             value = argument.substr(equals + 1);
         } else if (!flag->boolean) {
-            if (i + 1 == arguments.size()) return invalid("--" + name + ": needs a value");
+            if (i + 1 == arguments.size()) return invalid("--" + name + ": requires a value");
             value = arguments[++i];
         }
         if (auto status = applyValue(out, given, *flag, "--" + name, value); !status) return status;
@@ -128,7 +129,7 @@ base::Status readEnvironment(const std::vector<std::string>& environment, Parsed
         // Also with the same value, or an empty one, as in etcd.
         if (onCommandLine.contains(flag->name))
             return invalid(variable + ": --" + flag->name +
-                           " is given on the command line, too; unset the variable, or leave out the flag");
+                           " is also set on the command line; unset the variable or remove the flag");
         if (value.empty()) continue;
         if (auto status = applyValue(out, given, *flag, variable, value); !status) return status;
     }
@@ -159,7 +160,7 @@ base::Status readSettingsOf(const std::string& path, const std::vector<std::stri
     given.clear();
     for (const FileSetting& setting : *settings) {
         if (setting.flag == nullptr) {
-            out.warnings.push_back(path + ": \"" + setting.shown + "\" is no setting, and is ignored");
+            out.warnings.push_back(path + ": \"" + setting.shown + "\" is not a known setting and is ignored");
             continue;
         }
         const std::string shown = path + ": " + setting.shown;
@@ -192,11 +193,11 @@ base::Status checkWhole(ParsedConfig& parsed, const Given& given) {
     if (!config.leaseCheckpoint) {
         if (config.leaseCheckpointPersist && given.contains("experimental-enable-lease-checkpoint-persist"))
             return invalid(
-                "--experimental-enable-lease-checkpoint-persist=true: needs --experimental-enable-lease-checkpoint");
+                "--experimental-enable-lease-checkpoint-persist=true: requires --experimental-enable-lease-checkpoint");
         config.leaseCheckpointPersist = false;
     }
     if (!config.discovery.empty() && !config.initialCluster.empty()) {
-        parsed.warnings.push_back(config.discovery + " has no effect: --initial-cluster has the members");
+        parsed.warnings.push_back(config.discovery + " is ignored because --initial-cluster lists the members");
         config.discovery.clear();
     }
     if (config.initialCluster.empty()) config.initialCluster = {{config.name, config.initialAdvertisePeerUrls}};
@@ -205,7 +206,8 @@ base::Status checkWhole(ParsedConfig& parsed, const Given& given) {
         parsed.warnings.push_back("--quota-backend-bytes is above the suggested maximum of 8 GiB");
     if (config.maxRequestBytes > kRequestWarningBytes)
         parsed.warnings.push_back("--max-request-bytes is above the recommended 10 MiB");
-    if (config.unsafeNoFsync) parsed.warnings.push_back("--unsafe-no-fsync: a crash of the machine loses data");
+    if (config.unsafeNoFsync)
+        parsed.warnings.push_back("--unsafe-no-fsync is set: data can be lost if the machine crashes");
     return {};
 }
 

@@ -13,17 +13,17 @@
 namespace raftarium::node {
 
 std::vector<Flag> peerPortFlags() {
-    const char* group = "Security between members";
+    const char* group = "Peer security";
     return {
         {"peer-cert-file", group, "certificate for peer connections (PEM)", false,
          [](Config& c, const std::string& v) { return setPath(c.peerTls.certFile, v); }},
         {"peer-key-file", group, "private key for --peer-cert-file (PEM)", false,
          [](Config& c, const std::string& v) { return setPath(c.peerTls.keyFile, v); }},
-        {"peer-trusted-ca-file", group, "CA certificates that peer certificates must be signed by (PEM)", false,
+        {"peer-trusted-ca-file", group, "trusted CA certificates for verifying peers (PEM)", false,
          [](Config& c, const std::string& v) { return setPath(c.peerTls.trustedCaFile, v); }},
-        {"peer-ca-file", group, "older form of --peer-trusted-ca-file with --peer-client-cert-auth", false,
+        {"peer-ca-file", group, "deprecated: use --peer-trusted-ca-file and --peer-client-cert-auth", false,
          [](Config& c, const std::string& v) { return setOlderCa(c.peerTls, v); }},
-        {"peer-client-cert-auth", group, "require a certificate from peers that connect (false)", true,
+        {"peer-client-cert-auth", group, "require a certificate on incoming peer connections (false)", true,
          [](Config& c, const std::string& v) { return setBoolean(c.peerTls.clientCertAuth, v); }},
         {"peer-client-cert-file", group, "separate certificate for outgoing peer connections", false,
          [](Config& c, const std::string& v) { return setPath(c.peerClientCertFile, v); }},
@@ -31,9 +31,9 @@ std::vector<Flag> peerPortFlags() {
          [](Config& c, const std::string& v) { return setPath(c.peerClientKeyFile, v); }},
         {"peer-crl-file", group, "revocation list for peer certificates", false,
          [](Config& c, const std::string& v) { return setPath(c.peerTls.crlFile, v); }},
-        {"peer-cert-allowed-cn", group, "peer certificates must have one of these CNs", false,
+        {"peer-cert-allowed-cn", group, "allowed Common Names (CNs) for peer certificates", false,
          [](Config& c, const std::string& v) { return setNames(c.peerTls.allowedCommonNames, v); }},
-        {"peer-cert-allowed-hostname", group, "peer certificates must be valid for one of these hosts", false,
+        {"peer-cert-allowed-hostname", group, "allowed host names for peer certificates", false,
          [](Config& c, const std::string& v) { return setNames(c.peerTls.allowedHostnames, v); }},
         {"peer-skip-client-san-verification", group,
          "accept peers whose certificates do not match their address (false)", true,
@@ -65,13 +65,14 @@ base::Status checkPeerPort(Config& config, std::vector<std::string>& warnings) {
     });
     if (secure != config.listenPeerUrls.end() && !tls.given())
         return wants("--listen-peer-urls=" + *secure +
-                     ": needs --peer-cert-file and --peer-key-file, or --peer-auto-tls");
+                     ": requires --peer-cert-file and --peer-key-file, or --peer-auto-tls");
     if (!tls.given()) return {};
     if (const auto fits = tls::ServerContext::checkWithoutFiles(tls); !fits) return withPeerFlags(fits.error());
     for (const std::string& url : config.listenPeerUrls)
         if (const auto parsed = base::Url::parse(url); parsed && !parsed->isTls())
-            warnings.push_back("--listen-peer-urls " + url +
-                               ": members are served without TLS here; --peer-cert-file and the others do not count");
+            warnings.push_back(
+                "--listen-peer-urls " + url +
+                ": this URL serves peers without TLS, so --peer-cert-file and related flags are ignored for it");
     return {};
 }
 

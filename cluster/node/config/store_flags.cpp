@@ -48,7 +48,7 @@ base::Status setDefragmentThreshold(C& config, S& value) {
 base::Status setCompactHashTime(C& config, S& value) {
     base::Nanoseconds every = 0;
     if (auto status = setDuration(every, value); !status) return status;
-    if (every == 0) return wants("must be longer than 0");
+    if (every == 0) return wants("must be greater than 0");
     config.compactHashCheckNs = every;
     return {};
 }
@@ -56,23 +56,23 @@ base::Status setCompactHashTime(C& config, S& value) {
 std::vector<Flag> sizeFlags() {
     const char* group = "Store";
     return {
-        {"quota-backend-bytes", group, "maximum size of the store; 0 = 2 GiB, negative = no quota", false,
+        {"quota-backend-bytes", group, "maximum size of the store in bytes; 0 = 2 GiB, negative = no quota", false,
          [](C& c, S& v) { return setNumber(c.quotaBackendBytes, v, -kMax, kMax); }},
         {"max-txn-ops", group, "maximum operations in each list of a transaction (128)", false,
          [](C& c, S& v) { return setNumber(c.maxTxnOps, v, 0, kMaxInt); }},
-        {"max-request-bytes", group, "maximum size of a request (1572864)", false,
+        {"max-request-bytes", group, "maximum size of a request in bytes (1572864)", false,
          [](C& c, S& v) { return setNumber(c.maxRequestBytes, v, 0, kMaxInt); }},
         {"backend-batch-interval", group, "maximum time between backend commits (100ms)", false, setBatchInterval},
         {"backend-batch-limit", group, "maximum changes between backend commits (10000)", false,
          [](C& c, S& v) { return setNumberOrDefault(c.backendBatchLimit, v, kMaxInt, 10'000); }},
-        {"snapshot-count", group, "applied entries between snapshots (100000)", false,
+        {"snapshot-count", group, "number of applied entries between snapshots (100000)", false,
          [](C& c, S& v) { return setNumberOrDefault<std::uint64_t>(c.snapshotCount, v, kMax, 100'000); }},
         {"snapshot-catchup-entries", group, "entries kept after a snapshot so that slow members can catch up (5000)",
          false, [](C& c, S& v) { return setNumberOrDefault<std::uint64_t>(c.snapshotCatchupEntries, v, kMax, 5000); },
          FlagNames{.experimental = true, .older = "experimental-snapshot-catch-up-entries"}},
-        {"max-snapshots", group, "snapshot files to keep; 0 = all (5)", false,
+        {"max-snapshots", group, "number of snapshot files to keep; 0 = all (5)", false,
          [](C& c, S& v) { return setNumber(c.maxSnapshots, v, 0, kMaxInt); }},
-        {"max-wals", group, "WAL segments to keep; 0 = all (5)", false,
+        {"max-wals", group, "number of WAL segments to keep; 0 = all (5)", false,
          [](C& c, S& v) { return setNumber(c.maxWals, v, 0, kMaxInt); }},
         {"memory-mlock", group, "lock the store's pages in memory; needs 'ulimit -l unlimited' (false)", true,
          [](C& c, S& v) { return setBoolean(c.lockMemory, v); }, FlagNames{.experimental = true}},
@@ -82,7 +82,7 @@ std::vector<Flag> sizeFlags() {
 std::vector<Flag> upkeepFlags() {
     const char* group = "Store maintenance";
     return {
-        {"auto-compaction-mode", group, "periodic or revision (periodic)", false,
+        {"auto-compaction-mode", group, "automatic compaction mode: periodic or revision (periodic)", false,
          [](C& c, S& v) {
              return setOneOf(c.autoCompactionMode, v.empty() ? "periodic" : v, {"periodic", "revision"});
          }},
@@ -94,8 +94,8 @@ std::vector<Flag> upkeepFlags() {
         {"compaction-sleep-interval", group, "pause between compaction batches (1ms)", false,
          [](C& c, S& v) { return setDuration(c.compactionPauseNs, v); }, FlagNames{.experimental = true}},
         {"bootstrap-defrag-threshold-megabytes", group,
-         "defragment at startup if that frees at least this much; 0 = never (0)", false, setDefragmentThreshold,
-         FlagNames{.experimental = true}},
+         "defragment at startup if it would free at least this many megabytes; 0 = never (0)", false,
+         setDefragmentThreshold, FlagNames{.experimental = true}},
         {"watch-progress-notify-interval", group, "interval between watch progress notifications; at least 100ms (10m)",
          false, setProgressInterval, FlagNames{.experimental = true}},
         {"warning-apply-duration", group, "log requests that take longer than this to apply (100ms)", false,
@@ -112,7 +112,7 @@ std::vector<Flag> upkeepFlags() {
         {"force-new-cluster", "Unsafe",
          "force a new single-member cluster from this member's data, after the quorum is permanently lost (false)",
          true, [](C& c, S& v) { return setBoolean(c.forceNewCluster, v); }},
-        {"unsafe-no-fsync", "Unsafe", "never fsync the WAL; a machine crash then loses data", true,
+        {"unsafe-no-fsync", "Unsafe", "never fsync the WAL; data can be lost if the machine crashes", true,
          [](C& c, S& v) { return setBoolean(c.unsafeNoFsync, v); }},
     };
 }
@@ -128,8 +128,8 @@ std::vector<Flag> checkFlags() {
          "interval at which the leader compares store hashes and raises CORRUPT on a mismatch; 0 = never (0s)", false,
          [](C& c, S& v) { return setDuration(c.corruptCheckNs, v); }, FlagNames{.experimental = true}},
         {"experimental-compact-hash-check-enabled", group,
-         "let the leader compare the cheaper hashes computed during compaction (false)", true,
-         [](C& c, S& v) { return setBoolean(c.compactHashCheck, v); },
+         "have the leader compare the hashes computed during compaction, which is cheaper than a full check (false)",
+         true, [](C& c, S& v) { return setBoolean(c.compactHashCheck, v); },
          FlagNames{.experimental = true, .gate = "CompactHashCheck"}},
         {"compact-hash-check-time", group, "interval between compaction hash checks (1m)", false, setCompactHashTime,
          FlagNames{.experimental = true}},

@@ -15,9 +15,9 @@ namespace {
 
 using Value = WithoutEffect::Value;
 
-constexpr const char* kGroup = "Without effect here";
-constexpr const char* kSilence = "a silent connection between members ends after 5s";
-constexpr const char* kNoV2 = "the API of etcd 2 is not served";
+constexpr const char* kGroup = "Ignored flags";
+constexpr const char* kSilence = "idle peer connections always time out after 5s";
+constexpr const char* kNoV2 = "the etcd v2 API is not supported";
 
 // What a member does all the same, for another value than `plain`.
 Flag row(const char* name, Value value, const char* instead, std::vector<std::string_view> plain = {},
@@ -33,7 +33,7 @@ Flag row(const char* name, Value value, const char* instead, std::vector<std::st
 // Nobody would notice.
 Flag quiet(const char* name, Value value, FlagNames names = {}) {
     Flag out = row(name, value, "", {}, names);
-    out.meaning = "nothing to set here";
+    out.meaning = "ignored; accepted for etcd compatibility";
     return out;
 }
 
@@ -43,16 +43,17 @@ std::vector<Flag> missing() {
     return {
         row("enable-v2", Value::boolean, kNoV2, {"false"}),
         row("experimental-enable-v2v3", Value::text, kNoV2, {""}),
-        row("enable-pprof", Value::boolean, "there is no /debug/pprof", {"false"}),
-        row("logger", Value::text, "the process log has one form", {"zap", "capnslog"}),
-        row("log-package-levels", Value::text, "--log-level counts for all lines", {""}),
+        row("enable-pprof", Value::boolean, "/debug/pprof is not available", {"false"}),
+        row("logger", Value::text, "there is only one logger", {"zap", "capnslog"}),
+        row("log-package-levels", Value::text, "--log-level applies to all packages", {""}),
         row("warning-unary-request-duration", Value::duration,
-            "slow calls are not logged; --metrics=extensive has the times of all", {"300ms"}, kBothNames),
+            "slow requests are not logged; use --metrics=extensive for request latencies", {"300ms"}, kBothNames),
         row("raft-read-timeout", Value::duration, kSilence, {"5s"}),
         row("raft-write-timeout", Value::duration, kSilence, {"5s"}),
-        row("experimental-stop-grpc-service-on-defrag", Value::boolean, "clients are served while it defragments",
-            {"false"}, {.experimental = true, .gate = "StopGRPCServiceOnDefrag"}),
-        row("enable-distributed-tracing", Value::boolean, "nothing is traced", {"false"},
+        row("experimental-stop-grpc-service-on-defrag", Value::boolean,
+            "clients are still served during defragmentation", {"false"},
+            {.experimental = true, .gate = "StopGRPCServiceOnDefrag"}),
+        row("enable-distributed-tracing", Value::boolean, "distributed tracing is not supported", {"false"},
             {.experimental = true, .older = "experimental-distributed-tracing-enabled"}),
     };
 }
@@ -92,7 +93,7 @@ std::vector<Flag> gone() {
     for (const char* name : {"cluster-active-size", "cluster-remove-delay", "cluster-sync-interval", "config", "force",
                              "max-result-buffer", "max-retry-attempts", "peer-heartbeat-interval",
                              "peer-election-timeout", "retry-interval", "snapshot", "v", "vv"}) {
-        out.push_back(row(name, Value::any, "etcd has no such flag any more, either"));
+        out.push_back(row(name, Value::any, "etcd has also removed this flag"));
         out.back().boolean = true;
     }
     return out;

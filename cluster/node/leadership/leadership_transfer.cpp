@@ -17,14 +17,14 @@ void LeadershipTransfer::move(std::uint64_t target, ReadDone done) {
     if (std::find(m_conf.voters.begin(), m_conf.voters.end(), target) == m_conf.voters.end())
         return done(mvcc::makeError(mvcc::ApiError::badLeaderTransferee));
     if (target == m_self) return done({});
-    m_log.info("leadership transfer from {} to {} begins", base::hexId(m_self), base::hexId(target));
+    m_log.info("starting leadership transfer from {} to {}", base::hexId(m_self), base::hexId(target));
     begin(target, m_host.now() + m_host.requestTimeoutNs(), std::move(done));
 }
 
 void LeadershipTransfer::handOver(base::Nanoseconds withinNs, std::function<void()> done) {
     const std::uint64_t target = m_host.isLeader() ? successor() : 0;
     if (target == 0) return done();
-    m_log.info("handing leadership over to {} before stopping", base::hexId(target));
+    m_log.info("transferring leadership to {} before stopping", base::hexId(target));
     begin(target, m_host.now() + withinNs, [done = std::move(done)](const base::Status&) { done(); });
 }
 

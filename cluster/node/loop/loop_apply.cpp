@@ -40,7 +40,7 @@ void Loop::applyCommitted(raft::Message& message) {
 
 void Loop::applyEntry(const raft::Entry& entry) {
     RAFTARIUM_CHECK_MSG(entry.index == m_applied.index + 1,
-                        "apply of entry " + std::to_string(entry.index) + " after " + std::to_string(m_applied.index));
+                        "applying entry " + std::to_string(entry.index) + " after " + std::to_string(m_applied.index));
     m_applied = {entry.index, entry.term};
     if (entry.type == raft::EntryType::normal)
         applyNormal(entry);
@@ -85,13 +85,13 @@ void Loop::applyNormal(const raft::Entry& entry) {
             if (!fresh) break;
             fail({base::Errc::unimplemented,
                   "log entry " + std::to_string(entry.index) + " (term " + std::to_string(entry.term) +
-                      "): this version does not know the kind of this request, which a member of etcd has made. This "
-                      "member stops before it, so that its data stays right: put a member of etcd in its place"});
+                      ") contains an etcd request type that this version does not support. Stopping before this entry "
+                      "to keep the data consistent; replace this member with an etcd member"});
             return;
         case Kind::malformed:
             // No member can read it (one of etcd ends here), so it has no effect on any. Only versions that proposed
             // what clients sent without reading it have logged such entries.
-            m_log.warn("log entry {} (term {}) is no request and has no effect", entry.index, entry.term);
+            m_log.warn("ignoring log entry {} (term {}) because it is not a valid request", entry.index, entry.term);
             break;
         case Kind::v2Other:
         case Kind::store:

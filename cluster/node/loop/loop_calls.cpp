@@ -96,7 +96,8 @@ void Loop::clearLinkFaults() {
 base::Status Loop::setDiskFaults(const DiskFaults& faults) {
     if (auto valid = checkDiskFaults(faults); !valid) return valid;
     if (faults == diskFaults()) return {};
-    if (!m_parts.disk) return base::Error{base::Errc::unimplemented, "the disk of this member cannot be made slow"};
+    if (!m_parts.disk)
+        return base::Error{base::Errc::unimplemented, "this member does not support disk fault injection"};
     m_parts.disk->set(faults);
     emit(telemetry::DiskChanged{faults});
     return {};

@@ -152,7 +152,7 @@ void Loop::onSoftState(const raft::SoftState& state) {
     m_leader = state.lead;
     if (before.lead != state.lead) {
         if (state.lead == 0) {
-            m_log.info("lost the leader {} at term {}", base::hexId(before.lead), m_raft.status().hardState.term);
+            m_log.info("lost leader {} at term {}", base::hexId(before.lead), m_raft.status().hardState.term);
         } else {
             m_proposals.leaderElected();
             m_figures->leaderChanges.add();
@@ -206,7 +206,7 @@ void Loop::stepReceived(GatedMessage& message) {
     if (error == raft::StepError::none) return;
     if (error == raft::StepError::malformed && m_now >= m_nextRefusalLogNs) {
         m_nextRefusalLogNs = m_now + base::kSecond;
-        m_log.warn("refused a malformed {} of {}", raft::messageTypeName(type), base::hexId(from));
+        m_log.warn("rejected a malformed {} from {}", raft::messageTypeName(type), base::hexId(from));
     }
     if (error == raft::StepError::logLost) failLogLost(from, counted);
     if (admitted) emit(telemetry::MessageDropped{described, DropReason::stepRefused, true});
@@ -215,11 +215,10 @@ void Loop::stepReceived(GatedMessage& message) {
 void Loop::failLogLost(std::uint64_t leader, raft::Index counted) {
     const std::string self = base::hexId(m_start.nodeId);
     fail({base::Errc::corruption,
-          "member " + self + " has lost a part of its log: the leader " + base::hexId(leader) + " counts on entry " +
-              std::to_string(counted) + ", which this member once stored, but its log ends at " +
+          "member " + self + " has lost part of its log: leader " + base::hexId(leader) + " expects it to have entry " +
+              std::to_string(counted) + ", which it acknowledged earlier, but its log ends at index " +
               std::to_string(m_raft.status().lastIndex) +
-              ". Its vote and its copy of the data cannot be relied on any more: remove the member (member remove " +
-              self +
+              ". Its vote and data can no longer be trusted. Remove the member (member remove " + self +
               "), delete its data directory, add it again (member add) and start it with "
               "--initial-cluster-state=existing"});
 }

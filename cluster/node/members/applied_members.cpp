@@ -47,7 +47,7 @@ AppliedMembers::Outcome AppliedMembers::applyConfChange(const raft::Entry& entry
         const auto change = raft::decodeConfChangeV2(entry.data.view());
         if (!change) return m_host.fail(malformedChange(entry)), Outcome{};
         if (const std::string fault = m_parts.raft.confChangeFault(*change); !fault.empty())
-            m_parts.log.warn("conf change in entry {} has no effect: {}", entry.index, fault);
+            m_parts.log.warn("ignoring the conf change in entry {}: {}", entry.index, fault);
         m_conf = m_parts.raft.applyConfChange(*change);
         for (auto& [id, member] : m_membership.members) {
             const bool learns = std::find(m_conf.learners.begin(), m_conf.learners.end(), id) != m_conf.learners.end();
@@ -81,7 +81,7 @@ AppliedMembers::Outcome AppliedMembers::applyConfChange(const raft::Entry& entry
         this->change(*change, context, fresh);
         outcome.removedSelf = change->type == raft::ConfChangeType::removeNode && change->nodeId == m_parts.self;
     } else {
-        m_parts.log.warn("conf change in entry {} has no effect: {}", entry.index, outcome.status.error().text);
+        m_parts.log.warn("ignoring the conf change in entry {}: {}", entry.index, outcome.status.error().text);
         change->nodeId = raft::kNone;
         m_conf = m_parts.raft.applyConfChange(raft::asV2(*change));
     }
@@ -178,7 +178,7 @@ void AppliedMembers::applyDowngrade(const std::string& target, raft::Index index
     if (target.empty())
         m_parts.log.info("the cluster downgrade was canceled");
     else
-        m_parts.log.info("a downgrade of the cluster to {} began", target);
+        m_parts.log.info("started downgrading the cluster to {}", target);
     announce();
 }
 

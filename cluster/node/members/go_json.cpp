@@ -35,7 +35,7 @@ base::Error malformedJson(const char* what, std::string_view detail) {
 
 base::Result<Json> parseObject(const char* what, std::string_view text) {
     Json json = base::parseLimitedJson<Json>(text);
-    if (json.is_discarded()) return malformedJson(what, "not JSON");
+    if (json.is_discarded()) return malformedJson(what, "invalid JSON");
     if (!json.is_object()) return malformedJson(what, "not a JSON object");
     return json;
 }

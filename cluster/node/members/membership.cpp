@@ -39,15 +39,15 @@ base::Status refuseNewerCluster(std::string_view clusterVersion, std::string_vie
     return base::Error{base::Errc::unimplemented,
                        std::string(where) + ": cluster cannot be downgraded (current version: " + memberText(ours) +
                            " is lower than determined cluster version: " + memberText(*theirs) +
-                           "). Use a server of version " + memberText(*theirs) + " or later for it"};
+                           "). Use server version " + memberText(*theirs) + " or later"};
 }
 
 std::string alreadyBootstrapped(std::uint64_t id) {
     const std::string hex = base::hexId(id);
     return "member " + hex +
-           " has already been bootstrapped: the cluster knows it, but there is no data of it here. Its votes and the "
-           "entries that it acknowledged are lost, so it must not take part as if it were new. Give it its data "
-           "directory back; or remove it (member remove " +
+           " has already been bootstrapped, but its data directory is empty. Its votes and acknowledged entries are "
+           "lost, so it cannot rejoin as if it were new. Restore its data directory, or remove the member (member "
+           "remove " +
            hex +
            "), add it again (member add), and start it with an empty data directory and "
            "--initial-cluster-state=existing";

@@ -46,9 +46,9 @@ void Reconfiguration::propose(raft::ConfChange change, const ConfChangeContext& 
 
 void Reconfiguration::add(Member member, MemberAddedDone done) {
     if (!m_view.config.takesMembers)
-        return done(base::Error{base::Errc::invalidArgument,
-                                "the members of this cluster lack a rule of Raft, to show what it is good for: nobody "
-                                "can join them"});
+        return done(
+            base::Error{base::Errc::invalidArgument,
+                        "cannot add members: this cluster runs with a Raft safety rule disabled for demonstration"});
     if (m_view.config.strictReconfigCheck) {
         if (auto safe = checkStrictAdd(surroundings(), member.learner); !safe) return done(safe.error());
     }
@@ -87,7 +87,7 @@ void Reconfiguration::removeLeader(raft::ConfChange change, Done done) {
     const bool votes = std::find(voters.begin(), voters.end(), m_view.self) != voters.end();
     const std::uint64_t target = m_host.isLeader() || !votes ? m_view.transfer.successor() : m_view.self;
     if (target == 0 || target == change.nodeId) return propose(std::move(change), {}, std::move(done));
-    m_view.log.info("handing leadership over to {} before {} is removed", base::hexId(target),
+    m_view.log.info("transferring leadership to {} before removing {}", base::hexId(target),
                     base::hexId(change.nodeId));
     m_host.transferLeader(target);
     m_removals.push_back({std::move(change), m_host.now() + m_host.electionTimeoutNs(), std::move(done)});
@@ -132,13 +132,14 @@ void Reconfiguration::promote(std::uint64_t id, MembersDone done) {
 
 base::Status Reconfiguration::setVoters(const std::vector<std::uint64_t>& voters) {
     const auto refused = [](std::string why) { return base::Error{base::Errc::invalidArgument, std::move(why)}; };
-    if (!m_host.isLeader()) return refused("this member does not lead: ask the leader");
-    if (voters.empty()) return refused("name at least one voter");
+    if (!m_host.isLeader()) return refused("this member is not the leader; send the request to the leader");
+    if (voters.empty()) return refused("specify at least one voter");
     for (const std::uint64_t id : voters)
         if (!m_view.membership.members.contains(id))
             return refused(base::hexId(id) + " is not a member of this cluster");
     if (otherMembers(m_view.self, m_view.conf, m_view.transport) != OtherMembers::ours)
-        return refused("a member may be one of etcd, which cannot apply such a change: change members one at a time");
+        return refused(
+            "the cluster may contain an etcd member, which cannot apply joint changes; change one member at a time");
     const raft::ConfChangeV2 change = raft::changeToVoters(m_view.conf, voters);
     if (change.changes.empty() || m_raft.proposeConfChange(change) == raft::StepError::none) return {};
     return mvcc::makeError(mvcc::ApiError::proposalDropped);

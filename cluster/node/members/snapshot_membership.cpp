@@ -53,13 +53,13 @@ const Json* child(const Json& node, const char* name) {
 
 base::Status readStoredMember(const std::string& hex, const Json& node, Membership& out) {
     const auto id = base::parseHexId(hex);
-    if (!id) return malformedJson("snapshot membership", "bad member id " + hex);
+    if (!id) return malformedJson("snapshot membership", "invalid member ID " + hex);
     Member member;
     member.id = *id;
     const Json* raft = child(node, "raftAttributes");
     std::string value;
     if (!raft || !getString(*raft, "Value", value))
-        return malformedJson("snapshot membership", "no raftAttributes of " + hex);
+        return malformedJson("snapshot membership", "missing raftAttributes for member " + hex);
     auto json = parseObject("raftAttributes", value);
     if (!json) return json.error();
     if (!getStrings(*json, "peerURLs", member.peerUrls) || !getBool(*json, "isLearner", member.learner))
@@ -144,13 +144,13 @@ base::Result<Membership> membershipFromV2Json(std::string_view text) {
     if (const Json* removed = children(child(*cluster, "removed_members"))) {
         for (const auto& [hex, node] : removed->items()) {
             const auto id = base::parseHexId(hex);
-            if (!id) return malformedJson("snapshot membership", "bad removed member id " + hex);
+            if (!id) return malformedJson("snapshot membership", "invalid removed member ID " + hex);
             out.removed.insert(*id);
         }
     }
     if (const Json* version = child(*cluster, "version")) {
         if (!getString(*version, "Value", out.clusterVersion))
-            return malformedJson("snapshot membership", "bad version");
+            return malformedJson("snapshot membership", "invalid version");
     }
     return out;
 }

@@ -172,7 +172,7 @@ base::Status FaultGate::resolve(const MessageId& id, HeldAction action, base::Na
         m_kept.push_back(std::move(copy));
     }
     if (found) return {};
-    return base::Error{base::Errc::notFound, "no held message has the id " + base::hexId(id.sender) + "/" +
+    return base::Error{base::Errc::notFound, "no held message has the ID " + base::hexId(id.sender) + "/" +
                                                  std::to_string(id.incarnation) + "/" + std::to_string(id.counter)};
 }
 

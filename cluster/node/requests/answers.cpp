@@ -87,7 +87,7 @@ void Answers::noSpaceAtApply() {
 }
 
 void Answers::proposeAlarm() {
-    m_log.warn("the store is over its quota with {} bytes: raising the alarm NOSPACE", m_store.size().total);
+    m_log.warn("the store has exceeded its quota at {} bytes; raising the NOSPACE alarm", m_store.size().total);
     etcdserverpb::AlarmRequest request;
     request.set_action(etcdserverpb::AlarmRequest::ACTIVATE);
     request.set_memberid(m_self);

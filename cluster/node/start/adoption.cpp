@@ -23,7 +23,7 @@ base::Result<std::uint64_t> counterOf(base::FileSystem& fs, const std::string& p
     if (!value) return value.error();
     if (!*value) return std::uint64_t{0};
     if ((*value)->size() == 8) return base::readFixed64Be((*value)->data());
-    return base::Error{base::Errc::corruption, path + ": bucket meta, " + name + ": not 8 bytes long"};
+    return base::Error{base::Errc::corruption, path + ": bucket meta, " + name + ": the value is not 8 bytes long"};
 }
 base::Result<raft::Index> consistentIndexOf(base::FileSystem& fs, const std::string& path) {
     return counterOf(fs, path, "consistent_index");
@@ -50,13 +50,13 @@ base::Result<Source> chooseSource(base::FileSystem& fs, const MemberPaths& paths
     const std::string received = receivedDatabase(paths.snapshots, needed);
     if (!fs.exists(received))
         return base::Error{base::Errc::corruption, source.path + " has applied index " + std::to_string(*applied) +
-                                                       ", but the log begins after " + std::to_string(needed) +
-                                                       " and " + received + " is not there: " + howToReplaceMember()};
+                                                       ", but the log starts after index " + std::to_string(needed) +
+                                                       " and " + received + " is missing: " + howToReplaceMember()};
     const auto receivedApplied = consistentIndexOf(fs, received);
     if (!receivedApplied) return receivedApplied.error();
     if (*receivedApplied < needed)
         return base::Error{base::Errc::corruption, received + " has applied index " + std::to_string(*receivedApplied) +
-                                                       ", but belongs to " + std::to_string(needed)};
+                                                       ", but should be at index " + std::to_string(needed)};
     return Source{received, *receivedApplied, 0};
 }
 
@@ -90,7 +90,7 @@ base::Result<Membership> membershipAt(const StartState& start, raft::Index appli
         const auto entries =
             start.log->entries(start.snapshotIndex + 1, applied + 1, std::numeric_limits<std::uint64_t>::max());
         if (!std::holds_alternative<std::vector<raft::Entry>>(entries))
-            return base::Error{base::Errc::internal, "the log cannot be read up to index " + std::to_string(applied)};
+            return base::Error{base::Errc::internal, "cannot read the log up to index " + std::to_string(applied)};
         for (const raft::Entry& entry : std::get<std::vector<raft::Entry>>(entries)) {
             if (entry.type != raft::EntryType::confChange) continue;
             if (const auto change = raft::decodeConfChange(entry.data.view())) applyChange(*change, membership);
@@ -140,10 +140,10 @@ base::Result<std::string> adoptDatabase(base::FileSystem& fs, const MemberPaths&
             return {};
         });
     if (!imported) return imported.error();
-    std::string note = "adopted the data directory of an etcd member: " + std::to_string(imported->pairs) +
-                       " pairs of " + source->path + " are now in " + paths.backend + ", the original is kept as " +
+    std::string note = "imported the data directory of an etcd member: copied " + std::to_string(imported->pairs) +
+                       " key-value pairs from " + source->path + " to " + paths.backend + "; the original is kept as " +
                        keptDatabase(paths);
-    for (const std::string& bucket : imported->skippedBuckets) note += "; bucket " + bucket + " is not known";
+    for (const std::string& bucket : imported->skippedBuckets) note += "; skipped unknown bucket " + bucket;
     return note;
 }
 

@@ -26,7 +26,7 @@ base::Result<std::unique_ptr<base::File>> lockLog(base::FileSystem& fs, const st
     std::erase_if(*names, [](const std::string& name) { return !name.ends_with(".wal"); });
     const auto newest = std::max_element(names->begin(), names->end());
     if (newest == names->end())
-        return base::Error{base::Errc::notFound, directory + ": there is no log of a member here"};
+        return base::Error{base::Errc::notFound, directory + ": no WAL found in this directory"};
     auto file = fs.open(directory + "/" + *newest, base::OpenMode::readWrite);
     if (!file) return file;
     if (auto status = (*file)->tryLock(); !status) return status.error();
@@ -41,7 +41,7 @@ base::Result<std::int64_t> damageStore(base::FileSystem& fs, const std::string& 
     const MemberPaths paths = memberPaths(config);
     const auto lock = lockLog(fs, paths.wal);
     if (!lock) return lock.error();
-    if (!fs.exists(paths.backend)) return base::Error{base::Errc::notFound, paths.backend + ": there is no store"};
+    if (!fs.exists(paths.backend)) return base::Error{base::Errc::notFound, paths.backend + ": store not found"};
     const auto backend = storage::openLmdbBackend(paths.backend, {});
     if (!backend) return backend.error();
     Row newest;

@@ -26,8 +26,8 @@ base::Status matchStore(const MemberPaths& paths, base::FileSystem& fs, OpenedMe
     if (!fs.exists(received))
         return base::Error{base::Errc::corruption, paths.backend + " has applied index " +
                                                        std::to_string(member.store->consistentIndex()) +
-                                                       ", but the log begins after " + std::to_string(needed) +
-                                                       " and " + received + " is not there: " + howToReplaceMember()};
+                                                       ", but the log starts after index " + std::to_string(needed) +
+                                                       " and " + received + " is missing: " + howToReplaceMember()};
     if (auto status = member.backend->replaceWith(received); !status) return status;
     return member.store->open();
 }
@@ -80,7 +80,7 @@ base::Status joinStoreAndLog(const Config& config, const MemberPaths& paths, bas
     if (const std::string fault = raft::startFault(*member.start.log, member.start.snapshotIndex); !fault.empty())
         return base::Error{base::Errc::corruption,
                            paths.wal + ": " + fault +
-                               "; give the member its whole log back, or remove it from the cluster (member remove), "
+                               "; restore the member's complete log, or remove it from the cluster (member remove), "
                                "delete its data directory and add it again (member add)"};
     member.backend->releasePages();
     return addStoredMembers(*member.backend, member.start.known);
@@ -92,8 +92,8 @@ base::Status defragmentBeforeStart(const Config& config, OpenedMember& member) {
     const auto free = static_cast<std::uint64_t>(std::max<std::int64_t>(before.total - before.inUse, 0));
     if (config.defragmentAtStartBytes == 0 || free < config.defragmentAtStartBytes) return {};
     if (auto status = member.backend->defragment(); !status) return status;
-    addNote(member.note, "defragmented the store: " + std::to_string(before.total) + " bytes became " +
-                             std::to_string(member.backend->size().total));
+    addNote(member.note, "defragmented the store from " + std::to_string(before.total) + " bytes to " +
+                             std::to_string(member.backend->size().total) + " bytes");
     return {};
 }
 
@@ -142,8 +142,9 @@ base::Result<OpenedMember> openMember(const Config& config, base::FileSystem& fs
         finishOpening();
         if (!opened) return opened;
         if (const raft::Index applied = member.store->consistentIndex(); applied > content.lastIndex())
-            addNote(member.note, "the store has applied index " + std::to_string(applied) + ", the log ends at " +
-                                     std::to_string(content.lastIndex()) + " with a snapshot from the leader");
+            addNote(member.note, "the store has applied index " + std::to_string(applied) +
+                                     ", but the log ends at index " + std::to_string(content.lastIndex()) +
+                                     "; the store came from a snapshot sent by the leader");
         return checkLogAndStore(paths, content,
                                 {paths.backend, member.store->consistentIndex(), member.store->consistentTerm()},
                                 whereItEnds);

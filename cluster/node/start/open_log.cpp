@@ -68,8 +68,8 @@ base::Status startAgain(const Config& config, const Membership* existing, const 
     if (auto status = planStart(config, existing, planned); !status) return status;
     if (planned.nodeId != start.nodeId || planned.clusterId != start.clusterId)
         return badLog("the empty log in " + paths.wal +
-                      " was made with other flags: start with the same --initial-cluster, --initial-cluster-token and "
-                      "--initial-advertise-peer-urls, or remove the directory");
+                      " was created with different flags; start with the same --initial-cluster, "
+                      "--initial-cluster-token and --initial-advertise-peer-urls, or remove the directory");
     start.known = std::move(planned.known);
     start.bootstrap = std::move(planned.bootstrap);
     return {};
@@ -129,8 +129,8 @@ base::Result<OpenedLog> openLog(const Config& config, base::FileSystem& fs, cons
         if (!fs.exists(database)) continue;
         return base::Error{
             base::Errc::corruption,
-            database + " is there, but no log in " + paths.wal +
-                ": give the right --wal-dir, or restore the member from a snapshot into a new directory"};
+            database + " exists, but there is no WAL in " + paths.wal +
+                "; specify the correct --wal-dir, or restore the member from a snapshot into a new directory"};
     }
     if (auto status = planStart(config, existing, start); !status) return status.error();
     auto wal = storage::Wal::create(fs, paths.wal, {start.nodeId, start.clusterId}, walOptions(config));

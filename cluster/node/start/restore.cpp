@@ -147,7 +147,7 @@ base::Result<Plan> planCluster(const RestoreOptions& options, const InitialClust
     std::vector<std::uint64_t> ids;
     for (const auto& [name, urls] : cluster) {
         Member member{memberId(urls, options.initialClusterToken), name, urls, {}, false};
-        if (member.id == 0) return cannotRestore("--initial-cluster: the id of member " + name + " would be 0");
+        if (member.id == 0) return cannotRestore("--initial-cluster: the ID of member " + name + " would be 0");
         if (plan.membership.members.contains(member.id))
             return cannotRestore("member exists with identical ID " + base::hexId(member.id));
         if (name == options.name) plan.nodeId = member.id;

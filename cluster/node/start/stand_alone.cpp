@@ -39,7 +39,7 @@ base::Result<Roles> rolesAtTheEnd(const StartState& start) {
         return roles;
     }
     if (start.log->lastIndex() == start.snapshotIndex) return roles;
-    return base::Error{base::Errc::internal, "the log cannot be read"};
+    return base::Error{base::Errc::internal, "cannot read the log"};
 }
 
 raft::Entry entryOf(const raft::ConfChange& change) {
@@ -56,10 +56,10 @@ base::Result<std::string> standAlone(storage::Wal& wal, StartState& start) {
     if (!roles) return roles.error();
     const auto self = roles->find(start.nodeId);
     if (self == roles->end())
-        return base::Error{base::Errc::invalidArgument,
-                           "--force-new-cluster: this member (" + base::hexId(start.nodeId) +
-                               ") was removed from its cluster; make a new one of its data with 'raftariumctl snapshot "
-                               "restore'"};
+        return base::Error{base::Errc::invalidArgument, "--force-new-cluster: this member (" +
+                                                            base::hexId(start.nodeId) +
+                                                            ") was removed from its cluster; use 'raftariumctl "
+                                                            "snapshot restore' to create a new cluster from its data"};
     std::vector<raft::Entry> entries;
     // A learner could never elect itself.
     if (self->second) {
@@ -89,8 +89,8 @@ base::Result<std::string> standAlone(storage::Wal& wal, StartState& start) {
     start.log->append(entries);
     start.log->setHardState(state);
     const std::size_t removed = entries.size() - (self->second ? 1 : 0);
-    return "--force-new-cluster: this member is a cluster of its own now, with its data; " + std::to_string(removed) +
-           " other members were removed, and must not be started again with their old data";
+    return "--force-new-cluster: this member is now a single-member cluster and has kept its data; " +
+           std::to_string(removed) + " other members were removed and must not be restarted with their old data";
 }
 
 }  // namespace raftarium::node

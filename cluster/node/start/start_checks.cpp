@@ -27,9 +27,9 @@ raft::Term termOf(const storage::WalContent& content, raft::Index index) {
 }  // namespace
 
 std::string howToReplaceMember() {
-    return "put back the files that are missing; or remove this member from its cluster (member remove), delete its "
-           "directories, add it again (member add) and start it empty; a member that is alone: restore a snapshot into "
-           "a new directory (snapshot restore)";
+    return "restore the missing files; or remove this member from its cluster (member remove), delete its directories, "
+           "add it again (member add) and start it empty; or, in a single-member cluster, restore a snapshot into a "
+           "new directory (snapshot restore)";
 }
 
 base::Status checkLogAndSnapshots(base::FileSystem& fs, const MemberPaths& paths, const storage::WalContent& content,
@@ -39,16 +39,16 @@ base::Status checkLogAndSnapshots(base::FileSystem& fs, const MemberPaths& paths
     if (!newest) return newest.error();
     if (content.hardState.commit > last) {
         // The entries up to the commit index went when the leader sent a snapshot, and that has gone, too.
-        return damage("the log in " + paths.wal + " has committed index " + std::to_string(content.hardState.commit) +
-                      ", but its entries end at " + std::to_string(last) +
-                      ", and no readable .snap file of a later index is in " + paths.snapshots + ": " +
+        return damage("the log in " + paths.wal + " has commit index " + std::to_string(content.hardState.commit) +
+                      ", but its entries end at index " + std::to_string(last) +
+                      ", and there is no readable .snap file with a later index in " + paths.snapshots + ": " +
                       howToReplaceMember());
     }
     if (*newest && (*newest)->index > last && !fs.exists(receivedDatabase(paths.snapshots, (*newest)->index))) {
         return damage(paths.snapshots + " has a snapshot file " + at((*newest)->term, (*newest)->index) +
                       ", but the log in " + paths.wal + " ends at index " + std::to_string(last) +
-                      ": the end of the log is missing, and nothing was changed; " + howToReplaceMember() + "\n  " +
-                      whereItEnds());
+                      ": the end of the log is missing. Nothing was changed. To recover, " + howToReplaceMember() +
+                      "\n  " + whereItEnds());
     }
     return {};
 }
@@ -58,21 +58,22 @@ base::Status checkLogAndStore(const MemberPaths& paths, const storage::WalConten
     const raft::Index last = content.lastIndex();
     if (store.index > last) {
         if (content.snapshotReceived) return {};
-        return damage(store.path + " has applied index " + std::to_string(store.index) + ", but the log in " +
-                      paths.wal + " ends at index " + std::to_string(last) +
-                      ": entries that this member confirmed are missing from the log, and nothing was changed; " +
-                      howToReplaceMember() +
-                      (content.snapshot.index == 0
-                           ? ", or give up what is missing: move " + store.path +
-                                 " away, and the start makes the store again from the log that is left"
-                           : "") +
-                      "\n  " + whereItEnds() + " (wal dump shows the log)");
+        return damage(
+            store.path + " has applied index " + std::to_string(store.index) + ", but the log in " + paths.wal +
+            " ends at index " + std::to_string(last) +
+            ": entries that this member acknowledged are missing from the log. Nothing was changed. To recover, " +
+            howToReplaceMember() +
+            (content.snapshot.index == 0 ? ". To discard the missing entries instead, move " + store.path +
+                                               " elsewhere; the next start rebuilds the store from the remaining log"
+                                         : "") +
+            "\n  " + whereItEnds() + " (use 'wal dump' to inspect the log)");
     }
     const raft::Term logged = termOf(content, store.index);
     if (store.index == 0 || store.term == 0 || logged == 0 || logged == store.term) return {};
-    return damage(store.path + " has applied the entry " + at(store.term, store.index) + ", but the log in " +
-                  paths.wal + " has " + at(logged, store.index) +
-                  " there: the two are not of the same member, or not of the same time; " + howToReplaceMember());
+    return damage(store.path + " has applied entry " + at(store.term, store.index) + ", but the log in " + paths.wal +
+                  " has " + at(logged, store.index) +
+                  " at that index, so they come from different members or different points in time; " +
+                  howToReplaceMember());
 }
 
 base::Status checkClusterVersions(const MemberPaths& paths, const Membership& atSnapshot,

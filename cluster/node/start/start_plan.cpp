@@ -28,15 +28,15 @@ base::Status planBootstrap(const Config& config, const Membership* existing, Sta
     std::vector<std::uint64_t> ids;
     for (const auto& [name, urls] : config.initialCluster) {
         Member member{memberId(urls, config.initialClusterToken), name, urls, {}, false};
-        if (member.id == 0) return cannotStart("--initial-cluster: the id of member " + name + " would be 0");
+        if (member.id == 0) return cannotStart("--initial-cluster: the ID of member " + name + " would be 0");
         if (start.known.members.contains(member.id))
-            return cannotStart("--initial-cluster: two members have the peer URLs " + absl::StrJoin(urls, ","));
+            return cannotStart("--initial-cluster: two members have the same peer URLs " + absl::StrJoin(urls, ","));
         if (name == config.name) start.nodeId = member.id;
         ids.push_back(member.id);
         start.known.members[member.id] = std::move(member);
     }
     if (start.nodeId == 0)
-        return cannotStart("--initial-cluster has no member named \"" + config.name + "\" (the --name of this one)");
+        return cannotStart("--initial-cluster has no member named \"" + config.name + "\" (this member's --name)");
     if (auto status = refuseKnown(existing, start.nodeId); !status) return status;
     start.clusterId = clusterId(ids);
     for (const auto& [id, member] : start.known.members)
@@ -47,14 +47,14 @@ base::Status planBootstrap(const Config& config, const Membership* existing, Sta
 base::Status planJoin(const Config& config, const Membership* existing, StartState& start) {
     if (!existing)
         return base::Error{base::Errc::unavailable,
-                           "--initial-cluster-state=existing: no member of the cluster could be asked who is in it"};
-    if (auto status = refuseNewerCluster(existing->clusterVersion, "the cluster to join"); !status) return status;
+                           "--initial-cluster-state=existing: cannot fetch the member list from any existing member"};
+    if (auto status = refuseNewerCluster(existing->clusterVersion, "the existing cluster"); !status) return status;
     const Member* self = memberWithPeerUrls(*existing, config.initialAdvertisePeerUrls);
     if (!self) {
         std::vector<std::string> own = config.initialAdvertisePeerUrls;
         std::sort(own.begin(), own.end());
         return cannotStart("the cluster has no member with the peer URLs " + absl::StrJoin(own, ",") +
-                           ": add it first (member add)");
+                           "; add it first (member add)");
     }
     start.nodeId = self->id;
     if (auto status = refuseKnown(existing, start.nodeId); !status) return status;

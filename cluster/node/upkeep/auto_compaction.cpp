@@ -23,7 +23,7 @@ base::Result<AutoCompaction> AutoCompaction::parse(const std::string& mode, cons
     if (mode == "revision") {
         if (!number)
             return base::Error{base::Errc::invalidArgument,
-                               "--auto-compaction-retention=" + retention + ": must be a whole number of revisions"};
+                               "--auto-compaction-retention=" + retention + ": must be an integer number of revisions"};
         out.m_revisions = *number;
         return out;
     }
@@ -33,8 +33,9 @@ base::Result<AutoCompaction> AutoCompaction::parse(const std::string& mode, cons
     }
     auto duration = parseDurationNs(retention);
     if (!duration || *duration < 0 || (*duration > 0 && *duration < base::kSecond))
-        return base::Error{base::Errc::invalidArgument, "--auto-compaction-retention=" + retention +
-                                                            ": must be hours, or a duration of at least 1s"};
+        return base::Error{
+            base::Errc::invalidArgument,
+            "--auto-compaction-retention=" + retention + ": must be a number of hours, or a duration of at least 1s"};
     out.m_periodNs = *duration;
     return out;
 }

@@ -57,7 +57,7 @@ void LogSnapshots::saved(const SnapshotPtr& snapshot) {
     const raft::Index keep = m_parts.config.snapshotCatchupEntries;
     if (metadata.index <= keep) return;
     if (log.compact(metadata.index - keep))
-        m_parts.log.info("compacted the log in memory up to index {}", metadata.index - keep);
+        m_parts.log.info("compacted the in-memory log up to index {}", metadata.index - keep);
 }
 
 // The core hands out the last .snap's metadata. The store is further by now, so the message is made anew at the applied
@@ -68,7 +68,7 @@ void LogSnapshots::send(raft::Message message, const MessageId& id) {
     const auto [index, term] = m_host.applied();
     const std::string path =
         m_parts.start.snapshotDirectory + "/tmp.send." + base::hexId(peer) + "." + std::to_string(id.counter);
-    m_parts.log.info("sending the store at index {} to {}", index, base::hexId(peer));
+    m_parts.log.info("sending a snapshot at index {} to {}", index, base::hexId(peer));
     if (m_parts.telemetry.admits(id)) m_host.emit(telemetry::MessageSent{valueOf(message, id)});
     const telemetry::SnapshotProgress begun{telemetry::SnapshotPhase::sending, index, term, peer, 0, 0};
     m_sendingTo[peer] = begun;
@@ -81,7 +81,7 @@ void LogSnapshots::send(raft::Message message, const MessageId& id) {
             telemetry::SnapshotProgress last = m_sendingTo[peer];
             m_sendingTo.erase(peer);
             m_parts.raft.reportSnapshot(peer, sent);
-            if (!sent) m_parts.log.warn("could not send the store to {}", base::hexId(peer));
+            if (!sent) m_parts.log.warn("failed to send a snapshot to {}", base::hexId(peer));
             last.phase = sent ? telemetry::SnapshotPhase::sent : telemetry::SnapshotPhase::failed;
             m_host.emit(last);
         });
@@ -94,7 +94,7 @@ void LogSnapshots::send(raft::Message message, const MessageId& id) {
     m_parts.commits.commit(
         [this, finished, path, outgoing](const base::Status& copied) {
             if (!copied) {
-                m_parts.log.error("cannot copy the store for a member that is behind: {}", copied.error().text);
+                m_parts.log.error("cannot create a snapshot for a lagging member: {}", copied.error().text);
                 finished(false);
                 return;
             }
@@ -118,7 +118,7 @@ bool LogSnapshots::accept(const raft::Message& message, const std::string& path)
         if (const auto membership = membershipFromV2Json(message.snapshot->data.view()); !membership)
             fault = membership.error().text;
     }
-    if (!fault.empty()) m_parts.log.warn("refused the store that {} sent: {}", base::hexId(message.from), fault);
+    if (!fault.empty()) m_parts.log.warn("rejected the snapshot from {}: {}", base::hexId(message.from), fault);
     if (!fault.empty() || m_parts.members.removed()) {
         static_cast<void>(m_parts.fileSystem.remove(path));
         return false;
@@ -127,7 +127,7 @@ bool LogSnapshots::accept(const raft::Message& message, const std::string& path)
     base::Status moved = m_parts.fileSystem.rename(path, receivedPath(metadata.index));
     if (moved) moved = m_parts.fileSystem.syncDirectory(m_parts.start.snapshotDirectory);
     if (!moved) {
-        m_parts.log.error("cannot keep the received store: {}", moved.error().text);
+        m_parts.log.error("cannot save the received snapshot: {}", moved.error().text);
         return false;
     }
     m_host.emit(telemetry::SnapshotProgress{telemetry::SnapshotPhase::receiving, metadata.index, metadata.term,
@@ -157,7 +157,7 @@ bool LogSnapshots::install(const SnapshotPtr& snapshot) {
     if (!status) return m_host.fail(status.error()), false;
     m_parts.members.install(std::move(*membership), metadata.confState);
     m_index = metadata.index;
-    m_parts.log.info("installed the store at index {} from the leader", metadata.index);
+    m_parts.log.info("installed the leader's snapshot at index {}", metadata.index);
     return true;
 }
 

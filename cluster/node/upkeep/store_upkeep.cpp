@@ -53,13 +53,14 @@ void StoreUpkeep::compacted() {
 void Compactor::step(base::Nanoseconds now) {
     const auto revision = m_when.poll(now, m_store.revision(), m_host.isLeader());
     if (!revision || *revision <= m_store.compactRevision()) return;
-    m_log.info("automatic compaction at revision {}", *revision);
+    m_log.info("starting automatic compaction at revision {}", *revision);
     etcdserverpb::CompactionRequest request;
     request.set_revision(*revision);
     const std::uint64_t id = m_host.nextRequestId();
     m_host.propose(id, wire::wrapRequest(wire::RequestField::compaction, request, id),
                    [this, revision = *revision](const base::Result<Applied>& applied) {
-                       if (!applied) m_log.warn("automatic compaction at {}: {}", revision, applied.error().text);
+                       if (!applied)
+                           m_log.warn("automatic compaction at revision {} failed: {}", revision, applied.error().text);
                    });
 }
 

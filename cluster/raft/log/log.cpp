@@ -104,7 +104,7 @@ std::optional<Index> Log::maybeAppend(EntryId previous, Index leaderCommit, std:
     }
     if (conflict != 0) {
         RAFTARIUM_CHECK_MSG(conflict > m_committed, "entry " + std::to_string(conflict) +
-                                                        " conflicts with a committed one, committed is " +
+                                                        " conflicts with a committed entry; the commit index is " +
                                                         std::to_string(m_committed));
         const Index first = previous.index + 1;
         entries.erase(entries.begin(), entries.begin() + static_cast<std::ptrdiff_t>(conflict - first));
@@ -122,7 +122,7 @@ Index Log::append(std::vector<Entry> entries) {
     if (entries.empty()) return lastIndex();
     const Index first = entries.front().index;
     RAFTARIUM_CHECK_MSG(first > m_committed, "append at " + std::to_string(first) +
-                                                 " would replace a committed entry, " + "committed is " +
+                                                 " would replace a committed entry, " + "the commit index is " +
                                                  std::to_string(m_committed));
     traceTruncation(first);
     m_trace->push_back(trace::LogAppended{first, entries.back().index, entries.back().term});
@@ -233,7 +233,7 @@ void Log::appliedTo(Index index, std::uint64_t bytes) {
 void Log::commitTo(Index index) {
     if (index <= m_committed) return;
     RAFTARIUM_CHECK_MSG(index <= lastIndex(), "commit " + std::to_string(index) + " is beyond the last index " +
-                                                  std::to_string(lastIndex()) + ": was the log lost or damaged?");
+                                                  std::to_string(lastIndex()) + "; was the log lost or corrupted?");
     m_committed = index;
     m_trace->push_back(trace::CommitAdvanced{index, termOrZero(index)});
 }

@@ -24,7 +24,8 @@ LogResult<Term> MemoryStorage::term(Index index) const {
 LogResult<std::vector<Entry>> MemoryStorage::entries(Index low, Index high, std::uint64_t maxBytes) const {
     const Index offset = m_entries.front().index;
     if (low <= offset) return LogError::compacted;
-    RAFTARIUM_CHECK_MSG(high <= lastIndex() + 1, "entries up to " + std::to_string(high) + " asked, last index is " +
+    RAFTARIUM_CHECK_MSG(high <= lastIndex() + 1, "entries up to " + std::to_string(high) +
+                                                     " were requested, but the last index is " +
                                                      std::to_string(lastIndex()));
     if (m_entries.size() == 1) return LogError::unavailable;
     const auto first = m_entries.begin() + static_cast<std::ptrdiff_t>(low - offset);

@@ -41,10 +41,10 @@ base::Status checkDirectory(const std::string& path, const std::string& director
     if (lstat(directory.c_str(), &info) != 0) return refuse(path, directory + ": " + std::strerror(errno));
     if (!S_ISDIR(info.st_mode)) return refuse(path, directory + " is not a directory");
     if (info.st_uid != geteuid()) {
-        return refuse(path, directory + " belongs to another user; choose a directory of your own");
+        return refuse(path, directory + " belongs to another user; choose a directory that you own");
     }
     if ((info.st_mode & 077) != 0) {
-        return refuse(path, directory + " can be opened by others; make it private with: chmod 700 " + directory);
+        return refuse(path, directory + " is accessible to other users; make it private with: chmod 700 " + directory);
     }
     return {};
 }
@@ -54,15 +54,16 @@ base::Status checkDirectory(const std::string& path, const std::string& director
 base::Status prepareAdminSocket(const std::string& path) {
     if (path.empty() || path.front() != '/') return refuse(path, "the path must be absolute");
     if (path.size() > kSocketPathBytesMax) {
-        return refuse(path, "the path has " + std::to_string(path.size()) + " bytes; a socket's path can have " +
-                                std::to_string(kSocketPathBytesMax) + ": choose a shorter one");
+        return refuse(path, "the path is " + std::to_string(path.size()) +
+                                " bytes long, but a socket path is limited to " + std::to_string(kSocketPathBytesMax) +
+                                "; choose a shorter one");
     }
     const std::string directory = std::filesystem::path(path).parent_path().string();
     if (base::Status checked = checkDirectory(path, directory); !checked) return checked;
     struct stat info = {};
     if (lstat(path.c_str(), &info) != 0) return {};
-    if (!S_ISSOCK(info.st_mode)) return refuse(path, "something that is not a socket is in the way");
-    if (someoneListens(path)) return refuse(path, "another process listens there");
+    if (!S_ISSOCK(info.st_mode)) return refuse(path, "the path exists and is not a socket");
+    if (someoneListens(path)) return refuse(path, "another process is already listening on it");
     if (unlink(path.c_str()) != 0)
         return refuse(path, std::string("cannot remove the old socket: ") + std::strerror(errno));
     return {};

@@ -87,7 +87,7 @@ void ControlService::resolveHeld(UnaryCall& call) {
             break;
         default:
             return call.fail(invalid("action is " + std::to_string(request.action()) +
-                                     "; allowed are 0 (deliver), 1 (drop) and 2 (duplicate)"));
+                                     "; it must be 0 (deliver), 1 (drop) or 2 (duplicate)"));
     }
     const node::MessageId id = request.has_id() ? telemetry::fromProto(request.id()) : node::MessageId();
     change(call, [id, action](node::RaftLoop& raft) { return raft.resolveHeld(id, action); });

@@ -20,8 +20,8 @@ constexpr std::uint32_t kParts = 12, kPartsMax = 1000;
 constexpr std::uint32_t kKeyRows = 200, kKeyRowsMax = 10'000;
 
 base::Error outside(const char* field, std::int64_t value, std::int64_t highest) {
-    return {base::Errc::invalidArgument,
-            std::string(field) + " is " + std::to_string(value) + "; allowed are 0 to " + std::to_string(highest)};
+    return {base::Errc::invalidArgument, std::string(field) + " is " + std::to_string(value) +
+                                             "; it must be between 0 and " + std::to_string(highest)};
 }
 
 // An unfinished survey has no parts, and examined_keys < keys is its progress.

@@ -93,7 +93,7 @@ void TelemetryStream::opened() {
 void TelemetryStream::received(std::string_view message) {
     telemetrypb::SubscribeRequest request;
     if (m_cursor != nullptr || !request.ParseFromArray(message.data(), static_cast<int>(message.size()))) {
-        return finish({StatusCode::invalidArgument, "one SubscribeRequest is expected"});
+        return finish({StatusCode::invalidArgument, "expected exactly one SubscribeRequest"});
     }
     const std::uint32_t asked = request.max_events_per_second();
     m_sampler = std::make_unique<node::TelemetrySampler>(node::TelemetryRates::rateOf(asked));

@@ -25,7 +25,7 @@ constexpr std::size_t kNameBytesMax = 32'768;
 
 bool refusesName(UnaryCall& call, std::string_view name) {
     if (name.size() <= kNameBytesMax) return false;
-    call.fail({StatusCode::invalidArgument, "the name has " + std::to_string(name.size()) + " bytes; at most " +
+    call.fail({StatusCode::invalidArgument, "the name is " + std::to_string(name.size()) + " bytes long; at most " +
                                                 std::to_string(kNameBytesMax) + " are allowed"});
     return true;
 }
@@ -129,7 +129,8 @@ void AuthService::giveSignedToken(UnaryCall& call, const std::string& user, std:
 
 void AuthService::giveToken(UnaryCall& call, const std::string& user, std::uint64_t checkedRevision) {
     const std::string letters = tokenLetters();
-    if (letters.empty()) return call.fail({StatusCode::internal, "the system has no random bytes for a token"});
+    if (letters.empty())
+        return call.fail({StatusCode::internal, "cannot get random bytes from the system to generate a token"});
     pb::InternalAuthenticateRequest request;
     request.set_name(user);
     request.set_simple_token(letters);

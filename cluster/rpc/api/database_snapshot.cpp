@@ -42,7 +42,7 @@ private:
         m_context.node().linearizableRead([this](const base::Status&) { edge().post([this] { begin(); }); });
     }
     void halfClosed() override {
-        if (!m_asked) finish({StatusCode::internal, "one SnapshotRequest is expected"});
+        if (!m_asked) finish({StatusCode::internal, "expected exactly one SnapshotRequest"});
     }
     void written() override { sendNext(); }
     void release() override {
@@ -67,7 +67,7 @@ private:
         unlink(path.c_str());
         if (!size) return informOf(-1, 0, toStatus(size.error()));
         if (file < 0)
-            return informOf(-1, 0, {StatusCode::internal, "the snapshot file " + path + " cannot be opened again"});
+            return informOf(-1, 0, {StatusCode::internal, "the snapshot file " + path + " cannot be reopened"});
         informOf(file, *size, {});
     }
     // Any thread. The stream exists until then.
@@ -98,7 +98,7 @@ private:
         std::string& blob = *response.mutable_blob();
         blob.resize(static_cast<std::size_t>(until - m_sent));
         if (pread(m_file, blob.data(), blob.size(), static_cast<off_t>(m_sent)) != static_cast<ssize_t>(blob.size())) {
-            return finish({StatusCode::internal, "the snapshot file cannot be read at byte " + std::to_string(m_sent)});
+            return finish({StatusCode::internal, "cannot read the snapshot file at offset " + std::to_string(m_sent)});
         }
         m_sent = until;
         response.set_remaining_bytes(m_databaseBytes - std::min(m_sent, m_databaseBytes));

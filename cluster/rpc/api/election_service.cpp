@@ -113,7 +113,7 @@ private:
         findLeader();
     }
     void halfClosed() override {
-        if (!m_as) finish({StatusCode::internal, "EOF: a call without a message"});
+        if (!m_as) finish({StatusCode::internal, "EOF: the call has no request message"});
     }
     void cancelled() override { m_watch.reset(); }
     void release() override {

@@ -30,7 +30,7 @@ class HealthWatch final : public StreamCall {
                                                  : healthpb::HealthCheckResponse::SERVICE_UNKNOWN));
     }
     void halfClosed() override {
-        if (!m_asked) finish({StatusCode::internal, "one HealthCheckRequest is expected"});
+        if (!m_asked) finish({StatusCode::internal, "expected exactly one HealthCheckRequest"});
     }
     void written() override {}
 

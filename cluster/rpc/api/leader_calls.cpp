@@ -199,7 +199,7 @@ void LeaderCalls::runHere(const std::string& method, const std::string& request,
                                  done({}, response.SerializeAsString());
                              });
     } else {
-        done({StatusCode::unimplemented, "not a call that members forward: " + method}, {});
+        done({StatusCode::unimplemented, "this method cannot be forwarded between members: " + method}, {});
     }
 }
 

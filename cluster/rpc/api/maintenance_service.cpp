@@ -92,7 +92,7 @@ void MaintenanceService::alarm(UnaryCall& call) {
     if (!pb::AlarmType_IsValid(request.alarm())) {
         return call.fail(
             {StatusCode::invalidArgument, "alarm type " + std::to_string(request.alarm()) +
-                                              " is unknown: give 0 for all, 1 for NOSPACE or 2 for CORRUPT"});
+                                              " is unknown; use 0 for all, 1 for NOSPACE or 2 for CORRUPT"});
     }
     m_context.propose(call, wire::RequestField::alarm);
 }

@@ -51,7 +51,7 @@ public:
 private:
     void opened() override { read(); }
     void halfClosed() override {
-        if (m_request.empty()) finish({StatusCode::internal, "one RangeRequest is expected"});
+        if (m_request.empty()) finish({StatusCode::internal, "expected exactly one RangeRequest"});
     }
     // The calls of others come in between.
     void written() override {

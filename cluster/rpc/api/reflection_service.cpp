@@ -38,7 +38,7 @@ private:
         *response.mutable_original_request() = request;
         if (!answer(request, response)) {
             return finish({StatusCode::invalidArgument,
-                           "the request names neither a file, a symbol, an extension nor the list of services"});
+                           "the request must ask for a file, a symbol, an extension or the list of services"});
         }
         write(encode(response));
     }
@@ -102,7 +102,7 @@ private:
     static void notFound(const char* what, const std::string& name, Response& response) {
         auto& error = *response.mutable_error_response();
         error.set_error_code(static_cast<std::int32_t>(StatusCode::notFound));
-        error.set_error_message(std::string("this server knows no ") + what + " \"" + name + "\"");
+        error.set_error_message(std::string("unknown ") + what + " \"" + name + "\"");
     }
 
     const MethodTable& m_table;

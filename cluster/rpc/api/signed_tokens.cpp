@@ -122,7 +122,7 @@ base::Result<SignedTokenOptions> SignedTokenOptions::parse(std::string_view flag
     const std::vector<std::string> parts = absl::StrSplit(std::string(flag), ',');
     for (std::size_t i = 1; i < parts.size(); ++i) {
         const std::pair<std::string, std::string> option = absl::StrSplit(parts[i], absl::MaxSplits('=', 1));
-        if (parts[i].find('=') == std::string::npos) return wrong(parts[i], "an option is NAME=VALUE");
+        if (parts[i].find('=') == std::string::npos) return wrong(parts[i], "options must have the form NAME=VALUE");
         if (!seen.insert(option.first).second) return wrong(parts[i], "the option is given twice");
         if (option.first == "sign-method") options.method = option.second;
         if (option.first == "pub-key") options.publicKeyFile = option.second;
@@ -130,7 +130,7 @@ base::Result<SignedTokenOptions> SignedTokenOptions::parse(std::string_view flag
         if (option.first != "ttl" || option.second.empty()) continue;
         absl::Duration time;
         if (!absl::ParseDuration(option.second, &time) || time <= absl::ZeroDuration())
-            return wrong(parts[i], "the time to live is a number and its unit, such as 300s or 10m");
+            return wrong(parts[i], "the TTL must be a duration such as 300s or 10m");
         options.timeToLive = absl::ToChronoNanoseconds(time);
     }
     return options;
@@ -163,12 +163,12 @@ base::Result<std::shared_ptr<const SignedTokens>> SignedTokens::open(const Signe
     const auto signature = TokenSignature::named(options.method);
     if (!signature) {
         return wrong("sign-method=" + options.method,
-                     "the method is HS, RS, PS or ES, and 256, 384 or 512, such as RS256");
+                     "the method must be HS, RS, PS or ES followed by 256, 384 or 512, such as RS256");
     }
     std::unique_ptr<Parts> parts(new Parts{options, *signature, nullptr, true, {}, {}});
     if (signature->symmetric()) {
         if (options.privateKeyFile.empty())
-            return wrong("priv-key=FILE", "is missing: " + options.method + " needs it");
+            return wrong("priv-key=FILE", "this option is missing, and " + options.method + " requires it");
         const auto secret = readFile("priv-key", options.privateKeyFile);
         if (!secret) return secret.error();
         parts->key.reset(EVP_PKEY_new_raw_private_key(
@@ -182,16 +182,19 @@ base::Result<std::shared_ptr<const SignedTokens>> SignedTokens::open(const Signe
         const auto pem = readFile(option, path);
         if (!pem) return pem.error();
         out = from(*pem);
-        const std::string why = out ? signature->whyNot(*out) : "it is no such key in PEM, or has a password";
+        const std::string why =
+            out ? signature->whyNot(*out)
+                : "the file does not contain a PEM key of this kind, or the key is password-protected";
         if (!why.empty()) return wrong(std::string(option) + "=" + path, why);
         return {};
     };
     if (const auto done = read("priv-key", options.privateKeyFile, privateKey, parts->key); !done) return done.error();
     if (const auto done = read("pub-key", options.publicKeyFile, publicKey, open); !done) return done.error();
     if (parts->key == nullptr && open == nullptr)
-        return wrong("pub-key=FILE,priv-key=FILE", "one of them is needed for " + options.method);
+        return wrong("pub-key=FILE,priv-key=FILE", "one of these options is required for " + options.method);
     if (parts->key != nullptr && open != nullptr && EVP_PKEY_eq(parts->key.get(), open.get()) != 1)
-        return wrong("pub-key=" + options.publicKeyFile, "it is not the public part of " + options.privateKeyFile);
+        return wrong("pub-key=" + options.publicKeyFile,
+                     "this public key does not match the private key in " + options.privateKeyFile);
     if (parts->key == nullptr) {
         parts->key = std::move(open);
         parts->signs = false;
@@ -208,7 +211,7 @@ base::Result<std::string> SignedTokens::make(const Claims& claims, Time now) con
     std::string token = absl::WebSafeBase64Escape(header.dump()) + '.' +
                         absl::WebSafeBase64Escape(body.dump(-1, ' ', false, Json::error_handler_t::replace));
     const auto signature = m_parts->signature.sign(*m_parts->key, token);
-    if (!signature) return base::Error{base::Errc::internal, "the token cannot be signed with this key"};
+    if (!signature) return base::Error{base::Errc::internal, "cannot sign the token with this key"};
     return token + '.' + absl::WebSafeBase64Escape(*signature);
 }
 

@@ -74,12 +74,12 @@ int TokenSignature::curveBits() const {
 std::string TokenSignature::whyNot(const EVP_PKEY& key) const {
     const int type = EVP_PKEY_get_base_id(&key);
     if (m_kind == Kind::ecdsa) {
-        if (type != EVP_PKEY_EC) return "it is no key of an elliptic curve";
+        if (type != EVP_PKEY_EC) return "not an elliptic curve key";
         if (EVP_PKEY_get_bits(&key) != curveBits())
-            return "its curve has " + std::to_string(EVP_PKEY_get_bits(&key)) + " bits, and the method needs " +
-                   std::to_string(curveBits());
+            return "the key's curve has " + std::to_string(EVP_PKEY_get_bits(&key)) +
+                   " bits, but the signing method requires " + std::to_string(curveBits());
     } else if (!symmetric() && type != EVP_PKEY_RSA) {
-        return "it is no RSA key";
+        return "not an RSA key";
     }
     return {};
 }

@@ -68,7 +68,7 @@ private:
         if (!m_polled) return false;
         const auto left = static_cast<base::Nanoseconds>(m_addresses.size() - m_next + 1);
         const base::Nanoseconds time = m_race.m_until - m_race.m_thread.now();
-        m_limit.start(std::max<base::Nanoseconds>(time / left, 0), [this] { giveUp("it took too long"); });
+        m_limit.start(std::max<base::Nanoseconds>(time / left, 0), [this] { giveUp("timed out"); });
         return true;
     }
     void giveUp(const std::string& why) {

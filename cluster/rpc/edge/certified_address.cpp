@@ -57,8 +57,8 @@ void CertifiedAddress::end(bool matches) {
     if (matches) return done({});
     std::vector<std::string> named = m_certified.dnsNames;
     for (const std::string& address : m_certified.addresses) named.push_back(tls::addressText(address));
-    done(base::Error{base::Errc::aborted, "the certificate is for " + absl::StrJoin(named, ", ") + ", and not for " +
-                                              m_ip + ", where the client is"});
+    done(base::Error{base::Errc::aborted, "the certificate is valid for " + absl::StrJoin(named, ", ") +
+                                              ", but not for " + m_ip + ", the client's address"});
 }
 
 }  // namespace raftarium::rpc

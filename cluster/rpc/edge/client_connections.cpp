@@ -24,7 +24,7 @@ void ClientConnections::open(const std::string& url, base::Nanoseconds within, C
             if (m_ending) {
                 (*dialed)->ssl.reset();
                 close((*dialed)->socket);
-                return failed("this member stops");
+                return failed("this member is shutting down");
             }
             auto peer = std::make_shared<PeerInfo>();
             peer->tls = (*dialed)->ssl != nullptr;

@@ -21,12 +21,11 @@ namespace {
 std::string whyTlsFailed(SSL* ssl) {
     const long verified = SSL_get_verify_result(ssl);
     if (verified != X509_V_OK)
-        return std::string("the other member's certificate is not accepted: ") +
-               X509_verify_cert_error_string(verified);
+        return std::string("the peer's certificate was rejected: ") + X509_verify_cert_error_string(verified);
     const unsigned long code = ERR_get_error();
     ERR_clear_error();
     const char* reason = code == 0 ? nullptr : ERR_reason_error_string(code);
-    return std::string("TLS handshake: ") + (reason != nullptr ? reason : "the other member closed the connection");
+    return std::string("TLS handshake: ") + (reason != nullptr ? reason : "the peer closed the connection");
 }
 
 }  // namespace
@@ -44,7 +43,7 @@ public:
         const auto url = base::Url::parse(m_text);
         if (!url) return fail(url.error().text);
         m_url = *url;
-        if (m_url.isTls() && m_owner.m_tls == nullptr) return fail("this member has no certificate for its peers");
+        if (m_url.isTls() && m_owner.m_tls == nullptr) return fail("this member has no peer certificate");
         m_until = m_owner.m_thread.now() + within;
         m_deadline.start(within, [this] { tooLate(); });
         if (m_url.isUnix()) {
@@ -91,8 +90,8 @@ private:
     }
     void tooLate() {
         const std::string before = m_race ? m_race->faults() : std::string();
-        if (!m_race) return fail("no name server answers for \"" + m_url.host + "\" in time");
-        fail("it took too long" + (before.empty() ? before : "; " + before));
+        if (!m_race) return fail("the DNS lookup of \"" + m_url.host + "\" timed out");
+        fail("timed out" + (before.empty() ? before : "; " + before));
     }
     void complete() {
         stopAll();

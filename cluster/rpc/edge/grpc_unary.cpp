@@ -67,7 +67,7 @@ void GrpcUnary::data(std::string_view bytes) {
 void GrpcUnary::inputEnded() {
     if (m_handling || m_waiting || m_ended) return;
     const CallStatus cut = m_reader.end();
-    end(cut.ok() ? CallStatus{StatusCode::internal, "EOF: a unary call without a message"} : cut, {});
+    end(cut.ok() ? CallStatus{StatusCode::internal, "EOF: the unary call has no request message"} : cut, {});
 }
 
 void GrpcUnary::attended() {

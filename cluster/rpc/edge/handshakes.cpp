@@ -46,7 +46,7 @@ public:
     void begin() {
         m_polled = m_owner.m_thread.poll(m_client.socket, *this, EPOLLIN);
         if (!m_polled) return end();
-        m_deadline.start(m_owner.m_timeout, [this] { fail("it took too long"); });
+        m_deadline.start(m_owner.m_timeout, [this] { fail("timed out"); });
         go();
     }
     void ready(std::uint32_t) override { go(); }

@@ -78,7 +78,7 @@ HttpClient::~HttpClient() {
 void HttpClient::setUrl(const std::string& url) {
     if (url == m_url) return;
     m_url = url;
-    if (m_session != nullptr) close("the member has another URL now");
+    if (m_session != nullptr) close("the member's URL has changed");
 }
 
 void HttpClient::ask(std::string request, base::Nanoseconds within, Done done) {
@@ -134,7 +134,7 @@ void HttpClient::answered(HttpAnswer answer) {
 
 void HttpClient::sessionEnded() {
     m_session = nullptr;
-    failAll(std::exchange(m_sent, {}), "the connection ended before the answer");
+    failAll(std::exchange(m_sent, {}), "the connection closed before a response arrived");
     if (!m_waiting.empty() && m_session == nullptr) connect();
 }
 
@@ -159,7 +159,7 @@ void HttpClient::look() {
     // An answer that does not come keeps all behind it from coming.
     if (std::any_of(m_sent.begin(), m_sent.end(), late)) {
         if (m_session != nullptr) std::exchange(m_session, nullptr)->forgetClient();
-        failAll(std::exchange(m_sent, {}), "no answer in time");
+        failAll(std::exchange(m_sent, {}), "timed out waiting for a response");
         if (!m_waiting.empty()) connect();
     }
     std::deque<Call> given;
@@ -171,7 +171,7 @@ void HttpClient::look() {
         given.push_back(std::move(*it));
         it = m_waiting.erase(it);
     }
-    failAll(std::move(given), "no connection in time");
+    failAll(std::move(given), "timed out while connecting");
     if (open() > 0) m_timer.start(kLookForLate, [this] { look(); });
 }
 

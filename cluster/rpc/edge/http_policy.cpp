@@ -59,7 +59,8 @@ std::optional<HttpResponse> rejectWebSocket(const HttpPolicy& policy, const Http
     if (origin.empty() || origin == ownOrigin || contains(policy.corsOrigins, "*") ||
         contains(policy.corsOrigins, origin))
         return std::nullopt;
-    return HttpResponse::error(403, "origin " + std::string(origin) + " may not open a WebSocket; add it to --cors");
+    return HttpResponse::error(
+        403, "origin " + std::string(origin) + " is not allowed to open a WebSocket; add it to --cors");
 }
 
 void serveHttp(const HttpRoutes& routes, const HttpPolicy& policy, HttpExchangePtr exchange) {

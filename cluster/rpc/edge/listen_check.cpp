@@ -37,9 +37,9 @@ bool answers(const std::string& path) {
 base::Status checkSocket(const std::string& path) {
     struct stat info = {};
     if (lstat(path.c_str(), &info) == 0) {
-        if (!S_ISSOCK(info.st_mode)) return cannotListen("there is a file of this name that is not a socket");
+        if (!S_ISSOCK(info.st_mode)) return cannotListen("the path exists and is not a socket");
         if (answers(path))
-            return cannotListen(std::strerror(EADDRINUSE) + std::string(" (does another process use this address?)"));
+            return cannotListen(std::strerror(EADDRINUSE) + std::string(" (is another process using this address?)"));
     }
     const std::size_t slash = path.rfind('/');
     const std::string directory = slash == std::string::npos ? "." : path.substr(0, slash + 1);
@@ -57,7 +57,7 @@ base::Status checkListenable(const std::string& flag, const std::string& url, co
     if (!parsed) return base::Error{base::Errc::invalidArgument, flag + ": " + parsed.error().text};
     if (parsed->isTls() && !tls.given())
         return base::Error{base::Errc::invalidArgument,
-                           flag + " " + url + ": needs --cert-file and --key-file, or --auto-tls"};
+                           flag + " " + url + ": requires --cert-file and --key-file, or --auto-tls"};
     const base::Status free = parsed->isUnix() ? checkSocket(parsed->host) : checkPort(*parsed, reusePort);
     if (free) return {};
     return base::Error{free.error().code, flag + " " + url + ": " + free.error().text};

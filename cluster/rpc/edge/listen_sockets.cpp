@@ -95,7 +95,7 @@ base::Result<std::vector<ListenSocket>> listenOn(const base::Url& url, const Lis
             return base::Error{base::Errc::unavailable,
                                "cannot listen" + (addresses->size() > 1 ? " on " + address.text() : std::string()) +
                                    ": " + std::strerror(error) +
-                                   (error == EADDRINUSE ? " (does another process use this address?)" : "")};
+                                   (error == EADDRINUSE ? " (is another process using this address?)" : "")};
         }
     }
     if (out.empty() && !covered)

@@ -98,10 +98,12 @@ void NameLookups::begin(const std::string& name) {
         });
     };
     try {
-        if (m_underWay > kLookupsMax) return tell(base::Error{base::Errc::unavailable, "too many names are looked up"});
+        if (m_underWay > kLookupsMax)
+            return tell(base::Error{base::Errc::unavailable, "too many DNS lookups are in progress"});
         lookUpApart([tell, name, ask = m_ask] { tell(ask(name)); });
     } catch (const std::system_error& error) {
-        tell(base::Error{base::Errc::unavailable, std::string("no thread to look up a name: ") + error.what()});
+        tell(base::Error{base::Errc::unavailable,
+                         std::string("cannot start a thread for the DNS lookup: ") + error.what()});
     }
 }
 

@@ -50,7 +50,7 @@ void RequestHeaders::add(std::string_view name, std::string_view value) {
         m_dropped = true;
         return;
     }
-    if (!isValue(value)) m_problem = "a header value has a line break or NUL in it";
+    if (!isValue(value)) m_problem = "a header value contains a line break or NUL";
     m_fields.push_back({static_cast<std::uint32_t>(m_text.size()), static_cast<std::uint32_t>(name.size()),
                         static_cast<std::uint32_t>(value.size())});
     m_text.append(name).append(value);
@@ -59,11 +59,11 @@ void RequestHeaders::add(std::string_view name, std::string_view value) {
         return;
     }
     m_regularSeen = true;
-    if (!isName(name)) m_problem = "a header name is not in lower case, or no name";
-    if (isConnectionField(name)) m_problem = "a header field of HTTP/1.1's connections";
+    if (!isName(name)) m_problem = "a header name is invalid or not lowercase";
+    if (isConnectionField(name)) m_problem = "connection-specific headers are not allowed in HTTP/2";
     if (name.ends_with("-bin") && m_malformedBinary.empty() && !isBinaryMetadata(value)) m_malformedBinary = name;
     if (name == "content-length" && !readContentLength(value))
-        m_problem = "content-length is no number, or another one";
+        m_problem = "content-length is invalid or conflicts with an earlier value";
     setKnown(name);
 }
 
@@ -86,10 +86,10 @@ bool RequestHeaders::readContentLength(std::string_view value) {
 }
 
 void RequestHeaders::setPseudo(std::string_view name) {
-    if (m_regularSeen) m_problem = "a pseudo-header field after a regular one";
+    if (m_regularSeen) m_problem = "a pseudo-header field follows a regular header";
     const auto set = [this](Known which) {
         auto& known = m_known[static_cast<std::size_t>(which)];
-        if (known != 0) m_problem = "a pseudo-header field twice";
+        if (known != 0) m_problem = "duplicate pseudo-header field";
         known = static_cast<std::uint16_t>(m_fields.size());
     };
     if (name == ":method")
@@ -101,7 +101,7 @@ void RequestHeaders::setPseudo(std::string_view name) {
     else if (name == ":authority")
         set(Known::authority);
     else
-        m_problem = "an unknown pseudo-header field";
+        m_problem = "unknown pseudo-header field";
 }
 
 // The length tells nearly all names apart, so that most cost one comparison.

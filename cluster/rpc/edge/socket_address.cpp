@@ -27,7 +27,7 @@ base::Result<SocketAddress> SocketAddress::ofPath(const std::string& path) {
     SocketAddress out;
     auto& local = reinterpret_cast<sockaddr_un&>(out.bytes);
     if (path.size() >= sizeof local.sun_path)
-        return base::Error{base::Errc::invalidArgument, "the path of a socket has at most 107 characters"};
+        return base::Error{base::Errc::invalidArgument, "the socket path must be at most 107 characters long"};
     local.sun_family = AF_UNIX;
     std::memcpy(local.sun_path, path.data(), path.size());
     out.length = sizeof local;

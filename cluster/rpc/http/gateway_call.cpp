@@ -13,7 +13,7 @@ namespace {
 
 const CallStatus kTooLate{StatusCode::deadlineExceeded, "context deadline exceeded"};
 const CallStatus kLeft{StatusCode::cancelled, "context canceled"};
-const CallStatus kNoJson{StatusCode::internal, "the answer cannot be written as JSON: it is nested too deep"};
+const CallStatus kNoJson{StatusCode::internal, "the response is nested too deeply to encode as JSON"};
 
 }  // namespace
 

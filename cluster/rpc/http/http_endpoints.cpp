@@ -44,7 +44,7 @@ void HttpEndpoints::addBoth(HttpRoutes& routes) {
             exchange->respond(std::move(response));
         };
         m_work.run(
-            render, [exchange] { exchange->respond(HttpResponse::error(503, "the server stops")); },
+            render, [exchange] { exchange->respond(HttpResponse::error(503, "the server is shutting down")); },
             [exchange](const CallStatus& status) { exchange->respond(HttpResponse::error(500, status.text)); });
     });
 }

@@ -148,7 +148,7 @@ public:
                                            : readBase64(value.get_ref<const std::string&>()),
                            &Reflection::SetString, &Reflection::AddString);
             default:
-                return bad("the field " + m_field.name() + " cannot be given in JSON");
+                return bad("the field " + m_field.name() + " cannot be set in JSON");
         }
     }
 

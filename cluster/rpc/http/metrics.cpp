@@ -56,12 +56,13 @@ void addServer(MetricFamilies& out, const MetricsSources& from) {
     out.counter("etcd_server_heartbeat_send_failures_total",
                 "Number of heartbeats sent more than two intervals late, which indicates overload.",
                 number(figures.heartbeatsLate.value()));
-    out.counter("etcd_server_slow_apply_total", "Requests that took longer than 100 ms to apply.",
+    out.counter("etcd_server_slow_apply_total", "Number of requests that took longer than 100 ms to apply.",
                 number(figures.slowApplies.value()));
     out.counter("etcd_server_slow_read_indexes_total",
                 "Number of linearizable read batches that were retried after a timeout.",
                 number(figures.readIndexesSlow.value()));
-    out.counter("etcd_server_read_indexes_failed_total", "Linearizable reads that timed out or lost their leader.",
+    out.counter("etcd_server_read_indexes_failed_total",
+                "Number of linearizable reads that timed out or failed because the leader was lost.",
                 number(figures.readIndexesFailed.value()));
     const std::int64_t quota = from.config.quotaBackendBytes;
     out.gauge("etcd_server_quota_backend_bytes", "The storage quota in bytes, or 0 for no quota.",
@@ -150,9 +151,9 @@ void addDisk(MetricFamilies& out, const node::Figures& figures) {
     out.histogram("etcd_disk_wal_write_duration_seconds", "Latency of WAL writes, excluding fsync.", figures.walWrite);
     out.gauge("etcd_disk_wal_write_bytes_total", "Bytes written to the WAL.", number(figures.walBytes.value()));
     out.histogram("etcd_disk_backend_commit_duration_seconds", "Latency of backend commits.", figures.backendCommit);
-    out.histogram("etcd_disk_backend_defrag_duration_seconds", "Duration of backend defragmentation.",
+    out.histogram("etcd_disk_backend_defrag_duration_seconds", "Time taken to defragment the backend.",
                   figures.defragment);
-    out.histogram("etcd_disk_backend_snapshot_duration_seconds", "Duration of writing a backend snapshot for a client.",
+    out.histogram("etcd_disk_backend_snapshot_duration_seconds", "Time taken to write a backend snapshot for a client.",
                   figures.backendSnapshot);
     out.gauge("etcd_disk_defrag_inflight", "1 while the backend is being defragmented, otherwise 0.",
               number(figures.defragmenting.value()));
@@ -161,7 +162,7 @@ void addDisk(MetricFamilies& out, const node::Figures& figures) {
                   figures.snapshotSave);
     out.histogram("etcd_snap_db_fsync_duration_seconds", "Latency of fsync for a received snapshot.",
                   figures.receivedStoreSync);
-    out.histogram("etcd_snap_db_save_total_duration_seconds", "Duration of receiving and saving a snapshot.",
+    out.histogram("etcd_snap_db_save_total_duration_seconds", "Time taken to receive and save a snapshot.",
                   figures.receivedStoreSave);
 }
 
@@ -188,56 +189,57 @@ void addStore(MetricFamilies& out, const node::Node& node, const node::Figures& 
               number(size.inUse));
     out.gauge("etcd_mvcc_db_open_read_transactions", "Number of open read transactions.",
               number(figures.openViews->load(std::memory_order_relaxed)));
-    out.counter("etcd_mvcc_put_total", "Puts that this member applied.", number(store.puts));
-    out.counter("etcd_mvcc_delete_total", "Deletes that this member applied.", number(store.deletes));
-    out.counter("etcd_mvcc_range_total", "Range requests served by this member.", number(store.ranges));
-    out.counter("etcd_mvcc_txn_total", "Transactions with more than one operation that this member applied.",
+    out.counter("etcd_mvcc_put_total", "Number of puts applied by this member.", number(store.puts));
+    out.counter("etcd_mvcc_delete_total", "Number of deletes applied by this member.", number(store.deletes));
+    out.counter("etcd_mvcc_range_total", "Number of range requests served by this member.", number(store.ranges));
+    out.counter("etcd_mvcc_txn_total", "Number of multi-operation transactions applied by this member.",
                 number(store.txns));
-    out.histogram("etcd_mvcc_hash_duration_seconds", "Duration of hashing the whole store.", figures.hash);
-    out.histogram("etcd_mvcc_hash_rev_duration_seconds", "Duration of hashing the keys at a revision.",
+    out.histogram("etcd_mvcc_hash_duration_seconds", "Time taken to hash the whole store.", figures.hash);
+    out.histogram("etcd_mvcc_hash_rev_duration_seconds", "Time taken to hash the keys at a revision.",
                   figures.hashByRevision);
 
     // Of 3.4 alone, but for the ranges.
     out.gauge("etcd_debugging_mvcc_db_total_size_in_bytes", "Size of the backend file in bytes.", number(size.total));
-    out.counter("etcd_debugging_mvcc_put_total", "Puts that this member applied.", number(store.puts));
-    out.counter("etcd_debugging_mvcc_delete_total", "Deletes that this member applied.", number(store.deletes));
-    out.counter("etcd_debugging_mvcc_txn_total", "Transactions with more than one operation.", number(store.txns));
-    out.counter("etcd_debugging_mvcc_range_total", "Range requests served by this member.", number(store.ranges));
+    out.counter("etcd_debugging_mvcc_put_total", "Number of puts applied by this member.", number(store.puts));
+    out.counter("etcd_debugging_mvcc_delete_total", "Number of deletes applied by this member.", number(store.deletes));
+    out.counter("etcd_debugging_mvcc_txn_total", "Number of multi-operation transactions.", number(store.txns));
+    out.counter("etcd_debugging_mvcc_range_total", "Number of range requests served by this member.",
+                number(store.ranges));
 
-    out.gauge("etcd_debugging_mvcc_keys_total", "Keys in the store, not counting deleted keys.",
+    out.gauge("etcd_debugging_mvcc_keys_total", "Number of keys in the store, excluding deleted keys.",
               number(store.liveKeys));
     out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Total size of the keys and values in applied puts.",
               number(store.putBytes));
     out.gauge("etcd_debugging_auth_revision", "Current revision of the auth store.", number(authRevision));
-    out.gauge("etcd_debugging_mvcc_current_revision", "The store's revision.", number(revision));
+    out.gauge("etcd_debugging_mvcc_current_revision", "Current revision of the store.", number(revision));
     out.gauge("etcd_debugging_mvcc_compact_revision", "Revision of the last compaction, or -1 if there has been none.",
               number(compacted == 0 ? -1 : compacted));
-    out.counter("etcd_debugging_mvcc_db_compaction_keys_total", "Rows that compactions removed.",
+    out.counter("etcd_debugging_mvcc_db_compaction_keys_total", "Number of rows removed by compaction.",
                 number(store.compactedRows));
     out.gauge("etcd_debugging_mvcc_db_compaction_last",
               "Unix time of the last compaction, or 0 if there has been none.",
               number(figures.lastCompactionUnixSeconds.value()));
     out.histogram("etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
-                  "Pause caused by one compaction batch.", figures.compactionPause, {}, kMilliseconds);
+                  "Duration of the pause caused by each compaction batch.", figures.compactionPause, {}, kMilliseconds);
     out.histogram("etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
-                  "Total duration of removing a compaction's rows.", figures.compactionTotal, {}, kMilliseconds);
+                  "Total time taken to remove the rows of a compaction.", figures.compactionTotal, {}, kMilliseconds);
     out.histogram("etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
-                  "Duration of applying a compaction, before its rows are removed.", figures.compactionSchedule, {},
+                  "Time taken to apply a compaction, excluding row removal.", figures.compactionSchedule, {},
                   kMilliseconds);
 
-    out.counter("etcd_debugging_mvcc_events_total", "Events sent to watchers.", number(store.eventsSent));
+    out.counter("etcd_debugging_mvcc_events_total", "Number of events sent to watchers.", number(store.eventsSent));
     out.gauge("etcd_debugging_mvcc_watch_stream_total", "Number of open watch streams.", number(store.watchStreams));
     out.gauge("etcd_debugging_mvcc_watcher_total", "Number of watchers.", number(store.watchers));
     out.gauge("etcd_debugging_mvcc_slow_watcher_total", "Number of unsynced watchers.", number(store.slowWatchers));
     out.gauge("etcd_debugging_mvcc_pending_events_total", "Number of events waiting to be sent to slow clients.",
               number(store.pendingEvents));
 
-    out.counter("etcd_debugging_lease_granted_total", "Leases granted.", number(store.leasesGranted));
-    out.counter("etcd_debugging_lease_revoked_total", "Leases revoked.", number(store.leasesRevoked));
-    out.counter("etcd_debugging_lease_renewed_total", "Lease renewals while this member was the leader.",
+    out.counter("etcd_debugging_lease_granted_total", "Number of leases granted.", number(store.leasesGranted));
+    out.counter("etcd_debugging_lease_revoked_total", "Number of leases revoked.", number(store.leasesRevoked));
+    out.counter("etcd_debugging_lease_renewed_total", "Number of lease renewals while this member was the leader.",
                 number(store.leasesRenewed));
-    out.counter("etcd_debugging_server_lease_expired_total", "Leases that expired while this member was the leader.",
-                number(store.leasesExpired));
+    out.counter("etcd_debugging_server_lease_expired_total",
+                "Number of leases that expired while this member was the leader.", number(store.leasesExpired));
     out.histogram("etcd_debugging_lease_ttl_total", "TTLs of granted leases, in seconds.",
                   node::doublingBounds(1, mvcc::StoreFigures::kTtlBuckets - 1),
                   {store.leaseTtls.begin(), store.leaseTtls.end()}, number(store.leaseTtlSecondsSum));
@@ -261,9 +263,10 @@ void addCalls(MetricFamilies& out, const CallFigures& calls) {
                                {"grpc_service", std::string(method->method->service())},
                                {"grpc_type", typeName(method->method->kind)}};
         out.counter("grpc_server_started_total", "Number of RPCs started.", number(method->started.value()), labels);
-        out.counter("grpc_server_msg_received_total", "Messages received from clients.",
+        out.counter("grpc_server_msg_received_total", "Number of messages received from clients.",
                     number(method->received.value()), labels);
-        out.counter("grpc_server_msg_sent_total", "Messages sent to clients.", number(method->sent.value()), labels);
+        out.counter("grpc_server_msg_sent_total", "Number of messages sent to clients.", number(method->sent.value()),
+                    labels);
         for (std::size_t code = 0; code < CallFigures::kCodes; ++code) {
             Labels withCode = {{"grpc_code", statusCodeName(static_cast<StatusCode>(code))}};
             withCode.insert(withCode.end(), labels.begin(), labels.end());
@@ -283,10 +286,9 @@ void addCalls(MetricFamilies& out, const CallFigures& calls) {
                         {{"client_api_version", version->version}, {"type", unary ? "unary" : "stream"}});
         }
     }
-    out.counter("etcd_network_client_grpc_received_bytes_total", "Bytes of messages received from clients.",
+    out.counter("etcd_network_client_grpc_received_bytes_total", "Total bytes received from clients.",
                 number(calls.bytesReceived()));
-    out.counter("etcd_network_client_grpc_sent_bytes_total", "Bytes of messages sent to clients.",
-                number(calls.bytesSent()));
+    out.counter("etcd_network_client_grpc_sent_bytes_total", "Total bytes sent to clients.", number(calls.bytesSent()));
 }
 
 void addProcess(MetricFamilies& out) {

@@ -55,17 +55,16 @@ base::Status checkStoreWithOthers(const node::Config& config, node::Node& node) 
         const std::string name = (member.name.empty() ? "" : member.name + " ") + "(" + base::hexId(member.id) + ")";
         const base::Result<StoreHash> other = answer.get();
         if (!other)
-            node.warn("the stores were not compared with member " + name + ": " + other.error().text);
+            node.warn("skipped the store hash comparison with member " + name + ": " + other.error().text);
         else if (other->compactRevision == own.compactRevision && other->hash != own.hash)
             different += (different.empty() ? "" : ", ") + name;
     }
     if (different.empty()) return {};
     return base::Error{base::Errc::corruption,
                        "--experimental-initial-corrupt-check: at revision " + std::to_string(own.revision) +
-                           " the store of this member differs from that of " + different +
-                           "; it does not start. 'etcdctl endpoint hashkv --cluster' shows the hashes of the members "
-                           "that run. If this "
-                           "one differs from all of them, remove it (member remove " +
+                           ", this member's store differs from the store of " + different +
+                           "; refusing to start. Run 'etcdctl endpoint hashkv --cluster' to see the hashes of the "
+                           "running members. If this member differs from all of them, remove it (member remove " +
                            base::hexId(node.status().nodeId) +
                            "), delete its data directory, add it again (member add) and start it with "
                            "--initial-cluster-state=existing"};

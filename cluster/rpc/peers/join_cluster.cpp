@@ -62,8 +62,9 @@ base::Result<node::Membership> fetchMembership(const node::Config& config) {
     if (answer) return std::move(*answer);
     return base::Error{
         base::Errc::unavailable,
-        "cannot learn the members of the existing cluster; asked the peer URLs of --initial-cluster:" + asked +
-            "\nname the peer URL of a running member there, or use --initial-cluster-state new for a new cluster",
+        "cannot fetch the members of the existing cluster; tried these peer URLs from --initial-cluster:" + asked +
+            "\nadd the peer URL of a running member to --initial-cluster, or use --initial-cluster-state new to create "
+            "a new cluster",
         0};
 }
 

@@ -63,8 +63,7 @@ CallStatus timeLeft(const std::string& request, const HttpAnswer& answer, std::s
         ttl.set_ttl(-1);
     } else if (answer.head.status == 200) {
         leasepb::LeaseInternalResponse internal;
-        if (!internal.ParseFromString(answer.body))
-            return {StatusCode::internal, "the leader's response cannot be parsed"};
+        if (!internal.ParseFromString(answer.body)) return {StatusCode::internal, "cannot parse the leader's response"};
         ttl = std::move(*internal.mutable_leasetimetoliveresponse());
         ttl.clear_header();
     } else {
@@ -81,7 +80,7 @@ CallStatus promoted(const HttpAnswer& answer, std::string& response) {
     }
     if (answer.head.status != 200) return unexplained(answer);
     const auto members = node::membersFromJson(answer.body);
-    if (!members) return {StatusCode::internal, "the leader's response cannot be parsed"};
+    if (!members) return {StatusCode::internal, "cannot parse the leader's response"};
     pb::MemberPromoteResponse out;
     for (const node::Member& member : *members) toProto(member, *out.add_members());
     return response = out.SerializeAsString(), CallStatus();

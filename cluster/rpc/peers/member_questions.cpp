@@ -51,7 +51,7 @@ base::Result<node::Membership> MemberQuestions::membersNow(const std::string& ur
     const auto answer = get(url, "/members", within);
     if (!answer) return answer.error();
     if (answer->head.status != 200)
-        return base::Error{base::Errc::aborted, "refused with status " + std::to_string(answer->head.status) + ": " +
+        return base::Error{base::Errc::aborted, "rejected with status " + std::to_string(answer->head.status) + ": " +
                                                     answer->body.substr(0, answer->body.find('\n'))};
     const auto members = node::membersFromJson(answer->body);
     if (!members) return members.error();

@@ -32,7 +32,7 @@ std::vector<std::string> resolveUntil(const std::string& host, Moment giveUp, co
         if (future.wait_until(giveUp) != std::future_status::ready) return {};
         auto found = future.get();
         if (found) return std::move(*found);
-        if (first) warn(found.error().text + "; it is tried for 30 s");
+        if (first) warn(found.error().text + "; retrying for 30 s");
         if (std::chrono::steady_clock::now() + kResolveAgainAfter >= giveUp) return {};
         std::this_thread::sleep_for(kResolveAgainAfter);
     }

@@ -177,7 +177,7 @@ void Peer::readerOpened(StreamReader& reader, const PeerSelf& peer) {
     m_incoming[at(reader.kind())].retryAfter = kFirstRedial;
     m_lastRefusal.clear();
     if (const base::Nanoseconds after = m_reachability.succeeded(m_network.connections.edge().now()); after > 0)
-        m_network.node.warn("member " + name() + " is reached again, after " + std::to_string(after / base::kSecond) +
+        m_network.node.warn("member " + name() + " is reachable again after " + std::to_string(after / base::kSecond) +
                             " s");
     connected();
 }
@@ -210,7 +210,7 @@ void Peer::refused(int status, const std::string& why) {
     if (status == 409) {
         m_network.node.post([why](node::RaftLoop& raft) { raft.knownToPeer(why); });
     } else if (status != 404 && std::exchange(m_lastRefusal, why) != why) {  // 404: it does not know this one yet
-        m_network.node.warn("member " + name() + " refuses this one: " + why);
+        m_network.node.warn("member " + name() + " rejected this member: " + why);
     }
 }
 
@@ -223,7 +223,7 @@ std::string Peer::name() const {
 
 void Peer::notReached(const std::string& urlAndWhy) {
     if (m_reachability.failed(m_network.connections.edge().now()))
-        m_network.node.warn("member " + name() + " cannot be reached: " + urlAndWhy + "; it is tried again and again");
+        m_network.node.warn("member " + name() + " is unreachable: " + urlAndWhy + "; will keep retrying");
 }
 
 void Peer::connected() {

@@ -7,7 +7,7 @@ namespace raftarium::rpc {
 namespace {
 
 std::string named(std::string_view instance) {
-    return instance.empty() ? "the first one" : "\"" + std::string(instance) + "\"";
+    return instance.empty() ? "the original" : "\"" + std::string(instance) + "\"";
 }
 
 }  // namespace
@@ -19,7 +19,7 @@ const std::string& PeerAccess::addressOf(const std::string& url) const {
 
 std::string PeerAccess::refusal(std::string_view instance) const {
     if (instance == m_instance) return {};
-    return "this cluster was copied: the sender belongs to the instance " + named(instance) + ", this member to " +
+    return "this cluster was copied: the sender's instance is " + named(instance) + ", but this member's instance is " +
            named(m_instance) + "; check --peer-addresses and --instance-token";
 }
 

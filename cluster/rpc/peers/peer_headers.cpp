@@ -78,7 +78,7 @@ std::optional<HttpResponse> streamRefusal(const HttpRequest& request, std::uint6
     if (request.header("x-raft-to") != base::hexId(self.nodeId)) return refused(412, "to field mismatch");
     if (request.header("x-first-start").empty()) return std::nullopt;
     // Just started, it does not know yet who was here before: the entries that say so are still to be applied.
-    if (self.applied < self.commit) return refused(404, "this member has just started: ask again");
+    if (self.applied < self.commit) return refused(404, "this member is still starting; try again");
     const node::Membership known = node.membership();
     const auto member = known.members.find(from);
     const bool published = member != known.members.end() && !member->second.clientUrls.empty();

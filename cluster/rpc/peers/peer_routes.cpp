@@ -118,7 +118,7 @@ void PeerRoutes::hashKv(const HttpExchangePtr& exchange) {
                                                    {"compact_revision", result->compactRevision}};
             exchange->respond(HttpResponse::json(200, answer.dump()));
         },
-        [exchange] { exchange->respond(HttpResponse::error(503, "this member stops")); });
+        [exchange] { exchange->respond(HttpResponse::error(503, "this member is shutting down")); });
 }
 
 }  // namespace raftarium::rpc

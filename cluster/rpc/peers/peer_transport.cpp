@@ -64,7 +64,7 @@ void PeerTransport::stop() {
 void PeerTransport::end() {
     m_stopping = true;
     for (const auto& forward : std::exchange(m_forwards, {}))
-        forward->finish({StatusCode::unavailable, "this member stops"}, {});
+        forward->finish({StatusCode::unavailable, "this member is shutting down"}, {});
     m_forwardTimer.reset();
     m_peers.clear();
     m_connections->end();
@@ -189,7 +189,7 @@ void PeerTransport::forward(std::uint64_t member, const std::string& method, con
     const auto peer = m_peers.find(member);
     auto asked = leaderRequest(method, request);
     if (m_stopping || peer == m_peers.end() || !asked)
-        return done({StatusCode::unavailable, "no way to member " + base::hexId(member)}, {});
+        return done({StatusCode::unavailable, "no connection to member " + base::hexId(member)}, {});
     const auto forward = std::make_shared<Forward>(Forward{member, std::move(caller), std::move(done)});
     m_forwards.insert(forward);
     base::Nanoseconds within = kForwardWithin;
@@ -244,8 +244,8 @@ void PeerTransport::watchForwards() {
         m_forwards.erase(forward);
         // Later calls would wait behind it.
         if (const auto peer = m_peers.find(forward->to); peer != m_peers.end() && forward->to != leader)
-            peer->second->calls().close("another member leads");
-        forward->finish({StatusCode::unavailable, "the call was given up"}, {});
+            peer->second->calls().close("the leader has changed");
+        forward->finish({StatusCode::unavailable, "the call was abandoned"}, {});
     }
     if (!m_forwards.empty()) m_forwardTimer->start(kForwardLook, [this] { watchForwards(); });
 }

@@ -45,7 +45,7 @@ public:
     }
     base::Status write(std::string_view bytes) {
         if (m_file < 0) m_file = ::open(databasePath().c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-        if (m_file < 0) return failed("cannot create it");
+        if (m_file < 0) return failed("cannot create the file");
         // The last bytes so far may be the hash.
         m_tail += bytes;
         const std::size_t keep = m_lmdb ? std::min(kStoreHashBytes, m_tail.size()) : 0;
@@ -53,7 +53,7 @@ public:
         if (m_lmdb) m_digest.add(content);
         for (std::size_t done = 0; done < content.size();) {
             const ssize_t count = ::write(m_file, content.data() + done, content.size() - done);
-            if (count <= 0) return failed("cannot write it");
+            if (count <= 0) return failed("cannot write the file");
             done += static_cast<std::size_t>(count);
         }
         m_tail.erase(0, content.size());
@@ -62,13 +62,13 @@ public:
     // Checks and syncs it. Then an LMDB file is at path().
     base::Status complete() {
         const base::Nanoseconds start = monotonicNow();
-        if (m_file < 0) return base::Error{base::Errc::corruption, "no store came behind the message"};
-        if (fdatasync(m_file) != 0) return failed("cannot sync it");
+        if (m_file < 0) return base::Error{base::Errc::corruption, "the message is not followed by snapshot data"};
+        if (fdatasync(m_file) != 0) return failed("cannot sync the file");
         m_node.figures().receivedStoreSync.observeNs(monotonicNow() - start);
         m_node.figures().receivedStoreSave.observeNs(monotonicNow() - m_beganNs);
         if (m_lmdb) {
             if (m_tail == m_digest.finish()) return {};
-            return base::Error{base::Errc::corruption, "the store does not match its SHA-256"};
+            return base::Error{base::Errc::corruption, "the snapshot does not match its SHA-256 checksum"};
         }
         const auto imported =
             storage::importDatabase(storage::posixFileSystem(), databasePath(), m_path, storage::LmdbOptions());
@@ -115,21 +115,21 @@ public:
         if (m_answered) return;
         m_node.figures().peers.of(m_id.sender).bytesReceived.add(bytes.size());
         if (!m_body.take(bytes, [this](std::string_view part) { m_unwritten += part; }))
-            return answer(400, "the body's chunks are malformed");
+            return answer(400, "malformed chunked encoding");
         if (m_message || takeMessage())
             writeOn();
         else if (m_body.done())
-            answer(400, "the message is not complete");
+            answer(400, "the message is incomplete");
     }
     void inputEnded() override {
         m_inputOver = true;
-        if (!m_body.done() || m_message == nullptr) answer(400, "the body ended too soon");
+        if (!m_body.done() || m_message == nullptr) answer(400, "unexpected end of the request body");
     }
     bool wantsInput() const override { return !m_inputOver && !m_answered && m_unwritten.size() < kUnwrittenMax; }
     void produce(std::string& out, std::size_t) override { out += std::exchange(m_response, {}); }
     bool closing() const override { return m_answered && m_response.empty(); }
     bool idle() const override { return false; }
-    void drain() override { answer(503, "this member stops"); }
+    void drain() override { answer(503, "this member is shutting down"); }
 
 private:
     // False: it is not complete yet, or not good.
@@ -167,7 +167,7 @@ private:
         m_writing = false;
         if (m_answered) return;
         if (!status) {
-            m_node.warn("a store was not received: " + status.error().text);
+            m_node.warn("failed to receive a snapshot: " + status.error().text);
             return answer(500, status.error().text);
         }
         m_host.changed();  // it may want input again
@@ -227,7 +227,8 @@ void addSnapshotRoute(HttpRoutes& routes, node::Node& node, const PeerAccess& ac
                                return HttpResponse::error(403, "the sender was removed from the cluster");
                            const bool chunked = !request.header("transfer-encoding").empty();
                            const auto length = base::parseNumber<std::uint64_t>(request.header("content-length"));
-                           if (!chunked && length.value_or(0) == 0) return HttpResponse::error(400, "there is no body");
+                           if (!chunked && length.value_or(0) == 0)
+                               return HttpResponse::error(400, "the request has no body");
                            return HttpTakeover(std::make_unique<Intake>(
                                host, node, work, chunked ? Http1Body::inChunks() : Http1Body::ofLength(*length),
                                idOfStore(request, sender, node), request.header(kStoreHeader) == kLmdbStore));

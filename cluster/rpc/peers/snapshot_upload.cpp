@@ -94,12 +94,12 @@ public:
           m_response(*this),
           m_timer(host.edge()),
           m_self(std::make_shared<Upload*>(this)) {
-        m_timer.start(kStalledMax, [this] { finish(failed("the receiver takes nothing")); });
+        m_timer.start(kStalledMax, [this] { finish(failed("the receiver stopped reading")); });
         readNext();
     }
     ~Upload() override {
         *m_self = nullptr;
-        finish(failed("the connection ended"));
+        finish(failed("the connection was closed"));
     }
 
     void receive(std::string_view bytes) override {
@@ -107,13 +107,14 @@ public:
     }
     void inputEnded() override {
         m_response.inputEnded();
-        finish(failed("the connection ended"));
+        finish(failed("the connection was closed"));
     }
     bool wantsInput() const override { return m_done != nullptr; }
     void produce(std::string& out, std::size_t) override {
         if (m_ready.empty() || m_done == nullptr) return;
         out += std::exchange(m_ready, {});
-        m_timer.start(m_left == 0 ? kAnswerMax : kStalledMax, [this] { finish(failed("no answer in time")); });
+        m_timer.start(m_left == 0 ? kAnswerMax : kStalledMax,
+                      [this] { finish(failed("timed out waiting for a response")); });
         readNext();
         const base::Nanoseconds now = m_host.edge().now();
         if (m_what->progress == nullptr || (m_left > 0 && now < m_toldNs + kTellEvery)) return;
@@ -122,7 +123,7 @@ public:
     }
     bool closing() const override { return m_done == nullptr; }
     bool idle() const override { return false; }
-    void drain() override { finish(failed("this member stops")); }
+    void drain() override { finish(failed("this member is shutting down")); }
 
 private:
     static base::Error failed(const std::string& why) { return {base::Errc::unavailable, why}; }
@@ -138,7 +139,7 @@ private:
     }
     void pieceRead(std::string piece) {
         m_reading = false;
-        if (piece.empty()) return finish(failed("the copy of the store cannot be read"));
+        if (piece.empty()) return finish(failed("cannot read the snapshot file"));
         m_left -= std::min<std::uint64_t>(piece.size(), m_left);
         m_ready += piece;
         m_host.changed();
@@ -152,7 +153,7 @@ private:
         if (m_status == 204)
             finish({});
         else
-            finish(failed("refused with status " + std::to_string(m_status) + ": " + m_text));
+            finish(failed("rejected with status " + std::to_string(m_status) + ": " + m_text));
     }
     void finish(const base::Status& status) {
         const Done done = std::exchange(m_done, nullptr);
@@ -198,7 +199,7 @@ std::string headOf(const SnapshotUpload& upload, std::uint64_t storeBytes) {
 void uploadSnapshot(ClientConnections& connections, WorkThread& work, SnapshotUpload upload,
                     std::function<void(const base::Status&)> done) {
     const auto kept = std::make_shared<const SnapshotUpload>(std::move(upload));
-    const auto dropped = [done] { done(base::Error{base::Errc::unavailable, "this member stops"}); };
+    const auto dropped = [done] { done(base::Error{base::Errc::unavailable, "this member is shutting down"}); };
     const auto prepare = [&connections, &work, kept, done] {
         const auto source = std::make_shared<StoreSource>();
         const auto opened = std::make_shared<const base::Status>(source->open(kept->path, kept->lmdb));

@@ -79,7 +79,7 @@ void StoreChecks::compare(const Own& before, const Own& after, const Others& oth
     const std::string at = " at revision " + std::to_string(before.revision);
     if (before.revision == after.revision && before.compactRevision == after.compactRevision &&
         before.hash != after.hash)
-        return raise("the store of this member had two hashes" + at);
+        return raise("this member's store produced two different hashes" + at);
     for (const auto& [id, other] : others) {
         if (other.revision > after.revision || other.compactRevision > after.compactRevision)
             return raise("member " + nameOf(id) + " is ahead of the leader, at revision " +
@@ -111,7 +111,7 @@ void StoreChecks::compareNext(const std::shared_ptr<std::vector<Own>>& newestFir
             if (other.compactRevision != own.compactRevision) continue;
             if (other.hash != own.hash)
                 return raise("the compaction at revision " + std::to_string(own.hashRevision) +
-                             " found other rows at " + nameOf(id) + " than at the leader");
+                             " produced a different hash on " + nameOf(id) + " than on the leader");
             ++compared;
         }
         if (compared == asked)
@@ -132,10 +132,10 @@ void StoreChecks::raise(const std::string& why) {
                              [](const mvcc::Alarm& alarm) { return alarm.type == mvcc::AlarmType::corrupt; });
     });
     if (raised) return;
-    m_node.warn(
-        why +
-        ": the alarm CORRUPT refuses writes from now on. 'etcdctl endpoint hashkv --cluster' shows who differs; "
-        "replace that member (member remove, delete its data directory, member add), then 'etcdctl alarm disarm'");
+    m_node.warn(why +
+                "; raising the CORRUPT alarm, which blocks writes. Run 'etcdctl endpoint hashkv --cluster' to see "
+                "which member differs, replace that member (member remove, delete its data directory, member add), "
+                "then run 'etcdctl alarm disarm'");
     etcdserverpb::AlarmRequest request;
     request.set_action(etcdserverpb::AlarmRequest::ACTIVATE);
     request.set_alarm(etcdserverpb::CORRUPT);

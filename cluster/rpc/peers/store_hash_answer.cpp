@@ -25,7 +25,7 @@ base::Result<StoreHash> storeHashOf(const base::Result<HttpAnswer>& answer) {
     if (answer->head.status != 200)
         return base::Error{base::Errc::unavailable, answer->body.substr(0, answer->body.find('\n'))};
     const nlohmann::json json = base::parseLimitedJson<nlohmann::json>(answer->body);
-    if (!json.is_object()) return base::Error{base::Errc::unavailable, "the response is not JSON"};
+    if (!json.is_object()) return base::Error{base::Errc::unavailable, "the response is not valid JSON"};
     return StoreHash{static_cast<std::uint32_t>(numberIn(json, "hash")),
                      numberIn(json.value("header", nlohmann::json::object()), "revision"),
                      numberIn(json, "compact_revision")};

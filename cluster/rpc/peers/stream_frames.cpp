@@ -132,12 +132,12 @@ void FrameReader::takeKind(char kind) {
     if (kind == kSign) return expect(Part::kind, 1);
     if (kind == kFollowing) return expect(Part::count, kNumberBytes);
     if (kind == kWhole) return expect(Part::length, kNumberBytes);
-    m_fault = "a frame of the unknown kind " + std::to_string(static_cast<unsigned char>(kind));
+    m_fault = "unknown frame type " + std::to_string(static_cast<unsigned char>(kind));
 }
 
 void FrameReader::expectLong(Part part, std::string_view length) {
     const std::uint64_t bytes = base::readFixed64Be(length.data());
-    if (bytes > kPartBytesMax) m_fault = "a frame of " + std::to_string(bytes) + " bytes";
+    if (bytes > kPartBytesMax) m_fault = "oversized frame of " + std::to_string(bytes) + " bytes";
     expect(part, static_cast<std::size_t>(bytes));
 }
 

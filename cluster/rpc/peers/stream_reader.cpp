@@ -42,7 +42,7 @@ void StreamReader::receive(std::string_view bytes) {
 
 void StreamReader::inputEnded() {
     if (!m_closing) m_response.inputEnded();
-    close("the other member ended the stream");
+    close("the peer closed the stream");
 }
 
 void StreamReader::produce(std::string& out, std::size_t) {
@@ -59,7 +59,8 @@ void StreamReader::responseBegan(const Http1ResponseHead& head) {
     m_frames.emplace(m_kind, peer.incarnation != 0, m_from, m_to,
                      [this](raft::Message&& message, std::uint64_t counter) {
                          if (m_closing || m_owner == nullptr) return;
-                         if (!m_owner->received(std::move(message), counter)) close("a message of another member");
+                         if (!m_owner->received(std::move(message), counter))
+                             close("received a message from an unexpected member");
                      });
     if (m_owner != nullptr) m_owner->readerOpened(*this, peer);
 }
@@ -70,18 +71,18 @@ void StreamReader::responseContent(std::string_view part) {
         if (m_why.size() < kRefusalTextMax) m_why += part;
     } else if (!m_frames->receive(part)) {
         if (m_owner != nullptr) m_owner->messageUnreadable();
-        close("malformed: " + m_frames->fault());
+        close("malformed stream: " + m_frames->fault());
     }
 }
 
 void StreamReader::responseEnded() {
     while (m_why.ends_with('\n')) m_why.pop_back();
-    close("the other member ended the stream");
+    close("the peer closed the stream");
 }
 
 void StreamReader::look() {
     const base::Nanoseconds left = m_heardNs + kSilenceMax - m_host.edge().now();
-    if (left <= 0) return close("nothing was heard for 5 s");
+    if (left <= 0) return close("no data received for 5 s");
     m_timer.start(left, [this] { look(); });
 }
 

@@ -45,7 +45,7 @@ public:
     void produce(std::string& out, std::size_t atMost) override;
     bool closing() const override { return m_closing; }
     bool idle() const override { return false; }
-    void drain() override { close("this member stops"); }
+    void drain() override { close("this member is shutting down"); }
 
 private:
     void responseBegan(const Http1ResponseHead& head) override;

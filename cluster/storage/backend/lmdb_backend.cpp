@@ -357,7 +357,7 @@ base::Status BufferedLmdbBackend::replaceWith(const std::string& path) {
         measure();
     }
     for (Frozen& frozen : dropped) {
-        if (frozen.done) frozen.done(base::Error{base::Errc::aborted, "the content of " + m_path + " was replaced"});
+        if (frozen.done) frozen.done(base::Error{base::Errc::aborted, "the contents of " + m_path + " were replaced"});
     }
     return {};
 }

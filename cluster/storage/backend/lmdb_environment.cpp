@@ -52,9 +52,9 @@ base::Error LmdbEnvironment::error(const char* what, int code) const {
     std::string text = std::string("cannot ") + what + " " + m_path + ": ";
     switch (code) {
         case MDB_INVALID:
-            return {base::Errc::corruption, text + "it is not a database of this program"};
+            return {base::Errc::corruption, text + "it is not a Raftarium database"};
         case MDB_VERSION_MISMATCH:
-            return {base::Errc::corruption, text + "another version of LMDB wrote it"};
+            return {base::Errc::corruption, text + "it was written by a different version of LMDB"};
         case MDB_CORRUPTED:
         case MDB_PAGE_NOTFOUND:
         case MDB_PANIC:
@@ -130,8 +130,8 @@ base::Status LmdbEnvironment::openOwn(const LmdbOptions& options) {
     if (result == 0) return checkLength();
     base::Error failure = error("open", result);
     if (result == ENOMEM)
-        failure.text += ": the address space for " + std::to_string(mapBytes / kMapUnit) +
-                        " MiB is not there; raise its limit (ulimit -v) or lower --quota-backend-bytes";
+        failure.text += ": cannot reserve " + std::to_string(mapBytes / kMapUnit) +
+                        " MiB of address space; raise the limit (ulimit -v) or lower --quota-backend-bytes";
     return failure;
 }
 
@@ -155,8 +155,8 @@ base::Status LmdbEnvironment::checkLength() {
     if (::fstat(m_descriptor, &file) != 0) return error("examine", errno);
     const std::uint64_t needed = (static_cast<std::uint64_t>(info.me_last_pgno) + 1) * stat.ms_psize;
     if (static_cast<std::uint64_t>(file.st_size) >= needed) return {};
-    return base::Error{base::Errc::corruption, m_path + " is cut short: " + std::to_string(file.st_size) +
-                                                   " bytes of " + std::to_string(needed)};
+    return base::Error{base::Errc::corruption, m_path + " is truncated: it has " + std::to_string(file.st_size) +
+                                                   " bytes, but needs " + std::to_string(needed)};
 }
 
 base::Status LmdbEnvironment::openDatabases(bool readOnly) {

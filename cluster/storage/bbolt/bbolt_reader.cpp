@@ -78,15 +78,15 @@ base::Status BboltReader::start(base::FileSystem& fs) {
     if (m_pageBytes == 0)
         return base::Error{base::Errc::corruption, m_path + " is not a bbolt file (no valid meta page)"};
     if (m_pages < 3 || m_pages > *size / m_pageBytes) {
-        return base::Error{base::Errc::corruption, m_path + " is cut short: it has " + std::to_string(*size) +
-                                                       " bytes, its pages need " + std::to_string(m_pages) + " times " +
-                                                       std::to_string(m_pageBytes)};
+        return base::Error{base::Errc::corruption, m_path + " is truncated: it has " + std::to_string(*size) +
+                                                       " bytes, but needs " + std::to_string(m_pages) +
+                                                       " pages of size " + std::to_string(m_pageBytes)};
     }
     m_reached.assign(m_pages, false);
     m_hasLastKey = false;
     return walk(m_root, 0, [&](const Element& element) -> base::Status {
         if ((element.flags & bbolt::kBucketFlag) == 0 || element.value.size() < bbolt::kBucketHeaderBytes) {
-            return damage(m_root, "an entry of the root is not a bucket");
+            return damage(m_root, "the root contains an entry that is not a bucket");
         }
         m_names.emplace_back(element.key);
         m_values.emplace_back(element.value);
@@ -95,15 +95,16 @@ base::Status BboltReader::start(base::FileSystem& fs) {
 }
 
 base::Result<std::string> BboltReader::readPage(std::uint64_t id) {
-    if (id < 2 || id >= m_pages) return damage(id, "reached, but the file has " + std::to_string(m_pages) + " pages");
+    if (id < 2 || id >= m_pages)
+        return damage(id, "the page is referenced, but the file has only " + std::to_string(m_pages) + " pages");
     auto page = m_file->readAt(id * m_pageBytes, m_pageBytes);
     if (!page) return page;
-    if (page->size() < m_pageBytes) return damage(id, "the file ends within it");
+    if (page->size() < m_pageBytes) return damage(id, "the page is truncated");
     const std::uint64_t overflow = readFixed32Le(page->data() + 12);
-    if (readFixed64Le(page->data()) != id) return damage(id, "it carries another number");
-    if (overflow >= m_pages - id) return damage(id, "it goes beyond the last page");
+    if (readFixed64Le(page->data()) != id) return damage(id, "the page header has the wrong ID");
+    if (overflow >= m_pages - id) return damage(id, "the page overflows past the end of the file");
     for (std::uint64_t i = id; i <= id + overflow; ++i) {
-        if (m_reached[i]) return damage(i, "reached twice");
+        if (m_reached[i]) return damage(i, "the page is referenced twice");
         m_reached[i] = true;
     }
     if (overflow == 0) return page;
@@ -120,8 +121,8 @@ base::Status BboltReader::walk(std::uint64_t id, int depth, const ElementVisitor
 base::Status BboltReader::visitPage(std::string_view page, std::uint64_t id, int depth, const ElementVisitor& visit) {
     const std::uint16_t flags = readFixed16Le(page.data() + 8), count = readFixed16Le(page.data() + 10);
     const bool branch = flags == bbolt::kBranchPage;
-    if (!branch && flags != bbolt::kLeafPage) return damage(id, "it is neither branch nor leaf");
-    if (branch && count == 0) return damage(id, "a branch without children");
+    if (!branch && flags != bbolt::kLeafPage) return damage(id, "the page is neither a branch nor a leaf");
+    if (branch && count == 0) return damage(id, "the branch page has no children");
     for (std::uint16_t i = 0; i < count; ++i) {
         const auto found = element(page, id, i, branch);
         if (!found) return found.error();
@@ -140,13 +141,14 @@ base::Status BboltReader::visitPage(std::string_view page, std::uint64_t id, int
 base::Result<BboltReader::Element> BboltReader::element(std::string_view page, std::uint64_t id, std::uint16_t index,
                                                         bool branch) const {
     const std::size_t start = bbolt::kPageHeaderBytes + std::size_t{index} * bbolt::kElementBytes;
-    if (start + bbolt::kElementBytes > page.size()) return damage(id, "its elements do not fit");
+    if (start + bbolt::kElementBytes > page.size()) return damage(id, "the elements do not fit in the page");
     const char* p = page.data() + start;
     Element element{};
     const std::uint64_t position = readFixed32Le(p + (branch ? 0 : 4));
     const std::uint64_t keyBytes = readFixed32Le(p + (branch ? 4 : 8));
     const std::uint64_t valueBytes = branch ? 0 : readFixed32Le(p + 12);
-    if (start + position + keyBytes + valueBytes > page.size()) return damage(id, "a key or value lies outside of it");
+    if (start + position + keyBytes + valueBytes > page.size())
+        return damage(id, "a key or value lies outside the page");
     element.key = page.substr(start + position, keyBytes);
     if (branch) {
         element.child = readFixed64Le(p + 8);
@@ -163,15 +165,16 @@ base::Status BboltReader::scan(std::string_view bucket, const Visitor& visit) {
     const std::string_view value = m_values[static_cast<std::size_t>(it - m_names.begin())];
     const std::uint64_t root = readFixed64Le(value.data());
     const auto plainOnly = [&](const Element& element) -> base::Status {
-        if (element.flags != 0) return damage(root, "a bucket within bucket " + std::string(bucket));
+        if (element.flags != 0) return damage(root, "unsupported nested bucket in bucket " + std::string(bucket));
         return visit(element.key, element.value);
     };
     m_reached.assign(m_pages, false);
     m_hasLastKey = false;
     if (root != 0) return walk(root, 0, plainOnly);
     const std::string_view inlinePage = value.substr(bbolt::kBucketHeaderBytes);
-    if (inlinePage.size() < bbolt::kPageHeaderBytes) return damage(m_root, "an inline bucket is cut");
-    if (readFixed16Le(inlinePage.data() + 8) != bbolt::kLeafPage) return damage(m_root, "an inline bucket is no leaf");
+    if (inlinePage.size() < bbolt::kPageHeaderBytes) return damage(m_root, "an inline bucket is truncated");
+    if (readFixed16Le(inlinePage.data() + 8) != bbolt::kLeafPage)
+        return damage(m_root, "an inline bucket is not a leaf page");
     return visitPage(inlinePage, m_root, 0, plainOnly);
 }
 

@@ -108,7 +108,7 @@ public:
     base::Status tryLock() override {
         if (!alive()) return dead();
         if (m_node->locked && !m_holdsLock)
-            return failed(base::Errc::unavailable, m_path, "is locked by another opener");
+            return failed(base::Errc::unavailable, m_path, "is locked by another handle");
         m_node->locked = m_holdsLock = true;
         return {};
     }

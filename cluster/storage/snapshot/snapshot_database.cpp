@@ -53,7 +53,7 @@ base::Result<std::string> sha256(const base::File& file, std::uint64_t bytes) {
             file.readAt(offset, static_cast<std::size_t>(std::min<std::uint64_t>(kChunkBytes, bytes - offset)));
         if (!part) return part.error();
         if (part->empty())
-            return base::Error{base::Errc::ioError, "the snapshot file became shorter while it was read"};
+            return base::Error{base::Errc::ioError, "the snapshot file was truncated while it was being read"};
         ok = EVP_DigestUpdate(context.get(), part->data(), part->size()) == 1;
         offset += part->size();
     }
@@ -161,9 +161,9 @@ base::Result<SnapshotHash> readSnapshotHash(base::FileSystem& fs, const std::str
 base::Status checkSnapshotHash(base::FileSystem& fs, const std::string& path) {
     const auto hash = readSnapshotHash(fs, path);
     if (!hash) return hash.error();
-    if (hash->stored.empty()) return base::Error{base::Errc::notFound, path + " has no hash at its end"};
+    if (hash->stored.empty()) return base::Error{base::Errc::notFound, path + " has no trailing hash"};
     if (hash->stored == hash->computed) return {};
-    return base::Error{base::Errc::corruption, path + ": the SHA-256 at its end does not match its content"};
+    return base::Error{base::Errc::corruption, path + ": the trailing SHA-256 checksum does not match the contents"};
 }
 
 base::Result<std::optional<std::string>> readDatabaseValue(base::FileSystem& fs, const std::string& path,
@@ -182,7 +182,7 @@ base::Result<std::optional<std::string>> readDatabaseValue(base::FileSystem& fs,
 
 base::Result<ImportResult> importDatabase(base::FileSystem& fs, const std::string& path, const std::string& target,
                                           const LmdbOptions& options, const ImportEdit& edit) {
-    if (fs.exists(target)) return base::Error{base::Errc::exists, target + " exists already"};
+    if (fs.exists(target)) return base::Error{base::Errc::exists, target + " already exists"};
     auto reader = BboltReader::open(fs, path);
     if (!reader) return reader.error();
     const std::string temporary = target + ".import";

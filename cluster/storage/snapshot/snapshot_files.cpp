@@ -39,7 +39,7 @@ base::Result<raft::Snapshot> decodeFile(const std::string& path, std::string_vie
     if (crc == 0 || data.empty()) return broken("empty snapshot");
     if (base::crc32c(0, data) != crc) return broken("CRC mismatch");
     auto snapshot = wire::decodeSnapshot(data);
-    if (!snapshot) return broken("the snapshot cannot be decoded");
+    if (!snapshot) return broken("cannot decode the snapshot");
     return snapshot;
 }
 

@@ -89,7 +89,7 @@ private:
 
 base::Status WalFiles::createFirst() {
     const std::string temporary = m_directory + ".tmp";
-    if (m_fs.exists(m_directory)) return base::Error{base::Errc::exists, m_directory + " exists already"};
+    if (m_fs.exists(m_directory)) return base::Error{base::Errc::exists, m_directory + " already exists"};
     if (const auto status = m_fs.removeAll(temporary); !status) return status;
     if (const auto status = m_fs.createDirectories(temporary); !status) return status;
     const std::string name = walSegmentName({0, 0});
@@ -158,12 +158,12 @@ base::Status WalFiles::repair(WalSegmentEnd& end, WalContent& content) {
     const auto size = tail().size();
     if (!size) return size.error();
     if (const auto status = copyFile(m_fs, tail(), path + ".broken"); !status) {
-        return base::Error{status.error().code, "cannot repair the torn end of " + path + ": " + status.error().text +
-                                                    "; nothing was changed"};
+        return base::Error{status.error().code, "cannot repair the torn write at the end of " + path + ": " +
+                                                    status.error().text + "; nothing was changed"};
     }
     content.repaired = true;
-    content.repairText = end.tornText + describeBeyond(end) + "; cut there (" + std::to_string(*size - end.offset) +
-                         " bytes to the end of the file), the original is kept as " + path + ".broken";
+    content.repairText = end.tornText + describeBeyond(end) + "; truncated the file there (removed " +
+                         std::to_string(*size - end.offset) + " bytes); the original is kept as " + path + ".broken";
     return {};
 }
 

@@ -22,7 +22,7 @@ bool Wal::untouched(base::FileSystem& fs, const std::string& directory) {
     const auto visit = [](const WalFrame& frame) -> base::Status {
         const auto type = static_cast<WalRecordType>(frame.type);
         if (type != WalRecordType::entry && type != WalRecordType::state) return {};
-        return base::Error{base::Errc::exists, "there is more than the head"};
+        return base::Error{base::Errc::exists, "the segment contains more than its header records"};
     };
     return WalWalk().walkSegment(segments->front(), **file, true, visit).ok();
 }
@@ -44,7 +44,7 @@ base::Result<std::vector<WalSnapshotMark>> readWalSnapshotMarks(base::FileSystem
             }
             if (frame.type == static_cast<std::int64_t>(WalRecordType::snapshot)) {
                 auto mark = decodeWalSnapshotMark(frame.data);
-                if (!mark) return base::Error{base::Errc::corruption, "the snapshot record cannot be decoded"};
+                if (!mark) return base::Error{base::Errc::corruption, "cannot decode the snapshot record"};
                 marks.push_back(std::move(*mark));
             }
             return {};

@@ -137,7 +137,8 @@ base::Result<WalFrameState> brokenLength(WalBytes& bytes, const WalFrame& frame,
     if (!whole) return whole.error();
     problem.text = std::move(text);
     if (*whole == 0 || *whole == frame.length) return otherwise;  // if equal, the file ends within the padding
-    problem.text = {RAFTARIUM_TEXT("Wal", "{0}, but a complete one of {1} bytes is present"), {problem.text, *whole}};
+    problem.text = {RAFTARIUM_TEXT("Wal", "{0}, but a complete record of {1} bytes is present"),
+                    {problem.text, *whole}};
     return WalFrameState::damaged;
 }
 
@@ -150,14 +151,14 @@ base::Result<WalFrameState> checkEnd(WalBytes& bytes, std::uint64_t offset, std:
     const auto rest = bytes.read(offset + 8, static_cast<std::size_t>(sectorEnd - offset - 8));
     if (!rest) return rest.error();
     if (!allZero(*rest)) {
-        problem.text = {RAFTARIUM_TEXT("Wal", "the length word is zero, but data follows"), {}};
+        problem.text = {RAFTARIUM_TEXT("Wal", "the length field is zero, but data follows"), {}};
         return WalFrameState::damaged;
     }
     if (offset + 8 != sectorEnd) return WalFrameState::end;
     const auto whole = wholeRecordAfter(bytes, offset, crc);
     if (!whole) return whole.error();
     if (*whole == 0) return WalFrameState::end;
-    problem.text = {RAFTARIUM_TEXT("Wal", "the length word is zero, but a complete record follows in the next sector"),
+    problem.text = {RAFTARIUM_TEXT("Wal", "the length field is zero, but a complete record follows in the next sector"),
                     {}};
     return WalFrameState::torn;
 }
@@ -184,7 +185,7 @@ base::Result<WalFrameState> parseWalFrame(WalBytes& bytes, std::uint64_t offset,
     const std::uint64_t left = bytes.size() - std::min(offset, bytes.size());
     if (left == 0) return WalFrameState::end;
     if (left < 8) {
-        problem.text = {RAFTARIUM_TEXT("Wal", "the file ends within a length word"), {}};
+        problem.text = {RAFTARIUM_TEXT("Wal", "the file ends in the middle of a length field"), {}};
         return WalFrameState::torn;
     }
     const auto wordBytes = bytes.read(offset, 8);
@@ -196,14 +197,14 @@ base::Result<WalFrameState> parseWalFrame(WalBytes& bytes, std::uint64_t offset,
         const auto unpadded = isUnpaddedFrame(bytes, word, frame);
         if (!unpadded) return unpadded.error();
         if (!*unpadded) {
-            problem.text = {RAFTARIUM_TEXT("Wal", "the length word {0} is invalid"), {base::hexDigits(word, 16)}};
+            problem.text = {RAFTARIUM_TEXT("Wal", "the length field {0} is invalid"), {base::hexDigits(word, 16)}};
             return WalFrameState::damaged;
         }
     }
     if (frame.length + frame.padding > left - 8) {
         return brokenLength(
             bytes, frame, crc, WalFrameState::torn, problem,
-            {RAFTARIUM_TEXT("Wal", "the record of {0} bytes extends past the end of the file"), {frame.length}});
+            {RAFTARIUM_TEXT("Wal", "the {0}-byte record extends past the end of the file"), {frame.length}});
     }
     const auto body = bytes.read(offset + 8, static_cast<std::size_t>(frame.length + frame.padding));
     if (!body) return body.error();
@@ -222,7 +223,7 @@ base::Result<WalFrameState> parseWalFrame(WalBytes& bytes, std::uint64_t offset,
     }
     frame.data = {};
     return brokenLength(bytes, frame, crc, torn ? WalFrameState::torn : WalFrameState::damaged, problem,
-                        {RAFTARIUM_TEXT("Wal", "the record of {0} bytes cannot be decoded"), {frame.length}});
+                        {RAFTARIUM_TEXT("Wal", "the {0}-byte record cannot be decoded"), {frame.length}});
 }
 
 base::Result<bool> parseUncheckedWalFrame(WalBytes& bytes, std::uint64_t offset, WalFrame& frame) {

@@ -78,9 +78,9 @@ base::Text textOf(const WalRecordsBeyond& beyond) {
     if (beyond.firstIndex == 0)
         return {RAFTARIUM_TEXT("Wal", "complete records follow at offset {0}"), {beyond.offset}};
     if (beyond.firstIndex == beyond.lastIndex)
-        return {RAFTARIUM_TEXT("Wal", "complete records follow at offset {0}, with entry {1}"),
+        return {RAFTARIUM_TEXT("Wal", "complete records follow at offset {0}, including entry {1}"),
                 {beyond.offset, beyond.firstIndex}};
-    return {RAFTARIUM_TEXT("Wal", "complete records follow at offset {0}, with entries {1} to {2}"),
+    return {RAFTARIUM_TEXT("Wal", "complete records follow at offset {0}, including entries {1} to {2}"),
             {beyond.offset, beyond.firstIndex, beyond.lastIndex}};
 }
 

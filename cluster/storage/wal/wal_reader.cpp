@@ -67,7 +67,7 @@ base::Result<std::vector<WalSegment>> chooseWalSegments(const std::vector<WalSeg
     }
     if (first == all.size()) {
         return base::Error{base::Errc::notFound,
-                           directory + " has no log segment that reaches back to index " + std::to_string(index)};
+                           directory + " has no log segment that goes back to index " + std::to_string(index)};
     }
     for (std::size_t i = first + 1; i < all.size(); ++i) {
         if (all[i].name.sequence == all[i - 1].name.sequence + 1) continue;
@@ -102,7 +102,7 @@ base::Result<WalSegmentEnd> WalWalk::walkSegment(const WalSegment& segment, cons
             status = visit(frame);
         } else if (status && m_crc && *m_crc != frame.crc) {
             status = damage("CRC mismatch: expected " + walCrcText(*m_crc) +
-                            " from the records before, the crc record carries " + walCrcText(frame.crc));
+                            " from the preceding records, but the crc record has " + walCrcText(frame.crc));
         }
         if (!status) return base::Error{status.error().code, place(segment, end.offset) + status.error().text};
         end.crc = frame.crc;
@@ -130,9 +130,9 @@ base::Status WalCollector::add(const WalFrame& frame) {
 
 base::Status WalCollector::addMetadata(const WalFrame& frame) {
     const auto metadata = decodeWalMetadata(frame.data);
-    if (!metadata) return damage("the metadata record cannot be decoded");
+    if (!metadata) return damage("cannot decode the metadata record");
     if (m_metadata && (m_metadata->nodeId != metadata->nodeId || m_metadata->clusterId != metadata->clusterId)) {
-        return damage("the metadata record names another member or cluster than the first one");
+        return damage("the metadata record has a different member or cluster ID than the first one");
     }
     m_metadata = metadata;
     return {};
@@ -140,11 +140,12 @@ base::Status WalCollector::addMetadata(const WalFrame& frame) {
 
 base::Status WalCollector::addEntry(const WalFrame& frame) {
     auto entry = decodeWalEntry(frame.data);
-    if (!entry) return damage("the entry record cannot be decoded");
+    if (!entry) return damage("cannot decode the entry record");
     const std::string what = "entry " + termIndex(entry->term, entry->index);
-    if (entry->term == 0 || entry->term > kTermMax || entry->index == 0) return damage(what + " is impossible");
+    if (entry->term == 0 || entry->term > kTermMax || entry->index == 0) return damage(what + " is invalid");
     if (entry->index <= m_state.commit && m_lastIndex >= entry->index) {
-        return damage(what + " would overwrite a committed one (commit index " + std::to_string(m_state.commit) + ")");
+        return damage(what + " would overwrite a committed entry (commit index " + std::to_string(m_state.commit) +
+                      ")");
     }
     m_lastIndex = entry->index;
     if (entry->index <= m_from.index) {
@@ -159,7 +160,7 @@ base::Status WalCollector::addEntry(const WalFrame& frame) {
     }
     // The first entry may be from before the snapshot's entry was overwritten; finish() checks the ones that remain.
     const raft::Term before = position == 0 ? 0 : m_entries[position - 1].term;
-    if (entry->term < before) return damage(what + " follows one of the later term " + std::to_string(before));
+    if (entry->term < before) return damage(what + " follows an entry with the higher term " + std::to_string(before));
     m_entries.resize(position);
     m_entries.push_back(std::move(*entry));
     return {};
@@ -167,7 +168,7 @@ base::Status WalCollector::addEntry(const WalFrame& frame) {
 
 base::Status WalCollector::addState(const WalFrame& frame) {
     const auto state = decodeWalState(frame.data);
-    if (!state) return damage("the state record cannot be decoded");
+    if (!state) return damage("cannot decode the state record");
     const bool voteChanged = state->term == m_state.term && m_state.vote != raft::kNone && state->vote != m_state.vote;
     if (state->term == 0 || state->term > kTermMax || state->term < m_state.term || state->commit < m_state.commit ||
         voteChanged) {
@@ -182,7 +183,7 @@ base::Status WalCollector::addState(const WalFrame& frame) {
 
 base::Status WalCollector::addMark(const WalFrame& frame) {
     auto mark = decodeWalSnapshotMark(frame.data);
-    if (!mark) return damage("the snapshot record cannot be decoded");
+    if (!mark) return damage("cannot decode the snapshot record");
     if (mark->index == m_from.index) {
         if (mark->term != m_from.term) {
             return damage("the snapshot record " + termIndex(mark->term, mark->index) +
@@ -203,15 +204,16 @@ base::Status WalCollector::addMark(const WalFrame& frame) {
 
 base::Status WalCollector::finish(const std::string& directory, WalContent& content) {
     if (!m_metadata)
-        return damage(directory +
-                      " holds no metadata record: nothing was ever written to this log, or its beginning is lost");
+        return damage(
+            directory +
+            " has no metadata record: either nothing was ever written to this log, or its beginning is missing");
     if (!m_found) {
         return base::Error{base::Errc::notFound,
                            directory + " has no record of the snapshot " + termIndex(m_from.term, m_from.index)};
     }
     if (!m_entries.empty() && m_entries.front().term < m_from.term) {
         return damage(directory + ": entry " + termIndex(m_entries.front().term, m_entries.front().index) +
-                      " follows the snapshot " + termIndex(m_from.term, m_from.index) + " of a later term");
+                      " follows the snapshot " + termIndex(m_from.term, m_from.index) + ", which has a higher term");
     }
     std::erase_if(m_marks, [&](const WalSnapshotMark& mark) { return mark.index > m_state.commit; });
     content.metadata = *m_metadata;

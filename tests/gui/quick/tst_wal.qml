@@ -98,7 +98,7 @@ Item {
             verify(said(wal, "0000000000000000-0000000000000000.wal at offset ") !== null, "in its own words")
             mouseClick(Find.button(wal, "Truncate the copy here"))
             tryVerify(() => said(wal, "truncated at byte ") !== null, patience)
-            tryVerify(() => said(wal, "entries that this member confirmed are missing from the log") !== null, patience)
+            tryVerify(() => said(wal, "entries that this member acknowledged are missing from the log") !== null, patience)
         }
     }
 }
