@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// For programs that look for broken checks (tools/mutant): they go on after one.
+// This hook lets programs that search for failing checks (tools/mutant) continue after a check fails.
 #pragma once
 
 namespace raftarium::base {
 
-// Called for a failed check, before it is printed; it may throw, and the process goes on. Null: none.
+// The handler runs before a failed check is printed. If it throws, the process continues. Null removes it.
 void setCheckHandler(void (*handler)());
 
 }  // namespace raftarium::base

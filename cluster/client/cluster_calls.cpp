@@ -11,7 +11,7 @@ namespace raftarium::client {
 
 namespace pb = etcdserverpb;
 
-base::Result<std::pair<Header, std::vector<MemberInfo>>> membersAsKnown(const ClientOptions& options) {
+base::Result<std::pair<Header, std::vector<MemberInfo>>> listMembersSerializable(const ClientOptions& options) {
     Endpoints endpoints({options.endpoints, options.credentials}, Probe::yes, options.dialTimeoutMs);
     const auto answer = callEtcd<pb::Cluster>(endpoints, options, Retry::reads, &pb::Cluster::Stub::MemberList,
                                               pb::MemberListRequest());

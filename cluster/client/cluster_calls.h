@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Single calls about the cluster that programs make once, beside those of EtcdClient.
+// These functions make one-off cluster requests that EtcdClient does not cover.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -14,14 +14,14 @@
 
 namespace raftarium::client {
 
-// The members as the server that is asked knows them, which needs no majority.
-base::Result<std::pair<Header, std::vector<MemberInfo>>> membersAsKnown(const ClientOptions& options);
+// Lists the members from the server's local state, so it works without a quorum.
+base::Result<std::pair<Header, std::vector<MemberInfo>>> listMembersSerializable(const ClientOptions& options);
 
-// Towards the cluster version before: whether it can be done, that it shall be, that it shall not. Since etcd 3.5.
-enum class DowngradeStep : std::uint8_t { validate, enable, cancel };  // numbers of the API
+// Validates, starts or cancels a downgrade to the previous cluster version. Requires etcd 3.5 or later.
+enum class DowngradeStep : std::uint8_t { validate, enable, cancel };  // values match the API
 struct DowngradeResult {
     Header header;
-    std::string version;  // of the cluster, now
+    std::string version;  // the current cluster version
 };
 base::Result<DowngradeResult> downgrade(const ClientOptions& options, DowngradeStep step, const std::string& version);
 

@@ -8,7 +8,7 @@
 
 namespace raftarium::client {
 
-// Whether the files that are named can be used. The error names the one that cannot.
+// Checks that the credential files are usable. The error names the file that is not.
 base::Status checkFiles(const Credentials& credentials);
 
 }  // namespace raftarium::client

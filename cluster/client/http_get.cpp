@@ -12,15 +12,15 @@
 namespace raftarium::client {
 namespace {
 
-constexpr std::size_t kLongestAnswer = 16 << 20;
+constexpr std::size_t kHttpResponseBytesMax = 16 << 20;
 
-// HTTP/1.0: the server closes at the end, and the body comes as it is.
-base::Result<std::string> bodyOf(const std::string& answer, const std::string& what) {
-    const std::size_t end = answer.find("\r\n\r\n");
-    const std::string status = answer.substr(0, answer.find("\r\n"));
+// With HTTP/1.0 the body is not chunked, and the server closes the connection at its end.
+base::Result<std::string> bodyOf(const std::string& response, const std::string& what) {
+    const std::size_t end = response.find("\r\n\r\n");
+    const std::string status = response.substr(0, response.find("\r\n"));
     if (end == std::string::npos) return base::Error{base::Errc::unavailable, what + ": no response"};
     if (status.find(" 200 ") == std::string::npos) return base::Error{base::Errc::notFound, what + ": " + status};
-    return answer.substr(end + 4);
+    return response.substr(end + 4);
 }
 
 }  // namespace
@@ -32,7 +32,7 @@ base::Result<std::string> httpGet(const std::string& endpoint, const Credentials
     if (url->isUnix())
         return base::Error{base::Errc::unimplemented, endpoint + ": " + path + " cannot be fetched over a Unix socket"};
     const std::string target = url->address(), what = target + path;
-    const WithoutSigpipe guard;
+    const ScopedSigpipeBlock guard;
     Bio connection = connectTo(target);
     if (!connection) return base::Error{base::Errc::unavailable, "cannot connect to " + target};
     const bool secure = url->isTls() || (credentials.given() && endpoint.find("://") == std::string::npos);
@@ -41,8 +41,8 @@ base::Result<std::string> httpGet(const std::string& endpoint, const Credentials
     if (secure) {
         const auto files = readPemFiles(credentials);
         if (!files) return files.error();
-        context = contextOf({*files, credentials.skipVerify}, Protocol::http1);
-        session = sessionOver(*context, std::move(connection), hostOf(target));
+        context = createTlsContext({*files, credentials.skipVerify}, Protocol::http1);
+        session = createTlsSession(*context, std::move(connection), hostOf(target));
         if (SSL_connect(session.get()) != 1)
             return base::Error{base::Errc::unavailable, what + ": TLS handshake failed"};
     }
@@ -50,14 +50,14 @@ base::Result<std::string> httpGet(const std::string& endpoint, const Credentials
     const int size = static_cast<int>(request.size());
     const int sent =
         secure ? SSL_write(session.get(), request.data(), size) : BIO_write(connection.get(), request.data(), size);
-    std::string answer;
+    std::string response;
     std::array<char, 16'384> piece;
-    for (int read = sent; read > 0 && answer.size() < kLongestAnswer;) {
+    for (int read = sent; read > 0 && response.size() < kHttpResponseBytesMax;) {
         read = secure ? SSL_read(session.get(), piece.data(), piece.size())
                       : BIO_read(connection.get(), piece.data(), piece.size());
-        if (read > 0) answer.append(piece.data(), static_cast<std::size_t>(read));
+        if (read > 0) response.append(piece.data(), static_cast<std::size_t>(read));
     }
-    return bodyOf(answer, what);
+    return bodyOf(response, what);
 }
 
 }  // namespace raftarium::client

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a server tells on its client port without gRPC: /metrics, /health, /version.
+// This function fetches the plain HTTP endpoints of a client port: /metrics, /health and /version.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -11,7 +11,7 @@
 
 namespace raftarium::client {
 
-// The body of the answer, if its status is 200. `endpoint`: see ClientOptions; no unix sockets.
+// Returns the response body if the status is 200. `endpoint` is as in ClientOptions, but cannot be a Unix socket.
 base::Result<std::string> httpGet(const std::string& endpoint, const Credentials& credentials, const std::string& path);
 
 }  // namespace raftarium::client

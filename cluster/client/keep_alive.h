@@ -7,8 +7,9 @@
 
 namespace raftarium::client {
 
-// For all clients that this program makes from now on: a silent server is asked for a sign of life after `timeMs`, and
-// has `answerMs` to give it. Six seconds and five without this; servers take no shorter time than that.
+// Configures keepalive pings for all clients created afterward: an idle server is pinged after `timeMs` and must
+// respond within `answerMs`. The defaults are 6 s and 5 s. `timeMs` is at least 6 s, because servers reject more
+// frequent pings.
 void setKeepAlive(std::int64_t timeMs, std::int64_t answerMs);
 
 }  // namespace raftarium::client

@@ -14,13 +14,13 @@ namespace {
 using Steady = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
-constexpr milliseconds kAgain{250}, kRenewNotBefore{500};
+constexpr milliseconds kRenewRetryDelay{250}, kRenewIntervalMin{500};
 
-bool mayComeBack(const base::Error& error) {
+bool isTransientLeaseError(const base::Error& error) {
     return error.code == base::Errc::unavailable || error.code == base::Errc::timeout;
 }
 
-// Returns early when stop is asked for.
+// Returns early if a stop is requested.
 void sleepUntil(Steady::time_point until, const std::stop_token& stop) {
     std::mutex mutex;
     std::condition_variable_any woken;
@@ -40,11 +40,11 @@ base::Status keepLeaseAlive(EtcdClient& client, std::int64_t id, milliseconds pa
             const milliseconds life = std::chrono::seconds(lease->ttl);
             until = now + life;
             if (auto went = onRenewed(*lease); !went) return went;
-            sleepUntil(now + std::max(life / 3, kRenewNotBefore), stop);
-        } else if (!mayComeBack(lease.error()) || now >= until) {
+            sleepUntil(now + std::max(life / 3, kRenewIntervalMin), stop);
+        } else if (!isTransientLeaseError(lease.error()) || now >= until) {
             return lease.error();
         } else {
-            sleepUntil(now + kAgain, stop);
+            sleepUntil(now + kRenewRetryDelay, stop);
         }
     }
     return {};
@@ -65,7 +65,7 @@ LeaseKeeper::LeaseKeeper(EtcdClient& client, std::int64_t id, std::int64_t ttlSe
 LeaseKeeper::~LeaseKeeper() {
     m_thread.request_stop();
     m_thread.join();
-    if (!m_ended.stop_requested()) static_cast<void>(m_client.leaseRevoke(m_id));  // else it ends by itself
+    if (!m_ended.stop_requested()) static_cast<void>(m_client.leaseRevoke(m_id));  // otherwise it expires
 }
 
 }  // namespace raftarium::client

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Keeps a lease alive: a renewal after each third of its time, as etcd's clients do.
+// These helpers keep a lease alive by renewing it after each third of its TTL, as etcd's clients do.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -17,13 +17,13 @@
 
 namespace raftarium::client {
 
-// Renews until `stop` is asked for (then there is no error), `onRenewed` fails, or the lease ends: with Errc::notFound
-// if it is gone, else with the reason why no server answered for as long as it would live. `patience`: for the first
-// renewal, when that time is not known yet.
+// Renews the lease until a stop is requested (which is not an error), `onRenewed` fails, or the lease expires. The
+// error is Errc::notFound if the lease is gone, or the connection error if no server responded for a whole TTL.
+// `patience` is the timeout for the first renewal, when the TTL is not known yet.
 base::Status keepLeaseAlive(EtcdClient& client, std::int64_t id, std::chrono::milliseconds patience,
                             const std::function<base::Status(const LeaseInfo&)>& onRenewed, std::stop_token stop);
 
-// A new lease, kept alive by a thread until this is destroyed, and revoked then: the keys that have it are gone.
+// Grants a lease and keeps it alive on a thread. The destructor revokes the lease, which deletes its keys.
 class LeaseKeeper {
 public:
     static base::Result<std::unique_ptr<LeaseKeeper>> begin(EtcdClient& client, std::int64_t ttlSeconds);
@@ -32,7 +32,7 @@ public:
     LeaseKeeper& operator=(const LeaseKeeper&) = delete;
 
     std::int64_t id() const { return m_id; }
-    // Stop is asked for when the lease has ended by itself.
+    // A stop is requested on this token when the lease expires.
     std::stop_token ended() const { return m_ended.get_token(); }
 
 private:

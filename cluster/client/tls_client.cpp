@@ -17,8 +17,8 @@
 namespace raftarium::client {
 namespace {
 
-constexpr int kConnectWithinSeconds = 1;
-constexpr timeval kAnswerWithin{1, 0};
+constexpr int kConnectTimeoutSeconds = 1;
+constexpr timeval kSocketTimeout{1, 0};
 
 }  // namespace
 
@@ -27,7 +27,7 @@ base::Status checkFiles(const Credentials& credentials) {
     return files ? base::Status() : base::Status(files.error());
 }
 
-WithoutSigpipe::WithoutSigpipe() {
+ScopedSigpipeBlock::ScopedSigpipeBlock() {
     ::sigemptyset(&m_pipe);
     ::sigaddset(&m_pipe, SIGPIPE);
     sigset_t pending;
@@ -35,7 +35,7 @@ WithoutSigpipe::WithoutSigpipe() {
     ::pthread_sigmask(SIG_BLOCK, &m_pipe, &m_before);
 }
 
-WithoutSigpipe::~WithoutSigpipe() {
+ScopedSigpipeBlock::~ScopedSigpipeBlock() {
     constexpr timespec now{0, 0};
     while (!m_wasPending && ::sigtimedwait(&m_pipe, nullptr, &now) < 0 && errno == EINTR) {
     }
@@ -44,12 +44,12 @@ WithoutSigpipe::~WithoutSigpipe() {
 
 Bio connectTo(const std::string& target) {
     Bio connection(BIO_new_connect(target.c_str()));
-    if (!connection || BIO_do_connect_retry(connection.get(), kConnectWithinSeconds, 20) != 1) return nullptr;
+    if (!connection || BIO_do_connect_retry(connection.get(), kConnectTimeoutSeconds, 20) != 1) return nullptr;
     int fd = -1;
     BIO_get_fd(connection.get(), &fd);
     BIO_socket_nbio(fd, 0);
-    ::setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &kAnswerWithin, sizeof kAnswerWithin);
-    ::setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &kAnswerWithin, sizeof kAnswerWithin);
+    ::setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &kSocketTimeout, sizeof kSocketTimeout);
+    ::setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &kSocketTimeout, sizeof kSocketTimeout);
     return connection;
 }
 
@@ -58,29 +58,29 @@ std::string hostOf(const std::string& target) {
     return host.size() > 2 && host.front() == '[' ? host.substr(1, host.size() - 2) : host;
 }
 
-SslContext contextOf(const TlsSide& side, Protocol protocol) {
+SslContext createTlsContext(const TlsClientConfig& config, Protocol protocol) {
     SslContext context(SSL_CTX_new(TLS_client_method()));
-    if (side.files.ca.empty()) tls::trustSystemAuthorities(context.get());
-    const Bio authorities = reader(side.files.ca);
+    if (config.files.ca.empty()) tls::trustSystemAuthorities(context.get());
+    const Bio authorities = reader(config.files.ca);
     while (const Certificate one{PEM_read_bio_X509(authorities.get(), nullptr, nullptr, nullptr)})
         X509_STORE_add_cert(SSL_CTX_get_cert_store(context.get()), one.get());
-    if (!side.files.cert.empty()) {
-        const Bio chain = reader(side.files.cert);
+    if (!config.files.cert.empty()) {
+        const Bio chain = reader(config.files.cert);
         const Certificate own(PEM_read_bio_X509(chain.get(), nullptr, nullptr, nullptr));
-        const Key key(PEM_read_bio_PrivateKey(reader(side.files.key).get(), nullptr, nullptr, nullptr));
+        const Key key(PEM_read_bio_PrivateKey(reader(config.files.key).get(), nullptr, nullptr, nullptr));
         SSL_CTX_use_certificate(context.get(), own.get());
         SSL_CTX_use_PrivateKey(context.get(), key.get());
         while (const Certificate issuer{PEM_read_bio_X509(chain.get(), nullptr, nullptr, nullptr)})
             SSL_CTX_add1_chain_cert(context.get(), issuer.get());
     }
-    SSL_CTX_set_verify(context.get(), side.skipVerify ? SSL_VERIFY_NONE : SSL_VERIFY_PEER, nullptr);
+    SSL_CTX_set_verify(context.get(), config.skipVerify ? SSL_VERIFY_NONE : SSL_VERIFY_PEER, nullptr);
     static constexpr unsigned char kHttp2[] = {2, 'h', '2'};
     if (protocol == Protocol::http2) SSL_CTX_set_alpn_protos(context.get(), kHttp2, sizeof kHttp2);
     ERR_clear_error();
     return context;
 }
 
-SslSession sessionOver(SSL_CTX& context, Bio connection, const std::string& host) {
+SslSession createTlsSession(SSL_CTX& context, Bio connection, const std::string& host) {
     SslSession session(SSL_new(&context));
     if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session.get()), host.c_str()) != 1) {
         SSL_set1_host(session.get(), host.c_str());

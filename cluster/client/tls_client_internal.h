@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Connections to servers without gRPC, blocking, with limits of a second. Internal to this layer.
+// These helpers open blocking connections without gRPC, with one-second timeouts. Internal to this layer.
 #pragma once
 
 #include "cluster/client/openssl_internal.h"
@@ -13,34 +13,34 @@
 
 namespace raftarium::client {
 
-// The client's side.
-struct TlsSide {
+// The client's TLS settings.
+struct TlsClientConfig {
     PemFiles files;
     bool skipVerify = false;
 };
 
-// OpenSSL writes to its sockets with write(). Where the server has closed one, that sends SIGPIPE, which would end the
-// whole program: while this exists it is taken back, and the write fails like any other.
-class WithoutSigpipe {
+// Blocks SIGPIPE while it exists. OpenSSL writes to its sockets with write(), so a socket that the server has closed
+// would otherwise kill the process. The write fails with an ordinary error instead.
+class ScopedSigpipeBlock {
 public:
-    WithoutSigpipe();
-    ~WithoutSigpipe();
-    WithoutSigpipe(const WithoutSigpipe&) = delete;
-    WithoutSigpipe& operator=(const WithoutSigpipe&) = delete;
+    ScopedSigpipeBlock();
+    ~ScopedSigpipeBlock();
+    ScopedSigpipeBlock(const ScopedSigpipeBlock&) = delete;
+    ScopedSigpipeBlock& operator=(const ScopedSigpipeBlock&) = delete;
 
 private:
     sigset_t m_pipe{}, m_before{};
     bool m_wasPending = false;
 };
 
-// `target`: "127.0.0.1:2379". Null if nobody can be reached there.
+// `target` has the form "127.0.0.1:2379". Returns null if the connection fails.
 Bio connectTo(const std::string& target);
-// Without a port, and without the brackets of an IPv6 address.
+// Returns the host without the port and without the brackets of an IPv6 address.
 std::string hostOf(const std::string& target);
 
 enum class Protocol : std::uint8_t { http1, http2 };
-SslContext contextOf(const TlsSide& side, Protocol protocol);
-// Expects a certificate for `host`. The handshake is yet to come.
-SslSession sessionOver(SSL_CTX& context, Bio connection, const std::string& host);
+SslContext createTlsContext(const TlsClientConfig& config, Protocol protocol);
+// Creates a session that expects a certificate for `host`. The caller performs the handshake.
+SslSession createTlsSession(SSL_CTX& context, Bio connection, const std::string& host);
 
 }  // namespace raftarium::client

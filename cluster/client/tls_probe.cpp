@@ -18,7 +18,7 @@ bool isAlert(unsigned long error) {
     return ERR_GET_LIB(error) == ERR_LIB_SSL && reason > SSL_AD_REASON_OFFSET && reason < SSL_AD_REASON_OFFSET + 256;
 }
 
-std::string reasonOf(SSL* session, const TlsSide& side, const std::string& host) {
+std::string reasonOf(SSL* session, const TlsClientConfig& side, const std::string& host) {
     const unsigned long error = ERR_peek_error();
     const long verified = SSL_get_verify_result(session);
     if (!side.skipVerify && verified != X509_V_OK) {
@@ -45,13 +45,13 @@ std::string reasonOf(SSL* session, const TlsSide& side, const std::string& host)
 std::string whyTlsFails(const std::string& target, const Credentials& credentials) {
     const base::Result<PemFiles> files = readPemFiles(credentials);
     if (!files.ok()) return files.error().text;
-    const TlsSide side{*files, credentials.skipVerify};
-    const WithoutSigpipe guard;
+    const TlsClientConfig side{*files, credentials.skipVerify};
+    const ScopedSigpipeBlock guard;
     Bio connection = connectTo(target);
     if (!connection) return {};
-    const SslContext context = contextOf(side, Protocol::http2);
+    const SslContext context = createTlsContext(side, Protocol::http2);
     const std::string host = hostOf(target);
-    const SslSession session = sessionOver(*context, std::move(connection), host);
+    const SslSession session = createTlsSession(*context, std::move(connection), host);
     if (SSL_connect(session.get()) != 1) return reasonOf(session.get(), side, host);
     // In TLS 1.3 a server judges the client's certificate after the client's handshake is over. Otherwise it sends the
     // beginning of HTTP/2.

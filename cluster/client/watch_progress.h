@@ -7,7 +7,7 @@
 
 namespace raftarium::client {
 
-// The server tells how far a watch of EtcdClient has come, by an update without events.
+// Asks the server for the progress of an EtcdClient watch. The response is an update without events.
 void requestProgress(WatchHandle& watch);
 
 }  // namespace raftarium::client

@@ -103,6 +103,7 @@ public:
 
     // 0 = current. At a revision where the store was compacted, the hash which that compaction has left, if it is one
     // of the last ten since the start.
+    // hashKv() and hashAll() are defined in store_scanner.cpp to avoid an include cycle.
     base::Result<HashKvResult> hashKv(std::int64_t revision) const;
     // Those that compactions have left, oldest first; at most ten.
     std::vector<HashKvResult> compactionHashes() const;

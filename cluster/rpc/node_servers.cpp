@@ -85,7 +85,7 @@ base::Status checkListeners(const node::Config& config) {
             !free)
             return free;
     if (base::Status usable = checkPeerTls(config); !usable) return usable;
-    if (auto tokens = SignedTokens::ofFlag(config.authToken); !tokens) return tokens.error();
+    if (auto tokens = SignedTokens::fromFlag(config.authToken); !tokens) return tokens.error();
     if (base::Status free = checkClientListeners(config); !free) return free;
     if (!config.adminSocket.empty()) return prepareAdminSocket(config.adminSocket);
     return {};

@@ -23,7 +23,7 @@ bool keyFollows(std::string_view text) {
     return end != text.begin() && end != text.end() && *end == ':';
 }
 
-// Walks through the places where YAML's own characters are expected, and leaves out texts and comments.
+// Scans the positions where YAML syntax is expected, skipping strings and comments.
 class Scanner {
 public:
     std::vector<std::pair<int, std::string>> run(std::string_view yaml) {
@@ -41,7 +41,7 @@ private:
         m_rest = line;
         if (m_quote != 0 && !skipQuoted()) return;
         const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
-        if (m_rest.size() == line.size()) {  // it begins outside of a quoted text
+        if (m_rest.size() == line.size()) {  // the line starts outside a quoted string
             m_rest.remove_prefix(indent);
             if (m_rest.find_first_not_of(" \t\r") == std::string_view::npos) return;
             if (m_block && indent > *m_block) return;
@@ -73,7 +73,7 @@ private:
             note();
             return;
         }
-        // Between two fields on one line, behind a value without quotation marks.
+        // A full-width comma may separate two fields on one line, after an unquoted value.
         if (m_rest.starts_with(kWideComma) && keyFollows(m_rest.substr(kWideComma.size())) && note()) {
             m_keyMayCome = true;
             return;
@@ -84,7 +84,7 @@ private:
         m_valueMayCome = m_keyMayCome || c == ':';
     }
 
-    // Notes what stands here if it is odd.
+    // Records the character at this position if it is a lookalike.
     bool note() {
         const auto odd = base::oddCharacterAt(m_rest);
         if (!odd) return false;
@@ -95,7 +95,7 @@ private:
         return true;
     }
 
-    // To behind the closing mark; false if the text goes on in the next line.
+    // Skips past the closing quote. Returns false if the string continues on the next line.
     bool skipQuoted() {
         while (!m_rest.empty()) {
             const char c = m_rest.front();
@@ -110,9 +110,9 @@ private:
     }
 
     int m_line = 0;
-    std::string_view m_rest;             // of the line
-    char m_quote = 0;                    // of the text that is open
-    std::optional<std::size_t> m_block;  // the indent of the key whose text stands in the lines below
+    std::string_view m_rest;             // the rest of the line
+    char m_quote = 0;                    // the quote of the open string
+    std::optional<std::size_t> m_block;  // the indent of the key whose block scalar follows
     bool m_keyMayCome = true, m_valueMayCome = true;
     std::vector<std::pair<int, std::string>> m_found;
 };

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Finds characters that only look like those of YAML: a tab before a key, a full-width colon behind it, a no-break
-// space instead of a blank. What YAML makes of them shows as another fault, often lines later. Texts may hold all of
-// them.
+// This function finds characters that look like YAML syntax but are not, such as a tab before a key, a full-width colon
+// after it, or a no-break space. The parser usually reports them as a different error, often several lines later.
+// Strings may contain any of them.
 #pragma once
 
 #include <string>
@@ -13,8 +13,8 @@
 
 namespace raftarium::yaml {
 
-// With their lines, from 1. Asked only about files in which something is wrong: in a good one such a character can
-// stand there, too, as part of a text without quotation marks.
+// Returns each finding with its 1-based line. Call it only for files that have an error, because valid files may
+// contain such characters in unquoted strings.
 std::vector<std::pair<int, std::string>> oddCharactersOf(std::string_view yaml);
 
 }  // namespace raftarium::yaml

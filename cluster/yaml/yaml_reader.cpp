@@ -18,11 +18,11 @@ std::optional<YAML::Node> YamlReader::load(const std::string& text) {
     m_text = std::move(document.text);
     if (document.root) return document.root;
     if (!document.isSyntaxError) {
-        m_text.clear();  // no odd character is to blame
+        m_text.clear();  // a lookalike character is not the cause
         note(document.errorLine, document.error);
         return std::nullopt;
     }
-    // What looks right and is not often shows at a later place only.
+    // A lookalike character often causes a syntax error only on a later line.
     const auto odd = oddCharactersOf(m_text);
     if (odd.empty() || odd.front().first > document.errorLine)
         note(document.errorLine, "invalid YAML: " + document.error);
@@ -37,7 +37,7 @@ void YamlReader::note(int line, const std::string& problem) { m_problems.emplace
 
 base::Error YamlReader::error() {
     const auto odd = oddCharactersOf(m_text);
-    m_problems.insert(m_problems.begin(), odd.begin(), odd.end());  // of a line they are said first
+    m_problems.insert(m_problems.begin(), odd.begin(), odd.end());  // listed first within their line
     std::stable_sort(m_problems.begin(), m_problems.end(),
                      [](const auto& a, const auto& b) { return a.first < b.first; });
     std::string out;

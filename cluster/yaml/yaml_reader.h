@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// YAML with checks: what is missing, of the wrong kind or not known is noted with its line. Only readers of files that
-// people write (lessons, schedules) include this.
+// YamlReader validates YAML while reading it, and records missing, mistyped and unknown fields with their lines. Only
+// the readers of hand-written files (lessons, schedules) include it.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -23,22 +23,22 @@ class YamlReader {
 public:
     explicit YamlReader(std::string file) : m_file(std::move(file)) {}
 
-    // Nothing if the text is no YAML or exceeds a limit (yaml_document.h): error() says why.
+    // Returns nothing if the text is invalid YAML or exceeds a limit (yaml_document.h); error() gives the reason.
     std::optional<YAML::Node> load(const std::string& text);
 
     void note(const YAML::Node& where, const std::string& problem) { note(lineOf(where), problem); }
     void note(int line, const std::string& problem);
     bool good() const { return m_problems.empty(); }
-    base::Error error();  // with all that was noted, by line, and the characters that may be the reason
+    base::Error error();  // lists all problems by line, with any lookalike characters
 
     // 1 for a missing node or an empty file.
     static int lineOf(const YAML::Node& node) { return node ? std::max(node.Mark().line + 1, 1) : 1; }
     // Like map[key], which throws for a scalar. The result converts to false if `map` is not a map or lacks the key.
     static YAML::Node field(const YAML::Node& map, const char* key);
 
-    // Notes what is no map, and the keys that are not among these.
+    // Records a problem if the node is not a map, and one for each key that is not in `keys`.
     bool isMap(const YAML::Node& node, std::string_view what, std::initializer_list<std::string_view> keys);
-    // The items of a list; none if it is missing.
+    // Returns the items of a list, or no items if the key is missing.
     std::vector<YAML::Node> list(const YAML::Node& map, const char* key);
     std::string text(const YAML::Node& node);
     std::int64_t number(const YAML::Node& map, const char* key, std::int64_t least, std::int64_t most,

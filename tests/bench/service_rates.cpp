@@ -47,7 +47,7 @@ std::string putAsJson(const std::string& endpoint, int number, int operations) t
                     static_cast<std::uint16_t>(std::stoi(endpoint.substr(endpoint.rfind(':') + 1)))});
     http::request<http::string_body> request(http::verb::post, "/v3/kv/put", 11);
     request.set(http::field::host, endpoint);
-    // Four digits are base64, too.
+    // Any four digits are valid base64.
     request.body() = R"({"key":")" + std::to_string(1000 + number) + R"(","value":")" + std::string(344, 'A') + R"("})";
     request.prepare_payload();
     boost::beast::flat_buffer buffer;

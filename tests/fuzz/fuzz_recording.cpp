@@ -70,7 +70,7 @@ void writeEvents(TraceWriter& writer, std::uint64_t seed) {
     (void)writer.flush();
 }
 
-// Only the writer of files compresses its records.
+// Only the file writer compresses its records.
 std::string compressedSeed() {
     const auto path = std::filesystem::temp_directory_path() / ("fuzz-recording-" + std::to_string(::getpid()));
     writeEvents(*TraceWriter::create(path, "demo").value(), 1);

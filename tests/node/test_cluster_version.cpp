@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Which version the members of a cluster agree on, and what this one says it is.
+// These tests cover the version that a cluster agrees on, and the version that this member reports.
 #include "cluster/node/leadership/cluster_version.h"
 #include "cluster/wire/requests.h"
 #include "tests/node/fake_host.h"
@@ -17,7 +17,7 @@ namespace {
 constexpr std::uint64_t kOwnMember = 1;
 constexpr base::MinorVersion k34{3, 4}, k35{3, 5}, k36{3, 6};
 
-// Members 2, 3 … are of etcd, of the versions given; an empty one has not been heard of.
+// Members 2, 3 … run etcd with the given versions. An empty version means that the member has not reported one.
 struct VersionFixture {
     struct Others : testing::FakeTransport {
         std::map<std::uint64_t, std::string> versions;
@@ -46,7 +46,7 @@ struct VersionFixture {
         host.advance(time);
         version.step(host.now());
     }
-    // What is proposed now; empty: nothing.
+    // Returns the pending proposal, or an empty string.
     std::string proposed() {
         if (host.proposals.empty()) return {};
         const std::string payload = host.proposals.front().payload;
@@ -90,13 +90,13 @@ private slots:
         for (const QByteArray& each : others.split(' '))
             if (!each.isEmpty()) releases.push_back(each.toStdString());
         VersionFixture f(releases);
-        f.stepAfter(0);  // it does not lead yet
+        f.stepAfter(0);  // not the leader yet
         QCOMPARE(f.proposed(), std::string());
         f.version.leads();
         f.stepAfter(0);
         QCOMPARE(f.proposed(), first.toStdString());
     }
-    // Whoever is not heard of may be an older one.
+    // A member that has not reported its version may be older.
     void aNewClusterWaitsForAWhile() {
         VersionFixture f({"3.5.16", ""});
         f.version.leads();
@@ -111,8 +111,8 @@ private slots:
         f.stepAfter(base::kSecond);
         QCOMPARE(f.proposed(), std::string("v2 3.5.0"));
     }
-    // A member of ours does not keep a cluster of etcd from its next version.
-    void itIsAsOldAsTheOldestMemberOfEtcd() {
+    // A Raftarium member does not block the upgrade of an etcd cluster.
+    void reportsTheOldestEtcdVersion() {
         VersionFixture f({"3.5.16", "3.6.4"});
         f.applied.clusterVersion = "3.5.0";
         f.host.follows(2);
@@ -126,7 +126,7 @@ private slots:
         f.stepAfter(0);
         QCOMPARE(f.proposed(), std::string("v3 3.6.0"));
     }
-    void itIsNeverOlderThanItIsOrTheClusterIs() {
+    void neverReportsBelowItsOwnOrTheClusterVersion() {
         VersionFixture f({"3.4.23"});
         f.stepAfter(0);
         QVERIFY(f.version.peerLevel() == k35);
@@ -146,13 +146,13 @@ private slots:
         f.stepAfter(0);
         QCOMPARE(f.proposed(), std::string("v2 3.5.0"));
         f.applied.clusterVersion = "3.5.0";
-        f.stepAfter(base::kSecond);  // not raised again, although all could do more
+        f.stepAfter(base::kSecond);  // not raised again, although all members support more
         QCOMPARE(f.proposed(), std::string());
         f.is(2, "3.5.16");
         f.stepAfter(base::kSecond);
         QCOMPARE(f.proposed(), std::string("downgrade "));
     }
-    // Members of etcd 3.5 would end.
+    // etcd 3.5 members would exit.
     void noDowngradeBelow35() {
         VersionFixture f({"3.5.16"});
         f.applied.clusterVersion = "3.5.0";
@@ -167,7 +167,7 @@ private slots:
         f.stepAfter(0);
         f.stepAfter(base::kSecond);
         QCOMPARE(f.host.proposals.size(), 1U);
-        f.host.answerProposal(mvcc::makeError(mvcc::ApiError::proposalDropped));  // lost: again
+        f.host.answerProposal(mvcc::makeError(mvcc::ApiError::proposalDropped));  // dropped, so it is retried
         f.stepAfter(base::kSecond);
         QCOMPARE(f.host.proposals.size(), 1U);
         f.version.lostLeadership();

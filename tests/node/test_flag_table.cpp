@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The table of flags beside what etcd's own --help lists, and beside the files and variables that people write for
-// etcd.
+// These tests compare the flag table with etcd's --help, and with configuration files and variables written for etcd.
 #include "cluster/node/config/flag_table.h"
 #include "cluster/node/config/initial_cluster.h"
 #include "cluster/node/config/parse_config.h"
@@ -23,16 +22,16 @@ using namespace raftarium::node;
 
 namespace {
 
-// Where our default is another one, and why.
+// These flags have a different default than in etcd, for the reasons given.
 const std::set<QString> kOtherDefault = {
-    QStringLiteral("data-dir"),                                      // ${name}.etcd, which we make of the name, too
-    QStringLiteral("log-format"),                                    // lines for people
-    QStringLiteral("experimental-enable-lease-checkpoint"),          // on while all members are ours
+    QStringLiteral("data-dir"),                                      // ${name}.etcd; we also derive it from the name
+    QStringLiteral("log-format"),                                    // human-readable lines
+    QStringLiteral("experimental-enable-lease-checkpoint"),          // on unless a member runs etcd
     QStringLiteral("experimental-enable-lease-checkpoint-persist"),  // as above
     QStringLiteral("snapshot-count"),                                // 3.5 has 100,000, 3.6 10,000
     QStringLiteral("pre-vote"),                                      // off in 3.4
-    QStringLiteral("max-concurrent-streams"),                        // named, not told, in the help
-    QStringLiteral("compaction-sleep-interval"),                     // steps are shorter here
+    QStringLiteral("max-concurrent-streams"),                        // etcd's help does not give the value
+    QStringLiteral("compaction-sleep-interval"),                     // our batches are shorter
     QStringLiteral("experimental-compaction-sleep-interval"),
 };
 
@@ -70,7 +69,7 @@ base::Result<ParsedConfig> readFile(const QByteArray& content) {
 class TestFlagTable : public QObject {
     Q_OBJECT
 private slots:
-    void itHasAllOfEtcd_data() {
+    void coversAllEtcdFlags_data() {
         QTest::addColumn<QString>("help");
         QTest::addColumn<int>("atLeast");
         QFile list(QFINDTESTDATA("data/etcd_3.6_flags.txt"));
@@ -82,8 +81,8 @@ private slots:
         QTest::newRow("installed") << (installed.isEmpty() ? QString() : helpOf(installed)) << 80;
         QTest::newRow("3.5") << (etcd35().isEmpty() ? QString() : helpOf(etcd35())) << 100;
     }
-    // Each flag is known, and etcd's default, given by hand, changes nothing and is no reason for a warning.
-    void itHasAllOfEtcd() {
+    // Every flag is recognized, and passing etcd's default explicitly changes nothing and causes no warning.
+    void coversAllEtcdFlags() {
         QFETCH(QString, help);
         QFETCH(int, atLeast);
         RAFTARIUM_SKIP_WITHOUT(!help.isEmpty(), "this version of etcd is not installed");
@@ -108,7 +107,7 @@ private slots:
         QVERIFY2(found >= atLeast, qPrintable(QString::number(found)));
     }
 
-    void noNameStandsTwice() {
+    void namesAreUnique() {
         std::set<std::string> names, gates;
         for (const Flag& flag : flagTable()) {
             for (const std::string& name : flag.allNames()) QVERIFY2(names.insert(name).second, name.c_str());
@@ -145,13 +144,13 @@ private slots:
             QVERIFY2(textOf(parseConfig({std::string("--feature-gates=") + bad}, {}))
                              .find("must be a comma-separated list of NAME=true") != std::string::npos,
                      bad);
-        // The same switch by two names, once as a variable: as any other setting.
+        // Setting a gate and its flag, one of them as a variable, is treated like any other duplicate setting.
         const auto twice =
             parseConfig({"--feature-gates=LeaseCheckpoint=true"}, {"ETCD_EXPERIMENTAL_ENABLE_LEASE_CHECKPOINT=true"});
         QVERIFY(!twice.ok());
     }
 
-    // A first start needs the list of members; with data the flag is no matter any more, as in etcd.
+    // The first start needs the member list. Once there is data, the flag is ignored, as in etcd.
     void discovery() {
         const auto parsed = parseConfig({"--discovery=https://discovery.example.org/abc"}, {});
         QVERIFY2(parsed.ok() && textOf(parsed).empty(), textOf(parsed).c_str());
@@ -167,7 +166,7 @@ private slots:
                  std::string("--discovery-srv=example.org is ignored because --initial-cluster lists the members\n"));
     }
 
-    // As people write them: sections, lists, YAML's own words for true and false, JSON with tabs.
+    // Covers typical files: sections, lists, YAML's boolean spellings, and JSON with tabs.
     void configFiles_data() {
         QTest::addColumn<QByteArray>("content");
         QTest::newRow("YAML") << QByteArray(
@@ -219,7 +218,7 @@ private slots:
             QVERIFY2(textOf(parsed).find(part) != std::string::npos, textOf(parsed).c_str());
     }
 
-    void oneWarningTellsWhatIsNotDone() {
+    void ignoredFlagsProduceWarnings() {
         const auto parsed = parseConfig({"--enable-v2", "--enable-distributed-tracing=true",
                                          "--distributed-tracing-address=a:1", "--distributed-tracing-sampling-rate=5"},
                                         {});

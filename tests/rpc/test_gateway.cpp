@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The JSON gateway over a fake node. tests/e2e/node_gateway compares its answers with those of a real etcd.
+// These tests run the JSON gateway on a fake node. tests/e2e/node_gateway compares its responses with real etcd's.
 
 #include "cluster/rpc/http/gateway.h"
 #include "tests/rpc/fake_api.h"
@@ -15,10 +15,11 @@ using namespace raftarium;
 
 namespace {
 
-// A request whose client takes each piece of the answer at once.
-class Asked final : public rpc::HttpExchange {
+// An exchange whose client reads each piece of the response immediately.
+class RecordingExchange final : public rpc::HttpExchange {
 public:
-    Asked(rpc::EdgeThread& edge, std::string path, std::string body, rpc::HttpHeaders headers = {}) : m_edge(edge) {
+    RecordingExchange(rpc::EdgeThread& edge, std::string path, std::string body, rpc::HttpHeaders headers = {})
+        : m_edge(edge) {
         m_request.method = "POST";
         m_request.target = std::move(path);
         m_request.body = std::move(body);
@@ -28,7 +29,7 @@ public:
     void leave() {
         m_edge.runAndWait([this] { left(); });
     }
-    // Status and body, once it has ended, or has so many lines.
+    // Returns the status and body once the response has ended or has this many lines.
     std::string answer(std::size_t lines = 0) {
         std::unique_lock lock(m_mutex);
         m_changed.wait_for(lock, std::chrono::seconds(60), [&] {
@@ -71,8 +72,9 @@ struct GatewayFixture : test::FakeApi {
         gateway.addTo(routes);
     }
     ~GatewayFixture() { gateway.stop(); }
-    std::shared_ptr<Asked> begin(std::string path, std::string body, rpc::HttpHeaders headers = {}) {
-        const auto asked = std::make_shared<Asked>(served.edge, std::move(path), std::move(body), std::move(headers));
+    std::shared_ptr<RecordingExchange> begin(std::string path, std::string body, rpc::HttpHeaders headers = {}) {
+        const auto asked =
+            std::make_shared<RecordingExchange>(served.edge, std::move(path), std::move(body), std::move(headers));
         served.edge.runAndWait([&] { routes.serve(asked); });
         return asked;
     }
@@ -97,8 +99,8 @@ private slots:
         QCOMPARE(f.gateway.live(), 0);
     }
 
-    // They are read and written on another thread.
-    void longTexts() {
+    // Large bodies are converted on the worker thread.
+    void largeBodies() {
         GatewayFixture f;
         const auto put = [&f](const std::string& value) {
             return f.ask("/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"" + value + "\"}");
@@ -121,7 +123,7 @@ private slots:
         QVERIFY(!watch->ended());
         watch->leave();
         QTRY_VERIFY(watch->ended());
-        // A member that stops says so in the last line.
+        // A member that shuts down reports it in the last line.
         const auto other = f.begin("/v3/watch", R"({"create_request":{"key":"YQ=="}})");
         other->answer(1);
         f.served.edge.runAndWait([&] { f.watch.finishAll(); });
@@ -130,7 +132,7 @@ private slots:
                                       R"("http_status":"Service Unavailable"}})"));
     }
 
-    void aClientThatLeavesGivesUpItsPlace() {
+    void aDisconnectedClientLeavesTheQueue() {
         GatewayFixture f;
         QVERIFY(f.ask("/v3/lock/lock", R"({"name":"bA=="})").starts_with("200 "));
         const auto waits = f.begin("/v3/lock/lock", R"({"name":"bA=="})");

@@ -4,7 +4,7 @@
 // Tests that an exception in a handler fails only that request, whichever thread the handler runs on.
 
 #include "cluster/rpc/api/api_context.h"
-#include "cluster/rpc/http/gateway_desk.h"
+#include "cluster/rpc/http/gateway_context.h"
 #include "tests/rpc/fake_call.h"
 #include "tests/rpc/http1_client.h"
 #include "tests/runner/test_class.h"
@@ -88,8 +88,8 @@ private slots:
         test::FakeEdge served;
         for (const std::size_t bytes : {std::size_t{1}, std::size_t{1} << 20}) {
             std::promise<rpc::CallStatus> failure;
-            rpc::GatewayDesk desk{served.edge, served.table, nullptr};
-            desk.convert(bytes, throwBoom, [&](const rpc::CallStatus& status) { failure.set_value(status); });
+            rpc::GatewayContext context{served.edge, served.table, nullptr};
+            context.convert(bytes, throwBoom, [&](const rpc::CallStatus& status) { failure.set_value(status); });
             QVERIFY(failure.get_future().get() == kBoom);
         }
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Messages in JSON. The texts of errors are those that etcd 3.4.23 gave to the same requests.
+// These tests cover JSON conversion. The error texts are those that etcd 3.4.23 returned for the same requests.
 
 #include "cluster/rpc/http/json_messages.h"
 #include "proto/etcd/rpc.pb.h"
@@ -21,7 +21,7 @@ std::string written(const google::protobuf::Message& message) {
     return rpc::appendJson(*message.GetDescriptor(), message.SerializeAsString(), out) ? out : "not written";
 }
 
-// A transaction in a transaction, and so on, and a range in the last one.
+// Returns nested transactions with a range in the innermost one.
 std::string nested(int depth) {
     std::string out = "{\"success\":[{\"request_range\":{}}]}";
     for (int i = 0; i < depth; ++i) out = R"({"success":[{"request_txn":)" + out + "}]}";
@@ -109,7 +109,7 @@ private slots:
         QCOMPARE(written(alarm), std::string(R"({"alarms":[{"alarm":"NOSPACE"}]})"));
     }
 
-    // What is let in can be answered.
+    // The response to any accepted request can be encoded.
     void theDeepestTransaction() {
         int depth = 0;
         while (rpc::JsonRequests(nested(depth + 1)).next(*pb::TxnRequest::descriptor())) ++depth;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Locks and elections of clients, on a fake node. tests/e2e/node_gateway compares them with a real etcd.
+// These tests run the Lock and Election services on a fake node. tests/e2e/node_gateway compares them with real etcd.
 
 #include "proto/etcd/election.pb.h"
 #include "proto/etcd/lock.pb.h"
@@ -75,13 +75,13 @@ private:
         request.set_key(key);
         return m_api->call("/v3lockpb.Lock/Unlock", request.SerializeAsString());
     }
-    // A call that may have to wait.
+    // Starts a call that may block.
     std::unique_ptr<test::FakeCall> begin(const char* path, std::string request) {
         auto call = std::make_unique<test::FakeCall>(m_api->served.edge, std::move(request));
         call->start(m_api->served.table, path);
         return call;
     }
-    // One that has to: its key is there, and it is not answered.
+    // Starts a call that must block: its key exists, but it has no response yet.
     std::unique_ptr<test::FakeCall> beginWaiting(const char* path, std::string request, std::size_t keysThen) {
         auto call = begin(path, std::move(request));
         if (!QTest::qWaitFor([&] { return keys().size() == keysThen; }, 60'000)) qWarning("no key");
@@ -108,7 +108,7 @@ private slots:
         QVERIFY(!third->answered());
         revoke(11);
         QCOMPARE(parsed<v3lockpb::LockResponse>(third->outcome()).key(), std::string("l/c"));
-        // Who has it, and asks again with the same lease, has it.
+        // The owner gets the lock again if it retries with the same lease.
         QCOMPARE(parsed<v3lockpb::LockResponse>(m_api->call(kLock, lockOf("l", 12))).key(), std::string("l/c"));
     }
 
@@ -123,7 +123,7 @@ private slots:
         QVERIFY(third->outcome().status.ok());
     }
 
-    void aLeaseThatEndsMeanwhile() {
+    void aLeaseExpiresWhileWaiting() {
         QVERIFY(m_api->call(kLock, lockOf("l", 10)).status.ok());
         const auto second = beginWaiting(kLock, lockOf("l", 11), 2);
         revoke(11);
@@ -131,10 +131,10 @@ private slots:
         QCOMPARE(second->outcome().status.text, std::string("mutex: session is expired"));
     }
 
-    void errorsAndLeasesOfItsOwn() {
+    void errorsAndImplicitLeases() {
         const test::Outcome none = m_api->call(kLock, lockOf("l", 99));
         QCOMPARE(none.status.text, std::string("etcdserver: requested lease not found"));
-        QCOMPARE(none.status.code, rpc::StatusCode::unknown);  // as from etcd
+        QCOMPARE(none.status.code, rpc::StatusCode::unknown);  // as in etcd
         const std::string key = parsed<v3lockpb::LockResponse>(m_api->call(kLock, lockOf("l", 0))).key();
         QVERIFY(key.size() > 2 && key.starts_with("l/"));
         QCOMPARE(unlock("").status.text, std::string("etcdserver: key is not provided"));
@@ -167,7 +167,7 @@ private slots:
         proclaim.set_value("two");
         QVERIFY(m_api->call("/v3electionpb.Election/Proclaim", proclaim.SerializeAsString()).status.ok());
         QCOMPARE(observed(), std::string("e/a=two"));
-        // A campaign of the leader proclaims its value.
+        // When the leader campaigns again, it proclaims the new value.
         QVERIFY(m_api->call(kCampaign, campaignOf("e", 10, "three")).status.ok());
         QCOMPARE(observed(), std::string("e/a=three"));
 
@@ -185,7 +185,7 @@ private slots:
             std::string("next"));
     }
 
-    void membersThatStopLetNobodyWait() {
+    void shutdownReleasesWaiters() {
         QVERIFY(m_api->call(kLock, lockOf("l", 10)).status.ok());
         const auto waits = beginWaiting(kLock, lockOf("l", 11), 2);
         m_api->served.edge.runAndWait([this] { m_api->watch.finishAll(); });

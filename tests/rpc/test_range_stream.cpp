@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// KV/RangeStream: its parts, merged, are the answer of Range; and what happens while a client does not read.
+// These tests check that the merged parts of KV/RangeStream equal the Range response, and cover clients that stop
+// reading.
 #include "tests/rpc/fake_api.h"
 #include "tests/runner/test_class.h"
 
@@ -26,7 +27,7 @@ private slots:
         m_request.set_range_end(std::string(1, '\0'));
     }
 
-    void isTheRange() {
+    void matchesRange() {
         for (const auto& [limit, parts] :
              {std::pair{0, 3}, {-1, 3}, {1, 1}, {1000, 1}, {1001, 2}, {2000, 2}, {2500, 3}, {9999, 3}}) {
             m_request.set_limit(limit);
@@ -53,7 +54,7 @@ private slots:
         compareWithRange(1);
     }
 
-    void allPartsAreOfOneRevision() {
+    void allPartsHaveOneRevision() {
         const auto stream = open(true);
         QTRY_COMPARE(stream->waiting(), 1U);
         put("z", "later");
@@ -81,7 +82,7 @@ private slots:
         compareWithRange(3);
     }
 
-    void refusals() {
+    void rejectedRequests() {
         m_request.set_min_mod_revision(3);
         QCOMPARE(open(false)->status().text, std::string("RangeStream does not support revision filters"));
         m_request.set_sort_order(pb::RangeRequest::DESCEND);

@@ -33,7 +33,7 @@ private:
         QVERIFY2(process.exitCode() == 0, process.readAllStandardError());
     }
     static std::shared_ptr<const SignedTokens> open(const std::string& flag) {
-        const auto tokens = SignedTokens::ofFlag(flag);
+        const auto tokens = SignedTokens::fromFlag(flag);
         if (!tokens) qWarning("%s", tokens.error().text.c_str());
         return tokens ? *tokens : nullptr;
     }
@@ -70,7 +70,7 @@ private slots:
         const auto tokens = open(method + ",priv-key=" + path(secret ? "secret" : key + ".pem") + ",ttl=10s");
         QVERIFY(tokens);
         const std::string token = *tokens->make({"r\u00f6ot", 7}, kNow);
-        // Whoever checks has not seen it before.
+        // A separate verifier does not have the token in its cache.
         const auto others = open(method + (secret ? ",priv-key=" + path("secret") : ",pub-key=" + path(key + ".pub")));
         QVERIFY(others);
         for (int i = 0; i < 2; ++i) {
@@ -91,7 +91,7 @@ private slots:
                      std::string("auth: token signing attempted with verify-only key"));
     }
 
-    void whatIsNoToken() {
+    void invalidTokens() {
         const auto tokens = open("jwt,sign-method=HS256,priv-key=" + path("secret"));
         const std::string good = *tokens->make({"u", 1}, kNow);
         // {"alg":"none"}, {"alg":"HS512"}
@@ -126,7 +126,7 @@ private slots:
         QFETCH(QString, flag);
         QFETCH(QString, error);
         const std::string text = flag.replace(QLatin1String("%1"), m_folder.path()).toStdString();
-        const auto tokens = SignedTokens::ofFlag(text);
+        const auto tokens = SignedTokens::fromFlag(text);
         QVERIFY(!tokens);
         QVERIFY2(tokens.error().text.find(error.toStdString()) != std::string::npos, tokens.error().text.c_str());
     }

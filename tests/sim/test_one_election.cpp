@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// One death, one election: with links as slow as a class wants to see them, leaders die a hundred times.
+// These tests crash the leader a hundred times, on links slowed to classroom speed, and expect one election per crash.
 #include "tests/runner/test_class.h"
 #include "tests/sim/faults.h"
 #include "tests/sim/network.h"
@@ -15,10 +15,10 @@ using namespace raftarium::sim;
 
 namespace {
 
-constexpr int kDeaths = 100;
+constexpr int kLeaderCrashes = 100;
 constexpr base::Nanoseconds kLinkDelay = 300 * base::kMillisecond;
 
-// As the classroom's pace has it.
+// Uses the timing of the classroom pace.
 class SlowCluster {
 public:
     SlowCluster(int members, bool apart) : m_world(optionsFor(members)), m_network(m_world) {
@@ -33,7 +33,7 @@ public:
         for (const auto& member : m_world.members) setUp(*member);
     }
 
-    // Terms that passed until there was a leader again; 0: there was none within a minute.
+    // Returns the number of terms until there was a new leader, or 0 if there was none within a minute.
     std::uint64_t killLeader() {
         if (!runUntil([this] { return allFollow(); })) return 0;
         runFor(static_cast<base::Nanoseconds>(m_world.faultRng.below(2000)) * base::kMillisecond);
@@ -67,7 +67,7 @@ private:
                 link.delayNs = kLinkDelay;
                 links.push_back(link);
             }
-            // As control has it: a member's link to itself stands for its timers.
+            // As in control, a member's link to itself represents its timers.
             node::LinkFaults timers;
             timers.from = timers.to = self;
             timers.delayNs = m_apart ? kLinkDelay : 0;
@@ -107,11 +107,11 @@ private:
     bool m_apart = false;
 };
 
-// How many of a hundred deaths needed more than one term.
+// Returns how many of a hundred crashes needed more than one term.
 int splits(int members, bool apart) {
     SlowCluster cluster(members, apart);
     int split = 0;
-    for (int i = 0; i < kDeaths; ++i) {
+    for (int i = 0; i < kLeaderCrashes; ++i) {
         const std::uint64_t terms = cluster.killLeader();
         if (terms == 0) return -1;
         if (terms > 1) ++split;
@@ -132,9 +132,9 @@ private slots:
     void noVoteIsSplit() {
         QFETCH(int, members);
         QCOMPARE(splits(members, true), 0);
-        // Without that, chance decides, as in the paper.
+        // Without staggered timers, the outcome is random, as in the paper.
         const int free = splits(members, false);
-        qInfo("%d members: %d of %d votes split with free draws", members, free, kDeaths);
+        qInfo("%d members: %d of %d votes split with free draws", members, free, kLeaderCrashes);
         QVERIFY(free > 0);
     }
 };

@@ -4,7 +4,7 @@
 #include "cluster/node/config/config_file.h"
 
 #include "cluster/node/config/flag_table.h"
-#include "cluster/node/config/without_effect_flags.h"
+#include "cluster/node/config/ignored_flags.h"
 #include "cluster/yaml/yaml_characters.h"
 #include "cluster/yaml/yaml_document.h"
 
@@ -58,7 +58,7 @@ std::string textOf(const YAML::Node& value, bool boolean) {
 }
 
 bool acceptsValue(const Flag& flag, const std::string& value) {
-    if (flag.withoutEffect) return readWithoutEffect(*flag.withoutEffect, value).ok();
+    if (flag.withoutEffect) return checkIgnoredFlag(*flag.withoutEffect, value).ok();
     Config scratch;
     return flag.set == nullptr || flag.set(scratch, value).ok();
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The parts of the table of flags that have no other functions. Ports and logging have headers of their own.
+// These functions return the parts of the flag table that have no header of their own, unlike ports and logging.
 #pragma once
 
 #include "cluster/node/config/flag.h"
@@ -10,9 +10,9 @@
 
 namespace raftarium::node {
 
-std::vector<Flag> memberFlags();         // who this member is, and who the others are
-std::vector<Flag> storeFlags();          // the log, the store and what keeps them small
-std::vector<Flag> ownFlags();            // etcd has none of these
-std::vector<Flag> withoutEffectFlags();  // etcd's, which change nothing here
+std::vector<Flag> memberFlags();     // this member's identity and its cluster
+std::vector<Flag> storeFlags();      // the log, the store and their maintenance
+std::vector<Flag> raftariumFlags();  // flags that etcd does not have
+std::vector<Flag> ignoredFlags();    // etcd flags that are accepted but have no effect
 
 }  // namespace raftarium::node

@@ -19,7 +19,7 @@
 namespace raftarium::node {
 namespace {
 
-// Gates of etcd that no flag stands for: what they switch is so here anyway, or is not noticed.
+// These etcd feature gates have no flag, because their behavior is either always on here or not observable.
 constexpr std::array<std::string_view, 3> kOtherGates = {"FastLeaseKeepAlive", "PriorityRequest", "SetMemberLocalAddr"};
 constexpr std::string_view kAllAlpha = "AllAlpha", kAllBeta = "AllBeta";
 
@@ -29,7 +29,7 @@ const std::vector<Flag>& flagTable() {
     static const std::vector<Flag> flags = [] {
         std::vector<Flag> all;
         for (const std::vector<Flag>& group : {memberFlags(), storeFlags(), clientPortFlags(), peerPortFlags(),
-                                               logFlags(), ownFlags(), withoutEffectFlags()})
+                                               logFlags(), raftariumFlags(), ignoredFlags()})
             all.insert(all.end(), group.begin(), group.end());
         return all;
     }();

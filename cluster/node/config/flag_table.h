@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The table of flags: those of etcd 3.4, 3.5 and 3.6, and some of ours. Command line, environment, --config-file,
-// --feature-gates, --help, the manual page, the completions and the tests are made from it.
+// The flag table lists the flags of etcd 3.4, 3.5 and 3.6, plus our own. It drives the command line, the environment,
+// --config-file, --feature-gates, --help, the man page, the completions and the tests.
 #pragma once
 
 #include "cluster/node/config/flag.h"
@@ -14,15 +14,15 @@
 namespace raftarium::node {
 
 const std::vector<Flag>& flagTable();
-// By any of its names; null: there is none.
+// Finds a flag by any of its names. Returns null if there is none.
 const Flag* findFlag(std::string_view name);
-// The flag that a variable sets: "data-dir" for ETCD_DATA_DIR.
+// Returns the flag that an environment variable sets, such as "data-dir" for ETCD_DATA_DIR.
 std::string flagOfVariable(std::string_view variable);
-// What it is for, with its other names, in one line.
+// Returns the flag's one-line help text, including its aliases.
 std::string describe(const Flag& flag);
 
-// --feature-gates, "Name=true,Other=false": each as the flag that does the same. A gate that no version of etcd has
-// becomes a warning.
+// One item of --feature-gates ("Name=true,Other=false"), with its equivalent flag. A gate that no etcd version has
+// produces a warning.
 struct FeatureGate {
     std::string name;
     std::string flag;

@@ -52,7 +52,7 @@ base::Status setDiscovery(C& config, const char* flag, S& value) {
     return {};
 }
 
-// A member in the place of a proxy would be a cluster of its own, into which clients write what nobody else has.
+// A member started in place of a proxy would form its own cluster, and writes to it would never reach the real one.
 base::Status refuseProxy(C&, S& value) {
     if (value.empty() || value == "off") return {};
     return wants(

@@ -8,9 +8,9 @@
 #include "cluster/node/config/config_file.h"
 #include "cluster/node/config/flag_table.h"
 #include "cluster/node/config/flag_values.h"
+#include "cluster/node/config/ignored_flags.h"
 #include "cluster/node/config/log_flags.h"
 #include "cluster/node/config/peer_port_flags.h"
-#include "cluster/node/config/without_effect_flags.h"
 #include "cluster/node/upkeep/auto_compaction.h"
 
 #include <algorithm>
@@ -49,7 +49,7 @@ base::Status applyValue(ParsedConfig& out, Given& given, const Flag& flag, const
         const auto status = flag.set(out.config, value);
         return status ? status : invalid(shown + "=" + value + ": " + status.error().text);
     }
-    const auto warning = readWithoutEffect(*flag.withoutEffect, value);
+    const auto warning = checkIgnoredFlag(*flag.withoutEffect, value);
     if (!warning) return invalid(shown + "=" + value + ": " + warning.error().text);
     if (!warning->empty()) out.warnings.push_back(shown + "=" + value + " " + *warning);
     return {};

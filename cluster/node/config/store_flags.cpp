@@ -15,7 +15,7 @@ constexpr std::int64_t kMax = std::numeric_limits<std::int64_t>::max();
 constexpr std::int64_t kMaxInt = std::numeric_limits<int>::max();
 constexpr std::uint64_t kDecimalMegabyte = 1'000'000;
 
-// etcd takes 0 for its default in these.
+// For these flags, etcd treats 0 as the default value.
 template <typename T>
 base::Status setNumberOrDefault(T& target, S& value, std::int64_t high, T otherwise) {
     const base::Status read = setNumber(target, value, 0, high);

@@ -13,13 +13,13 @@
 namespace raftarium::node {
 namespace {
 
-constexpr base::Nanoseconds kVersionsEvery = 500 * base::kMillisecond;
-// A new leader waits so long for members that have not said what they are.
-constexpr base::Nanoseconds kFirstWithin = base::kSecond;
-// For a new cluster with members that nobody has heard of: older ones than this cannot be in it.
+constexpr base::Nanoseconds kVersionCheckInterval = 500 * base::kMillisecond;
+// A new leader waits this long for members that have not reported their version.
+constexpr base::Nanoseconds kFirstVersionTimeout = base::kSecond;
+// The version of a new cluster in which some members have not reported theirs. Older members cannot join.
 constexpr base::MinorVersion kLowest{3, 4};
-// From this version on the cluster's version is set by a request of the v3 API. Etcd 3.7 ends over the older form, and
-// etcd 3.4 over this one.
+// From this version on, the cluster version is set with a v3 API request. etcd 3.7 crashes on the older form, and etcd
+// 3.4 crashes on this one.
 constexpr base::MinorVersion kVersionRequestSince{3, 6};
 
 }  // namespace
@@ -30,8 +30,8 @@ void ClusterVersion::leads() {
     m_proposing = false;
 }
 
-// As old as the oldest member of etcd, but never older than this member or the cluster are.
-base::MinorVersion ClusterVersion::levelAmongOthers() const {
+// Matches the oldest etcd member, but is never lower than this member's own version or the cluster version.
+base::MinorVersion ClusterVersion::versionToReport() const {
     std::optional<base::MinorVersion> oldest;
     for (const auto& [id, member] : m_applied.members) {
         if (id == m_self || m_transport.programOf(id) != MemberProgram::other) continue;
@@ -58,10 +58,10 @@ std::optional<base::MinorVersion> ClusterVersion::lowestOfAll() const {
 std::optional<base::MinorVersion> ClusterVersion::decide(base::Nanoseconds now) const {
     const auto lowest = lowestOfAll();
     const auto current = base::parseMinorVersion(m_applied.clusterVersion);
-    if (!current) return lowest || now - m_ledSinceNs < kFirstWithin ? lowest : std::optional(kLowest);
+    if (!current) return lowest || now - m_ledSinceNs < kFirstVersionTimeout ? lowest : std::optional(kLowest);
     if (!lowest) return std::nullopt;
     if (const auto target = base::parseMinorVersion(m_applied.downgradeTarget)) {
-        // Members of etcd 3.5 take the request, and end when the version falls.
+        // etcd 3.5 members accept the request, but exit when the version drops.
         const bool next =
             *current >= kVersionRequestSince && target->major == current->major && target->minor + 1 == current->minor;
         return next ? target : std::nullopt;
@@ -79,8 +79,8 @@ bool ClusterVersion::downgradeIsOver() const {
 
 void ClusterVersion::step(base::Nanoseconds now) {
     if (now < m_nextNs) return;
-    m_nextNs = now + kVersionsEvery;
-    m_peerLevel = levelAmongOthers();
+    m_nextNs = now + kVersionCheckInterval;
+    m_peerLevel = versionToReport();
     if (m_ledSinceNs == 0 || m_proposing) return;
     if (const auto version = decide(now))
         propose(*version);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The version that the members of a cluster agree on, kept as etcd does: the leader sets it to the lowest version of
-// all members, raises it when all of them are of a later one, and lowers it by one minor version for a downgrade.
+// ClusterVersion maintains the version that the members agree on, as etcd does. The leader sets it to the lowest
+// version of all members, raises it once all of them are newer, and lowers it by one minor version for a downgrade.
 //
-// This member says it is of the level that it answers clients with. It understands the log of later versions, too. So
-// beside members of etcd it calls itself as old as the oldest of them: else it would keep the cluster from their
-// version.
+// This member normally reports the API level that it serves to clients, but it also understands the log of later
+// versions. In a cluster with etcd members it therefore reports the version of the oldest of them, so that it does not
+// hold the cluster version back.
 #pragma once
 
 #include "cluster/base/version.h"
@@ -23,14 +23,14 @@ namespace raftarium::node {
 
 class ClusterVersion {
 public:
-    // `applied`: the cluster as the applied entries have it.
+    // `applied` is the membership according to the applied entries.
     ClusterVersion(LoopHost& host, std::uint64_t self, base::MinorVersion own, const Membership& applied,
                    const Transport& transport, spdlog::logger& log)
         : m_host(host), m_self(self), m_own(own), m_applied(applied), m_transport(transport), m_log(log) {}
 
-    // What this member says it is to the others.
+    // The version that this member reports to its peers.
     base::MinorVersion peerLevel() const { return m_peerLevel.value_or(m_own); }
-    // This member leads, and has applied the first entry of its term.
+    // Call this once this member is the leader and has applied the first entry of its term.
     void leads();
     void lostLeadership() { m_ledSinceNs = 0; }
 
@@ -38,7 +38,7 @@ public:
     base::Nanoseconds nextDueNs() const { return m_ledSinceNs != 0 && !m_proposing ? m_nextNs : kNever; }
 
 private:
-    base::MinorVersion levelAmongOthers() const;
+    base::MinorVersion versionToReport() const;
     std::optional<base::MinorVersion> lowestOfAll() const;
     std::optional<base::MinorVersion> decide(base::Nanoseconds now) const;
     bool downgradeIsOver() const;
@@ -53,7 +53,7 @@ private:
     const Transport& m_transport;
     spdlog::logger& m_log;
     std::optional<base::MinorVersion> m_peerLevel;
-    base::Nanoseconds m_ledSinceNs = 0;  // 0: it does not lead
+    base::Nanoseconds m_ledSinceNs = 0;  // 0 unless this member is the leader
     base::Nanoseconds m_nextNs = 0;
     bool m_proposing = false;
 };

@@ -19,7 +19,7 @@ struct Row {
     std::int64_t revision = 0;
 };
 
-// A running member has a lock on its log's segments.
+// A running member holds a lock on its log segments.
 base::Result<std::unique_ptr<base::File>> lockLog(base::FileSystem& fs, const std::string& directory) {
     auto names = fs.list(directory);
     if (!names) return names.error();
@@ -49,7 +49,7 @@ base::Result<std::int64_t> damageStore(base::FileSystem& fs, const std::string& 
         mvcc::KeyValueView kv;
         if (mvcc::decodeKeyValue(record, kv) && kv.key == key && !kv.value.empty()) {
             newest = {std::string(row), std::string(record), kv.modRevision};
-            // The value is a part of the record.
+            // The value is a view into the record.
             newest.record[static_cast<std::size_t>(kv.value.data() - record.data())] ^= 1;
         }
         return true;

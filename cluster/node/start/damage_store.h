@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Makes the store of a stopped member differ from the others', as a broken disk or a bug would: to show, and to test,
-// how members find out (--experimental-initial-corrupt-check and its relatives).
+// This function corrupts the store of a stopped member, as a faulty disk or a bug would. It is used to demonstrate and
+// test corruption detection (--experimental-initial-corrupt-check and related flags).
 #pragma once
 
 #include "cluster/base/file_system.h"
@@ -14,8 +14,8 @@
 
 namespace raftarium::node {
 
-// Changes one bit of the newest value of `key` in the data directory `dataDir`. The file stays readable, and the member
-// starts. The result is the revision of that value. Errors: the member runs, there is no store, or no such value.
+// Flips one bit in the latest value of `key` under `dataDir` and returns that value's revision. The file stays
+// readable, so the member still starts. Fails if the member is running, or if the store or the value is missing.
 base::Result<std::int64_t> damageStore(base::FileSystem& fileSystem, const std::string& dataDir, std::string_view key);
 
 }  // namespace raftarium::node

@@ -4,7 +4,7 @@
 #include "cluster/node/start/open_log.h"
 
 #include "cluster/node/members/snapshot_membership.h"
-#include "cluster/node/start/stand_alone.h"
+#include "cluster/node/start/force_new_cluster.h"
 #include "cluster/node/start/start_checks.h"
 #include "cluster/node/start/start_plan.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
@@ -116,7 +116,7 @@ base::Result<OpenedLog> openLog(const Config& config, base::FileSystem& fs, cons
         if (auto status = readLog(config, fs, paths, locked, agree, out); !status) return status.error();
         if (start.log->lastIndex() > 0 || !start.log->initialHardState().empty()) {
             if (config.forceNewCluster) {
-                const auto alone = standAlone(*out.wal, start);
+                const auto alone = forceNewCluster(*out.wal, start);
                 if (!alone) return alone.error();
                 addNote(out.note, *alone);
             }

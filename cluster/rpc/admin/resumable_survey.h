@@ -19,7 +19,7 @@ public:
     // reused until the store changes; an unfinished one starts over after a compaction.
     const mvcc::StoreSurvey& advance(const node::Node& node, const mvcc::SurveyOptions& options,
                                      base::Nanoseconds limit);
-    std::int64_t revision() const { return m_options.revision; }  // that the survey describes
+    std::int64_t revision() const { return m_options.revision; }  // the revision that the survey describes
 
 private:
     void step(const mvcc::Store& store);

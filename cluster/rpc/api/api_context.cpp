@@ -75,7 +75,7 @@ struct Encoder {
 namespace {
 
 std::shared_ptr<const SignedTokens> openTokens(const node::Config& config, base::Status& status) {
-    auto tokens = SignedTokens::ofFlag(config.authToken);
+    auto tokens = SignedTokens::fromFlag(config.authToken);
     if (tokens) return *tokens;
     status = tokens.error();
     return nullptr;

@@ -13,7 +13,7 @@ namespace {
 
 namespace pb = etcdserverpb;
 
-// The end of the range of all keys that begin with `prefix`, which is not empty and ends with a '/'.
+// Returns the range end for `prefix`, which must end with '/'.
 std::string endOfPrefix(std::string prefix) {
     ++prefix.back();
     return prefix;
@@ -21,7 +21,7 @@ std::string endOfPrefix(std::string prefix) {
 
 }  // namespace
 
-pb::RangeRequest byCreation(const std::string& prefix, bool last) {
+pb::RangeRequest rangeByCreation(const std::string& prefix, bool last) {
     pb::RangeRequest range;
     range.set_key(prefix);
     range.set_range_end(endOfPrefix(prefix));
@@ -31,7 +31,7 @@ pb::RangeRequest byCreation(const std::string& prefix, bool last) {
     return range;
 }
 
-pb::TxnRequest ifCreatedAt(const std::string& key, std::int64_t revision) {
+pb::TxnRequest txnIfCreatedAt(const std::string& key, std::int64_t revision) {
     pb::TxnRequest txn;
     pb::Compare& compare = *txn.add_compare();
     compare.set_key(key);
@@ -41,8 +41,8 @@ pb::TxnRequest ifCreatedAt(const std::string& key, std::int64_t revision) {
     return txn;
 }
 
-std::unique_ptr<InnerStream> AsCaller::watch(const std::string& key, bool prefix, std::int64_t revision,
-                                             InnerStream::Client& client) const {
+std::unique_ptr<InnerStream> CallerProxy::watch(const std::string& key, bool prefix, std::int64_t revision,
+                                                InnerStream::Client& client) const {
     auto stream =
         std::make_unique<InnerStream>(m_edge, m_table, *m_table.find("/etcdserverpb.Watch/Watch"), m_caller, client);
     pb::WatchRequest request;
@@ -54,76 +54,76 @@ std::unique_ptr<InnerStream> AsCaller::watch(const std::string& key, bool prefix
     return stream;
 }
 
-void Candidate::begin(UnaryCall& call, const AsCaller& as, Wants wants, const std::string& name, std::int64_t lease,
+void Candidate::begin(UnaryCall& call, const CallerProxy& proxy, Goal goal, const std::string& name, std::int64_t lease,
                       std::string value, Done done) {
-    auto* candidate = new Candidate(as, wants, name + '/', std::move(value), std::move(done));
+    auto* candidate = new Candidate(proxy, goal, name + '/', std::move(value), std::move(done));
     call.whenAbandoned([candidate] {
         candidate->m_abandoned = true;
-        // Otherwise an answer is under way, and it leaves then.
-        if (candidate->m_watch) candidate->leave({StatusCode::cancelled, "context canceled"});
+        // Without a watch, a request is in flight, and its callback withdraws the candidate.
+        if (candidate->m_watch) candidate->withdraw({StatusCode::cancelled, "context canceled"});
     });
-    candidate->m_place.lease = lease;
+    candidate->m_entry.lease = lease;
     if (lease == 0) return candidate->grantLease();
     candidate->enter();
 }
 
-bool Candidate::goesOn(const CallStatus& status) {
+bool Candidate::continueOrWithdraw(const CallStatus& status) {
     if (status.ok() && !m_abandoned) return true;
-    leave(status.ok() ? CallStatus{StatusCode::cancelled, "context canceled"} : status);
+    withdraw(status.ok() ? CallStatus{StatusCode::cancelled, "context canceled"} : status);
     return false;
 }
 
 void Candidate::grantLease() {
     pb::LeaseGrantRequest grant;
     grant.set_ttl(kLeaseSeconds);
-    m_as.ask<pb::LeaseGrantResponse>("/etcdserverpb.Lease/LeaseGrant", grant,
-                                     [this](const CallStatus& status, const pb::LeaseGrantResponse& granted) {
-                                         if (!goesOn(status)) return;
-                                         m_place.lease = granted.id();
-                                         enter();
-                                     });
+    m_proxy.invoke<pb::LeaseGrantResponse>("/etcdserverpb.Lease/LeaseGrant", grant,
+                                           [this](const CallStatus& status, const pb::LeaseGrantResponse& granted) {
+                                               if (!continueOrWithdraw(status)) return;
+                                               m_entry.lease = granted.id();
+                                               enter();
+                                           });
 }
 
-// A caller who comes again with the same lease has his place already.
+// A caller that retries with the same lease keeps its position in the queue.
 void Candidate::enter() {
-    const std::string key = m_prefix + base::leaseIdText(m_place.lease);
-    pb::TxnRequest txn = ifCreatedAt(key, 0);
+    const std::string key = m_prefix + base::leaseIdText(m_entry.lease);
+    pb::TxnRequest txn = txnIfCreatedAt(key, 0);
     pb::PutRequest& put = *txn.add_success()->mutable_request_put();
     put.set_key(key);
     put.set_value(m_value);
-    put.set_lease(m_place.lease);
+    put.set_lease(m_entry.lease);
     txn.add_failure()->mutable_request_range()->set_key(key);
-    *txn.add_success()->mutable_request_range() = byCreation(m_prefix, false);
-    *txn.add_failure()->mutable_request_range() = byCreation(m_prefix, false);
-    m_as.txn(txn, [this, key](const CallStatus& status, const pb::TxnResponse& response) {
+    *txn.add_success()->mutable_request_range() = rangeByCreation(m_prefix, false);
+    *txn.add_failure()->mutable_request_range() = rangeByCreation(m_prefix, false);
+    m_proxy.txn(txn, [this, key](const CallStatus& status, const pb::TxnResponse& response) {
         if (!status.ok()) return end(status);
-        m_place.key = key;
+        m_entry.key = key;
         entered(response);
     });
 }
 
 void Candidate::entered(const pb::TxnResponse& response) {
-    m_place.header = response.header();
-    m_place.createRevision = response.header().revision();
+    m_entry.header = response.header();
+    m_entry.createRevision = response.header().revision();
     const pb::RangeResponse& oldest = response.responses(1).response_range();
-    const bool here = !response.succeeded();
-    if (here) m_place.createRevision = response.responses(0).response_range().kvs(0).create_revision();
-    if (!goesOn({})) return;
-    const bool first = oldest.kvs(0).create_revision() == m_place.createRevision;
-    const bool says = here && response.responses(0).response_range().kvs(0).value() != m_value;
-    if (m_wants == Wants::leadership && says) return proclaim(first);
+    const bool alreadyQueued = !response.succeeded();
+    if (alreadyQueued) m_entry.createRevision = response.responses(0).response_range().kvs(0).create_revision();
+    if (!continueOrWithdraw({})) return;
+    const bool first = oldest.kvs(0).create_revision() == m_entry.createRevision;
+    const bool valueChanged = alreadyQueued && response.responses(0).response_range().kvs(0).value() != m_value;
+    if (m_goal == Goal::leadership && valueChanged) return proclaim(first);
     if (first) return end({});
     waitForOlder();
 }
 
 void Candidate::proclaim(bool first) {
-    pb::TxnRequest txn = ifCreatedAt(m_place.key, m_place.createRevision);
+    pb::TxnRequest txn = txnIfCreatedAt(m_entry.key, m_entry.createRevision);
     pb::PutRequest& put = *txn.add_success()->mutable_request_put();
-    put.set_key(m_place.key);
+    put.set_key(m_entry.key);
     put.set_value(m_value);
-    put.set_lease(m_place.lease);
-    m_as.txn(txn, [this, first](const CallStatus& status, const pb::TxnResponse& response) {
-        if (!goesOn(status)) return;
+    put.set_lease(m_entry.lease);
+    m_proxy.txn(txn, [this, first](const CallStatus& status, const pb::TxnResponse& response) {
+        if (!continueOrWithdraw(status)) return;
         if (!response.succeeded()) return end({StatusCode::unknown, "election: not leader"});
         if (first) return end({});
         waitForOlder();
@@ -131,19 +131,19 @@ void Candidate::proclaim(bool first) {
 }
 
 void Candidate::waitForOlder() {
-    pb::RangeRequest older = byCreation(m_prefix, true);
-    older.set_max_create_revision(m_place.createRevision - 1);
-    m_as.range(older, [this](const CallStatus& status, const pb::RangeResponse& found) {
-        if (!goesOn(status)) return;
+    pb::RangeRequest older = rangeByCreation(m_prefix, true);
+    older.set_max_create_revision(m_entry.createRevision - 1);
+    m_proxy.range(older, [this](const CallStatus& status, const pb::RangeResponse& found) {
+        if (!continueOrWithdraw(status)) return;
         if (found.kvs().empty()) return confirm();
-        m_watch = m_as.watch(found.kvs(0).key(), false, found.header().revision(), *this);
+        m_watch = m_proxy.watch(found.kvs(0).key(), false, found.header().revision(), *this);
     });
 }
 
 void Candidate::received(Payload message) {
     pb::WatchResponse response;
     response.ParseFromString(std::move(message).joined());
-    if (response.canceled()) return leave({StatusCode::unknown, response.cancel_reason()});
+    if (response.canceled()) return withdraw({StatusCode::unknown, response.cancel_reason()});
     const bool gone = std::any_of(response.events().begin(), response.events().end(),
                                   [](const mvccpb::Event& event) { return event.type() == mvccpb::Event::DELETE; });
     if (!gone) return m_watch->next();
@@ -151,35 +151,35 @@ void Candidate::received(Payload message) {
     waitForOlder();
 }
 
-// This member stops.
-void Candidate::ended(const CallStatus& status) { leave(status); }
+// The watch ends when this member shuts down.
+void Candidate::ended(const CallStatus& status) { withdraw(status); }
 
 // The lease may have expired during the wait, which deletes the key. etcd checks this only for locks, so two of its
 // candidates can both win an election. A key that was created again is a new place at the end of the queue.
 void Candidate::confirm() {
     pb::RangeRequest own;
-    own.set_key(m_place.key);
-    m_as.range(own, [this](const CallStatus& status, const pb::RangeResponse& found) {
-        if (!goesOn(status)) return;
-        const bool lock = m_wants == Wants::lock;
-        if (found.kvs().empty() || found.kvs(0).create_revision() != m_place.createRevision)
+    own.set_key(m_entry.key);
+    m_proxy.range(own, [this](const CallStatus& status, const pb::RangeResponse& found) {
+        if (!continueOrWithdraw(status)) return;
+        const bool lock = m_goal == Goal::lock;
+        if (found.kvs().empty() || found.kvs(0).create_revision() != m_entry.createRevision)
             return end({StatusCode::unknown, lock ? "mutex: session is expired" : "election: session is expired"});
-        if (lock) m_place.header = found.header();
+        if (lock) m_entry.header = found.header();
         end({});
     });
 }
 
-// Without waiting for the outcome nobody could say when the next one's turn is.
-void Candidate::leave(const CallStatus& why) {
+// Waits for the deletion, so that the next candidate can proceed by the time this call returns.
+void Candidate::withdraw(const CallStatus& why) {
     m_watch.reset();
-    if (m_place.key.empty()) return end(why);
-    pb::TxnRequest txn = ifCreatedAt(m_place.key, m_place.createRevision);
-    txn.add_success()->mutable_request_delete_range()->set_key(m_place.key);
-    m_as.txn(txn, [this, why](const CallStatus&, const pb::TxnResponse&) { end(why); });
+    if (m_entry.key.empty()) return end(why);
+    pb::TxnRequest txn = txnIfCreatedAt(m_entry.key, m_entry.createRevision);
+    txn.add_success()->mutable_request_delete_range()->set_key(m_entry.key);
+    m_proxy.txn(txn, [this, why](const CallStatus&, const pb::TxnResponse&) { end(why); });
 }
 
 void Candidate::end(const CallStatus& status) {
-    m_done(status, m_place);
+    m_done(status, m_entry);
     delete this;
 }
 

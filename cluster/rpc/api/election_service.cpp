@@ -19,30 +19,30 @@ using v3electionpb::LeaderKey;
 
 const CallStatus kNoLeaderKey{StatusCode::unknown, "\"leader\" field must be provided"};
 
-void campaign(UnaryCall& call, const AsCaller& as) {
+void campaign(UnaryCall& call, const CallerProxy& proxy) {
     v3electionpb::CampaignRequest request;
     if (!call.parse(request)) return;
-    Candidate::begin(call, as, Candidate::Wants::leadership, request.name(), request.lease(), request.value(),
-                     [&call, name = request.name()](const CallStatus& status, const Candidate::Place& place) {
+    Candidate::begin(call, proxy, Candidate::Goal::leadership, request.name(), request.lease(), request.value(),
+                     [&call, name = request.name()](const CallStatus& status, const Candidate::QueueEntry& entry) {
                          if (!status.ok()) return call.fail(status);
                          v3electionpb::CampaignResponse response;
-                         *response.mutable_header() = place.header;
+                         *response.mutable_header() = entry.header;
                          LeaderKey& leader = *response.mutable_leader();
                          leader.set_name(name);
-                         leader.set_key(place.key);
-                         leader.set_rev(place.createRevision);
-                         leader.set_lease(place.lease);
+                         leader.set_key(entry.key);
+                         leader.set_rev(entry.createRevision);
+                         leader.set_lease(entry.lease);
                          call.reply(response);
                      });
 }
 
-void putValue(UnaryCall& call, const AsCaller& as, const LeaderKey& leader, const std::string& value) {
-    pb::TxnRequest txn = ifCreatedAt(leader.key(), leader.rev());
+void putValue(UnaryCall& call, const CallerProxy& proxy, const LeaderKey& leader, const std::string& value) {
+    pb::TxnRequest txn = txnIfCreatedAt(leader.key(), leader.rev());
     pb::PutRequest& put = *txn.add_success()->mutable_request_put();
     put.set_key(leader.key());
     put.set_value(value);
     put.set_lease(leader.lease());
-    as.txn(txn, [&call](const CallStatus& status, const pb::TxnResponse& answer) {
+    proxy.txn(txn, [&call](const CallStatus& status, const pb::TxnResponse& answer) {
         if (!status.ok()) return call.fail(status);
         if (!answer.succeeded()) return call.fail({StatusCode::unknown, "election: not leader"});
         v3electionpb::ProclaimResponse response;
@@ -51,31 +51,31 @@ void putValue(UnaryCall& call, const AsCaller& as, const LeaderKey& leader, cons
     });
 }
 
-// Without a lease in the leader's key its value gets a new one, as from etcd, and ends with that.
-void proclaim(UnaryCall& call, const AsCaller& as) {
+// As in etcd, if the leader key has no lease, the value gets a new lease and expires with it.
+void proclaim(UnaryCall& call, const CallerProxy& proxy) {
     v3electionpb::ProclaimRequest request;
     if (!call.parse(request)) return;
     if (!request.has_leader()) return call.fail(kNoLeaderKey);
-    if (request.leader().lease() != 0) return putValue(call, as, request.leader(), request.value());
+    if (request.leader().lease() != 0) return putValue(call, proxy, request.leader(), request.value());
     pb::LeaseGrantRequest grant;
     grant.set_ttl(Candidate::kLeaseSeconds);
-    as.ask<pb::LeaseGrantResponse>(
+    proxy.invoke<pb::LeaseGrantResponse>(
         "/etcdserverpb.Lease/LeaseGrant", grant,
-        [&call, as, request](const CallStatus& status, const pb::LeaseGrantResponse& granted) {
+        [&call, proxy, request](const CallStatus& status, const pb::LeaseGrantResponse& granted) {
             if (!status.ok()) return call.fail(status);
             LeaderKey leader = request.leader();
             leader.set_lease(granted.id());
-            putValue(call, as, leader, request.value());
+            putValue(call, proxy, leader, request.value());
         });
 }
 
-void resign(UnaryCall& call, const AsCaller& as) {
+void resign(UnaryCall& call, const CallerProxy& proxy) {
     v3electionpb::ResignRequest request;
     if (!call.parse(request)) return;
     if (!request.has_leader()) return call.fail(kNoLeaderKey);
-    pb::TxnRequest txn = ifCreatedAt(request.leader().key(), request.leader().rev());
+    pb::TxnRequest txn = txnIfCreatedAt(request.leader().key(), request.leader().rev());
     txn.add_success()->mutable_request_delete_range()->set_key(request.leader().key());
-    as.txn(txn, [&call](const CallStatus& status, const pb::TxnResponse& answer) {
+    proxy.txn(txn, [&call](const CallStatus& status, const pb::TxnResponse& answer) {
         if (!status.ok()) return call.fail(status);
         v3electionpb::ResignResponse response;
         *response.mutable_header() = answer.header();
@@ -83,21 +83,21 @@ void resign(UnaryCall& call, const AsCaller& as) {
     });
 }
 
-void leader(UnaryCall& call, const AsCaller& as) {
+void leader(UnaryCall& call, const CallerProxy& proxy) {
     v3electionpb::LeaderRequest request;
     if (!call.parse(request)) return;
-    as.range(byCreation(request.name() + '/', false),
-             [&call](const CallStatus& status, const pb::RangeResponse& found) {
-                 if (!status.ok()) return call.fail(status);
-                 if (found.kvs().empty()) return call.fail({StatusCode::unknown, "election: no leader"});
-                 v3electionpb::LeaderResponse response;
-                 *response.mutable_header() = found.header();
-                 *response.mutable_kv() = found.kvs(0);
-                 call.reply(response);
-             });
+    proxy.range(rangeByCreation(request.name() + '/', false),
+                [&call](const CallStatus& status, const pb::RangeResponse& found) {
+                    if (!status.ok()) return call.fail(status);
+                    if (found.kvs().empty()) return call.fail({StatusCode::unknown, "election: no leader"});
+                    v3electionpb::LeaderResponse response;
+                    *response.mutable_header() = found.header();
+                    *response.mutable_kv() = found.kvs(0);
+                    call.reply(response);
+                });
 }
 
-// Tells its client the value of the present leader, each new value, and then of the next leader.
+// Streams the current leader's value, every change to it, and then the values of later leaders.
 class ObserveStream final : public StreamCall, private InnerStream::Client {
 public:
     ObserveStream(const MethodTable& table, EdgeThread& edge) : m_table(table), m_edge(edge) {}
@@ -109,37 +109,38 @@ private:
         if (!request.ParseFromArray(message.data(), static_cast<int>(message.size())))
             return finish(malformedMessage());
         m_prefix = request.name() + '/';
-        m_as.emplace(m_edge, m_table, info());
+        m_proxy.emplace(m_edge, m_table, info());
         findLeader();
     }
     void halfClosed() override {
-        if (!m_as) finish({StatusCode::internal, "EOF: the call has no request message"});
+        if (!m_proxy) finish({StatusCode::internal, "EOF: the call has no request message"});
     }
     void cancelled() override { m_watch.reset(); }
     void release() override {
         m_released = true;
-        if (!m_asking) delete this;
+        if (!m_findingLeader) delete this;
     }
 
     void findLeader() {
         m_watch.reset();
-        m_asking = true;
-        m_as->range(byCreation(m_prefix, false), [this](const CallStatus& status, const pb::RangeResponse& found) {
-            m_asking = false;
-            if (m_released) return release();
-            if (!status.ok()) return finish(status);
-            if (found.kvs().empty()) {
-                m_leader.clear();
-                m_watch = m_as->watch(m_prefix, true, found.header().revision(), *this);
-            } else {
-                follow(found.header(), found.kvs(0));
-            }
-        });
+        m_findingLeader = true;
+        m_proxy->range(rangeByCreation(m_prefix, false),
+                       [this](const CallStatus& status, const pb::RangeResponse& found) {
+                           m_findingLeader = false;
+                           if (m_released) return release();
+                           if (!status.ok()) return finish(status);
+                           if (found.kvs().empty()) {
+                               m_leader.clear();
+                               m_watch = m_proxy->watch(m_prefix, true, found.header().revision(), *this);
+                           } else {
+                               follow(found.header(), found.kvs(0));
+                           }
+                       });
     }
     void follow(const pb::ResponseHeader& header, const mvccpb::KeyValue& kv) {
         m_leader = kv.key();
         tell(header, kv);
-        m_watch = m_as->watch(m_leader, false, header.revision() + 1, *this);
+        m_watch = m_proxy->watch(m_leader, false, header.revision() + 1, *this);
     }
     void tell(const pb::ResponseHeader& header, const mvccpb::KeyValue& kv) {
         v3electionpb::LeaderResponse response;
@@ -155,11 +156,11 @@ private:
             m_toTell.pop_front();
             return write(std::move(next));
         }
-        // The next changes are asked for when the client has taken these.
+        // Requests further changes only after the client has read these.
         if (std::exchange(m_paused, false)) m_watch->next();
     }
 
-    // What the watch says.
+    // Handles a watch response.
     void received(Payload message) override {
         pb::WatchResponse response;
         response.ParseFromString(std::move(message).joined());
@@ -182,24 +183,25 @@ private:
 
     const MethodTable& m_table;
     EdgeThread& m_edge;
-    std::optional<AsCaller> m_as;  // once the request is read
+    std::optional<CallerProxy> m_proxy;  // set once the request has been read
     std::string m_prefix;
-    std::string m_leader;                  // its key; empty: the watch waits for one
-    std::unique_ptr<InnerStream> m_watch;  // on that key, or on the prefix
+    std::string m_leader;                  // the leader's key; empty while waiting for a leader
+    std::unique_ptr<InnerStream> m_watch;  // watches that key, or the prefix
     std::deque<Payload> m_toTell;
-    bool m_paused = false;  // the watch has said something, and is to go on when the client has taken it
-    bool m_asking = false;  // for the leader
+    bool m_paused = false;         // the watch resumes once the client has read the last response
+    bool m_findingLeader = false;  // a request for the leader is in flight
     bool m_released = false;
 };
 
 }  // namespace
 
 void registerElectionMethods(MethodTable& table, EdgeThread& edge) {
-    const auto add = [&table, &edge](const char* path, Quota quota, void (*handle)(UnaryCall&, const AsCaller&)) {
-        table.add({.path = path,
-                   .permission = Permission::keys,
-                   .quota = quota,
-                   .handle = [&table, &edge, handle](UnaryCall& call) { handle(call, AsCaller(edge, table, call)); }});
+    const auto add = [&table, &edge](const char* path, Quota quota, void (*handle)(UnaryCall&, const CallerProxy&)) {
+        table.add(
+            {.path = path,
+             .permission = Permission::keys,
+             .quota = quota,
+             .handle = [&table, &edge, handle](UnaryCall& call) { handle(call, CallerProxy(edge, table, call)); }});
     };
     add("/v3electionpb.Election/Campaign", Quota::adds, campaign);
     add("/v3electionpb.Election/Proclaim", Quota::adds, proclaim);

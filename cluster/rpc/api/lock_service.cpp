@@ -9,25 +9,25 @@
 namespace raftarium::rpc {
 namespace {
 
-void lock(UnaryCall& call, const AsCaller& as) {
+void lock(UnaryCall& call, const CallerProxy& proxy) {
     v3lockpb::LockRequest request;
     if (!call.parse(request)) return;
-    Candidate::begin(call, as, Candidate::Wants::lock, request.name(), request.lease(), {},
-                     [&call](const CallStatus& status, const Candidate::Place& place) {
+    Candidate::begin(call, proxy, Candidate::Goal::lock, request.name(), request.lease(), {},
+                     [&call](const CallStatus& status, const Candidate::QueueEntry& entry) {
                          if (!status.ok()) return call.fail(status);
                          v3lockpb::LockResponse response;
-                         *response.mutable_header() = place.header;
-                         response.set_key(place.key);
+                         *response.mutable_header() = entry.header;
+                         response.set_key(entry.key);
                          call.reply(response);
                      });
 }
 
-void unlock(UnaryCall& call, const AsCaller& as) {
+void unlock(UnaryCall& call, const CallerProxy& proxy) {
     v3lockpb::UnlockRequest request;
     if (!call.parse(request)) return;
     etcdserverpb::DeleteRangeRequest key;
     key.set_key(request.key());
-    as.ask<etcdserverpb::DeleteRangeResponse>(
+    proxy.invoke<etcdserverpb::DeleteRangeResponse>(
         "/etcdserverpb.KV/DeleteRange", key,
         [&call](const CallStatus& status, const etcdserverpb::DeleteRangeResponse& deleted) {
             if (!status.ok()) return call.fail(status);
@@ -40,13 +40,13 @@ void unlock(UnaryCall& call, const AsCaller& as) {
 }  // namespace
 
 void registerLockMethods(MethodTable& table, EdgeThread& edge) {
-    const auto as = [&table, &edge](UnaryCall& call) { return AsCaller(edge, table, call); };
+    const auto proxy = [&table, &edge](UnaryCall& call) { return CallerProxy(edge, table, call); };
     table.add({.path = "/v3lockpb.Lock/Lock",
                .permission = Permission::keys,
                .quota = Quota::adds,
-               .handle = [as](UnaryCall& call) { lock(call, as(call)); }});
-    table.add({.path = "/v3lockpb.Lock/Unlock", .permission = Permission::keys, .handle = [as](UnaryCall& call) {
-                   unlock(call, as(call));
+               .handle = [proxy](UnaryCall& call) { lock(call, proxy(call)); }});
+    table.add({.path = "/v3lockpb.Lock/Unlock", .permission = Permission::keys, .handle = [proxy](UnaryCall& call) {
+                   unlock(call, proxy(call));
                }});
 }
 

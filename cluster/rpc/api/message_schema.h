@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The messages of etcd's API as etcd describes them. The classes here keep as bytes what is a string there, whatever
-// bytes it has; `ctype` marks these fields (proto/CMakeLists.txt).
+// These functions describe the API's messages as etcd declares them. Our generated classes use bytes where etcd uses
+// string, so that they accept invalid UTF-8; `ctype` marks these fields (proto/CMakeLists.txt).
 #pragma once
 
 #include <google/protobuf/descriptor.h>
@@ -10,12 +10,12 @@
 
 namespace raftarium::rpc {
 
-// Bytes here, a string for etcd.
+// True if etcd declares the field as a string.
 inline bool isText(const google::protobuf::FieldDescriptor& field) {
     return field.type() == google::protobuf::FieldDescriptor::TYPE_STRING || field.options().has_ctype();
 }
 
-// The file as etcd has it.
+// Returns the file descriptor with etcd's field types.
 google::protobuf::FileDescriptorProto describe(const google::protobuf::FileDescriptor& file);
 
 }  // namespace raftarium::rpc

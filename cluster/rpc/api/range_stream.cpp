@@ -18,7 +18,7 @@ namespace {
 
 using etcdserverpb::RangeResponse;
 
-// The pairs of one part, as fields of a RangeResponse.
+// Collects the key-value pairs of one part as fields of a RangeResponse.
 struct RangePart final : mvcc::KeyValueSink {
     static constexpr std::int64_t kKeysMax = 1000;
     static constexpr std::size_t kBytesMax = 256 << 10;
@@ -34,9 +34,9 @@ struct RangePart final : mvcc::KeyValueSink {
     std::int64_t keys = 0;
 };
 
-CallStatus whyNoStream(const mvcc::RangeOp& op) {
+CallStatus checkStreamable(const mvcc::RangeOp& op) {
     if (const base::Status valid = mvcc::check(op); !valid) return toStatus(valid.error());
-    // A target without an order sorts, too. etcd lets that pass, and sorts each part by itself.
+    // A sort target without an order also sorts. etcd accepts that and sorts each part separately.
     if (op.sortTarget != mvcc::SortTarget::key || op.sortOrder == mvcc::SortOrder::descend)
         return {StatusCode::unimplemented, "RangeStream does not support custom sort orders"};
     if (op.minModRevision != 0 || op.maxModRevision != 0 || op.minCreateRevision != 0 || op.maxCreateRevision != 0)
@@ -53,7 +53,7 @@ private:
     void halfClosed() override {
         if (m_request.empty()) finish({StatusCode::internal, "expected exactly one RangeRequest"});
     }
-    // The calls of others come in between.
+    // Lets other calls run between the parts.
     void written() override {
         m_waiting = true;
         edge().post([this] { resume({}); });
@@ -66,7 +66,7 @@ private:
     void received(std::string_view message) override {
         m_request = message;
         if (!wire::read(m_request, m_rest)) return finish(malformedMessage());
-        if (CallStatus refused = whyNoStream(m_rest); !refused.ok()) return finish(std::move(refused));
+        if (CallStatus refused = checkStreamable(m_rest); !refused.ok()) return finish(std::move(refused));
         m_rest.sortOrder = mvcc::SortOrder::none;
         if (m_rest.serializable && !m_context.callers().isAhead(info())) return sendPart();
         m_waiting = true;
@@ -89,7 +89,7 @@ private:
         const auto part = std::make_shared<RangePart>();
         std::optional<base::Result<mvcc::RangeResult>> found;
         m_context.node().read([&](const mvcc::Store& store) {
-            // The caller's rights are checked once, for the whole range.
+            // Permissions are checked once, for the whole range.
             base::Status allowed;
             if (m_revision == 0) allowed = m_context.callers().checkKeys(info(), auth::Access::read, m_rest.range);
             if (!allowed)
@@ -140,8 +140,8 @@ private:
     const ApiContext& m_context;
     WorkThread& m_work;
     std::string m_request, m_nextKey;
-    mvcc::RangeOp m_rest;         // what is still to be read; its keys are views of the two strings
-    std::int64_t m_revision = 0;  // of the store at the first part
+    mvcc::RangeOp m_rest;         // the remaining range; its keys are views of the two strings
+    std::int64_t m_revision = 0;  // the store's revision when the first part was read
     std::int64_t m_count = 0;
     bool m_waiting = false;  // resume() or partScanned() will be called
     bool m_released = false;

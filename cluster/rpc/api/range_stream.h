@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// KV/RangeStream of etcd 3.7: a range of any size in small parts, all of one revision. The next part is read when the
-// client has taken the last one, so a stream holds one part and keeps nobody waiting. A compaction beyond its revision
-// ends it.
+// This file implements KV/RangeStream from etcd 3.7, which returns a range of any size in small parts, all at one
+// revision. The next part is read only after the client has received the previous one, so a stream buffers one part and
+// blocks nobody. Compacting past the stream's revision ends it.
 #pragma once
 
 #include "cluster/rpc/api/api_context.h"

@@ -29,8 +29,8 @@ namespace {
 
 using Json = nlohmann::json;
 
-// Verified tokens that are remembered: RSA takes some 30 microseconds each time.
-constexpr std::size_t kRememberedMax = 1024;
+// Verified tokens are cached, because each RSA verification takes about 30 microseconds.
+constexpr std::size_t kTokenCacheMax = 1024;
 constexpr std::size_t kTokenBytesMax = 16 << 10;
 // Limits for the JSON in a token's header, which is read before the signature is checked, and in its claims.
 constexpr int kTokenDepthMax = 16;
@@ -70,7 +70,7 @@ KeyPtr privateKey(const std::string& pem) {
     return key;
 }
 
-// Also that of a certificate, as etcd takes it.
+// Like etcd, this also accepts a certificate and uses its public key.
 KeyPtr publicKey(const std::string& pem) {
     KeyPtr key(PEM_read_bio_PUBKEY(memory(pem).get(), nullptr, nullptr, nullptr));
     if (key == nullptr) {
@@ -140,7 +140,7 @@ struct SignedTokens::Parts {
     SignedTokenOptions options;
     TokenSignature signature;
     KeyPtr key;
-    bool signs = true;  // the key is not the public one alone
+    bool signs = true;  // false if only the public key is available
 
     struct Known {
         Claims claims;
@@ -153,7 +153,7 @@ struct SignedTokens::Parts {
 SignedTokens::SignedTokens(std::unique_ptr<Parts> parts) : m_parts(std::move(parts)) {}
 SignedTokens::~SignedTokens() = default;
 
-base::Result<std::shared_ptr<const SignedTokens>> SignedTokens::ofFlag(std::string_view flag) {
+base::Result<std::shared_ptr<const SignedTokens>> SignedTokens::fromFlag(std::string_view flag) {
     if (flag != "jwt" && !flag.starts_with("jwt,")) return std::shared_ptr<const SignedTokens>();
     const auto options = SignedTokenOptions::parse(flag);
     return options ? open(*options) : options.error();
@@ -183,7 +183,7 @@ base::Result<std::shared_ptr<const SignedTokens>> SignedTokens::open(const Signe
         if (!pem) return pem.error();
         out = from(*pem);
         const std::string why =
-            out ? signature->whyNot(*out)
+            out ? signature->keyProblem(*out)
                 : "the file does not contain a PEM key of this kind, or the key is password-protected";
         if (!why.empty()) return wrong(std::string(option) + "=" + path, why);
         return {};
@@ -203,7 +203,7 @@ base::Result<std::shared_ptr<const SignedTokens>> SignedTokens::open(const Signe
 }
 
 base::Result<std::string> SignedTokens::make(const Claims& claims, Time now) const {
-    // etcd's text.
+    // This is etcd's error text.
     if (!m_parts->signs) return base::Error{base::Errc::internal, "auth: token signing attempted with verify-only key"};
     const Json header = {{"alg", m_parts->options.method}, {"typ", "JWT"}};
     const Json body = {
@@ -244,7 +244,7 @@ std::optional<SignedTokens::Claims> SignedTokens::read(std::string_view token, T
     if (number < 0 || number > kForever || number != std::floor(number)) return std::nullopt;
     const Parts::Known known{{user.get<std::string>(), static_cast<std::uint64_t>(number)}, *expires};
     const std::lock_guard lock(m_parts->mutex);
-    if (m_parts->known.size() >= kRememberedMax) m_parts->known.clear();
+    if (m_parts->known.size() >= kTokenCacheMax) m_parts->known.clear();
     m_parts->known.insert_or_assign(std::string(token), known);
     return known.claims;
 }

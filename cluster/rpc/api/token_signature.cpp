@@ -25,8 +25,8 @@ using SignaturePtr = std::unique_ptr<ECDSA_SIG, FreeSignature>;
 const unsigned char* bytesOf(std::string_view text) { return reinterpret_cast<const unsigned char*>(text.data()); }
 unsigned char* bytesOf(std::string& text) { return reinterpret_cast<unsigned char*>(text.data()); }
 
-// OpenSSL writes both numbers of an ECDSA signature in DER, tokens have them side by side, each as long as the curve.
-std::string toSideBySide(std::string_view der, int numberBytes) {
+// OpenSSL encodes the two numbers of an ECDSA signature in DER. Tokens concatenate them, each padded to the curve size.
+std::string toConcatenated(std::string_view der, int numberBytes) {
     const unsigned char* at = bytesOf(der);
     const SignaturePtr signature(d2i_ECDSA_SIG(nullptr, &at, static_cast<long>(der.size())));
     std::string out(2 * static_cast<std::size_t>(numberBytes), '\0');
@@ -36,12 +36,12 @@ std::string toSideBySide(std::string_view der, int numberBytes) {
     return out;
 }
 
-std::string toDer(std::string_view sideBySide, int numberBytes) {
-    if (sideBySide.size() != 2 * static_cast<std::size_t>(numberBytes)) return {};
+std::string toDer(std::string_view concatenated, int numberBytes) {
+    if (concatenated.size() != 2 * static_cast<std::size_t>(numberBytes)) return {};
     const SignaturePtr signature(ECDSA_SIG_new());
-    BIGNUM* r = BN_bin2bn(bytesOf(sideBySide), numberBytes, nullptr);
-    BIGNUM* s = BN_bin2bn(bytesOf(sideBySide) + numberBytes, numberBytes, nullptr);
-    ECDSA_SIG_set0(signature.get(), r, s);  // owns them
+    BIGNUM* r = BN_bin2bn(bytesOf(concatenated), numberBytes, nullptr);
+    BIGNUM* s = BN_bin2bn(bytesOf(concatenated) + numberBytes, numberBytes, nullptr);
+    ECDSA_SIG_set0(signature.get(), r, s);  // takes ownership
     std::string out(static_cast<std::size_t>(i2d_ECDSA_SIG(signature.get(), nullptr)), '\0');
     unsigned char* at = bytesOf(out);
     i2d_ECDSA_SIG(signature.get(), &at);
@@ -65,13 +65,13 @@ std::optional<TokenSignature> TokenSignature::named(std::string_view name) {
     return std::nullopt;
 }
 
-// RFC 7518, 3.4: each length of digest has its curve.
+// Each digest size has its own curve (RFC 7518, section 3.4).
 int TokenSignature::curveBits() const {
     const int digestBits = 8 * EVP_MD_get_size(m_digest);
     return digestBits == 512 ? 521 : digestBits;
 }
 
-std::string TokenSignature::whyNot(const EVP_PKEY& key) const {
+std::string TokenSignature::keyProblem(const EVP_PKEY& key) const {
     const int type = EVP_PKEY_get_base_id(&key);
     if (m_kind == Kind::ecdsa) {
         if (type != EVP_PKEY_EC) return "not an elliptic curve key";
@@ -103,7 +103,7 @@ std::optional<std::string> TokenSignature::sign(EVP_PKEY& key, std::string_view 
     }
     ERR_clear_error();
     if (!done) return std::nullopt;
-    return m_kind == Kind::ecdsa ? toSideBySide(out, (curveBits() + 7) / 8) : out;
+    return m_kind == Kind::ecdsa ? toConcatenated(out, (curveBits() + 7) / 8) : out;
 }
 
 bool TokenSignature::verify(EVP_PKEY& key, std::string_view text, std::string_view signature) const {

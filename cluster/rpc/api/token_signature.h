@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The signature algorithms of JSON web tokens (RFC 7518, section 3), over OpenSSL: HMAC, RSA, RSA-PSS, ECDSA, each with
-// SHA-256, -384 or -512.
+// TokenSignature implements the JSON Web Token signature algorithms (RFC 7518, section 3) with OpenSSL: HMAC, RSA,
+// RSA-PSS and ECDSA, each with SHA-256, SHA-384 or SHA-512.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -18,13 +18,13 @@ namespace raftarium::rpc {
 
 class TokenSignature {
 public:
-    // Nothing: there is no such algorithm. "ES256".
+    // Looks up an algorithm by its name, such as "ES256". Returns nothing for an unknown name.
     static std::optional<TokenSignature> named(std::string_view name);
 
     bool symmetric() const { return m_kind == Kind::hmac; }
-    // What makes this key unfit for the algorithm; empty if nothing.
-    std::string whyNot(const EVP_PKEY& key) const;
-    // Nothing if OpenSSL cannot.
+    // Returns why the key is unsuitable for the algorithm, or an empty string if it is suitable.
+    std::string keyProblem(const EVP_PKEY& key) const;
+    // Returns nothing if OpenSSL fails.
     std::optional<std::string> sign(EVP_PKEY& key, std::string_view text) const;
     bool verify(EVP_PKEY& key, std::string_view text, std::string_view signature) const;
 

@@ -16,7 +16,7 @@ bool UnaryCall::parse(google::protobuf::Message& message) {
     return false;
 }
 
-// Defined here because it is the only part of the guard that needs the complete UnaryCall.
+// Defined here because it needs the complete UnaryCall, and including call.h in handler_guard.cpp would form a cycle.
 void UnaryGuard::fail(CallStatus status) {
     if (m_call != nullptr) m_call->fail(std::move(status));
 }

@@ -47,7 +47,7 @@ public:
 private:
     explicit UnaryGuard(UnaryCall& call);
     ~UnaryGuard();
-    void fail(CallStatus status);
+    void fail(CallStatus status);  // defined in call.cpp to avoid an include cycle
 
     UnaryCall* m_call;  // null once released
     UnaryGuard* m_outer;

@@ -29,7 +29,7 @@ void InnerCall::deliver(const CallStatus& status, Payload&& response) {
 
 // --- Streams -------------------------------------------------------------------------------------------------------
 
-struct InnerStream::Turn {
+struct InnerStream::PendingStep {
     InnerStream* stream = nullptr;
 };
 
@@ -49,70 +49,70 @@ InnerStream::InnerStream(EdgeThread& edge, const MethodTable& table, const Metho
 }
 
 InnerStream::~InnerStream() {
-    if (m_turn) m_turn->stream = nullptr;
+    if (m_pendingStep) m_pendingStep->stream = nullptr;
     if (StreamCall* call = std::exchange(m_call, nullptr)) call->end();
 }
 
 void InnerStream::send(std::string message) {
     m_toCall.push_back(std::move(message));
-    look();
+    scheduleStep();
 }
 
 void InnerStream::halfClose() {
     m_halfClosed = true;
-    look();
+    scheduleStep();
 }
 
 void InnerStream::next() {
-    m_given = false;
-    look();
+    m_awaitingNext = false;
+    scheduleStep();
 }
 
 void InnerStream::read() {
     m_reading = true;
-    look();
+    scheduleStep();
 }
 
 void InnerStream::write(Payload message) {
     m_toClient = std::move(message);
-    look();
+    scheduleStep();
 }
 
 void InnerStream::finish(CallStatus status) {
     m_status = std::move(status);
-    look();
+    scheduleStep();
 }
 
-void InnerStream::look() {
-    if (m_turn) return;
-    m_turn = std::make_shared<Turn>(Turn{this});
-    m_edge.post([turn = m_turn] {
-        if (turn->stream == nullptr) return;
-        turn->stream->m_turn = nullptr;
-        turn->stream->step();
+void InnerStream::scheduleStep() {
+    if (m_pendingStep) return;
+    m_pendingStep = std::make_shared<PendingStep>(PendingStep{this});
+    m_edge.post([pending = m_pendingStep] {
+        if (pending->stream == nullptr) return;
+        pending->stream->m_pendingStep = nullptr;
+        pending->stream->step();
     });
 }
 
-// One thing at a time: whoever is called may destroy the stream.
+// Makes one delivery per step, because the callee may destroy the stream.
 void InnerStream::step() {
     if (m_call != nullptr && m_reading && !m_status && (!m_toCall.empty() || m_halfClosed)) {
         m_reading = false;
-        look();
+        scheduleStep();
         if (m_toCall.empty()) return m_call->deliverHalfClose();
         const std::string message = std::move(m_toCall.front());
         m_toCall.pop_front();
         if (m_toCall.empty()) m_client.allRead();
         return m_call->deliverMessage(message);
     }
-    if (m_toClient && !m_given) {
-        m_given = true;
+    if (m_toClient && !m_awaitingNext) {
+        m_awaitingNext = true;
         Payload message = std::move(*m_toClient);
         m_toClient.reset();
-        look();
+        scheduleStep();
         if (m_call != nullptr) m_call->deliverWritten();
         return m_client.received(std::move(message));
     }
-    if (!m_status || m_toClient || m_given) return;
+    if (!m_status || m_toClient || m_awaitingNext) return;
     const CallStatus status = std::exchange(m_status, std::nullopt).value_or(CallStatus());
     if (StreamCall* call = std::exchange(m_call, nullptr)) call->end();
     m_client.ended(status);

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Calls of the method table that this member makes itself, for a client who asked for something that is made of them: a
-// lock, a leadership, a request in JSON. They pass the same gate and the same checks as if the client had made them.
-// Edge thread only.
+// These classes let a member call its own methods on behalf of a client, to serve a lock, an election or a JSON
+// request. The calls pass the same admission and permission checks as the client's own would. Edge thread only.
 #pragma once
 
 #include "cluster/rpc/call/call.h"
@@ -18,12 +17,12 @@
 
 namespace raftarium::rpc {
 
-// One unary call. It deletes itself when it has been answered.
+// A unary call. It deletes itself once it has been answered.
 class InnerCall final : public UnaryCall {
 public:
-    // Once; perhaps before start() returns.
+    // Called once, possibly before start() returns.
     using Done = std::function<void(const CallStatus& status, Payload&& response)>;
-    // `caller`: of the client; its method is replaced.
+    // `caller` identifies the client; its method is replaced.
     static void start(EdgeThread& edge, const MethodTable& table, const Method& method, std::string request,
                       CallInfo caller, Done done);
 
@@ -35,45 +34,45 @@ private:
     Done m_done;
 };
 
-// One stream. Its client is told of one message, and of the next one, or the end, after it has asked for it.
+// A streaming call. After each message, its client must call next() to receive another message or the final status.
 class InnerStream final : public StreamTransport {
 public:
     class Client {
     public:
         virtual ~Client() = default;
-        // Neither is called from within a function of the stream. Either may destroy the stream.
+        // Neither function is called from within a call to the stream, and either may destroy the stream.
         virtual void received(Payload message) = 0;
         virtual void ended(const CallStatus& status) = 0;
         // The call has read every message that was sent so far. This function must not destroy the stream.
         virtual void allRead() {}
     };
     InnerStream(EdgeThread& edge, const MethodTable& table, const Method& method, CallInfo caller, Client& client);
-    ~InnerStream() override;  // cancels the call if it has not ended
+    ~InnerStream() override;  // cancels the call if it is still running
 
     void send(std::string message);
-    void halfClose();  // nothing more is sent
-    void next();       // after received()
+    void halfClose();  // no more messages will be sent
+    void next();       // call this after received()
     bool hasUnread() const { return !m_toCall.empty(); }
 
 private:
-    struct Turn;
+    struct PendingStep;
     void sendHeaders() override {}
     void read() override;
     void write(Payload message) override;
     void finish(CallStatus status) override;
-    void look();  // soon
+    void scheduleStep();  // posts step() to the edge thread
     void step();
 
     EdgeThread& m_edge;
     Client& m_client;
-    StreamCall* m_call = nullptr;  // owns itself, from its end on
-    std::shared_ptr<Turn> m_turn;  // posted; forgets a stream that is destroyed before it runs
+    StreamCall* m_call = nullptr;                // owns itself once it has ended
+    std::shared_ptr<PendingStep> m_pendingStep;  // detached if the stream is destroyed before it runs
     std::deque<std::string> m_toCall;
     std::optional<Payload> m_toClient;
-    std::optional<CallStatus> m_status;  // of the call's end, after the message
-    bool m_reading = false;              // the call waits for a message
+    std::optional<CallStatus> m_status;  // the final status, delivered after the last message
+    bool m_reading = false;              // the call is waiting for a message
     bool m_halfClosed = false;
-    bool m_given = false;  // the client has the last message, and has not asked for the next one
+    bool m_awaitingNext = false;  // the client has received a message and has not called next() yet
 };
 
 }  // namespace raftarium::rpc

@@ -4,8 +4,8 @@
 #include "cluster/rpc/http/gateway.h"
 
 #include "cluster/rpc/edge/grpc_framing.h"
-#include "cluster/rpc/http/gateway_answers.h"
 #include "cluster/rpc/http/gateway_call.h"
+#include "cluster/rpc/http/gateway_responses.h"
 #include "cluster/rpc/http/gateway_websocket.h"
 #include "cluster/rpc/http/json_messages.h"
 
@@ -21,7 +21,7 @@ namespace raftarium::rpc {
 namespace {
 
 struct PathRow {
-    const char* path;  // behind /v3
+    const char* path;  // relative to /v3
     const char* method;
 };
 
@@ -92,10 +92,10 @@ CallInfo infoOf(const HttpRequest& request, const Method& method) {
 
 struct ReadBody {
     std::vector<std::string> requests;
-    base::Status status;  // of the first that could not be read
+    base::Status status;  // the error of the first request that failed to parse
 };
 
-// Of a unary call or a stream of the server the first one; none is an empty one.
+// Unary and server-streaming calls use only the first request. An empty body counts as an empty request.
 ReadBody readBody(std::string_view body, const google::protobuf::Descriptor& type, MethodKind kind) {
     ReadBody out;
     JsonRequests requests(body);
@@ -117,7 +117,7 @@ ReadBody readBody(std::string_view body, const google::protobuf::Descriptor& typ
 void Gateway::addTo(HttpRoutes& routes) {
     const auto& pool = *google::protobuf::DescriptorPool::generated_pool();
     for (const PathRow& row : kPaths) {
-        const Method* method = m_desk.methods.find(absl::StrCat("/", row.method));
+        const Method* method = m_context.methods.find(absl::StrCat("/", row.method));
         const auto* described = pool.FindMethodByName(absl::StrReplaceAll(row.method, {{"/", "."}}));
         if (method != nullptr && described != nullptr)
             m_routes[row.path] = {method, described->input_type(), described->output_type()};
@@ -131,7 +131,7 @@ void Gateway::addWebSocketsTo(HttpRoutes& routes, const HttpPolicy& policy, std:
         if (auto rejection = rejectWebSocket(policy, request)) return std::move(*rejection);
         if (auto rejection = rejectCertificate(request)) return std::move(*rejection);
         const GatewayRoute* route = routeOf(request);
-        return openGatewayWebSocket(host, m_desk, request,
+        return openGatewayWebSocket(host, m_context, request,
                                     {route, route != nullptr ? infoOf(request, *route->method) : CallInfo(),
                                      textBytesMax, m_options.messageBytesMax});
     };
@@ -164,7 +164,7 @@ void Gateway::serve(const HttpExchangePtr& exchange) {
         if (!timeout)
             return exchange->respond(gatewayError(
                 {StatusCode::invalidArgument, absl::StrCat("invalid grpc-timeout: ", std::string(given))}));
-        info.deadline = m_desk.edge.now() + *timeout;
+        info.deadline = m_context.edge.now() + *timeout;
     }
     call(route, exchange, std::move(info));
 }
@@ -183,14 +183,14 @@ void Gateway::call(const GatewayRoute& route, const HttpExchangePtr& exchange, C
             if (const CallStatus size = checkMessageSize(each.size(), m_options.messageBytesMax); !size.ok())
                 return exchange->respond(gatewayError(size));
         }
-        m_desk.onEdge([this, &route, exchange, info, body] {
+        m_context.onEdge([this, &route, exchange, info, body] {
             if (route.method->kind == MethodKind::unary)
-                return GatewayCall::start(m_desk, route, exchange, info, std::move(body->requests.front()));
-            std::make_shared<GatewayStream>(m_desk, route, exchange)->start(info, std::move(body->requests));
+                return GatewayCall::start(m_context, route, exchange, info, std::move(body->requests.front()));
+            std::make_shared<GatewayStream>(m_context, route, exchange)->start(info, std::move(body->requests));
         });
     };
-    m_desk.convert(exchange->request().body.size(), read,
-                   [exchange](const CallStatus& failure) { exchange->respond(gatewayError(failure)); });
+    m_context.convert(exchange->request().body.size(), read,
+                      [exchange](const CallStatus& failure) { exchange->respond(gatewayError(failure)); });
 }
 
 }  // namespace raftarium::rpc

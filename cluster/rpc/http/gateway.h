@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// etcd's JSON gateway: POST /v3/kv/range and so on, for whoever speaks HTTP and no gRPC. A request becomes a call of
-// the table of methods, with the same checks and figures as one that came by gRPC. Answers of streams are lines. Long
-// texts are read and written on a thread of the gateway's own. Edge thread, but for stop() and live().
+// Gateway implements etcd's JSON gateway (POST /v3/kv/range and so on) for HTTP clients without gRPC. Each request
+// becomes a call through the method table, with the same checks and metrics as a gRPC call. Streams respond with one
+// line per message. Large bodies are converted on a worker thread. Edge thread only, except for stop() and live().
 #pragma once
 
 #include "cluster/rpc/api/callers.h"
 #include "cluster/rpc/edge/http_exchange.h"
 #include "cluster/rpc/edge/http_policy.h"
-#include "cluster/rpc/http/gateway_desk.h"
+#include "cluster/rpc/http/gateway_context.h"
 
 #include <atomic>
 #include <cstddef>
@@ -21,23 +21,23 @@ namespace raftarium::rpc {
 class Gateway {
 public:
     struct Options {
-        std::size_t messageBytesMax = 0;  // of a request, as a message; 0 = no limit
-        // With it, whoever shows a certificate with a name is refused while users are checked: the name would be
+        std::size_t messageBytesMax = 0;  // limits a request as a protobuf message; 0 = no limit
+        // If this is set and authentication is enabled, certificates with a CN are rejected, because the CN would be
         // ignored.
         bool clientCertAuth = false;
     };
-    // All must outlive it. `figures` may be null.
+    // All arguments must outlive the gateway. `figures` may be null.
     Gateway(EdgeThread& edge, const MethodTable& methods, CallFigures* figures, const Callers& callers,
             const Options& options)
-        : m_desk{edge, methods, figures}, m_callers(callers), m_options(options) {}
+        : m_context{edge, methods, figures}, m_callers(callers), m_options(options) {}
 
-    void addTo(HttpRoutes& routes);  // after all methods were added to the table
+    void addTo(HttpRoutes& routes);  // call this after all methods have been added to the table
     // Serves the same paths over WebSocket. `policy` must outlive the gateway. `textBytesMax` limits a request's JSON.
     void addWebSocketsTo(HttpRoutes& routes, const HttpPolicy& policy, std::size_t textBytesMax);
-    // Waits for the thread; texts that wait for it are not read or written any more.
-    void stop() { m_desk.work.stop(); }
-    // Calls whose handler has not ended.
-    int live() const { return m_desk.live.load(std::memory_order_acquire); }
+    // Joins the worker thread and drops the conversions that are still queued.
+    void stop() { m_context.work.stop(); }
+    // The number of calls whose handler is still running.
+    int live() const { return m_context.live.load(std::memory_order_acquire); }
 
 private:
     std::optional<HttpResponse> rejectCertificate(const HttpRequest& request) const;
@@ -45,10 +45,10 @@ private:
     void serve(const HttpExchangePtr& exchange);
     void call(const GatewayRoute& route, const HttpExchangePtr& exchange, CallInfo info);
 
-    GatewayDesk m_desk;
+    GatewayContext m_context;
     const Callers& m_callers;
     const Options m_options;
-    std::unordered_map<std::string_view, GatewayRoute> m_routes;  // by the path behind /v3
+    std::unordered_map<std::string_view, GatewayRoute> m_routes;  // keyed by the path after /v3
 };
 
 }  // namespace raftarium::rpc

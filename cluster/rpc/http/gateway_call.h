@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Calls that came as JSON, as their handlers see them: what GrpcUnary and GrpcStream are for gRPC. Edge thread only.
+// These classes present JSON requests to the handlers, as GrpcUnary and GrpcStream do for gRPC. Edge thread only.
 #pragma once
 
 #include "cluster/rpc/call/inner_call.h"
 #include "cluster/rpc/edge/http_exchange.h"
-#include "cluster/rpc/http/gateway_desk.h"
+#include "cluster/rpc/http/gateway_context.h"
 
 #include <memory>
 #include <optional>
@@ -18,18 +18,18 @@ namespace raftarium::rpc {
 // A unary call. It deletes itself when its handler has ended it.
 class GatewayCall final : public UnaryCall {
 public:
-    static void start(GatewayDesk& desk, const GatewayRoute& route, HttpExchangePtr exchange, CallInfo info,
+    static void start(GatewayContext& context, const GatewayRoute& route, HttpExchangePtr exchange, CallInfo info,
                       std::string request);
 
 private:
-    GatewayCall(GatewayDesk& desk, const GatewayRoute& route, HttpExchangePtr exchange);
+    GatewayCall(GatewayContext& context, const GatewayRoute& route, HttpExchangePtr exchange);
     ~GatewayCall() override;
     void deliver(const CallStatus& status, Payload&& response) override;
     void answer(const CallStatus& status, Payload&& response);
 
-    GatewayDesk& m_desk;
+    GatewayContext& m_context;
     const GatewayRoute& m_route;
-    HttpExchangePtr m_exchange;  // null once it has its answer
+    HttpExchangePtr m_exchange;  // null once the response has been sent
     base::Nanoseconds m_began = 0;
     EdgeTimer m_deadline;
 };
@@ -37,7 +37,7 @@ private:
 // A streaming call whose responses are lines of JSON. The exchange owns it.
 class GatewayStream final : public std::enable_shared_from_this<GatewayStream>, private InnerStream::Client {
 public:
-    GatewayStream(GatewayDesk& desk, const GatewayRoute& route, HttpExchangePtr exchange);
+    GatewayStream(GatewayContext& context, const GatewayRoute& route, HttpExchangePtr exchange);
     // Starts the call for an HTTP request, whose body holds all of the client's messages.
     void start(const CallInfo& info, std::vector<std::string> requests);
 
@@ -54,16 +54,16 @@ private:
     void writeLine(std::string line);
     void end(const CallStatus& status);
 
-    GatewayDesk& m_desk;
+    GatewayContext& m_context;
     const GatewayRoute& m_route;
     const std::weak_ptr<HttpExchange> m_exchange;
     std::unique_ptr<InnerStream> m_stream;
     std::function<void()> m_onAllRead;
     base::Nanoseconds m_began = 0;
     EdgeTimer m_deadline;
-    bool m_opened = false;  // the head of the response is sent
+    bool m_opened = false;  // the response headers have been sent
     bool m_ended = false;
-    std::shared_ptr<GatewayStream> m_converting;  // itself, while the other thread writes a line
+    std::shared_ptr<GatewayStream> m_converting;  // keeps this alive while the worker thread encodes a line
 };
 
 }  // namespace raftarium::rpc

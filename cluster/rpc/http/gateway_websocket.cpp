@@ -3,8 +3,8 @@
 
 #include "cluster/rpc/http/gateway_websocket.h"
 
-#include "cluster/rpc/http/gateway_answers.h"
 #include "cluster/rpc/http/gateway_call.h"
+#include "cluster/rpc/http/gateway_responses.h"
 #include "cluster/rpc/http/json_messages.h"
 
 #include <absl/strings/ascii.h>
@@ -67,13 +67,13 @@ void parseBatch(WebSocketBatch& batch, const GatewayRoute& route, std::size_t te
 
 class GatewayWebSocket final : public Protocol {
 public:
-    GatewayWebSocket(ProtocolHost& host, GatewayDesk& desk, const HttpRequest& request, WebSocketCall call)
+    GatewayWebSocket(ProtocolHost& host, GatewayContext& context, const HttpRequest& request, WebSocketCall call)
         : m_host(host),
-          m_desk(desk),
+          m_context(context),
           m_call(std::move(call)),
           m_codec(request.headers, handshakeHeaders(request), m_call.textBytesMax),
           m_exchange(std::make_shared<WebSocketExchange>(host, m_codec)),
-          m_nextRead(desk.edge) {
+          m_nextRead(context.edge) {
         if (std::string token = webSocketToken(request); !token.empty()) m_call.info.token = std::move(token);
         if (m_call.route == nullptr) reject(HttpResponse::error(404, "Not Found"));
     }
@@ -129,13 +129,13 @@ private:
         m_parsing = true;
         const auto batch = std::make_shared<WebSocketBatch>();
         batch->text = std::exchange(m_text, {});
-        const auto done = [&desk = m_desk, self = m_self, batch](const CallStatus& failure) {
+        const auto done = [&context = m_context, self = m_self, batch](const CallStatus& failure) {
             if (!failure.ok()) batch->status = failure;
-            desk.onEdge([self, batch] {
+            context.onEdge([self, batch] {
                 if (*self != nullptr) (*self)->parsed(std::move(*batch));
             });
         };
-        m_desk.convert(
+        m_context.convert(
             batch->text.size(),
             [batch, done, route = m_call.route, textMax = m_call.textBytesMax, messageMax = m_call.messageBytesMax] {
                 parseBatch(*batch, *route, textMax, messageMax);
@@ -167,8 +167,8 @@ private:
         m_wantsRequests = route.method->kind == MethodKind::bidirectional;
         if (!std::exchange(m_started, true)) {
             if (route.method->kind == MethodKind::unary)
-                return GatewayCall::start(m_desk, route, m_exchange, m_call.info, std::move(requests.front()));
-            m_stream = std::make_shared<GatewayStream>(m_desk, route, m_exchange);
+                return GatewayCall::start(m_context, route, m_exchange, m_call.info, std::move(requests.front()));
+            m_stream = std::make_shared<GatewayStream>(m_context, route, m_exchange);
             m_stream->open(m_call.info, [self = m_self] {
                 if (*self != nullptr) (*self)->readSoon();
             });
@@ -183,7 +183,7 @@ private:
     }
 
     ProtocolHost& m_host;
-    GatewayDesk& m_desk;
+    GatewayContext& m_context;
     WebSocketCall m_call;
     WebSocketCodec m_codec;
     const std::shared_ptr<WebSocketExchange> m_exchange;
@@ -198,9 +198,9 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Protocol> openGatewayWebSocket(ProtocolHost& host, GatewayDesk& desk, const HttpRequest& request,
+std::unique_ptr<Protocol> openGatewayWebSocket(ProtocolHost& host, GatewayContext& context, const HttpRequest& request,
                                                WebSocketCall call) {
-    return std::make_unique<GatewayWebSocket>(host, desk, request, std::move(call));
+    return std::make_unique<GatewayWebSocket>(host, context, request, std::move(call));
 }
 
 }  // namespace raftarium::rpc

@@ -7,7 +7,7 @@
 #pragma once
 
 #include "cluster/rpc/edge/websocket_exchange.h"
-#include "cluster/rpc/http/gateway_desk.h"
+#include "cluster/rpc/http/gateway_context.h"
 
 #include <cstddef>
 #include <memory>
@@ -21,7 +21,7 @@ struct WebSocketCall {
     std::size_t messageBytesMax = 0;  // limits a request as a protobuf message; 0 = no limit
 };
 
-std::unique_ptr<Protocol> openGatewayWebSocket(ProtocolHost& host, GatewayDesk& desk, const HttpRequest& request,
+std::unique_ptr<Protocol> openGatewayWebSocket(ProtocolHost& host, GatewayContext& context, const HttpRequest& request,
                                                WebSocketCall call);
 
 }  // namespace raftarium::rpc

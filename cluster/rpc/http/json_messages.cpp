@@ -56,7 +56,7 @@ base::Error wrongKind(const JsonValue& value, const char* wanted) {
     return bad(absl::StrCat("json: cannot unmarshal ", kind, " into Go value of type ", wanted));
 }
 
-// Where Go's decoder finds the fault.
+// Returns the offset at which Go's decoder reports the error.
 std::size_t base64Fault(std::string_view text) {
     std::size_t digits = 0;
     for (std::size_t i = 0; i < text.size(); ++i) {
@@ -70,7 +70,7 @@ std::size_t base64Fault(std::string_view text) {
     return text.size() - digits % 4;
 }
 
-// With its padding, which protobuf and Abseil do without: a plain text in place of base64 would pass for some bytes.
+// Requires padding, unlike protobuf and Abseil. Otherwise plain text sent by mistake would often decode as base64.
 base::Result<std::string> readBase64(const std::string& text) {
     std::string plain = text;
     std::erase_if(plain, [](char c) { return c == '\r' || c == '\n'; });
@@ -108,7 +108,7 @@ base::Result<int> readEnum(const JsonValue& value, const google::protobuf::EnumD
     const auto& name = value.get_ref<const std::string&>();
     const auto* known = type.FindValueByName(name);
     if (known != nullptr) return known->number();
-    std::string typeName = type.full_name();  // Go joins the names of nested types in another way
+    std::string typeName = type.full_name();  // Go joins the names of nested types differently
     if (type.containing_type() != nullptr) typeName[typeName.rfind('.')] = '_';
     return bad(absl::StrCat("unknown value ", jsonText(name), " for enum ", typeName));
 }
@@ -117,7 +117,7 @@ base::Result<int> readEnum(const JsonValue& value, const google::protobuf::EnumD
 
 base::Status readMessage(const JsonValue& in, Message& out);
 
-// Sets a field, or adds to one that is repeated.
+// Sets a field, or appends to a repeated field.
 class FieldWriter {
 public:
     FieldWriter(Message& message, const FieldDescriptor& field)
@@ -189,7 +189,7 @@ base::Status readMessage(const JsonValue& in, Message& out) {
     return {};
 }
 
-// --- Texts ---------------------------------------------------------------------------------------------------------
+// --- Text ----------------------------------------------------------------------------------------------------------
 
 struct Value {
     std::string_view text;
@@ -198,7 +198,7 @@ struct Value {
     bool tooManyValues = false;
 };
 
-// The first value of the text, which does not begin with a space.
+// Finds the first value in the text, which must not start with whitespace.
 Value firstValue(std::string_view text) {
     std::size_t depth = 0;
     std::size_t values = 1;
@@ -225,7 +225,7 @@ Value firstValue(std::string_view text) {
     return {text};
 }
 
-// What is wrong with a text that is no JSON.
+// Describes the syntax error in invalid JSON.
 base::Error syntaxError(std::string_view text, std::size_t byte) {
     if (byte == 0 || byte > text.size()) return bad("unexpected EOF");
     const std::size_t at = byte - 1;
@@ -340,7 +340,7 @@ bool appendJson(const Descriptor& type, std::string_view bytes, std::string& out
     const auto written = google::protobuf::util::BinaryToJsonString(
         &schema.resolver(), absl::StrCat(kTypePrefix, "/", type.full_name()), std::string(bytes), &json, options);
     if (!written.ok()) return false;
-    // Go's writer escapes this one, too.
+    // Go's encoder also escapes this character.
     if (json.find('&') != std::string::npos) absl::StrReplaceAll({{"&", "\\u0026"}}, &json);
     out += json;
     return true;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// etcd's messages in JSON, as its gateway takes and gives them: fields by their names in the .proto files, in requests
-// also as lowerCamel; bytes in base64; numbers of 64 bits as text, in requests also as numbers; enums by name, in
-// requests also by number. What is zero or empty is left out. Unknown fields are ignored. Any thread.
+// This file converts etcd's messages to and from JSON as etcd's gateway does. Fields use their .proto names, bytes are
+// base64, 64-bit numbers are strings, and enums use their names. Requests may also use lowerCamelCase fields, plain
+// numbers and numeric enums. Zero and empty values are omitted, and unknown fields are ignored. Any thread.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -16,18 +16,17 @@
 
 namespace raftarium::rpc {
 
-// The values of a request's body, one after the other, with or without spaces between them.
+// Reads the consecutive JSON values in a request body, with or without whitespace between them.
 class JsonRequests {
 public:
-    // Deeper ones are refused, because protobuf could not write the answer to a transaction that is nested so deep (30
-    // levels of transactions).
+    // Deeper requests are rejected, because protobuf could not encode the response (30 levels of nested transactions).
     static constexpr std::size_t kDepthMax = 96;
     // Limits the memory that parsing one request takes. The HTTP server limits the size of the text.
     static constexpr std::size_t kValuesMax = 500'000;
 
     explicit JsonRequests(std::string_view body) : m_left(body) {}
-    // The next value as a message of this type, on the wire. Nothing: there is none. Errors have the texts of etcd's
-    // gateway where users meet them often.
+    // Returns the next value as a serialized message of this type, or nothing at the end. Common errors use the same
+    // text as etcd's gateway.
     base::Result<std::optional<std::string>> next(const google::protobuf::Descriptor& type);
     // For text that is still arriving: whether more text could no longer change the result of next().
     bool hasNext() const;
@@ -37,9 +36,9 @@ private:
     std::string_view m_left;
 };
 
-// Appends the message with these bytes. False: it cannot be written.
+// Appends the serialized message to `out` as JSON. Returns false if it cannot be converted.
 bool appendJson(const google::protobuf::Descriptor& type, std::string_view bytes, std::string& out);
-// A text with its quotes.
+// Returns the text as a quoted JSON string.
 std::string jsonText(std::string_view text);
 
 }  // namespace raftarium::rpc

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The part of /metrics that is about the other members.
+// Adds the per-peer metrics to the output of /metrics.
 #pragma once
 
 #include "cluster/node/node.h"

@@ -5,10 +5,10 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/mvcc/store_scanner.h"
-#include "cluster/rpc/peers/member_questions.h"
+#include "cluster/rpc/peers/bootstrap_client.h"
 #include "cluster/rpc/peers/peer_headers.h"
 #include "cluster/rpc/peers/peer_port.h"
-#include "cluster/rpc/peers/store_hash_answer.h"
+#include "cluster/rpc/peers/store_hash_response.h"
 
 #include <future>
 #include <optional>
@@ -18,16 +18,17 @@
 namespace raftarium::rpc {
 namespace {
 
-constexpr base::Nanoseconds kHashWithin = 7 * base::kSecond;
+constexpr base::Nanoseconds kInitialHashTimeout = 7 * base::kSecond;
 
-// By the first of its URLs that answers.
-base::Result<StoreHash> hashOf(MemberQuestions& ask, const node::Member& member, std::uint64_t cluster,
+// Uses the first of the member's URLs that responds.
+base::Result<StoreHash> hashOf(BootstrapClient& client, const node::Member& member, std::uint64_t cluster,
                                std::int64_t revision) {
     base::Result<StoreHash> hash = base::Error{base::Errc::unavailable, "it has no peer URL"};
     const HttpHeaders headers = {{std::string(kClusterIdHeader), base::hexId(cluster)},
                                  {"Content-Type", "application/json"}};
     for (const std::string& url : member.peerUrls) {
-        hash = storeHashOf(ask.get(url, kStoreHashPath, kHashWithin, headers, storeHashRequest(revision)));
+        hash =
+            parseStoreHash(client.get(url, kStoreHashPath, kInitialHashTimeout, headers, storeHashRequest(revision)));
         if (hash) break;
     }
     return hash;
@@ -41,13 +42,13 @@ base::Status checkStoreWithOthers(const node::Config& config, node::Node& node) 
     const mvcc::HashKvResult own = *read;
     const auto tls = peerTls(config, [](const std::string&) {});
     if (!tls) return tls.error();
-    MemberQuestions ask(config, tls->client);
+    BootstrapClient client(config, tls->client);
     const node::Membership known = node.membership();
     std::vector<std::pair<node::Member, std::future<base::Result<StoreHash>>>> answers;
     for (const auto& [id, member] : known.members) {
         if (id == node.status().nodeId) continue;
-        answers.emplace_back(member, std::async(std::launch::async, [&ask, &known, &own, member = member] {
-                                 return hashOf(ask, member, known.clusterId, own.revision);
+        answers.emplace_back(member, std::async(std::launch::async, [&client, &known, &own, member = member] {
+                                 return hashOf(client, member, known.clusterId, own.revision);
                              }));
     }
     std::string different;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// --experimental-initial-corrupt-check: a member whose store differs from the others' does not start.
+// This file implements --experimental-initial-corrupt-check, which stops a member from starting if its store differs
+// from the other members' stores.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -10,9 +11,9 @@
 
 namespace raftarium::rpc {
 
-// Before the node starts. Compares its store, as it is on the disk, with that of each other member at the same
-// revision; who cannot be asked, or has no hash of that revision any more or yet, is left out, as in etcd.
-// Errc::corruption names the members that differ and says what to do. Blocks for at most 7 s.
+// Call this before the node starts. It compares the store on disk with every other member's at the same revision. As in
+// etcd, it skips members that are unreachable or have no hash for that revision. An Errc::corruption error names the
+// members that differ and says what to do. Blocks for at most 7 s.
 base::Status checkStoreWithOthers(const node::Config& config, node::Node& node);
 
 }  // namespace raftarium::rpc

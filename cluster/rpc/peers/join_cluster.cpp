@@ -3,7 +3,7 @@
 
 #include "cluster/rpc/peers/join_cluster.h"
 
-#include "cluster/rpc/peers/member_questions.h"
+#include "cluster/rpc/peers/bootstrap_client.h"
 #include "cluster/rpc/peers/peer_port.h"
 
 #include <algorithm>
@@ -37,14 +37,14 @@ base::Result<node::Membership> fetchMembership(const node::Config& config) {
     const auto giveUp = std::chrono::steady_clock::now() + kAskFor;
     const auto tls = peerTls(config, [](const std::string&) {});
     if (!tls) return tls.error();
-    MemberQuestions ask(config, tls->client);
+    BootstrapClient client(config, tls->client);
     std::optional<node::Membership> answer;
     std::string asked;
     // True: one of them has this member in its answer.
     const auto askAll = [&](bool wait, base::Nanoseconds within) {
         asked.clear();
         for (const std::string& url : urlsOfOthers(config)) {
-            auto members = ask.members(url, wait, within);
+            auto members = client.members(url, wait, within);
             if (!members) {
                 asked += "\n  " + url + ": " + members.error().text;
                 continue;
@@ -73,11 +73,11 @@ node::Membership membersKnownToOthers(const node::Config& config) {
     const std::vector<std::string> urls = urlsOfOthers(config);
     const auto tls = peerTls(config, [](const std::string&) {});
     if (urls.empty() || !tls) return known;
-    MemberQuestions ask(config, tls->client);
+    BootstrapClient client(config, tls->client);
     std::vector<std::future<node::Membership>> answers;
     for (const std::string& url : urls) {
-        answers.push_back(std::async(std::launch::async, [&ask, url] {
-            auto members = ask.members(url, false, 500 * base::kMillisecond);
+        answers.push_back(std::async(std::launch::async, [&client, url] {
+            auto members = client.members(url, false, 500 * base::kMillisecond);
             return members ? std::move(*members) : node::Membership();
         }));
     }

@@ -12,7 +12,7 @@
 #include "cluster/rpc/peers/leader_requests.h"
 #include "cluster/rpc/peers/peer_headers.h"
 #include "cluster/rpc/peers/snapshot_intake.h"
-#include "cluster/rpc/peers/store_hash_answer.h"
+#include "cluster/rpc/peers/store_hash_response.h"
 #include "cluster/wire/message_codec.h"
 
 #include <nlohmann/json.hpp>

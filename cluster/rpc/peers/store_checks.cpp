@@ -14,7 +14,7 @@
 namespace raftarium::rpc {
 namespace {
 
-constexpr base::Nanoseconds kStoresHashedWithin = 30 * base::kSecond;  // a large store takes seconds
+constexpr base::Nanoseconds kStoreHashTimeout = 30 * base::kSecond;  // a large store takes seconds
 
 }  // namespace
 
@@ -40,23 +40,23 @@ void StoreChecks::end() {
     *m_self = nullptr;
 }
 
-// --- All stores, hashed now ------------------------------------------------------------------------------------------
+// --- Periodic hash check ---------------------------------------------------------------------------------------------
 
-// The leader's own store is hashed twice, around the others' answers: what changed between the two is no difference.
+// The leader hashes its store both before and after querying the others, so that writes in between cause no mismatch.
 void StoreChecks::hashAll() {
     m_hashing.start(m_config.corruptCheckNs, [this] { hashAll(); });
     if (!leads()) return;
-    hashOwn([this](const Own& before) {
-        hashOthers(before.revision, [this, before](const Others& others, std::size_t) {
+    hashOwn([this](const LocalHash& before) {
+        hashOthers(before.revision, [this, before](const PeerHashes& others, std::size_t) {
             m_node.linearizableRead([this, before, others, self = m_self](const base::Status& leading) {
                 if (*self == nullptr || !leading) return;
-                hashOwn([this, before, others](const Own& after) { compare(before, after, others); });
+                hashOwn([this, before, others](const LocalHash& after) { compare(before, after, others); });
             });
         });
     });
 }
 
-void StoreChecks::hashOwn(std::function<void(const Own&)> then) {
+void StoreChecks::hashOwn(std::function<void(const LocalHash&)> then) {
     m_work.run([this, then = std::move(then), self = m_self] {
         m_edge.post([self, then, own = mvcc::StoreScanner::of(m_node).hashKv(0)] {
             if (*self != nullptr && own) then(*own);
@@ -64,18 +64,18 @@ void StoreChecks::hashOwn(std::function<void(const Own&)> then) {
     });
 }
 
-void StoreChecks::hashOthers(std::int64_t revision, std::function<void(const Others&, std::size_t)> then) {
-    m_transport.askOthers(kStoreHashPath, storeHashRequest(revision), kStoresHashedWithin,
+void StoreChecks::hashOthers(std::int64_t revision, std::function<void(const PeerHashes&, std::size_t)> then) {
+    m_transport.askOthers(kStoreHashPath, storeHashRequest(revision), kStoreHashTimeout,
                           [self = m_self, then = std::move(then)](const PeerTransport::Answers& answers) {
                               if (*self == nullptr) return;
-                              Others others;
+                              PeerHashes others;
                               for (const auto& [id, answer] : answers)
-                                  if (const auto hash = storeHashOf(answer)) others[id] = *hash;
+                                  if (const auto hash = parseStoreHash(answer)) others[id] = *hash;
                               then(others, answers.size());
                           });
 }
 
-void StoreChecks::compare(const Own& before, const Own& after, const Others& others) {
+void StoreChecks::compare(const LocalHash& before, const LocalHash& after, const PeerHashes& others) {
     const std::string at = " at revision " + std::to_string(before.revision);
     if (before.revision == after.revision && before.compactRevision == after.compactRevision &&
         before.hash != after.hash)
@@ -89,23 +89,23 @@ void StoreChecks::compare(const Own& before, const Own& after, const Others& oth
     }
 }
 
-// --- The hashes of compactions ---------------------------------------------------------------------------------------
+// --- Compaction hash check -------------------------------------------------------------------------------------------
 
 void StoreChecks::compareCompactions() {
     m_comparing.start(m_config.compactHashCheckNs, [this] { compareCompactions(); });
     if (!leads()) return;
-    const auto hashes = std::make_shared<std::vector<Own>>();
+    const auto hashes = std::make_shared<std::vector<LocalHash>>();
     m_node.read([&](const mvcc::Store& store) { *hashes = store.compactionHashes(); });
-    std::erase_if(*hashes, [this](const Own& hash) { return hash.hashRevision <= m_compared; });
+    std::erase_if(*hashes, [this](const LocalHash& hash) { return hash.hashRevision <= m_compared; });
     std::reverse(hashes->begin(), hashes->end());
     compareNext(hashes, 0);
 }
 
-// The newest one that all members have: older ones would say the same.
-void StoreChecks::compareNext(const std::shared_ptr<std::vector<Own>>& newestFirst, std::size_t at) {
+// Compares the newest hash that all members have, because older hashes would give the same result.
+void StoreChecks::compareNext(const std::shared_ptr<std::vector<LocalHash>>& newestFirst, std::size_t at) {
     if (at >= newestFirst->size() || !leads()) return;
-    const Own own = (*newestFirst)[at];
-    hashOthers(own.hashRevision, [this, newestFirst, at, own](const Others& others, std::size_t asked) {
+    const LocalHash own = (*newestFirst)[at];
+    hashOthers(own.hashRevision, [this, newestFirst, at, own](const PeerHashes& others, std::size_t asked) {
         std::size_t compared = 0;
         for (const auto& [id, other] : others) {
             if (other.compactRevision != own.compactRevision) continue;
@@ -121,8 +121,7 @@ void StoreChecks::compareNext(const std::shared_ptr<std::vector<Own>>& newestFir
     });
 }
 
-// --- Both
-// --------------------------------------------------------------------------------------------------------------
+// --- Shared ----------------------------------------------------------------------------------------------------------
 
 void StoreChecks::raise(const std::string& why) {
     bool raised = false;

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// While this member leads, it finds out whether all members have the same store, as etcd 3.5 does: by hashing all of
-// them now and then (--corrupt-check-time), or by comparing the hashes that compactions have left in each
-// (--experimental-compact-hash-check-enabled). A difference raises the alarm CORRUPT, which refuses writes until
-// somebody has decided which store is right. It is nobody's alarm (member 0): a hash does not tell who is wrong; the
-// process log says who differs from whom. Edge thread only, but for stop().
+// While this member is the leader, StoreChecks verifies that all members have the same store, as etcd 3.5 does. It
+// either hashes all stores periodically (--corrupt-check-time) or compares the hashes computed during compaction
+// (--experimental-compact-hash-check-enabled). A mismatch raises the CORRUPT alarm, which blocks writes until an
+// operator decides which store is correct. The alarm has member ID 0, because a hash cannot show which side is wrong;
+// the process log names the members that differ. Edge thread only, except for stopWork().
 #pragma once
 
 #include "cluster/node/node.h"
 #include "cluster/rpc/call/work_thread.h"
 #include "cluster/rpc/edge/edge_thread.h"
 #include "cluster/rpc/peers/peer_transport.h"
-#include "cluster/rpc/peers/store_hash_answer.h"
+#include "cluster/rpc/peers/store_hash_response.h"
 
 #include <cstdint>
 #include <functional>
@@ -25,26 +25,26 @@ namespace raftarium::rpc {
 
 class StoreChecks {
 public:
-    // All must outlive it.
+    // All arguments must outlive this object.
     StoreChecks(node::Node& node, const node::Config& config, PeerTransport& transport, EdgeThread& edge);
     ~StoreChecks();
 
     void start();
-    void end();                         // the timers
+    void end();                         // stops the timers
     void stopWork() { m_work.stop(); }  // any thread
 
 private:
-    using Own = mvcc::HashKvResult;
-    using Others = std::map<std::uint64_t, StoreHash>;  // of those that answered
+    using LocalHash = mvcc::HashKvResult;
+    using PeerHashes = std::map<std::uint64_t, StoreHash>;  // only the members that responded
 
     bool leads() const { return m_node.status().role == raft::Role::leader; }
     void hashAll();
-    void hashOwn(std::function<void(const Own&)> then);
-    void hashOthers(std::int64_t revision, std::function<void(const Others&, std::size_t asked)> then);
-    void compare(const Own& before, const Own& after, const Others& others);
+    void hashOwn(std::function<void(const LocalHash&)> then);
+    void hashOthers(std::int64_t revision, std::function<void(const PeerHashes&, std::size_t asked)> then);
+    void compare(const LocalHash& before, const LocalHash& after, const PeerHashes& others);
 
     void compareCompactions();
-    void compareNext(const std::shared_ptr<std::vector<Own>>& newestFirst, std::size_t at);
+    void compareNext(const std::shared_ptr<std::vector<LocalHash>>& newestFirst, std::size_t at);
 
     void raise(const std::string& why);
     std::string nameOf(std::uint64_t id) const;
@@ -57,7 +57,7 @@ private:
     EdgeTimer m_hashing;
     EdgeTimer m_comparing;
     std::int64_t m_compared = 0;                 // the newest compaction whose hash all members had
-    const std::shared_ptr<StoreChecks*> m_self;  // null behind it: this is gone
+    const std::shared_ptr<StoreChecks*> m_self;  // points to null once this object is destroyed
 };
 
 }  // namespace raftarium::rpc

@@ -3,7 +3,7 @@
 
 // raftariumctl lock, elect: by keys, leases and watches alone, in one line with etcdctl's.
 #include "cluster/client/lease_keeper.h"
-#include "cluster/client/turn.h"
+#include "cluster/client/ownership.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_run.h"
 
@@ -12,26 +12,26 @@
 namespace raftarium::tools {
 namespace {
 
-using client::EtcdClient, client::LeaseKeeper, client::Turn;
+using client::EtcdClient, client::LeaseKeeper, client::Ownership;
 
 // A place in the line, with a lease that is kept alive; it ends with Ctrl-C or with the lease.
 class Place {
 public:
     Place(EtcdClient& client, std::stop_token interrupted) : m_client(client), m_interrupted(std::move(interrupted)) {}
 
-    base::Result<Turn> await(const std::string& name, const std::string& value, std::int64_t ttlSeconds) {
+    base::Result<Ownership> await(const std::string& name, const std::string& value, std::int64_t ttlSeconds) {
         auto lease = LeaseKeeper::begin(m_client, ttlSeconds);
         if (!lease) return lease.error();
         m_lease = std::move(*lease);
         std::stop_source over;
         const auto stop = [&over] { over.request_stop(); };
         const std::stop_callback interrupted(m_interrupted, stop), expired(m_lease->ended(), stop);
-        auto turn = client::awaitTurn(m_client, name, m_lease->id(), value, over.get_token());
+        auto turn = client::acquireOwnership(m_client, name, m_lease->id(), value, over.get_token());
         if (!turn && m_lease->ended().stop_requested()) return sessionExpired();
         return turn;
     }
     // Prints the key, and keeps it until Ctrl-C.
-    base::Status hold(const Turn& turn, const Formatter& formatter) {
+    base::Status hold(const Ownership& turn, const Formatter& formatter) {
         const auto own = m_client.range(turn.key);
         if (!own) return own.error();
         if (auto shown = print(formatter.range(*own, false, false, false)); !shown) return shown;
@@ -47,7 +47,7 @@ private:
     std::unique_ptr<LeaseKeeper> m_lease;
 };
 
-base::Status runLocked(const std::vector<std::string>& program, const Turn& turn) {
+base::Status runLocked(const std::vector<std::string>& program, const Ownership& turn) {
     const auto ended =
         runProgram(program, {"ETCD_LOCK_KEY=" + turn.key, "ETCD_LOCK_REV=" + std::to_string(turn.header.revision)});
     if (!ended) return ended.error();
@@ -107,7 +107,7 @@ void addElectCommand(Commands& commands) {
         const auto client = commands.client();
         if (!client) return client.error();
         if (arguments->listen)
-            return client::observeTurns(
+            return client::observeOwner(
                 **client, words.front(),
                 [&formatter](const client::RangeResult& owner) {
                     static_cast<void>(print(formatter->range(owner, false, false, false)));

@@ -23,8 +23,8 @@ base::Status listMembers(const Commands& commands, const std::string& consistenc
     if (!formatter) return formatter.error();
     const auto options = commands.reach();
     if (!options) return options.error();
-    const auto members =
-        consistency == "s" ? client::membersAsKnown(*options) : client::EtcdClient::create(*options)->members();
+    const auto members = consistency == "s" ? client::listMembersSerializable(*options)
+                                            : client::EtcdClient::create(*options)->members();
     if (!members) return members.error();
     return print(formatter->members(members->first, members->second));
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/rpc/http/gateway_answers.h"
+#include "cluster/rpc/http/gateway_responses.h"
 
 #include "cluster/rpc/http/json_messages.h"
 
@@ -66,7 +66,7 @@ std::string gatewayStreamError(const CallStatus& status) {
                         std::string(reason.data(), reason.size()), R"("}})");
 }
 
-HttpResponse gatewayAnswer() {
+HttpResponse gatewayResponse() {
     HttpResponse answer = HttpResponse::json(200, {});
     answer.headers.emplace_back("grpc-metadata-content-type", "application/grpc");
     return answer;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Asks other members at their peer URLs before this one runs, with threads of its own. The functions block, and may be
-// called on any thread, also at once.
+// BootstrapClient queries other members at their peer URLs before this member is running, using its own threads. Its
+// functions block and may be called concurrently from any thread.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -18,13 +18,13 @@
 
 namespace raftarium::rpc {
 
-class MemberQuestions {
+class BootstrapClient {
 public:
-    // `tls` may be null: then members at https URLs cannot be asked.
-    MemberQuestions(const node::Config& config, std::shared_ptr<tls::ClientContext> tls);
-    ~MemberQuestions();
+    // If `tls` is null, members with https URLs cannot be queried.
+    BootstrapClient(const node::Config& config, std::shared_ptr<tls::ClientContext> tls);
+    ~BootstrapClient();
 
-    // `wait`: a member that does not run yet may start within the time.
+    // If `wait` is set, retries until the timeout in case the member is still starting.
     base::Result<node::Membership> members(const std::string& url, bool wait, base::Nanoseconds within);
     base::Result<HttpAnswer> get(const std::string& url, const char* path, base::Nanoseconds within,
                                  const HttpHeaders& more = {}, const std::string& body = {});

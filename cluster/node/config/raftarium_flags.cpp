@@ -52,7 +52,7 @@ base::Status setApiLevel(C& config, S& value) {
 
 }  // namespace
 
-std::vector<Flag> ownFlags() {
+std::vector<Flag> raftariumFlags() {
     const char* group = "Raftarium";
     return {
         {"admin-socket", group, "Unix socket for telemetry and control; only its owner can open it", false,

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// GET /members/hashkv, by which members compare their stores: the request is {"revision":5} in the body, 0 for the
-// newest one; the answer is etcd's HashKVResponse as JSON.
+// Members compare their stores with GET /members/hashkv. The request body is {"revision":5}, where 0 means the latest
+// revision, and the response is etcd's HashKVResponse as JSON.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -17,12 +17,12 @@ inline constexpr const char* kStoreHashPath = "/members/hashkv";
 
 struct StoreHash {
     std::uint32_t hash = 0;
-    std::int64_t revision = 0;  // the newest one of that member
+    std::int64_t revision = 0;  // that member's current revision
     std::int64_t compactRevision = 0;
 };
 
 std::string storeHashRequest(std::int64_t revision);
-// Errc::unavailable: the member has no hash of that revision (it is behind, or has compacted it), or was not reached.
-base::Result<StoreHash> storeHashOf(const base::Result<HttpAnswer>& answer);
+// Fails with Errc::unavailable if the member is unreachable, or has not reached that revision or has compacted it.
+base::Result<StoreHash> parseStoreHash(const base::Result<HttpAnswer>& answer);
 
 }  // namespace raftarium::rpc

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/client/turn.h"
+#include "cluster/client/ownership.h"
 
 #include "cluster/base/coding.h"
 #include "cluster/base/lease_id.h"
@@ -14,11 +14,11 @@
 namespace raftarium::client {
 namespace {
 
-constexpr int kAscending = 1, kDescending = 2, kByCreation = 2;  // numbers of the API
+constexpr int kAscending = 1, kDescending = 2, kByCreation = 2;  // values match the API
 
 base::Error stopped() { return {base::Errc::aborted, "context canceled"}; }
 
-RangeOptions oneOf(const std::string& prefix, int order) {
+RangeOptions firstKeyOptions(const std::string& prefix, int order) {
     RangeOptions options;
     options.rangeEnd = prefixEnd(prefix);
     options.sortTarget = kByCreation;
@@ -27,10 +27,10 @@ RangeOptions oneOf(const std::string& prefix, int order) {
     return options;
 }
 
-// The updates of one watch, taken one after the other on the caller's thread.
-class Updates {
+// Queues the updates of one watch, so that the caller can read them in order on its own thread.
+class WatchUpdateQueue {
 public:
-    Updates(EtcdClient& client, const std::string& key, const WatchOptions& options)
+    WatchUpdateQueue(EtcdClient& client, const std::string& key, const WatchOptions& options)
         : m_watch(client.watch(
               key, options,
               [this](WatchUpdate update) {
@@ -44,7 +44,7 @@ public:
         std::unique_lock lock(m_mutex);
         if (!m_changed.wait(lock, stop, [this] { return !m_waiting.empty(); })) return stopped();
         Entry entry = std::move(m_waiting.front());
-        if (entry.ended) return entry.error;  // it stays the last one
+        if (entry.ended) return entry.error;  // stays queued for later calls
         m_waiting.pop_front();
         return std::move(entry.update);
     }
@@ -64,13 +64,13 @@ private:
     std::mutex m_mutex;
     std::condition_variable_any m_changed;
     std::deque<Entry> m_waiting;
-    std::unique_ptr<WatchHandle> m_watch;  // the last member: it calls back until it is gone
+    std::unique_ptr<WatchHandle> m_watch;  // declared last, because it calls back until it is destroyed
 };
 
 base::Status awaitDelete(EtcdClient& client, const std::string& key, std::int64_t after, const std::stop_token& stop) {
     WatchOptions options;
     options.startRevision = after + 1;
-    Updates updates(client, key, options);
+    WatchUpdateQueue updates(client, key, options);
     while (true) {
         const auto update = updates.next(stop);
         if (!update) return update.error();
@@ -79,59 +79,59 @@ base::Status awaitDelete(EtcdClient& client, const std::string& key, std::int64_
     }
 }
 
-// Until no key of the line is older than `revision`.
+// Waits until no key under the prefix was created before `revision`.
 base::Result<Header> awaitOlder(EtcdClient& client, const std::string& prefix, std::int64_t revision,
                                 const std::stop_token& stop) {
-    RangeOptions options = oneOf(prefix, kDescending);
+    RangeOptions options = firstKeyOptions(prefix, kDescending);
     options.maxCreateRevision = revision - 1;
     while (true) {
         const auto before = client.range(prefix, options);
         if (!before) return before.error();
         if (before->kvs.empty()) return before->header;
         const auto gone = awaitDelete(client, before->kvs.front().key, before->header.revision, stop);
-        // After a compaction the line is looked at again.
+        // After a compaction, read the keys again.
         if (!gone && gone.error().code != base::Errc::outOfRange) return gone.error();
     }
 }
 
 }  // namespace
 
-base::Result<Turn> awaitTurn(EtcdClient& client, const std::string& prefix, std::int64_t lease,
-                             const std::string& value, const std::stop_token& stop) {
-    const std::string line = prefix + "/", key = line + base::leaseIdText(lease);
+base::Result<Ownership> acquireOwnership(EtcdClient& client, const std::string& prefix, std::int64_t lease,
+                                         const std::string& value, const std::stop_token& stop) {
+    const std::string queuePrefix = prefix + "/", key = queuePrefix + base::leaseIdText(lease);
     PutOptions options;
     options.lease = lease;
     const auto put = client.put(key, value, options);
     if (!put) return put.error();
-    const auto come = awaitOlder(client, line, put->header.revision, stop);
-    if (!come) {
+    const auto acquired = awaitOlder(client, queuePrefix, put->header.revision, stop);
+    if (!acquired) {
         static_cast<void>(client.remove(key));
-        return come.error();
+        return acquired.error();
     }
     const auto own = client.range(key);
     if (!own) return own.error();
     if (own->kvs.empty()) return base::Error{base::Errc::notFound, "the lease expired while waiting"};
-    return Turn{key, own->header};
+    return Ownership{key, own->header};
 }
 
-base::Status observeTurns(EtcdClient& client, const std::string& prefix,
+base::Status observeOwner(EtcdClient& client, const std::string& prefix,
                           const std::function<void(const RangeResult&)>& onOwner, const std::stop_token& stop) {
-    const std::string line = prefix + "/";
+    const std::string queuePrefix = prefix + "/";
     while (!stop.stop_requested()) {
-        const auto first = client.range(line, oneOf(line, kAscending));
+        const auto first = client.range(queuePrefix, firstKeyOptions(queuePrefix, kAscending));
         if (!first) return first.error();
         WatchOptions options;
         options.startRevision = first->header.revision + 1;
-        const bool nobody = first->kvs.empty();
-        if (nobody) options.rangeEnd = prefixEnd(line);
-        if (!nobody) onOwner({first->header, {first->kvs.front()}, false, 0});
-        Updates updates(client, nobody ? line : first->kvs.front().key, options);
+        const bool noOwner = first->kvs.empty();
+        if (noOwner) options.rangeEnd = prefixEnd(queuePrefix);
+        if (!noOwner) onOwner({first->header, {first->kvs.front()}, false, 0});
+        WatchUpdateQueue updates(client, noOwner ? queuePrefix : first->kvs.front().key, options);
         for (bool same = true; same;) {
             const auto update = updates.next(stop);
             if (stop.stop_requested()) return {};
             if (!update && update.error().code != base::Errc::outOfRange) return update.error();
             same = update.ok() && update->events.empty();
-            if (same || nobody || !update) continue;
+            if (same || noOwner || !update) continue;
             same = true;
             for (const WatchEvent& event : update->events) {
                 same = same && !event.deleted;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What all calls that come as JSON share: the table of methods, the figures, and a second thread for long texts.
+// GatewayContext holds what all JSON calls share: the method table, the metrics and a worker thread for large bodies.
 #pragma once
 
 #include "cluster/rpc/call/call_figures.h"
@@ -23,23 +23,23 @@ struct GatewayRoute {
     const google::protobuf::Descriptor* response = nullptr;
 };
 
-struct GatewayDesk {
+struct GatewayContext {
     EdgeThread& edge;
     const MethodTable& methods;
     CallFigures* figures;  // may be null
     WorkThread work{};
-    std::atomic<int> live{0};  // calls whose handler has not ended
+    std::atomic<int> live{0};  // calls whose handler is still running
 
-    // `what` at once, or on the other thread if it has to do with so many bytes. `failed` runs if `what` throws or that
+    // Runs `what` immediately, or on the worker thread if `bytes` is large. `failed` runs if `what` throws or that
     // thread has stopped.
     void convert(std::size_t bytes, std::function<void()> what, const WorkThread::Failed& failed) {
-        constexpr std::size_t kConvertedHereMax = 16 << 10;  // some 0.1 ms
-        if (bytes > kConvertedHereMax)
+        constexpr std::size_t kInlineConversionBytesMax = 16 << 10;  // about 0.1 ms
+        if (bytes > kInlineConversionBytesMax)
             return work.run(
                 std::move(what), [failed] { failed(toStatus(mvcc::ApiError::stopped)); }, failed);
         if (const CallStatus status = runGuarded(what); !status.ok()) failed(status);
     }
-    // Runs on the edge thread; at once if this is it.
+    // Runs `what` on the edge thread, immediately if that is the current thread.
     void onEdge(std::function<void()> what) {
         if (edge.onThread()) return what();
         edge.post(std::move(what));

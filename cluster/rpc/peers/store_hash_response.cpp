@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/rpc/peers/store_hash_answer.h"
+#include "cluster/rpc/peers/store_hash_response.h"
 
 #include "cluster/base/json_limits.h"
 
@@ -10,7 +10,7 @@
 namespace raftarium::rpc {
 namespace {
 
-// etcd leaves out what is 0.
+// etcd omits fields that are 0.
 std::int64_t numberIn(const nlohmann::json& object, const char* name) {
     const auto found = object.is_object() ? object.find(name) : object.end();
     return object.is_object() && found != object.end() && found->is_number_integer() ? found->get<std::int64_t>() : 0;
@@ -20,7 +20,7 @@ std::int64_t numberIn(const nlohmann::json& object, const char* name) {
 
 std::string storeHashRequest(std::int64_t revision) { return R"({"revision":)" + std::to_string(revision) + "}"; }
 
-base::Result<StoreHash> storeHashOf(const base::Result<HttpAnswer>& answer) {
+base::Result<StoreHash> parseStoreHash(const base::Result<HttpAnswer>& answer) {
     if (!answer) return answer.error();
     if (answer->head.status != 200)
         return base::Error{base::Errc::unavailable, answer->body.substr(0, answer->body.find('\n'))};

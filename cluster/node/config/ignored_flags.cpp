@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/node/config/without_effect_flags.h"
+#include "cluster/node/config/ignored_flags.h"
 
 #include "cluster/node/config/flag_groups.h"
 #include "cluster/node/config/flag_values.h"
@@ -16,10 +16,10 @@ namespace {
 using Value = WithoutEffect::Value;
 
 constexpr const char* kGroup = "Ignored flags";
-constexpr const char* kSilence = "idle peer connections always time out after 5s";
+constexpr const char* kFixedPeerTimeout = "idle peer connections always time out after 5s";
 constexpr const char* kNoV2 = "the etcd v2 API is not supported";
 
-// What a member does all the same, for another value than `plain`.
+// `instead` describes what the member actually does when the value is not one of `plain`.
 Flag row(const char* name, Value value, const char* instead, std::vector<std::string_view> plain = {},
          FlagNames names = {}) {
     return {name,
@@ -30,7 +30,7 @@ Flag row(const char* name, Value value, const char* instead, std::vector<std::st
             names,
             WithoutEffect{value, std::move(plain), instead}};
 }
-// Nobody would notice.
+// A flag whose absence is not observable, so it produces no warning.
 Flag quiet(const char* name, Value value, FlagNames names = {}) {
     Flag out = row(name, value, "", {}, names);
     out.meaning = "ignored; accepted for etcd compatibility";
@@ -39,7 +39,7 @@ Flag quiet(const char* name, Value value, FlagNames names = {}) {
 
 constexpr FlagNames kBothNames{.experimental = true};
 
-std::vector<Flag> missing() {
+std::vector<Flag> unsupportedFlags() {
     return {
         row("enable-v2", Value::boolean, kNoV2, {"false"}),
         row("experimental-enable-v2v3", Value::text, kNoV2, {""}),
@@ -48,8 +48,8 @@ std::vector<Flag> missing() {
         row("log-package-levels", Value::text, "--log-level applies to all packages", {""}),
         row("warning-unary-request-duration", Value::duration,
             "slow requests are not logged; use --metrics=extensive for request latencies", {"300ms"}, kBothNames),
-        row("raft-read-timeout", Value::duration, kSilence, {"5s"}),
-        row("raft-write-timeout", Value::duration, kSilence, {"5s"}),
+        row("raft-read-timeout", Value::duration, kFixedPeerTimeout, {"5s"}),
+        row("raft-write-timeout", Value::duration, kFixedPeerTimeout, {"5s"}),
         row("experimental-stop-grpc-service-on-defrag", Value::boolean,
             "clients are still served during defragmentation", {"false"},
             {.experimental = true, .gate = "StopGRPCServiceOnDefrag"}),
@@ -58,8 +58,8 @@ std::vector<Flag> missing() {
     };
 }
 
-// What they set is not there, or it works without.
-std::vector<Flag> unneeded() {
+// These flags configure features that either do not exist here or need no configuration.
+std::vector<Flag> unneededFlags() {
     std::vector<Flag> out = {
         quiet("v2-deprecation", Value::text),
         quiet("next-cluster-version-compatible", Value::boolean),
@@ -87,8 +87,8 @@ std::vector<Flag> unneeded() {
     return out;
 }
 
-// etcd has ignored them since version 2, whatever their value.
-std::vector<Flag> gone() {
+// etcd has ignored these flags since version 2, whatever their value.
+std::vector<Flag> removedFlags() {
     std::vector<Flag> out;
     for (const char* name : {"cluster-active-size", "cluster-remove-delay", "cluster-sync-interval", "config", "force",
                              "max-result-buffer", "max-retry-attempts", "peer-heartbeat-interval",
@@ -99,8 +99,8 @@ std::vector<Flag> gone() {
     return out;
 }
 
-// The value in one spelling.
-base::Result<std::string> spelled(Value kind, const std::string& value) {
+// Returns the value in its canonical form.
+base::Result<std::string> canonicalValue(Value kind, const std::string& value) {
     if (kind == Value::boolean) {
         const auto is = parseBoolean(value);
         return is ? base::Result<std::string>(*is ? "true" : "false") : is.error();
@@ -116,14 +116,15 @@ base::Result<std::string> spelled(Value kind, const std::string& value) {
 
 }  // namespace
 
-std::vector<Flag> withoutEffectFlags() {
-    std::vector<Flag> flags = missing();
-    for (const std::vector<Flag>& more : {unneeded(), gone()}) flags.insert(flags.end(), more.begin(), more.end());
+std::vector<Flag> ignoredFlags() {
+    std::vector<Flag> flags = unsupportedFlags();
+    for (const std::vector<Flag>& more : {unneededFlags(), removedFlags()})
+        flags.insert(flags.end(), more.begin(), more.end());
     return flags;
 }
 
-base::Result<std::string> readWithoutEffect(const WithoutEffect& flag, const std::string& value) {
-    const auto compared = spelled(flag.value, value);
+base::Result<std::string> checkIgnoredFlag(const WithoutEffect& flag, const std::string& value) {
+    const auto compared = canonicalValue(flag.value, value);
     if (!compared) return compared.error();
     const bool plain = std::find(flag.plain.begin(), flag.plain.end(), *compared) != flag.plain.end();
     return plain || *flag.instead == '\0' ? std::string() : std::string("has no effect: ") + flag.instead;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/rpc/peers/member_questions.h"
+#include "cluster/rpc/peers/bootstrap_client.h"
 
 #include "cluster/base/coding.h"
 #include "cluster/base/json_limits.h"
@@ -21,33 +21,33 @@
 namespace raftarium::rpc {
 namespace {
 
-constexpr std::chrono::milliseconds kLookAgainAfter{50};
+constexpr std::chrono::milliseconds kMembersRetryDelay{50};
 
 }  // namespace
 
-MemberQuestions::MemberQuestions(const node::Config& config, std::shared_ptr<tls::ClientContext> tls)
+BootstrapClient::BootstrapClient(const node::Config& config, std::shared_ptr<tls::ClientContext> tls)
     : m_access(config), m_dialer(std::move(tls)), m_connections(m_edge, m_dialer) {
     m_edge.start();
     m_dialer.start();
 }
 
-MemberQuestions::~MemberQuestions() {
+BootstrapClient::~BootstrapClient() {
     m_edge.runAndWait([this] { m_connections.end(); });
     m_dialer.stop();
     m_edge.stop();
 }
 
-base::Result<node::Membership> MemberQuestions::members(const std::string& url, bool wait, base::Nanoseconds within) {
+base::Result<node::Membership> BootstrapClient::members(const std::string& url, bool wait, base::Nanoseconds within) {
     const base::Nanoseconds giveUp = monotonicNow() + within;
     while (true) {
         auto answer = membersNow(url, std::max<base::Nanoseconds>(giveUp - monotonicNow(), base::kMillisecond));
         if (answer || !wait || answer.error().code != base::Errc::unavailable || monotonicNow() >= giveUp)
             return answer;
-        std::this_thread::sleep_for(kLookAgainAfter);
+        std::this_thread::sleep_for(kMembersRetryDelay);
     }
 }
 
-base::Result<node::Membership> MemberQuestions::membersNow(const std::string& url, base::Nanoseconds within) {
+base::Result<node::Membership> BootstrapClient::membersNow(const std::string& url, base::Nanoseconds within) {
     const auto answer = get(url, "/members", within);
     if (!answer) return answer.error();
     if (answer->head.status != 200)
@@ -68,7 +68,7 @@ base::Result<node::Membership> MemberQuestions::membersNow(const std::string& ur
     return out;
 }
 
-base::Result<HttpAnswer> MemberQuestions::get(const std::string& url, const char* path, base::Nanoseconds within,
+base::Result<HttpAnswer> BootstrapClient::get(const std::string& url, const char* path, base::Nanoseconds within,
                                               const HttpHeaders& more, const std::string& body) {
     const std::string& address = m_access.addressOf(url);
     const auto parsed = base::Url::parse(address);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// How the JSON gateway says how a call ended: as grpc-gateway 1.16 does, which etcd 3.5 is built with.
+// These functions format the JSON gateway's responses and errors like grpc-gateway 1.16, which etcd 3.5 uses.
 #pragma once
 
 #include "cluster/rpc/call/call_status.h"
@@ -17,9 +17,10 @@ CallStatus checkMessageSize(std::size_t bytes, std::size_t bytesMax);
 
 // {"error":TEXT,"code":N,"message":TEXT}
 HttpResponse gatewayError(const CallStatus& status);
-// The last line of a stream that had begun: {"error":{"grpc_code":N,"http_code":N,"message":TEXT,"http_status":TEXT}}
+// Returns the last line of a stream that fails after it has started:
+// {"error":{"grpc_code":N,"http_code":N,"message":TEXT,"http_status":TEXT}}
 std::string gatewayStreamError(const CallStatus& status);
-// What an answer of the API begins with.
-HttpResponse gatewayAnswer();
+// Returns the status and headers of a successful response.
+HttpResponse gatewayResponse();
 
 }  // namespace raftarium::rpc

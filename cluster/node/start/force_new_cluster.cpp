@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/node/start/stand_alone.h"
+#include "cluster/node/start/force_new_cluster.h"
 
 #include "cluster/base/coding.h"
 #include "cluster/node/members/membership_json.h"
@@ -15,7 +15,7 @@
 namespace raftarium::node {
 namespace {
 
-// Who is in the cluster at the end of the log, and whether as a learner.
+// Maps each member at the end of the log to whether it is a learner.
 using Roles = std::map<std::uint64_t, bool>;
 
 void follow(const raft::Entry& entry, Roles& roles) {
@@ -51,7 +51,7 @@ raft::Entry entryOf(const raft::ConfChange& change) {
 
 }  // namespace
 
-base::Result<std::string> standAlone(storage::Wal& wal, StartState& start) {
+base::Result<std::string> forceNewCluster(storage::Wal& wal, StartState& start) {
     const auto roles = rolesAtTheEnd(start);
     if (!roles) return roles.error();
     const auto self = roles->find(start.nodeId);
