@@ -1,7 +1,7 @@
 raftarium_layer(yaml PRECOMPILED base DEPS raftarium_base yaml-cpp PRIVATE_DEPS absl::strings)
 
-# raftarium_embed_files(LAYER FOLDER FUNCTION): the YAML files of resources/FOLDER become raftarium::LAYER::FUNCTION(). They are compiled on
-# their own, so that a change costs a second.
+# raftarium_embed_files(LAYER FOLDER FUNCTION): the YAML files of resources/FOLDER become raftarium::LAYER::FUNCTION(). They are compiled
+# separately, so that rebuilding after an edit takes about a second.
 function(raftarium_embed_files layer folder function)
   set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/embed_files.cmake)
   set(output ${CMAKE_CURRENT_BINARY_DIR}/embedded_${folder}.cpp)

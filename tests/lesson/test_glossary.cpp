@@ -46,7 +46,7 @@ private slots:
                 const bool same = std::any_of(english.begin(), english.end(), [&chinese](const Term* term) {
                     return std::find(chinese.begin(), chinese.end(), term) != chinese.end();
                 });
-                QVERIFY2(same, (lesson.name + ": the glossary has an unknown key \"" + step.term.en + "\" that is \"" +
+                QVERIFY2(same, (lesson.name + ": the glossary has no \"" + step.term.en + "\" that is \"" +
                                 step.term.zh + "\" in Chinese")
                                    .c_str());
             }

@@ -88,7 +88,8 @@ std::vector<Flag> logFlags() {
         {"enable-log-rotation", group, "rotate the log file when it is full (false)", true,
          [](Config& c, const std::string& v) { return setBoolean(c.logRotates, v); }},
         {"log-rotation-config-json", group,
-         R"(megabytes of a file; files and days that are kept, 0 = all ({"maxsize": 100, "maxbackups": 0, "maxage": 0}))",
+         "maximum file size in megabytes, and how many files and days to keep; 0 = all "
+         R"(({"maxsize": 100, "maxbackups": 0, "maxage": 0}))",
          false, setRotation},
     };
 }
