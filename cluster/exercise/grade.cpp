@@ -109,7 +109,7 @@ Grade withRejection(Grade grade, const Exercise* exercise, const Words& reason) 
     if (exercise == nullptr) return grade;
     grade.exercise = exercise->name;
     for (const Goal& goal : exercise->goals) {
-        const Words text{lesson::fillWith(goal.text.en, {"…"}), lesson::fillWith(goal.text.zh, {"…"})};
+        const Words text = goal.text.transformed([](const std::string& one) { return lesson::fillWith(one, {"…"}); });
         grade.goals.push_back({text, reason, goal.points, false, {}});
     }
     return grade;
@@ -136,7 +136,7 @@ Words Grade::reason() const {
     const auto missed = std::find_if(goals.begin(), goals.end(), [](const GoalResult& goal) { return !goal.reached; });
     if (missed == goals.end()) return {"All goals were reached.", "所有目标都已达成。"};
     return {"Not reached: " + missed->goal.en + " " + missed->reason.en,
-            "未达成：" + missed->goal.zh + missed->reason.zh};
+            "未达成：" + missed->goal.in(base::kChinese) + missed->reason.in(base::kChinese)};
 }
 
 Grade rejectSubmission(const std::string& file, const Words& reason, const GradeOptions& options) {

@@ -26,7 +26,7 @@ Grader::Grader(const Exercise& exercise, const observe::ClusterState& state, obs
 }
 
 Words Grader::fillIn(const Words& words) const {
-    return {lesson::fillIn(words.en, m_start, m_names), lesson::fillIn(words.zh, m_start, m_names)};
+    return words.transformed([this](const std::string& text) { return lesson::fillIn(text, m_start, m_names); });
 }
 
 // The sender's report counts too, because a node that has just started may install its snapshot before its telemetry

@@ -65,17 +65,17 @@ std::string resultsText(std::span<const Grade> grades, Language language) {
         if (const std::string original = printable(grade.copyOf); !original.empty())
             absl::StrAppend(
                 &out, "  ! ",
-                Words{"Same recorded events as " + original, "录制的事件与 " + original + " 相同"}.*language, "\n");
+                Words{"Same recorded events as " + original, "录制的事件与 " + original + " 相同"}.in(language), "\n");
         if (!grade.attachments.empty())
-            absl::StrAppend(&out, "  - ", Words{"Other files: ", "其他文件："}.*language,
+            absl::StrAppend(&out, "  - ", Words{"Other files: ", "其他文件："}.in(language),
                             attachmentList(grade.attachments), "\n");
         if (!grade.rejection.empty()) {
-            absl::StrAppend(&out, grade.skipped ? "  - " : "  ✗ ", printable(grade.rejection.*language), "\n");
+            absl::StrAppend(&out, grade.skipped ? "  - " : "  ✗ ", printable(grade.rejection.in(language)), "\n");
             continue;
         }
         for (const GoalResult& goal : grade.goals)
-            absl::StrAppend(&out, goal.reached ? "  ✓ " : "  ✗ ", printable(goal.goal.*language), " ",
-                            printable(goal.reason.*language), "\n");
+            absl::StrAppend(&out, goal.reached ? "  ✓ " : "  ✗ ", printable(goal.goal.in(language)), " ",
+                            printable(goal.reason.in(language)), "\n");
     }
     return out;
 }
@@ -85,7 +85,7 @@ std::string resultsCsv(std::span<const Grade> grades, Language language) {
     out += "student,exercise,points,of,reason,file,copy of\r\n";
     for (const Grade& grade : grades)
         absl::StrAppend(&out, cell(grade.seal.student), ",", cell(grade.exercise), ",", grade.points(), ",",
-                        grade.pointsMax(), ",", cell(grade.reason().*language), ",", cell(grade.file), ",",
+                        grade.pointsMax(), ",", cell(grade.reason().in(language)), ",", cell(grade.file), ",",
                         cell(grade.copyOf), "\r\n");
     return out;
 }
@@ -102,10 +102,10 @@ std::string resultsJunit(std::span<const Grade> grades, Language language) {
                         attribute("failures", std::to_string(failures)), " errors=\"0\">\n");
         for (const GoalResult& one : cases) {
             absl::StrAppend(&out, "    <testcase", attribute("classname", grade.exercise),
-                            attribute("name", one.goal.*language), ">");
+                            attribute("name", one.goal.in(language)), ">");
             if (!one.reached)
                 absl::StrAppend(&out, grade.skipped ? "<skipped" : "<failure",
-                                attribute("message", one.reason.*language), "/>");
+                                attribute("message", one.reason.in(language)), "/>");
             out += "</testcase>\n";
         }
         out += "  </testsuite>\n";
@@ -116,13 +116,13 @@ std::string resultsJunit(std::span<const Grade> grades, Language language) {
 std::string resultsGradescope(const Grade& grade, Language language) {
     auto tests = ordered_json::array();
     for (const GoalResult& one : casesOf(grade))
-        tests.push_back({{"name", one.goal.*language},
+        tests.push_back({{"name", one.goal.in(language)},
                          {"score", one.reached ? one.points : 0},
                          {"max_score", one.points},
                          {"status", one.reached ? "passed" : "failed"},
-                         {"output", one.reason.*language}});
+                         {"output", one.reason.in(language)}});
     return dumped({{"score", grade.points()},
-                   {"output", grade.reason().*language},
+                   {"output", grade.reason().in(language)},
                    {"output_format", "text"},
                    {"test_output_format", "text"},
                    {"test_name_format", "text"},

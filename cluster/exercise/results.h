@@ -9,10 +9,11 @@
 
 #include <span>
 #include <string>
+#include <string_view>
 
 namespace raftarium::exercise {
 
-using Language = std::string Words::*;  // &Words::en or &Words::zh
+using Language = std::string_view;  // a language code, such as "en" or "zh_CN"
 
 std::string resultsText(std::span<const Grade> grades, Language language);
 std::string resultsCsv(std::span<const Grade> grades, Language language);    // one row per grade

@@ -98,7 +98,7 @@ private:
 
     // What a learner is told to click stands on the screen, letter by letter.
     void quoteOnlyLabels(const Words& words) {
-        const std::vector<std::string_view> en = quotedIn(words.en), zh = quotedIn(words.zh);
+        const std::vector<std::string_view> en = quotedIn(words.en), zh = quotedIn(words.in(base::kChinese));
         if (en.size() != zh.size()) {
             say("the two languages do not name the same number of labels in “…”");
             return;
@@ -142,7 +142,8 @@ private:
 
     // The caption sets the first place apart where it finds the new word, be it a piece of another one.
     void setWholeWordsApart(const Step& step) {
-        for (const auto& [term, text] : {std::pair(&step.term.en, &step.say.en), {&step.term.zh, &step.say.zh}}) {
+        for (const auto& [term, text] :
+             {std::pair(&step.term.en, &step.say.en), {&step.term.in(base::kChinese), &step.say.in(base::kChinese)}}) {
             if (term->empty()) continue;
             if (term->size() == 3 && static_cast<unsigned char>((*term)[0]) >= 0xE3)
                 say(together("the new word “", *term, "” is one character: it is found inside many other words"));

@@ -5,10 +5,6 @@
 
 namespace raftarium::lesson {
 
-namespace {
-observe::Said saidOf(const Words& words) { return {words.en, words.zh}; }
-}  // namespace
-
 std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs nowNs) {
     if (run.step() != m_step) {
         m_step = run.step();
@@ -24,13 +20,13 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
     m_text = run.text();
     observe::Caption caption;
     caption.atNs = nowNs;
-    caption.text = saidOf(m_text);
+    caption.text = m_text;
     caption.lesson = run.lesson().name;
-    caption.title = saidOf(run.lesson().title);
+    caption.title = run.lesson().title;
     if (const Mark* mark = run.mark(); mark != nullptr && told) {
         caption.askedNs = m_askedNs;
-        caption.question = saidOf(mark->question);
-        for (const Words& choice : mark->choices) caption.choices.push_back(saidOf(choice));
+        caption.question = mark->question;
+        caption.choices = mark->choices;
         caption.right = mark->actual ? static_cast<std::uint32_t>(*mark->actual) + 1 : 0;
     }
     return caption;

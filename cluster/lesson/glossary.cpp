@@ -23,7 +23,7 @@ std::vector<std::string> textList(YamlReader& yaml, const YAML::Node& map, const
 std::vector<std::string> formsOf(const Term& term) {
     std::vector<std::string> forms = term.also;
     forms.push_back(term.name.en);
-    forms.push_back(term.name.zh);
+    for (const auto& [language, name] : term.name.translations()) forms.push_back(name);
     for (std::string& form : forms) absl::AsciiStrToLower(&form);
     return forms;
 }

@@ -5,6 +5,7 @@
 // that go on when the cluster has done what they wait for.
 #pragma once
 
+#include "cluster/base/localized_text.h"
 #include "cluster/control/controller.h"
 #include "cluster/lesson/expression.h"
 
@@ -15,12 +16,8 @@
 
 namespace raftarium::lesson {
 
-// One text in both languages. In it {EXPRESSION} stands for what the expression is when the text is shown.
-struct Words {
-    std::string en, zh;
-    bool empty() const { return en.empty() && zh.empty(); }
-    friend bool operator==(const Words&, const Words&) = default;
-};
+// In a lesson's texts, {EXPRESSION} is replaced by the expression's value when the text is shown.
+using Words = base::LocalizedText;
 
 // Something that is done to the cluster, or asked of it as a client: a line as lesson/deed.h reads it.
 struct Deed {

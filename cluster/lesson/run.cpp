@@ -42,7 +42,7 @@ Words problemWords(const std::string& text) { return {"This step did not work: "
 Run::Run(Lesson lesson) : m_lesson(std::move(lesson)) {}
 
 Words Run::filled(const Words& words) const {
-    return {fillIn(words.en, m_state, m_names), fillIn(words.zh, m_state, m_names)};
+    return words.transformed([this](const std::string& text) { return lesson::fillIn(text, m_state, m_names); });
 }
 
 Mark* Run::openMark() { return m_marks.empty() || m_marks.back().step != m_step ? nullptr : &m_marks.back(); }

@@ -59,8 +59,8 @@ Words StepReader::words(const YAML::Node& node, std::size_t room, std::initializ
     Words out;
     std::set<std::string> inEnglish, inChinese;
     if (m_oneIsEnough && node.IsScalar()) {
-        out.en = out.zh = oneText(node, room, inEnglish);
-        return out;
+        const std::string text = oneText(node, room, inEnglish);
+        return {text, text};
     }
     std::vector<std::string_view> keys{"en", "zh_CN"};
     keys.insert(keys.end(), others);
@@ -69,21 +69,32 @@ Words StepReader::words(const YAML::Node& node, std::size_t room, std::initializ
                                         : "a text stands here in both languages: en: ... and zh_CN: ...");
         return out;
     }
+    std::vector<std::string> optionalLanguages;
     for (const auto& pair : node) {
         const std::string key = pair.first.IsScalar() ? pair.first.Scalar() : std::string();
-        if (std::find(keys.begin(), keys.end(), key) == keys.end())
+        if (std::find(keys.begin(), keys.end(), key) != keys.end()) continue;
+        if (base::isLanguageCode(key) && pair.second.IsScalar())
+            optionalLanguages.push_back(key);
+        else
             m_yaml.note(pair.first, "\"" + key + "\" does not belong to a text; it has en and zh_CN");
     }
     const YAML::Node english = node["en"], chinese = node["zh_CN"];
     if (english) out.en = oneText(english, room, inEnglish);
-    if (chinese) out.zh = oneText(chinese, room, inChinese);
+    if (chinese) out.set(base::kChinese, oneText(chinese, room, inChinese));
     if (english && chinese) {
         if (inEnglish != inChinese) m_yaml.note(node, "the two languages do not have the same {...} in their texts");
     } else if (m_oneIsEnough && (english || chinese)) {
-        (english ? out.zh : out.en) = english ? out.en : out.zh;
+        const std::string text = out.in(base::kChinese);
+        out = {text, text};
     } else {
         if (!english) m_yaml.note(node, "the text is missing in en");
         if (!chinese) m_yaml.note(node, "the text is missing in zh_CN");
+    }
+    for (const std::string& language : optionalLanguages) {
+        std::set<std::string> placeholders;
+        out.set(language, oneText(node[language], room, placeholders));
+        if (placeholders != (english ? inEnglish : inChinese))
+            m_yaml.note(node[language], "the " + language + " text must use the same {...} placeholders as the others");
     }
     return out;
 }
@@ -290,8 +301,8 @@ Step StepReader::read(const YAML::Node& node, bool review) {
     if (!step.ask.empty() && step.say.empty())
         m_yaml.note(node, "a question needs \"say\": why the answer is what it is");
     step.term = optionalWords(node, "term", kTitle);
-    if (!step.term.empty() &&
-        (step.say.en.find(step.term.en) == std::string::npos || step.say.zh.find(step.term.zh) == std::string::npos))
+    if (!step.term.empty() && (step.say.en.find(step.term.en) == std::string::npos ||
+                               step.say.in(base::kChinese).find(step.term.in(base::kChinese)) == std::string::npos))
         m_yaml.note(node["term"], "the new word must stand in the caption as it is written here, in both languages");
     step.view = view(node["show"]);
     if (node["show"] && node["show"].IsMap() && node["show"]["entry"]) step.entry = expression(node["show"]["entry"]);

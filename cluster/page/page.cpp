@@ -47,7 +47,7 @@ std::string base64(std::string_view bytes) {
     return out;
 }
 
-ordered_json said(const observe::Said& words) { return {{"en", words.en}, {"zh", words.zh}}; }
+ordered_json said(const observe::Said& words) { return {{"en", words.en}, {"zh", words.in(base::kChinese)}}; }
 
 ordered_json captionJson(const observe::Caption& caption, observe::TimeNs beginNs) {
     ordered_json out{{"at", caption.atNs - beginNs}, {"text", said(caption.text)}};

@@ -5,6 +5,7 @@
 // what stands here, and it happens the same each time. resources/schedules/README.md teaches the files.
 #pragma once
 
+#include "cluster/base/localized_text.h"
 #include "cluster/base/text.h"
 #include "cluster/observe/checks/violation.h"
 #include "cluster/schedule/missing_rule.h"
@@ -19,12 +20,7 @@
 
 namespace raftarium::schedule {
 
-// One text in both languages.
-struct Words {
-    std::string en, zh;
-    bool empty() const { return en.empty() && zh.empty(); }
-    friend bool operator==(const Words&, const Words&) = default;
-};
+using Words = base::LocalizedText;
 
 enum class Act : std::uint8_t {
     timer,    // the member's election timer runs out

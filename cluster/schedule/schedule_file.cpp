@@ -11,6 +11,7 @@
 #include <absl/strings/str_split.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace raftarium::schedule {
@@ -93,12 +94,18 @@ private:
     Words words(const YAML::Node& node) {
         if (!node) return {};
         if (node.IsScalar()) return {node.Scalar(), node.Scalar()};
-        if (!m_yaml.isMap(node, "a text", {"en", "zh_CN"})) return {};
+        std::set<std::string> languages;
+        if (node.IsMap())
+            for (const auto& pair : node)
+                if (pair.second.IsScalar() && base::isLanguageCode(pair.first.Scalar()))
+                    languages.insert(pair.first.Scalar());
+        // isMap() reports the unknown or repeated keys.
+        const bool wellFormed = node.IsMap() && languages.size() == node.size();
+        if (!wellFormed && !m_yaml.isMap(node, "a text", {"en", "zh_CN"})) return {};
         Words out;
-        if (node["en"]) out.en = m_yaml.text(node["en"]);
-        if (node["zh_CN"]) out.zh = m_yaml.text(node["zh_CN"]);
-        if (out.en.empty()) out.en = out.zh;
-        if (out.zh.empty()) out.zh = out.en;
+        for (const auto& pair : node) out.set(pair.first.Scalar(), m_yaml.text(pair.second));
+        if (out.en.empty() && !out.empty()) out.en = out.translations().begin()->second;
+        out.set(base::kChinese, out.in(base::kChinese));
         return out;
     }
 
@@ -216,8 +223,10 @@ std::string quoted(const std::string& text) {
 }
 
 std::string textsOf(const Words& words) {
-    if (words.en == words.zh) return quoted(words.en);
-    return "{en: " + quoted(words.en) + ", zh_CN: " + quoted(words.zh) + "}";
+    std::string translations;
+    for (const auto& [language, text] : words.translations())
+        if (text != words.en) translations += ", " + language + ": " + quoted(text);
+    return translations.empty() ? quoted(words.en) : "{en: " + quoted(words.en) + translations + "}";
 }
 
 }  // namespace

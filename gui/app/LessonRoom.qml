@@ -22,7 +22,7 @@ Item {
     property int messages: 0
     // A step that brings one of these words is about heartbeats: there they are drawn, too.
     readonly property string word: teaching ? lessons.terms[0] ?? "" : ""
-    readonly property bool heartbeats: word === "heartbeats" || word === "心跳" || word === "election timeout" || word === "选举超时"
+    readonly property bool heartbeats: word === qsTr("heartbeats") || word === qsTr("election timeout")
 
     onGuidedChanged: {
         if (guided) {

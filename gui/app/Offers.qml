@@ -37,7 +37,7 @@ QtObject {
     signal removeAsked(string node)
 
     readonly property ClusterActs acts: ClusterActs {}
-    readonly property Glossary glossary: Glossary { chinese: HanLine.chinese }
+    readonly property Glossary glossary: Glossary { language: Qt.uiLanguage }
 
     function list(): var {
         return [...windowOffers(), ...clusterOffers(), ...openOffers(), ...timeOffers(), ...lookOffers(), ...lessonOffers(), ...nodeOffers(), ...wordOffers()]

@@ -4,6 +4,7 @@
 #include "gui/app/window.h"
 
 #include "gui/app/options.h"
+#include "gui/models/text/language.h"
 #include "gui/theme/clip.h"
 #include "gui/theme/theme.h"
 
@@ -109,6 +110,7 @@ MainWindow::MainWindow(Session* session, ClusterOpener* opener, const QSize& siz
 
 bool MainWindow::eventFilter(QObject* object, QEvent* event) {
     if (event->type() == QEvent::LanguageChange && object == QCoreApplication::instance()) {
+        m_engine.setUiLanguage(Language::current());
         m_engine.retranslate();
         m_session->retranslate();
     }

@@ -10,6 +10,7 @@
 #include "gui/export/picture_grab.h"
 #include "gui/export/session_recording.h"
 #include "gui/models/soon.h"
+#include "gui/models/text/language.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/time_text.h"
 #include "gui/models/text/typed_path.h"
@@ -32,7 +33,9 @@ constexpr int kPictureTimes = 2;
 
 observe::Said saidOf(const QVariant& words) {
     const QVariantMap map = words.toMap();
-    return {map[QStringLiteral("en")].toString().toStdString(), map[QStringLiteral("zh")].toString().toStdString()};
+    observe::Said text;
+    for (auto it = map.begin(); it != map.end(); ++it) text.set(it.key().toStdString(), it->toString().toStdString());
+    return text;
 }
 
 observe::Caption captionOf(const QVariant& said) {
@@ -146,9 +149,9 @@ base::Status HandOut::writePage() {
 // What was told; else what changed who leads or who lives.
 void HandOut::takeMoments() {
     m_moments.clear();
-    const bool chinese = m_session->settings()->language() == QLatin1String("zh_CN");
+    const std::string language = Language::current().toStdString();
     for (const observe::Caption& caption : m_captions)
-        m_moments.push_back({caption.atNs, QString::fromStdString(chinese ? caption.text.zh : caption.text.en)});
+        m_moments.push_back({caption.atNs, QString::fromStdString(caption.text.in(language))});
     for (const Marks::Mark& mark : m_session->marks()->all()) m_moments.push_back({mark.atNs, mark.name});
     if (m_moments.empty()) {
         const FeedModel& feed = *m_session->feed();

@@ -45,10 +45,10 @@ T.Popup {
         search.forceActiveFocus(Qt.TabFocusReason)
     }
 
-    Glossary { id: glossary; chinese: HanLine.chinese; search: search.text }
+    Glossary { id: glossary; language: Qt.uiLanguage; search: search.text }
     // The glossary's file is read when the page is first shown.
     readonly property var shown: !visible ? [] : given.length > 0 && search.text.length === 0 ? glossary.terms.filter(one => given.includes(one.id)) : glossary.terms
-    readonly property var explained: !visible ? ({}) : (glossary.chinese, glossary.term(term))  // again in the other language
+    readonly property var explained: !visible ? ({}) : (glossary.language, glossary.term(term))  // again in the other language
     readonly property var believed: {
         const all = []
         for (const lesson of lessons)

@@ -16,7 +16,7 @@ Item {
     function idsHere(): var { return glossary.idsOf(pointer.textUnderPointer()) }
 
     TermPointer { id: pointer }
-    Glossary { id: glossary; chinese: HanLine.chinese }
+    Glossary { id: glossary; language: Qt.uiLanguage }
     // Only a label that is a term: sentences are not interrupted.
     readonly property var terms: quiet || pointer.resting.length === 0 ? [] : Array.from(glossary.idsCalled(pointer.resting), id => glossary.term(id))
 

@@ -24,9 +24,11 @@ int fitOf(const lesson::Term& term, const QString& search) {
         else if (there.contains(search, Qt::CaseInsensitive))
             best = std::max(best, contains);
     };
-    for (const std::string* name : {&term.name.en, &term.name.zh}) look(*name, 9, 8, 6);
+    look(term.name.en, 9, 8, 6);
+    for (const auto& [language, name] : term.name.translations()) look(name, 9, 8, 6);
     for (const std::string& form : term.also) look(form, 7, 5, 4);
-    for (const std::string* text : {&term.says.en, &term.says.zh}) look(*text, 1, 1, 1);
+    look(term.says.en, 1, 1, 1);
+    for (const auto& [language, text] : term.says.translations()) look(text, 1, 1, 1);
     return best;
 }
 
@@ -38,8 +40,9 @@ QStringList idsFrom(const std::vector<const lesson::Term*>& terms) {
 
 }  // namespace
 
-void Glossary::setChinese(bool chinese) {
-    if (std::exchange(m_chinese, chinese) != chinese) emit changed();
+void Glossary::setLanguage(const QString& code) {
+    const std::string wanted = code.isEmpty() ? std::string(base::kEnglish) : code.toStdString();
+    if (std::exchange(m_language, wanted) != wanted) emit changed();
 }
 
 void Glossary::setSearch(const QString& search) {
@@ -49,12 +52,12 @@ void Glossary::setSearch(const QString& search) {
     emit changed();
 }
 
-QString Glossary::said(const lesson::Words& words) const {
-    return QString::fromStdString(m_chinese ? words.zh : words.en);
-}
+QString Glossary::said(const lesson::Words& words) const { return QString::fromStdString(words.in(m_language)); }
 
 QVariantMap Glossary::described(const lesson::Term& term) const {
-    const QString name = said(term.name), other = QString::fromStdString(m_chinese ? term.name.en : term.name.zh);
+    const QString name = said(term.name);
+    const QString other =
+        QString::fromStdString(term.name.in(m_language == base::kEnglish ? base::kChinese : base::kEnglish));
     QVariantList see;
     for (const std::string& id : term.see)
         for (const lesson::Term& one : lesson::allTerms())
@@ -78,7 +81,8 @@ QVariantList Glossary::terms() const {
         if (const int fit = m_search.isEmpty() ? 1 : fitOf(term, m_search); fit > 0) found.emplace_back(fit, &term);
     std::stable_sort(found.begin(), found.end(), [this](const auto& a, const auto& b) {
         if (a.first != b.first) return a.first > b.first;
-        return !m_chinese && said(a.second->name).compare(said(b.second->name), Qt::CaseInsensitive) < 0;
+        return m_language != base::kChinese &&
+               said(a.second->name).compare(said(b.second->name), Qt::CaseInsensitive) < 0;
     });
     QVariantList out;
     for (const auto& one : found) out.append(described(*one.second));

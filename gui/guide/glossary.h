@@ -17,7 +17,7 @@ namespace raftarium::gui {
 class Glossary : public QObject {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(bool chinese READ chinese WRITE setChinese NOTIFY changed)
+    Q_PROPERTY(QString language READ language WRITE setLanguage NOTIFY changed)
     Q_PROPERTY(QString search READ search WRITE setSearch NOTIFY changed)
     // {id, name, otherName, also, says, see: [{id, name}], lesson}: otherName is the one in the other language, empty
     // if it is the same; also: other forms of both. Without a search all, in the order of the alphabet (in Chinese, of
@@ -27,8 +27,8 @@ class Glossary : public QObject {
 public:
     using QObject::QObject;
 
-    bool chinese() const { return m_chinese; }
-    void setChinese(bool chinese);
+    QString language() const { return QString::fromStdString(m_language); }
+    void setLanguage(const QString& code);
     QString search() const { return m_search; }
     void setSearch(const QString& search);
     QVariantList terms() const;
@@ -47,7 +47,7 @@ private:
     QString said(const lesson::Words& words) const;
     QVariantMap described(const lesson::Term& term) const;
 
-    bool m_chinese = false;
+    std::string m_language{base::kEnglish};
     QString m_search;
 };
 

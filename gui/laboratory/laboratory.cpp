@@ -50,7 +50,7 @@ Laboratory::~Laboratory() {
 }
 
 void Laboratory::setLanguage(const QString& name) {
-    m_chinese = name == QLatin1String("zh_CN");
+    m_language = name.toStdString();
     m_recorded.retranslate();
     list();
     listSteps();

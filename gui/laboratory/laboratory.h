@@ -143,7 +143,8 @@ private:
     QString m_error;
     QTimer m_pause;  // while a sentence is read: before a step, and between two that follow by themselves
     int m_shown = 0;
-    bool m_chinese = false, m_ruled = false, m_playing = false, m_hurried = false;
+    std::string m_language{base::kEnglish};
+    bool m_ruled = false, m_playing = false, m_hurried = false;
 };
 
 }  // namespace raftarium::gui

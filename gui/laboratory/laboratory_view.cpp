@@ -12,7 +12,7 @@
 namespace raftarium::gui {
 
 QString Laboratory::inLanguage(const schedule::Words& words) const {
-    return QString::fromStdString(m_chinese && !words.zh.empty() ? words.zh : words.en);
+    return QString::fromStdString(words.in(m_language));
 }
 
 void Laboratory::list() {

@@ -49,15 +49,14 @@ LessonPlayer::~LessonPlayer() {
 }
 
 void LessonPlayer::setLanguage(const QString& name) {
-    m_chinese = name == QLatin1String("zh_CN");
+    m_language = name.toStdString();
     emit allChanged();
     emit changed();
 }
 
 QString LessonPlayer::inLanguage(const lesson::Words& words) const {
     // "x = 5" stays together at the end of a line.
-    return QString::fromStdString(m_chinese ? words.zh : words.en)
-        .replace(QLatin1String(" = "), QStringLiteral("\u00A0=\u00A0"));
+    return QString::fromStdString(words.in(m_language)).replace(QLatin1String(" = "), QStringLiteral("\u00A0=\u00A0"));
 }
 
 void LessonPlayer::setFewerStops(bool on) {

@@ -72,7 +72,7 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(bool urged READ urged NOTIFY changed)          // the reveal was asked for before anything was predicted
     Q_PROPERTY(QVariantList marks READ marks NOTIFY changed)  // {question, chosen, actual, answer, right, review}
     // All that was said until now, for what is taken home (gui/export/hand_out.h): {at, text, lesson, title, askedAt,
-    // question, choices, right}, as observe::Caption; texts are {en, zh}.
+    // question, choices, right}, as observe::Caption; texts are maps from language code to text.
     Q_PROPERTY(QVariantList said READ said NOTIFY changed)
     Q_PROPERTY(QVariantMap next READ next NOTIFY changed)  // of `all`: the one after this; empty: there is none
     // What is said, asked or set next, for the teacher: {kind: caption, question or task; text}. Names and numbers that
@@ -198,7 +198,8 @@ private:
     Session& m_session;
     const Session::Clock m_clock;
     LessonProgress m_progress;
-    bool m_chinese = false, m_fewerStops = false;
+    std::string m_language{base::kEnglish};
+    bool m_fewerStops = false;
     mutable std::vector<lesson::Lesson> m_course;  // see course()
     QString m_wanted;                              // the open one, as open() was told
     std::optional<lesson::Run> m_run;

@@ -11,7 +11,8 @@ QVariantMap LessonPlayer::ahead() const {
     if (!m_run || m_run->phase() == Phase::ended) return {};
     const auto said = [this](const char* kind, const lesson::Words& words) {
         const std::vector<std::string> unknown{"…"};
-        const lesson::Words text{lesson::fillWith(words.en, unknown), lesson::fillWith(words.zh, unknown)};
+        const lesson::Words text =
+            words.transformed([&unknown](const std::string& one) { return lesson::fillWith(one, unknown); });
         return QVariantMap{{QStringLiteral("kind"), QString::fromLatin1(kind)},
                            {QStringLiteral("text"), inLanguage(text)}};
     };

@@ -9,9 +9,11 @@ namespace raftarium::gui {
 
 namespace {
 
-QVariantMap inBothLanguages(const observe::Said& words) {
-    return {{QStringLiteral("en"), QString::fromStdString(words.en)},
-            {QStringLiteral("zh"), QString::fromStdString(words.zh)}};
+QVariantMap byLanguage(const observe::Said& words) {
+    QVariantMap out{{QStringLiteral("en"), QString::fromStdString(words.en)}};
+    for (const auto& [language, text] : words.translations())
+        out.insert(QString::fromStdString(language), QString::fromStdString(text));
+    return out;
 }
 
 }  // namespace
@@ -24,13 +26,13 @@ QVariantList LessonPlayer::said() const {
     QVariantList out;
     for (const observe::Caption& caption : m_said) {
         QVariantList choices;
-        for (const observe::Said& choice : caption.choices) choices.append(inBothLanguages(choice));
+        for (const observe::Said& choice : caption.choices) choices.append(byLanguage(choice));
         out.append(QVariantMap{{QStringLiteral("at"), QVariant::fromValue<qint64>(caption.atNs)},
-                               {QStringLiteral("text"), inBothLanguages(caption.text)},
+                               {QStringLiteral("text"), byLanguage(caption.text)},
                                {QStringLiteral("lesson"), QString::fromStdString(caption.lesson)},
-                               {QStringLiteral("title"), inBothLanguages(caption.title)},
+                               {QStringLiteral("title"), byLanguage(caption.title)},
                                {QStringLiteral("askedAt"), QVariant::fromValue<qint64>(caption.askedNs)},
-                               {QStringLiteral("question"), inBothLanguages(caption.question)},
+                               {QStringLiteral("question"), byLanguage(caption.question)},
                                {QStringLiteral("choices"), choices},
                                {QStringLiteral("right"), caption.right}});
     }
@@ -39,7 +41,7 @@ QVariantList LessonPlayer::said() const {
 
 QString LessonPlayer::sheetText(const QString& student) const {
     if (!m_run || m_run->marks().empty()) return {};
-    return markSheetText(*m_run, m_chinese, student.trimmed(), QDateTime::currentDateTime());
+    return markSheetText(*m_run, m_language, student.trimmed(), QDateTime::currentDateTime());
 }
 
 }  // namespace raftarium::gui

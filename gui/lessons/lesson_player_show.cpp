@@ -19,7 +19,12 @@ int columnsOf(const QString& text) {
 }
 
 lesson::Words joined(const lesson::Words& first, const lesson::Words& second) {
-    return {first.en + " " + second.en, first.zh + second.zh};
+    lesson::Words both;
+    both.en = first.en + " " + second.en;
+    for (const lesson::Words* part : {&first, &second})
+        for (const auto& [language, text] : part->translations())
+            both.set(language, first.in(language) + (language == base::kChinese ? "" : " ") + second.in(language));
+    return both;
 }
 
 }  // namespace
@@ -86,8 +91,11 @@ bool LessonPlayer::joinsNext() const {
     if (!isPlain(m_run->current()) || !isPlain(steps[after]) || steps[after].say.empty() || m_run->view().pause)
         return false;
     const lesson::Words both = joined(m_told.back().text, steps[after].say);
-    return columnsOf(QString::fromStdString(both.en)) <= kJoinedColumnsMost &&
-           columnsOf(QString::fromStdString(both.zh)) <= kJoinedColumnsMost;
+    const auto fits = [](const std::string& text) {
+        return columnsOf(QString::fromStdString(text)) <= kJoinedColumnsMost;
+    };
+    return fits(both.en) && std::all_of(both.translations().begin(), both.translations().end(),
+                                        [&fits](const auto& translation) { return fits(translation.second); });
 }
 
 void LessonPlayer::show(const lesson::View& view) {

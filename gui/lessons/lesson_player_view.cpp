@@ -216,7 +216,7 @@ QString LessonPlayer::saveMarks(const QString& student) {
     if (!m_run) return {};
     const QDateTime now = QDateTime::currentDateTime();
     const auto saved =
-        saveMarkSheet(markSheetText(*m_run, m_chinese, student.trimmed(), now), m_run->lesson().name, now);
+        saveMarkSheet(markSheetText(*m_run, m_language, student.trimmed(), now), m_run->lesson().name, now);
     if (saved) return *saved;
     m_session.actions()->say(say(saved.error()), {}, true);
     return {};

@@ -18,7 +18,7 @@ struct MarkSheet {
     Q_DECLARE_TR_FUNCTIONS(MarkSheet)
 };
 
-QString lineOf(const lesson::Mark& mark, std::size_t choice, bool chinese) {
+QString lineOf(const lesson::Mark& mark, std::size_t choice, std::string_view language) {
     const lesson::Words& words = mark.choices[choice];
     QStringList notes;
     if (mark.chosen == choice) notes.append(MarkSheet::tr("predicted"));
@@ -26,7 +26,7 @@ QString lineOf(const lesson::Mark& mark, std::size_t choice, bool chinese) {
     if (choice < mark.before.size())
         notes.append(MarkSheet::tr("hands before discussion: %1").arg(mark.before[choice]));
     if (choice < mark.after.size()) notes.append(MarkSheet::tr("hands after discussion: %1").arg(mark.after[choice]));
-    const QString text = QString::fromStdString(chinese ? words.zh : words.en);
+    const QString text = QString::fromStdString(words.in(language));
     const QString line = QStringLiteral("   %1  %2").arg(letterOf(choice), text);
     return notes.isEmpty() ? line : QStringLiteral("%1  [%2]").arg(line, notes.join(QStringLiteral("; ")));
 }
@@ -37,10 +37,9 @@ QString letterOf(const std::optional<std::size_t>& choice) {
     return choice ? QString(QChar(static_cast<char16_t>(u'A' + *choice))) : QString();
 }
 
-QString markSheetText(const lesson::Run& run, bool chinese, const QString& student, const QDateTime& when) {
-    const auto said = [chinese](const lesson::Words& words) {
-        return QString::fromStdString(chinese ? words.zh : words.en);
-    };
+QString markSheetText(const lesson::Run& run, std::string_view language, const QString& student,
+                      const QDateTime& when) {
+    const auto said = [language](const lesson::Words& words) { return QString::fromStdString(words.in(language)); };
     const std::vector<lesson::Mark>& marks = run.marks();
     const auto right = std::count_if(marks.begin(), marks.end(), [](const lesson::Mark& mark) { return mark.right(); });
     QStringList lines{said(run.lesson().title)};
@@ -52,7 +51,7 @@ QString markSheetText(const lesson::Run& run, bool chinese, const QString& stude
         lines.append(QString());
         lines.append(
             QStringLiteral("%1. %2 %3").arg(++number).arg(QChar(mark.right() ? u'✓' : u'✗')).arg(said(mark.question)));
-        for (std::size_t i = 0; i < mark.choices.size(); ++i) lines.append(lineOf(mark, i, chinese));
+        for (std::size_t i = 0; i < mark.choices.size(); ++i) lines.append(lineOf(mark, i, language));
     }
     return lines.join(u'\n') + u'\n';
 }

@@ -15,7 +15,7 @@ namespace raftarium::gui {
 QString letterOf(const std::optional<std::size_t>& choice);  // "A"; empty for none
 
 // For people to read and to hand in. `student` may be empty.
-QString markSheetText(const lesson::Run& run, bool chinese, const QString& student, const QDateTime& when);
+QString markSheetText(const lesson::Run& run, std::string_view language, const QString& student, const QDateTime& when);
 
 // Among the documents, under a name that is still free; the path.
 base::Result<QString> saveMarkSheet(const QString& text, const std::string& lesson, const QDateTime& when);

@@ -99,7 +99,7 @@ private slots:
         const std::vector<Grade> rows = grades();
         QVERIFY(rows[1].passed() && rows[0].copyOf.empty() && rows[2].copyOf.empty());
         QCOMPARE(rows[1].copyOf, "in/a");
-        QVERIFY(resultsCsv(rows, &Words::en).find("\"'＝Bob\"") != std::string::npos);
+        QVERIFY(resultsCsv(rows, "en").find("\"'＝Bob\"") != std::string::npos);
     }
 
     void gradescopeAcceptsOnlyTheSubmitter() {

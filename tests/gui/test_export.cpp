@@ -167,7 +167,7 @@ void TestExport::whatAClassTakesHome() {
     HandOut handOut;
     handOut.setProperty("session", QVariant::fromValue(m_session.get()));
     QSignalSpy saved(&handOut, &HandOut::saved), failed(&handOut, &HandOut::failed);
-    const QVariantMap sentence{{"en", "A leader was elected."}, {"zh", "选出了领导者。"}};
+    const QVariantMap sentence{{"en", "A leader was elected."}, {"zh_CN", "选出了领导者。"}};
     const QVariantMap caption{{"at", static_cast<qlonglong>(m_model.startNs + 3 * kSecond)}, {"text", sentence}};
     handOut.make(scene(), path("home"), false, {caption}, QStringLiteral("✓ Nobody"));
     QTRY_VERIFY_WITH_TIMEOUT(saved.count() + failed.count() == 1, kWithinMs);

@@ -120,7 +120,7 @@ void TestGuidance::glossarySearch() {
     glossary.setSearch(QStringLiteral("qqq"));
     QVERIFY(glossary.terms().isEmpty());
     glossary.setSearch({});
-    glossary.setChinese(true);
+    glossary.setLanguage(QStringLiteral("zh_CN"));
     QCOMPARE(glossary.terms().size(), all);
     QCOMPARE(glossary.term(QStringLiteral("quorum"))[QStringLiteral("name")].toString(), QStringLiteral("法定人数"));
     QVERIFY(glossary.term(QStringLiteral("moon")).isEmpty());

@@ -42,12 +42,12 @@ private slots:
                 if (step.term.empty()) continue;
                 ++words;
                 const auto english = termsCalled(allTerms(), step.term.en),
-                           chinese = termsCalled(allTerms(), step.term.zh);
+                           chinese = termsCalled(allTerms(), step.term.in("zh_CN"));
                 const bool same = std::any_of(english.begin(), english.end(), [&chinese](const Term* term) {
                     return std::find(chinese.begin(), chinese.end(), term) != chinese.end();
                 });
                 QVERIFY2(same, (lesson.name + ": the glossary has no \"" + step.term.en + "\" that is \"" +
-                                step.term.zh + "\" in Chinese")
+                                step.term.in("zh_CN") + "\" in Chinese")
                                    .c_str());
             }
         QVERIFY(words > 40);

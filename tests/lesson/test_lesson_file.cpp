@@ -55,7 +55,7 @@ private slots:
         const auto lesson = parseLesson(kGood, "good.yaml", "good");
         QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
         QCOMPARE(lesson->number, 3);
-        QCOMPARE(lesson->title.zh, std::string("标题"));
+        QCOMPARE(lesson->title.in("zh_CN"), std::string("标题"));
         QCOMPARE(lesson->cluster.nodes, 3);
         QVERIFY(!lesson->cluster.preVote);
         QVERIFY(lesson->cluster.checkQuorum);
@@ -181,13 +181,25 @@ private slots:
         QVERIFY(!parseLesson(english, "a.yaml", "a").ok());
         const auto own = parseLesson(english, "a.yaml", "a", Languages::oneIsEnough);
         QVERIFY2(own.ok(), own ? "" : own.error().text.c_str());
-        QCOMPARE(own->title.zh, std::string("My lesson"));
-        QCOMPARE(own->about.zh, std::string("What it is about"));
+        QCOMPARE(own->title.in("zh_CN"), std::string("My lesson"));
+        QCOMPARE(own->about.in("zh_CN"), std::string("What it is about"));
         QCOMPARE(own->steps[0].say.en, std::string("{leader} leads."));
         // Whose title is in both is checked for both.
         const auto half = parseLesson(with(", zh_CN: \"内容\"", ""), "a.yaml", "a", Languages::oneIsEnough);
         QVERIFY(!half.ok());
         QCOMPARE(half.error().text, std::string("a.yaml:3: the text is missing in zh_CN"));
+    }
+
+    void aThirdLanguageIsOptional() {
+        const auto german = parseLesson(with("zh_CN: \"标题\"", "zh_CN: \"标题\", de: \"Ein Titel\""), "a.yaml", "a");
+        QVERIFY2(german.ok(), german ? "" : german.error().text.c_str());
+        QCOMPARE(german->title.in("de"), std::string("Ein Titel"));
+        QCOMPARE(german->about.in("de"), german->about.en);
+        const auto noPlaceholder =
+            parseLesson(with("{en: \"{leader} leads.\"", "{de: Er führt, en: \"{leader} leads.\""), "a.yaml", "a");
+        QVERIFY(!noPlaceholder.ok());
+        QVERIFY(noPlaceholder.error().text.find("the de text") != std::string::npos);
+        QVERIFY(!parseLesson(with("zh_CN: \"标题\"", "zh_CN: \"标题\", german: Titel"), "a.yaml", "a").ok());
     }
 
     // All that is wrong is said at once, by line.

@@ -81,7 +81,7 @@ private slots:
         run.look(state, 3 * kSecondNs);
         QCOMPARE(run.phase(), Phase::told);
         QCOMPARE(run.text().en, std::string("n3 after n1"));
-        QCOMPARE(run.text().zh, std::string("n1 之后是 n3"));
+        QCOMPARE(run.text().in("zh_CN"), std::string("n1 之后是 n3"));
         run.next();
         run.look(state, 4 * kSecondNs);
         run.look(state, 4 * kSecondNs);

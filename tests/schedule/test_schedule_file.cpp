@@ -19,7 +19,8 @@ private slots:
         QVERIFY(schedules().size() >= 10);
         std::set<MissingRule> rules;
         for (const Schedule& one : schedules()) {
-            QVERIFY2(!one.title.en.empty() && !one.title.zh.empty() && one.title.en != one.title.zh, one.name.c_str());
+            QVERIFY2(!one.title.en.empty() && !one.title.in("zh_CN").empty() && one.title.en != one.title.in("zh_CN"),
+                     one.name.c_str());
             QCOMPARE(scheduleCalled(one.name), &one);
             if (one.breaks) rules.insert(one.without);
         }

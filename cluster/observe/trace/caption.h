@@ -4,6 +4,7 @@
 // What those who watched were told, as a recording keeps it.
 #pragma once
 
+#include "cluster/base/localized_text.h"
 #include "cluster/base/result.h"
 #include "cluster/observe/event.h"
 
@@ -13,10 +14,7 @@
 
 namespace raftarium::observe {
 
-struct Said {  // in both languages of the app
-    std::string en, zh;
-    friend bool operator==(const Said&, const Said&) = default;
-};
+using Said = base::LocalizedText;  // a recording stores the English and the Chinese text
 
 struct Caption {
     TimeNs atNs = 0;

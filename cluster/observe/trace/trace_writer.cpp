@@ -25,7 +25,7 @@ constexpr std::size_t kBufferMax = 1U << 20;
 
 void say(const Said& said, pb::Said& out) {
     out.set_en(said.en);
-    out.set_zh_cn(said.zh);
+    out.set_zh_cn(said.in(base::kChinese));
 }
 
 // Makes the records; where they go is others' business.

@@ -33,8 +33,7 @@ struct ExerciseArguments {
     bool hints = false;
     int times = 1;
 
-    exercise::Language textField() const { return language == "en" ? &lesson::Words::en : &lesson::Words::zh; }
-    std::string localize(const lesson::Words& words) const { return words.*textField(); }
+    std::string localize(const lesson::Words& words) const { return words.in(language); }
 };
 
 base::Status listExercises(const ExerciseArguments&) {
@@ -42,7 +41,7 @@ base::Status listExercises(const ExerciseArguments&) {
     for (const yaml::EmbeddedFile& file : exercise::embeddedFiles()) {
         const auto one = exercise::builtInExercise(file.name);
         if (!one) return one.error();
-        rows.push_back({one->name, one->title.en, one->title.zh});
+        rows.push_back({one->name, one->title.en, one->title.in(base::kChinese)});
     }
     return print(columns(rows));
 }
@@ -104,7 +103,7 @@ base::Status runExercise(const ExerciseArguments& arguments) {
     options.onReached = [&](const lesson::Words& goal) { (void)print("✓ " + arguments.localize(goal) + "\n"); };
     const auto grade = exercise::attempt(*task, options);
     if (!grade) return grade.error();
-    return print(absl::StrCat("\n", exercise::resultsText({&*grade, 1}, arguments.textField()),
+    return print(absl::StrCat("\n", exercise::resultsText({&*grade, 1}, arguments.language),
                               arguments.localize({"Submit this file: ", "请提交此文件："}), options.recording, "\n"));
 }
 
@@ -176,12 +175,12 @@ base::Status gradeExercise(const ExerciseArguments& arguments) {
     const std::vector<Grade> grades = exercise::gradeSubmissions(arguments.files, options);
     const Grade& best = bestGrade(grades);
     for (const auto& [path, text] :
-         {std::pair{arguments.gradescope, exercise::resultsGradescope(best, arguments.textField())},
-          {arguments.junit, exercise::resultsJunit(grades, arguments.textField())},
-          {arguments.csv, exercise::resultsCsv(grades, arguments.textField())}})
+         {std::pair{arguments.gradescope, exercise::resultsGradescope(best, arguments.language)},
+          {arguments.junit, exercise::resultsJunit(grades, arguments.language)},
+          {arguments.csv, exercise::resultsCsv(grades, arguments.language)}})
         if (!path.empty() && !(std::ofstream(path, std::ios::binary) << text).flush())
             return control::ioError("cannot write " + path, errno);
-    if (auto printed = print(exercise::resultsText(grades, arguments.textField())); !printed) return printed;
+    if (auto printed = print(exercise::resultsText(grades, arguments.language)); !printed) return printed;
     const auto total = std::count_if(grades.begin(), grades.end(), [](const Grade& grade) { return !grade.skipped; });
     const auto passed = std::count_if(grades.begin(), grades.end(), [](const Grade& grade) { return grade.passed(); });
     if (passed == total) return {};

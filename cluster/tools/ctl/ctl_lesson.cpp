@@ -42,14 +42,14 @@ base::Status listLessons(const Commands& commands) {
             out.push_back({{"name", one.name},
                            {"place", one.part == 0 ? std::string() : one.label()},
                            {"number", one.number},
-                           {"title", {{"en", one.title.en}, {"zh_CN", one.title.zh}}},
+                           {"title", {{"en", one.title.en}, {"zh_CN", one.title.in(base::kChinese)}}},
                            {"minutes", one.minutes}});
         return print(out.dump() + "\n");
     }
     std::vector<std::vector<std::string>> rows;
     for (const Lesson& one : *all)
         rows.push_back({one.part == 0 ? "-" : one.label(), one.name, std::to_string(one.minutes) + " min", one.title.en,
-                        one.title.zh});
+                        one.title.in(base::kChinese)});
     return print(columns(rows));
 }
 
@@ -81,7 +81,7 @@ base::Status checkLessons(const std::vector<std::string>& names) {
 base::Status runLesson(const LessonArguments& arguments) {
     const auto found = lesson::findLesson(arguments.names.front());
     if (!found) return found.error();
-    const auto said = [&](const lesson::Words& words) { return arguments.language == "en" ? words.en : words.zh; };
+    const auto said = [&](const lesson::Words& words) { return words.in(arguments.language); };
     lesson::RehearsalOptions options;
     options.nodeProgram = arguments.nodeProgram;
     options.wrongAnswers = arguments.wrongAnswers;

@@ -38,7 +38,7 @@ base::Status listSchedules(const Commands& commands) {
         auto out = ordered_json::array();
         for (const Schedule& one : schedule::schedules())
             out.push_back({{"name", one.name},
-                           {"title", {{"en", one.title.en}, {"zh_CN", one.title.zh}}},
+                           {"title", {{"en", one.title.en}, {"zh_CN", one.title.in(base::kChinese)}}},
                            {"without", schedule::wordsOf(one.without).name},
                            {"breaks", one.breaks ? schedule::lightName(*one.breaks) : ""},
                            {"steps", one.steps.size()}});

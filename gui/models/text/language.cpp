@@ -14,6 +14,11 @@ namespace {
 
 QString fileOf(const QString& name) { return QStringLiteral(":/i18n/raftarium_%1.qm").arg(name); }
 
+QString& currentLanguage() {
+    static QString code = QStringLiteral("en");
+    return code;
+}
+
 QString preferredBySystem() {
     for (const QString& wanted : QLocale::system().uiLanguages()) {
         const QLocale locale(wanted);
@@ -30,7 +35,10 @@ Language::Language() {
     if (m_english.load(fileOf(QStringLiteral("en")))) QCoreApplication::installTranslator(&m_english);
 }
 
+QString Language::current() { return currentLanguage(); }
+
 Language::~Language() {
+    currentLanguage() = QStringLiteral("en");
     install(nullptr);
     QCoreApplication::removeTranslator(&m_english);
 }
@@ -38,6 +46,7 @@ Language::~Language() {
 void Language::use(const QString& name) {
     const QString language = name.isEmpty() ? preferredBySystem() : name;
     m_name = language;
+    currentLanguage() = language;
     if (language == QLatin1String("en"))
         install(nullptr);
     else

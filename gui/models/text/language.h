@@ -25,6 +25,8 @@ public:
     // The same with a file of one's own; false if it holds no translation.
     bool useFile(const QString& path);
     const QString& name() const { return m_name; }  // "en", "zh_CN"
+    // The code of the language in use. Unlike Settings::language(), it is never empty and respects --language.
+    static QString current();
 
 private:
     void install(std::unique_ptr<QTranslator> translator);
