@@ -31,6 +31,6 @@ Item {
         anchors.centerIn: parent
         visible: root.missing
         title: qsTr("This is a recording")
-        text: qsTr("It contains what the nodes reported: elections, messages, log entries and key changes. The store, watches and files are available only while a cluster is open.")
+        text: qsTr("A recording contains what the nodes reported: elections, messages, log entries and key changes. The store, watches and files are available only while a cluster is open.")
     }
 }

@@ -46,7 +46,7 @@ T.Popup {
         {name: "Window", title: qsTr("Window"), keys: [
             ["V", qsTr("Next view"), "V"],
             ["F", qsTr("Hide panels"), "F"],
-            ["G", qsTr("Filter messages on the ring"), "G"],
+            ["G", qsTr("Filter messages in the ring view"), "G"],
             ["C", qsTr("Controls"), "C"],
             ["I", qsTr("Inspector"), "I"],
             ["X", qsTr("Expand the inspector"), "X"],
@@ -58,7 +58,7 @@ T.Popup {
             ["T", qsTr("Switch theme"), "T"],
             ["R", qsTr("Reduce motion"), "R"],
             [qsTr("Ctrl + +  −  0"), qsTr("Zoom in, out or reset"), "Ctrl++", "Ctrl+=", "Ctrl+-", "Ctrl+0"],
-            [qsTr("Escape"), qsTr("Leave a field or tool, or deselect"), "Escape"]]},
+            [qsTr("Escape"), qsTr("Exit a field or tool, or deselect"), "Escape"]]},
         {name: "Help", title: qsTr("Help"), keys: [
             ["Ctrl + K", qsTr("Search for a command"), "Ctrl+K"],
             ["Ctrl + O", qsTr("Open a cluster, file or folder"), "Ctrl+O"],

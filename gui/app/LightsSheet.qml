@@ -79,7 +79,7 @@ T.Popup {
             }
             TextLabel {
                 width: parent.width
-                text: qsTr("These cannot both happen in a cluster that follows the rule. Checking stopped here, because later violations may only be consequences of this one.")
+                text: qsTr("These two events cannot both happen in a cluster that follows the rule. Checking stopped here, because later violations may only be consequences of this one.")
                 quiet: true
                 wrapMode: Text.Wrap
                 elide: Text.ElideNone

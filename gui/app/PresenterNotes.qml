@@ -99,7 +99,7 @@ Card {
                 implicitHeight: contentHeight + topPadding + bottomPadding
                 padding: Theme.gap
                 text: root.session.settings.notes
-                placeholderText: qsTr("Only you see this.")
+                placeholderText: qsTr("Only you can see this.")
                 font.family: Theme.sans
                 font.pixelSize: Theme.bodySize
                 color: Theme.color.text

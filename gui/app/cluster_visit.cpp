@@ -59,7 +59,7 @@ void ClusterVisit::lookBehind() {
 void ClusterVisit::askAbout(const control::ClusterSpec& abandoned) {
     m_abandoned = abandoned;
     m_title = tr("A learner is still in a remote cluster");
-    m_body = tr("Raftarium exited without leaving: %1. That cluster’s leader is still trying to reach the learner.")
+    m_body = tr("Raftarium exited without removing its learner: %1. That cluster’s leader is still trying to reach it.")
                  .arg(gui::say(control::abandonedText(abandoned)));
     m_yes = tr("Remove learner");
     m_other = tr("Resume");

@@ -28,7 +28,7 @@ void listen(QtMsgType type, const QMessageLogContext&, const QString& text) {
         return;
     }
     // No language is chosen yet. Qt's own reason names a missing library, say.
-    std::fprintf(stderr, "raftarium: No window can be opened at %s. Qt says:\n%s%s\n", qPrintable(displayName()),
+    std::fprintf(stderr, "raftarium: cannot open a window on %s. Qt reports:\n%s%s\n", qPrintable(displayName()),
                  qPrintable(said), qPrintable(text.trimmed()));
     ::_exit(1);
 }

@@ -153,18 +153,20 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.inspect = parser.isSet(QStringLiteral("inspect")) || options.tabBeside >= 0;
     options.select = parser.value(QStringLiteral("select"));
     if (const QString value = parser.value(QStringLiteral("seek")); !value.isEmpty()) {
-        const auto seconds = numberIn("seek", value, 0, 1e6, RAFTARIUM_TEXT("Options", "seconds, 0 or more"));
+        const auto seconds =
+            numberIn("seek", value, 0, 1e6, RAFTARIUM_TEXT("Options", "a number of seconds, 0 or more"));
         if (!seconds.ok()) return seconds.error();
         options.seek = *seconds;
     }
     if (const QString value = parser.value(QStringLiteral("at")); !value.isEmpty()) {
-        const auto seconds = numberIn("at", value, 0, 3600, RAFTARIUM_TEXT("Options", "seconds from 0 to 3600"));
+        const auto seconds =
+            numberIn("at", value, 0, 3600, RAFTARIUM_TEXT("Options", "a number of seconds from 0 to 3600"));
         if (!seconds.ok()) return seconds.error();
         options.atSeconds = *seconds;
     }
     if (const QString value = parser.value(QStringLiteral("film-seconds")); !value.isEmpty()) {
         const auto seconds =
-            numberIn("film-seconds", value, 0.001, 3600, RAFTARIUM_TEXT("Options", "seconds up to 3600"));
+            numberIn("film-seconds", value, 0.001, 3600, RAFTARIUM_TEXT("Options", "a number of seconds up to 3600"));
         if (!seconds.ok()) return seconds.error();
         options.filmSeconds = *seconds;
     }

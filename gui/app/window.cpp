@@ -103,6 +103,7 @@ MainWindow::MainWindow(Session* session, ClusterOpener* opener, const QSize& siz
         set("height", first.place.height());
         if (first.filled) set("visibility", QWindow::Maximized);
     }
+    m_engine.setUiLanguage(Language::current());
     m_engine.setInitialProperties(properties);
     m_engine.load(QUrl(QStringLiteral("qrc:/qt/qml/Raftarium/App/Main.qml")));
     if (!m_engine.rootObjects().isEmpty()) m_window = qobject_cast<QQuickWindow*>(m_engine.rootObjects().first());

@@ -42,8 +42,8 @@ Dialog {
          : kind === ExportDialog.Film ? qsTr("Export video")
          : kind === ExportDialog.HandOut ? qsTr("Export handout") : qsTr("Save recording")
     body: kind === ExportDialog.Drawing ? qsTr("An SVG file stays sharp at any size, and its text can be edited.")
-        : kind === ExportDialog.Film ? (exporter.canFilm ? qsTr("The video starts at the playhead. Use .mp4 or .webm for a video, .webp for an animation for browsers and slides, or no extension for a folder of images.")
-                                                         : qsTr("The video starts at the playhead. Use .webp for an animation for browsers and slides, or no extension for a folder of images. Install ffmpeg to export .mp4."))
+        : kind === ExportDialog.Film ? (exporter.canFilm ? qsTr("The video starts at the playhead. Use .mp4 or .webm for a video, .webp for an animation that plays in browsers and slides, or no extension for a folder of images.")
+                                                         : qsTr("The video starts at the playhead. Use .webp for an animation that plays in browsers and slides, or no extension for a folder of images. Install ffmpeg to export .mp4."))
         : kind === ExportDialog.HandOut ? qsTr("Creates a folder with a page that replays the session in any browser, captioned screenshots of the key moments, the answers, and the recording.")
         : kind === ExportDialog.Recording ? qsTr("Saves everything that happened in this session. Open it again with --replay.") : ""
     yes: qsTr("Save")
@@ -110,7 +110,7 @@ Dialog {
     Row {
         visible: root.kind === ExportDialog.Film
         spacing: Theme.gap
-        TextLabel { width: 190 * Theme.u; height: Theme.controlHeight; text: qsTr("Duration in cluster seconds") }
+        TextLabel { width: 190 * Theme.u; height: Theme.controlHeight; text: qsTr("Duration, in seconds of cluster time") }
         Field { id: seconds; width: 80 * Theme.u; text: "5"; placeholderText: qsTr("seconds"); onAccepted: root.accept() }
     }
     Row {

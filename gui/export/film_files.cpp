@@ -14,8 +14,9 @@
 namespace raftarium::gui {
 
 base::Error cannotWrite(const QString& path) {
-    return base::sayError(base::Errc::ioError,
-                          {RAFTARIUM_TEXT("Export", "cannot write {0}: does the folder exist?"), {path.toStdString()}});
+    return base::sayError(
+        base::Errc::ioError,
+        {RAFTARIUM_TEXT("Export", "Cannot write {0}. Check that the folder exists."), {path.toStdString()}});
 }
 
 namespace {

@@ -18,13 +18,13 @@ Item {
     property int term: 4  // whose colour entries and members have
     // Most telling first.
     readonly property var texts: ({
-        alarm: qsTr("rejects writes"), held: qsTr("held"), lost: qsTr("lost"), cut: qsTr("cut"), leader: qsTr("leader"), conflict: qsTr("in conflict"), committedElsewhere: qsTr("committed, not on this disk"),
+        alarm: qsTr("rejects writes"), held: qsTr("held"), lost: qsTr("lost"), cut: qsTr("cut"), leader: qsTr("leader"), conflict: qsTr("conflicting"), committedElsewhere: qsTr("committed, not on this disk"),
         committed: qsTr("committed"),
-        onDisk: qsTr("on disk"), append: qsTr("append"), voteRequest: qsTr("vote?"), missing: qsTr("missing"),
-        deadline: qsTr("election timer"), inLog: qsTr("in the log"), applied: qsTr("applied"), match: qsTr("match"), next: qsTr("next"), lossy: qsTr("loses messages"),
-        slow: qsTr("slow"), holding: qsTr("holds messages"), open: qsTr("open"), unknown: qsTr("delivery unknown"),
-        snapshot: qsTr("snapshot"), voteGranted: qsTr("yes"), voteRefused: qsTr("no"), appendReject: qsTr("rejected"),
-        preVoteRequest: qsTr("pre-vote?"), heartbeat: qsTr("heartbeat"), appendAck: qsTr("response"),
+        onDisk: qsTr("on disk"), append: qsTr("append"), voteRequest: qsTr("vote request"), missing: qsTr("missing"),
+        deadline: qsTr("election timer"), inLog: qsTr("in the log"), applied: qsTr("applied"), match: qsTr("match"), next: qsTr("next"), lossy: qsTr("lossy link"),
+        slow: qsTr("slow"), holding: qsTr("holding messages"), open: qsTr("healthy link"), unknown: qsTr("delivery unknown"),
+        snapshot: qsTr("snapshot"), voteGranted: qsTr("vote granted"), voteRefused: qsTr("vote rejected"), appendReject: qsTr("rejected"),
+        preVoteRequest: qsTr("pre-vote request"), heartbeat: qsTr("heartbeat"), appendAck: qsTr("response"),
         candidate: qsTr("candidate"), learner: qsTr("learner (non-voting)"), stopped: qsTr("stopped"), paused: qsTr("paused"),
         timeoutNow: qsTr("campaign now"), proposal: qsTr("forwarded request"), readIndex: qsTr("read index"),
         client: qsTr("client"), compacted: qsTr("compacted"), heartbeatAck: qsTr("heartbeat response")

@@ -146,7 +146,7 @@ T.Popup {
             width: parent.width - 2 * x
             height: Theme.controlHeight * 1.5
             visible: list.count === 0
-            text: qsTr("No matches. Try a few letters: “kn3” finds “Kill n3”.")
+            text: qsTr("No matches. Try an abbreviation: “kn3” finds “Kill n3”.")
             quiet: true
         }
     }

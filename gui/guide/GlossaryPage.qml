@@ -231,7 +231,7 @@ T.Popup {
             boundsBehavior: Flickable.StopAtBounds
             activeFocusOnTab: true
             Accessible.role: Accessible.List
-            Accessible.name: qsTr("Common misconceptions, and the facts")
+            Accessible.name: qsTr("Common misconceptions, corrected")
             Keys.onDownPressed: flick(0, -1200 * Theme.u)
             Keys.onUpPressed: flick(0, 1200 * Theme.u)
             delegate: Column {

@@ -22,8 +22,8 @@ Rectangle {
 
     readonly property bool missed: revealed && choice.chosen && !choice.actual
     readonly property string verdict: !revealed ? ""
-        : choice.seen ? (choice.actual ? (choice.chosen ? qsTr("✓ as you predicted") : qsTr("✓ actual result")) : choice.chosen ? qsTr("✕ predicted") : "")
-        : choice.actual ? (choice.chosen ? qsTr("✓ correct") : qsTr("✓ the answer")) : choice.chosen ? qsTr("✕ your answer") : ""
+        : choice.seen ? (choice.actual ? (choice.chosen ? qsTr("✓ as you predicted") : qsTr("✓ actual result")) : choice.chosen ? qsTr("✕ your prediction") : "")
+        : choice.actual ? (choice.chosen ? qsTr("✓ correct") : qsTr("✓ correct answer")) : choice.chosen ? qsTr("✕ your answer") : ""
 
     objectName: "lessonChoice" + letter
     implicitHeight: inside.height + 2 * inside.anchors.margins

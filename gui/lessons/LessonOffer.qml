@@ -18,7 +18,7 @@ Card {
     Column {
         anchors { left: parent.left; right: parent.right; verticalCenter: parent.verticalCenter; margins: Theme.gap * 1.5 }
         spacing: Theme.gap
-        TextLabel { width: parent.width; text: qsTr("New here? Watch it happen first.") }
+        TextLabel { width: parent.width; text: qsTr("New here? Start with a quick demo.") }
         Row {
             spacing: Theme.gap
             PushButton { objectName: "openerOffer"; small: true; primary: true; text: qsTr("Raft in two minutes"); onClicked: root.lessons.open("opener") }

@@ -26,7 +26,7 @@ Card {
         anchors { fill: parent; margins: Theme.gapLarge }
         spacing: Theme.gap
         TextLabel { width: page.width; text: root.title; font.pixelSize: Theme.titleSize; font.weight: Font.DemiBold }
-        TextLabel { width: page.width; text: qsTr("Seconds since the leader was last heard from"); quiet: true }
+        TextLabel { width: page.width; text: qsTr("Seconds since the last message from the leader"); quiet: true }
         Repeater {
             model: race.rows
             Item {
@@ -49,7 +49,7 @@ Card {
                     TextLabel {
                         anchors { fill: parent; rightMargin: Theme.gap }
                         horizontalAlignment: Text.AlignRight
-                        text: timer.row.voted ? qsTr("✓ voted") : timer.row.waitedS >= timer.row.timeoutS ? qsTr("ran out") : ""
+                        text: timer.row.voted ? qsTr("✓ voted") : timer.row.waitedS >= timer.row.timeoutS ? qsTr("timed out") : ""
                         color: Theme.color.panel
                         font.weight: Font.DemiBold
                     }

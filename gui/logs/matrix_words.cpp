@@ -138,7 +138,7 @@ void Writer::content(const MatrixRow& row, const QRectF& cell, const EntryLook& 
     const bool filled = isFilled(look.state);
     if (look.state == EntryState::missing || look.state == EntryState::compacted) {
         const QString said =
-            look.state == EntryState::compacted ? MatrixItem::tr("compacted") : MatrixItem::tr("not here yet");
+            look.state == EntryState::compacted ? MatrixItem::tr("compacted") : MatrixItem::tr("not replicated yet");
         MatrixText& text = put(cell.adjusted(4 * u, 0, -4 * u, 0), said, body, palette.dim);
         text.align = Qt::AlignHCenter;
         text.data = false;
@@ -183,8 +183,8 @@ void Writer::conflict(std::size_t place) {
     const MatrixLayout& layout = frame.layout;
     const std::uint64_t last = row.node->log.lastIndex;
     const QString said = row.conflictFrom == last
-                             ? MatrixItem::tr("entry %1 conflicts: it will be overwritten").arg(last)
-                             : MatrixItem::tr("entries %1–%2 conflict: they will be overwritten")
+                             ? MatrixItem::tr("entry %1 conflicts and will be overwritten").arg(last)
+                             : MatrixItem::tr("entries %1–%2 conflict and will be overwritten")
                                    .arg(number(row.conflictFrom), number(last));
     const qreal below = layout.cellTop + layout.cellHeight + layout.unit;
     if (layout.rowHeight - below < small * 1.1) return;

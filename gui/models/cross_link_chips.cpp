@@ -101,7 +101,7 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
             if (m_write)
                 for (const observe::PutTrail::Carrier& one : m_write->carriers)
                     if (Subject(one.message) == subject)
-                        return tr("%1 sent it to %2 at %3")
+                        return tr("Sent from %1 to %2 at %3")
                             .arg(m_roster.nameOf(m_write->leader), m_roster.nameOf(one.to),
                                  timeText(one.sentNs - m_player.beginNs(), 3));
             return tr("The selected message");

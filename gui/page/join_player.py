@@ -87,9 +87,9 @@ def main() -> None:
     if sys.argv[1] != "--check":
         PLAYER.parent.mkdir(parents=True, exist_ok=True)
         PLAYER.write_text(page(Path(sys.argv[1])), "utf-8")
-        print(f"{PLAYER.relative_to(ROOT)}: {PLAYER.stat().st_size >> 10} kB")
+        print(f"{PLAYER.relative_to(ROOT)}: {PLAYER.stat().st_size >> 10} KiB")
     elif f'content="{checksum()}"' not in PLAYER.read_text("utf-8"):
-        sys.exit("resources/player/player.html was made from older sources. Make it anew: ./dev player")
+        sys.exit("resources/player/player.html is out of date. Rebuild it with ./dev player")
 
 
 if __name__ == "__main__":

@@ -78,7 +78,7 @@ QString TrailView::title() const {
 
 QString TrailView::place() const {
     if (m_election)
-        return tr("%n candidacies since the previous leader", "", static_cast<int>(m_election->candidacies));
+        return tr("%n election attempts since the previous leader", "", static_cast<int>(m_election->candidacies));
     if (!m_write) return {};
     if (m_write->revision == 0) return tr("term %1, index %2").arg(m_write->term).arg(m_write->index);
     return tr("term %1, index %2 · revision %3").arg(m_write->term).arg(m_write->index).arg(m_write->revision);
@@ -88,7 +88,7 @@ QString TrailView::nameOfStep(int row) const {
     const QString write[kSteps] = {tr("received"),  tr("proposed"), tr("on disk"),
                                    tr("committed"), tr("applied"),  tr("event seen")};
     const QString election[kSteps] = {tr("last contact"), tr("votes requested"), tr("first vote"),
-                                      tr("elected"),      tr("followed"),        tr("first commit")};
+                                      tr("elected"),      tr("recognized"),      tr("first commit")};
     return m_election ? election[row] : write[row];
 }
 
@@ -106,14 +106,15 @@ QString TrailView::writeText(const TrailInstant& instant) const {
         case PutStep::proposed:
             return tr("entry %1 is appended to %2’s log").arg(m_write->index).arg(node);
         case PutStep::onDisk:
-            return tr("%1 has synced it").arg(node);
+            return tr("%1 has written it to disk").arg(node);
         case PutStep::committed: {
             QStringList stored;
             for (const observe::NodeId id : m_write->stored) stored.append(nameOf(id));
             return tr("on the disks of %1").arg(stored.join(QStringLiteral(", ")));
         }
         case PutStep::applied:
-            return m_write->answeredNs != 0 ? tr("in the store; the client has its response") : tr("in the store");
+            return m_write->answeredNs != 0 ? tr("applied to the store, and the client gets its response")
+                                            : tr("applied to the store");
         case PutStep::eventSeen:
             return tr("%1 sends it to a watcher").arg(node);
     }
@@ -167,7 +168,7 @@ QVariantList TrailView::parts() const {
     const TimeNs whole = wholeNs();
     if (whole <= 0) return bar;
     const QString write[kSteps] = {{}, tr("to the leader"), tr("disk"), tr("majority"), tr("apply"), tr("watch")};
-    const QString election[kSteps] = {{},          tr("timeout"),      tr("request"),
+    const QString election[kSteps] = {{},          tr("timeout"),      tr("vote request"),
                                       tr("votes"), tr("announcement"), tr("first entry")};
     const std::vector<TrailInstant>& all = instants();
     for (std::size_t i = 1; i < all.size(); ++i) {
@@ -184,7 +185,7 @@ QString TrailView::whole() const { return durationText(wholeNs()); }
 QString TrailView::way() const {
     if (!m_write || !m_write->decisive) return {};
     const observe::PutTrail::Way& way = *m_write->decisive;
-    return tr("%1 completed the majority: %2 out, %3 for fsync, %4 back")
+    return tr("%1 completed the majority: %2 to send, %3 to fsync, %4 to respond")
         .arg(nameOf(way.node), durationText(way.outNs), durationText(way.diskNs), durationText(way.backNs));
 }
 

@@ -46,7 +46,7 @@ void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, con
     const qreal corner = 5 * layout.unit;
     if (ballot.vote == Vote::cast || ballot.vote == Vote::castAgain) {
         shapes.roundRect(slip, corner, ballot.vote == Vote::cast ? p.grant : p.danger);
-        shapes.text(slip, QCoreApplication::translate("StageModel", "✓ voted %1").arg(name),
+        shapes.text(slip, QCoreApplication::translate("StageModel", "✓ voted for %1").arg(name),
                     {.color = p.stage, .pixels = letters, .weight = QFont::DemiBold, .shrinks = true, .isData = false});
         return;
     }
@@ -58,7 +58,7 @@ void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, con
         shapes.dashedFrame(slip, 1.2 * layout.unit, p.stoppedEdge);
     shapes.text(slip,
                 refused ? QCoreApplication::translate("StageModel", "rejected %1").arg(name)
-                        : QCoreApplication::translate("StageModel", "not asked yet"),
+                        : QCoreApplication::translate("StageModel", "no request yet"),
                 {.color = refused ? p.danger : p.dim, .pixels = letters, .shrinks = true, .isData = false});
 }
 

@@ -21,17 +21,17 @@ QString said(const QString& pair, LaneKind kind, const LinkFaults& faults) {
         case LaneKind::cut:
             return QCoreApplication::translate("StageLink", "%1 cut").arg(pair);
         case LaneKind::holding:
-            return QCoreApplication::translate("StageLink", "%1 holds messages").arg(pair);
+            return QCoreApplication::translate("StageLink", "%1 holding messages").arg(pair);
         case LaneKind::lossy:
-            return QCoreApplication::translate("StageLink", "%1 loses %2%")
+            return QCoreApplication::translate("StageLink", "%1 dropping %2%")
                 .arg(pair, QString::number(std::lround(faults.dropShare * 100)));
         case LaneKind::slow:
-            return QCoreApplication::translate("StageLink", "%1 takes %2").arg(pair, durationText(faults.delayNs));
+            return QCoreApplication::translate("StageLink", "%1 delayed by %2").arg(pair, durationText(faults.delayNs));
         case LaneKind::open:
         case LaneKind::plain:
             break;
     }
-    return QCoreApplication::translate("StageLink", "%1 open").arg(pair);
+    return QCoreApplication::translate("StageLink", "%1 healthy").arg(pair);
 }
 
 // The delay that most links have. One whose sender does not run has none now, and does not count.

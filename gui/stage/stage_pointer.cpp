@@ -55,7 +55,7 @@ QVariantMap StageItem::cellAt(QPointF point) const {
         const observe::LogEntry* entry = node->log.find(index);
         QString text;
         if (index > node->log.lastIndex)
-            text = tr("index %1: %2 does not have it yet").arg(QString::number(index), nameAt(place));
+            text = tr("index %1: not on %2 yet").arg(QString::number(index), nameAt(place));
         else if (index < node->log.firstIndex)
             text = tr("index %1: compacted").arg(index);
         else if (!entry)

@@ -166,7 +166,7 @@ QString TimelineItem::clientsText(TimeNs time) const {
     const observe::ClientLane::Slot& shown = lane.columns()[static_cast<std::size_t>(slot)];
     if (shown.failed > 0) return tr("client requests: %1 failed, %2 completed").arg(shown.failed).arg(shown.answered);
     if (shown.answered > 0)
-        return tr("client requests: %1 completed, the slowest in %2")
+        return tr("client requests: %1 completed (slowest: %2)")
             .arg(QString::number(shown.answered), durationText(shown.slowestNs));
     return shown.waiting > 0 ? tr("client requests: %1 pending").arg(shown.waiting) : tr("no client requests");
 }

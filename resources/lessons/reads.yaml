@@ -58,7 +58,7 @@ steps:
       zh_CN: "再造一个过时的领导者：把 {lead} 与其他所有节点断开。"
     hints:
       - {when: "running < 3", en: "Keep all three nodes running and only cut links. Choose “Start” or “Resume” from the menu of the node that is down.", zh_CN: "三个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“继续”。"}
-      - {en: "Choose “Isolate” from {lead}’s menu, or use “Draw a partition” (P).", zh_CN: "在 {lead} 的菜单里选择“与所有节点切断”，或者用“划出网络分区”（P）。"}
+      - {en: "Choose “Isolate” from {lead}’s menu, or use “Draw a partition” (P).", zh_CN: "在 {lead} 的菜单里选择“隔离”，或者用“划出网络分区”（P）。"}
     solution: ["partition {leader}"]
     wait: "roles('leader') == 2 and leader != ''"
     say:

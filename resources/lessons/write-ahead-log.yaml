@@ -76,7 +76,7 @@ review:
 plan:
   - {minutes: 5, en: "Imagine pulling the plug on your computer. What would your text editor remember?", zh_CN: "想象拔掉电源：你的文本编辑器还记得什么？"}
   - {minutes: 20, en: "Run the lesson. The second question surprises most students, so ask them to explain their answers.", zh_CN: "上这一课。第二题出乎多数人意料：请他们说出理由。"}
-  - {minutes: 10, en: "In the WAL tab, choose “Damage a copy…”, flip a bit, and read the error message.", zh_CN: "在 WAL 标签页选择“弄坏一份副本…”，翻转一个比特，并阅读拒绝的理由。"}
+  - {minutes: 10, en: "In the WAL tab, choose “Damage a copy…”, flip a bit, and read the error message.", zh_CN: "在 WAL 标签页选择“损坏一份副本…”，翻转一个比特，并阅读拒绝的理由。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "kill -9 loses any data that hasn’t been fsynced.", zh_CN: "kill -9 会丢失还没有 fsync 的内容。"}

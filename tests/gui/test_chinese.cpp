@@ -103,8 +103,8 @@ private slots:
 void TestChinese::everyTextIsTranslated() {
     // Names of the field, of keys and of formats, which Chinese texts write the same.
     const QRegularExpression names(QStringLiteral(
-        "^(Base64|C|CRC|CheckQuorum|Ctrl|Esc|GB|HardState|JSON|L|MB|Match|Next|Page|PreVote|Raftarium|ReadIndex|"
-        "Shift|TLS|WAL|crc|etcd|fsync|kB|match|next)$"));
+        "^(Base64|C|CRC|CheckQuorum|Ctrl|Esc|GiB|HardState|JSON|KiB|L|MiB|Match|Next|Page|PreVote|Raftarium|ReadIndex|"
+        "Shift|TLS|WAL|crc|etcd|fsync|match|next)$"));
     const QRegularExpression word(QStringLiteral("[A-Za-z][A-Za-z0-9]*")), han(kHan);
     const std::vector<ChineseText> texts = chineseTexts();
     QVERIFY(texts.size() > 1000);

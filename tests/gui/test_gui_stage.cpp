@@ -251,9 +251,9 @@ void TestStage::linksSayWhatIsDoneToThem() {
     state.nodes[20].faults[30].hold = true;
     const auto links = stageLinks(state, ids, names);
     QVERIFY(links[0].forth == LaneKind::cut && links[0].back == LaneKind::open);
-    QCOMPARE(links[0].words, (QStringList{"n1 → n2 cut", "n2 → n1 open"}));
+    QCOMPARE(links[0].words, (QStringList{"n1 → n2 cut", "n2 → n1 healthy"}));
     QVERIFY(links[1].back == LaneKind::lossy);
-    QCOMPARE(links[1].words.last(), QString("n3 → n1 loses 50%"));
+    QCOMPARE(links[1].words.last(), QString("n3 → n1 dropping 50%"));
     QVERIFY(links[2].forth == LaneKind::holding);
 }
 

@@ -225,9 +225,9 @@ private slots:
         QVERIFY(figures->residentBytes > 1'000'000 && figures->upMs >= 0 && figures->upMs < 24LL * 3600 * 1000);
         QVERIFY(!readProcess(-1));
         QCOMPARE(sizeText(999), QStringLiteral("999 bytes"));
-        QCOMPARE(sizeText(1'234), QStringLiteral("1.2 kB"));
-        QCOMPARE(sizeText(999'700), QStringLiteral("1.0 MB"));
-        QCOMPARE(sizeText(38'400'000), QStringLiteral("38 MB"));
+        QCOMPARE(sizeText(1'234), QStringLiteral("1.2 KiB"));
+        QCOMPARE(sizeText(1'023'700), QStringLiteral("1.0 MiB"));
+        QCOMPARE(sizeText(38'400'000), QStringLiteral("37 MiB"));
     }
 
     // A script stands for the terminal program: it runs what it is told to.

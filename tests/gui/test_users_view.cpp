@@ -34,11 +34,11 @@ private slots:
         QVERIFY(view.loaded() && !view.checked() && view.error().isEmpty());
         QCOMPARE(view.userLines()[0].roles, QStringList({"some", "more"}));
         QVERIFY(view.userLines()[1].roles.isEmpty());
-        QCOMPARE(view.roleLines()[0].may.first().what, QStringLiteral("everything"));
+        QCOMPARE(view.roleLines()[0].may.first().what, QStringLiteral("full access"));
         QStringList may;
         for (const PermissionLine& one : view.roleLines()[1].may) may << one.what + QStringLiteral(": ") + one.keys;
         QCOMPARE(may, QStringList({"read: the key k", "write: keys that start with w/",
-                                   "read and write: keys from a to before c", "read: all keys from x on",
+                                   "read and write: keys from a up to but not including c", "read: all keys from x on",
                                    "read: all keys"}));
     }
 

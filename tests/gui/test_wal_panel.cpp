@@ -353,7 +353,7 @@ void TestWalPanel::whatOnlyMemoryHad() {
     QVERIFY(moment.any() && moment.ended());
     QCOMPARE(moment.offset(), 640.0);
     QVERIFY2(moment.text().startsWith("on disk when killed"), qPrintable(moment.text()));
-    QCOMPARE(moment.memory().value(0), QString("entry 4, put d = 4: only in memory"));
+    QCOMPARE(moment.memory().value(0), QString("entry 4 (put d = 4): in memory only"));
     QCOMPARE(moment.commit(), 2.0);  // no file is there to say more
 }
 

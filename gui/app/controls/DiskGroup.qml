@@ -15,7 +15,7 @@ ControlGroup {
 
     title: node.length > 0 ? qsTr("%1’s disk").arg(node) : qsTr("Disk")
     summary: node.length === 0 ? qsTr("select a node")
-           : faults.diskFails ? qsTr("will fail")
+           : faults.diskFails ? qsTr("next fsync fails")
            : faults.diskDelayMs >= 86400000 ? qsTr("frozen")
            : faults.diskDelayMs > 0 ? qsTr("+%1 ms").arg(faults.diskDelayMs) : qsTr("healthy")
 

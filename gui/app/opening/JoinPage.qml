@@ -50,13 +50,13 @@ Column {
         width: parent.width
         label: qsTr("Trusted CA")
         option: "--cacert"
-        PathField { width: parent.width; text: root.form.ca; placeholderText: qsTr("file, for TLS"); onTextChanged: root.form.ca = text; onAccepted: root.accepted() }
+        PathField { width: parent.width; text: root.form.ca; placeholderText: qsTr("CA file, if using TLS"); onTextChanged: root.form.ca = text; onAccepted: root.accepted() }
     }
     FormRow {
         width: parent.width
         label: qsTr("Client certificate")
         option: "--cert"
-        PathField { width: parent.width; text: root.form.certificate; placeholderText: qsTr("file, if required"); onTextChanged: root.form.certificate = text; onAccepted: root.accepted() }
+        PathField { width: parent.width; text: root.form.certificate; placeholderText: qsTr("optional"); onTextChanged: root.form.certificate = text; onAccepted: root.accepted() }
     }
     FormRow {
         width: parent.width
@@ -75,7 +75,7 @@ Column {
         visible: root.more
         label: qsTr("Peer URL")
         option: "--peer-url"
-        Field { width: parent.width; text: root.form.peerUrl; placeholderText: qsTr("how the members reach this machine"); onTextEdited: root.form.peerUrl = text; onAccepted: root.accepted() }
+        Field { width: parent.width; text: root.form.peerUrl; placeholderText: qsTr("address members use to reach this machine"); onTextEdited: root.form.peerUrl = text; onAccepted: root.accepted() }
     }
     FormRow {
         width: parent.width
@@ -87,7 +87,7 @@ Column {
     FormRow {
         width: parent.width
         visible: root.more
-        label: qsTr("Certificate, key")
+        label: qsTr("Certificate and key")
         option: "--peer-cert"
         Row {
             width: parent.width

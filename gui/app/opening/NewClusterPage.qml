@@ -61,7 +61,7 @@ Column {
         Row {
             width: parent.width
             spacing: Theme.gap
-            Field { id: quota; width: 100 * Theme.u; text: root.form.quota; placeholderText: qsTr("2 GB"); Accessible.name: qsTr("Quota"); onTextEdited: root.form.quota = text; onAccepted: root.accepted() }
+            Field { id: quota; width: 100 * Theme.u; text: root.form.quota; placeholderText: qsTr("2 GiB"); Accessible.name: qsTr("Quota"); onTextEdited: root.form.quota = text; onAccepted: root.accepted() }
             TextLabel { id: between; height: Theme.controlHeight; text: qsTr("Snapshot every") }
             Field { width: parent.width - quota.width - between.width - 2 * parent.spacing; text: root.form.snapshotCount; placeholderText: qsTr("100000 entries"); Accessible.name: qsTr("Entries between snapshots"); onTextEdited: root.form.snapshotCount = text; onAccepted: root.accepted() }
         }

@@ -17,7 +17,7 @@ Column {
     property int most: 8
     readonly property var kinds: ({
         [PathKind.Cluster]: qsTr("cluster"), [PathKind.Recording]: qsTr("recording"),
-        [PathKind.Log]: qsTr("log"), [PathKind.Address]: qsTr("remote")
+        [PathKind.Log]: qsTr("WAL"), [PathKind.Address]: qsTr("remote")
     })
 
     visible: any

@@ -76,8 +76,8 @@ QString NewClusterForm::wrong() const {
         return tr("A cluster named %1 already exists. Choose another name, or open it under “Saved cluster”.")
             .arg(m_name.trimmed());
     const auto quota = sizeOfTyped(m_quota);
-    if (!quota) return tr("“%1” is not a valid size. Enter a size such as 64 MB or 2 GB.").arg(m_quota);
-    if (*quota != 0 && *quota < kQuotaLeast) return tr("The quota must be at least 1 MB.");
+    if (!quota) return tr("“%1” is not a valid size. Enter a size such as 64 MiB or 2 GiB.").arg(m_quota);
+    if (*quota != 0 && *quota < kQuotaLeast) return tr("The quota must be at least 1 MiB.");
     const auto count = countOfTyped(m_snapshotCount);
     if (!count || *count > control::kSnapshotCountMax)
         return tr("“%1” is not a valid number of entries. Enter a number such as 1000.").arg(m_snapshotCount);

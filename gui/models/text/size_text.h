@@ -10,6 +10,6 @@
 
 namespace raftarium::gui {
 
-QString sizeText(std::int64_t bytes);  // "5 bytes", "1.2 kB", "38 MB": thousands, as disks are counted
+QString sizeText(std::int64_t bytes);  // "5 bytes", "1.2 KiB", "38 MiB"
 
 }  // namespace raftarium::gui

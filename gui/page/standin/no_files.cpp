@@ -8,7 +8,7 @@
 namespace raftarium::observe {
 
 namespace {
-base::Error missing() { return {base::Errc::unimplemented, "not in a page"}; }
+base::Error missing() { return {base::Errc::unimplemented, "not supported in the HTML player"}; }
 }  // namespace
 
 EventFile::~EventFile() = default;

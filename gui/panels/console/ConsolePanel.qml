@@ -27,7 +27,7 @@ Item {
         id: head
         width: parent.width
         title: qsTr("Console")
-        note: root.recorded ? "" : qsTr("runs raftariumctl and etcdctl commands on %1").arg(root.session.clusterName)
+        note: root.recorded ? "" : qsTr("Run a raftariumctl or etcdctl command on %1").arg(root.session.clusterName)
         PushButton { text: qsTr("Clear"); hint: qsTr("Ctrl + L"); visible: !shell.empty; enabled: !shell.running; onClicked: shell.clear() }
     }
 
@@ -37,7 +37,7 @@ Item {
         title: root.recorded ? qsTr("This is a recording") : shell.available ? qsTr("No commands yet") : qsTr("Cannot find raftariumctl")
         text: root.recorded ? qsTr("Commands need a running cluster. Open one to use the console.")
             : shell.available ? qsTr("Try one of these. Press Tab to complete a word and ↑ for earlier commands.")
-                                : qsTr("It is installed with the app and must be in the same folder or on your PATH.")
+                                : qsTr("The raftariumctl program is installed with the app and must be in the same folder or on your PATH.")
         Flow {
             width: parent.width
             spacing: Theme.gap
@@ -201,7 +201,7 @@ Item {
             anchors { left: parent.left; right: cancel.visible ? cancel.left : parent.right; rightMargin: cancel.visible ? Theme.gap : 0 }
             enabled: shell.available && !root.recorded
             opacity: enabled ? 1 : 0.45
-            placeholderText: shell.running ? qsTr("command input; press Ctrl + D to finish") : qsTr("command")
+            placeholderText: shell.running ? qsTr("Input for the command (Ctrl+D to finish)") : qsTr("command")
             focus: true
 
             property var found: []

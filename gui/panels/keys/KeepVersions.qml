@@ -23,13 +23,13 @@ Row {
         if (history.truncated && gone > 0)
             return qsTr("At least %1 versions will be removed. Revisions before %2 can no longer be read.")
                 .arg(gone).arg(String(kept.length > 0 ? kept[kept.length - 1] : history.newest))
-        return gone <= 0 ? qsTr("Nothing is discarded now: %Ln versions are stored.", "", stored)
+        return gone <= 0 ? qsTr("%Ln versions are stored, so nothing is discarded yet.", "", stored)
                          : qsTr("Discards %Ln versions. History before revision %1 will no longer be readable.", "", gone).arg(kept.length > 0 ? kept[kept.length - 1] : history.newest)
     }
 
     spacing: Theme.gap
     height: Math.max(choice.height, 2.6 * Theme.smallSize)  // two lines of what it does
-    TextLabel { id: name; anchors.verticalCenter: parent.verticalCenter; text: qsTr("Keep versions"); font.pixelSize: Theme.smallSize }
+    TextLabel { id: name; anchors.verticalCenter: parent.verticalCenter; text: qsTr("Versions to keep"); font.pixelSize: Theme.smallSize }
     Segments {
         id: choice
         anchors.verticalCenter: parent.verticalCenter

@@ -70,7 +70,7 @@ Item {
         TextLabel {
             text: root.history.loading ? qsTr("Loading history…")
                 : !root.history.written ? ""
-                : root.history.exists ? (root.history.asOf > 0 ? qsTr("At %4: version %1 · created %2 · modified %3").arg(root.history.version).arg(String(root.history.created)).arg(String(root.history.modified)).arg(String(root.history.asOf))
+                : root.history.exists ? (root.history.asOf > 0 ? qsTr("At revision %4: version %1 · created %2 · modified %3").arg(root.history.version).arg(String(root.history.created)).arg(String(root.history.modified)).arg(String(root.history.asOf))
                                                              : qsTr("Now: version %1 · created %2 · modified %3").arg(root.history.version).arg(String(root.history.created)).arg(String(root.history.modified)))
                 : root.history.modified > 0 ? qsTr("Deleted at revision %1").arg(String(root.history.modified))
                 : root.history.truncated ? qsTr("Revision %1 is older than the loaded history").arg(String(root.history.asOf))

@@ -78,7 +78,7 @@ Item {
             height: visible ? 2 * Theme.smallSize : 0
             visible: log.olderFirst > 0
             leftPadding: Theme.gapSmall
-            text: qsTr("Entries %1 to %2 predate the telemetry. See the WAL tab.").arg(log.olderFirst).arg(log.olderLast)
+            text: qsTr("Entries %1 to %2 were written before telemetry began. See the WAL tab.").arg(log.olderFirst).arg(log.olderLast)
             quiet: true
             font.pixelSize: Theme.smallSize
         }

@@ -18,7 +18,7 @@ Item {
     EmptyState {
         anchors.centerIn: parent
         visible: members.rows.count === 0
-        title: qsTr("No members are known yet")
+        title: qsTr("No members yet")
         text: qsTr("Members are listed as soon as one of them reports.")
     }
     PanelScroll {

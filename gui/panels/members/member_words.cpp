@@ -19,7 +19,8 @@ struct KnownRefusal {
     const char* reason;
 };
 constexpr KnownRefusal kRefusals[] = {
-    {"in sync with leader", QT_TRANSLATE_NOOP("Members", "It has %1 of the leader's %2 entries and needs %3 (90%).")},
+    {"in sync with leader",
+     QT_TRANSLATE_NOOP("Members", "The learner has %1 of the leader's %2 entries and needs %3 (90%).")},
     {"unhealthy cluster",
      QT_TRANSLATE_NOOP("Members",
                        "All voters must have been connected for five seconds. Wait, or start the stopped nodes.")},
@@ -29,7 +30,7 @@ constexpr KnownRefusal kRefusals[] = {
     {"too many learner",
      QT_TRANSLATE_NOOP("Members", "Only one learner is allowed at a time. Promote or remove it first.")},
     {"Peer URLs already exists", QT_TRANSLATE_NOOP("Members", "Another member has this peer URL.")},
-    {"can only promote a learner", QT_TRANSLATE_NOOP("Members", "It is already a voter.")},
+    {"can only promote a learner", QT_TRANSLATE_NOOP("Members", "This member is already a voter.")},
     {"member not found", QT_TRANSLATE_NOOP("Members", "This member is no longer in the cluster.")},
 };
 
@@ -109,7 +110,7 @@ QString refusalTitle(const control::Action& action) {
     if (const auto* remove = std::get_if<control::RemoveNode>(&action))
         return about(QT_TRANSLATE_NOOP("Members", "%1 was not removed"), remove->node);
     if (const auto* update = std::get_if<control::UpdateNode>(&action))
-        return about(QT_TRANSLATE_NOOP("Members", "%1 keeps its address"), update->node);
+        return about(QT_TRANSLATE_NOOP("Members", "%1’s address was not changed"), update->node);
     return {};
 }
 

@@ -82,7 +82,7 @@ MemberLine MembersView::lineOf(const observe::Member& member, const LastHeard& h
                  : state.leader == 0                             ? tr("no leader")
                  : member.id == state.leader                     ? tr("leader")
                  : ago                                           ? agoText(*ago)
-                 : leader && leader->known                       ? tr("silent")
+                 : leader && leader->known                       ? tr("no contact")
                                                                  : tr("unknown");
     std::uint64_t index = node && node->known ? node->log.lastIndex : 0;
     // What they are now; nobody knows what they were.

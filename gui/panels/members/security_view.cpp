@@ -105,7 +105,7 @@ QVariantList SecurityView::certificates() const {
         if (use.of == Of::clients) return tr("clients");
         if (use.of == Of::peerAuthority) return tr("peer CA");
         const QString name = QString::fromStdString(use.node);
-        return use.of == Of::peer ? tr("%1 to peers").arg(name) : name;
+        return use.of == Of::peer ? tr("%1 (peer)").arg(name) : name;
     };
     for (const control::CertificateUse& use : m_report.certificates) {
         const std::int64_t days = (use.untilS - now) / kDayS;
@@ -114,7 +114,7 @@ QVariantList SecurityView::certificates() const {
                         {"isName", use.of == Of::member},
                         {"subject", QString::fromStdString(use.subject)},
                         {"issuer", QString::fromStdString(use.issuer)},
-                        {"issuedBy", use.issuer == use.subject     ? tr("itself")
+                        {"issuedBy", use.issuer == use.subject     ? tr("self-signed")
                                      : use.issuer == authority     ? tr("the CA")
                                      : use.issuer == peerAuthority ? tr("the peer CA")
                                                                    : QString::fromStdString(use.issuer)},
@@ -144,9 +144,9 @@ QVariantList SecurityView::summary() const {
     if (!m_loaded || !m_error.isEmpty()) return {};
     const bool mutual = m_report.tls == control::ClientTls::mutual;
     QVariantList out{QVariantMap{{"whose", tr("clients")},
-                                 {"text", !tls()   ? tr("need no certificate")
-                                          : mutual ? tr("must present a certificate")
-                                                   : tr("use TLS without a certificate")},
+                                 {"text", !tls()   ? tr("no certificate required")
+                                          : mutual ? tr("certificate required")
+                                                   : tr("TLS, no certificate required")},
                                  {"state", mutual ? "good" : "none"}}};
     static const QStringList kStates{"good", "soon", "over", "bad"};
     QVariantMap worst;
@@ -166,13 +166,14 @@ QVariantList SecurityView::summary() const {
     }
     if (members > 0) {
         const bool bad = worst["state"].toString() == QLatin1String("bad");
-        out << QVariantMap{{"whose", members == 1 ? worst["whose"].toString() : tr("members")},
-                           {"text", bad ? tr("%1’s certificate cannot be read").arg(worst["whose"].toString())
-                                        : tr("from %1, %2").arg(worst["issuer"].toString(), worst["left"].toString())},
-                           {"state", worst["state"]}};
+        out << QVariantMap{
+            {"whose", members == 1 ? worst["whose"].toString() : tr("members")},
+            {"text", bad ? tr("%1’s certificate cannot be read").arg(worst["whose"].toString())
+                         : tr("issued by %1, %2").arg(worst["issuer"].toString(), worst["left"].toString())},
+            {"state", worst["state"]}};
     }
     out << QVariantMap{{"whose", tr("peers")},
-                       {"text", peerTls() ? tr("must present a certificate") : tr("need no certificate")},
+                       {"text", peerTls() ? tr("certificate required") : tr("no certificate required")},
                        {"state", peerTls() ? "good" : "none"}};
     return out;
 }

@@ -25,12 +25,12 @@ Column {
             session: root.session
             primary: root.process.canOpenTerminal
             text: qsTr("Open terminal")
-            purpose: root.process.canOpenTerminal ? "" : qsTr("No terminal program was found, so the shell command is copied instead")
+            purpose: root.process.canOpenTerminal ? "" : qsTr("No terminal program was found, so this copies the shell command instead")
             onClicked: root.process.openTerminal()
         }
         PushButton {
             text: qsTr("Copy command")
-            hint: qsTr("Copy the command that points a shell at this node")
+            hint: qsTr("Copy the command that connects a shell to this node")
             onClicked: root.session.actions.copy(root.process.setup)
         }
         PushButton {

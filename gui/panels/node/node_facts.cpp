@@ -118,7 +118,7 @@ QVariantList peersOf(const NodeState& leader, const LastHeard& heard, const Memb
     std::sort(peers.begin(), peers.end());
     for (const auto& [name, peer] : peers) {
         const bool silent = heard.silent(peer->peer, electionTimeoutNs(leader));
-        const QString flight = silent         ? nodeText(QT_TRANSLATE_NOOP("NodeFacts", "silent"))
+        const QString flight = silent         ? nodeText(QT_TRANSLATE_NOOP("NodeFacts", "no contact"))
                                : peer->paused ? nodeText(QT_TRANSLATE_NOOP("NodeFacts", "waiting"))
                                               : QString::number(peer->inFlight);
         out << QVariantMap{{"name", name},
@@ -147,9 +147,8 @@ QString peersNote(const NodeState& leader, const LastHeard& heard, const MemberN
         if (silent)
             return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "%1 is not responding. %2 keeps retrying."))
                 .arg(name, names(leader.id));
-        return nodeText(
-                   QT_TRANSLATE_NOOP("NodeFacts",
-                                     "%1 is sent one message at a time until its response shows where the logs match."))
+        return nodeText(QT_TRANSLATE_NOOP("NodeFacts",
+                                          "%1 gets one message at a time until a response shows where the logs match."))
             .arg(name);
     }
     return {};
@@ -164,7 +163,7 @@ QString agoText(observe::TimeNs ago) {
 
 QString votesText(const NodeState& node) {
     if (!node.tally || (node.role != Role::candidate && node.role != Role::preCandidate)) return {};
-    return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "It has %1 of the %2 votes it needs; %3 rejected."))
+    return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "It has %1 of the %2 votes it needs, with %3 against."))
         .arg(node.tally->granted.size())
         .arg(node.tally->needed)
         .arg(node.tally->refused.size());

@@ -39,7 +39,7 @@ QVariantMap NodeView::followingOf(const observe::NodeState& node, const LastHear
     QVariantMap out{{"leader", session()->roster()->nameOf(node.leader)}, {"votes", votesText(node)}};
     if (node.leader != 0) {
         const auto ago = heard.ago(node.leader);
-        out["heard"] = ago ? agoText(*ago) : tr("none for %1").arg(durationText(heard.lookedBackNs()));
+        out["heard"] = ago ? agoText(*ago) : tr("none in the last %1").arg(durationText(heard.lookedBackNs()));
     }
     if (node.role == observe::Role::learner) {
         out["deadline"] = tr("none: a learner cannot vote or start an election");
@@ -48,7 +48,7 @@ QVariantMap NodeView::followingOf(const observe::NodeState& node, const LastHear
         const observe::TimeNs left =
             stands ? -node.deadline.deadlineNs
                    : std::max<observe::TimeNs>(0, node.deadline.deadlineNs - session()->player()->atNs());
-        out["deadline"] = (stands ? tr("held, %1 of %2 left") : tr("in %1 of %2"))
+        out["deadline"] = (stands ? tr("on hold, %1 of %2 left") : tr("in %1 (timeout %2)"))
                               .arg(durationText(left), durationText(node.deadline.timeoutNs));
         out["share"] = std::min(1.0, static_cast<double>(left) / static_cast<double>(node.deadline.timeoutNs));
     }

@@ -35,12 +35,12 @@ Dialog {
             qsTr("Grant %1 a role").arg(form.user), qsTr("Revoke the role %1 from %2?").arg(form.role).arg(form.user),
             qsTr("Add a role"), qsTr("Delete the role %1?").arg(form.role), qsTr("Grant %1 a permission").arg(form.role),
             qsTr("Revoke this permission from %1?").arg(form.role), qsTr("Enable authentication?"), qsTr("Disable authentication?")][act]
-    body: act === UserForm.Enable ? (view.hasRoot ? qsTr("Clients must then sign in and can do only what their roles allow. Raftarium continues as root.")
-                                                  : qsTr("Clients must then sign in and can do only what their roles allow. This requires a user called root with full access. Choose its password."))
+    body: act === UserForm.Enable ? (view.hasRoot ? qsTr("Clients will have to sign in and can do only what their roles allow. Raftarium stays signed in as root.")
+                                                  : qsTr("Clients will have to sign in and can do only what their roles allow. This requires a root user with full access, so choose a password for it."))
         : act === UserForm.Disable ? qsTr("Anyone who can connect will have full access. Users and roles are kept.")
         : act === UserForm.DeleteRole ? qsTr("Users with this role lose its permissions.")
         : act === UserForm.AddUser ? qsTr("A user without a password can sign in only with a certificate that has this common name.") : ""
-    yes: [qsTr("Add"), qsTr("Delete"), qsTr("Change"), qsTr("Grant"), qsTr("Revoke"), qsTr("Add"), qsTr("Delete"), qsTr("Allow"), qsTr("Take it"), qsTr("Enable"), qsTr("Disable")][act]
+    yes: [qsTr("Add"), qsTr("Delete"), qsTr("Change"), qsTr("Grant"), qsTr("Revoke"), qsTr("Add"), qsTr("Delete"), qsTr("Allow"), qsTr("Revoke"), qsTr("Enable"), qsTr("Disable")][act]
     readonly property var takesAway: [UserForm.DeleteUser, UserForm.RevokeRole, UserForm.DeleteRole, UserForm.RevokeKeys, UserForm.Disable]
     danger: takesAway.includes(act)
     command: form.command

@@ -98,7 +98,7 @@ Column {
     ErrorBox {
         width: parent.width
         visible: view.error.length > 0
-        text: qsTr("The users cannot be read.")
+        text: qsTr("The list of users could not be read.")
         server: view.error
         onAgain: view.readAgain()
     }
@@ -106,6 +106,13 @@ Column {
         width: parent.width
         visible: view.loaded && view.checked && !view.whole
         text: qsTr("Only root can list other users.")
+        quiet: true
+        wrapMode: Text.Wrap
+    }
+    TextLabel {
+        width: parent.width
+        visible: text.length > 0
+        text: view.limitNote
         quiet: true
         wrapMode: Text.Wrap
     }
@@ -145,7 +152,7 @@ Column {
                     heading: user.row.name
                     MenuEntry { text: qsTr("Grant a role…"); onTriggered: dialog.ask(UserForm.GrantRole, {user: user.row.name}) }
                     MenuEntry { text: qsTr("Revoke the last role…"); why: user.row.roles.length > 0 ? "" : qsTr("This user has no roles."); onChosen: dialog.ask(UserForm.RevokeRole, {user: user.row.name, role: user.row.roles[user.row.roles.length - 1]}) }
-                    MenuEntry { text: qsTr("Change the password…"); onTriggered: dialog.ask(UserForm.ChangePassword, {user: user.row.name}) }
+                    MenuEntry { text: qsTr("Change password…"); onTriggered: dialog.ask(UserForm.ChangePassword, {user: user.row.name}) }
                     MenuLine {}
                     MenuEntry { text: qsTr("Delete…"); danger: true; onTriggered: dialog.ask(UserForm.DeleteUser, {user: user.row.name}) }
                 }
@@ -191,7 +198,7 @@ Column {
                                 onChosen: dialog.ask(UserForm.RevokeKeys, {role: role.row.name, from: line.modelData.from, to: line.modelData.to})
                             }
                             MenuLine {}
-                            MenuEntry { text: qsTr("Delete the role…"); danger: true; onTriggered: dialog.ask(UserForm.DeleteRole, {role: role.row.name}) }
+                            MenuEntry { text: qsTr("Delete role…"); danger: true; onTriggered: dialog.ask(UserForm.DeleteRole, {role: role.row.name}) }
                         }
                     }
                 }

@@ -51,7 +51,7 @@ QString UserForm::wrong() const {
     if (namesRole && m_role.trimmed().isEmpty()) return tr("Choose a role.");
     if (m_act == ChangePassword && m_password.isEmpty()) return tr("Enter the new password.");
     if (m_act == Enable && m_password.isEmpty())
-        return m_rootIsThere ? tr("Enter the root password. Raftarium continues as root.")
+        return m_rootIsThere ? tr("Enter the root password so that Raftarium can sign in as root.")
                              : tr("Choose a password for root.");
     if (m_act == GrantKeys && m_reach != AllKeys && m_key.isEmpty()) return tr("Enter a key or prefix.");
     return {};

@@ -24,6 +24,13 @@ UsersReport failed(UsersReport report, const base::Error& error) {
     return report;
 }
 
+// Returns the number of names that were removed.
+std::size_t truncateNames(std::vector<std::string>& names) {
+    const std::size_t total = names.size();
+    names.resize(std::min(total, kNamesMax));
+    return total - names.size();
+}
+
 UsersReport readUsers(const client::ClientOptions& options) {
     UsersReport report;
     const auto client = client::UsersClient::create(options);
@@ -44,14 +51,14 @@ UsersReport readUsers(const client::ClientOptions& options) {
         if (!all) return failed(report, all.error());
         roles = std::move(all->names);
     }
-    users->names.resize(std::min(users->names.size(), kNamesMax));
+    report.omittedUsers = truncateNames(users->names);
     for (const std::string& user : users->names) {
         const auto held = client->rolesOf(user);
         if (!held) return failed(report, held.error());
         report.users.emplace_back(user, held->names);
         if (!report.whole) roles = held->names;
     }
-    roles.resize(std::min(roles.size(), kNamesMax));
+    report.omittedRoles = truncateNames(roles);
     for (const std::string& role : roles) {
         auto may = client->role(role);
         if (!may) return failed(report, may.error());
@@ -66,10 +73,10 @@ QString keysText(const client::KeyPermission& one) {
     const std::string zero(1, '\0');
     if (one.rangeEnd.empty()) return UsersView::tr("the key %1").arg(shownKey(one.key));
     if (one.rangeEnd == zero && one.key == zero) return UsersView::tr("all keys");
-    if (one.rangeEnd == zero) return UsersView::tr("all keys from %1 on").arg(shownKey(one.key));
+    if (one.rangeEnd == zero) return UsersView::tr("all keys from %1 onward").arg(shownKey(one.key));
     if (one.rangeEnd == client::prefixEnd(one.key))
         return UsersView::tr("keys that start with %1").arg(shownKey(one.key));
-    return UsersView::tr("keys from %1 to before %2").arg(shownKey(one.key), shownKey(one.rangeEnd));
+    return UsersView::tr("keys from %1 up to but not including %2").arg(shownKey(one.key), shownKey(one.rangeEnd));
 }
 
 PermissionLine permissionLine(const client::KeyPermission& one) {
@@ -155,6 +162,16 @@ QString UsersView::error() const {
     return told ? QString() : gui::say(*m_report->error);
 }
 
+QString UsersView::limitNote() const {
+    if (!m_report) return {};
+    QStringList notes;
+    if (const std::size_t shown = m_report->users.size(); m_report->omittedUsers > 0)
+        notes << tr("Showing the first %1 of %2 users.").arg(shown).arg(shown + m_report->omittedUsers);
+    if (const std::size_t shown = m_report->roles.size(); m_report->omittedRoles > 0)
+        notes << tr("Showing the first %1 of %2 roles.").arg(shown).arg(shown + m_report->omittedRoles);
+    return notes.join(QLatin1Char('\n'));
+}
+
 QStringList UsersView::roleNames() const {
     QStringList names;
     for (const RoleLine& role : m_roles.rows()) names << role.name;
@@ -176,9 +193,9 @@ void UsersView::fill() {
         }
         for (const auto& [name, permissions] : m_report->roles) {
             RoleLine& role = roles.emplace_back(RoleLine{shownKey(name), {}});
-            if (name == "root") role.may << PermissionLine{tr("everything"), {}, {}, {}};
+            if (name == "root") role.may << PermissionLine{tr("full access"), {}, {}, {}};
             for (const client::KeyPermission& one : permissions) role.may << permissionLine(one);
-            if (role.may.isEmpty()) role.may << PermissionLine{tr("nothing yet"), {}, {}, {}};
+            if (role.may.isEmpty()) role.may << PermissionLine{tr("no permissions"), {}, {}, {}};
         }
     }
     m_users.show(std::move(users));

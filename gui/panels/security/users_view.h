@@ -24,6 +24,7 @@ struct UsersReport {
     std::vector<std::pair<std::string, std::vector<std::string>>> users;            // and their roles
     std::vector<std::pair<std::string, std::vector<client::KeyPermission>>> roles;  // and what they may do
     std::optional<base::Error> error;
+    std::size_t omittedUsers = 0, omittedRoles = 0;  // the lists above are limited in length
 };
 
 // The base is named in full for the tools that read the types of QML: they do not look into namespaces for it.
@@ -39,6 +40,7 @@ class UsersView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(QString error READ error NOTIFY changed)        // any other
     Q_PROPERTY(raftarium::gui::Rows* users READ users CONSTANT)  // of UserLine
     Q_PROPERTY(raftarium::gui::Rows* roles READ roles CONSTANT)  // of RoleLine
+    Q_PROPERTY(QString limitNote READ limitNote NOTIFY changed)  // empty unless users or roles were omitted
     Q_PROPERTY(QStringList roleNames READ roleNames NOTIFY changed)
     Q_PROPERTY(bool hasRoot READ hasRoot NOTIFY changed)  // there is a user of that name
 
@@ -56,6 +58,7 @@ public:
     Rows* roles() { return &m_roles; }
     const std::vector<UserLine>& userLines() const { return m_users.rows(); }
     const std::vector<RoleLine>& roleLines() const { return m_roles.rows(); }
+    QString limitNote() const;
     QStringList roleNames() const;
     bool hasRoot() const;
 

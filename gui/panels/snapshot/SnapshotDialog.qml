@@ -41,7 +41,7 @@ Dialog {
         file: file.text
         onSaved: (path, size) => {
             progress.finish()
-            root.session.actions.say(qsTr("Saved, %1.").arg(size), path, false)
+            root.session.actions.say(qsTr("Snapshot saved (%1).").arg(size), path, false)
         }
         onFailed: text => {
             progress.finish()

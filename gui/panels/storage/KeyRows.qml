@@ -42,7 +42,7 @@ Column {
         ByteField {
             id: keyField
             width: Math.min(190 * Theme.u, root.width / 2)
-            placeholderText: qsTr("another key")
+            placeholderText: qsTr("enter a key")
             onAccepted: if (readable) view.type(bytes())
             onTextChanged: if (text.length === 0) view.type(bytes())
         }
@@ -58,7 +58,7 @@ Column {
     }
     TextLabel {
         visible: view.key.length > 0 && view.rows.count === 0 && view.error.length === 0
-        text: qsTr("The store has no revision of this key.")
+        text: qsTr("The store has no revisions of this key.")
         quiet: true
     }
     Grid {
@@ -109,7 +109,7 @@ Column {
             TextLabel {
                 width: parent.width
                 visible: view.keepVersions > 0
-                text: qsTr("Keeps its latest %n versions.", "", view.keepVersions)
+                text: qsTr("The latest %n versions are kept.", "", view.keepVersions)
                 quiet: true
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.smallSize

@@ -34,8 +34,8 @@ Column {
             x: figures.beside ? figures.width - width : 0
             y: figures.beside ? 0 : sizes.height
             visible: root.view.quota > 0
-            text: root.view.toQuota ? qsTr("quota %1").arg(root.view.size(root.view.quota))
-                                    : qsTr("quota %1, under 5% used").arg(root.view.size(root.view.quota))
+            text: root.view.toQuota ? qsTr("quota: %1").arg(root.view.size(root.view.quota))
+                                    : qsTr("quota: %1 (under 5% used)").arg(root.view.size(root.view.quota))
             color: root.view.nearlyFull ? Theme.color.danger : Theme.color.text
         }
     }
@@ -69,7 +69,7 @@ Column {
                     bar: root.view.sample(sign.index)
                 }
                 TextLabel {
-                    text: [qsTr("latest %1"), qsTr("old %1"), qsTr("other %1"), qsTr("free %1")][sign.index].arg(String(sign.bytes))
+                    text: [qsTr("latest: %1"), qsTr("old: %1"), qsTr("other: %1"), qsTr("free: %1")][sign.index].arg(String(sign.bytes))
                     quiet: true
                     font.pixelSize: Theme.smallSize
                 }
@@ -89,7 +89,7 @@ Column {
         width: parent.width
         visible: !root.view.whole
         text: root.view.silent ? qsTr("%1 is not responding. Storage usage is available only while it is running.").arg(root.view.member)
-                               : qsTr("Storage usage is unavailable because %1 is a real etcd.").arg(root.view.member)
+                               : qsTr("Storage usage is unavailable because %1 is a real etcd member.").arg(root.view.member)
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

@@ -61,7 +61,7 @@ Column {
         height: 1.3 * Theme.smallSize
         spacing: Theme.gap
         TextLabel { text: root.bytes.bits; isData: true; fixed: true; font.pixelSize: Theme.smallSize }
-        TextLabel { width: parent.width - x; text: root.bytes.pointed < 0 ? qsTr("Point at a byte to see its bits.") : root.bytes.bitsText; quiet: true; font.pixelSize: Theme.smallSize }
+        TextLabel { width: parent.width - x; text: root.bytes.pointed < 0 ? qsTr("Hover over a byte to see its bits.") : root.bytes.bitsText; quiet: true; font.pixelSize: Theme.smallSize }
     }
     DamageBox {
         id: damage

@@ -65,7 +65,7 @@ Column {
                     rightPadding: leftPadding
                     horizontalAlignment: tight ? Text.AlignHCenter : Text.AlignLeft
                     isData: tight || whole && !file.about.reserved
-                    text: file.about.reserved ? tight ? "" : qsTr("%1, preallocated").arg(file.about.name)
+                    text: file.about.reserved ? tight ? "" : qsTr("%1 (preallocated)").arg(file.about.name)
                         : whole ? file.about.name
                         : tight ? file.about.sequence
                         : qsTr("%1, first index %2").arg(file.about.sequence).arg(file.about.from)
@@ -112,7 +112,7 @@ Column {
             visible: used.x > width
             spacing: Theme.gapSmall
             Rectangle { anchors.verticalCenter: parent.verticalCenter; width: 0.8 * Theme.smallSize; height: width; radius: 2; color: Theme.termFill(1); border.width: 1; border.color: Theme.termEdge(1) }
-            TextLabel { height: parent.height; rightPadding: Theme.gap; text: qsTr("entry, by term"); quiet: true; font.pixelSize: Theme.smallSize }
+            TextLabel { height: parent.height; rightPadding: Theme.gap; text: qsTr("entry (colored by term)"); quiet: true; font.pixelSize: Theme.smallSize }
             Rectangle { anchors.verticalCenter: parent.verticalCenter; width: 0.8 * Theme.smallSize; height: width; radius: 2; color: Theme.color.strongLine }
             TextLabel { height: parent.height; text: qsTr("state"); quiet: true; font.pixelSize: Theme.smallSize }
         }

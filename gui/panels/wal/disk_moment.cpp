@@ -77,9 +77,9 @@ DiskMoment::Shown DiskMoment::momentOf(const observe::NodeState& node) const {
     if (!shown.ended)
         shown.text = tr("on disk at %1").arg(player.clockText());
     else if (node.exitSignal == kKillSignal)
-        shown.text = tr("on disk when killed, last sync %1").arg(time);
+        shown.text = tr("on disk when killed (last fsync: %1)").arg(time);
     else
-        shown.text = tr("on disk at exit, last sync %1").arg(time);
+        shown.text = tr("on disk at exit (last fsync: %1)").arg(time);
     if (shown.ended) addMemory(node, shown);
     return shown;
 }
@@ -94,15 +94,15 @@ void DiskMoment::addMemory(const observe::NodeState& node, Shown& shown) const {
         }
         const observe::LogEntry* entry = log.find(index);
         const QString text =
-            entry ? withNames(QString::fromStdString(entry->text), *m_session->roster()) : tr("which was not reported");
-        shown.memory << (index <= committed ? tr("entry %1, %2: only in memory; the others have it")
-                                            : tr("entry %1, %2: only in memory"))
+            entry ? withNames(QString::fromStdString(entry->text), *m_session->roster()) : tr("contents not reported");
+        shown.memory << (index <= committed ? tr("entry %1 (%2): in memory only, but other nodes have it")
+                                            : tr("entry %1 (%2): in memory only"))
                             .arg(QString::number(index), text);
     }
     // The commit index is written with the next entries. A member that starts again learns it from the leader.
     if (log.commitIndex <= commitOnDisk(m_log->log().marks())) return;
     shown.commit = log.commitIndex;
-    shown.memory << tr("commit %1: only in memory; the leader will resend it").arg(log.commitIndex);
+    shown.memory << tr("commit index %1: in memory only; the leader will resend it").arg(log.commitIndex);
 }
 
 }  // namespace raftarium::gui

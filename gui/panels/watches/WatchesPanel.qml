@@ -61,7 +61,7 @@ Item {
                 TextLabel {
                     width: parent.width
                     visible: text.length > 0
-                    text: service.hidden ? qsTr("%1 is a real etcd, so its watcher groups are not visible.").arg(service.member)
+                    text: service.hidden ? qsTr("%1 is a real etcd member, so its watcher groups are not visible.").arg(service.member)
                         : pools.behind ? qsTr("No events are dropped: a watcher that falls behind receives them later, in order.") : ""
                     quiet: true
                     wrapMode: Text.Wrap

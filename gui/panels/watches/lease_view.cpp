@@ -181,7 +181,7 @@ QString LeaseView::noteText(const observe::LeaseChanged& change, observe::NodeId
             return tr("A client renewed it, resetting its TTL to %1 s.").arg(seconds);
         case observe::LeaseChange::deadlineMoved:
             return change.cause == observe::LeaseCause::expirySpread
-                       ? tr("Extended so that not too many leases expire at once.")
+                       ? tr("Extended to keep too many leases from expiring at once.")
                        : tr("%1 is the new leader. It does not know how much time has passed, so it restarts the TTL, "
                             "or resumes from the last checkpoint.")
                              .arg(who);

@@ -22,7 +22,7 @@ QString rangeText(const std::string& key, const std::string& rangeEnd) {
     const bool fromFirst = key.empty() || key == kNoEnd;
     if (rangeEnd.empty()) return textOfBytes(key);
     if (rangeEnd == kNoEnd)
-        return fromFirst ? WatchModel::tr("all keys") : WatchModel::tr("from %1 on").arg(textOfBytes(key));
+        return fromFirst ? WatchModel::tr("all keys") : WatchModel::tr("%1 onward").arg(textOfBytes(key));
     if (rangeEnd == client::prefixEnd(key)) return textOfBytes(key) + QStringLiteral("…");
     return WatchModel::tr("%1 up to %2").arg(textOfBytes(key), textOfBytes(rangeEnd));
 }
@@ -165,7 +165,7 @@ void WatchModel::ended(std::int64_t watch, const QString& serverText, std::int64
     const Own* own = find(watch);
     const QString range = own ? rangeText(own->key, own->rangeEnd) : QString();
     erase(watch);
-    m_error = oldest > 0 ? tr("The watch on %1 cannot start there because the revision has been compacted.").arg(range)
+    m_error = oldest > 0 ? tr("The watch on %1 cannot start because its start revision has been compacted.").arg(range)
                          : tr("The watch on %1 was closed.").arg(range);
     m_serverText = serverText;
     m_oldest = oldest;

@@ -203,7 +203,7 @@ std::vector<WatchStreamRow> WatchView::streamRows(const observe::NodeState& node
                "", waiting)
                 .arg(slow.join(comma));
     else if (!paused.isEmpty())
-        m_verdict = tr("%1 is not reading. Its responses back up in the network, then in a queue of %2 on %3.")
+        m_verdict = tr("%1 is not reading. Its responses back up in the network, then in a %2-response queue on %3.")
                         .arg(paused.join(comma))
                         .arg(kQueuedMax)
                         .arg(m_member);

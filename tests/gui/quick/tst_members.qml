@@ -62,7 +62,7 @@ Item {
             press("Promote now")
             says("n4 cannot be promoted yet")
             says("etcdserver: can only promote a learner member which is in sync with leader")
-            verify(Find.beginning(panel, "It has ") !== null, "and why in words")
+            verify(Find.beginning(panel, "The learner has ") !== null, "and why in words")
         }
         function test_3_itGetsItsVoteWhenItIsReady() {
             press("Promote n4 when ready")
@@ -93,7 +93,7 @@ Item {
         }
         function test_6_whatIsOpenIsSaid() {
             // The Members tab has it in short, and leads there.
-            tryVerify(() => Find.label(panel, "need no certificate") !== null, patience)
+            tryVerify(() => Find.label(panel, "no certificate required") !== null, patience)
             let asked = ""
             bench.session.selection.tabAsked.connect(tab => asked = tab)
             mouseClick(Find.button(panel, "Security ›"))

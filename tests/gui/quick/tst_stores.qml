@@ -108,7 +108,7 @@ Item {
 
         function test_3_fromTheAlarmBackToWork() {
             const panel = open(storageComponent)
-            tryVerify(() => begins(panel, "quota 4.00 MiB"), patience)
+            tryVerify(() => begins(panel, "quota: 4.00 MiB"), patience)
             const large = "x".repeat(100000)
             root.said = ""
             for (let i = 0; i < 60 && root.said.length === 0; ++i) {
@@ -133,7 +133,7 @@ Item {
             tryVerify(() => !bench.session.actions.busy, patience)
             compare(root.said, "")
             // Index and backend. Writes of the first test may still come, so the key is named.
-            const another = Find.field(panel, "another key")
+            const another = Find.field(panel, "enter a key")
             another.forceActiveFocus()
             another.text = "after"
             keyClick(Qt.Key_Return)
@@ -152,7 +152,7 @@ Item {
             tryVerify(() => !bench.session.actions.busy, patience)
             const panel = open(watchesComponent)
             Find.field(panel, "key prefix (empty for all keys)").text = "load/"
-            Find.field(panel, "from rev.").text = "1"
+            Find.field(panel, "start rev.").text = "1"
             press(panel, "Watch")
             tryVerify(() => begins(panel, "The watch on load/… cannot start there"), patience)
             const again = Find.first(panel, item => item.clicked !== undefined && String(item.text).startsWith("From revision "))
