@@ -8,7 +8,7 @@ import Raftarium.App
 import Raftarium.Models
 import Raftarium.Theme
 
-SentenceBand {
+CaptionFrame {
     id: root
 
     required property Session session

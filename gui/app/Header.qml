@@ -102,8 +102,8 @@ Item {
         active: root.guided
         anchors { left: names.right; leftMargin: Theme.gapLarge; right: values.left; rightMargin: Theme.gapLarge; verticalCenter: parent.verticalCenter }
         sourceComponent: root.breaking ? ofLaboratory : ofLesson
-        Component { id: ofLesson; LessonHead { lessons: root.lessons; session: root.session } }  // qmllint disable unqualified
-        Component { id: ofLaboratory; LaboratoryHead { laboratory: root.laboratory; session: root.session } }  // qmllint disable unqualified
+        Component { id: ofLesson; LessonHeader { lessons: root.lessons; session: root.session } }  // qmllint disable unqualified
+        Component { id: ofLaboratory; LaboratoryHeader { laboratory: root.laboratory; session: root.session } }  // qmllint disable unqualified
     }
     // Centred where there is room for it, else behind the name.
     Row {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Around the picture of the laboratory: at its right the light and the missing rule; once the rule is back, at its left the
-// play without it, at the same step. It fills the room of both.
+// This item surrounds the stage in Break Raft. It shows the violated safety check and the disabled rule on the right.
+// Once the rule is enabled again, it shows the run without the rule on the left, at the same step.
 import QtQuick
 import Raftarium.Laboratory
 import Raftarium.Models
@@ -13,9 +13,9 @@ Item {
 
     required property Laboratory laboratory
     required property Pictures pictures
-    // What the picture has to leave free.
-    readonly property real before: laboratory.ruled ? recorded.width + Theme.gap : 0
-    readonly property real after: laboratory.ruled ? 0 : side.width + Theme.gap
+    // The space that the stage must leave free on each side.
+    readonly property real before: laboratory.ruleEnabled ? recorded.width + Theme.gap : 0
+    readonly property real after: laboratory.ruleEnabled ? 0 : side.width + Theme.gap
 
     component Verdict: TextLabel {
         required property string light
@@ -26,11 +26,11 @@ Item {
         font.weight: Font.DemiBold
     }
 
-    LaboratorySide {
+    LaboratorySidebar {
         id: side
         anchors { right: parent.right; top: parent.top; bottom: parent.bottom }
         width: Math.min(450 * Theme.u, parent.width * 0.4)
-        visible: !root.laboratory.ruled
+        visible: !root.laboratory.ruleEnabled
         laboratory: root.laboratory
     }
     FramePulse { id: pulse; session: root.laboratory.recorded }
@@ -40,7 +40,7 @@ Item {
         objectName: "laboratoryRecorded"
         width: (parent.width - Theme.gap) / 2
         height: parent.height
-        visible: root.laboratory.ruled
+        visible: root.laboratory.ruleEnabled
         session: root.laboratory.recorded
         current: root.pictures.current
         messageFocus: root.pictures.messageFocus

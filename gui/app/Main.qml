@@ -59,7 +59,7 @@ T.ApplicationWindow {
 
     Header {
         id: header
-        onWritesRequested: openRoom.askToWrite()
+        onWritesRequested: openHost.askToWrite()
         anchors { left: parent.left; right: parent.right; top: parent.top; leftMargin: Theme.gapLarge; rightMargin: Theme.gapLarge }
         height: panes.stageAlone ? 0 : implicitHeight
         visible: !panes.stageAlone && !window.sheet
@@ -83,7 +83,7 @@ T.ApplicationWindow {
     Loader {
         active: window.sheet
         anchors { fill: header; leftMargin: parts.margin - Theme.gapLarge; rightMargin: parts.margin - Theme.gapLarge }
-        sourceComponent: SheetHead { lessons: window.lessons }  // qmllint disable unqualified
+        sourceComponent: SheetHeader { lessons: window.lessons }  // qmllint disable unqualified
     }
 
     // The inspector has two tabs: the timeline is one row under all of the window.
@@ -206,7 +206,7 @@ T.ApplicationWindow {
                 anchors { fill: scene; topMargin: caption.height + Theme.gap; bottomMargin: window.space }
                 session: window.session
                 opener: window.opener
-                onOpenAsked: openRoom.show(OpenDialog.File)
+                onOpenAsked: openHost.show(OpenDialog.File)
                 onAgain: window.opener.openAgain()
                 onNewCluster: window.opener.openNew(5)
             }
@@ -274,11 +274,11 @@ T.ApplicationWindow {
         room: window.height * 0.3
         hits: stage.hits
         session: window.session
-        reserved: wayOn.width + Theme.gap
+        reserved: stepControls.width + Theme.gap
         liveShown: !window.teaching && free > 520 * Theme.u
     }
-    Ways {
-        id: wayOn
+    StepButtons {
+        id: stepControls
         anchors { right: timeline.right; rightMargin: window.sheet ? 0 : Theme.gapLarge; top: timeline.top; topMargin: timeline.flat || window.sheet ? (timeline.height - height) / 2 : (timeline.head - height) / 2 }
         session: window.session
         caption: caption.story
@@ -291,15 +291,15 @@ T.ApplicationWindow {
     Loader {
         active: window.sheet
         anchors.fill: timeline
-        sourceComponent: SheetFoot { lessons: window.lessons; ways: wayOn }  // qmllint disable unqualified
+        sourceComponent: SheetFooter { lessons: window.lessons; stepButtons: stepControls }  // qmllint disable unqualified
     }
 
     Connections {
         target: window.session.selection
         function onTabAsked() { panes.showInspector() }
     }
-    MainMenu { id: menu; rights: openRoom.rights; session: window.session; opener: window.opener; panes: panes; onSheetAsked: sheet.open(); onLessonsAsked: lessonList.open(); onLaboratoryAsked: laboratoryList.open(); onGuidanceAsked: what => guidance.show(what); onExportAsked: kind => exportDialog.ask(kind); onOpenAsked: page => openRoom.show(page); onSnapshotAsked: openRoom.saveSnapshot(); onWritingAsked: openRoom.askToWrite() }
-    OpenRoom { id: openRoom; anchors.fill: parent; session: window.session; opener: window.opener; panes: panes; inspector: inspector }
+    MainMenu { id: menu; rights: openHost.rights; session: window.session; opener: window.opener; panes: panes; onSheetAsked: sheet.open(); onLessonsAsked: lessonList.open(); onLaboratoryAsked: laboratoryList.open(); onGuidanceAsked: what => guidance.show(what); onExportAsked: kind => exportDialog.ask(kind); onOpenAsked: page => openHost.show(page); onSnapshotAsked: openHost.saveSnapshot(); onWritingAsked: openHost.askToWrite() }
+    OpenHost { id: openHost; anchors.fill: parent; session: window.session; opener: window.opener; panes: panes; inspector: inspector }
     ExportDialog { id: exportDialog; lessons: window.lessons; session: window.session; picture: stage; scene: scene }
     KeySheet { id: sheet }
     AboutDialog { id: about }
@@ -354,8 +354,8 @@ T.ApplicationWindow {
         lessons: window.lessons
         onSheetAsked: sheet.open()
         onAboutRequested: about.open()
-        onOpenAsked: page => openRoom.show(page)
-        onSnapshotAsked: openRoom.saveSnapshot()
+        onOpenAsked: page => openHost.show(page)
+        onSnapshotAsked: openHost.saveSnapshot()
         onExportAsked: kind => exportDialog.ask(kind)
         onLaboratoryAsked: laboratoryList.open()
         onLessonAsked: name => window.lessons.open(name)
@@ -372,7 +372,7 @@ T.ApplicationWindow {
         pictures: stage
         timeline: timeline
         inspector: inspector
-        ways: wayOn
+        stepButtons: stepControls
         teaching: window.teaching || window.breaking
         asking: window.teaching && window.lessons.standing === LessonPlayer.Asking
         onSheetAsked: sheet.open()

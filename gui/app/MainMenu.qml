@@ -16,7 +16,7 @@ PopupMenu {
     required property Session session
     required property ClusterOpener opener
     required property Panes panes
-    required property GuestRights rights
+    required property RemoteAccess rights
     signal sheetAsked()
     signal lessonsAsked()
     signal laboratoryAsked()
@@ -40,7 +40,7 @@ PopupMenu {
         Instantiator {
             model: root.opener.opened
             delegate: MenuEntry {
-                required property openedThing row
+                required property recentItem row
                 text: row.title
                 isData: true
                 hint: row.place !== row.title ? row.place : ""
@@ -62,7 +62,7 @@ PopupMenu {
         hint: qsTr("A remote cluster is read-only until you allow writes")
         onTriggered: root.rights.writes ? root.rights.writes = false : root.writingAsked()
     }
-    MenuEntry { text: qsTr("Export handout…"); onTriggered: root.exportAsked(ExportDialog.HandOut) }
+    MenuEntry { text: qsTr("Export handout…"); onTriggered: root.exportAsked(ExportDialog.Handout) }
     PopupMenu {
         title: qsTr("Export")
         MenuEntry { text: qsTr("Screenshot (PNG)…"); onTriggered: root.exportAsked(ExportDialog.Picture) }

@@ -93,7 +93,7 @@ QtObject {
             offer(part, qsTr("One-minute tour"), () => tourAsked(), ""),
             {kind: part, title: qsTr("About Raftarium"), words: qsTr("version license"), run: () => aboutRequested()},
             {kind: part, title: qsTr("Quit"), words: qsTr("exit close"), keys: "Ctrl+Q", run: () => Qt.quit()},
-            {kind: qsTr("Export"), title: qsTr("Export handout…"), words: qsTr("save film open page handout hand-out"), run: () => exportAsked(ExportDialog.HandOut)},
+            {kind: qsTr("Export"), title: qsTr("Export handout…"), words: qsTr("save film open page handout hand-out"), run: () => exportAsked(ExportDialog.Handout)},
             offer(qsTr("Export"), qsTr("Screenshot (PNG)…"), () => exportAsked(ExportDialog.Picture), ""),
             offer(qsTr("Export"), qsTr("Vector image (SVG)…"), () => exportAsked(ExportDialog.Drawing), ""),
             {kind: qsTr("Export"), title: qsTr("Video…"), words: qsTr("save film video"), run: () => exportAsked(ExportDialog.Film)},

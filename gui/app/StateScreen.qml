@@ -80,7 +80,7 @@ Rectangle {
             PushButton { text: qsTr("New five-node cluster"); onClicked: root.newCluster() }
             PushButton { visible: root.opener !== null; text: qsTr("Open…"); hint: qsTr("Open a cluster, a recording, a WAL or a running etcd (Ctrl+O)"); onClicked: root.openAsked() }
         }
-        OpenedList {
+        RecentList {
             anchors.horizontalCenter: parent.horizontalCenter
             width: Math.min(parent.width, 420 * Theme.u)
             visible: root.session.phase !== Session.Opening && any

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Why? under the picture, for all to read: the answer, and the chain of its causes.
+// This sheet appears below the stage and shows the answer to "Why?" with its chain of causes.
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme

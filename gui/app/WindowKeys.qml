@@ -19,7 +19,7 @@ Item {
     required property Pictures pictures
     required property Timeline timeline
     required property Inspector inspector
-    required property Ways ways
+    required property StepButtons stepButtons
     property bool teaching: false  // the arrows go through the lesson
     property bool asking: false    // A to D answer its question
     signal sheetAsked()
@@ -41,10 +41,10 @@ Item {
             session.selection.clear()
     }
 
-    Shortcut { enabled: root.arrows; sequence: "Space"; onActivated: root.ways.togglePlay() }
-    Shortcut { enabled: root.arrows && !root.teaching; sequence: "Left"; onActivated: root.ways.goBack() }
-    Shortcut { enabled: root.arrows && !root.teaching; sequence: "Right"; onActivated: root.ways.goOn() }
-    Shortcut { enabled: root.letters; sequence: "S"; onActivated: root.ways.repeat() }
+    Shortcut { enabled: root.arrows; sequence: "Space"; onActivated: root.stepButtons.togglePlay() }
+    Shortcut { enabled: root.arrows && !root.teaching; sequence: "Left"; onActivated: root.stepButtons.goBack() }
+    Shortcut { enabled: root.arrows && !root.teaching; sequence: "Right"; onActivated: root.stepButtons.goOn() }
+    Shortcut { enabled: root.letters; sequence: "S"; onActivated: root.stepButtons.repeat() }
     Shortcut { enabled: root.arrows; sequence: "Shift+Left"; onActivated: root.session.player.step(-1, true) }
     Shortcut { enabled: root.arrows; sequence: "Shift+Right"; onActivated: root.session.player.step(1, true) }
     Shortcut { enabled: root.letters; sequence: "["; onActivated: root.session.player.setSpeed(root.session.player.speed / 2) }

@@ -4,7 +4,7 @@
 #include "gui/app/application.h"
 
 #include "cluster/base/clock.h"
-#include "gui/app/opening/typed_addresses.h"
+#include "gui/app/opening/parse_addresses.h"
 #include "gui/models/text/say.h"
 #include "gui/theme/theme.h"
 
@@ -17,7 +17,7 @@ namespace {
 
 observe::TimeNs machineNow() { return base::SystemClock().monotonicNow(); }
 
-// On the disk, not in /tmp, which may be memory. Empty: there is none.
+// Returns a cache folder on disk, because /tmp may be backed by memory. Returns an empty string if there is none.
 std::string cacheFolder() {
     const QString cache = QStandardPaths::writableLocation(QStandardPaths::CacheLocation);
     return QDir().mkpath(cache) ? cache.toStdString() : std::string();
@@ -36,8 +36,8 @@ OpenRequest requestFrom(const Options& options, const Settings& settings) {
     return request;
 }
 
-// The theme as the command line or the settings have it; the settings follow what is changed by hand.
-void joinTheme(const Options& options, Settings& settings) {
+// Applies the theme from the command line or the settings, and saves later changes by the user to the settings.
+void bindTheme(const Options& options, Settings& settings) {
     Theme* theme = Theme::instance();
     const bool projector =
         options.theme.isEmpty() ? settings.look() == Settings::Projector : options.theme == QLatin1String("projector");
@@ -47,14 +47,14 @@ void joinTheme(const Options& options, Settings& settings) {
     QObject::connect(theme, &Theme::changed, &settings, [&settings, theme] {
         settings.setLook(theme->dark() ? Settings::Night : Settings::Projector);
         settings.setScale(theme->scale());
-        // The software renderer reduces motion by itself; that is not a choice to remember.
+        // The software renderer forces reduced motion, so do not save it as the user's choice.
         if (QQuickWindow::graphicsApi() != QSGRendererInterface::Software)
             settings.setReducedMotion(theme->reducedMotion());
     });
 }
 
 std::vector<control::JoinRequest> visitFrom(const Options& options) {
-    const auto addresses = addressesOfTyped(options.join);
+    const auto addresses = parseAddresses(options.join);
     std::vector<control::JoinRequest> all;
     for (const std::string& url : addresses ? *addresses : std::vector{options.join.toStdString()})
         all.push_back({url, options.credentials, options.peerFiles, options.peerCaFile.toStdString(),
@@ -62,8 +62,8 @@ std::vector<control::JoinRequest> visitFrom(const Options& options) {
     return all;
 }
 
-// What the command line says of the view; again whenever something was opened.
-void showAsAsked(const Options& options, Session& session) {
+// Applies the view options from the command line. This runs again whenever something is opened.
+void applyViewOptions(const Options& options, Session& session) {
     if (!options.select.isEmpty()) session.roster()->select(options.select);
     if (options.seek < 0) return;
     session.player()->pause();
@@ -85,16 +85,16 @@ Application::Application(Options options, Language& language)
       m_lessonCluster(m_lessons, m_laboratory, m_link, m_session, requestFrom(m_options, m_settings)) {
     useLanguage(m_options.language.isEmpty() ? m_settings.language() : m_options.language);
     connect(&m_settings, &Settings::languageChanged, this, [this] { useLanguage(m_settings.language()); });
-    joinTheme(m_options, m_settings);
+    bindTheme(m_options, m_settings);
     m_session.setHistoryFolder(m_historyFolder);
     m_opening.emplace(Opening::Parts{m_session, m_settings, m_opener, m_link, m_visit, m_lessonCluster},
                       requestFrom(m_options, m_settings), store());
     connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
     connect(&m_link, &ClusterLink::opened, this, [this] {
-        if (!m_lessons.active() && !m_laboratory.active()) showAsAsked(m_options, m_session);
+        if (!m_lessons.active() && !m_laboratory.active()) applyViewOptions(m_options, m_session);
     });
 
-    // A picture has its size, whatever screen there is.
+    // A screenshot has the requested size regardless of the screen.
     const bool isPicture = PictureRun::isAsked(m_options);
     m_window = std::make_unique<MainWindow>(&m_session, &m_opener,
                                             isPicture && !m_options.size.isValid() ? kWindowSize : m_options.size);
@@ -104,7 +104,7 @@ Application::Application(Options options, Language& language)
     if (isPicture) preparePicture();
 }
 
-// A picture shows what the command line says, and changes no setting.
+// A screenshot run uses only the command line and never changes the settings.
 std::unique_ptr<QSettings> Application::store() const {
     return PictureRun::isAsked(m_options) ? nullptr : std::make_unique<QSettings>();
 }
@@ -150,7 +150,7 @@ base::Status Application::open() {
         return m_lessons.tryOpen(m_options.lesson, m_options.lessonStep);
     } else if (!m_options.schedule.isEmpty()) {
         if (auto opened = m_laboratory.tryOpen(m_options.schedule); !opened) return opened;
-        if (m_picture) m_laboratory.playOn();
+        if (m_picture) m_laboratory.togglePlayback();
     } else if (!m_options.join.isEmpty()) {
         m_opening->join(visitFrom(m_options), m_options.yes);
     } else if (!m_options.replay.isEmpty()) {
@@ -164,13 +164,13 @@ base::Status Application::open() {
 
 base::Status Application::openRecording() {
     if (base::Status shown = m_opening->openRecording(m_options.replay); !shown) {
-        if (m_picture) return shown;  // nothing to make a picture of
+        if (m_picture) return shown;  // there is nothing to capture
         m_session.fail(say(shown.error()));
         return {};
     }
     if (!m_options.select.isEmpty()) m_session.roster()->select(m_options.select);
     connect(&m_session, &Session::recordingRead, this, [this] {
-        showAsAsked(m_options, m_session);
+        applyViewOptions(m_options, m_session);
         if (m_picture) m_picture->begin();
     });
     return {};
@@ -181,7 +181,7 @@ base::Status Application::close() {
     (void)m_lessonCluster.end();
     m_link.close();
     if (m_stats) {
-        window()->hide();  // the render thread is done with it then
+        window()->hide();  // makes the render thread stop using it
         if (auto written = m_stats->write(m_options.frameStats); !written) return written;
     }
     if (m_picture && !m_picture->done())

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The app as a whole: makes its parts, connects them, and opens what the command line names. GUI thread.
+// Application creates and connects the parts of the app, and opens what the command line names. Use it on the GUI
+// thread.
 #pragma once
 
 #include "gui/app/cluster_link.h"
@@ -25,12 +26,12 @@ public:
     // `language` must outlive this.
     Application(Options options, Language& language);
 
-    QQuickWindow* window() const { return m_window->window(); }  // null if it could not be made
-    base::Status open();                                         // an error: the program has nothing to show, and ends
-    base::Status close();  // after the event loop: ends the clusters, and writes what was asked for
+    QQuickWindow* window() const { return m_window->window(); }  // null if it could not be created
+    base::Status open();   // on an error there is nothing to show, and the program exits
+    base::Status close();  // after the event loop: stops the clusters and writes the requested files
 
 private:
-    using Properties = std::vector<std::pair<const char*, QVariant>>;  // of Main.qml, set in this order
+    using Properties = std::vector<std::pair<const char*, QVariant>>;  // Main.qml's properties, set in this order
 
     std::unique_ptr<QSettings> store() const;
     void useLanguage(const QString& name);
@@ -50,7 +51,7 @@ private:
     Laboratory m_laboratory;
     LessonCluster m_lessonCluster;
     ClusterVisit m_visit;
-    // Made when language and theme are known, and gone before what they show.
+    // These are created once the language and theme are known, and destroyed before the models they show.
     std::optional<Opening> m_opening;
     std::unique_ptr<MainWindow> m_window;
     std::optional<FrameStats> m_stats;

@@ -50,7 +50,7 @@ QString standingOf(const Session& session) {
 void Caption::setSession(Session* session) {
     if (!m_session.follow(session, this)) return;
     m_seen = 0;
-    m_teller.setSession(session);
+    m_replay.setSession(session);
     if (m_session) {
         connect(m_session, &Session::frameAdvanced, this, &Caption::refresh);
         connect(m_session, &Session::phaseChanged, this, &Caption::refresh);
@@ -60,7 +60,7 @@ void Caption::setSession(Session* session) {
 }
 
 observe::TimeNs Caption::here() const {
-    return m_teller.telling() && m_toldNs != 0 ? m_toldNs : m_session->player()->atNs();
+    return m_replay.active() && m_toldNs != 0 ? m_toldNs : m_session->player()->atNs();
 }
 
 // -1: none is shown, its moment is over.
@@ -79,13 +79,13 @@ void Caption::tellRow(int row, double speed) {
     const FeedModel* feed = m_session->feed();
     const observe::TimeNs end = feed->timeOf(row), before = feed->timeOf(feed->rowAt(end - 1, true));
     m_toldNs = end;
-    m_teller.tell(std::max(before + 1, end - kStoryNs), end, speed);
+    m_replay.start(std::max(before + 1, end - kStoryNs), end, speed);
     refresh();
 }
 
 void Caption::tell(double fromNs, double toNs) {
     m_toldNs = 0;
-    m_teller.tell(static_cast<observe::TimeNs>(fromNs), static_cast<observe::TimeNs>(toNs), kSlowly);
+    m_replay.start(static_cast<observe::TimeNs>(fromNs), static_cast<observe::TimeNs>(toNs), kSlowly);
 }
 
 // The first row after `time` that is worth a sentence here; -1: there is none.

@@ -6,7 +6,7 @@
 // thread.
 #pragma once
 
-#include "gui/app/teller.h"
+#include "gui/app/caption_replay.h"
 #include "gui/models/followed_session.h"
 
 #include <QObject>
@@ -34,7 +34,7 @@ public:
     static constexpr observe::TimeNs kMomentNs = 7'000'000'000;  // of the cluster's time, however slowly it is shown
 
     explicit Caption(QObject* parent = nullptr) : QObject(parent) {
-        connect(&m_teller, &Teller::changed, this, &Caption::tellingChanged);
+        connect(&m_replay, &CaptionReplay::changed, this, &Caption::tellingChanged);
     }
 
     Session* session() const { return m_session; }
@@ -49,7 +49,7 @@ public:
     Q_INVOKABLE void goOn();    // shows what the next sentence tells of; behind the last one: live
     Q_INVOKABLE void again();   // shows slowly what the sentence tells of
     Q_INVOKABLE void tell(double fromNs, double toNs);  // the same with a stretch of time
-    bool slowly() const { return m_teller.slowly(); }
+    bool slowly() const { return m_replay.slowly(); }
 
 signals:
     void sessionChanged();
@@ -69,7 +69,7 @@ private:
     QString m_event, m_standing, m_leader;
     std::uint64_t m_term = 0;
     bool m_canGoBack = false, m_canGoOn = false;
-    Teller m_teller;
+    CaptionReplay m_replay;
     observe::TimeNs m_toldNs = 0;  // of the sentence that is told; 0: it is a lesson's
 };
 

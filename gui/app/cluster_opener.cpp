@@ -42,7 +42,7 @@ void ClusterOpener::look() {
         });
 }
 
-QList<OpenedThing> ClusterOpener::lately() const { return {m_opened.rows().begin(), m_opened.rows().end()}; }
+QList<RecentItem> ClusterOpener::lately() const { return {m_opened.rows().begin(), m_opened.rows().end()}; }
 
 void ClusterOpener::say(const QString& asking, const QString& error) {
     if (asking == m_asking && error == m_error) return;
@@ -54,10 +54,10 @@ void ClusterOpener::say(const QString& asking, const QString& error) {
 void ClusterOpener::openPath(const QString& path) {
     const QString whole = pathOfTyped(path);
     onPool(
-        this, [whole] { return seenAt(whole); }, [this, whole](const PathSeen& seen) { show(seen, whole); });
+        this, [whole] { return inspectPath(whole); }, [this, whole](const PathInfo& seen) { show(seen, whole); });
 }
 
-void ClusterOpener::show(const PathSeen& seen, const QString& path) {
+void ClusterOpener::show(const PathInfo& seen, const QString& path) {
     switch (seen.kind) {
         case PathKind::Recording:
             emit recordingAsked(seen.place);
@@ -90,7 +90,7 @@ void ClusterOpener::show(const PathSeen& seen, const QString& path) {
     emit unknownFound(path);
 }
 
-void ClusterOpener::openThing(const OpenedThing& thing) {
+void ClusterOpener::openThing(const RecentItem& thing) {
     if (thing.kind == PathKind::Address)
         emit addressFound(thing);
     else if (thing.kind == PathKind::Cluster)

@@ -7,7 +7,7 @@
 
 #include "gui/app/opening/join_form.h"
 #include "gui/app/opening/new_cluster_form.h"
-#include "gui/app/opening/opened_things.h"
+#include "gui/app/opening/recent_items.h"
 
 #include <QObject>
 #include <QtQml/qqmlregistration.h>
@@ -33,7 +33,7 @@ class ClusterOpener : public QObject {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("made by the application")
-    Q_PROPERTY(raftarium::gui::Rows* opened READ opened CONSTANT)  // of OpenedThing: lately, the newest first
+    Q_PROPERTY(raftarium::gui::Rows* opened READ opened CONSTANT)  // of RecentItem: lately, the newest first
     Q_PROPERTY(raftarium::gui::Rows* saved READ saved CONSTANT)    // of SavedCluster, as look() found them
     Q_PROPERTY(QString asking READ asking NOTIFY changed)  // what is being waited for, before anything is opened
     Q_PROPERTY(QString error READ error NOTIFY changed)    // why the last could not be opened
@@ -47,7 +47,7 @@ public:
     const QString& error() const { return m_error; }
 
     Q_INVOKABLE void look();  // for clusters that are kept
-    Q_INVOKABLE QList<raftarium::gui::OpenedThing> lately() const;
+    Q_INVOKABLE QList<raftarium::gui::RecentItem> lately() const;
     Q_INVOKABLE void openAgain() { emit againAsked(); }
     Q_INVOKABLE void openNew(int nodes) { emit newAsked(nodes); }
     Q_INVOKABLE void make(raftarium::gui::NewClusterForm* form) { emit makeAsked(form); }
@@ -57,13 +57,13 @@ public:
     // handed back by snapshotFound(), and what cannot be opened by unknownFound().
     Q_INVOKABLE void openPath(const QString& path);
     // An address is handed back by addressFound(): the person may have to type a password.
-    Q_INVOKABLE void openThing(const raftarium::gui::OpenedThing& thing);
+    Q_INVOKABLE void openThing(const raftarium::gui::RecentItem& thing);
     Q_INVOKABLE void forgetError() { say({}, {}); }
 
     // What became of it.
     void say(const QString& asking, const QString& error);
-    void showOpened(std::vector<OpenedThing> things) { m_opened.show(std::move(things)); }
-    void show(const PathSeen& seen, const QString& path);  // opens it, or hands it back
+    void showOpened(std::vector<RecentItem> things) { m_opened.show(std::move(things)); }
+    void show(const PathInfo& seen, const QString& path);  // opens it, or hands it back
 
 signals:
     void changed();
@@ -78,10 +78,10 @@ signals:
     void done();                              // something was opened
     void snapshotFound(const QString& file);
     void unknownFound(const QString& path);
-    void addressFound(const raftarium::gui::OpenedThing& thing);
+    void addressFound(const raftarium::gui::RecentItem& thing);
 
 private:
-    RowModel<OpenedThing> m_opened;
+    RowModel<RecentItem> m_opened;
     RowModel<SavedCluster> m_saved;
     QString m_asking, m_error;
 };

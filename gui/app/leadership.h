@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Who leads, as people mean it: the one whom a majority follows. A member that is cut off may be in a later term, and
-// may even believe that it leads.
+// leadershipOf() finds the leader that a majority follows. An isolated node may be in a later term, and may even
+// believe that it is the leader.
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
@@ -11,7 +11,7 @@ namespace raftarium::gui {
 
 struct Leadership {
     observe::NodeId leader = 0;  // 0: none
-    std::uint64_t term = 0;      // its own; without one the latest term
+    std::uint64_t term = 0;      // the leader's term, or the latest term if there is no leader
 };
 Leadership leadershipOf(const observe::ClusterState& state);
 

@@ -11,7 +11,7 @@ import Raftarium.Theme
 Dialog {
     id: root
 
-    enum Kind { Picture, Drawing, Film, Recording, HandOut }
+    enum Kind { Picture, Drawing, Film, Recording, Handout }
 
     required property Session session
     required property Item picture
@@ -20,12 +20,12 @@ Dialog {
     property int kind: ExportDialog.Picture
     property var lessons: null     // a LessonPlayer: what it said and asked belongs to what we saw
     readonly property var speeds: [1, 0.1, 0.01, 0.001]
-    readonly property bool ofHistory: kind === ExportDialog.Recording || kind === ExportDialog.HandOut
+    readonly property bool ofHistory: kind === ExportDialog.Recording || kind === ExportDialog.Handout
 
     function ask(kind: int) {
         root.kind = kind
-        values.checked = kind !== ExportDialog.HandOut || (lessons?.active ?? false)  // those of a lesson are its own
-        path.text = exporter.suggest(kind === ExportDialog.HandOut ? "" : kind === ExportDialog.Picture ? "png" : kind === ExportDialog.Drawing ? "svg"
+        values.checked = kind !== ExportDialog.Handout || (lessons?.active ?? false)  // those of a lesson are its own
+        path.text = exporter.suggest(kind === ExportDialog.Handout ? "" : kind === ExportDialog.Picture ? "png" : kind === ExportDialog.Drawing ? "svg"
                                    : kind === ExportDialog.Recording ? "raftrace" : exporter.canFilm ? "mp4" : "webp")
         open()
         path.forceActiveFocus()
@@ -40,11 +40,11 @@ Dialog {
     title: kind === ExportDialog.Picture ? qsTr("Save screenshot")
          : kind === ExportDialog.Drawing ? qsTr("Save as a vector image")
          : kind === ExportDialog.Film ? qsTr("Export video")
-         : kind === ExportDialog.HandOut ? qsTr("Export handout") : qsTr("Save recording")
+         : kind === ExportDialog.Handout ? qsTr("Export handout") : qsTr("Save recording")
     body: kind === ExportDialog.Drawing ? qsTr("An SVG file stays sharp at any size, and its text can be edited.")
         : kind === ExportDialog.Film ? (exporter.canFilm ? qsTr("The video starts at the playhead. Use .mp4 or .webm for a video, .webp for an animation that plays in browsers and slides, or no extension for a folder of images.")
                                                          : qsTr("The video starts at the playhead. Use .webp for an animation that plays in browsers and slides, or no extension for a folder of images. Install ffmpeg to export .mp4."))
-        : kind === ExportDialog.HandOut ? qsTr("Creates a folder with a page that replays the session in any browser, captioned screenshots of the key moments, the answers, and the recording.")
+        : kind === ExportDialog.Handout ? qsTr("Creates a folder with a page that replays the session in any browser, captioned screenshots of the key moments, the answers, and the recording.")
         : kind === ExportDialog.Recording ? qsTr("Saves everything that happened in this session. Open it again with --replay.") : ""
     yes: qsTr("Save")
     ready: path.text.length > 0 && (kind !== ExportDialog.Film || Number(seconds.text) > 0)
@@ -55,7 +55,7 @@ Dialog {
         if (kind === ExportDialog.Picture) exporter.picture(what, path.text, times)
         else if (kind === ExportDialog.Drawing) exporter.drawing(what, path.text)
         else if (kind === ExportDialog.Film) exporter.film(what, path.text, Number(seconds.text), speeds[speed.current], times)
-        else if (kind === ExportDialog.HandOut) handOut.make(what, path.text, values.checked, lessons?.said ?? [], lessons?.sheetText() ?? "")
+        else if (kind === ExportDialog.Handout) handOut.make(what, path.text, values.checked, lessons?.said ?? [], lessons?.sheetText() ?? "")
         else exporter.recording(path.text, values.checked)
         if (exporter.busy || handOut.busy)
             progress.open()
@@ -63,7 +63,7 @@ Dialog {
 
     Connections {
         target: root.lessons
-        function onHandOutAsked() { root.ask(ExportDialog.HandOut) }
+        function onHandOutAsked() { root.ask(ExportDialog.Handout) }
     }
     Exporter {
         id: exporter
@@ -77,7 +77,7 @@ Dialog {
             root.session.actions.say(text, "", true)
         }
     }
-    HandOut {
+    Handout {
         id: handOut
         session: root.session
         onSaved: path => {

@@ -4,10 +4,10 @@
 #include "gui/export/exporter.h"
 
 #include "cluster/observe/trace/without_values.h"
-#include "gui/export/picture_grab.h"
+#include "gui/export/grab_image.h"
 #include "gui/export/scene_painter.h"
 #include "gui/export/session_recording.h"
-#include "gui/models/soon.h"
+#include "gui/models/run_later.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/typed_path.h"
 
@@ -53,7 +53,7 @@ void Exporter::picture(QQuickItem* item, const QString& typed, int times) {
     const bool known =
         QImageWriter::supportedImageFormats().contains(QFileInfo(typed.trimmed()).suffix().toLower().toLatin1());
     const QString path = writtenTo(known ? typed : typed.trimmed() + QStringLiteral(".png"));
-    grabPicture(*item, times, *this, [this, path](const QImage& image) {
+    grabImage(*item, times, *this, [this, path](const QImage& image) {
         end(!image.isNull() && image.save(path) ? base::Status{} : cannotWrite(path));
     });
 }
@@ -100,12 +100,12 @@ void Exporter::filmNext() {
     if (m_stretch.next == m_stretch.count) {
         m_film->finish([this](const base::Status& status) {
             // Not inside the writer, which goes now.
-            soon(*this, [this, status] { end(status); });
+            runLater(*this, [this, status] { end(status); });
         });
         return;
     }
     m_session->player()->seek(m_stretch.beginNs + m_stretch.next * m_stretch.stepNs);
-    grabPicture(*m_stretch.item, m_stretch.times, *this, [this](const QImage& image) {
+    grabImage(*m_stretch.item, m_stretch.times, *this, [this](const QImage& image) {
         if (!m_film) return;
         const base::Status added = image.isNull() ? cannotWrite(m_path) : m_film->add(image);
         if (!added.ok()) return end(added);
@@ -134,7 +134,7 @@ void Exporter::copyOn() {
     if (!whole.ok()) return end(whole.error());
     if (*whole) return end({});
     progress(m_copy->share());
-    soon(*this, [this] { copyOn(); });
+    runLater(*this, [this] { copyOn(); });
 }
 
 void Exporter::cancel() {

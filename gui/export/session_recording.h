@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a recording of a session has besides its events: the cluster's name, the time of day, the marks.
+// This file provides the metadata of a session's recording: the cluster name, the wall-clock time and the bookmarks.
 #pragma once
 
 #include "cluster/observe/trace/trace_file.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A path, typed or found by going through folders. By keyboard: Down goes into the list, Return into a folder, Backspace
-// out of it, and Return on what was found accepts it.
+// This item lets the user type a path or browse for it. Down moves into the list, Return opens a folder or accepts a
+// file, and Backspace goes to the parent folder.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -65,14 +65,14 @@ Column {
             Accessible.role: Accessible.List
             Accessible.name: qsTr("Folder contents")
             onActiveFocusChanged: if (activeFocus && currentIndex < 0) currentIndex = 0
-            Keys.onReturnPressed: if (currentItem) (currentItem as PathLine).take()
-            Keys.onEnterPressed: if (currentItem) (currentItem as PathLine).take()
+            Keys.onReturnPressed: if (currentItem) (currentItem as PathDelegate).take()
+            Keys.onEnterPressed: if (currentItem) (currentItem as PathDelegate).take()
             Keys.onPressed: event => {
                 event.accepted = event.key === Qt.Key_Backspace
                 if (event.accepted)
                     typed.text = paths.above
             }
-            delegate: PathLine {
+            delegate: PathDelegate {
                 width: list.width
                 selected: ListView.isCurrentItem && list.activeFocus
                 note: root.kinds[row.kind] ?? ""

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Asks for a file or folder. `saves`: for one to be written, which need not be there yet.
+// This dialog asks for a file or folder. If `saves` is set, the file will be written and does not have to exist.
 import QtQuick
 import Raftarium.Files
 import Raftarium.Theme
@@ -11,7 +11,7 @@ Dialog {
 
     property bool saves: false
     property alias all: browser.all
-    property var wanted: []  // kinds, see PathKind; none: any file
+    property var wanted: []  // accepted PathKind values; empty for any file
     signal chosen(string path)
 
     function ask(near: string) {

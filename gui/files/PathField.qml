@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Where a path is asked: it is typed, pasted, dropped, or chosen among what is there.
+// This field holds a path that the user types, pastes, drops or browses for.
 import QtQuick
 import Raftarium.Files
 import Raftarium.Theme
@@ -12,7 +12,7 @@ FocusScope {
     property alias text: field.text
     property alias placeholderText: field.placeholderText
     property alias field: field
-    property bool saves: false  // the file is to be written
+    property bool saves: false  // the file will be written
     signal accepted()
 
     function take(path: string) {

@@ -16,12 +16,12 @@ QString FileList::whole() const { return pathOfTyped(m_path); }
 
 QString FileList::above() const { return QDir::cleanPath(whole() + QStringLiteral("/..")); }
 
-// On a pool thread.
+// Runs on a pool thread.
 FileList::Found FileList::find(const QString& path, bool all) {
     Found found;
-    found.seen = seenAt(path);
+    found.seen = inspectPath(path);
     if (path.isEmpty()) return found;
-    // What is typed may be the beginning of a name.
+    // The input may be the prefix of a name.
     const QFileInfo info(path);
     const QDir folder = info.isDir() ? QDir(path) : info.dir();
     const QString begins = info.isDir() || info.exists() ? QString() : info.fileName();
@@ -33,7 +33,7 @@ FileList::Found FileList::find(const QString& path, bool all) {
             ++found.others;
             continue;
         }
-        const PathSeen seen = seenAt(entry.absoluteFilePath());
+        const PathInfo seen = inspectPath(entry.absoluteFilePath());
         if (entry.isDir() || all || seen.canBeOpened())
             found.rows.push_back({entry.fileName(), entry.absoluteFilePath(), seen.kind, entry.isDir()});
         else

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What is below a path that is being typed, and what of it can be opened.
+// FileList lists the contents of a path while it is typed, and detects which entries the app can open.
 #pragma once
 
 #include "gui/files/path_kind.h"
@@ -33,17 +33,17 @@ class FileList : public QObject {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(QString path READ path WRITE setPath NOTIFY pathChanged)  // as it is typed
-    // Files that the app cannot open are listed, too: certificates and keys, say.
+    // Also list files that the app cannot open, such as certificates and keys.
     Q_PROPERTY(bool all READ all WRITE setAll NOTIFY pathChanged)
-    Q_PROPERTY(QString whole READ whole NOTIFY pathChanged)  // "~/logs" is in the home folder
+    Q_PROPERTY(QString whole READ whole NOTIFY pathChanged)  // the path with "~" expanded
     Q_PROPERTY(QString above READ above NOTIFY pathChanged)
     Q_PROPERTY(QString home READ home CONSTANT)
-    Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)  // of PathRow: folders first
-    // Of the path itself; Missing also while that is not known yet.
+    Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)  // PathRow items, folders first
+    // The kind of the path itself. It is Missing until the check finishes.
     Q_PROPERTY(raftarium::gui::PathKinds::Kind kind READ kind NOTIFY looked)
-    Q_PROPERTY(QString place READ place NOTIFY looked)  // see PathSeen
+    Q_PROPERTY(QString place READ place NOTIFY looked)  // see PathInfo
     Q_PROPERTY(bool known READ known NOTIFY looked)     // what is there
-    Q_PROPERTY(int others READ others NOTIFY looked)    // files that are not listed
+    Q_PROPERTY(int others READ others NOTIFY looked)    // the number of unlisted files
 
 public:
     static constexpr std::size_t kRowsMax = 500;
@@ -72,7 +72,7 @@ signals:
 private:
     struct Found {
         std::vector<PathRow> rows;
-        PathSeen seen;
+        PathInfo seen;
         int others = 0;
     };
     static Found find(const QString& path, bool all);

@@ -15,7 +15,7 @@ namespace raftarium::gui {
 
 namespace {
 
-// The first page of a database of etcd begins with the page's head, of 16 bytes, and this number (bbolt's meta.magic).
+// An etcd database starts with a 16-byte page header followed by this number (bbolt's meta.magic).
 constexpr int kBoltMagicAt = 16;
 const QByteArray kBoltMagic = QByteArray::fromHex("edda0ced");
 
@@ -25,7 +25,7 @@ bool holdsLog(const QString& folder) {
     return inspect::findWalDirectory(inspect::localFiles(), folder.toStdString()).ok();
 }
 
-PathSeen seenFile(const QFileInfo& file) {
+PathInfo seenFile(const QFileInfo& file) {
     const QString path = file.absoluteFilePath();
     if (file.fileName() == kSpecFile) return {PathKind::Cluster, file.absolutePath()};
     if (file.suffix() == QLatin1String("wal") && holdsLog(file.absolutePath()))
@@ -41,7 +41,7 @@ PathSeen seenFile(const QFileInfo& file) {
 
 }  // namespace
 
-PathSeen seenAt(const QString& path) {
+PathInfo inspectPath(const QString& path) {
     const QFileInfo info(path);
     if (path.isEmpty() || !info.exists()) return {PathKind::Missing, path};
     const QString place = QDir::cleanPath(info.absoluteFilePath());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the app can open at a path: found by what is in the files, not by their names.
+// This file detects what the app can open at a path. It looks at file contents, not at names.
 #pragma once
 
 #include <QObject>
@@ -19,25 +19,25 @@ public:
     enum Kind {
         Missing,    // there is nothing
         Folder,     // of other things
-        Other,      // a file that is none of these
-        Recording,  // of the app or raftariumctl
-        Log,        // a write-ahead log, or the data directory of a member, ours or etcd's
-        Snapshot,   // of a store, as `etcdctl snapshot save` writes it, or etcd's database itself
-        Cluster,    // the folder in which a cluster of the app is kept
-        Address     // at no path: a running cluster of others
+        Other,      // any other file
+        Recording,  // from the app or raftariumctl
+        Log,        // a Raftarium or etcd write-ahead log or data directory
+        Snapshot,   // a file from `etcdctl snapshot save`, or an etcd database
+        Cluster,    // a saved cluster's folder
+        Address     // a remote cluster, which has no path
     };
     Q_ENUM(Kind)
 };
 using PathKind = PathKinds::Kind;
 
-struct PathSeen {
+struct PathInfo {
     PathKind kind = PathKind::Missing;
-    QString place;  // what to open: of a segment of a log its folder, say; absolute
+    QString place;  // the absolute path to open, such as the folder of a WAL segment
     bool canBeOpened() const { return kind >= PathKind::Recording && kind <= PathKind::Cluster; }
-    friend bool operator==(const PathSeen&, const PathSeen&) = default;
+    friend bool operator==(const PathInfo&, const PathInfo&) = default;
 };
 
-// `path`: absolute. Reads a few bytes; not for the GUI thread, since a disk or network may be slow.
-PathSeen seenAt(const QString& path);
+// `path` must be absolute. This reads a few bytes from a possibly slow disk, so do not call it on the GUI thread.
+PathInfo inspectPath(const QString& path);
 
 }  // namespace raftarium::gui

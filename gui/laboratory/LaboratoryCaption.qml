@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The sentence above the picture while a rule is off.
+// This item shows the caption above the stage in Break Raft.
 import QtQuick
 import Raftarium.Laboratory
 import Raftarium.Theme
 
-SentenceBand {
+CaptionFrame {
     id: root
 
     required property Laboratory laboratory
@@ -17,7 +17,7 @@ SentenceBand {
         width: root.width - x - Theme.gapLarge
         height: root.height
         text: root.laboratory.sentence.replace(/ = /g, "\u00a0=\u00a0")
-        color: root.laboratory.standing === Laboratory.Failed ? Theme.color.danger : Theme.color.text
+        color: root.laboratory.status === Laboratory.Failed ? Theme.color.danger : Theme.color.text
         font.pixelSize: root.letters
         font.weight: Font.Medium
         wrapMode: Text.Wrap

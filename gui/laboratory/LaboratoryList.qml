@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Which rule to take away: each with what comes of it.
+// This list offers the rules that can be disabled, each with its consequence.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -12,7 +12,7 @@ import Raftarium.Theme
 T.Popup {
     id: root
 
-    required property Laboratory laboratory  // null when the program ends
+    required property Laboratory laboratory  // null during shutdown
 
     function begin(name: string) {
         close()

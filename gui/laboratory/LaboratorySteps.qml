@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The schedule as cards, and the way through it. In a second row the same with the rule.
+// This item shows the schedule's steps as cards, with buttons to move through them. A second row shows the run with the
+// rule enabled.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -13,9 +14,9 @@ Card {
 
     required property Laboratory laboratory
     property bool low: false  // the window is
-    readonly property bool brief: low || laboratory.ruled
-    readonly property bool moving: laboratory.standing === Laboratory.Moving
-    readonly property bool ended: laboratory.standing === Laboratory.Ended
+    readonly property bool brief: low || laboratory.ruleEnabled
+    readonly property bool moving: laboratory.status === Laboratory.Moving
+    readonly property bool ended: laboratory.status === Laboratory.Ended
     readonly property int at: moving ? laboratory.played : laboratory.shown - 1
     readonly property int count: Math.max(1, laboratory.steps.count)
     readonly property real cardWidth: Math.max(245 * Theme.u, (cards.width - (count - 1) * Theme.gap) / count)
@@ -33,7 +34,7 @@ Card {
 
     TextLabel {
         objectName: "laboratoryTitle"
-        readonly property bool costs: root.ended && root.laboratory.ruled && root.laboratory.costs.length > 0
+        readonly property bool costs: root.ended && root.laboratory.ruleEnabled && root.laboratory.costs.length > 0
         anchors { left: parent.left; right: buttons.left; top: parent.top; bottom: cards.top; leftMargin: Theme.gapLarge; rightMargin: Theme.gap }
         text: costs ? qsTr("Cost of the rule: %1").arg(root.laboratory.costs) : qsTr("%1 · messages held: %2").arg(root.laboratory.title).arg(root.laboratory.held)
         font.pixelSize: Theme.titleSize
@@ -55,24 +56,24 @@ Card {
         PushButton {
             objectName: "laboratoryNext"
             text: qsTr("Step →")
-            enabled: root.laboratory.shown < root.laboratory.played || root.laboratory.standing === Laboratory.Waiting
+            enabled: root.laboratory.shown < root.laboratory.played || root.laboratory.status === Laboratory.Waiting
             primary: enabled
             onClicked: root.laboratory.next()
         }
         PushButton {
             objectName: "laboratoryPlay"
-            readonly property bool over: root.ended || root.laboratory.standing === Laboratory.Failed
+            readonly property bool over: root.ended || root.laboratory.status === Laboratory.Failed
             width: 5.6 * Theme.bodySize
             text: over ? qsTr("Replay") : root.laboratory.playing ? qsTr("Pause") : qsTr("Play")
-            onClicked: over ? root.laboratory.again(root.laboratory.ruled) : root.laboratory.playOn()
+            onClicked: over ? root.laboratory.again(root.laboratory.ruleEnabled) : root.laboratory.togglePlayback()
         }
         PushButton {
             objectName: "laboratoryRuled"
             width: 15 * Theme.bodySize
-            text: root.laboratory.ruled ? qsTr("Without the rule") : qsTr("Replay with the rule →")
-            enabled: root.ended || root.laboratory.ruled
-            primary: enabled && !root.laboratory.ruled
-            onClicked: root.laboratory.again(!root.laboratory.ruled)
+            text: root.laboratory.ruleEnabled ? qsTr("Without the rule") : qsTr("Replay with the rule →")
+            enabled: root.ended || root.laboratory.ruleEnabled
+            primary: enabled && !root.laboratory.ruleEnabled
+            onClicked: root.laboratory.again(!root.laboratory.ruleEnabled)
         }
     }
     Flickable {
@@ -90,9 +91,9 @@ Card {
                 Repeater { model: root.laboratory.steps; Step {} }
             }
             Row {
-                visible: root.laboratory.ruled
+                visible: root.laboratory.ruleEnabled
                 spacing: Theme.gap
-                Repeater { model: root.laboratory.ruledSteps; Step { ruled: true } }
+                Repeater { model: root.laboratory.stepsWithRule; Step { ruleEnabled: true } }
             }
         }
     }

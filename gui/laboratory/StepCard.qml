@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// One step of a schedule: what happens, and what came of it.
+// This card shows one step of a schedule and its outcome.
 import QtQuick
 import Raftarium.Laboratory
 import Raftarium.Theme
@@ -11,9 +11,9 @@ Rectangle {
 
     required property stepRow row
     property bool here: false   // it is on the stage
-    property bool ruled: false  // of the play with the rule
-    property bool brief: false  // there is room for one text: what came of it, once it was played
-    readonly property bool lacks: row.decides && !ruled && !row.breaks
+    property bool ruleEnabled: false  // belongs to the run with the rule
+    property bool brief: false  // show only one text: the outcome, once the step has run
+    readonly property bool lacks: row.decides && !ruleEnabled && !row.breaks
     readonly property color ink: row.breaks || lacks ? Theme.color.danger : Theme.color.accent
     signal chosen()
 
@@ -24,8 +24,8 @@ Rectangle {
     activeFocusOnTab: true
     Keys.onReturnPressed: if (row.played) chosen()
     Accessible.role: Accessible.Button
-    Accessible.name: qsTr("Step %1: %2").arg(row.number).arg(row.asked)
-    Accessible.description: row.came
+    Accessible.name: qsTr("Step %1: %2").arg(row.number).arg(row.action)
+    Accessible.description: row.outcome
 
     DashedFrame { anchors.fill: parent; visible: root.lacks || root.row.prevented; color: root.lacks ? root.ink : Theme.color.dim; radius: Theme.radius; lineWidth: root.lacks ? 2 : 1 }
     Rectangle {
@@ -43,7 +43,7 @@ Rectangle {
     TextLabel {
         id: asked
         anchors { left: badge.right; right: parent.right; top: parent.top; margins: Theme.gap }
-        text: root.brief && root.row.played ? root.row.came : root.row.asked
+        text: root.brief && root.row.played ? root.row.outcome : root.row.action
         color: !root.row.played ? Theme.color.dim : root.brief && (root.row.breaks || root.row.decides) ? root.ink : Theme.color.text
         font.weight: root.brief ? Font.Normal : Font.DemiBold
         wrapMode: Text.Wrap
@@ -52,12 +52,12 @@ Rectangle {
     TextLabel {
         anchors { left: asked.left; right: asked.right; top: asked.bottom; topMargin: Theme.gapSmall; bottom: parent.bottom }
         visible: !root.brief
-        text: root.row.came
+        text: root.row.outcome
         color: root.row.breaks || root.lacks ? root.ink : Theme.color.dim
         wrapMode: Text.Wrap
         verticalAlignment: Text.AlignTop
     }
     HoverHandler { id: over }
-    Hint { text: root.row.asked + "\n" + root.row.came; shown: over.hovered && root.row.played }
+    Hint { text: root.row.action + "\n" + root.row.outcome; shown: over.hovered && root.row.played }
     TapHandler { enabled: root.row.played; onTapped: root.chosen() }
 }

@@ -16,10 +16,10 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr int kAnnouncedMs = 1200;  // a sentence stands before anything moves
-constexpr int kReadMs = 2000;       // what came of a step, before the next follows by itself
+constexpr int kAnnouncedMs = 1200;  // how long a caption is shown before its step runs
+constexpr int kReadMs = 2000;       // how long an outcome is shown during automatic playback
 
-// The instant after a step that was played, from 1; 0: that before the first.
+// Moves the playhead to just after a completed step, counted from 1. Step 0 is the moment before the first step.
 void showStep(Session& session, const std::vector<laboratory::StepReport>& reports, int step) {
     session.player()->pause();
     session.player()->seek(step == 0 ? reports.front().fromNs : reports.at(static_cast<std::size_t>(step) - 1).toNs);
@@ -31,13 +31,13 @@ Laboratory::Laboratory(Session& session, Session::Clock clock, QObject* parent)
     : QObject(parent), m_session(session), m_recorded(std::move(clock), session.settings()) {
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, [this] {
-        if (m_standing == Moving)
+        if (m_status == Moving)
             step();
-        else if (m_playing && m_standing == Waiting)
+        else if (m_playing && m_status == Waiting)
             announce();
     });
     connect(&m_session, &Session::phaseChanged, this, [this] {
-        if (m_standing == Preparing && m_session.phase() == Session::Failed)
+        if (m_status == Preparing && m_session.phase() == Session::Failed)
             fail({base::Errc::unavailable, m_session.phaseText().toStdString()});
     });
     m_session.actions()->setObjection(
@@ -70,24 +70,24 @@ void Laboratory::open(const QString& wanted) {
     if (const base::Status opened = tryOpen(wanted); !opened) m_session.actions()->say(say(opened.error()), {}, true);
 }
 
-void Laboratory::again(bool ruled) {
-    if (ruled && m_without.size() != m_schedule.steps.size()) return;  // there is nothing to compare it with
+void Laboratory::again(bool ruleEnabled) {
+    if (ruleEnabled && m_without.size() != m_schedule.steps.size()) return;  // there is no complete run to compare with
     release();
-    if (ruled && !m_ruled) keepRecording();
-    m_ruled = ruled;
+    if (ruleEnabled && !m_ruleEnabled) keepRecording();
+    m_ruleEnabled = ruleEnabled;
     m_playing = false;
     m_with.clear();
-    if (!ruled) m_without.clear();
+    if (!ruleEnabled) m_without.clear();
     m_shown = 0;
     showRecorded();
     m_error.clear();
-    stand(Preparing);
+    setStatus(Preparing);
     emit clusterAsked(laboratory::clusterFor(m_schedule));
 }
 
 void Laboratory::start() {
     laboratory::PlayOptions options;
-    options.withRule = m_ruled;
+    options.withRule = m_ruleEnabled;
     options.messageMs = m_hurried ? 0 : laboratory::kWatchedMessageMs;
     using Begun = base::Result<std::shared_ptr<laboratory::Player>>;
     onPool(
@@ -102,7 +102,7 @@ void Laboratory::start() {
             if (play != m_play) return;
             if (!begun) return fail(begun.error());
             m_player = std::move(*begun);
-            stand(Waiting);
+            setStatus(Waiting);
             if (m_playing) m_pause.start(m_hurried ? 0 : kReadMs);
         });
 }
@@ -111,9 +111,9 @@ void Laboratory::drop() {
     release();
     m_playing = false;
     m_schedule = {};
-    m_ruled = false;
+    m_ruleEnabled = false;
     m_shown = 0;
-    stand(Closed);
+    setStatus(Closed);
 }
 
 void Laboratory::leave() {
@@ -122,7 +122,7 @@ void Laboratory::leave() {
     emit left();
 }
 
-// The player may still wait for members or for clients.
+// The player may still be waiting for nodes or clients.
 void Laboratory::release() {
     ++m_play;
     m_pause.stop();
@@ -131,8 +131,8 @@ void Laboratory::release() {
     QThreadPool::globalInstance()->start([player = std::exchange(m_player, nullptr)]() mutable { player.reset(); });
 }
 
-void Laboratory::stand(Standing standing) {
-    m_standing = standing;
+void Laboratory::setStatus(Status status) {
+    m_status = status;
     listSteps();
     emit changed();
 }
@@ -140,23 +140,23 @@ void Laboratory::stand(Standing standing) {
 void Laboratory::fail(const base::Error& error) {
     m_error = say(error);
     m_playing = false;
-    stand(Failed);
+    setStatus(Failed);
     emit failed(m_error);
 }
 
 void Laboratory::next() {
     if (m_shown < played())
         show(m_shown + 1);
-    else if (m_standing == Waiting)
+    else if (m_status == Waiting)
         announce();
-    else if (m_standing == Ended && !m_ruled)
+    else if (m_status == Ended && !m_ruleEnabled)
         again(true);
 }
 
 void Laboratory::back() { show(m_shown - 1); }
 
 void Laboratory::show(int wanted) {
-    if (m_standing == Moving) return;
+    if (m_status == Moving) return;
     m_shown = std::clamp(wanted, 0, played());
     if (m_shown == played()) {
         m_session.player()->follow();
@@ -177,14 +177,14 @@ void Laboratory::keepRecording() {
 }
 
 void Laboratory::showRecorded() {
-    if (m_ruled) showStep(m_recorded, m_without, m_shown);
+    if (m_ruleEnabled) showStep(m_recorded, m_without, m_shown);
 }
 
-void Laboratory::playOn() {
-    if (m_standing == Ended || m_standing == Failed) return;
+void Laboratory::togglePlayback() {
+    if (m_status == Ended || m_status == Failed) return;
     m_playing = !m_playing;
     if (m_playing) show(played());
-    if (m_playing && m_standing == Waiting)
+    if (m_playing && m_status == Waiting)
         announce();
     else
         emit changed();
@@ -192,7 +192,7 @@ void Laboratory::playOn() {
 
 void Laboratory::announce() {
     m_session.player()->follow();
-    stand(Moving);
+    setStatus(Moving);
     m_pause.start(m_hurried ? 0 : kAnnouncedMs);
 }
 
@@ -206,13 +206,13 @@ void Laboratory::step() {
 
 void Laboratory::take(base::Result<laboratory::StepReport> report) {
     if (!report) return fail(report.error());
-    (m_ruled ? m_with : m_without).push_back(std::move(*report));
+    (m_ruleEnabled ? m_with : m_without).push_back(std::move(*report));
     m_shown = played();
     showRecorded();
-    if (m_ruled && !m_difference) m_difference = laboratory::firstDifference(m_without, m_with);
+    if (m_ruleEnabled && !m_difference) m_difference = laboratory::firstDifference(m_without, m_with);
     const bool ended = reports().size() == m_schedule.steps.size();
     if (ended) m_playing = false;
-    stand(ended ? Ended : Waiting);
+    setStatus(ended ? Ended : Waiting);
     if (ended) emit arrived();
     if (m_playing) m_pause.start(m_hurried ? 0 : kReadMs);
 }

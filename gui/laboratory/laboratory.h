@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The laboratory in the window: a rule of Raft is taken away, and a schedule shows on real processes what breaks; then
-// the same with the rule. The cluster for it is opened and taken away by the program around this
-// (gui/app/lesson_cluster.h).
+// Laboratory is the model behind Break Raft. It plays a schedule on real processes with one rule disabled, and then
+// again with the rule enabled. The application opens and removes the cluster (gui/app/lesson_cluster.h).
 //
-// Threads: lives on the GUI thread; members are waited for on the pool.
+// It lives on the GUI thread and waits for the nodes on the thread pool.
 #pragma once
 
 #include "cluster/laboratory/player.h"
@@ -28,57 +27,58 @@ class Laboratory : public QObject {
     QML_UNCREATABLE("made by the application")
     Q_PROPERTY(raftarium::gui::Rows* schedules READ schedules CONSTANT)  // of scheduleRow
     Q_PROPERTY(bool active READ active NOTIFY changed)
-    Q_PROPERTY(Standing standing READ standing NOTIFY changed)
+    Q_PROPERTY(Status status READ status NOTIFY changed)
     Q_PROPERTY(QString name READ name NOTIFY changed)
     Q_PROPERTY(QString title READ title NOTIFY changed)
-    Q_PROPERTY(QString sentence READ sentence NOTIFY changed)  // about the step that is shown
-    Q_PROPERTY(QStringList looks READ looks NOTIFY changed)    // of the stage, as StageItem has them
-    // The play without the rule as a recording, at the step that is shown of the play with it.
+    Q_PROPERTY(QString sentence READ sentence NOTIFY changed)  // the current step's caption
+    Q_PROPERTY(QStringList looks READ looks NOTIFY changed)    // see StageItem::looks
+    // A recording of the run without the rule, kept at the same step as the run with the rule.
     Q_PROPERTY(raftarium::gui::Session* recorded READ recorded CONSTANT)
     Q_PROPERTY(QString recordedLight READ recordedLight NOTIFY changed)
 
-    Q_PROPERTY(raftarium::gui::Rows* steps READ steps CONSTANT)            // of stepRow: without the rule
-    Q_PROPERTY(raftarium::gui::Rows* ruledSteps READ ruledSteps CONSTANT)  // with it; empty until it is asked for
-    Q_PROPERTY(bool ruled READ ruled NOTIFY changed)                       // the members that run have the rule
-    Q_PROPERTY(int shown READ shown NOTIFY changed)  // the step on the stage, from 1; 0: before the first
+    Q_PROPERTY(raftarium::gui::Rows* steps READ steps CONSTANT)                  // stepRow items, without the rule
+    Q_PROPERTY(raftarium::gui::Rows* stepsWithRule READ stepsWithRule CONSTANT)  // empty until that run starts
+    Q_PROPERTY(bool ruleEnabled READ ruleEnabled NOTIFY changed)                 // the running nodes have the rule
+    Q_PROPERTY(int shown READ shown NOTIFY changed)  // the current step, from 1; 0 before the first
     Q_PROPERTY(int played READ played NOTIFY changed)
-    Q_PROPERTY(bool playing READ playing NOTIFY changed)  // one step after the other, by itself
+    Q_PROPERTY(bool playing READ playing NOTIFY changed)  // steps advance automatically
     Q_PROPERTY(int held READ held NOTIFY changed)         // so many messages wait
 
-    // The rule that is missing, what members do without it, what it costs, and where it spoke last.
+    // The disabled rule, what nodes do without it, its cost, and the last step that it would have rejected.
     Q_PROPERTY(QString rule READ rule NOTIFY changed)
     Q_PROPERTY(QString without READ without NOTIFY changed)
     Q_PROPERTY(QString costs READ costs NOTIFY changed)
     Q_PROPERTY(raftarium::gui::ObjectionRow objection READ objection NOTIFY changed)
-    // The light that is red by the step that is shown; empty: none.
+    // The safety check that is violated at the current step, or an empty string.
     Q_PROPERTY(QString light READ light NOTIFY changed)
     Q_PROPERTY(QList<raftarium::gui::FactRow> facts READ facts NOTIFY changed)
 
 public:
-    // Preparing: the members start. Waiting: for the next step. Moving: a step is under way. Ended: all were played.
-    enum Standing { Closed, Preparing, Waiting, Moving, Ended, Failed };
-    Q_ENUM(Standing)
+    // Preparing: the nodes are starting. Waiting: ready for the next step. Moving: a step is running. Ended: all steps
+    // have run.
+    enum Status { Closed, Preparing, Waiting, Moving, Ended, Failed };
+    Q_ENUM(Status)
 
     Laboratory(Session& session, Session::Clock clock, QObject* parent = nullptr);
     ~Laboratory() override;
 
     void setLanguage(const QString& name);  // "en", "zh_CN"
 
-    // Nobody watches: no time to read, and messages arrive at once.
+    // For unattended runs: skips the reading pauses and delivers messages immediately.
     void setHurried(bool on) { m_hurried = on; }
 
     Rows* schedules() { return &m_schedules; }
     Rows* steps() { return &m_steps; }
-    Rows* ruledSteps() { return &m_ruledSteps; }
-    bool active() const { return m_standing != Closed; }
-    Standing standing() const { return m_standing; }
+    Rows* stepsWithRule() { return &m_stepsWithRule; }
+    bool active() const { return m_status != Closed; }
+    Status status() const { return m_status; }
     QString name() const { return QString::fromStdString(m_schedule.name); }
     QString title() const { return inLanguage(m_schedule.title); }
     QString sentence() const;
     QStringList looks() const;
     Session* recorded() { return &m_recorded; }
     QString recordedLight() const { return lightOf(m_without); }
-    bool ruled() const { return m_ruled; }
+    bool ruleEnabled() const { return m_ruleEnabled; }
     int shown() const { return m_shown; }
     int played() const { return static_cast<int>(reports().size()); }
     bool playing() const { return m_playing; }
@@ -90,17 +90,17 @@ public:
     QString light() const { return lightOf(reports()); }
     QList<FactRow> facts() const;
 
-    // Opens the laboratory with this schedule: one that comes with the program, or a file.
+    // Opens Break Raft with a built-in schedule or a schedule file.
     base::Status tryOpen(const QString& schedule);
     Q_INVOKABLE void open(const QString& schedule);
     Q_INVOKABLE void leave();
-    Q_INVOKABLE void next();             // the next step; in the past the one after that which is shown
-    Q_INVOKABLE void back();             // looks at the step before
-    Q_INVOKABLE void show(int step);     // one that was played
-    Q_INVOKABLE void playOn();           // all that are left, or stops that
-    Q_INVOKABLE void again(bool ruled);  // from the beginning, with new processes
+    Q_INVOKABLE void next();                   // runs the next step, or shows it if it has already run
+    Q_INVOKABLE void back();                   // shows the previous step
+    Q_INVOKABLE void show(int step);           // one that was played
+    Q_INVOKABLE void togglePlayback();         // starts or stops playing the remaining steps
+    Q_INVOKABLE void again(bool ruleEnabled);  // restarts with new processes
 
-    // For whoever opens the cluster: it is there; it is gone for something else.
+    // The owner of the cluster calls these when the cluster is ready, and when something else has replaced it.
     void start();
     void drop();
 
@@ -109,21 +109,21 @@ signals:
     void clusterAsked(control::CreateOptions cluster);
     void left();
     void failed(const QString& why);
-    void arrived();  // what was asked for stands on the stage
+    void arrived();  // the requested step is now shown
 
 private:
     using Reports = std::vector<laboratory::StepReport>;
 
     QString inLanguage(const schedule::Words& words) const;
-    const Reports& reports() const { return m_ruled ? m_with : m_without; }
+    const Reports& reports() const { return m_ruleEnabled ? m_with : m_without; }
     const laboratory::StepReport* shownReport() const;
     QString lightOf(const Reports& reports) const;
     void keepRecording();
     void showRecorded();
     void list();
     void listSteps();
-    std::vector<StepRow> rowsOf(const Reports& reports, bool ruled) const;
-    void stand(Standing standing);
+    std::vector<StepRow> rowsOf(const Reports& reports, bool ruleEnabled) const;
+    void setStatus(Status status);
     void fail(const base::Error& error);
     void announce();
     void step();
@@ -133,18 +133,18 @@ private:
     Session& m_session;
     Session m_recorded;
     RowModel<ScheduleRow> m_schedules;
-    RowModel<StepRow> m_steps, m_ruledSteps;
+    RowModel<StepRow> m_steps, m_stepsWithRule;
     schedule::Schedule m_schedule;
-    std::shared_ptr<laboratory::Player> m_player;  // null until the members rest
+    std::shared_ptr<laboratory::Player> m_player;  // null until the nodes are idle
     Reports m_without, m_with;
     std::optional<laboratory::Difference> m_difference;
-    std::uint64_t m_play = 0;  // whoever comes from an earlier one comes too late
-    Standing m_standing = Closed;
+    std::uint64_t m_play = 0;  // identifies the run, so that stale results are ignored
+    Status m_status = Closed;
     QString m_error;
-    QTimer m_pause;  // while a sentence is read: before a step, and between two that follow by themselves
+    QTimer m_pause;  // the reading pause before a step and between automatic steps
     int m_shown = 0;
     std::string m_language{base::kEnglish};
-    bool m_ruled = false, m_playing = false, m_hurried = false;
+    bool m_ruleEnabled = false, m_playing = false, m_hurried = false;
 };
 
 }  // namespace raftarium::gui

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the laboratory shows: lists and sentences in the language of the window.
+// This file holds the part of Laboratory that builds its lists and captions in the current language.
 #include "cluster/schedule/library.h"
 #include "gui/laboratory/laboratory.h"
-#include "gui/lessons/play_looks.h"
+#include "gui/lessons/schedule_looks.h"
 #include "gui/models/text/say.h"
 
 #include <algorithm>
@@ -17,7 +17,7 @@ QString Laboratory::inLanguage(const schedule::Words& words) const {
 
 void Laboratory::list() {
     std::vector<ScheduleRow> rows;
-    // In the order of the rules, which begins with votes and ends with those without which nothing breaks.
+    // Sort by rule. The voting rules come first, and the rules that do not affect safety come last.
     std::vector<schedule::Schedule> all(schedule::schedules().begin(), schedule::schedules().end());
     std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.without < b.without; });
     for (const schedule::Schedule& one : all) {
@@ -30,22 +30,22 @@ void Laboratory::list() {
 
 void Laboratory::listSteps() {
     m_steps.show(rowsOf(m_without, false));
-    m_ruledSteps.show(m_ruled ? rowsOf(m_with, true) : std::vector<StepRow>());
+    m_stepsWithRule.show(m_ruleEnabled ? rowsOf(m_with, true) : std::vector<StepRow>());
 }
 
-std::vector<StepRow> Laboratory::rowsOf(const Reports& reports, bool ruled) const {
+std::vector<StepRow> Laboratory::rowsOf(const Reports& reports, bool ruleEnabled) const {
     std::vector<StepRow> rows;
     for (std::size_t at = 0; at < m_schedule.steps.size(); ++at) {
         StepRow row;
         row.number = static_cast<int>(at) + 1;
-        row.asked = say(schedule::textOf(m_schedule.steps[at]));
+        row.action = say(schedule::textOf(m_schedule.steps[at]));
         row.decides = m_difference && m_difference->step == at;
         if (at < reports.size()) {
             row.played = true;
-            row.came = say(reports[at].said);
+            row.outcome = say(reports[at].said);
             row.prevented = !reports[at].happened;
             row.breaks = reports[at].broken && laboratory::stepOf(reports.back().broken->later, reports) == at + 1;
-            if (!m_difference && !ruled) row.decides = reports[at].objection.has_value();
+            if (!m_difference && !ruleEnabled) row.decides = reports[at].objection.has_value();
         }
         rows.push_back(std::move(row));
     }
@@ -57,27 +57,28 @@ const laboratory::StepReport* Laboratory::shownReport() const {
 }
 
 QString Laboratory::sentence() const {
-    if (m_standing == Failed) return m_error;
-    if (m_standing == Preparing)
-        return m_ruled ? tr("Starting new processes with the rule enabled.")
-                       : tr("Starting the processes with one rule disabled.");
-    // The step that is under way is told before anything moves.
-    if (m_standing == Moving) {
+    if (m_status == Failed) return m_error;
+    if (m_status == Preparing)
+        return m_ruleEnabled ? tr("Starting new processes with the rule enabled.")
+                             : tr("Starting the processes with one rule disabled.");
+    // Describe the running step before it is animated.
+    if (m_status == Moving) {
         const schedule::Step& coming = m_schedule.steps[reports().size()];
-        return coming.say.empty() || m_ruled ? tr("%1.").arg(say(schedule::textOf(coming))) : inLanguage(coming.say);
+        return coming.say.empty() || m_ruleEnabled ? tr("%1.").arg(say(schedule::textOf(coming)))
+                                                   : inLanguage(coming.say);
     }
     const laboratory::StepReport* report = shownReport();
     if (!report)
-        return m_ruled ? tr("The rule is enabled again. The same steps now run on new processes.")
-                       : tr("These nodes are missing a rule. %1").arg(without());
-    const schedule::Words& ending = m_ruled ? m_schedule.with : m_schedule.about;
-    const bool asWritten = report->broken.has_value() == (!m_ruled && m_schedule.breaks.has_value());
+        return m_ruleEnabled ? tr("The rule is enabled again. The same steps now run on new processes.")
+                             : tr("These nodes are missing a rule. %1").arg(without());
+    const schedule::Words& ending = m_ruleEnabled ? m_schedule.with : m_schedule.about;
+    const bool asWritten = report->broken.has_value() == (!m_ruleEnabled && m_schedule.breaks.has_value());
     if (report->step + 1 == m_schedule.steps.size() && asWritten && !ending.empty()) return inLanguage(ending);
     if (!report->happened) return tr("This step cannot happen: %1.").arg(say(report->said));
     return tr("%1. %2.").arg(say(schedule::textOf(m_schedule.steps[report->step])), say(report->said));
 }
 
-QStringList Laboratory::looks() const { return looksOfPlay(m_schedule); }
+QStringList Laboratory::looks() const { return looksForSchedule(m_schedule); }
 
 int Laboratory::held() const {
     const laboratory::StepReport* report = shownReport();

@@ -2,13 +2,13 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The band above the picture while a lesson is open: its sentence with the new words, and what can be done about it. The
-// way on stands with the timeline (Ways.qml). What is said changes nothing else: the band is always as high. Where there
+// way on stands with the timeline (StepButtons.qml). What is said changes nothing else: the band is always as high. Where there
 // is no room beside the picture, a question stands here, and makes the band higher.
 import QtQuick
 import Raftarium.Lessons
 import Raftarium.Theme
 
-SentenceBand {
+CaptionFrame {
     id: root
 
     required property LessonPlayer lessons

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Beside the picture of an election: a bar for each member's timer, the shortest first.
+// This item appears next to an election and shows a bar for each node's election timer, shortest first.
 pragma ComponentBehavior: Bound
 
 import QtQuick

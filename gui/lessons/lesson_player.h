@@ -71,7 +71,7 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(bool revealed READ revealed NOTIFY changed)
     Q_PROPERTY(bool urged READ urged NOTIFY changed)          // the reveal was asked for before anything was predicted
     Q_PROPERTY(QVariantList marks READ marks NOTIFY changed)  // {question, chosen, actual, answer, right, review}
-    // All that was said until now, for what is taken home (gui/export/hand_out.h): {at, text, lesson, title, askedAt,
+    // All that was said until now, for what is taken home (gui/export/handout.h): {at, text, lesson, title, askedAt,
     // question, choices, right}, as observe::Caption; texts are maps from language code to text.
     Q_PROPERTY(QVariantList said READ said NOTIFY changed)
     Q_PROPERTY(QVariantMap next READ next NOTIFY changed)  // of `all`: the one after this; empty: there is none

@@ -6,7 +6,7 @@
 #include "cluster/schedule/library.h"
 #include "gui/lessons/lesson_player.h"
 #include "gui/lessons/mark_sheet.h"
-#include "gui/lessons/play_looks.h"
+#include "gui/lessons/schedule_looks.h"
 #include "gui/models/text/say.h"
 
 #include <QRegularExpression>
@@ -112,7 +112,7 @@ QStringList LessonPlayer::looks() const {
     QStringList out;
     if (!m_run) return out;
     if (const schedule::Schedule* played = schedule::scheduleCalled(m_run->lesson().played))
-        return looksOfPlay(*played);
+        return looksForSchedule(*played);
     if (m_run->lesson().looks.empty()) return out;
     out.append(QStringLiteral("values"));
     if (sheet()) out << QStringLiteral("sheet") << QStringLiteral("quiet");

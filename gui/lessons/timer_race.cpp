@@ -10,7 +10,7 @@ namespace raftarium::gui {
 
 std::vector<TimerRow> timersOfElection(const observe::History& history, observe::TimeNs atNs) {
     constexpr std::size_t kLookedAt = 100'000;
-    constexpr observe::TimeNs kBeforeNs = 1'000'000;  // the timer is drawn anew in the instant in which it runs out
+    constexpr observe::TimeNs kBeforeNs = 1'000'000;  // the timeout is randomized again as soon as it expires
     observe::NodeId first = 0;
     observe::TimeNs outNs = 0;
     std::map<std::pair<observe::NodeId, observe::NodeId>, observe::TimeNs> votes;  // by voter and candidate
@@ -24,7 +24,7 @@ std::vector<TimerRow> timersOfElection(const observe::History& history, observe:
                               first = event.node;
                               outNs = event.atNs;
                           }
-                          return first == 0 || !change || change->leader == 0;  // back to where there was a leader
+                          return first == 0 || !change || change->leader == 0;  // search back to the last leader
                       });
     if (first == 0) return {};
     const observe::ClusterState state = history.stateBefore(history.positionAt(outNs - kBeforeNs));

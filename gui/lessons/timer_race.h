@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Whose election timer ran out first, in the last election of a session.
+// TimerRace shows whose election timer expired first in a session's most recent election.
 #pragma once
 
 #include "gui/models/row_model.h"
@@ -14,8 +14,8 @@ struct TimerRow {
     QML_VALUE_TYPE(timerRow)
     Q_PROPERTY(QString name MEMBER name CONSTANT)
     Q_PROPERTY(
-        qreal timeoutS MEMBER timeoutS CONSTANT)       // when it would have run out, from the start of the first one's
-    Q_PROPERTY(qreal waitedS MEMBER waitedS CONSTANT)  // until it ran out, or its member voted
+        qreal timeoutS MEMBER timeoutS CONSTANT)       // when it would have expired, from the start of the first timer
+    Q_PROPERTY(qreal waitedS MEMBER waitedS CONSTANT)  // until it expired or its node voted
     Q_PROPERTY(bool voted MEMBER voted CONSTANT)       // for the first one
 
 public:
@@ -25,7 +25,7 @@ public:
     friend bool operator==(const TimerRow&, const TimerRow&) = default;
 };
 
-// The shortest first; empty if no timer has run out up to `atNs`.
+// Returns the timers, shortest first. The result is empty if no timer has expired by `atNs`.
 std::vector<TimerRow> timersOfElection(const observe::History& history, observe::TimeNs atNs);
 
 class TimerRace : public QObject {
@@ -33,7 +33,7 @@ class TimerRace : public QObject {
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)  // of timerRow
     Q_PROPERTY(qreal longestS READ longestS NOTIFY changed)
-    Q_PROPERTY(QString lead READ lead NOTIFY changed)  // of the first over the second, as a sentence
+    Q_PROPERTY(QString lead READ lead NOTIFY changed)  // a sentence about the first timer's lead
 
 public:
     using QObject::QObject;

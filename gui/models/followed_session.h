@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The session that a view or an item shows. It is used like a pointer, and is null once the session is gone.
+// FollowedSession refers to the session that a view or item shows. It is used like a pointer, and becomes null when the
+// session is destroyed.
 #pragma once
 
 #include "gui/models/session.h"
@@ -12,7 +13,7 @@ namespace raftarium::gui {
 
 class FollowedSession {
 public:
-    // Ends all connections from the session before, and from its parts, to `follower`. False: it is the same session.
+    // Disconnects `follower` from the previous session and its parts. Returns false if the session is unchanged.
     bool follow(Session* session, const QObject* follower) {
         if (session == m_session) return false;
         if (m_session) m_session->release(follower);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A list for QML whose rows are structs. A row's type says what a delegate gets, by name and with its type:
+// RowModel is a list model for QML whose rows are structs. The row type declares the names and types of the properties
+// that a delegate receives:
 //
 //     struct LeaseRow {
 //         Q_GADGET
@@ -18,8 +19,8 @@
 //     Repeater { model: view.leases; LeaseLine { required property leaseRow row } }      // the whole row, or
 //     Repeater { model: view.leases; TextLabel { required property string name } }       // what is needed of it
 //
-// A view owns a RowModel<LeaseRow> and offers it as a property of type raftarium::gui::Rows*. Other structs with
-// QML_VALUE_TYPE can be properties of rows and of views, alone or in a QList.
+// A view owns a RowModel<LeaseRow> and exposes it as a property of type raftarium::gui::Rows*. Other structs with
+// QML_VALUE_TYPE can be properties of rows and views, alone or in a QList.
 #pragma once
 
 #include <QAbstractListModel>
@@ -33,7 +34,7 @@
 
 namespace raftarium::gui {
 
-// What QML knows of such a list.
+// Rows is the base class that QML sees.
 class Rows : public QAbstractListModel {
     Q_OBJECT
     QML_ELEMENT
@@ -53,8 +54,8 @@ concept RowWithKey = requires(const Row& row) {
     row.key() < row.key();
 };
 
-// Row is a struct as above, with operator==. With key(), different for each row, a row that stands elsewhere is moved,
-// and its delegate with it. Without one, a row is what stands at its place.
+// Row is a struct as above, with operator==. If it has a unique key(), a row that changes position is moved together
+// with its delegate. Otherwise rows are identified by position.
 template <typename Row>
 class RowModel : public Rows {
 public:
@@ -62,7 +63,7 @@ public:
 
     const std::vector<Row>& rows() const { return m_rows; }
 
-    // The rows from now on. Views hear of the differences alone.
+    // Replaces the rows and notifies views of the differences only.
     void show(std::vector<Row> wanted) {
         if (wanted == m_rows) return;
         const std::size_t before = m_rows.size();
@@ -100,7 +101,7 @@ public:
     }
 
 private:
-    static constexpr int kWholeRow = Qt::UserRole;  // the properties follow it, in their order
+    static constexpr int kWholeRow = Qt::UserRole;  // the roles of the properties follow, in order
 
     static auto keysOf(const std::vector<Row>& rows) {
         if constexpr (RowWithKey<Row>) {
@@ -113,7 +114,7 @@ private:
             return rows.size();
         }
     }
-    // Whether no row stands for it yet; `known` are the keys of those that do, or their number.
+    // Returns whether this row is new. `known` holds the keys of the existing rows, or their count.
     template <typename Known>
     static bool isNew(const Known& known, const Row& row, std::size_t at) {
         if constexpr (RowWithKey<Row>)
@@ -153,7 +154,7 @@ private:
                       std::make_move_iterator(from.begin() + static_cast<std::ptrdiff_t>(end)));
         endInsertRows();
     }
-    // The row that stands for this one comes to its place, and says what it says.
+    // Moves the matching row to position `at` and updates its values.
     void put(Row row, std::size_t at) {
         const auto place = m_rows.begin() + static_cast<std::ptrdiff_t>(at);
         const auto found = std::find_if(place, m_rows.end(), [&](const Row& each) { return isSame(each, row); });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A row of a form: what is asked, and behind it where the answer goes.
+// This form row shows a label followed by its input.
 import QtQuick
 import Raftarium.Theme
 
@@ -9,7 +9,7 @@ Item {
     id: root
 
     property string label
-    property string option  // of the command line that says the same
+    property string option  // the equivalent command-line option
     property real labelWidth: 11.2 * Theme.bodySize
     default property alias inside: slot.data
 

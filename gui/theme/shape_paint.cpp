@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A drawing as a picture: what the software renderer shows, and what is saved.
+// This file paints a shape list with QPainter, for the software renderer and for export.
 #include "gui/theme/shape_list.h"
 
 #include <QPainter>

@@ -7,7 +7,7 @@
 
 namespace raftarium::gui {
 
-// The visible item of this name at or below `from`; null if there is none.
+// Returns the visible item with this name at or below `from`, or null if there is none.
 inline QQuickItem* shownItem(QQuickItem* from, const char* name) {
     if (!from->isVisible()) return nullptr;
     if (from->objectName() == QLatin1String(name)) return from;

@@ -6,7 +6,7 @@
 #include "cluster/control/controller.h"
 #include "gui/app/cluster_link.h"
 #include "gui/app/cluster_visit.h"
-#include "gui/app/opening/guest_rights.h"
+#include "gui/app/opening/remote_access.h"
 #include "gui/panels/console/console_model.h"
 #include "gui/panels/storage/store_poll.h"
 #include "tests/gui/scene.h"
@@ -174,7 +174,7 @@ private:
         QVERIFY(!session.actions()->cluster()->apply(control::Put{"k", "x"}).ok());
         QCOMPARE(revision(), before);
 
-        gui::GuestRights rights;
+        gui::RemoteAccess rights;
         rights.setSession(&session);
         rights.setWrites(true);
         QVERIFY(session.api()->writable());

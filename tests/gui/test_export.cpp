@@ -7,7 +7,7 @@
 #include "cluster/observe/trace/trace_file.h"
 #include "gui/app/window.h"
 #include "gui/export/exporter.h"
-#include "gui/export/hand_out.h"
+#include "gui/export/handout.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
 #include "tests/observe/synthetic_cluster.h"
@@ -164,9 +164,9 @@ void TestExport::recordingOpensAgain() {
 }
 
 void TestExport::whatAClassTakesHome() {
-    HandOut handOut;
+    Handout handOut;
     handOut.setProperty("session", QVariant::fromValue(m_session.get()));
-    QSignalSpy saved(&handOut, &HandOut::saved), failed(&handOut, &HandOut::failed);
+    QSignalSpy saved(&handOut, &Handout::saved), failed(&handOut, &Handout::failed);
     const QVariantMap sentence{{"en", "A leader was elected."}, {"zh_CN", "选出了领导者。"}};
     const QVariantMap caption{{"at", static_cast<qlonglong>(m_model.startNs + 3 * kSecond)}, {"text", sentence}};
     handOut.make(scene(), path("home"), false, {caption}, QStringLiteral("✓ Nobody"));

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The laboratory in the whole app, on real processes and by keys alone; and a lesson in which a rule comes back.
+// These tests run Break Raft in the whole app, on real processes and by keyboard alone. They also run a lesson that
+// enables a rule again.
 #include "gui/app/application.h"
 #include "gui/lessons/timer_race.h"
 #include "tests/gui/scene.h"
@@ -34,7 +35,7 @@ private slots:
         auto& lab = part<Laboratory>("laboratory");
         auto& session = part<Session>("session");
         lab.setHurried(true);
-        QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Waiting, kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.status(), Laboratory::Waiting, kPatienceMs);
         QCOMPARE(shown("laboratoryHead"), "Real processes, one rule disabled");
         session.actions()->node(Actions::Kill, QStringLiteral("n1"));
         QTRY_VERIFY(shown("lessonNotice").contains("cannot be controlled"));
@@ -44,12 +45,12 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(lab.played(), 1, kPatienceMs);
         QCOMPARE(lab.held(), 2);
         press(Qt::Key_Space);
-        QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Ended, kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.status(), Laboratory::Ended, kPatienceMs);
         QCOMPARE(shown("laboratoryLight"), "Election safety is violated");
         QCOMPARE(lab.facts(), (QList<FactRow>{{"n1 is the leader in term 2.", 4}, {"n2 is the leader in term 2.", 6}}));
         QCOMPARE(lab.objection().step, 5);
         QVERIFY(shown("laboratoryObjection").contains("rejected"));
-        QTRY_COMPARE(leadersOf(session), 2);  // the red light did not stop the picture at the second vote
+        QTRY_COMPARE(leadersOf(session), 2);  // the violation did not pause playback at the second vote
 
         press(Qt::Key_Left);
         press(Qt::Key_Left);
@@ -57,9 +58,9 @@ private slots:
         QTRY_COMPARE(leadersOf(session), 1);
 
         for (int times = 0; times < 3; ++times) press(Qt::Key_PageDown);
-        QVERIFY(lab.ruled());
+        QVERIFY(lab.ruleEnabled());
         press(Qt::Key_Space);
-        QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Ended, kPatienceMs);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.status(), Laboratory::Ended, kPatienceMs);
         QCOMPARE(lab.light(), QString());
         QTRY_COMPARE(leadersOf(session), 1);
         QTRY_COMPARE(leadersOf(*lab.recorded()), 2);
@@ -74,7 +75,7 @@ private slots:
         auto& lab = part<Laboratory>("laboratory");
         lab.setHurried(true);
         for (int step = 0; step < 3; ++step) {
-            QTRY_COMPARE_WITH_TIMEOUT(lab.standing(), Laboratory::Waiting, kPatienceMs);
+            QTRY_COMPARE_WITH_TIMEOUT(lab.status(), Laboratory::Waiting, kPatienceMs);
             lab.next();
         }
         lab.leave();

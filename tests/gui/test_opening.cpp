@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What people type, paste and drop to open something: found by what it is, and read as it was meant.
+// These tests check how the app detects and parses what users type, paste or drop to open something.
 #include "gui/app/cluster_opener.h"
-#include "gui/app/opening/typed_addresses.h"
+#include "gui/app/opening/parse_addresses.h"
 #include "gui/files/file_list.h"
 #include "tests/runner/test_class.h"
 
@@ -81,7 +81,7 @@ void TestOpening::addresses_data() {
 
 void TestOpening::addresses() {
     QFETCH(QString, typed);
-    const auto found = addressesOfTyped(typed);
+    const auto found = parseAddresses(typed);
     QVERIFY2(found.ok(), found.ok() ? "" : found.error().text.c_str());
     QStringList all;
     for (const std::string& one : *found) all << QString::fromStdString(one);
@@ -90,7 +90,7 @@ void TestOpening::addresses() {
 
 void TestOpening::wrongAddressesAreNamed() {
     for (const char* typed : {"", " , ", "a:99999", "ftp://a:1"}) {
-        const auto found = addressesOfTyped(QString::fromLatin1(typed));
+        const auto found = parseAddresses(QString::fromLatin1(typed));
         QVERIFY2(!found.ok(), typed);
         QVERIFY(!found.error().text.empty());
     }
@@ -102,17 +102,17 @@ void TestOpening::pathsAreKnownByWhatIsThere() {
     const QString other = write("notes.txt", "RAFT");
     const QString segment = write("etcd/member/wal/0000000000000000-0000000000000000.wal", QByteArray(64, '\0'));
     const QString spec = write("old/cluster.json", "{}");
-    QVERIFY(seenAt(recording) == (PathSeen{PathKind::Recording, recording}));
-    QVERIFY(seenAt(snapshot) == (PathSeen{PathKind::Snapshot, snapshot}));
-    QCOMPARE(seenAt(other).kind, PathKind::Other);
-    QVERIFY(seenAt(segment) == (PathSeen{PathKind::Log, m_folder.filePath("etcd/member/wal")}));
-    QCOMPARE(seenAt(m_folder.filePath("etcd/")).kind, PathKind::Log);
-    QVERIFY(seenAt(spec) == (PathSeen{PathKind::Cluster, m_folder.filePath("old")}));
-    QCOMPARE(seenAt(m_folder.filePath("old")).kind, PathKind::Cluster);
-    QCOMPARE(seenAt(m_folder.path()).kind, PathKind::Folder);
-    QCOMPARE(seenAt(m_folder.filePath("none")).kind, PathKind::Missing);
-    QCOMPARE(seenAt({}).kind, PathKind::Missing);
-    QCOMPARE(seenAt("/dev/null").kind, PathKind::Other);
+    QVERIFY(inspectPath(recording) == (PathInfo{PathKind::Recording, recording}));
+    QVERIFY(inspectPath(snapshot) == (PathInfo{PathKind::Snapshot, snapshot}));
+    QCOMPARE(inspectPath(other).kind, PathKind::Other);
+    QVERIFY(inspectPath(segment) == (PathInfo{PathKind::Log, m_folder.filePath("etcd/member/wal")}));
+    QCOMPARE(inspectPath(m_folder.filePath("etcd/")).kind, PathKind::Log);
+    QVERIFY(inspectPath(spec) == (PathInfo{PathKind::Cluster, m_folder.filePath("old")}));
+    QCOMPARE(inspectPath(m_folder.filePath("old")).kind, PathKind::Cluster);
+    QCOMPARE(inspectPath(m_folder.path()).kind, PathKind::Folder);
+    QCOMPARE(inspectPath(m_folder.filePath("none")).kind, PathKind::Missing);
+    QCOMPARE(inspectPath({}).kind, PathKind::Missing);
+    QCOMPARE(inspectPath("/dev/null").kind, PathKind::Other);
 }
 
 void TestOpening::aPathIsListedWhileItIsTyped() {
@@ -124,8 +124,7 @@ void TestOpening::aPathIsListedWhileItIsTyped() {
     };
     list.setPath(m_folder.path() + "/");
     QTRY_VERIFY(list.known());
-    QCOMPARE(names(),
-             QStringList({"etcd", "old", "all.backup", "lecture"}));  // folders first; nothing else can be opened
+    QCOMPARE(names(), QStringList({"etcd", "old", "all.backup", "lecture"}));  // folders first; other files are hidden
     QCOMPARE(list.others(), 1);
     QCOMPARE(list.kind(), PathKind::Folder);
     list.setPath(m_folder.path() + "/LE");
@@ -174,15 +173,15 @@ void TestOpening::sizesAndCounts_data() {
 
 void TestOpening::sizesAndCounts() {
     QFETCH(QString, typed);
-    QTEST(qint64(sizeOfTyped(typed).value_or(-1)), "size");
-    QCOMPARE(countOfTyped("100,000"), std::optional<std::int64_t>(100'000));
-    QCOMPARE(countOfTyped("10 000"), std::optional<std::int64_t>(10'000));
-    QVERIFY(!countOfTyped("ten"));
+    QTEST(qint64(parseSizeInput(typed).value_or(-1)), "size");
+    QCOMPARE(parseCountInput("100,000"), std::optional<std::int64_t>(100'000));
+    QCOMPARE(parseCountInput("10 000"), std::optional<std::int64_t>(10'000));
+    QVERIFY(!parseCountInput("ten"));
 }
 
 void TestOpening::aNewCluster() {
     NewClusterForm form;
-    form.offerName();
+    form.suggestName();
     QCOMPARE(form.property("name").toString(), QStringLiteral("demo-2"));  // demo is there
     QCOMPARE(form.command(), QStringLiteral("raftariumctl cluster start demo-2 --nodes 5 --pace classroom"));
     form.setProperty("nodes", 3);
@@ -192,25 +191,25 @@ void TestOpening::aNewCluster() {
              QStringLiteral("raftariumctl cluster start demo-2 --nodes 3 --pace classroom --client-cert-auth "
                             "--quota-backend-bytes 67108864"));
     form.setProperty("quota", "much");
-    QVERIFY(form.wrong().contains("much") && form.command().isEmpty());
+    QVERIFY(form.validationError().contains("much") && form.command().isEmpty());
     form.setProperty("quota", "");
     form.setProperty("name", "Demo 2");
-    QVERIFY(!form.wrong().isEmpty());
+    QVERIFY(!form.validationError().isEmpty());
     form.setProperty("name", "demo");
-    QVERIFY(form.wrong().contains("demo"));
+    QVERIFY(form.validationError().contains("demo"));
     form.setProperty("name", "lab");
     form.setProperty("snapshot", m_folder.filePath("none"));
-    QVERIFY(form.wrong().contains("none"));
+    QVERIFY(form.validationError().contains("none"));
     form.setProperty("snapshot", "");
-    form.offerName();  // what was typed stays
+    form.suggestName();  // what was typed stays
     QCOMPARE(form.property("name").toString(), QStringLiteral("lab"));
 }
 
 void TestOpening::joining() {
     JoinForm form;
-    QVERIFY(!form.wrong().isEmpty());
+    QVERIFY(!form.validationError().isEmpty());
     form.setProperty("address", " http://10.0.0.5:2379/, 10.0.0.6 ");
-    QVERIFY2(form.wrong().isEmpty(), qPrintable(form.wrong()));
+    QVERIFY2(form.validationError().isEmpty(), qPrintable(form.validationError()));
     QCOMPARE(form.requests().size(), std::size_t{2});
     QCOMPARE(form.requests()[1].url, std::string("10.0.0.6:2379"));
     form.setProperty("user", " root ");
@@ -219,13 +218,13 @@ void TestOpening::joining() {
     QCOMPARE(form.requests()[0].credentials.password, std::string(" secret "));
     QCOMPARE(form.command(), QStringLiteral("raftarium --join http://10.0.0.5:2379 --user root"));
     form.setProperty("ca", m_folder.filePath("ca.crt"));
-    QVERIFY(form.wrong().contains("ca.crt"));
+    QVERIFY(form.validationError().contains("ca.crt"));
     form.setProperty("ca", write("my ca.crt", "-----BEGIN CERTIFICATE-----"));
-    QVERIFY(form.wrong().isEmpty());
+    QVERIFY(form.validationError().isEmpty());
     QVERIFY(form.command().contains("--cacert '"));
     form.setProperty("certificate", m_folder.filePath("my ca.crt"));
-    QVERIFY(!form.wrong().isEmpty());  // its key is missing
-    const OpenedThing thing = form.thing();
+    QVERIFY(!form.validationError().isEmpty());  // its key is missing
+    const RecentItem thing = form.thing();
     QVERIFY(!thing.key().contains("secret"));
     JoinForm again;
     again.fill(thing);
@@ -235,9 +234,9 @@ void TestOpening::joining() {
 
 void TestOpening::whatWasOpenedLately() {
     QStringList stored{"cluster demo", "nonsense", "log /var/lib/etcd/member/wal"};
-    stored = withOpened(stored, {PathKind::Recording, "/home/ada/my lecture.raftrace", {}});
-    stored = withOpened(stored, {PathKind::Cluster, "demo", {}});
-    const std::vector<OpenedThing> things = openedThings(stored);
+    stored = withRecentItem(stored, {PathKind::Recording, "/home/ada/my lecture.raftrace", {}});
+    stored = withRecentItem(stored, {PathKind::Cluster, "demo", {}});
+    const std::vector<RecentItem> things = recentItems(stored);
     QCOMPARE(things.size(), std::size_t{3});
     QCOMPARE(things[0].title(), QStringLiteral("demo"));
     QCOMPARE(things[1].title(), QStringLiteral("my lecture"));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Whom the meter beside a leader counts while the voters change.
+// These tests check which nodes the leader's quorum meter counts during a membership change.
 #include "gui/stage/log_window.h"
 #include "tests/runner/test_class.h"
 

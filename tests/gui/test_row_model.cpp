@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Rows with types: QML gets them by name, and hears only of what is different.
+// These tests check that QML receives typed rows by name and is notified only of differences.
 #include "gui/models/row_model.h"
 #include "tests/runner/test_class.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a beginner sees: the sentence above the picture, the way from one to the next, values on the stage.
+// These tests cover what a beginner sees: the caption, the step buttons and the values on the stage.
 #include "gui/app/caption.h"
 #include "gui/app/leadership.h"
 #include "gui/stage/layout_search.h"
@@ -49,7 +49,7 @@ private slots:
         QTest::keyClick(window(), Qt::Key_Left);
         frame();
         QVERIFY(caption->eventText() != last && player->atNs() < there);
-        // The next one stands there before anything moves, and the picture rests where it is true.
+        // The next caption appears before anything moves, and playback pauses at a moment when it is true.
         QTest::keyClick(window(), Qt::Key_Right);
         QCOMPARE(caption->eventText(), last);
         const observe::TimeNs from = player->atNs();
@@ -92,7 +92,7 @@ private slots:
         QCOMPARE(valueOf(state.nodes[1].log), QString());
     }
 
-    // One that is cut off may be in a later term.
+    // An isolated node may be in a later term.
     void whomTheMajorityFollows() {
         observe::ClusterState state;
         write(state, {});

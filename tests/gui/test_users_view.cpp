@@ -3,7 +3,7 @@
 
 // What the Security tab says of users and roles, and as whom the app asks after somebody has signed in.
 #include "cluster/control/spec/login.h"
-#include "gui/panels/security/user_act.h"
+#include "gui/panels/security/user_command.h"
 #include "gui/panels/security/users_view.h"
 #include "tests/runner/test_class.h"
 
@@ -43,14 +43,14 @@ private slots:
     }
 
     void changesAsCommands() {
-        using Kind = UserAct::Kind;
+        using Kind = UserCommand::Kind;
         using Access = client::KeyPermission::Access;
         const std::string zero(1, '\0');
         const client::Servers servers{{"127.0.0.1:1"}, {}};
         const auto lines = [&](Kind kind, const char* user, const char* role = "", client::KeyPermission keys = {},
-                               const char* password = "", bool rootIsThere = false) {
+                               const char* password = "", bool rootExists = false) {
             QStringList all;
-            for (const std::string& line : linesOf({kind, user, password, role, keys}, servers, rootIsThere))
+            for (const std::string& line : commandLines({kind, user, password, role, keys}, servers, rootExists))
                 all << QString::fromStdString(line).section("--endpoints 127.0.0.1:1 ", 1);
             return all.join(u'|');
         };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A running cluster of others: where it is, and with what one gets in.
+// This page asks for the address and credentials of a remote cluster.
 import QtQuick
 import Raftarium.App
 import Raftarium.Files
@@ -12,10 +12,10 @@ Column {
 
     required property JoinForm form
     readonly property Item first: address
-    property bool more: false  // also what the members need among themselves
+    property bool more: false  // also show the peer settings
     signal accepted()
 
-    function fill(thing: openedThing) {
+    function fill(thing: recentItem) {
         form.fill(thing)
         if (form.user.length > 0)
             password.forceActiveFocus()

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A new cluster: how many nodes, how fast, and what its members are told.
+// This page asks for a new cluster's size, pace and node settings.
 import QtQuick
 import Raftarium.App
 import Raftarium.Files

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// One place from which everything is opened: at the left what there is, at the right what is asked for it. By keyboard: ↑ ↓
-// change what is chosen at the left, Tab goes to the right, Return opens. What was typed stays, also when it does not open.
+// This dialog opens clusters and files. The kinds are listed on the left, and the form for the selected kind is on the
+// right. ↑ and ↓ change the kind, Tab moves to the form, and Return opens. Input is kept if opening fails.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -23,14 +23,14 @@ T.Popup {
     property int page: OpenDialog.NewCluster
     readonly property Item shown: [fresh, saved, file, address][page]
     readonly property bool waiting: opener.asking.length > 0
-    readonly property string why: page === OpenDialog.NewCluster ? form.wrong
+    readonly property string why: page === OpenDialog.NewCluster ? form.validationError
                                 : page === OpenDialog.Saved ? (saved.chosen.length > 0 ? "" : qsTr("Choose a cluster."))
                                 : page === OpenDialog.File ? (browser.canOpen ? "" : qsTr("Choose a recording, a WAL, a snapshot or a cluster folder."))
-                                : join.wrong
+                                : join.validationError
 
     function show(page: int) {
         opener.look()
-        form.offerName()
+        form.suggestName()
         root.page = page
         open()
         focusPage()
@@ -53,7 +53,7 @@ T.Popup {
     }
 
     parent: T.Overlay.overlay
-    // In Qt 6.4 the overlay may still have an earlier size of the window.
+    // In Qt 6.4, the overlay may still have the window's previous size.
     x: Math.round((parent.Window.width - width) / 2)
     y: Math.round((parent.Window.height - height) / 2)
     width: Math.min(940 * Theme.u, parent.Window.width - 2 * Theme.gapLarge)
@@ -71,7 +71,7 @@ T.Popup {
     Connections {
         target: root.opener
         function onDone() {
-            form.snapshot = ""  // the next cluster begins empty, unless it is said again
+            form.snapshot = ""  // the next cluster starts empty unless a snapshot is chosen again
             root.close()
         }
         function onSnapshotFound(path: string) {
@@ -82,7 +82,7 @@ T.Popup {
             browser.text = path
             root.show(OpenDialog.File)
         }
-        function onAddressFound(thing: openedThing) {
+        function onAddressFound(thing: recentItem) {
             root.show(OpenDialog.Address)
             address.fill(thing)
         }
@@ -98,7 +98,7 @@ T.Popup {
             spacing: 2
             Repeater {
                 model: [qsTr("New cluster"), qsTr("Saved cluster"), qsTr("File or folder"), qsTr("Running etcd")]
-                OpenKind {
+                OpenKindButton {
                     required property int index
                     required property string modelData
                     width: kinds.width
@@ -116,7 +116,7 @@ T.Popup {
                 }
             }
         }
-        OpenedList {
+        RecentList {
             anchors { left: parent.left; top: kinds.bottom; topMargin: Theme.gapLarge }
             width: kinds.width
             opener: root.opener

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The clusters that are kept here.
+// This page lists the clusters that are saved on this machine.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -13,7 +13,7 @@ Item {
 
     required property ClusterOpener opener
     readonly property Item first: list
-    readonly property string chosen: (list.currentItem as SavedLine)?.name ?? ""
+    readonly property string chosen: (list.currentItem as SavedClusterRow)?.name ?? ""
     signal accepted()
 
     ListView {
@@ -28,7 +28,7 @@ Item {
         Accessible.name: qsTr("Saved clusters")
         Keys.onReturnPressed: root.accepted()
         Keys.onEnterPressed: root.accepted()
-        delegate: SavedLine {
+        delegate: SavedClusterRow {
             width: list.width
             selected: ListView.isCurrentItem
             focused: list.activeFocus

@@ -4,7 +4,7 @@
 #include "gui/app/opening/join_form.h"
 
 #include "cluster/control/action/command_text.h"
-#include "gui/app/opening/typed_addresses.h"
+#include "gui/app/opening/parse_addresses.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/typed_path.h"
 
@@ -20,9 +20,9 @@ std::string pathIn(const QString& typed) { return pathOfTyped(typed).toStdString
 
 }  // namespace
 
-QString JoinForm::wrong() const {
+QString JoinForm::validationError() const {
     if (m_address.trimmed().isEmpty()) return tr("Enter the address of a member.");
-    if (const auto addresses = addressesOfTyped(m_address); !addresses) return gui::say(addresses.error());
+    if (const auto addresses = parseAddresses(m_address); !addresses) return gui::say(addresses.error());
     for (const QString& file : {m_ca, m_certificate, m_key, m_peerCa, m_peerCertificate, m_peerKey})
         if (!file.trimmed().isEmpty() && !QFileInfo(pathOfTyped(file)).isFile())
             return tr("The file %1 does not exist.").arg(pathOfTyped(file));
@@ -34,7 +34,7 @@ QString JoinForm::wrong() const {
 
 std::vector<control::JoinRequest> JoinForm::requests() const {
     std::vector<control::JoinRequest> all;
-    const auto addresses = addressesOfTyped(m_address);
+    const auto addresses = parseAddresses(m_address);
     if (!addresses) return all;
     for (const std::string& address : *addresses) {
         control::JoinRequest request;
@@ -54,7 +54,7 @@ std::vector<control::JoinRequest> JoinForm::requests() const {
 
 QString JoinForm::command() const {
     const auto all = requests();
-    if (all.empty() || !wrong().isEmpty()) return {};
+    if (all.empty() || !validationError().isEmpty()) return {};
     const control::JoinRequest& first = all.front();
     QString line = QStringLiteral("raftarium --join ") + QString::fromStdString(control::shellWord(first.url));
     const std::pair<const char*, const std::string&> options[] = {{"cacert", first.credentials.caFile},
@@ -72,16 +72,16 @@ QString JoinForm::command() const {
     return line;
 }
 
-OpenedThing JoinForm::thing() const {
+RecentItem JoinForm::item() const {
     return {PathKind::Address, m_address.simplified(), {m_ca, m_certificate, m_key, m_user.trimmed()}};
 }
 
-void JoinForm::fill(const OpenedThing& thing) {
-    m_address = thing.place;
-    m_ca = thing.with.value(0);
-    m_certificate = thing.with.value(1);
-    m_key = thing.with.value(2);
-    m_user = thing.with.value(3);
+void JoinForm::fill(const RecentItem& item) {
+    m_address = item.place;
+    m_ca = item.with.value(0);
+    m_certificate = item.with.value(1);
+    m_key = item.with.value(2);
+    m_user = item.with.value(3);
     m_password.clear();
     emit changed();
 }

@@ -17,11 +17,11 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr std::int64_t kQuotaLeast = 1 << 20;  // an empty store takes some tens of kilobytes
+constexpr std::int64_t kQuotaMin = 1 << 20;  // an empty store needs a few tens of KiB
 
 }  // namespace
 
-std::optional<std::int64_t> countOfTyped(const QString& typed) {
+std::optional<std::int64_t> parseCountInput(const QString& typed) {
     static const QRegularExpression kThousands(QStringLiteral("[\\s,.'’_]"));
     const QString digits = QString(typed).remove(kThousands);
     if (digits.isEmpty()) return 0;
@@ -30,7 +30,7 @@ std::optional<std::int64_t> countOfTyped(const QString& typed) {
     return isNumber && count >= 0 ? std::optional<std::int64_t>(count) : std::nullopt;
 }
 
-std::optional<std::int64_t> sizeOfTyped(const QString& typed) {
+std::optional<std::int64_t> parseSizeInput(const QString& typed) {
     static const QRegularExpression kForm(
         QStringLiteral("^\\s*([0-9]+(?:[.,][0-9]+)?)\\s*([kmgt]?)i?(?:b|bytes)?\\s*$"),
         QRegularExpression::CaseInsensitiveOption);
@@ -45,7 +45,7 @@ std::optional<std::int64_t> sizeOfTyped(const QString& typed) {
 
 bool NewClusterForm::hasEtcd() { return control::findProgram("etcd").ok(); }
 
-void NewClusterForm::offerName() {
+void NewClusterForm::suggestName() {
     const std::string typed = m_name.toStdString();
     if (!m_name.isEmpty() && !QFileInfo::exists(QString::fromStdString(control::clusterDirectory(typed)))) return;
     if (const auto free = freeClusterName(); free.ok()) m_name = QString::fromStdString(*free);
@@ -61,24 +61,24 @@ control::CreateOptions NewClusterForm::options() const {
     options.engine = m_etcd ? control::EngineKind::etcd : control::EngineKind::raftarium;
     options.preVote = m_preVote;
     options.checkQuorum = m_checkQuorum;
-    options.quotaBytes = sizeOfTyped(m_quota).value_or(0);
-    options.snapshotCount = countOfTyped(m_snapshotCount).value_or(0);
+    options.quotaBytes = parseSizeInput(m_quota).value_or(0);
+    options.snapshotCount = parseCountInput(m_snapshotCount).value_or(0);
     return options;
 }
 
 QString NewClusterForm::snapshotPath() const { return pathOfTyped(m_snapshot); }
 
-QString NewClusterForm::wrong() const {
+QString NewClusterForm::validationError() const {
     const control::CreateOptions chosen = options();
     if (chosen.name.empty()) return tr("Enter a name.");
     if (const base::Status name = control::checkClusterName(chosen.name); !name) return gui::say(name.error());
     if (QFileInfo::exists(QString::fromStdString(control::clusterDirectory(chosen.name))))
         return tr("A cluster named %1 already exists. Choose another name, or open it under “Saved cluster”.")
             .arg(m_name.trimmed());
-    const auto quota = sizeOfTyped(m_quota);
+    const auto quota = parseSizeInput(m_quota);
     if (!quota) return tr("“%1” is not a valid size. Enter a size such as 64 MiB or 2 GiB.").arg(m_quota);
-    if (*quota != 0 && *quota < kQuotaLeast) return tr("The quota must be at least 1 MiB.");
-    const auto count = countOfTyped(m_snapshotCount);
+    if (*quota != 0 && *quota < kQuotaMin) return tr("The quota must be at least 1 MiB.");
+    const auto count = parseCountInput(m_snapshotCount);
     if (!count || *count > control::kSnapshotCountMax)
         return tr("“%1” is not a valid number of entries. Enter a number such as 1000.").arg(m_snapshotCount);
     if (!m_snapshot.trimmed().isEmpty() && !QFileInfo(snapshotPath()).isFile())
@@ -88,7 +88,8 @@ QString NewClusterForm::wrong() const {
 
 QString NewClusterForm::command() const {
     const control::CreateOptions chosen = options();
-    if (!wrong().isEmpty() || m_etcd || !m_preVote || !m_checkQuorum || !m_snapshot.trimmed().isEmpty()) return {};
+    if (!validationError().isEmpty() || m_etcd || !m_preVote || !m_checkQuorum || !m_snapshot.trimmed().isEmpty())
+        return {};
     std::vector<std::string> words{"start",   chosen.name,
                                    "--nodes", std::to_string(chosen.nodes),
                                    "--pace",  std::string(control::paceName(chosen.pace))};

@@ -21,7 +21,7 @@ namespace {
 constexpr int kLookBackEachMs = 2000;
 const QString kOpenedKey = QStringLiteral("opened");
 
-// A cluster that is kept elsewhere is copied: it stays as it is, and its ports may be taken here.
+// Copies a cluster from another folder, so that the original is unchanged. Its ports may already be in use here.
 base::Result<std::string> copyOf(const QString& folder) {
     const auto spec = control::readSpec(folder.toStdString());
     if (!spec) return spec.error();
@@ -44,17 +44,17 @@ Opening::Opening(const Parts& parts, OpenRequest asked, std::unique_ptr<QSetting
     listen();
     listenToVisit();
     if (m_store) m_opened = m_store->value(kOpenedKey).toStringList();
-    m_parts.opener.showOpened(openedThings(m_opened));
+    m_parts.opener.showOpened(recentItems(m_opened));
     connect(&m_parts.session, &Session::phaseChanged, this, [this] {
         m_beginNs = 0;
         m_toldOfBeginning = false;
     });
-    connect(&m_looks, &QTimer::timeout, this, &Opening::lookBack);
+    connect(&m_looks, &QTimer::timeout, this, &Opening::checkHistoryStart);
     m_looks.start(kLookBackEachMs);
 }
 
-// Of a very long session, or without room on the disk, the history lets its beginning go: that is said once.
-void Opening::lookBack() {
+// The history drops its oldest events if the session is very long or the disk is full. Notify the user once.
+void Opening::checkHistoryStart() {
     const observe::History& history = m_parts.session.history();
     if (m_toldOfBeginning || history.size() == 0) return;
     const observe::TimeNs begin = history.beginNs();
@@ -123,7 +123,8 @@ void Opening::listenToVisit() {
         OpenRequest request = m_asked;
         request.name = cluster.toStdString();
         request.firstWrites = false;
-        if (!m_parts.link.request().name.empty()) request.recordFile.clear();  // it holds what was seen before
+        if (!m_parts.link.request().name.empty())
+            request.recordFile.clear();  // do not overwrite the previous session's recording
         openCluster(request);
     });
     connect(&m_parts.visit, &ClusterVisit::failed, this, [this](const QString& text) {
@@ -136,18 +137,18 @@ void Opening::listenToVisit() {
     });
 }
 
-// Where something is shown it stays, and the window says what went wrong.
+// If something is already open, it stays open and the window shows the error.
 void Opening::fail(const QString& text) {
     m_parts.opener.say({}, text);
     const Session::Phase phase = m_parts.session.phase();
     if (phase != Session::Live && phase != Session::Replay) m_parts.session.fail(text);
 }
 
-void Opening::remember(const OpenedThing& thing) {
+void Opening::remember(const RecentItem& thing) {
     if (thing.place.isEmpty()) return;
-    m_opened = withOpened(m_opened, thing).mid(0, kRemembered);
+    m_opened = withRecentItem(m_opened, thing).mid(0, kRemembered);
     if (m_store) m_store->setValue(kOpenedKey, m_opened);
-    m_parts.opener.showOpened(openedThings(m_opened));
+    m_parts.opener.showOpened(recentItems(m_opened));
 }
 
 void Opening::leave() {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Opens what the command line or the window asks for. One thing is open at a time; what was open before is closed, and
-// a lesson ends. A cluster of others is asked first: until it lets us in, all stays as it is.
+// Opening opens what the command line or the window requests. Only one item is open at a time, so the previous item is
+// closed and any lesson ends. A remote cluster is contacted first, and nothing is closed until it accepts the join.
 #pragma once
 
 #include "gui/app/cluster_link.h"
@@ -35,13 +35,13 @@ public:
     };
     static constexpr int kRemembered = 8;
 
-    // `asked`: what the command line says of clusters. `store`: for what was open lately; null: nothing is remembered.
-    // All parts must outlive this.
+    // `asked` holds the cluster options from the command line. `store` saves the recent items and may be null. All
+    // parts must outlive this object.
     Opening(const Parts& parts, OpenRequest asked, std::unique_ptr<QSettings> store);
 
     void openCluster(const OpenRequest& request);
     base::Status openRecording(const QString& file);
-    // `agreed`: the person said so on the command line, and is not asked.
+    // If `agreed` is true, the user confirmed on the command line and is not asked again.
     void join(std::vector<control::JoinRequest> requests, bool agreed);
 
 private:
@@ -51,17 +51,17 @@ private:
     void openFolder(const QString& folder);
     void leave();
     void fail(const QString& text);
-    void remember(const OpenedThing& thing);
-    void lookBack();
+    void remember(const RecentItem& thing);
+    void checkHistoryStart();
 
     const Parts m_parts;
     const OpenRequest m_asked;
     const std::unique_ptr<QSettings> m_store;
-    QStringList m_opened;           // see opened_things.h
+    QStringList m_opened;           // see recent_items.h
     std::function<void()> m_again;  // the last of these
-    bool m_quietly = false;         // the window goes on showing what it shows while others are asked
-    OpenedThing m_visited;
-    QTimer m_looks;  // whether the beginning of what is shown can still be visited
+    bool m_quietly = false;         // the window keeps its content while the remote cluster is contacted
+    RecentItem m_visited;
+    QTimer m_looks;  // checks whether the beginning of the session is still available
     observe::TimeNs m_beginNs = 0;
     bool m_toldOfBeginning = false;
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A new cluster that begins with the keys of a snapshot.
+// This file creates a new cluster from a snapshot.
 #pragma once
 
 #include "cluster/control/controller.h"
@@ -10,8 +10,8 @@
 
 namespace raftarium::gui {
 
-// As createCluster(), and then `raftariumctl snapshot restore` for each member. The cluster is whole or not there at
-// all. Blocks: a large snapshot is written as often as there are members.
+// Works like createCluster() followed by `raftariumctl snapshot restore` for each node. The cluster is created
+// completely or not at all. This call blocks, and writes the snapshot once per node.
 base::Result<control::ClusterSpec> createFromSnapshot(const control::CreateOptions& options,
                                                       const std::string& snapshot);
 

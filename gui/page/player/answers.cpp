@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a session answers in JSON.
+// This file implements the Session queries that return JSON.
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/observe/causes/put_trail.h"
@@ -43,7 +43,7 @@ void addNode(Json& json, const observe::ClusterState& state, const Member& membe
     json.close('}');
 }
 
-// What a class would speak of. Where one writes very much, its writes are left out by the page.
+// Returns whether the line is important enough for a caption. The page omits writes if there are very many.
 bool isHeadline(const observe::FeedLine& line) {
     using observe::Say;
     static constexpr Say kOthers[] = {Say::slowSync, Say::refusedVoted, Say::refusedLog,    Say::heardAgain,
@@ -53,7 +53,7 @@ bool isHeadline(const observe::FeedLine& line) {
                         [&line](Say say) { return line.text.pattern == observe::templateOf(say); });
 }
 
-// A sentence about a write, at an instant of its way.
+// Stage describes one moment in the path of a write.
 struct Stage {
     observe::TimeNs atNs = 0;
     base::Text text;

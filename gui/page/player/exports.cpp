@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the page's script calls. Texts and numbers that come back are valid until the next call.
+// This file exports the functions that the page's script calls. Returned strings and arrays are valid until the next
+// call.
 #include "gui/page/player/scene.h"
 #include "gui/page/standin/translations.h"
 
@@ -34,7 +35,7 @@ raftarium::observe::TimeNs timeOf(double at) { return static_cast<raftarium::obs
 
 extern "C" {
 
-// `bytes` were made by malloc, and are taken.
+// Takes ownership of `bytes`, which must come from malloc.
 EMSCRIPTEN_KEEPALIVE const char* openRecording(char* bytes, int size, const char* beginNs) {
     std::string taken(bytes, static_cast<std::size_t>(size));
     std::free(bytes);

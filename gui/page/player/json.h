@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// JSON as it is written here: a value after the other, in code that must stay small.
+// This is a minimal streaming JSON writer. It exists to keep the player small.
 #pragma once
 
 #include <concepts>

@@ -26,7 +26,7 @@ void addColor(std::vector<float>& out, const QColor& color) {
     out.push_back(color.alphaF());
 }
 
-// kind, red, green, blue, alpha, x, y, radius, width, from, sweep, count of points, then these.
+// Layout: kind, red, green, blue, alpha, x, y, radius, width, from, sweep, number of points, and then the points.
 void addShape(std::vector<float>& out, const gui::ShapeList::Part& part, const gui::ShapeList::Shape& shape) {
     out.push_back(static_cast<float>(shape.kind));
     addColor(out, shape.color);
@@ -91,11 +91,11 @@ void Scene::draw(observe::TimeNs at, const View& view) {
         for (const gui::ShapeList::Shape& shape : part.shapes) addShape(m_numbers, part, shape);
 }
 
-// As StageItem does, but from the history alone, so that it is the same wherever one comes from: the value stands in
-// the discs but for elections, then whom each voted for.
+// Works like StageItem, but uses only the history, so the result does not depend on the previous position. Nodes show
+// their value, or their vote during an election.
 void Scene::takeLooks() {
     constexpr observe::TimeNs kReadNs = 3'000'000'000;
-    constexpr double kSeenNs = 120e6;  // a quicker message is not seen
+    constexpr double kSeenNs = 120e6;  // a faster message is not visible
     const observe::ClusterState& state = *m_frame.state;
     m_frame.looks = {};
     m_frame.looks.values = m_view.values;
@@ -125,7 +125,7 @@ void Scene::takeLooks() {
     }
 }
 
-// As StageItem::draw() does.
+// Mirrors StageItem::draw().
 void Scene::drawPicture() {
     gui::drawLinks(m_shapes, m_frame);
     gui::drawWalls(m_shapes, m_frame);
@@ -138,7 +138,7 @@ void Scene::drawPicture() {
     gui::drawFlights(m_shapes, m_frame);
 }
 
-// What the app writes with texts of its own (gui/stage/NodeLabel.qml).
+// Draws the labels that the app renders in QML (gui/stage/NodeLabel.qml).
 void Scene::drawNames() {
     const gui::Palette& palette = *m_frame.palette;
     const qreal disc = m_layout.discRadius;

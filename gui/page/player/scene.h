@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The stage of the app at an instant of a session, as numbers that the page's painter reads (script/painter.js).
+// Scene converts the stage at one moment of a session into the numbers that script/painter.js draws.
 #pragma once
 
 #include "gui/page/player/session.h"
@@ -14,11 +14,11 @@ namespace raftarium::player {
 
 struct View {
     double width = 0, height = 0;  // in CSS pixels
-    double unit = 1;               // of lines and distances, as Theme::u
+    double unit = 1;               // the scale of lines and distances, like Theme::u
     int letters = 15;              // pixels of a text
     double speed = 1;
-    bool dark = false, still = false;  // still: nothing glides, as the reader's system asks
-    bool values = false;               // in cells, discs and messages, as in lessons for beginners
+    bool dark = false, still = false;  // still: the reader prefers reduced motion
+    bool values = false;               // show values in cells, nodes and messages, as beginner lessons do
 };
 
 class Scene {
@@ -29,8 +29,8 @@ public:
     const std::vector<float>& shapes() const { return m_numbers; }
     // [{x, y, width, height, text, color, pixels, weight, align, fixed, shrinks, halo, upright}]
     std::string texts() const;
-    observe::TimeNs messageNs() const { return m_frame.typicalFlightNs; }  // how long one takes, as a rule
-    // What is there: {"node": id} or {"entry": index}; null: nothing.
+    observe::TimeNs messageNs() const { return m_frame.typicalFlightNs; }  // a message's typical flight time
+    // Returns the item at this point as {"node": id} or {"entry": index}, or null if there is none.
     std::string at(double x, double y) const;
 
 private:
@@ -46,7 +46,7 @@ private:
     gui::ShapeList m_shapes;
     std::vector<float> m_numbers;
     View m_view;
-    std::size_t m_laidOut = 0;  // members it is laid out for
+    std::size_t m_laidOut = 0;  // the number of nodes in the layout
 };
 
 }  // namespace raftarium::player

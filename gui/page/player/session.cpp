@@ -72,7 +72,7 @@ void Session::note(const observe::Event& event, const observe::ClusterState& bef
     m_feed.take(event, before);
 }
 
-// As the app's roster shows them: before any configuration is known, those that the cluster began with.
+// Matches the app's roster: until a configuration is known, these are the cluster's initial members.
 std::vector<Member> Session::members(const observe::ClusterState& state) const {
     std::vector<Member> members;
     for (const auto& [id, node] : m_history.live().nodes) {

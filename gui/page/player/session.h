@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The recording of a page, and what can be asked of it. Answers are JSON. Times are nanoseconds since the recording's
+// Session holds a page's recording and answers queries about it in JSON. Times are in nanoseconds since the recording's
 // first event.
 #pragma once
 
@@ -26,26 +26,28 @@ struct Member {
 
 class Session {
 public:
-    // Of a recording whose records are not packed; the bytes stay with it. Empty, or what is wrong with them.
+    // Opens an uncompressed recording and keeps its bytes. Returns an error message, or an empty string on success.
     std::string open(std::string bytes, observe::TimeNs beginNs);
-    // Takes in some `most` events more; what has come is there to be asked for. 1: all; negative: error() says why not.
+    // Reads about `most` more events, which can be queried at once. Returns 1 when done, or a negative number on
+    // failure; see error().
     double read(std::size_t most);
     const std::string& error() const { return m_error; }
 
     observe::History& history() { return m_history; }
     const observe::TimelineView& timeline() const { return m_timeline; }
-    observe::TimeNs clock(observe::TimeNs at) const { return m_beginNs + at; }  // on the clock of the events
+    observe::TimeNs clock(observe::TimeNs at) const { return m_beginNs + at; }  // converts to the events' clock
     observe::TimeNs endNs() const { return m_history.endNs() - m_beginNs; }
-    // At an instant, in the order of names: n2 before n10.
+    // Returns the members at one moment in natural name order, so n2 comes before n10.
     std::vector<Member> members(const observe::ClusterState& state) const;
 
-    std::string state(observe::TimeNs at);                        // as tests compare it with the app's
-    std::string happened() const;                                 // what the feed tells, with its times
-    std::string keys(observe::TimeNs at);                         // of the store, as the leader of the time has them
-    std::string write(observe::TimeNs at, std::uint64_t index);   // how an entry got there; null: not known
-    std::string whyNode(observe::TimeNs at, observe::NodeId id);  // why a member is what it is
-    std::string described(observe::TimeNs at);                    // what a picture shows, for those who do not see it
-    // Of the events that change something, ascending; those that come within a millisecond are one.
+    std::string state(observe::TimeNs at);                        // tests compare this with the app's state
+    std::string happened() const;                                 // the event feed, with times
+    std::string keys(observe::TimeNs at);                         // the keys in the store of the leader at that time
+    std::string write(observe::TimeNs at, std::uint64_t index);   // the path of an entry, or null if unknown
+    std::string whyNode(observe::TimeNs at, observe::NodeId id);  // why a node has its role
+    std::string described(observe::TimeNs at);                    // a description of the stage for screen readers
+    // Returns the times of the events that change something, in ascending order. Events within a millisecond are
+    // merged.
     const std::vector<double>& steps() const { return m_steps; }
 
 private:

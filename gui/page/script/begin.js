@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 "use strict"
 
-// Hands and keys, links, what is saved and printed.
+// This script handles pointer and keyboard input, links, saving and printing.
 
 const SWIPE = 50
 
@@ -62,7 +62,7 @@ function listenToHands(page) {
 async function copy(text) {
   try {
     await navigator.clipboard.writeText(text)
-  } catch {  // not offered to every file
+  } catch {  // not available for every file: URL
     const field = made("textarea", text)
     document.body.append(field)
     field.select()
@@ -101,7 +101,7 @@ function offerLinks(page) {
 function fillPrinted(page) {
   const recording = page.recording
   if (!recording) return
-  // Of a long session without a lesson, evenly chosen ones.
+  // For a long session without a lesson, pick evenly spaced captions.
   const all = page.timeline.sentences, each = page.session.captions.length > 0 ? 1 : Math.ceil(all.length / SENTENCES_MOST)
   part("printed", HTMLElement).replaceChildren(...all.filter((_, place) => place % each === 0).map((sentence, place) => {
     const at = Math.min(sentence.at, page.session.lasts), figure = made("figure"), caption = made("figcaption"), picture = made("img")
@@ -139,6 +139,6 @@ addEventListener("DOMContentLoaded", () => {
   const session = document.getElementById("session")
   if (!session) return
   const page = new Page(JSON.parse(session.textContent ?? "{}"))
-  Object.assign(globalThis, { raftarium: page })  // for whoever looks at it from the console, and for tests
+  Object.assign(globalThis, { raftarium: page })  // for the browser console and for tests
   begin(page)
 })

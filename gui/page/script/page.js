@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 "use strict"
 
-// The page: where in time it is, and what shows that.
+// This script holds the page's playback position and updates the elements that show it.
 
-const REST_NS = 4e9, REST_LEFT_NS = 0.7e9  // of a stretch without events; so much of it is played
+const REST_NS = 4e9, REST_LEFT_NS = 0.7e9  // an idle period, and how much of it is played
 const SLOW_MESSAGE_NS = 40e6
 
 const SIGNS = { play: "M4 2l10 6-10 6z", pause: "M3 2h4v12H3zM9 2h4v12H9z" }
@@ -30,7 +30,7 @@ class Page {
     this.speed = 1
     this.lastFrame = 0
     this.tellsAt = 0
-    this.place = -1  // of the sentence that is marked in the list
+    this.place = -1  // index of the highlighted caption
     /** @type {{kind: "keys" | "why" | "way", node?: string, entry?: number}} */
     this.details = { kind: "keys" }
     this.canvas = part("stage", HTMLCanvasElement)
@@ -45,7 +45,7 @@ class Page {
     let shown = false
     while (await this.recording.readOn()) {
       if (shown || this.recording.lasts() < this.at + 1e9) continue
-      shown = true  // the rest comes while the reader looks
+      shown = true  // the rest loads in the background
       this.notice("")
       this.takeSteps()
     }
@@ -100,7 +100,7 @@ class Page {
     this.lastFrame = now
     let to = from + passed * 1e6 * this.speed
     const next = this.timeline.stepFrom(from, 1)
-    // Where nothing happens for long nobody has to wait.
+    // Skip long idle periods.
     if (next - from > REST_NS * Math.max(1, this.speed)) to = Math.max(to, next - REST_LEFT_NS * this.speed)
     const question = this.questionIn(from, to)
     if (question) {
@@ -112,7 +112,7 @@ class Page {
     requestAnimationFrame(later => this.frame(later))
   }
 
-  // --- what is shown ---
+  // --- display ---
   /** @param {string} text @param {boolean} [wrong] */
   notice(text, wrong = false) {
     const notice = part("notice", HTMLElement)
@@ -147,10 +147,10 @@ class Page {
   /** @param {Caption | undefined} sentence @param {number} place */
   showSentence(sentence, place) {
     const element = part("sentence", HTMLElement)
-    // Until a question is answered its answer is not said.
+    // Hide the answer until the question has been answered.
     const before = sentence && this.at < sentence.at ? this.timeline.sentences[place - 1] : sentence
     const text = before && this.at >= before.at ? said(before.text) : place === 0 && sentence ? said(sentence.text) : ""
-    // Nor is it said before it has happened, where no earlier sentence can stand.
+    // If there is no earlier caption to show, also hide the answer until the event has happened.
     const hidden = sentence?.question && (!before || (before === sentence && this.answers.of(sentence.question) === undefined))
     const shown = hidden && sentence.question ? said(sentence.question.text) : text
     if (element.textContent !== shown) {
@@ -204,7 +204,7 @@ class Page {
     hint.textContent = answer ? "" : say("unknown")
   }
 
-  // --- what is made once, or in another language ---
+  // --- elements that are built once per language ---
   list() {
     const { sentences, begins } = this.timeline, bars = part("bars", HTMLElement)
     bars.className = begins.length > 24 ? "dense" : ""

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 "use strict"
 
-// The question of a sentence, and what is told on demand: keys, why, how a write got there.
+// This script shows a caption's question and the panels that open on demand: keys, causes and the path of a write.
 
 /** The reader's answers, which stay in this browser. */
 class Answers {
@@ -14,7 +14,7 @@ class Answers {
     try {
       this.given = JSON.parse(localStorage.getItem(this.name) ?? "{}")
     } catch {
-      // A browser may keep nothing for files.
+      // A browser may not offer storage to file: URLs.
     }
   }
   /** @param {Question} question @param {number} choice */

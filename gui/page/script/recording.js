@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 "use strict"
 
-// The recording in the page and the player that answers for it.
+// This script loads the embedded recording and wraps the WebAssembly player.
 
 const EVENTS_AT_ONCE = 6000
 
@@ -87,7 +87,7 @@ class Recording {
     const count = this.player._shapeNumbers()
     /** @type {DrawnText[]} */
     const texts = JSON.parse(this.player.UTF8ToString(this.player._drawnTexts()))
-    // Taken last: its memory may have moved.
+    // Read the memory last, because it may have moved.
     paint(canvas, view.width, view.height, view.sharpness, this.player.HEAPF32.subarray(first, first + count), texts)
   }
 

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 "use strict"
 
-// Sentences as parts of the time. Each part is equally wide, and inside it time runs by events, so that a tenth of a
-// second in which much happens can be a third of it.
+// This script divides the timeline into one part per caption. All parts are equally wide. Within a part, position
+// follows the events, so a busy tenth of a second can fill a third of it.
 
 const SENTENCES_MOST = 60
 const APART_NS = 1.5e9
@@ -14,7 +14,8 @@ function sentencesOf(session, happened) {
   /** @type {Caption[]} */
   const told = [...session.captions, ...session.marks.map(mark => ({ at: mark.at, text: { en: mark.text, zh: mark.text } }))]
   if (told.length === 0) {
-    // A long session goes without its writes. The end of a fault always stays: else the fault's sentence would outlast it.
+    // A long session omits its writes. The end of a fault is always kept, or the fault's caption would outlast the
+    // fault.
     const severe = happened.length > SENTENCES_MOST ? happened.filter(line => line.severity > 0) : happened
     let last = -APART_NS
     for (const line of severe) {
@@ -33,7 +34,7 @@ class Timeline {
     this.sentences = sentences
     this.steps = steps
     this.lasts = lasts
-    // A question belongs to the sentence that answers it: its part begins there.
+    // A question belongs to the caption that answers it, so that caption's part begins at the question.
     this.begins = sentences.map((one, place) => place === 0 ? 0 : one.question ? Math.max(one.question.at, sentences[place - 1].at) : one.at)
     if (this.begins.length === 0) this.begins.push(0)
   }

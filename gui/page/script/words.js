@@ -2,7 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 "use strict"
 
-// What the page itself says. What the player says comes from the app's translations.
+// This script holds the page's own strings, which must work before the player loads. The player's strings come from the
+// app's translations.
 
 /** @type {Record<Language, Record<string, string>>} */
 const WORDS = {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A page has no files and no zstd: events stay in memory, and records are not packed.
+// A page has no files and no zstd, so events stay in memory and records are not compressed.
 #include "cluster/observe/trace/event_file.h"
 #include "cluster/observe/trace/record_packer.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// QColor and QFont, see qt_geometry.h.
+// This file provides stand-ins for QColor and QFont; see qt_geometry.h.
 #pragma once
 
 #include <algorithm>
@@ -14,7 +14,7 @@ enum GlobalColor { transparent, white, black };
 enum FillRule { OddEvenFill, WindingFill };
 }  // namespace Qt
 
-// Its opacity has 16 bits, as Qt's.
+// Alpha has 16 bits, as in Qt.
 class QColor {
 public:
     constexpr QColor() = default;
@@ -42,7 +42,7 @@ public:
         return static_cast<float>(std::max({m_red, m_green, m_blue}) + std::min({m_red, m_green, m_blue})) / 510.0F;
     }
     int lightness() const { return (std::max({m_red, m_green, m_blue}) + std::min({m_red, m_green, m_blue})) / 2; }
-    // Of a value (HSV) that is so many hundredths as small.
+    // Divides the HSV value by `hundredths` / 100.
     QColor darker(int hundredths) const {
         const auto less = [hundredths](int part) { return (part * 100 + hundredths / 2) / hundredths; };
         QColor out(less(m_red), less(m_green), less(m_blue));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Qt's value types as far as the pictures are drawn with them, so that their code compiles for the browser unchanged.
-// Each does what Qt's does; tests compare the drawings of both.
+// This file provides stand-ins for the Qt value types that the drawing code uses, so that it compiles unchanged for the
+// browser. They behave like Qt's types, and tests compare the drawings from both.
 #pragma once
 
 #include <algorithm>
@@ -147,7 +147,7 @@ public:
         push_back(point);
         return *this;
     }
-    // By the odd-even rule.
+    // Uses the odd-even rule.
     bool containsPoint(QPointF at, int) const {
         bool inside = false;
         for (std::size_t i = 0, before = size() - 1; i < size(); before = i++) {

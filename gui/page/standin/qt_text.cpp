@@ -101,7 +101,7 @@ QString QString::filled(const std::vector<const QString*>& values) const {
                    ? m_text[at + 1] - '0'
                    : 0;
     };
-    std::vector<int> places;  // that are there, ascending
+    std::vector<int> places;  // the placeholders found, in ascending order
     for (std::size_t at = 0; at < m_text.size(); ++at)
         if (const int place = placeAt(at); place > 0 && std::find(places.begin(), places.end(), place) == places.end())
             places.push_back(place);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// QString and what is said in the reader's language, see qt_geometry.h. Texts are kept in UTF-8.
+// This file provides stand-ins for QString and translation; see qt_geometry.h. Strings are stored as UTF-8.
 #pragma once
 
 #include <concepts>
@@ -56,11 +56,12 @@ public:
     bool isEmpty() const { return m_text.empty(); }
     std::ptrdiff_t size() const { return static_cast<std::ptrdiff_t>(characters().size()); }
     std::ptrdiff_t length() const { return size(); }
-    // So that `for (const QChar one : text)` works.
+    // These make `for (const QChar one : text)` work.
     auto begin() const { return Walk{*this, 0}; }
     auto end() const { return Walk{*this, static_cast<std::size_t>(size())}; }
 
-    // Fills the lowest %1 .. %9 that is there; several fill as many at once, and are not looked into.
+    // Replaces the lowest placeholder from %1 to %9. Several arguments are replaced in one pass and are not scanned for
+    // placeholders.
     QString arg(const QString& value) const { return filled({&value}); }
     template <typename... More>
     QString arg(const QString& first, const QString& second, const More&... more) const {
@@ -75,7 +76,7 @@ public:
         return arg(padded(number(static_cast<std::uint64_t>(value), base), width, fill));
     }
 
-    // Places are bytes of UTF-8, so they fit only each other.
+    // Positions are UTF-8 byte offsets, so use them only with these functions.
     qsizetype lastIndexOf(std::string_view what) const { return placeOf(m_text.rfind(what)); }
     qsizetype indexOf(std::string_view what) const { return placeOf(m_text.find(what)); }
     QString left(qsizetype count) const { return QString(m_text.substr(0, static_cast<std::size_t>(count))); }

@@ -7,9 +7,9 @@
 
 namespace raftarium::page {
 
-// What texts are in the reader's language (script/translations.py makes the table). Lines of context, text and
-// translation, with U+001F between them and U+001E behind each; where a number decides (%n), its forms with U+001D
-// between them. What is not in it is said in English; an empty table speaks English.
+// Installs the translations for the reader's language (join_player.py builds the table). Each record holds a context, a
+// source and a translation, separated by U+001F and terminated by U+001E. Plural forms (%n) are separated by U+001D.
+// Strings that are not in the table stay in English.
 void setTranslations(std::string_view table);
 
 }  // namespace raftarium::page

@@ -86,7 +86,7 @@ Item {
                     font.pixelSize: Theme.smallSize
                 }
             }
-            SearchPlace {
+            SearchScopeButton {
                 id: how
                 anchors { right: putButton.left; rightMargin: putButton.visible ? Theme.gapSmall : 0 }
             }

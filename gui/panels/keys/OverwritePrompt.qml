@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Shows why a draft was not written. After a conflict, it lets the user overwrite the key.
+// This item shows why a draft was not written. After a conflict, it lets the user overwrite the key.
 import QtQuick
 import Raftarium.Panels
 import Raftarium.Theme

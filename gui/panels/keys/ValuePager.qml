@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Moves through a value that is too long for the editor to show at once.
+// This item pages through a value that is too long for the editor to show at once.
 import QtQuick
 import Raftarium.Panels
 import Raftarium.Theme

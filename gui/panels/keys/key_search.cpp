@@ -17,7 +17,7 @@ namespace raftarium::gui {
 namespace {
 
 constexpr std::int64_t kKeysAtOnce = 20'000;
-// Values are fetched whole, and nobody says before how large they are: a part is as many as make some megabytes.
+// Values are fetched whole and their sizes are not known in advance, so the batch size adapts to reach a few MiB.
 constexpr std::int64_t kValuesFirst = 16, kValuesAtOnce = 128;
 constexpr std::int64_t kValueBytesAtOnce = 8 << 20;
 constexpr std::chrono::seconds kPartTakes{4};
@@ -30,12 +30,12 @@ std::int64_t nextPart(const KeySearch& search, const client::RangeResult& answer
     return std::clamp<std::int64_t>(kValueBytesAtOnce * read / bytes, 1, kValuesAtOnce);
 }
 
-// One watch of all keys, until the newest revision or enough has come.
+// ChangesReader watches all keys until it reaches the newest revision or has enough changes.
 class ChangesReader {
 public:
     ChangesReader(std::size_t max, std::int64_t newest) : m_max(max) { m_out.newest = newest; }
 
-    // Errc::outOfRange with the oldest revision in `first` of changes(): what is older is compacted.
+    // Returns Errc::outOfRange if the revision is compacted. changes().first is then the oldest available revision.
     base::Status read(client::EtcdClient& client, std::int64_t from) {
         m_done = false;
         m_compacted = 0;
@@ -51,7 +51,7 @@ public:
             std::unique_lock lock(m_mutex);
             m_changed.wait_for(lock, kPartTakes, [this] { return m_done; });
         }
-        handle.reset();  // no callback comes after that
+        handle.reset();  // no callback runs after this
         if (m_compacted == 0 && m_error && m_out.changes.empty()) return *m_error;
         return {};
     }
@@ -65,7 +65,7 @@ private:
         if (update.canceled && update.compactRevision != 0) m_compacted = update.compactRevision;
         for (const client::WatchEvent& event : update.events) {
             const std::int64_t revision = event.kv.modRevision;
-            // A revision is taken whole: the next part begins with one.
+            // Never split a revision, because the next batch starts at a revision boundary.
             if (m_out.changes.size() >= m_max && revision != m_out.changes.back().modRevision) {
                 m_out.next = revision;
                 break;
@@ -132,7 +132,7 @@ base::Result<KeyChanges> readChanges(client::EtcdClient& client, std::int64_t fr
     if (newest <= 1 || from > newest) return none;
     ChangesReader reader(max, newest);
     std::int64_t first = std::max<std::int64_t>(1, from);
-    // What is left may be compacted meanwhile.
+    // The remaining revisions may be compacted in the meantime.
     for (int tries = 0; tries < 3; ++tries) {
         if (const base::Status read = reader.read(client, first); !read) return read.error();
         if (reader.compacted() == 0) break;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Searches through all keys, values or deletions, part by part, so that each can show how far it came and be stopped.
-// For pool threads.
+// These functions search keys, values or deletions in batches, so that a search can report progress and be canceled.
+// Call them on a pool thread.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -17,35 +17,36 @@
 
 namespace raftarium::gui {
 
-// What is looked for, and where the next part begins.
+// KeySearch holds the query and the start of the next batch.
 struct KeySearch {
     std::string needle;
-    bool values = false;        // in values; else in keys
+    bool values = false;        // search values instead of keys
     std::string from;           // empty: the first part
     std::int64_t revision = 0;  // 0: the newest
-    std::int64_t atOnce = 0;    // keys in the next part; 0: as many as is good to begin with
+    std::int64_t atOnce = 0;    // keys in the next batch; 0 for the default
 };
 
-// What was found in a part.
+// KeyMatches holds the results of one batch.
 struct KeyMatches {
     std::vector<KeyItem> items;
-    KeySearch next;             // with an empty `from`: all keys were searched
+    KeySearch next;             // its `from` is empty once all keys have been searched
     std::int64_t searched = 0;  // keys
-    std::int64_t left = 0;      // keys that are still to be searched
+    std::int64_t left = 0;      // keys that remain to be searched
     std::int64_t revision = 0;
     bool ended() const { return next.from.empty(); }
 };
 base::Result<KeyMatches> searchKeys(const RangeCall& range, const KeySearch& search);
 
-// What happened to all keys, in the order of revisions: without the values.
+// KeyChanges lists the changes to all keys in revision order, without values.
 struct KeyChanges {
     std::vector<client::KeyValue> changes;  // version 0: a delete
-    std::int64_t next = 0;                  // revision from which to go on; 0: these were the newest
-    std::int64_t first = 0, newest = 0;     // revisions of the store: the oldest that is left, the newest
+    std::int64_t next = 0;                  // the revision to continue from; 0 at the end
+    std::int64_t first = 0, newest = 0;     // the store's oldest available and newest revisions
 };
 using ChangesCall = std::function<base::Result<KeyChanges>(std::int64_t from, std::size_t max)>;
 
-// By a watch from that revision on, or from the oldest that is left. It takes some seconds at most: less may have come.
+// Reads changes with a watch from this revision, or from the oldest available revision. Returns after a few seconds at
+// most, possibly with fewer changes than requested.
 base::Result<KeyChanges> readChanges(client::EtcdClient& client, std::int64_t from, std::size_t max);
 
 }  // namespace raftarium::gui

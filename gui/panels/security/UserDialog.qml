@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Asks for what a change of users, roles or permissions needs. If the cluster refuses it, the dialog comes back with the
-// reason, and with what was typed.
+// This dialog asks for the details of a change to users, roles or permissions. If the cluster rejects the change, the
+// dialog reopens with the error and the previous input.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -19,7 +19,7 @@ Dialog {
     readonly property int act: form.act
     readonly property bool asksPassword: act === UserForm.AddUser || act === UserForm.ChangePassword || act === UserForm.Enable
 
-    // `what`: properties of the form.
+    // `what` holds initial values for the form's properties.
     function ask(act: int, what: var) {
         form.user = form.password = form.role = form.key = ""
         for (const name in what)
@@ -44,13 +44,13 @@ Dialog {
     readonly property var takesAway: [UserForm.DeleteUser, UserForm.RevokeRole, UserForm.DeleteRole, UserForm.RevokeKeys, UserForm.Disable]
     danger: takesAway.includes(act)
     command: form.command
-    ready: form.wrong.length === 0 && !form.busy
+    ready: form.validationError.length === 0 && !form.busy
     onAccepted: form.perform()
 
     UserForm {
         id: form
         session: root.session
-        rootIsThere: root.view.hasRoot
+        rootExists: root.view.hasRoot
         onDone: {
             if (form.act === UserForm.Enable || (form.act === UserForm.ChangePassword && form.user === root.view.signedIn))
                 root.view.signIn(form.act === UserForm.Enable ? "root" : form.user, form.password)
@@ -66,7 +66,7 @@ Dialog {
             root.open()
         }
     }
-    TextLabel { width: parent.width; visible: text.length > 0; text: form.wrong; quiet: true; wrapMode: Text.Wrap; font.pixelSize: Theme.smallSize }
+    TextLabel { width: parent.width; visible: text.length > 0; text: form.validationError; quiet: true; wrapMode: Text.Wrap; font.pixelSize: Theme.smallSize }
     ErrorBox { width: parent.width; visible: root.refused.length > 0; text: qsTr("The cluster rejected the request."); server: root.refused; canRetry: false }
     Field { id: user; width: parent.width; visible: root.act === UserForm.AddUser; text: form.user; placeholderText: qsTr("name"); onTextEdited: form.user = text; onAccepted: password.forceActiveFocus() }
     Field { id: password; width: parent.width; visible: root.asksPassword; text: form.password; placeholderText: root.act === UserForm.Enable ? qsTr("root password") : qsTr("password"); echoMode: TextInput.Password; onTextEdited: form.password = text; onAccepted: root.accept() }

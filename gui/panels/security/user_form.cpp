@@ -29,9 +29,9 @@ client::KeyPermission keysOf(int access, int reach, const std::string& key) {
 
 }  // namespace
 
-UserAct UserForm::value() const {
-    UserAct act;
-    act.kind = static_cast<UserAct::Kind>(m_act);
+UserCommand UserForm::value() const {
+    UserCommand act;
+    act.kind = static_cast<UserCommand::Kind>(m_act);
     act.user = m_user.trimmed().toStdString();
     act.password = m_password.toStdString();
     act.role = m_role.trimmed().toStdString();
@@ -43,7 +43,7 @@ UserAct UserForm::value() const {
     return act;
 }
 
-QString UserForm::wrong() const {
+QString UserForm::validationError() const {
     if (m_session && m_session->api()->readOnly())
         return tr("This remote cluster is open read-only. Allow writes in the menu first.");
     const bool namesUser = m_act <= RevokeRole, namesRole = m_act >= GrantRole && m_act <= RevokeKeys;
@@ -67,16 +67,16 @@ client::Servers UserForm::servers() const {
 
 QString UserForm::command() const {
     client::Servers one = servers();
-    if (one.endpoints.empty() || !wrong().isEmpty()) return {};
+    if (one.endpoints.empty() || !validationError().isEmpty()) return {};
     one.endpoints.resize(1);  // people read the line
     QStringList lines;
-    for (const std::string& line : linesOf(value(), one, m_rootIsThere)) lines << QString::fromStdString(line);
+    for (const std::string& line : commandLines(value(), one, m_rootIsThere)) lines << QString::fromStdString(line);
     return lines.join(u'\n');
 }
 
 void UserForm::perform() {
     const client::Servers to = servers();
-    if (m_busy || to.endpoints.empty() || !wrong().isEmpty()) return;
+    if (m_busy || to.endpoints.empty() || !validationError().isEmpty()) return;
     m_busy = true;
     emit changed();
     client::ClientOptions options;

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A change of users, roles or permissions as a person types it, with its command; then it is made.
+// UserForm holds and validates the input for a change to users, roles or permissions. It shows the equivalent command
+// and performs the change.
 #pragma once
 
 #include "gui/models/session.h"
-#include "gui/panels/security/user_act.h"
+#include "gui/panels/security/user_command.h"
 
 #include <QObject>
 #include <QPointer>
@@ -22,17 +23,17 @@ class UserForm : public QObject {
     Q_PROPERTY(QString password MEMBER m_password NOTIFY changed)
     Q_PROPERTY(QString role MEMBER m_role NOTIFY changed)
     Q_PROPERTY(int access MEMBER m_access NOTIFY changed)  // read, write, both
-    Q_PROPERTY(int reach MEMBER m_reach NOTIFY changed)    // keys that begin with `key`, this key, all keys
+    Q_PROPERTY(int reach MEMBER m_reach NOTIFY changed)    // a prefix, a single key or all keys
     Q_PROPERTY(QString key MEMBER m_key NOTIFY changed)
-    Q_PROPERTY(QByteArray from MEMBER m_from NOTIFY changed)  // of the permission that RevokeKeys takes away
+    Q_PROPERTY(QByteArray from MEMBER m_from NOTIFY changed)  // the permission that RevokeKeys revokes
     Q_PROPERTY(QByteArray to MEMBER m_to NOTIFY changed)
-    Q_PROPERTY(bool rootIsThere MEMBER m_rootIsThere NOTIFY changed)
-    Q_PROPERTY(QString wrong READ wrong NOTIFY changed)  // what is missing; empty: it can be done
+    Q_PROPERTY(bool rootExists MEMBER m_rootIsThere NOTIFY changed)
+    Q_PROPERTY(QString validationError READ validationError NOTIFY changed)  // empty if the form is valid
     Q_PROPERTY(QString command READ command NOTIFY changed)
     Q_PROPERTY(bool busy READ busy NOTIFY changed)
 
 public:
-    // As UserAct::Kind has them.
+    // The values match UserCommand::Kind.
     enum Act {
         AddUser,
         DeleteUser,
@@ -50,10 +51,10 @@ public:
 
     using QObject::QObject;
 
-    QString wrong() const;
+    QString validationError() const;
     QString command() const;
     bool busy() const { return m_busy; }
-    UserAct value() const;
+    UserCommand value() const;
 
     Q_INVOKABLE void perform();
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Users, roles and what roles may do, as QML gets them.
+// This file defines the rows of users, roles and permissions for QML.
 #pragma once
 
 #include <QByteArray>
@@ -29,7 +29,7 @@ struct PermissionLine {
     Q_GADGET
     QML_VALUE_TYPE(permissionLine)
     Q_PROPERTY(QString what MEMBER what CONSTANT)  // "read and write"
-    Q_PROPERTY(QString keys MEMBER keys CONSTANT)  // "keys that begin with app/"; empty: nothing that can be taken away
+    Q_PROPERTY(QString keys MEMBER keys CONSTANT)  // "keys that start with app/"; empty if there is nothing to revoke
     Q_PROPERTY(QByteArray from MEMBER from CONSTANT)
     Q_PROPERTY(QByteArray to MEMBER to CONSTANT)
 

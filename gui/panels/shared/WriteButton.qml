@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A button that changes the cluster. On a read-only connection it is disabled, and its tooltip says why.
+// This button changes the cluster. On a read-only connection it is disabled, and its tooltip says why.
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme

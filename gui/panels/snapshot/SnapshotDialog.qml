@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Asks whose store is to be saved, and where.
+// This dialog asks which node's snapshot to save, and where.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -18,7 +18,7 @@ Dialog {
 
     function ask() {
         saver.member = session.roster.selected.length > 0 ? session.roster.selected : session.summary.leaderName
-        file.text = saver.offeredFile()
+        file.text = saver.suggestedFile()
         open()
         file.forceActiveFocus()
     }

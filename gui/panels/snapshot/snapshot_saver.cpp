@@ -28,7 +28,7 @@ base::Error fileError(const QSaveFile& file) {
                                                 {file.fileName().toStdString(), file.errorString().toStdString()}});
 }
 
-// The last 32 bytes are the SHA-256 of all before them.
+// The last 32 bytes of a snapshot are the SHA-256 of everything before them.
 class HashedFile {
 public:
     explicit HashedFile(const QString& path) : m_file(path) {}
@@ -57,13 +57,13 @@ public:
 private:
     QSaveFile m_file;
     QCryptographicHash m_hash{QCryptographicHash::Sha256};
-    QByteArray m_end;  // the last bytes that came, which may be the hash
+    QByteArray m_end;  // the last bytes received, which may be the hash
     qint64 m_size = 0;
 };
 
 }  // namespace
 
-QString SnapshotSaver::offeredFile() const {
+QString SnapshotSaver::suggestedFile() const {
     const QString cluster = m_session ? m_session->clusterName() : QString();
     const QString stem = cluster + u'-' + QDate::currentDate().toString(Qt::ISODate);
     QString path = offeredDocument(stem + QStringLiteral(".db"));

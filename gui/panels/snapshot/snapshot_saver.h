@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Saves the store of a member as a snapshot file, as `etcdctl snapshot save` does. The file is whole and checked, or
-// the one from before stays.
+// SnapshotSaver saves a node's store as a snapshot file, like `etcdctl snapshot save`. An existing file is replaced
+// only by a complete, verified snapshot.
 #pragma once
 
 #include "gui/models/session.h"
@@ -33,8 +33,8 @@ public:
     QString command() const;
     bool busy() const { return m_work != nullptr; }
     double share() const { return m_share; }
-    // A file that is not there yet, in the folder of documents.
-    Q_INVOKABLE QString offeredFile() const;
+    // Returns an unused file name in the Documents folder.
+    Q_INVOKABLE QString suggestedFile() const;
     Q_INVOKABLE void save();
     Q_INVOKABLE void cancel();
 

@@ -12,7 +12,7 @@ Item {
     required property int number
     required property string title
     required property string effect
-    property fillParts bar  // as it will be; empty: that is not known, or it changes no sizes
+    property storeUsage bar  // as it will be; empty: that is not known, or it changes no sizes
     property real bytes: 1
     property string brought
     property string button

@@ -12,7 +12,7 @@ Column {
     id: root
 
     required property StorageView view
-    readonly property fillParts bar: view.bar
+    readonly property storeUsage bar: view.bar
 
     spacing: Theme.gap
 

@@ -13,7 +13,7 @@ namespace raftarium::gui {
 class FillBar : public raftarium::gui::ShapeItem {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::FillParts bar MEMBER m_bar NOTIFY changed)
+    Q_PROPERTY(raftarium::gui::StoreUsage bar MEMBER m_bar NOTIFY changed)
     Q_PROPERTY(qreal bytes MEMBER m_scale NOTIFY changed)   // bytes over the whole width
     Q_PROPERTY(bool framed MEMBER m_framed NOTIFY changed)  // shows how long it may become
     Q_PROPERTY(qreal limit MEMBER m_limit NOTIFY changed)   // a tick at this share of the width; 0: none
@@ -28,7 +28,7 @@ protected:
     void draw(ShapeList& shapes) override;
 
 private:
-    FillParts m_bar;
+    StoreUsage m_bar;
     qreal m_scale = 1, m_limit = 0;
     bool m_framed = true;
 };

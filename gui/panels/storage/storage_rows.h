@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What QML gets of a store, by name and type (models/row_model.h).
+// This file defines the Storage tab's typed rows for QML (see models/row_model.h).
 #pragma once
 
 #include "gui/models/row_model.h"
@@ -10,10 +10,10 @@
 
 namespace raftarium::gui {
 
-// What fills a store's file, in bytes (storage_figures.h).
-struct FillParts {
+// StoreUsage breaks down the size of a store's file, in bytes (see storage_figures.h).
+struct StoreUsage {
     Q_GADGET
-    QML_VALUE_TYPE(fillParts)
+    QML_VALUE_TYPE(storeUsage)
     Q_PROPERTY(double newest MEMBER newest CONSTANT)
     Q_PROPERTY(double old MEMBER old CONSTANT)
     Q_PROPERTY(double other MEMBER other CONSTANT)
@@ -25,7 +25,7 @@ public:
     double newest = 0, old = 0, other = 0, free = 0;
     double used() const { return newest + old + other; }
     double size() const { return used() + free; }
-    friend bool operator==(const FillParts&, const FillParts&) = default;
+    friend bool operator==(const StoreUsage&, const StoreUsage&) = default;
 };
 
 struct AlarmRow {
@@ -40,22 +40,22 @@ public:
     friend bool operator==(const AlarmRow&, const AlarmRow&) = default;
 };
 
-// The keys that begin alike.
+// StorePartRow covers the keys that share a prefix.
 struct StorePartRow {
     Q_GADGET
     QML_VALUE_TYPE(storePartRow)
     Q_PROPERTY(QString prefix MEMBER prefix CONSTANT)  // empty: all others
     Q_PROPERTY(double keys MEMBER keys CONSTANT)
-    Q_PROPERTY(raftarium::gui::FillParts bar MEMBER bar CONSTANT)
+    Q_PROPERTY(raftarium::gui::StoreUsage bar MEMBER bar CONSTANT)
 
 public:
     QString prefix;
     double keys = 0;
-    FillParts bar;
+    StoreUsage bar;
     friend bool operator==(const StorePartRow&, const StorePartRow&) = default;
 };
 
-// A member by the size of its store.
+// StoreSizeRow shows the size of one node's store.
 struct StoreSizeRow {
     Q_GADGET
     QML_VALUE_TYPE(storeSizeRow)
@@ -63,7 +63,7 @@ struct StoreSizeRow {
     Q_PROPERTY(double size MEMBER size CONSTANT)
     Q_PROPERTY(double free MEMBER free CONSTANT)
     Q_PROPERTY(bool up MEMBER up CONSTANT)
-    Q_PROPERTY(bool full MEMBER full CONSTANT)  // of free pages: it should be defragmented next
+    Q_PROPERTY(bool full MEMBER full CONSTANT)  // has many free pages, so defragment it next
 
 public:
     QString name;
@@ -73,7 +73,7 @@ public:
     friend bool operator==(const StoreSizeRow&, const StoreSizeRow&) = default;
 };
 
-// A revision of a key, as the key index has it.
+// RevisionRow is one revision of a key in the key index.
 struct RevisionRow {
     Q_GADGET
     QML_VALUE_TYPE(revisionRow)
@@ -90,12 +90,12 @@ public:
     friend bool operator==(const RevisionRow&, const RevisionRow&) = default;
 };
 
-// From the creation of a key to its deletion.
+// GenerationRow spans from a key's creation to its deletion.
 struct GenerationRow {
     Q_GADGET
     QML_VALUE_TYPE(generationRow)
     Q_PROPERTY(QString name MEMBER name CONSTANT)
-    Q_PROPERTY(raftarium::gui::Rows* revisions MEMBER revisions CONSTANT)  // of revisionRow, the oldest first
+    Q_PROPERTY(raftarium::gui::Rows* revisions MEMBER revisions CONSTANT)  // revisionRow items, oldest first
 
 public:
     QString name;
@@ -103,13 +103,13 @@ public:
     friend bool operator==(const GenerationRow&, const GenerationRow&) = default;
 };
 
-// A row of the backend.
+// BackendRow is one row in the backend.
 struct BackendRow {
     Q_GADGET
     QML_VALUE_TYPE(backendRow)
-    Q_PROPERTY(QString bytes MEMBER bytes CONSTANT)  // of its key, shortened; `whole`: all of them
+    Q_PROPERTY(QString bytes MEMBER bytes CONSTANT)  // the shortened key; `whole` has all bytes
     Q_PROPERTY(QString whole MEMBER whole CONSTANT)
-    Q_PROPERTY(QString tombstone MEMBER tombstone CONSTANT)  // the byte that marks a deletion; else empty
+    Q_PROPERTY(QString tombstone MEMBER tombstone CONSTANT)  // the byte that marks a deletion, if any
     Q_PROPERTY(QString revision MEMBER revision CONSTANT)
     Q_PROPERTY(double version MEMBER version CONSTANT)
     Q_PROPERTY(double main MEMBER main CONSTANT)

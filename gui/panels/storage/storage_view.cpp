@@ -17,7 +17,7 @@ constexpr int kAskEachMs = 1000;
 constexpr double kNearlyFull = 0.8;
 constexpr double kVisible = 0.05;  // of the quota: a smaller store would not be seen beside it
 
-FillParts partsOf(const StorageBar& bar) {
+StoreUsage partsOf(const StorageBar& bar) {
     return {static_cast<double>(bar.newest), static_cast<double>(bar.old), static_cast<double>(bar.other),
             static_cast<double>(bar.free)};
 }
@@ -148,11 +148,11 @@ void StorageView::take(StorePoll poll) {
         emit changed();
 }
 
-FillParts StorageView::bar() const { return partsOf(m_bar); }
-FillParts StorageView::afterCompaction() const { return !m_counted ? FillParts() : partsOf(compacted(m_bar)); }
-FillParts StorageView::afterDefragmentation() const { return partsOf(defragmented(compacted(m_bar))); }
+StoreUsage StorageView::bar() const { return partsOf(m_bar); }
+StoreUsage StorageView::afterCompaction() const { return !m_counted ? StoreUsage() : partsOf(compacted(m_bar)); }
+StoreUsage StorageView::afterDefragmentation() const { return partsOf(defragmented(compacted(m_bar))); }
 
-FillParts StorageView::sample(int part) {
+StoreUsage StorageView::sample(int part) {
     return {part == 0 ? 1.0 : 0.0, part == 1 ? 1.0 : 0.0, part == 2 ? 1.0 : 0.0, part == 3 ? 1.0 : 0.0};
 }
 

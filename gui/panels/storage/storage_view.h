@@ -27,10 +27,10 @@ class StorageView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(QString error READ error NOTIFY changed)
     Q_PROPERTY(raftarium::gui::Rows* alarms READ alarms CONSTANT)  // of alarmRow
     // `scale` is the longest that a bar may be.
-    Q_PROPERTY(raftarium::gui::FillParts bar READ bar NOTIFY changed)
+    Q_PROPERTY(raftarium::gui::StoreUsage bar READ bar NOTIFY changed)
     Q_PROPERTY(
-        raftarium::gui::FillParts afterCompaction READ afterCompaction NOTIFY changed)  // empty: not known before
-    Q_PROPERTY(raftarium::gui::FillParts afterDefragmentation READ afterDefragmentation NOTIFY changed)
+        raftarium::gui::StoreUsage afterCompaction READ afterCompaction NOTIFY changed)  // empty: not known before
+    Q_PROPERTY(raftarium::gui::StoreUsage afterDefragmentation READ afterDefragmentation NOTIFY changed)
     Q_PROPERTY(double scale READ scale NOTIFY changed)
     Q_PROPERTY(bool toQuota READ toQuota NOTIFY changed)  // the scale is the quota; false: the file is too small for it
     Q_PROPERTY(double quota READ quota NOTIFY changed)    // bytes; 0: none
@@ -63,9 +63,9 @@ public:
     bool live() const;
     QString error() const { return m_poll.error; }
     RowModel<AlarmRow>* alarms() { return &m_alarms; }
-    FillParts bar() const;
-    FillParts afterCompaction() const;
-    FillParts afterDefragmentation() const;
+    StoreUsage bar() const;
+    StoreUsage afterCompaction() const;
+    StoreUsage afterDefragmentation() const;
     bool toQuota() const;
     double scale() const;
     double quota() const { return static_cast<double>(m_poll.figures.quota); }
@@ -92,7 +92,7 @@ public:
     Q_INVOKABLE void disarm();
     Q_INVOKABLE static QString size(double bytes) { return sizeText(static_cast<std::uint64_t>(bytes)); }
     // A bar that has one part alone: newest, old, other or free.
-    Q_INVOKABLE static raftarium::gui::FillParts sample(int part);
+    Q_INVOKABLE static raftarium::gui::StoreUsage sample(int part);
     void take(StorePoll poll);
 
 signals:

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Goes to a record: by the index of its entry, or by what it says. Return finds the next one, Shift + Return the one before.
+// This bar finds a record by entry index or by text. Return finds the next match, and Shift+Return finds the previous
+// match.
 import QtQuick
 import Raftarium.Panels
 import Raftarium.Theme

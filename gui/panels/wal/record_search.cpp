@@ -15,7 +15,7 @@ namespace raftarium::gui {
 
 namespace {
 
-// Passwords are not shown, and not found either.
+// Passwords are hidden, so they must not match either.
 bool holds(const inspect::WalRecordInfo& record, const QString& text) {
     const QString said = QString::fromStdString(record.text.english());
     if (said.contains(text, Qt::CaseInsensitive) || say(record.text).contains(text, Qt::CaseInsensitive)) return true;
@@ -28,7 +28,7 @@ void RecordSearch::setLog(WalModel* log) {
     if (log == m_log) return;
     if (m_log) m_log->disconnect(this);
     m_log = log;
-    // Another log, or the same one read anew: what is on its way is of no use.
+    // Cancel a running search when the log is replaced or reloaded.
     if (m_log) connect(m_log, &WalModel::modelReset, this, &RecordSearch::cancel);
     emit logChanged();
 }
@@ -87,7 +87,7 @@ void RecordSearch::searchOn() {
     const auto& marks = m_log->log().marks();
     const std::size_t all = marks.size();
     if (m_searched >= all) return end(tr("No record contains “%1”.").arg(m_text));
-    // A part ends where the log does; the next one begins at its other end.
+    // A batch stops at the end of the log, and the next batch wraps around.
     const std::size_t room = std::min(kRecordsAtOnce, all - m_searched);
     const std::size_t first = m_back ? m_from + 1 - std::min(m_from + 1, room) : m_from;
     const std::size_t count = m_back ? m_from + 1 - first : std::min(room, all - m_from);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Finds records of a log: an entry by its index, or the next record that says or holds what was typed. Records are read
-// on a pool thread, part by part, from the chosen one on and then from the other end.
+// RecordSearch finds a WAL entry by index, or the next record whose summary or bytes contain the query. It reads
+// records in batches on a pool thread, starting at the selected record and wrapping around.
 #pragma once
 
 #include "gui/panels/wal/wal_model.h"
@@ -22,8 +22,8 @@ class RecordSearch : public QObject {
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::WalModel* log READ log WRITE setLog NOTIFY logChanged)
     Q_PROPERTY(bool searching READ searching NOTIFY changed)
-    Q_PROPERTY(double share READ share NOTIFY changed)  // of the log that was searched, 0..1
-    Q_PROPERTY(QString note READ note NOTIFY changed)   // that there is none, say
+    Q_PROPERTY(double share READ share NOTIFY changed)  // the fraction searched, 0 to 1
+    Q_PROPERTY(QString note READ note NOTIFY changed)   // a status such as "no match"
 
 public:
     static constexpr std::size_t kRecordsAtOnce = 2000;
@@ -36,15 +36,15 @@ public:
     double share() const;
     const QString& note() const { return m_note; }
 
-    // A number is the index of an entry: "1,024". Anything else is looked for before (back) or behind the chosen
-    // record.
+    // A number such as "1,024" is an entry index. Other text is searched for after the selected record, or before it if
+    // `back` is true.
     Q_INVOKABLE void find(const QString& typed, bool back = false);
     Q_INVOKABLE void cancel();
 
 signals:
     void logChanged();
     void changed();
-    void found(double record);  // it is the chosen one now
+    void found(double record);  // the record is now selected
 
 private:
     void goToIndex(std::uint64_t index);
@@ -54,7 +54,7 @@ private:
     QPointer<WalModel> m_log;
     QString m_text, m_note;
     bool m_searching = false, m_back = false;
-    std::size_t m_from = 0;      // the next record to be looked at
+    std::size_t m_from = 0;      // the next record to search
     std::size_t m_searched = 0;  // so many were
     int m_question = 0;
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What QML gets of watches and leases, by name and type (models/row_model.h).
+// This file defines the typed rows of watches and leases for QML (see models/row_model.h).
 #pragma once
 
 #include "gui/models/row_model.h"
@@ -13,7 +13,7 @@
 
 namespace raftarium::gui {
 
-// A member, and how many watches it serves.
+// WatchMemberRow shows a node and the number of watches it serves.
 struct WatchMemberRow {
     Q_GADGET
     QML_VALUE_TYPE(watchMemberRow)
@@ -31,28 +31,28 @@ struct WatchPool {
     Q_GADGET
     QML_VALUE_TYPE(watchPool)
     Q_PROPERTY(int count MEMBER count CONSTANT)
-    Q_PROPERTY(int more MEMBER more CONSTANT)  // so many of them are not shown
+    Q_PROPERTY(int more MEMBER more CONSTANT)  // the number that are not shown
 
 public:
     int count = 0, more = 0;
     friend bool operator==(const WatchPool&, const WatchPool&) = default;
 };
 
-// A watch, as a capsule in one of three pools. Its row stays the same while it moves from one to another, so that the
-// capsule travels.
+// WatcherRow is a watcher in one of the three groups. It keeps its row when it changes groups, so that the move can be
+// animated.
 struct WatcherRow {
     Q_GADGET
     QML_VALUE_TYPE(watcherRow)
     Q_PROPERTY(QString stream MEMBER stream CONSTANT)
     Q_PROPERTY(QString range MEMBER range CONSTANT)
-    Q_PROPERTY(QString note MEMBER note CONSTANT)   // how far behind it is; empty: not at all
-    Q_PROPERTY(int pool MEMBER pool CONSTANT)       // synced, catching up, waiting
+    Q_PROPERTY(QString note MEMBER note CONSTANT)   // how far behind it is; empty if it is current
+    Q_PROPERTY(int pool MEMBER pool CONSTANT)       // synced, unsynced or victim
     Q_PROPERTY(int place MEMBER place CONSTANT)     // from the top
-    Q_PROPERTY(double share MEMBER share CONSTANT)  // of the way to the newest revision; -1: not shown
+    Q_PROPERTY(double share MEMBER share CONSTANT)  // progress to the newest revision; -1 hides it
     Q_PROPERTY(bool own MEMBER own CONSTANT)        // made here
 
 public:
-    std::pair<std::uint64_t, std::int64_t> id;  // of the stream, of the watch in it
+    std::pair<std::uint64_t, std::int64_t> id;  // the stream ID and the watch ID
     QString stream, range, note;
     int pool = 0, place = 0;
     double share = -1;
@@ -67,9 +67,9 @@ struct WatchStreamRow {
     Q_PROPERTY(QString name MEMBER name CONSTANT)
     Q_PROPERTY(QString whose MEMBER whose CONSTANT)
     Q_PROPERTY(int watches MEMBER watches CONSTANT)
-    Q_PROPERTY(int waiting MEMBER waiting CONSTANT)  // answers not read, in the network or at the member; -1: not known
-    Q_PROPERTY(bool full MEMBER full CONSTANT)       // the member's queue for it
-    Q_PROPERTY(QString watch MEMBER watch CONSTANT)  // the own one's id; empty: it is of somebody else
+    Q_PROPERTY(int waiting MEMBER waiting CONSTANT)  // unread responses in the network or on the node; -1 if unknown
+    Q_PROPERTY(bool full MEMBER full CONSTANT)       // the node's queue for this stream is full
+    Q_PROPERTY(QString watch MEMBER watch CONSTANT)  // the ID of the app's own watch; empty for other clients
     Q_PROPERTY(bool slow MEMBER slow CONSTANT)
 
 public:
@@ -78,7 +78,7 @@ public:
     bool full = false;
     QString watch;
     bool slow = false;
-    QString median = {};  // from commit to client; empty: nothing came
+    QString median = {};  // from commit to client; empty without events
     double medianNs = 0;
     const QString& key() const { return name; }
     friend bool operator==(const WatchStreamRow&, const WatchStreamRow&) = default;
@@ -102,13 +102,13 @@ public:
     friend bool operator==(const LeaseRow&, const LeaseRow&) = default;
 };
 
-// Why a lease has the time that it has.
+// LeaseNoteRow is one event in a lease's TTL history.
 struct LeaseNoteRow {
     Q_GADGET
     QML_VALUE_TYPE(leaseNoteRow)
     Q_PROPERTY(QString at MEMBER at CONSTANT)
     Q_PROPERTY(QString text MEMBER text CONSTANT)
-    Q_PROPERTY(QString jump MEMBER jump CONSTANT)  // "50 s → 60 s"; empty: it has not got more time
+    Q_PROPERTY(QString jump MEMBER jump CONSTANT)  // "50 s → 60 s"; empty if the TTL did not increase
 
 public:
     QString at, text, jump;

@@ -8,7 +8,7 @@ import Raftarium.Files
 import Raftarium.Theme
 import "find.js" as Find
 
-// Everything is opened from one dialog, also by keyboard alone; what was typed stays when it does not open.
+// These tests check that one dialog opens everything, works by keyboard alone, and keeps its input after a failure.
 Item {
     id: root
     width: 100
@@ -45,7 +45,7 @@ Item {
         function test_aNewClusterByKeyboard() {
             keyClick(Qt.Key_O, Qt.ControlModifier)
             tryVerify(() => Find.field(all(), "file or folder") !== null && Find.field(all(), "file or folder").activeFocus)
-            // Back to the kinds, and up to the first.
+            // Go back to the list of kinds and up to the first kind.
             let steps = 0
             while (!(window.activeFocusItem.stepped !== undefined) && ++steps < 12)
                 keyClick(Qt.Key_Backtab)

@@ -7,7 +7,7 @@
 
 namespace google::protobuf {
 
-// Holds one message, and is gone with it.
+// This stand-in owns a single message.
 class Arena {
 public:
     template <typename T>

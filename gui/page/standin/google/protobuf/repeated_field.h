@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the classes of plain_messages.py are made of, under the names of protobuf's library.
+// This file provides the containers that plain_messages.py generates code for, under protobuf's names.
 #pragma once
 
 #include "cluster/base/protobuf_fields.h"
@@ -28,14 +28,14 @@ bool addNumbers(const raftarium::base::FieldReader& fields, std::vector<T>& out)
     return true;
 }
 
-// A part of a message that may be missing; then it reads as an empty one.
+// Holds an optional submessage. A missing submessage reads as an empty one.
 template <typename T>
 struct Held {
     T value;
     bool there = false;
 };
 
-// The part that a message chose of several, by the number of its field.
+// Holds the active field of a oneof, identified by its field number.
 class HeldAny {
 public:
     template <typename T>

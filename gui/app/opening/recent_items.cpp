@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/app/opening/opened_things.h"
+#include "gui/app/opening/recent_items.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -22,43 +22,43 @@ constexpr QChar kBetween = u'\t';
 
 }  // namespace
 
-QString OpenedThing::title() const {
+QString RecentItem::title() const {
     if (kind == PathKind::Recording) return QFileInfo(place).completeBaseName();
     if (kind != PathKind::Log) return place;
-    // "n1/member/wal" says more than "wal".
+    // "n1/member/wal" is more informative than "wal".
     const QStringList parts = QDir::cleanPath(place).split(u'/', Qt::SkipEmptyParts);
     return parts.mid(qMax<qsizetype>(0, parts.size() - 3)).join(u'/');
 }
 
-QString OpenedThing::key() const {
+QString RecentItem::key() const {
     for (const KindName& known : kNames)
         if (known.kind == kind) return (QStringList{QLatin1String(known.name) + u' ' + place} + with).join(kBetween);
     return {};
 }
 
-std::optional<OpenedThing> OpenedThing::of(const QString& stored) {
+std::optional<RecentItem> RecentItem::of(const QString& stored) {
     QStringList parts = stored.split(kBetween);
     const QString first = parts.takeFirst();
     const QString place = first.section(u' ', 1);
     for (const KindName& known : kNames)
         if (first.section(u' ', 0, 0) == QLatin1String(known.name) && !place.isEmpty())
-            return OpenedThing{known.kind, place, parts};
+            return RecentItem{known.kind, place, parts};
     return std::nullopt;
 }
 
-QStringList withOpened(const QStringList& stored, const OpenedThing& thing) {
-    QStringList all{thing.key()};
+QStringList withRecentItem(const QStringList& stored, const RecentItem& item) {
+    QStringList all{item.key()};
     for (const QString& one : stored) {
-        const auto known = OpenedThing::of(one);
-        if (known && (known->kind != thing.kind || known->place != thing.place)) all.append(one);
+        const auto known = RecentItem::of(one);
+        if (known && (known->kind != item.kind || known->place != item.place)) all.append(one);
     }
     return all;
 }
 
-std::vector<OpenedThing> openedThings(const QStringList& stored) {
-    std::vector<OpenedThing> things;
+std::vector<RecentItem> recentItems(const QStringList& stored) {
+    std::vector<RecentItem> things;
     for (const QString& one : stored)
-        if (auto thing = OpenedThing::of(one)) things.push_back(std::move(*thing));
+        if (auto item = RecentItem::of(one)) things.push_back(std::move(*item));
     return things;
 }
 

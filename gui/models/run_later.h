@@ -10,9 +10,10 @@
 
 namespace raftarium::gui {
 
-// Runs `work` once on the context's thread, when what is waiting there now is done; never if the context goes before.
+// Runs `work` once on the context's thread, after the events that are already queued. It does not run if the context is
+// destroyed first.
 template <typename Work>
-void soon(QObject& context, Work work) {
+void runLater(QObject& context, Work work) {
     auto* const timer = new QTimer(&context);
     timer->setSingleShot(true);
     QObject::connect(timer, &QTimer::timeout, &context, [timer, work = std::move(work)] {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What may be done in a cluster of others that is looked at: nothing is written there until a person allows it.
+// RemoteAccess controls writes to a remote cluster. The connection is read-only until the user allows writes.
 #pragma once
 
 #include "gui/models/followed_session.h"
@@ -13,11 +13,11 @@
 
 namespace raftarium::gui {
 
-class GuestRights : public QObject {
+class RemoteAccess : public QObject {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY changed)
-    Q_PROPERTY(bool guest READ guest NOTIFY changed)  // the cluster belongs to others
+    Q_PROPERTY(bool guest READ guest NOTIFY changed)  // the cluster is remote
     Q_PROPERTY(bool writes READ writes WRITE setWrites NOTIFY changed)
 
 public:
@@ -27,9 +27,9 @@ public:
     void setSession(Session* session) {
         if (!m_session.follow(session, this)) return;
         if (session) {
-            connect(session, &Session::phaseChanged, this, &GuestRights::changed);
-            connect(session->api(), &ClusterApi::endpointsChanged, this, &GuestRights::changed);
-            connect(session->roster(), &Roster::changed, this, &GuestRights::changed);
+            connect(session, &Session::phaseChanged, this, &RemoteAccess::changed);
+            connect(session->api(), &ClusterApi::endpointsChanged, this, &RemoteAccess::changed);
+            connect(session->roster(), &Roster::changed, this, &RemoteAccess::changed);
         }
         emit changed();
     }

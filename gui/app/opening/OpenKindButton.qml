@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// One of the kinds of things that can be opened.
+// This button selects one kind of item in the Open dialog.
 import QtQuick
 import Raftarium.Theme
 
@@ -11,7 +11,7 @@ Rectangle {
     property string text
     property bool chosen: false
     signal taken()
-    signal stepped(int by)  // to the one after (1) or before (-1)
+    signal stepped(int by)  // 1 for the next kind, -1 for the previous kind
 
     function take() {
         taken()

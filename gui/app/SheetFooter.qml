@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The foot of a sheet: a mark for each sentence, filled as it plays. It goes on by itself once a sentence was read; behind
-// the last one it offers what comes next.
+// This is the footer of a lesson in sheet mode. It shows one progress mark per caption, advances automatically once a
+// caption has been read, and offers the next steps after the last caption.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -14,22 +14,22 @@ Item {
     id: root
 
     required property LessonPlayer lessons
-    required property Ways ways
+    required property StepButtons stepButtons
     readonly property bool ended: lessons.standing === LessonPlayer.Ended
-    readonly property bool reading: lessons.standing === LessonPlayer.Told && !ways.caption.slowly
-    // The longer the sentence, the longer it stands.
+    readonly property bool reading: lessons.standing === LessonPlayer.Told && !stepButtons.caption.slowly
+    // Longer captions are shown for longer.
     readonly property int readMs: Math.max(8000, Math.min(12000, 80 * lessons.caption.length * (HanLine.chinese ? 3 : 1)))
-    property real share: 0  // of the sentence's time that has passed
+    property real share: 0  // fraction of the caption's time that has elapsed
 
     onReadingChanged: share = 0
     Timer {
         interval: 100
         repeat: true
-        running: root.reading && !root.ways.paused
+        running: root.reading && !root.stepButtons.paused
         onTriggered: {
             root.share = Math.min(1, root.share + interval / root.readMs)
             if (root.share === 1)
-                root.ways.goOn()
+                root.stepButtons.goOn()
         }
     }
 
@@ -40,12 +40,12 @@ Item {
         round: true
         filled: true
         size: 64 * Theme.u
-        hint: root.ways.paused ? qsTr("Play automatically (Space)") : qsTr("Pause at this step (Space)")
-        onClicked: root.ways.togglePlay()
+        hint: root.stepButtons.paused ? qsTr("Play automatically (Space)") : qsTr("Pause at this step (Space)")
+        onClicked: root.stepButtons.togglePlay()
         contentItem: Item {
             Row {
                 anchors.centerIn: parent
-                visible: !root.ways.paused
+                visible: !root.stepButtons.paused
                 spacing: 7 * Theme.u
                 Rectangle { width: 7 * Theme.u; height: 24 * Theme.u; radius: 1; color: Theme.color.onAccent }
                 Rectangle { width: 7 * Theme.u; height: 24 * Theme.u; radius: 1; color: Theme.color.onAccent }
@@ -53,7 +53,7 @@ Item {
             TextLabel {
                 anchors.centerIn: parent
                 anchors.horizontalCenterOffset: 2 * Theme.u
-                visible: root.ways.paused
+                visible: root.stepButtons.paused
                 text: "▶"
                 color: Theme.color.onAccent
                 font.pixelSize: Theme.headingSize
@@ -71,7 +71,7 @@ Item {
                 id: mark
                 required property int index
                 readonly property real filled: index + 1 < root.lessons.step ? 1 : index + 1 === root.lessons.step ? root.share : 0
-                width: (root.width - pause.width - root.ways.width - 4 * Theme.gapLarge) / root.lessons.steps - marks.spacing
+                width: (root.width - pause.width - root.stepButtons.width - 4 * Theme.gapLarge) / root.lessons.steps - marks.spacing
                 height: 12 * Theme.u
                 radius: height / 2
                 color: Theme.color.track

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The first line of a sheet: what this is, and the way out.
+// This is the header of a lesson in sheet mode. It shows the title and a button to leave.
 import QtQuick
 import Raftarium.Lessons
 import Raftarium.Theme

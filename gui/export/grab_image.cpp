@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/export/picture_grab.h"
+#include "gui/export/grab_image.h"
 
 #include "gui/theme/shape_item.h"
 
@@ -14,7 +14,7 @@ namespace raftarium::gui {
 
 namespace {
 
-// The letters of drawings are pictures: a larger one needs larger letters.
+// Text in drawings is rasterized, so it must be rendered again at the larger scale.
 void sharpen(QQuickItem& item, int times) {
     if (auto* drawing = qobject_cast<ShapeItem*>(&item)) drawing->setPictureTimes(times);
     for (QQuickItem* child : item.childItems()) sharpen(*child, times);
@@ -22,7 +22,7 @@ void sharpen(QQuickItem& item, int times) {
 
 }  // namespace
 
-void grabPicture(QQuickItem& item, int times, QObject& receiver, const std::function<void(const QImage&)>& take) {
+void grabImage(QQuickItem& item, int times, QObject& receiver, const std::function<void(const QImage&)>& take) {
     times = std::clamp(times, 1, 4);
     const auto result = item.grabToImage((QSizeF(item.width(), item.height()) * times).toSize());
     if (!result) return take({});

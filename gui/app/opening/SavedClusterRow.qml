@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// One cluster in the list of those that are kept.
+// This row shows one saved cluster.
 import QtQuick
 import Raftarium.App
 import Raftarium.Theme

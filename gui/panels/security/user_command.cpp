@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/panels/security/user_act.h"
+#include "gui/panels/security/user_command.h"
 
 #include "cluster/base/api_error.h"
 #include "cluster/client/etcd_client.h"
@@ -13,7 +13,7 @@ namespace raftarium::gui {
 
 namespace {
 
-using ActKind = UserAct::Kind;
+using ActKind = UserCommand::Kind;
 using Words = std::vector<std::string>;
 const std::string kRoot = "root";
 
@@ -22,7 +22,7 @@ struct Call {
     Words verb, flags, arguments;
 };
 
-// What says which keys: KEY alone, KEY END, or KEY with a flag.
+// Adds the key range as KEY, KEY END, or KEY with a flag.
 Call withKeys(Call call, const client::KeyPermission& keys) {
     const std::string open(1, '\0');
     const bool all = keys.key == open;
@@ -41,7 +41,7 @@ const char* accessWord(client::KeyPermission::Access access) {
     return access == Access::read ? "read" : access == Access::write ? "write" : "readwrite";
 }
 
-std::vector<Call> callsOf(const UserAct& act, bool rootIsThere) {
+std::vector<Call> callsOf(const UserCommand& act, bool rootExists) {
     switch (act.kind) {
         case ActKind::addUser:
             return {{{"user", "add"}, act.password.empty() ? Words{"--no-password"} : Words(), {act.user}}};
@@ -62,7 +62,7 @@ std::vector<Call> callsOf(const UserAct& act, bool rootIsThere) {
         case ActKind::revokeKeys:
             return {withKeys({{"role", "revoke-permission"}, {}, {act.role}}, act.keys)};
         case ActKind::enable:
-            if (rootIsThere) return {{{"auth", "enable"}, {}, {}}};
+            if (rootExists) return {{{"auth", "enable"}, {}, {}}};
             return {{{"user", "add"}, {}, {kRoot}}, {{"auth", "enable"}, {}, {}}};
         case ActKind::disable:
             return {{{"auth", "disable"}, {}, {}}};
@@ -92,13 +92,13 @@ base::Status enable(client::UsersClient& client, const std::string& password) {
 
 }  // namespace
 
-std::vector<std::string> linesOf(const UserAct& act, const client::Servers& servers, bool rootIsThere) {
+std::vector<std::string> commandLines(const UserCommand& act, const client::Servers& servers, bool rootExists) {
     std::vector<std::string> lines;
-    for (const Call& call : callsOf(act, rootIsThere)) lines.push_back(lineOf(call, servers));
+    for (const Call& call : callsOf(act, rootExists)) lines.push_back(lineOf(call, servers));
     return lines;
 }
 
-base::Status perform(client::UsersClient& client, const UserAct& act) {
+base::Status perform(client::UsersClient& client, const UserCommand& act) {
     switch (act.kind) {
         case ActKind::addUser:
             return statusOf(client.addUser(act.user, act.password, act.password.empty()));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a class takes home, in one folder: the session as a page for any browser, the recording, pictures of the key
-// moments with their sentences, and the answers. GUI thread; it goes on in small parts, and can be cancelled.
+// Handout exports a folder for a class: the session as a web page, the recording, captioned screenshots of the key
+// moments, and the answers. It runs on the GUI thread in small steps and can be canceled.
 #pragma once
 
 #include "cluster/observe/trace/caption.h"
@@ -23,7 +23,7 @@
 
 namespace raftarium::gui {
 
-class HandOut : public QObject {
+class Handout : public QObject {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::Session* session MEMBER m_session NOTIFY sessionChanged)
@@ -38,8 +38,9 @@ public:
     bool busy() const { return m_busy; }
     qreal share() const { return m_share; }
 
-    // Into a new folder of this name. `picture` is what is taken at each key moment. `captions`: what a lesson has said
-    // (LessonPlayer::said); without any, what happened. `answers`: the mark sheet; empty: there is none.
+    // Exports into a new folder with this name. `picture` is the item to capture at each key moment. `captions` comes
+    // from LessonPlayer::said; if it is empty, the session's events are used. `answers` is the answer sheet and may be
+    // empty.
     Q_INVOKABLE void make(QQuickItem* picture, const QString& folder, bool withValues, const QVariantList& captions,
                           const QString& answers);
     Q_INVOKABLE void cancel();  // what is written stays
@@ -72,11 +73,11 @@ private:
     qreal m_share = 0;
     std::vector<observe::Caption> m_captions;
     std::unique_ptr<observe::HistoryCopy> m_copy;
-    std::string m_recording;  // for the page; the file comes first
+    std::string m_recording;  // for the page; the file is written first
     bool m_forPage = false;
     std::vector<Moment> m_moments;
     std::size_t m_next = 0;
-    observe::TimeNs m_backNs = 0;  // where the playhead was; 0: at the live edge
+    observe::TimeNs m_backNs = 0;  // the playhead position to restore; 0 for live
 };
 
 }  // namespace raftarium::gui

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What was open lately, the newest first: a click or Return opens it.
+// This list shows the recently opened items, newest first. A click or Return opens an item.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -27,7 +27,7 @@ Column {
         model: root.opener?.opened ?? null
         Rectangle {
             id: line
-            required property openedThing row
+            required property recentItem row
             required property int index
             function take() { root.opener.openThing(row) }
             visible: index < root.most

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What was open lately, to be opened again.
+// RecentItem describes a recently opened cluster, file or address so that it can be opened again.
 #pragma once
 
 #include "gui/files/path_kind.h"
@@ -15,9 +15,9 @@
 
 namespace raftarium::gui {
 
-struct OpenedThing {
+struct RecentItem {
     Q_GADGET
-    QML_VALUE_TYPE(openedThing)
+    QML_VALUE_TYPE(recentItem)
     Q_PROPERTY(raftarium::gui::PathKinds::Kind kind MEMBER kind CONSTANT)  // Cluster, Recording, Log or Address
     Q_PROPERTY(QString place MEMBER place CONSTANT)                        // its name, path or address
     Q_PROPERTY(QString title READ title CONSTANT)
@@ -25,16 +25,16 @@ struct OpenedThing {
 public:
     PathKind kind = PathKind::Cluster;
     QString place;
-    QStringList with;  // of an address: the files of CA, certificate and key, and the user; never a password
+    QStringList with;  // for an address: the CA, certificate and key files and the user, but never a password
 
     QString title() const;  // short
     QString key() const;    // as it is stored
-    static std::optional<OpenedThing> of(const QString& stored);
-    friend bool operator==(const OpenedThing&, const OpenedThing&) = default;
+    static std::optional<RecentItem> of(const QString& stored);
+    friend bool operator==(const RecentItem&, const RecentItem&) = default;
 };
 
-// The newest first; the same thing once.
-QStringList withOpened(const QStringList& stored, const OpenedThing& thing);
-std::vector<OpenedThing> openedThings(const QStringList& stored);
+// Moves or adds the item to the front of the list, without duplicates.
+QStringList withRecentItem(const QStringList& stored, const RecentItem& item);
+std::vector<RecentItem> recentItems(const QStringList& stored);
 
 }  // namespace raftarium::gui

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Where the panel looks for what is typed.
+// This button selects the scope of the Keys tab's search.
 import QtQuick
 import Raftarium.Panels
 import Raftarium.Theme

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// All ways into the window: the dialog, its key, and files and folders that are dropped.
+// This item hosts the ways to open something: the Open dialog, its shortcut, and drag and drop.
 import QtQuick
 import Raftarium.App
 import Raftarium.Models
@@ -16,7 +16,7 @@ Item {
     required property Panes panes
     required property Inspector inspector
 
-    readonly property alias rights: guestRights
+    readonly property alias rights: remoteAccess
 
     function show(page: int) { dialog.show(page) }
     function saveSnapshot() { snapshot.ask() }
@@ -31,9 +31,9 @@ Item {
         body: qsTr("This cluster is open read-only. If you allow writes, your puts, deletes and compactions affect everyone who uses it. Writes stay enabled until you close the cluster or turn them off in the menu.")
         yes: qsTr("Allow writes")
         danger: true
-        onAccepted: guestRights.writes = true
+        onAccepted: remoteAccess.writes = true
     }
-    GuestRights { id: guestRights; session: root.session }
+    RemoteAccess { id: remoteAccess; session: root.session }
     Shortcut { sequence: "Ctrl+O"; onActivated: dialog.opened ? dialog.close() : dialog.show(OpenDialog.File) }
     Connections {
         target: root.opener

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The part of LessonPlayer that keeps what was said, to be taken home.
+// This file holds the part of LessonPlayer that keeps the captions for the handout.
 #include "gui/lessons/lesson_player.h"
 #include "gui/lessons/mark_sheet.h"
 

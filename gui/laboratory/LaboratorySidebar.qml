@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Beside the picture: the light that turned red with its two facts, and the rule that is missing.
+// This sidebar shows the violated safety check with its two conflicting facts, and the disabled rule.
 pragma ComponentBehavior: Bound
 
 import QtQuick

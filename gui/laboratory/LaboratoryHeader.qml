@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// In the header: that a rule is off, and why a click did nothing.
+// This part of the header says whether the rule is disabled, and why a click was ignored.
 import QtQuick
 import Raftarium.Laboratory
 import Raftarium.Lessons
@@ -20,8 +20,8 @@ Item {
         objectName: "laboratoryHead"
         anchors.fill: notice
         visible: !notice.shown
-        text: root.laboratory.ruled ? qsTr("Real processes, rule enabled") : qsTr("Real processes, one rule disabled")
-        color: root.laboratory.ruled ? Theme.color.dim : Theme.color.danger
+        text: root.laboratory.ruleEnabled ? qsTr("Real processes, rule enabled") : qsTr("Real processes, one rule disabled")
+        color: root.laboratory.ruleEnabled ? Theme.color.dim : Theme.color.danger
     }
     LessonNotice {
         id: notice

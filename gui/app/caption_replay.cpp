@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/app/teller.h"
+#include "gui/app/caption_replay.h"
 
 #include "gui/stage/shown_flight.h"
 
@@ -10,27 +10,27 @@
 
 namespace raftarium::gui {
 
-Teller::Teller(QObject* parent) : QObject(parent) {
+CaptionReplay::CaptionReplay(QObject* parent) : QObject(parent) {
     m_reading.setSingleShot(true);
     m_reading.setInterval(kReadMs);
-    connect(&m_reading, &QTimer::timeout, this, &Teller::play);
+    connect(&m_reading, &QTimer::timeout, this, &CaptionReplay::play);
 }
 
-void Teller::setSession(Session* session) {
+void CaptionReplay::setSession(Session* session) {
     if (!m_session.follow(session, this)) return;
     if (!m_session) return;
-    connect(m_session, &Session::frameAdvanced, this, &Teller::goAlong);
-    connect(m_session, &Session::phaseChanged, this, &Teller::stop);
+    connect(m_session, &Session::frameAdvanced, this, &CaptionReplay::followPlayhead);
+    connect(m_session, &Session::phaseChanged, this, &CaptionReplay::stop);
     connect(m_session->player(), &Player::jumped, this, [this] {
-        if (!m_moving) stop();  // somebody went elsewhere
+        if (!m_moving) stop();  // the user moved the playhead
     });
 }
 
-// When something happens that a person would look at.
-void Teller::findParts(observe::TimeNs fromNs, observe::TimeNs toNs) {
+// Finds the periods that contain visible activity.
+void CaptionReplay::findBusyPeriods(observe::TimeNs fromNs, observe::TimeNs toNs) {
     constexpr observe::TimeNs kBefore = 100'000'000, kAfter = 250'000'000;
     const observe::History& history = m_session->history();
-    std::vector<Part> parts;
+    std::vector<Period> parts;
     for (const observe::Flight& flight : history.flights(fromNs, toNs)) {
         if (!changesSomething(flight.message)) continue;
         const observe::TimeNs end = flight.endNs == 0 ? toNs : std::min(flight.endNs, toNs);
@@ -39,9 +39,9 @@ void Teller::findParts(observe::TimeNs fromNs, observe::TimeNs toNs) {
     for (auto at = history.next(fromNs, observe::Weight::meaningful); at && *at <= toNs;
          at = history.next(*at, observe::Weight::meaningful))
         parts.push_back({*at - kBefore, *at + kAfter});
-    std::sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) { return a.fromNs < b.fromNs; });
+    std::sort(parts.begin(), parts.end(), [](const Period& a, const Period& b) { return a.fromNs < b.fromNs; });
     m_busy.clear();
-    for (const Part& part : parts) {
+    for (const Period& part : parts) {
         if (m_busy.empty() || part.fromNs > m_busy.back().toNs)
             m_busy.push_back(part);
         else
@@ -49,9 +49,9 @@ void Teller::findParts(observe::TimeNs fromNs, observe::TimeNs toNs) {
     }
 }
 
-void Teller::tell(observe::TimeNs fromNs, observe::TimeNs toNs, double speed) {
+void CaptionReplay::start(observe::TimeNs fromNs, observe::TimeNs toNs, double speed) {
     if (!m_session) return;
-    findParts(fromNs, toNs);
+    findBusyPeriods(fromNs, toNs);
     m_toNs = toNs;
     m_speed = speed;
     m_moving = true;
@@ -63,19 +63,19 @@ void Teller::tell(observe::TimeNs fromNs, observe::TimeNs toNs, double speed) {
     emit changed();
 }
 
-void Teller::play() {
-    if (!telling() || !m_session) return;
+void CaptionReplay::play() {
+    if (!active() || !m_session) return;
     if (m_session->player()->mode() == Player::Paused) m_session->player()->togglePlay();
-    goAlong();
+    followPlayhead();
 }
 
-void Teller::goAlong() {
-    if (!telling() || m_reading.isActive()) return;
+void CaptionReplay::followPlayhead() {
+    if (!active() || m_reading.isActive()) return;
     Player* player = m_session->player();
     const observe::TimeNs at = player->atNs();
     if (at < m_toNs) {
         const bool busy = std::any_of(m_busy.begin(), m_busy.end(),
-                                      [at](const Part& part) { return part.fromNs <= at && at < part.toNs; });
+                                      [at](const Period& part) { return part.fromNs <= at && at < part.toNs; });
         const double speed = busy ? m_speed : 1;
         if (player->mode() == Player::Playing && !qFuzzyCompare(player->speed(), speed)) player->setSpeed(speed);
         return;
@@ -86,8 +86,8 @@ void Teller::goAlong() {
     player->seek(end);
 }
 
-void Teller::stop() {
-    if (!telling()) return;
+void CaptionReplay::stop() {
+    if (!active()) return;
     m_toNs = 0;
     m_reading.stop();
     if (m_session && m_session->player()->mode() != Player::Following) m_session->player()->setSpeed(1);

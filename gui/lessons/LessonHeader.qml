@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Where one is in the lesson, what it waits for, and the way out: the header's line while a lesson is open.
+// This part of the header shows the current lesson step, what the lesson is waiting for, and a button to leave.
 import QtQuick
 import Raftarium.Lessons
 import Raftarium.Models
@@ -22,7 +22,7 @@ Item {
         spacing: Theme.gap * 1.5
         TextLabel {
             objectName: "lessonTitle"
-            // The steps stand beside it in every window; it gives half of the rest to what the lesson waits for.
+            // The step counter is always shown. Half of the remaining width goes to the status text.
             readonly property real room: root.width - steps.implicitWidth - Theme.gapLarge
             width: Math.min(implicitWidth, Math.max(room / 2, room - (waits.visible ? waits.implicitWidth + where.spacing : 0)))
             text: root.lessons.label.length > 0 ? qsTr("Lesson %1 · %2").arg(root.lessons.label).arg(root.lessons.title) : root.lessons.title

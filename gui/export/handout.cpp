@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/export/hand_out.h"
+#include "gui/export/handout.h"
 
 #include "cluster/observe/trace/trace_in_memory.h"
 #include "cluster/observe/trace/without_values.h"
 #include "cluster/page/page.h"
 #include "gui/export/film_writer.h"
-#include "gui/export/picture_grab.h"
+#include "gui/export/grab_image.h"
 #include "gui/export/session_recording.h"
-#include "gui/models/soon.h"
+#include "gui/models/run_later.h"
 #include "gui/models/text/language.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/time_text.h"
@@ -27,8 +27,8 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr std::size_t kHandOutEventsAPart = 20'000;
-constexpr qreal kCopiesShare = 0.5;  // of the work; the rest are pictures
+constexpr std::size_t kHandoutEventsPerBatch = 20'000;
+constexpr qreal kCopiesShare = 0.5;  // share of the progress; the rest is for screenshots
 constexpr int kPictureTimes = 2;
 
 observe::Said saidOf(const QVariant& words) {
@@ -52,7 +52,7 @@ observe::Caption captionOf(const QVariant& said) {
     return caption;
 }
 
-// The sentence over the picture, as on the screen.
+// Draws the caption above the screenshot, as it appears on screen.
 QImage withSentence(const QImage& picture, const QString& sentence) {
     const int margin = picture.width() / 40;
     QFont font(Theme::instance()->sans());
@@ -72,7 +72,7 @@ QImage withSentence(const QImage& picture, const QString& sentence) {
 
 }  // namespace
 
-void HandOut::make(QQuickItem* picture, const QString& folder, bool withValues, const QVariantList& captions,
+void Handout::make(QQuickItem* picture, const QString& folder, bool withValues, const QVariantList& captions,
                    const QString& answers) {
     if (!picture || !m_session || m_busy) return;
     m_folder = pathOfTyped(folder);
@@ -91,7 +91,7 @@ void HandOut::make(QQuickItem* picture, const QString& folder, bool withValues, 
     if (!answers.isEmpty())
         if (auto written = write(tr("answers") + QStringLiteral(".txt"), answers.toUtf8()); !written)
             return end(written);
-    connect(m_session, &Session::phaseChanged, this, &HandOut::cancel, Qt::UniqueConnection);
+    connect(m_session, &Session::phaseChanged, this, &Handout::cancel, Qt::UniqueConnection);
     const Player& player = *m_session->player();
     m_backNs = player.following() ? 0 : player.atNs();
     auto writer = createRecording(*m_session, m_folder + QStringLiteral("/recording.raftrace"));
@@ -100,7 +100,7 @@ void HandOut::make(QQuickItem* picture, const QString& folder, bool withValues, 
     begin(std::move(*writer));
 }
 
-void HandOut::begin(std::unique_ptr<observe::TraceWriter> writer) {
+void Handout::begin(std::unique_ptr<observe::TraceWriter> writer) {
     if (!m_withValues) writer = observe::withoutValues(std::move(writer));
     if (auto added = addMarks(*writer, *m_session); !added) return end(added);
     for (const observe::Caption& caption : m_captions)
@@ -109,13 +109,13 @@ void HandOut::begin(std::unique_ptr<observe::TraceWriter> writer) {
     copyOn();
 }
 
-void HandOut::copyOn() {
+void Handout::copyOn() {
     if (!m_copy) return;
-    const auto whole = m_copy->step(kHandOutEventsAPart);
+    const auto whole = m_copy->step(kHandoutEventsPerBatch);
     if (!whole) return end(whole.error());
     if (!*whole) {
         progress(kCopiesShare * (m_copy->share() + m_forPage) / 2);
-        soon(*this, [this] { copyOn(); });
+        runLater(*this, [this] { copyOn(); });
         return;
     }
     m_copy.reset();
@@ -129,7 +129,7 @@ void HandOut::copyOn() {
     takeNext();
 }
 
-base::Status HandOut::writePage() {
+base::Status Handout::writePage() {
     page::PageContent content;
     const std::string name = m_session->clusterName().toStdString();
     content.title =
@@ -146,8 +146,8 @@ base::Status HandOut::writePage() {
     return write(QStringLiteral("session.html"), QByteArray::fromStdString(*page));
 }
 
-// What was told; else what changed who leads or who lives.
-void HandOut::takeMoments() {
+// Uses the captions if there are any, and otherwise the changes of leader and the node starts and stops.
+void Handout::takeMoments() {
     m_moments.clear();
     const std::string language = Language::current().toStdString();
     for (const observe::Caption& caption : m_captions)
@@ -161,7 +161,7 @@ void HandOut::takeMoments() {
                 m_moments.push_back({feed.data(index, FeedModel::TimeRole).toLongLong(),
                                      feed.data(index, FeedModel::TextRole).toString()});
         }
-        // How the processes started is worth no picture, unless nothing else has happened.
+        // Skip the startup of the processes, unless nothing else happened.
         const auto& terms = m_session->timeline().terms();
         const auto led = std::find_if(terms.begin(), terms.end(), [](const auto& term) { return term.leader != 0; });
         const auto early = [&](const Moment& moment) { return led != terms.end() && moment.atNs < led->fromNs; };
@@ -172,16 +172,16 @@ void HandOut::takeMoments() {
     if (m_moments.size() > kPicturesMost) m_moments.resize(kPicturesMost);
 }
 
-void HandOut::takeNext() {
+void Handout::takeNext() {
     if (!m_busy) return;
     if (!m_picture || !m_session) return cancel();
     if (m_next == m_moments.size()) return end({});
     m_session->player()->pause();
     m_session->player()->seek(m_moments[m_next].atNs);
-    grabPicture(*m_picture, kPictureTimes, *this, [this](const QImage& picture) { take(picture); });
+    grabImage(*m_picture, kPictureTimes, *this, [this](const QImage& picture) { take(picture); });
 }
 
-void HandOut::take(const QImage& picture) {
+void Handout::take(const QImage& picture) {
     if (!m_busy || !m_session) return;
     const Moment& moment = m_moments[m_next];
     const QString time =
@@ -194,13 +194,13 @@ void HandOut::take(const QImage& picture) {
     takeNext();
 }
 
-base::Status HandOut::write(const QString& name, const QByteArray& bytes) const {
+base::Status Handout::write(const QString& name, const QByteArray& bytes) const {
     QSaveFile file(m_folder + QLatin1Char('/') + name);
     if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit()) return {};
     return cannotWrite(file.fileName());
 }
 
-void HandOut::cancel() {
+void Handout::cancel() {
     if (!m_busy) return;
     m_busy = false;
     m_copy.reset();
@@ -208,7 +208,7 @@ void HandOut::cancel() {
     progress(0);
 }
 
-void HandOut::end(const base::Status& status) {
+void Handout::end(const base::Status& status) {
     m_busy = false;
     m_copy.reset();
     m_recording.clear();
@@ -226,7 +226,7 @@ void HandOut::end(const base::Status& status) {
         emit failed(say(status.error()));
 }
 
-void HandOut::progress(qreal share) {
+void Handout::progress(qreal share) {
     m_share = share;
     emit progressed();
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A file or folder in a list.
+// This row shows one file or folder.
 import QtQuick
 import Raftarium.Files
 import Raftarium.Theme

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// From one sentence to the next, in a lesson and without one. The three buttons stand at the right end of the timeline and
-// stay where they are, whatever they say.
+// These three buttons move between captions, with or without a lesson. They sit at the right end of the timeline and
+// keep their positions when their labels change.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -20,18 +20,18 @@ Row {
     property LessonPlayer lessons: null
     property Laboratory laboratory: null  // while it is open
     property bool brief: false         // signs alone
-    property bool asksBeside: false    // the question has its own button for the reveal
+    property bool asksBeside: false    // the question has its own Reveal button
     readonly property bool teaching: lessons !== null && lessons.active
     readonly property bool asking: teaching && lessons.standing === LessonPlayer.Asking
 
     readonly property bool sheet: teaching && lessons.sheet
     readonly property real buttonHeight: (sheet ? 64 : 44) * Theme.u
-    property bool paused: false  // a sheet stays with its sentence
+    property bool paused: false  // sheet mode stays on the current caption
 
     onSheetChanged: paused = false
     function togglePlay() {
         if (laboratory)
-            laboratory.playOn()
+            laboratory.togglePlayback()
         else if (sheet)
             paused = !paused
         else
@@ -82,7 +82,7 @@ Row {
         readonly property bool reveals: root.asking && !root.asksBeside
         height: root.buttonHeight
         letters: root.sheet ? Theme.headingSize : Theme.bodySize
-        // The longer of the two keeps the place.
+        // Reserve the width of the longer label.
         width: root.brief ? height : Math.ceil(Math.max(next.advanceWidth, reveal.advanceWidth) + 2 * Theme.gapLarge)
         text: root.brief ? "→" : reveals ? qsTr("Reveal") : qsTr("Next →")
         isData: root.brief
@@ -94,7 +94,7 @@ Row {
         TextMetrics { id: next; font.family: Theme.sans; font.pixelSize: root.sheet ? Theme.headingSize : Theme.bodySize; font.weight: Font.DemiBold; text: qsTr("Next →") }
         TextMetrics { id: reveal; font: next.font; text: qsTr("Reveal") }
     }
-    // In a lesson also by a presenter's remote. The way on from a question is its reveal.
+    // Presentation clickers also work in a lesson. On a question, going forward reveals the answer.
     Shortcut { sequences: ["Right", "PgDown"]; enabled: root.teaching && (root.lessons.canGoOn || root.asking); onActivated: root.goOn() }
     Shortcut { sequences: ["Left", "PgUp"]; enabled: root.teaching && root.lessons.canGoBack; onActivated: root.goBack() }
 }

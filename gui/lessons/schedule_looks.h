@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// How the stage looks while a schedule is played, in a lesson or in the laboratory (StageItem::looks).
+// This file chooses the stage's display options (StageItem::looks) for a schedule in a lesson or in Break Raft.
 #pragma once
 
 #include "cluster/schedule/schedule.h"
@@ -12,9 +12,9 @@
 
 namespace raftarium::gui {
 
-inline QStringList looksOfPlay(const schedule::Schedule& played) {
+inline QStringList looksForSchedule(const schedule::Schedule& played) {
     QStringList looks{QStringLiteral("scripted")};
-    // Cells with values fold away all that no client wrote, a change of the voters too.
+    // Value cells hide every entry that no client wrote, which would include membership changes.
     const bool changes = std::any_of(played.steps.begin(), played.steps.end(),
                                      [](const schedule::Step& step) { return step.act == schedule::Act::voters; });
     if (!changes) looks << QStringLiteral("values");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/app/opening/typed_addresses.h"
+#include "gui/app/opening/parse_addresses.h"
 
 #include "cluster/base/url.h"
 
@@ -14,7 +14,7 @@ namespace {
 
 constexpr int kEtcdPort = 2379;
 
-// Without what stands around it, and with a port.
+// Removes surrounding punctuation and adds the default port.
 QString tidied(QString address) {
     static const QRegularExpression kSetting(QStringLiteral("^(--endpoints|ETCDCTL_ENDPOINTS)="));
     static const QRegularExpression kQuotes(QStringLiteral("^[\"'<“]+|[\"'>”]+$"));
@@ -34,7 +34,7 @@ QString tidied(QString address) {
 
 }  // namespace
 
-base::Result<std::vector<std::string>> addressesOfTyped(const QString& typed) {
+base::Result<std::vector<std::string>> parseAddresses(const QString& typed) {
     static const QRegularExpression kSeparators(QStringLiteral("[\\s,;，、]+"));
     std::vector<std::string> addresses;
     for (const QString& one : typed.split(kSeparators, Qt::SkipEmptyParts)) {
