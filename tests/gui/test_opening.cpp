@@ -224,7 +224,7 @@ void TestOpening::joining() {
     QVERIFY(form.command().contains("--cacert '"));
     form.setProperty("certificate", m_folder.filePath("my ca.crt"));
     QVERIFY(!form.validationError().isEmpty());  // its key is missing
-    const RecentItem thing = form.thing();
+    const RecentItem thing = form.item();
     QVERIFY(!thing.key().contains("secret"));
     JoinForm again;
     again.fill(thing);

@@ -99,7 +99,7 @@ void Opening::listen() {
         emit m_parts.opener.done();
     });
     connect(opener, &ClusterOpener::joinAsked, this, [this](JoinForm* form) {
-        m_visited = form->thing();
+        m_visited = form->item();
         join(form->requests(), false);
     });
     connect(&m_parts.link, &ClusterLink::opened, this, [this] {
