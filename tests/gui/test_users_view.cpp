@@ -16,6 +16,17 @@ class TestUsersView : public QObject {
     Q_OBJECT
 
 private slots:
+    void saysWhenTheListIsTruncated() {
+        UsersView view;
+        UsersReport report;
+        report.users = {{"ada", {}}, {"root", {"root"}}};
+        view.show(report);
+        QVERIFY(view.limitNote().isEmpty());
+        report.omittedUsers = 3;
+        view.show(report);
+        QCOMPARE(view.limitNote(), QStringLiteral("Showing the first 2 of 5 users."));
+    }
+
     void rolesInWords() {
         using Access = client::KeyPermission::Access;
         const std::string zero(1, '\0');

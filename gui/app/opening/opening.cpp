@@ -144,9 +144,9 @@ void Opening::fail(const QString& text) {
     if (phase != Session::Live && phase != Session::Replay) m_parts.session.fail(text);
 }
 
-void Opening::remember(const RecentItem& thing) {
+void Opening::remember(const RecentItem& item) {
     if (thing.place.isEmpty()) return;
-    m_opened = withRecentItem(m_opened, thing).mid(0, kRemembered);
+    m_opened = withRecentItem(m_opened, item).mid(0, kRemembered);
     if (m_store) m_store->setValue(kOpenedKey, m_opened);
     m_parts.opener.showOpened(recentItems(m_opened));
 }

@@ -51,7 +51,7 @@ private:
     void openFolder(const QString& folder);
     void leave();
     void fail(const QString& text);
-    void remember(const RecentItem& thing);
+    void remember(const RecentItem& item);
     void checkHistoryStart();
 
     const Parts m_parts;

@@ -56,10 +56,10 @@ QStringList withRecentItem(const QStringList& stored, const RecentItem& item) {
 }
 
 std::vector<RecentItem> recentItems(const QStringList& stored) {
-    std::vector<RecentItem> things;
+    std::vector<RecentItem> items;
     for (const QString& one : stored)
-        if (auto item = RecentItem::of(one)) things.push_back(std::move(*item));
-    return things;
+        if (auto item = RecentItem::of(one)) items.push_back(std::move(*item));
+    return items;
 }
 
 }  // namespace raftarium::gui

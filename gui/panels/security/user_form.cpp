@@ -51,8 +51,8 @@ QString UserForm::validationError() const {
     if (namesRole && m_role.trimmed().isEmpty()) return tr("Choose a role.");
     if (m_act == ChangePassword && m_password.isEmpty()) return tr("Enter the new password.");
     if (m_act == Enable && m_password.isEmpty())
-        return m_rootIsThere ? tr("Enter the root password so that Raftarium can sign in as root.")
-                             : tr("Choose a password for root.");
+        return m_rootExists ? tr("Enter the root password so that Raftarium can sign in as root.")
+                            : tr("Choose a password for root.");
     if (m_act == GrantKeys && m_reach != AllKeys && m_key.isEmpty()) return tr("Enter a key or prefix.");
     return {};
 }
@@ -70,7 +70,7 @@ QString UserForm::command() const {
     if (one.endpoints.empty() || !validationError().isEmpty()) return {};
     one.endpoints.resize(1);  // people read the line
     QStringList lines;
-    for (const std::string& line : commandLines(value(), one, m_rootIsThere)) lines << QString::fromStdString(line);
+    for (const std::string& line : commandLines(value(), one, m_rootExists)) lines << QString::fromStdString(line);
     return lines.join(u'\n');
 }
 

@@ -27,7 +27,7 @@ class UserForm : public QObject {
     Q_PROPERTY(QString key MEMBER m_key NOTIFY changed)
     Q_PROPERTY(QByteArray from MEMBER m_from NOTIFY changed)  // the permission that RevokeKeys revokes
     Q_PROPERTY(QByteArray to MEMBER m_to NOTIFY changed)
-    Q_PROPERTY(bool rootExists MEMBER m_rootIsThere NOTIFY changed)
+    Q_PROPERTY(bool rootExists MEMBER m_rootExists NOTIFY changed)
     Q_PROPERTY(QString validationError READ validationError NOTIFY changed)  // empty if the form is valid
     Q_PROPERTY(QString command READ command NOTIFY changed)
     Q_PROPERTY(bool busy READ busy NOTIFY changed)
@@ -70,7 +70,7 @@ private:
     Act m_act = AddUser;
     QString m_user, m_password, m_role, m_key;
     int m_access = 2, m_reach = 0;
-    bool m_rootIsThere = false, m_busy = false;
+    bool m_rootExists = false, m_busy = false;
     QByteArray m_from, m_to;
 };
 
