@@ -49,8 +49,8 @@ private slots:
         QStringList may;
         for (const PermissionLine& one : view.roleLines()[1].may) may << one.what + QStringLiteral(": ") + one.keys;
         QCOMPARE(may, QStringList({"read: the key k", "write: keys that start with w/",
-                                   "read and write: keys from a up to but not including c", "read: all keys from x on",
-                                   "read: all keys"}));
+                                   "read and write: keys from a up to but not including c",
+                                   "read: all keys from x onward", "read: all keys"}));
     }
 
     void changesAsCommands() {

@@ -145,7 +145,7 @@ void Opening::fail(const QString& text) {
 }
 
 void Opening::remember(const RecentItem& item) {
-    if (thing.place.isEmpty()) return;
+    if (item.place.isEmpty()) return;
     m_opened = withRecentItem(m_opened, item).mid(0, kRemembered);
     if (m_store) m_store->setValue(kOpenedKey, m_opened);
     m_parts.opener.showOpened(recentItems(m_opened));

@@ -154,7 +154,7 @@ Item {
             Find.field(panel, "key prefix (empty for all keys)").text = "load/"
             Find.field(panel, "start rev.").text = "1"
             press(panel, "Watch")
-            tryVerify(() => begins(panel, "The watch on load/… cannot start there"), patience)
+            tryVerify(() => begins(panel, "The watch on load/… cannot start because"), patience)
             const again = Find.first(panel, item => item.clicked !== undefined && String(item.text).startsWith("From revision "))
             mouseClick(again)
             tryVerify(() => begins(panel, "you · 1 watch"), patience)
