@@ -170,7 +170,7 @@ struct Judge {
         if (!status.spec.missingRule.empty()) return allStopped();
         return base::sayError(
             Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "{0} was created with all Raft rules, and they cannot be disabled"),
+            {RAFTARIUM_TEXT("Control", "{0} was created as a regular cluster, so its Raft rules cannot be disabled"),
              {status.spec.name}});
     }
     Reason operator()(const RestoreCluster&) const {
@@ -178,7 +178,7 @@ struct Judge {
         return base::sayError(
             Errc::invalidArgument,
             {RAFTARIUM_TEXT("Control",
-                            "{0} was created with a Raft rule disabled, so it cannot take data from another cluster"),
+                            "{0} was created with a Raft rule disabled, so it cannot use data from another cluster"),
              {status.spec.name}});
     }
     Reason operator()(const ForceNewCluster&) const { return othersStopped(); }
@@ -224,7 +224,7 @@ struct Judge {
         if (status.nodes.size() > 1) return {};
         return base::sayError(
             Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "{0} is the last node of its cluster: stop the cluster and destroy it instead"),
+            {RAFTARIUM_TEXT("Control", "{0} is the only node in the cluster: stop and destroy the cluster instead"),
              {name()}});
     }
     Reason operator()(const UpdateNode& action) const {
@@ -259,8 +259,7 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
             if ((node != nullptr && node != &one) || engineOf(one.spec.engine).control) continue;
             return base::sayError(
                 Errc::unimplemented,
-                {RAFTARIUM_TEXT("Control",
-                                "{0} runs {1}, which does not support this action: it needs a Raftarium node"),
+                {RAFTARIUM_TEXT("Control", "this action needs a Raftarium node, but {0} is running {1}"),
                  {one.spec.name, engineOf(one.spec.engine).name}});
         }
     }
@@ -286,7 +285,7 @@ base::Error notPaused(const std::string& node) {
 
 base::Error runsAlready(const std::string& node, ProcessState state) {
     if (state == ProcessState::paused)
-        return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is paused: resume it"), {node}});
+        return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is paused: resume it instead"), {node}});
     return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is already running"), {node}});
 }
 

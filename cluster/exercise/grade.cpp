@@ -69,7 +69,7 @@ Words mismatchReason(const Seal& seal, const std::string& title, const Exercise&
                      const GradeOptions& options) {
     if (!belongsTo(seal, title, exercise)) {
         if (seal.exercise == exercise.name || title == exercise.title.en)
-            return {"The recording started from a different cluster or preparation than this exercise specifies.",
+            return {"The recording did not start from the cluster and setup that this exercise specifies.",
                     "录制时的集群配置或准备步骤与本练习不一致。"};
         return {"The recording belongs to the exercise \"" + seal.exercise + "\", not to \"" + exercise.name + "\".",
                 "此录制文件属于练习“" + seal.exercise + "”，而不是“" + exercise.name + "”。"};

@@ -52,7 +52,7 @@ std::string attachmentList(const std::vector<std::string>& files) {
 // If the exercise is unknown there are no goals, so one failing case takes their place.
 std::vector<GoalResult> casesOf(const Grade& grade) {
     if (!grade.goals.empty()) return grade.goals;
-    return {{{"The recording can be graded.", "录制文件可以评分。"}, grade.rejection, 0, false, {}}};
+    return {{{"The recording is valid.", "录制文件可以评分。"}, grade.rejection, 0, false, {}}};
 }
 
 }  // namespace

@@ -98,11 +98,11 @@ private:
             const std::string child = fs::path(name) / decodeFileName(own);
             // A link could form a loop, or lead into the rest of the teacher's disk.
             if (std::error_code ignored; it->is_symlink(ignored) && it->is_directory(ignored))
-                node.children.push_back(
-                    rejected(child,
-                             {"Links to folders are not followed. To grade this one, name it on the command line.",
-                              "不会进入指向文件夹的链接。如需评分，请在命令行中直接指定它。"},
-                             NodeKind::otherFile));
+                node.children.push_back(rejected(
+                    child,
+                    {"Symbolic links to folders are not followed. To grade this folder, pass it on the command line.",
+                     "不会进入指向文件夹的链接。如需评分，请在命令行中直接指定它。"},
+                    NodeKind::otherFile));
             else
                 node.children.push_back(scanPath(it->path(), child));
         }

@@ -19,8 +19,8 @@ base::Result<schedule::Schedule> findSchedule(const std::string& wanted) {
     if (const schedule::Schedule* found = schedule::scheduleCalled(wanted)) return *found;
     std::string names;
     for (const schedule::Schedule& one : schedule::schedules()) names += (names.empty() ? "" : ", ") + one.name;
-    return base::Error{base::Errc::notFound, "there is no schedule \"" + wanted + "\"; choose one of " + names +
-                                                 ", or a file such as ./mine.yaml"};
+    return base::Error{base::Errc::notFound, "unknown schedule \"" + wanted + "\"; choose one of " + names +
+                                                 ", or give a file path such as ./mine.yaml"};
 }
 
 }  // namespace raftarium::laboratory

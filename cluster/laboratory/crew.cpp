@@ -65,7 +65,7 @@ std::optional<client::ControlState> Crew::stateOf(const std::string& name) {
 }
 
 base::Status Crew::awaitConnected() {
-    return m_subscriber.await("the members' connections", [this](const Subscriber::Events&) {
+    return m_subscriber.await("the members to connect", [this](const Subscriber::Events&) {
         look();
         for (const control::NodeStatus& node : m_status.nodes) {
             if (node.process == ProcessState::stopped) continue;
@@ -89,7 +89,7 @@ bool Crew::rests(const std::string& name) {
 }
 
 base::Status Crew::awaitRest() {
-    return m_subscriber.await("rest", [this](const Subscriber::Events&) {
+    return m_subscriber.await("the members to become idle", [this](const Subscriber::Events&) {
         look();  // one may have ended by itself
         const std::vector<std::string> names = running();
         return std::all_of(names.begin(), names.end(), [this](const std::string& name) { return rests(name); });

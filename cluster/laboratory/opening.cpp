@@ -92,7 +92,7 @@ base::Status Opening::elect(const Follow& follow) {
     // A leader turns to the version when it has applied its empty entry.
     const bool setsVersion = m_options.withRule || m_schedule.without != schedule::MissingRule::firstEntry;
     const auto awaitVoters = [&](std::size_t voters) {
-        return m_subscriber.await("the leader " + m_schedule.leader, [&](const Subscriber::Events&) {
+        return m_subscriber.await("the election of " + m_schedule.leader, [&](const Subscriber::Events&) {
             takeEvents(follow);
             return hasStarted(m_state, m_crew.nodes().size(), setsVersion) && allCount(m_state, voters);
         });
@@ -108,7 +108,7 @@ base::Status Opening::elect(const Follow& follow) {
 
 // The last heartbeats and their answers say nothing new: those on their way arrive, those that are held are dropped.
 base::Status Opening::clearLinks(const Follow& follow) {
-    return m_subscriber.await("the end of the heartbeats", [&](const Subscriber::Events&) {
+    return m_subscriber.await("the heartbeats to stop", [&](const Subscriber::Events&) {
         for (const std::string& name : m_crew.running())
             (void)m_crew.control(name).resolveHeld({}, observe::HeldAction::drop);
         const std::size_t before = m_sent.size() + m_ended.size();

@@ -139,7 +139,7 @@ private:
     // All rest, and clients have been told what they were told.
     base::Status awaitAnswers() {
         if (auto rest = m_crew.awaitRest(); !rest) return rest;
-        return m_subscriber.await("a client's answer", [this](const Subscriber::Events&) {
+        return m_subscriber.await("a response to the client", [this](const Subscriber::Events&) {
             for (const std::string& name : m_crew.running()) {
                 const auto state = m_crew.stateOf(name);
                 if (state && m_clients.waiting(name) > state->callsWaiting) return false;
@@ -181,7 +181,7 @@ private:
 
     // The supervisor tells of processes in a stream of its own, for which the members' rest does not wait.
     base::Status awaitProcess(const std::string& name, observe::ProcessState state) {
-        return m_subscriber.await("news of " + name, [&](const Subscriber::Events& events) {
+        return m_subscriber.await("a status change from " + name, [&](const Subscriber::Events& events) {
             return std::any_of(events.begin(), events.end(), [&](const observe::Event& event) {
                 const auto* const change = std::get_if<observe::ProcessChanged>(&event.kind);
                 return change != nullptr && change->name == name && change->state == state;
@@ -206,12 +206,12 @@ private:
         const control::NodeSpec* const receiver = m_crew.specOf(choice.to);
         const auto message = sender ? chosenOf(*sender, choice, receiver->id) : std::nullopt;
         if (!message)
-            return Text{RAFTARIUM_TEXT("Schedule", "{0} has not sent {2} any {1}"),
+            return Text{RAFTARIUM_TEXT("Schedule", "{0} has not sent a {1} to {2}"),
                         {choice.from, observe::nameOf(choice.kind), choice.to}};
         report.message = message->key;
         const auto action = step.act == Act::lost ? observe::HeldAction::drop : observe::HeldAction::deliver;
         if (auto gone = m_crew.control(choice.from).resolveHeld(message->key, action); !gone) return gone.error();
-        const auto come = m_subscriber.await("the message", [&](const Subscriber::Events& events) {
+        const auto come = m_subscriber.await("the message to arrive", [&](const Subscriber::Events& events) {
             return std::any_of(events.begin(), events.end(), [&](const observe::Event& event) {
                 const auto* const received = std::get_if<observe::MessageReceived>(&event.kind);
                 const auto* const dropped = std::get_if<observe::MessageDropped>(&event.kind);
@@ -227,7 +227,7 @@ private:
         if (auto started = m_cluster->apply(control::StartNode{name}); !started) return started.error();
         if (auto connected = m_crew.awaitConnected(); !connected) return connected.error();
         if (!m_crew.runs(name))
-            return Text{RAFTARIUM_TEXT("Schedule", "{0} does not start: {1}"), {name, m_crew.reasonOf(name)}};
+            return Text{RAFTARIUM_TEXT("Schedule", "{0} failed to start: {1}"), {name, m_crew.reasonOf(name)}};
         if (auto quiet = m_crew.quiet(name); !quiet) return quiet.error();
         return done(awaitProcess(name, observe::ProcessState::running));
     }
@@ -267,7 +267,7 @@ private:
             m_clients.write(step.node, std::move(options), step.key, step.value, step.bytes);
         else
             m_clients.read(step.node, std::move(options), step.key);
-        const auto come = m_subscriber.await("the client's call", [&](const Subscriber::Events&) {
+        const auto come = m_subscriber.await("the client's request to arrive", [&](const Subscriber::Events&) {
             if (m_clients.waiting(step.node) <= open) return true;  // it has its answer
             const auto now = m_crew.stateOf(step.node);
             return now && before && now->callsWaiting > before->callsWaiting;

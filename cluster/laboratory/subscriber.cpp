@@ -48,8 +48,8 @@ base::Status Subscriber::await(const std::string& what, const std::function<bool
         lock.lock();
         if (holds) return {};
         if (std::chrono::steady_clock::now() > deadline)
-            return base::Error{base::Errc::timeout,
-                               what + " did not come within " + std::to_string(m_patience.count() / 1000) + " s"};
+            return base::Error{base::Errc::timeout, "timed out after " + std::to_string(m_patience.count() / 1000) +
+                                                        " s waiting for " + what};
         if (m_events.size() == seen.size()) m_changed.wait_for(lock, kLookEvery);
     }
 }

@@ -36,8 +36,8 @@ public:
             nameOnlyWhoIsKnown(*words, what);
         for (const Choice& choice : step.choices) nameOnlyWhoIsKnown(choice.text, "choice");
         if (!step.ask.empty() && !step.review && step.deeds.empty())
-            say("the reveal moves nothing. A question before something is done belongs here, one about what everybody "
-                "has seen to the review");
+            say("nothing happens after this question is answered; either add an action, or mark it as a review "
+                "question if it is about something already shown");
         for (const std::vector<Deed>* deeds : {&step.deeds, &step.solution})
             for (const Deed& deed : *deeds) deed.until ? noteWaited(deed.until->text()) : noteWrites(deed);
         if (step.wait) noteWaited(step.wait->text());
@@ -53,19 +53,19 @@ private:
     // These are shown before the step waits for anything.
     void nameOnlyWhoIsKnown(const Words& words, const char* what) {
         for (const std::string& missing : missingIn(words))
-            say(together("the ", what, " names {", missing, "}, and there may be nobody: give it a name with ",
-                         "\"remember\", which waits until there is"));
+            say(together("the ", what, " uses {", missing, "}, which may not match any node; save it with ",
+                         "\"remember\", which waits for a match"));
     }
 
     void nameOnlyWhatIsSure(const Step& step) {
         for (const std::string& missing : missingIn(step.say)) {
             if (step.wait && !Certainty::canHoldWithout(*step.wait, missing)) continue;
-            say(together("the caption names {", missing, "}, and \"wait\" has not made sure that there is one"));
+            say(together("the caption uses {", missing, "}, but \"wait\" does not guarantee that such a node exists"));
         }
         for (const std::string& write : m_unsure)
             if (has(step.say.en, write))
-                say(together("the caption speaks of ", write, ", which is written in the background, and no ",
-                             "\"wait\" has asked for its entry: entry(NODE, 'put ", write, "') > 0"));
+                say(together("the caption mentions ", write, ", which is written in the background, but no ",
+                             "\"wait\" checks for its entry; add entry(NODE, 'put ", write, "') > 0"));
     }
     static std::vector<std::string> missingIn(const Words& words) {
         std::vector<std::string> found;
@@ -100,7 +100,7 @@ private:
     void quoteOnlyLabels(const Words& words) {
         const std::vector<std::string_view> en = quotedIn(words.en), zh = quotedIn(words.in(base::kChinese));
         if (en.size() != zh.size()) {
-            say("the two languages do not name the same number of labels in “…”");
+            say("the English and Chinese texts quote different numbers of labels in “…”");
             return;
         }
         for (std::size_t i = 0; i < en.size(); ++i) {
@@ -112,8 +112,8 @@ private:
             if (std::any_of(screenLabels().begin(), screenLabels().end(), isPair)) continue;
             std::string known;
             for (const Label& label : screenLabels())
-                if (bare(label.en) == bare(en[i])) known = together("; in Chinese it is “", bare(label.zh), "”");
-            say(together("no button or menu of the app says “", en[i], "” and “", zh[i], "”", known));
+                if (bare(label.en) == bare(en[i])) known = together("; the Chinese label is “", bare(label.zh), "”");
+            say(together("no button or menu item in the app is labeled “", en[i], "” and “", zh[i], "”", known));
         }
     }
     static std::vector<std::string_view> quotedIn(std::string_view text) {
@@ -146,7 +146,8 @@ private:
              {std::pair(&step.term.en, &step.say.en), {&step.term.in(base::kChinese), &step.say.in(base::kChinese)}}) {
             if (term->empty()) continue;
             if (term->size() == 3 && static_cast<unsigned char>((*term)[0]) >= 0xE3)
-                say(together("the new word “", *term, "” is one character: it is found inside many other words"));
+                say(together("the new term “", *term,
+                             "” is a single character, so it would match inside many other words"));
             const std::size_t at = text->find(*term);
             for (const FoundWord& word : wordsIn(allTerms(), *text)) {
                 const bool isInside = word.first <= at && word.first + word.size >= at + term->size();
@@ -154,8 +155,8 @@ private:
                 const auto called = termsCalled(allTerms(), *term);
                 if (word.term != nullptr && std::find(called.begin(), called.end(), word.term) != called.end())
                     continue;
-                say(together("the new word “", *term, "” is found inside “", text->substr(word.first, word.size),
-                             "” first"));
+                say(together("the new term “", *term, "” first appears inside “", text->substr(word.first, word.size),
+                             "”"));
             }
         }
     }

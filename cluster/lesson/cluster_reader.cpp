@@ -27,15 +27,14 @@ void readCluster(YamlReader& yaml, const YAML::Node& node, control::CreateOption
     }
     if (const YAML::Node every = node["corrupt-check-time"]) {
         const auto ms = control::parseTime(yaml.text(every));
-        if (!ms) yaml.note(every, "\"corrupt-check-time\" must be a time such as 5s");
+        if (!ms) yaml.note(every, "\"corrupt-check-time\" must be a duration such as 5s");
         options.corruptCheckMs = ms.value_or(0);
     }
     if (const YAML::Node without = node["without"]) {
         const std::string name = yaml.text(without);
         const auto rule = schedule::missingRule(name);
         if (!rule || schedule::wordsOf(*rule).isSwitch)
-            yaml.note(without,
-                      "members cannot be without \"" + name + "\"; 'raftariumctl schedule rules' lists the rules");
+            yaml.note(without, "unknown rule \"" + name + "\"; run 'raftariumctl schedule rules' to list the rules");
         options.missingRule = name;
     }
     if (const YAML::Node tls = node["tls"]) {

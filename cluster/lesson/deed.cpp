@@ -175,15 +175,15 @@ base::Result<Doing> parseCall(Rest rest) {
         std::string known;
         for (const CallForm& one : kCallForms) known += (known.empty() ? "" : ", ") + std::string(one.word);
         return base::Error{base::Errc::invalidArgument,
-                           "a client cannot \"" + verb + "\" at a member; it can: " + known};
+                           "unknown client command \"" + verb + "\"; the commands are: " + known};
     }
     call.verb = form->verb;
     call.as = takeResultName(rest);
     if (!takeCaller(rest, call)) return misformed(*form, "--user needs NAME:PASSWORD");
-    if (!takeArguments(rest, call)) return misformed(*form, "a word is missing or wrong");
-    if (!rest.empty()) return misformed(*form, "\"" + rest.front() + "\" is too much");
-    if (form->hasResult && call.as.empty()) return misformed(*form, "its result needs a name");
-    if (!form->hasResult && !call.as.empty()) return misformed(*form, "it has no result to be named");
+    if (!takeArguments(rest, call)) return misformed(*form, "missing or invalid argument");
+    if (!rest.empty()) return misformed(*form, "\"" + rest.front() + "\" is an unexpected argument");
+    if (form->hasResult && call.as.empty()) return misformed(*form, "this command needs a name for its result");
+    if (!form->hasResult && !call.as.empty()) return misformed(*form, "this command has no result to name");
     return Doing(std::move(call));
 }
 
@@ -195,8 +195,8 @@ base::Result<Doing> parsePlay(Rest rest) {
     play.schedule = takeWord(rest).value_or("");
     const schedule::Schedule* const found = schedule::scheduleCalled(play.schedule);
     if (found == nullptr)
-        return base::Error{base::Errc::notFound,
-                           "there is no schedule \"" + play.schedule + "\"; 'raftariumctl schedule list' lists them"};
+        return base::Error{base::Errc::notFound, "unknown schedule \"" + play.schedule +
+                                                     "\"; run 'raftariumctl schedule list' to list the schedules"};
     std::int64_t steps = static_cast<std::int64_t>(found->steps.size());
     const std::int64_t all = steps;
     if ((!rest.empty() && !takeNumber(rest, steps)) || !rest.empty() || steps > all)
@@ -212,7 +212,7 @@ base::Result<Doing> parsePlay(Rest rest) {
 base::Result<Doing> parseDeed(std::string_view line) {
     auto words = control::shellWords(line);
     if (!words) return words.error();
-    if (words->empty()) return base::Error{base::Errc::invalidArgument, "there is nothing to do in an empty line"};
+    if (words->empty()) return base::Error{base::Errc::invalidArgument, "the command is empty"};
     if (words->front() == "at") return parseCall(Rest(words->begin(), words->end()));
     if (words->front() == "play") return parsePlay(Rest(words->begin(), words->end()));
     auto action = control::actionOfWords(std::move(*words));

@@ -56,7 +56,7 @@ public:
         Expression out;
         out.m_text = std::string(m_text);
         out.m_root = condition();
-        if (m_problem.empty() && !m_word.empty()) fail("\"" + m_word + "\" does not belong there");
+        if (m_problem.empty() && !m_word.empty()) fail("\"" + m_word + "\" is not expected here");
         if (!m_problem.empty())
             return base::Error{base::Errc::invalidArgument, "in \"" + out.m_text + "\": " + m_problem};
         return out;
@@ -79,7 +79,7 @@ private:
         const std::size_t begin = m_at;
         if (first == '\'') {
             const std::size_t end = m_text.find('\'', m_at + 1);
-            if (end == std::string_view::npos) return fail("a text begins with ' and does not end");
+            if (end == std::string_view::npos) return fail("a string is missing its closing quote");
             m_at = end + 1;
         } else if (kSigns.find(first) != std::string_view::npos) {
             const bool two = m_at + 1 < m_text.size() && m_text[m_at + 1] == '=' &&
@@ -88,7 +88,7 @@ private:
         } else if (absl::ascii_isalnum(first) || first == '_') {
             while (m_at < m_text.size() && (absl::ascii_isalnum(m_text[m_at]) || m_text[m_at] == '_')) ++m_at;
         } else {
-            return fail("the character at place " + std::to_string(m_at + 1) + " means nothing here");
+            return fail("the character at position " + std::to_string(m_at + 1) + " is not valid here");
         }
         m_word = std::string(m_text.substr(begin, m_at - begin));
     }
@@ -111,7 +111,7 @@ private:
         return left;
     }
     Part condition() {
-        if (++m_depth > kDepthMax) fail("too many brackets");
+        if (++m_depth > kDepthMax) fail("parentheses are nested too deeply");
         Part out = row({"or"}, [this] { return row({"and"}, [this] { return part(); }); });
         --m_depth;
         return out;
@@ -137,16 +137,16 @@ private:
     Part value() {
         const std::string word = m_word;
         if (word.empty()) {
-            fail("something is missing at the end");
+            fail("the expression ends unexpectedly");
             return {};
         }
         if (take("(")) {
             Part inner = condition();
-            if (!take(")")) fail("a bracket is not closed");
+            if (!take(")")) fail("missing closing parenthesis");
             return inner;
         }
         if (kSigns.find(word[0]) != std::string_view::npos) {
-            fail("there must be a value before \"" + word + "\"");
+            fail("expected a value before \"" + word + "\"");
             return {};
         }
         next();
@@ -154,7 +154,7 @@ private:
         if (isMemberName(word)) return {Kind::value, word, {}, {}};
         if (absl::ascii_isdigit(word[0])) {
             std::int64_t number = 0;
-            if (!absl::SimpleAtoi(word, &number)) fail("\"" + word + "\" is no number");
+            if (!absl::SimpleAtoi(word, &number)) fail("\"" + word + "\" is not a number");
             return {Kind::value, number, {}, {}};
         }
         return named(word);
@@ -163,13 +163,13 @@ private:
         const Fact* fact = findFact(word);
         Part out{fact == nullptr ? Kind::name : Kind::fact, {}, word, {}};
         if (take("(")) {
-            if (fact == nullptr) fail("nothing called \"" + word + "\" can be asked of a cluster");
+            if (fact == nullptr) fail("\"" + word + "\" is not a known cluster fact");
             do out.parts.push_back(condition());
             while (take(","));
-            if (!take(")")) fail("a bracket is not closed");
+            if (!take(")")) fail("missing closing parenthesis");
         }
         if (fact != nullptr && (out.parts.size() < fact->argumentsMin || out.parts.size() > fact->argumentsMax))
-            fail("it is written " + std::string(fact->form));
+            fail("usage: " + std::string(fact->form));
         return out;
     }
 

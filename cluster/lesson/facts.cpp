@@ -277,7 +277,7 @@ constexpr std::array kFacts{
              return found == nullptr ? std::string() : found->name;
          }},
     Fact{"newest", 0, 0, "newest", "the member that joined most recently", newestMember},
-    Fact{"calm", 0, 0, "calm", "all running nodes follow one leader and have applied its whole log",
+    Fact{"calm", 0, 0, "calm", "true if all running nodes follow one leader and have applied its whole log",
          [](S s, A) -> Value { return std::int64_t{isCalm(s)}; }},
     Fact{"members", 0, 0, "members", "number of members, including learners",
          [](S s, A) { return count(members(s).size()); }},
@@ -330,7 +330,7 @@ constexpr std::array kFacts{
              return ofMember(s, a[0], [](auto& n) { return count(n.tally ? n.tally->granted.size() : 0); });
          }},
     Fact{"votes_are_split", 0, 0, "votes_are_split",
-         "a majority has voted in the latest term, and no candidate can win it", votesAreSplit},
+         "true if a majority has voted in the latest term and no candidate can win", votesAreSplit},
     Fact{"commit", 0, 1, "commit or commit(NODE)", "the commit index",
          [](S s, A a) {
              return a.empty() ? number(s.commitIndex) : memberNumber(s, a, &observe::LogView::commitIndex);

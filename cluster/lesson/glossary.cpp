@@ -46,7 +46,7 @@ base::Result<std::vector<Term>> parseGlossary(const std::string& text, const std
     if (!loaded) return yaml.error();
     const YAML::Node& root = *loaded;
     if (!root.IsSequence()) {
-        yaml.note(root, "a glossary is a list of terms, each after a dash");
+        yaml.note(root, "a glossary must be a list of terms, each starting with a dash");
         return yaml.error();
     }
     std::vector<Term> terms;
@@ -58,7 +58,7 @@ base::Result<std::vector<Term>> parseGlossary(const std::string& text, const std
             term.id = yaml.text(item["id"]);
         else
             yaml.note(item, "\"id\" is missing");
-        if (!ids.insert(term.id).second) yaml.note(item, "there is another term with the id \"" + term.id + "\"");
+        if (!ids.insert(term.id).second) yaml.note(item, "duplicate term ID \"" + term.id + "\"");
         term.name = texts.neededWords(item, "name", StepReader::kTitle);
         term.also = textList(yaml, item, "also");
         term.unlike = textList(yaml, item, "unlike");
@@ -70,7 +70,7 @@ base::Result<std::vector<Term>> parseGlossary(const std::string& text, const std
     for (const YAML::Node& item : root)
         if (item.IsMap())
             for (const std::string& other : textList(yaml, item, "see"))
-                if (!ids.contains(other)) yaml.note(item["see"], "there is no term with the id \"" + other + "\"");
+                if (!ids.contains(other)) yaml.note(item["see"], "unknown term ID \"" + other + "\"");
     if (!yaml.good()) return yaml.error();
     return terms;
 }

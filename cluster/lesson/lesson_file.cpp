@@ -27,9 +27,10 @@ public:
 
     void arrange(const YAML::Node& node, Step& step) {
         const bool holds = node.IsMap() && node["hold"];
-        if (holds && m_yaml.text(node["hold"]) != "timers") m_yaml.note(node["hold"], "what can be held is \"timers\"");
+        if (holds && m_yaml.text(node["hold"]) != "timers") m_yaml.note(node["hold"], "only \"timers\" can be held");
         if (!step.task.empty()) {
-            if (holds) m_yaml.note(node["hold"], "a task cannot hold the timers: the cluster is the learner's");
+            if (holds)
+                m_yaml.note(node["hold"], "a task cannot hold the timers, because the student controls the cluster");
             return;
         }
         const bool byLine = std::any_of(step.deeds.begin(), step.deeds.end(), isHold);
@@ -68,7 +69,7 @@ void readExtras(StepReader& steps, YamlReader& yaml, const YAML::Node& root, Les
         PlanPart part;
         part.minutes = static_cast<int>(yaml.number(item, "minutes", 1, 180, 0));
         if (part.minutes == 0 && !YamlReader::field(item, "minutes"))
-            yaml.note(item, "a part of the plan needs \"minutes\"");
+            yaml.note(item, "each part of the lesson plan needs \"minutes\"");
         part.text = steps.words(item, StepReader::kProse, {"minutes"});
         lesson.plan.push_back(std::move(part));
     }
@@ -85,7 +86,7 @@ void readPlace(YamlReader& yaml, const YAML::Node& node, Lesson& lesson) {
     if (numbers.size() != 2 || !absl::SimpleAtoi(numbers[0], &lesson.part) ||
         !absl::SimpleAtoi(numbers[1], &lesson.place) || lesson.part < 1 || lesson.part > 99 || lesson.place < 1 ||
         lesson.place > 99)
-        yaml.note(node, "\"place\" is a part of the course and a number in it, such as 2.3");
+        yaml.note(node, "\"place\" must be a part and a lesson number, such as 2.3");
 }
 
 }  // namespace
@@ -131,7 +132,7 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
     for (const Step& step : lesson.steps)
         if (lesson.looks == "sheet" && (!step.ask.empty() || !step.task.empty() || !step.first.empty()))
             yaml.note(step.fileLine,
-                      "a sheet asks nothing, and its captions stand before anything is done: \"say\" is all");
+                      "a sheet can only use \"say\": it has no questions, and its captions appear before any action");
     for (const YAML::Node& item : yaml.list(root, "review")) lesson.steps.push_back(steps.read(item, true));
     lesson.played = steps.played();
     readExtras(steps, yaml, root, lesson);
@@ -151,8 +152,8 @@ base::Result<Lesson> readLesson(const std::string& path) {
         name.empty() || cluster.size() > 36)
         return base::Error{base::Errc::invalidArgument,
                            path +
-                               ": a lesson's file has a name of small letters, digits and dashes, such as "
-                               "my-lesson.yaml, with at most 29 of them"};
+                               ": a lesson's file name must consist of at most 29 lowercase letters, digits and "
+                               "dashes, as in my-lesson.yaml"};
     return parseLesson(*text, path, name, Languages::oneIsEnough);
 }
 

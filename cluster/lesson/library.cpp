@@ -48,8 +48,8 @@ base::Result<Lesson> findLesson(const std::string& wanted) {
             return std::move(lesson);
         names += (names.empty() ? "" : ", ") + lesson.name;
     }
-    return base::Error{base::Errc::notFound, "there is no lesson \"" + wanted + "\"; choose one of " + names +
-                                                 ", or a file such as ./mine.yaml"};
+    return base::Error{base::Errc::notFound, "unknown lesson \"" + wanted + "\"; choose one of " + names +
+                                                 ", or give a file path such as ./mine.yaml"};
 }
 
 }  // namespace raftarium::lesson

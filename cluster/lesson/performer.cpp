@@ -157,7 +157,7 @@ Outcome Performer::perform(const Deed& deed) {
     if (asked != nullptr && asked->verb == Call::Verb::grant) asked->lease = newLeaseId();
     if (deed.background) {
         if (std::holds_alternative<Play>(*doing))
-            return {base::Error{base::Errc::invalidArgument, "a schedule is not played in the background"}, {}};
+            return {base::Error{base::Errc::invalidArgument, "a schedule cannot be played in the background"}, {}};
         if (asked != nullptr)
             m_background.emplace_back([this, call = *asked] { (void)this->call(call, kBackgroundWithinMs); });
         else
@@ -228,7 +228,7 @@ base::Result<client::ClientOptions> Performer::optionsOf(const std::string& node
         options.dialTimeoutMs = std::min(withinMs, kConnectWithinMs);
         return options;
     }
-    return base::Error{base::Errc::notFound, "there is no member \"" + node + "\" to ask"};
+    return base::Error{base::Errc::notFound, "cannot send a request to \"" + node + "\": no such member"};
 }
 
 Performer::Found Performer::call(const Call& call, std::int64_t withinMs) {
@@ -294,16 +294,16 @@ Performer::Found Performer::watch(const Call& call, const client::ClientOptions&
 
 Performer::Found Performer::onWatch(const Call& call, std::int64_t withinMs) {
     const auto it = m_watches.find(call.key);
-    if (it == m_watches.end())
-        return base::Error{base::Errc::notFound, "there is no watch called \"" + call.key + "\""};
+    if (it == m_watches.end()) return base::Error{base::Errc::notFound, "there is no watch named \"" + call.key + "\""};
     Watch& watch = *it->second;
     if (call.verb == Call::Verb::await) {
         std::unique_lock lock(watch.mutex);
         const bool came = watch.changed.wait_for(lock, std::chrono::milliseconds(withinMs),
                                                  [&] { return watch.events >= call.number; });
         if (came) return Answer{watch.events};
-        return base::Error{base::Errc::timeout, "the watch \"" + call.key + "\" got " + std::to_string(watch.events) +
-                                                    " events, not " + std::to_string(call.number)};
+        return base::Error{base::Errc::timeout, "the watch \"" + call.key + "\" received " +
+                                                    std::to_string(watch.events) + " events instead of " +
+                                                    std::to_string(call.number)};
     }
     watch.handle->setPaused(call.verb == Call::Verb::hold);
     return Answer{};

@@ -39,7 +39,7 @@ base::Result<std::vector<Expression>> placeholdersOf(std::string_view text) {
             problem = expression.error();
         return std::string();
     });
-    if (!closed) return base::Error{base::Errc::invalidArgument, "a { is not closed"};
+    if (!closed) return base::Error{base::Errc::invalidArgument, "a { has no matching }"};
     if (!problem) return problem.error();
     return out;
 }

@@ -35,7 +35,7 @@ std::string placed(const Lesson& lesson, std::size_t step, const std::string& pr
            std::to_string(lesson.steps[step].fileLine) + "): " + problem;
 }
 
-Words problemWords(const std::string& text) { return {"This step did not work: " + text, "这一步没有成功：" + text}; }
+Words problemWords(const std::string& text) { return {"This step failed: " + text, "这一步没有成功：" + text}; }
 
 }  // namespace
 
@@ -67,10 +67,10 @@ void Run::look(const observe::ClusterState& state, observe::TimeNs nowNs) {
         if (told.wait && !told.wait->holds(m_state, m_names))
             m_problem =
                 placed(m_lesson, m_step,
-                       "\"" + told.wait->text() + "\" does not hold any more: " + told.wait->answers(m_state, m_names));
+                       "\"" + told.wait->text() + "\" is no longer true: " + told.wait->answers(m_state, m_names));
         else if (now != m_text)
-            m_problem =
-                placed(m_lesson, m_step, "the caption says \"" + m_text.en + "\", and by now it is \"" + now.en + "\"");
+            m_problem = placed(m_lesson, m_step,
+                               "the caption said \"" + m_text.en + "\", but would now say \"" + now.en + "\"");
     }
     if ((m_phase != Phase::waiting && m_phase != Phase::letting) || m_nowNs < m_readUntilNs) return;
     const Step& step = current();
@@ -84,10 +84,10 @@ void Run::look(const observe::ClusterState& state, observe::TimeNs nowNs) {
         if (!m_performing) tell();
     } else if (m_phase == Phase::waiting && m_nowNs - m_sinceNs > step.withinMs * kMs) {
         fail(step.otherwise.empty() ? kNotYet : filled(step.otherwise),
-             "\"" + step.wait->text() + "\" did not hold within " + std::to_string(step.withinMs) +
+             "\"" + step.wait->text() + "\" did not become true within " + std::to_string(step.withinMs) +
                  " ms: " + step.wait->answers(m_state, m_names));
     } else if (m_phase == Phase::letting && m_solvedNs && m_nowNs - *m_solvedNs > step.withinMs * kMs) {
-        fail(step.otherwise.empty() ? kNotYet : filled(step.otherwise), "the solution did not bring about \"" +
+        fail(step.otherwise.empty() ? kNotYet : filled(step.otherwise), "the solution did not satisfy \"" +
                                                                             step.wait->text() + "\" within " +
                                                                             std::to_string(step.withinMs) + " ms");
     }
@@ -100,7 +100,7 @@ bool Run::remember() {
         Value value = expression.of(m_state, m_names);
         if (value == Value(std::string())) {
             if (m_nowNs - m_sinceNs > current().withinMs * kMs)
-                fail(kNotYet, "there is no \"" + expression.text() + "\" to remember");
+                fail(kNotYet, "cannot remember \"" + expression.text() + "\": it has no value");
             return false;
         }
         found[name] = std::move(value);
@@ -171,7 +171,7 @@ bool Run::hasCome(const Deed& deed) {
     if (m_nowNs - m_unknownNs > current().withinMs * kMs)
         fail(current().otherwise.empty() ? kNotYet : filled(current().otherwise),
              "line " + std::to_string(deed.fileLine) + ", \"" + deed.until->text() +
-                 "\" did not hold: " + deed.until->answers(m_state, m_names));
+                 "\" did not become true: " + deed.until->answers(m_state, m_names));
     return false;
 }
 
@@ -187,8 +187,8 @@ std::optional<Deed> Run::take() {
     if (const auto unknown = firstUnknown(deed.line, m_state, m_names)) {
         if (m_unknownNs == 0) m_unknownNs = m_nowNs;
         if (m_nowNs - m_unknownNs > current().withinMs * kMs)
-            fail(kNotYet,
-                 "line " + std::to_string(deed.fileLine) + ", \"" + deed.line + "\": there is no \"" + *unknown + "\"");
+            fail(kNotYet, "line " + std::to_string(deed.fileLine) + ", \"" + deed.line + "\": \"" + *unknown +
+                              "\" has no value");
         return std::nullopt;
     }
     m_unknownNs = 0;
@@ -203,8 +203,8 @@ void Run::performed(const Outcome& outcome) {
     if (m_deed >= m_deeds.size()) return;
     const Deed& deed = m_deeds[m_deed];
     if (outcome.status.ok() == deed.refused) {
-        const std::string reason = deed.refused ? "\"" + deed.line + "\" was done, though it should have been refused"
-                                                : outcome.status.error().text;
+        const std::string reason =
+            deed.refused ? "\"" + deed.line + "\" succeeded, but was expected to fail" : outcome.status.error().text;
         fail(problemWords(reason), "line " + std::to_string(deed.fileLine) + ", \"" + deed.line + "\": " + reason);
         return;
     }
@@ -257,7 +257,8 @@ void Run::tell() {
         }
         if (right != 1) {
             mark->actual.reset();
-            fail(problemWords(std::to_string(right)), std::to_string(right) + " choices are right, not one");
+            fail(problemWords(std::to_string(right)),
+                 std::to_string(right) + " choices are correct, but exactly one must be");
             return;
         }
     }

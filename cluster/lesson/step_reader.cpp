@@ -50,8 +50,8 @@ std::string StepReader::oneText(const YAML::Node& text, std::size_t room, std::s
     checkText(text, out, found);
     const std::size_t width = widthOf(out);
     if (width > room)
-        m_yaml.note(text, "the text is too long for its place: " + std::to_string(width) + " of " +
-                              std::to_string(room) + " columns (a Han character takes two)");
+        m_yaml.note(text, "the text is too long: it needs " + std::to_string(width) + " columns, and the limit is " +
+                              std::to_string(room) + " (a Chinese character counts as two)");
     return out;
 }
 
@@ -65,8 +65,8 @@ Words StepReader::words(const YAML::Node& node, std::size_t room, std::initializ
     std::vector<std::string_view> keys{"en", "zh_CN"};
     keys.insert(keys.end(), others);
     if (!node.IsMap()) {
-        m_yaml.note(node, m_oneIsEnough ? "there must be a text here"
-                                        : "a text stands here in both languages: en: ... and zh_CN: ...");
+        m_yaml.note(node,
+                    m_oneIsEnough ? "expected a string" : "expected a text in both languages: en: ... and zh_CN: ...");
         return out;
     }
     std::vector<std::string> optionalLanguages;
@@ -76,19 +76,20 @@ Words StepReader::words(const YAML::Node& node, std::size_t room, std::initializ
         if (base::isLanguageCode(key) && pair.second.IsScalar())
             optionalLanguages.push_back(key);
         else
-            m_yaml.note(pair.first, "\"" + key + "\" does not belong to a text; it has en and zh_CN");
+            m_yaml.note(pair.first, "\"" + key + "\" is not a supported language; use en and zh_CN");
     }
     const YAML::Node english = node["en"], chinese = node["zh_CN"];
     if (english) out.en = oneText(english, room, inEnglish);
     if (chinese) out.set(base::kChinese, oneText(chinese, room, inChinese));
     if (english && chinese) {
-        if (inEnglish != inChinese) m_yaml.note(node, "the two languages do not have the same {...} in their texts");
+        if (inEnglish != inChinese)
+            m_yaml.note(node, "the English and Chinese texts must have the same {...} placeholders");
     } else if (m_oneIsEnough && (english || chinese)) {
         const std::string text = out.in(base::kChinese);
         out = {text, text};
     } else {
-        if (!english) m_yaml.note(node, "the text is missing in en");
-        if (!chinese) m_yaml.note(node, "the text is missing in zh_CN");
+        if (!english) m_yaml.note(node, "the en text is missing");
+        if (!chinese) m_yaml.note(node, "the zh_CN text is missing");
     }
     for (const std::string& language : optionalLanguages) {
         std::set<std::string> placeholders;
@@ -124,9 +125,8 @@ void StepReader::checkText(const YAML::Node& where, const std::string& text, std
 void StepReader::checkNames(const YAML::Node& where, const Expression& expression) {
     for (const std::string& name : expression.names())
         if (!m_known.contains(name))
-            m_yaml.note(where, "nothing called \"" + name +
-                                   "\" is known here: no step before remembers it, and it is " +
-                                   "nothing that can be asked of a cluster (raftariumctl lesson facts)");
+            m_yaml.note(where, "unknown name \"" + name + "\": no earlier step remembers it, and it is " +
+                                   "not a cluster fact (see raftariumctl lesson facts)");
 }
 
 Expression StepReader::expression(const YAML::Node& node) {
@@ -142,7 +142,7 @@ Expression StepReader::expression(const YAML::Node& node) {
 void StepReader::checkDeed(const YAML::Node& where, const Deed& deed) {
     const auto placeholders = placeholdersOf(deed.line);
     if (!placeholders || placeholders->size() > kPlaceholdersMax) {
-        m_yaml.note(where, placeholders ? "too many {...} in one line" : placeholders.error().text);
+        m_yaml.note(where, placeholders ? "too many {...} placeholders in one line" : placeholders.error().text);
         return;
     }
     for (const Expression& one : *placeholders) checkNames(where, one);
@@ -161,8 +161,9 @@ void StepReader::checkDeed(const YAML::Node& where, const Deed& deed) {
             const std::string name = call != nullptr ? call->as : play != nullptr ? play->as : std::string();
             if (name.empty()) return;
             if (!isAName(name))
-                m_yaml.note(where, "\"" + name + "\" cannot be a name: small letters, and no word that has a meaning");
-            if (deed.background) m_yaml.note(where, "what goes on in the background has no result to be named");
+                m_yaml.note(where,
+                            "\"" + name + "\" is not a valid name: use lowercase letters, and avoid reserved words");
+            if (deed.background) m_yaml.note(where, "a background command has no result to name");
             m_known.insert(name);
             return;
         }
@@ -177,10 +178,10 @@ std::vector<Deed> StepReader::deeds(const YAML::Node& map, const char* key) {
         Deed deed;
         deed.fileLine = YamlReader::lineOf(item);
         if (item.IsMap()) {
-            if (!m_yaml.isMap(item, "a deed", {"refused", "background", "until"}) || item.size() != 1 ||
+            if (!m_yaml.isMap(item, "a command", {"refused", "background", "until"}) || item.size() != 1 ||
                 !(item["refused"] || item["background"] || item["until"])) {
                 m_yaml.note(item,
-                            "a deed is a line, or \"refused: LINE\", \"background: LINE\" or \"until: CONDITION\"");
+                            "expected a command line, \"refused: LINE\", \"background: LINE\" or \"until: CONDITION\"");
                 continue;
             }
             if (item["until"]) {
@@ -213,12 +214,12 @@ void StepReader::readQuestion(const YAML::Node& node, Step& step) {
         }
         step.choices.push_back(std::move(choice));
     }
-    if (step.ask.empty() != step.choices.empty()) m_yaml.note(node, "a question has \"ask\" and \"choices\"");
+    if (step.ask.empty() != step.choices.empty()) m_yaml.note(node, "a question needs both \"ask\" and \"choices\"");
     if (!step.choices.empty() && (step.choices.size() < 2 || step.choices.size() > 4))
-        m_yaml.note(node, "a question has two to four choices");
+        m_yaml.note(node, "a question needs two to four choices");
     const auto isNever = [](const Choice& choice) { return choice.right.text() == "0"; };
     if (!step.choices.empty() && std::all_of(step.choices.begin(), step.choices.end(), isNever))
-        m_yaml.note(node, "no choice can be right: write \"right: true\", or a condition on the cluster, beside one");
+        m_yaml.note(node, "no choice is marked as correct: give one \"right: true\" or a condition on the cluster");
 }
 
 void StepReader::readTask(const YAML::Node& node, Step& step) {
@@ -230,11 +231,11 @@ void StepReader::readTask(const YAML::Node& node, Step& step) {
     step.solution = deeds(node, "solution");
     if (step.task.empty()) {
         if (!step.hints.empty() || !step.solution.empty())
-            m_yaml.note(node, "\"hints\" and \"solution\" belong to a \"task\"");
+            m_yaml.note(node, "\"hints\" and \"solution\" are only allowed with \"task\"");
         return;
     }
     if (step.solution.empty() || !node["wait"])
-        m_yaml.note(node, "a task has \"wait\", which says when it is done, and \"solution\", which gets there");
+        m_yaml.note(node, "a task needs \"wait\" (when it is complete) and \"solution\" (commands that complete it)");
 }
 
 std::string StepReader::oneOf(const YAML::Node& map, const char* key, std::span<const std::string_view> words) {
@@ -243,7 +244,7 @@ std::string StepReader::oneOf(const YAML::Node& map, const char* key, std::span<
     if (std::find(words.begin(), words.end(), out) != words.end()) return out;
     std::string known;
     for (const std::string_view word : words) known += (known.empty() ? "" : ", ") + std::string(word);
-    m_yaml.note(map[key], "\"" + out + "\" is none of " + known);
+    m_yaml.note(map[key], "\"" + out + "\" must be one of " + known);
     return out;
 }
 
@@ -263,12 +264,13 @@ View StepReader::view(const YAML::Node& node) {
 
 std::vector<std::pair<std::string, Expression>> StepReader::names(const YAML::Node& node) {
     std::vector<std::pair<std::string, Expression>> out;
-    if (node && !node.IsMap()) m_yaml.note(node, "\"remember\" has names with what they stand for: old: leader");
+    if (node && !node.IsMap()) m_yaml.note(node, "\"remember\" must map names to expressions, such as old: leader");
     if (!node || !node.IsMap()) return out;
     for (const auto& pair : node) {
         const std::string name = m_yaml.text(pair.first);
         if (!isAName(name))
-            m_yaml.note(pair.first, "\"" + name + "\" cannot be a name: small letters, and no word that has a meaning");
+            m_yaml.note(pair.first,
+                        "\"" + name + "\" is not a valid name: use lowercase letters, and avoid reserved words");
         out.emplace_back(name, expression(pair.second));
         m_known.insert(name);
     }
@@ -287,23 +289,22 @@ Step StepReader::read(const YAML::Node& node, bool review) {
     readTask(node, step);
     step.first = optionalWords(node, "first", kCaption);
     if (!step.first.empty() && !step.task.empty())
-        m_yaml.note(node["first"], "a task says itself what is to be done: \"first\" belongs to a step that does it");
+        m_yaml.note(node["first"], "\"first\" is not allowed in a task, because the task's own text says what to do");
     step.deeds = deeds(node, "do");
     readQuestion(node, step);
     if (const YAML::Node wait = node["wait"]) step.wait = expression(wait);
     if (const YAML::Node within = node["within"]) {
         const auto ms = control::parseTime(m_yaml.text(within));
-        if (!ms || *ms == 0) m_yaml.note(within, "\"within\" must be a time such as 30s");
+        if (!ms || *ms == 0) m_yaml.note(within, "\"within\" must be a duration such as 30s");
         step.withinMs = ms.value_or(step.withinMs);
     }
     step.otherwise = optionalWords(node, "otherwise", kCaption);
     step.say = optionalWords(node, "say", kCaption);
-    if (!step.ask.empty() && step.say.empty())
-        m_yaml.note(node, "a question needs \"say\": why the answer is what it is");
+    if (!step.ask.empty() && step.say.empty()) m_yaml.note(node, "a question needs \"say\" to explain the answer");
     step.term = optionalWords(node, "term", kTitle);
     if (!step.term.empty() && (step.say.en.find(step.term.en) == std::string::npos ||
                                step.say.in(base::kChinese).find(step.term.in(base::kChinese)) == std::string::npos))
-        m_yaml.note(node["term"], "the new word must stand in the caption as it is written here, in both languages");
+        m_yaml.note(node["term"], "the new term must appear in the caption exactly as written here, in both languages");
     step.view = view(node["show"]);
     if (node["show"] && node["show"].IsMap() && node["show"]["entry"]) step.entry = expression(node["show"]["entry"]);
     return step;

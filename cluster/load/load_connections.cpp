@@ -57,7 +57,7 @@ base::Status LoadConnections::open(const client::Servers& servers, int connectio
     if (alive.empty()) {
         std::string all;
         for (const std::string& each : m_unreachable) all += (all.empty() ? "" : "; ") + each;
-        return base::Error{base::Errc::unavailable, "no endpoint can be reached within 5 s (" + all + ")"};
+        return base::Error{base::Errc::unavailable, "cannot reach any endpoint within 5 s (" + all + ")"};
     }
     for (std::size_t i = 0; i < static_cast<std::size_t>(connections); ++i) {
         const auto& [address, endpoint] = alive[i % alive.size()];

@@ -71,7 +71,7 @@ base::Status WatchCounter::open(const LoadConnections& connections, const LoadSp
             Method("/etcdserverpb.Watch/Watch", Method::BIDI_STREAMING), &stream.context));
         const int count = spec.watchers / streams + (i < spec.watchers % streams ? 1 : 0);
         if (!makeWatchers(*stream.call, count))
-            return base::Error{base::Errc::unavailable, "the watch stream ended while opening"};
+            return base::Error{base::Errc::unavailable, "the watch stream closed before the watchers were created"};
         stream.reader = std::thread([&stream, this] {
             for (Bytes response; stream.call->Read(&response); response.Clear()) m_events += countIn(response).events;
         });

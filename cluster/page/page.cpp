@@ -74,7 +74,7 @@ std::string inElement(const ordered_json& json) {
     return out;
 }
 
-std::string inMegabytes(std::size_t bytes) { return std::to_string((bytes + (1U << 20) - 1) >> 20) + " MB"; }
+std::string inMegabytes(std::size_t bytes) { return std::to_string((bytes + (1U << 20) - 1) >> 20) + " MiB"; }
 
 }  // namespace
 

@@ -94,11 +94,11 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
         return base::sayError(base::Errc::outOfRange,
                               {RAFTARIUM_TEXT("Page", "nothing was recorded in that time range"), {}});
     if (copied->events > kEventsMost)
-        return base::sayError(
-            base::Errc::outOfRange,
-            {RAFTARIUM_TEXT("Page",
-                            "more than {0} events, which is too many for a browser: choose a shorter time range"),
-             {kEventsMost}});
+        return base::sayError(base::Errc::outOfRange,
+                              {RAFTARIUM_TEXT("Page",
+                                              "the page would have more than {0} events, which is too many for a "
+                                              "browser: choose a shorter time range"),
+                               {kEventsMost}});
     content.beginNs = copied->beginNs;
     content.endNs = copied->endNs;
     content.title = {(*reader)->head().cluster, (*reader)->head().cluster};

@@ -12,27 +12,28 @@ std::vector<std::pair<int, std::string>> implausibleIn(const Schedule& schedule)
     std::set<std::string> dead, hanging;
     for (const Step& step : schedule.steps) {
         const auto needsLife = [&](const std::string& node) {
-            if (dead.contains(node)) out.emplace_back(step.fileLine, node + " is dead then: start it before");
+            if (dead.contains(node)) out.emplace_back(step.fileLine, node + " is down at this step: start it first");
         };
         switch (step.act) {
             case Act::arrives:
             case Act::lost:
                 if (dead.contains(step.message.from))
-                    out.emplace_back(step.fileLine, step.message.from +
-                                                        " is dead then, and the messages that it still had to send "
-                                                        "are gone with it");
+                    out.emplace_back(
+                        step.fileLine,
+                        step.message.from + " is down at this step, and its undelivered messages were lost with it");
                 if (step.act == Act::arrives) needsLife(step.message.to);
                 break;
             case Act::starts:
                 hanging.erase(step.node);
-                if (dead.erase(step.node) == 0) out.emplace_back(step.fileLine, step.node + " runs already");
+                if (dead.erase(step.node) == 0) out.emplace_back(step.fileLine, step.node + " is already running");
                 break;
             case Act::dies:
                 if (hanging.contains(step.node))
-                    out.emplace_back(step.fileLine, "the disk of " + step.node +
-                                                        " hangs then, and may have what it was given, or not: write "
-                                                        "\"forgets: " +
-                                                        step.node + "\"");
+                    out.emplace_back(
+                        step.fileLine,
+                        "the disk of " + step.node +
+                            " is frozen at this step, so it is unclear which writes survive: use \"forgets: " +
+                            step.node + "\"");
                 [[fallthrough]];
             case Act::forgets:
                 needsLife(step.node);

@@ -23,11 +23,22 @@ constexpr std::pair<Property, const char*> kLights[] = {{Property::electionSafet
                                                         {Property::stateMachineSafety, "same-entry-applied"},
                                                         {Property::linearizability, "reads-are-current"}};
 
-constexpr MessageKind kKinds[] = {
-    MessageKind::voteRequest,     MessageKind::preVoteRequest, MessageKind::voteGranted,    MessageKind::voteRefused,
-    MessageKind::append,          MessageKind::appendAck,      MessageKind::appendReject,   MessageKind::heartbeat,
-    MessageKind::heartbeatAck,    MessageKind::snapshot,       MessageKind::timeoutNow,     MessageKind::readIndex,
-    MessageKind::readIndexAnswer, MessageKind::proposal,       MessageKind::transferRequest};
+// These names are part of the schedule file format, so they must never change.
+constexpr std::pair<MessageKind, const char*> kKinds[] = {{MessageKind::voteRequest, "vote request"},
+                                                          {MessageKind::preVoteRequest, "pre-vote request"},
+                                                          {MessageKind::voteGranted, "vote"},
+                                                          {MessageKind::voteRefused, "refusal"},
+                                                          {MessageKind::append, "append"},
+                                                          {MessageKind::appendAck, "acknowledgement"},
+                                                          {MessageKind::appendReject, "rejection"},
+                                                          {MessageKind::heartbeat, "heartbeat"},
+                                                          {MessageKind::heartbeatAck, "heartbeat answer"},
+                                                          {MessageKind::snapshot, "snapshot"},
+                                                          {MessageKind::timeoutNow, "call to campaign"},
+                                                          {MessageKind::readIndex, "read request"},
+                                                          {MessageKind::readIndexAnswer, "read answer"},
+                                                          {MessageKind::proposal, "proposal"},
+                                                          {MessageKind::transferRequest, "transfer request"}};
 
 std::string lineOf(const MessageChoice& message) {
     return kindName(message.kind) + " from " + message.from + " to " + message.to;
@@ -35,12 +46,15 @@ std::string lineOf(const MessageChoice& message) {
 
 }  // namespace
 
-// Schedule files contain these names, so the English message names must never be reworded.
-std::string kindName(MessageKind kind) { return observe::nameOf(kind).english(); }
+std::string kindName(MessageKind kind) {
+    for (const auto& [each, name] : kKinds)
+        if (each == kind) return name;
+    return "message";
+}
 
 std::optional<MessageKind> kindOfName(std::string_view name) {
-    for (const MessageKind kind : kKinds)
-        if (kindName(kind) == name) return kind;
+    for (const auto& [kind, each] : kKinds)
+        if (name == each) return kind;
     return std::nullopt;
 }
 
@@ -103,7 +117,7 @@ base::Text textOf(const Step& step) {
         case Act::hangs:
             return {RAFTARIUM_TEXT("Schedule", "{0}’s disk freezes"), {step.node}};
         case Act::forgets:
-            return {RAFTARIUM_TEXT("Schedule", "{0} loses power, along with everything not yet on disk"), {step.node}};
+            return {RAFTARIUM_TEXT("Schedule", "{0} loses power and all data that is not yet on disk"), {step.node}};
         case Act::writes:
             return {RAFTARIUM_TEXT("Schedule", "A client writes {1} = {2} to {0}"), {step.node, step.key, step.value}};
         case Act::reads:

@@ -28,9 +28,9 @@ constexpr std::pair<Act, const char*> kActs[] = {
     {Act::reads, "reads"},   {Act::voters, "voters"}};
 
 constexpr const char* kStepHelp =
-    "a step is one of: \"timer: n1\", \"arrives: vote request from n1 to n2\", \"lost: append from n1 to n2\", \"dies: "
-    "n1\", \"starts: n1\", \"hangs: n1\", \"forgets: n1\", \"writes: x = 1 at n1\", \"reads: x at n1\", \"voters: n1, "
-    "n2 at n1\"";
+    "a step must be one of: \"timer: n1\", \"arrives: vote request from n1 to n2\", \"lost: append from n1 to n2\", "
+    "\"dies: n1\", \"starts: n1\", \"hangs: n1\", \"forgets: n1\", \"writes: x = 1 at n1\", \"reads: x at n1\", "
+    "\"voters: n1, n2 at n1\"";
 
 std::string kinds() {
     std::string out;
@@ -62,8 +62,8 @@ public:
         for (const YAML::Node& item : m_yaml.list(root, "steps")) out.steps.push_back(step(item));
         if (out.steps.empty()) m_yaml.note(root, "a schedule needs \"steps\"");
         if (out.steps.size() > kStepsMax)
-            m_yaml.note(root["steps"], std::to_string(out.steps.size()) +
-                                           " steps are too many: " + std::to_string(kStepsMax) + " are the most");
+            m_yaml.note(root["steps"],
+                        std::to_string(out.steps.size()) + " steps exceed the limit of " + std::to_string(kStepsMax));
     }
 
 private:
@@ -74,7 +74,7 @@ private:
             if (!known && !name.empty()) {
                 std::vector<std::string> names;
                 for (const RuleWords& one : missingRules()) names.emplace_back(one.name);
-                m_yaml.note(rule, "there is no rule \"" + name + "\"; the rules are " + absl::StrJoin(names, ", "));
+                m_yaml.note(rule, "unknown rule \"" + name + "\"; the rules are " + absl::StrJoin(names, ", "));
             }
             out.without = known.value_or(MissingRule::none);
         }
@@ -87,7 +87,7 @@ private:
         std::string names = "nothing";
         for (std::size_t light = 0; light < observe::kPropertyCount; ++light)
             names += std::string(", ") + lightName(static_cast<observe::Property>(light));
-        m_yaml.note(breaks, "there is no light \"" + name + "\"; what can break: " + names);
+        m_yaml.note(breaks, "unknown safety check \"" + name + "\"; \"breaks\" must be one of " + names);
     }
 
     // One text serves both languages where people write for themselves.
@@ -114,8 +114,8 @@ private:
             if (name == "n" + std::to_string(number)) return name;
         if (!name.empty())
             m_yaml.note(where, "there is no member \"" + name + "\"; " +
-                                   (m_members == 1 ? std::string("the only one is n1")
-                                                   : "they are n1 to n" + std::to_string(m_members)));
+                                   (m_members == 1 ? std::string("the only member is n1")
+                                                   : "the members are n1 to n" + std::to_string(m_members)));
         return {};
     }
 
@@ -139,14 +139,14 @@ private:
         }
         out.voters = members(node, text);
         if (std::find(out.voters.begin(), out.voters.end(), out.leader) == out.voters.end())
-            m_yaml.note(node, "\"voters\" needs a \"leader\" who is one of them");
+            m_yaml.note(node, "\"voters\" needs a \"leader\" that is one of the voters");
     }
 
     // "n1, n2 at n1"
     void readVoters(const YAML::Node& where, const std::string& text, Step& out) {
         const std::size_t at = text.rfind(" at ");
         if (at == std::string::npos)
-            return m_yaml.note(where, "a change says who votes, and which leader is asked: n1, n2 at n1");
+            return m_yaml.note(where, "expected the new voters and the leader to ask, as in: n1, n2 at n1");
         out.voters = members(where, text.substr(0, at));
         out.node = member(where, text.substr(at + 4));
     }
@@ -155,14 +155,15 @@ private:
     void readMessage(const YAML::Node& where, const std::string& text, MessageChoice& out) {
         const std::size_t from = text.find(" from "), to = text.find(" to ", from == std::string::npos ? 0 : from);
         if (from == std::string::npos || to == std::string::npos)
-            return m_yaml.note(where, "a message is named by its kind and its way: vote request from n1 to n2");
+            return m_yaml.note(where,
+                               "expected a message type, sender and receiver, as in: vote request from n1 to n2");
         const std::string kind = text.substr(0, from);
         const auto known = kindOfName(kind);
-        if (!known) m_yaml.note(where, "there is no message \"" + kind + "\"; the kinds are " + kinds());
+        if (!known) m_yaml.note(where, "unknown message type \"" + kind + "\"; the types are " + kinds());
         out.kind = known.value_or(telemetry::MessageKind::other);
         out.from = member(where, text.substr(from + 6, to - from - 6));
         out.to = member(where, text.substr(to + 4));
-        if (!out.from.empty() && out.from == out.to) m_yaml.note(where, out.from + " sends itself no messages");
+        if (!out.from.empty() && out.from == out.to) m_yaml.note(where, out.from + " cannot send a message to itself");
     }
 
     // "x = 1 at n1", or "x at n1"
@@ -171,14 +172,15 @@ private:
         const bool writes = out.act == Act::writes;
         const std::size_t equals = writes ? text.find(" = ") : text.size();
         if (at == std::string::npos || equals == std::string::npos || (writes && equals > at))
-            return m_yaml.note(
-                where, writes ? "a write says what and where: x = 1 at n1" : "a read says what and where: x at n1");
+            return m_yaml.note(where, writes ? "expected a key, a value and a node, as in: x = 1 at n1"
+                                             : "expected a key and a node, as in: x at n1");
         out.node = member(where, text.substr(at + 4));
         text.resize(at);
         out.key = text.substr(0, equals);
         if (writes) out.value = text.substr(equals + 3);
         if (out.key.empty() || out.key.size() > kNameMax || out.value.size() > kNameMax)
-            m_yaml.note(where, "a key has 1 to 60 bytes, a value at most 60 (\"bytes\" makes it longer)");
+            m_yaml.note(where,
+                        "a key must have 1 to 60 bytes, and a value at most 60 (use \"bytes\" for a longer value)");
     }
 
     Step step(const YAML::Node& node) {

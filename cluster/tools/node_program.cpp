@@ -168,8 +168,8 @@ int run(node::Config config, const sigset_t& signals) {
     transport.onRemoved([&fatal, id = node.status().nodeId] {
         fatal.tell({base::Errc::aborted,
                     "this member (" + base::hexId(id) +
-                        ") has been removed from the cluster, as another member says; its data directory cannot be "
-                        "used again",
+                        ") has been removed from the cluster, according to another member; its data directory cannot "
+                        "be used again",
                     0});
     });
 

@@ -56,7 +56,7 @@ private slots:
         };
         row("start --node n1", "n1 is already running");
         row("start --node n2", "");
-        row("start --node n3", "n3 is paused: resume it");
+        row("start --node n3", "n3 is paused: resume it instead");
         row("start --node n4", "n4 is already running");
         row("stop n1", "");
         row("stop n2", "n2 is not running: start it first");
@@ -101,7 +101,7 @@ private slots:
                  QString("cluster demo already has the maximum of 9 nodes: remove one first"));
         status.nodes.resize(1);
         QCOMPARE(reason(RemoveNode{"n1"}, status),
-                 QString("n1 is the last node of its cluster: stop the cluster and destroy it instead"));
+                 QString("n1 is the only node in the cluster: stop and destroy the cluster instead"));
         // The data of all, when all are stopped.
         status.nodes.front().process = ProcessState::stopped;
         QCOMPARE(reason(WipeNode{"*"}, status), QString());
@@ -118,7 +118,8 @@ private slots:
             const auto why = whyNot(action, status);
             QVERIFY(why.has_value());
             QCOMPARE(why->code, base::Errc::unimplemented);
-            QVERIFY2(why->text.starts_with("n1 runs etcd, which does not support this action"), why->text.c_str());
+            QVERIFY2(why->text.starts_with("this action needs a Raftarium node, but n1 is running etcd"),
+                     why->text.c_str());
         }
         for (const Action& action : {Action(KillNode{"n1"}), Action(PauseNode{"n1"}), Action(Put{"k", "v"}),
                                      Action(AddNode{}), Action(HealAll{}), Action(StopAll{})})

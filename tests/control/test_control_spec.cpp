@@ -202,7 +202,7 @@ private slots:
             {"[\"@10.0.0.1:2379\"]", "7", "clientUrls"},
             {"etcd-0.example", "a b", "name"},
             {"@0.0.0.0:20002", "0.0.0.0", "listenPeerUrl"},
-            {"\"joined\"", "\"left\"", "is foreign, but the cluster was not joined"}};
+            {"\"joined\"", "\"left\"", "is marked as foreign, but this is not a joined cluster"}};
         for (const auto& [from, to, says] : wrong) {
             const auto bad = read(QString(good).replace(from, to));
             QVERIFY2(!bad.ok(), from);
@@ -222,10 +222,10 @@ private slots:
                                  << "not a JSON object";
         QTest::newRow("another file") << "raftarium-cluster"
                                       << "something"
-                                      << "not the spec of a Raftarium cluster";
+                                      << "not a Raftarium cluster file";
         QTest::newRow("newer") << "\"formatVersion\":1"
                                << "\"formatVersion\":6"
-                               << "newer Raftarium (format 6";
+                               << "newer version of Raftarium (format 6";
         QTest::newRow("version is a text") << "\"formatVersion\":1"
                                            << "\"formatVersion\":\"1\""
                                            << "formatVersion";
@@ -264,16 +264,16 @@ private slots:
                                    << "nodes[1].clientPort";
         QTest::newRow("port twice") << "20003"
                                     << "20001"
-                                    << "port 20001 is given twice";
+                                    << "port 20001 is used twice";
         QTest::newRow("name twice") << "\"n2\""
                                     << "\"n1\""
-                                    << "two nodes are called n1";
+                                    << "two nodes are named n1";
         QTest::newRow("node name with a slash") << "\"n2\""
                                                 << "\"n/2\""
                                                 << "nodes[1].name";
         QTest::newRow("id twice") << "\"a2\""
                                   << "\"a1\""
-                                  << "two nodes have the id a1";
+                                  << "two nodes have the ID a1";
         QTest::newRow("id not hex") << "\"a2\""
                                     << "\"xy\""
                                     << "nodes[1].id";
@@ -462,7 +462,7 @@ private slots:
         QCOMPARE(exitText(1, 0, log, 0).english(), std::string("exited with 1: panic: out of luck"));
         const auto second = beginLog(log);
         QVERIFY(second.ok() && *second > 0);
-        QVERIFY(readTail(log, 1000).starts_with("panic: out of luck\n\n--- started again, 20"));
+        QVERIFY(readTail(log, 1000).starts_with("panic: out of luck\n\n--- restarted, 20"));
         QCOMPARE(exitText(1, 0, log, *second).english(), std::string("exited with 1"));
         say("start 2\n\n");
         QCOMPARE(lastLine(log, *second), std::string("start 2"));

@@ -132,7 +132,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(ends, 1, kWithinMs);
         QVERIFY(!ClusterLock::holder(m_spec.directory).held);
         QVERIFY(!cluster.status().running);
-        QVERIFY(cluster.status().problem.find("is gone") != std::string::npos);
+        QVERIFY(cluster.status().problem.find("has exited") != std::string::npos);
         QCOMPARE(cluster.apply(StartNode{"n1"}).error().code, base::Errc::unavailable);
     }
 
@@ -260,7 +260,7 @@ private slots:
         QTest::newRow("operation is a number") << "{\"op\":7}"
                                                << "bad request";
         QTest::newRow("unknown operation") << "{\"op\":\"explode\"}"
-                                           << "does not know the operation";
+                                           << "does not support the operation";
         QTest::newRow("no action") << "{\"op\":\"apply\"}"
                                    << "bad request";
         QTest::newRow("no node") << R"({"op":"apply","action":{"action":"killNode"}})"

@@ -155,7 +155,7 @@ private slots:
                                                 << "e2 advertises http://no..name:2379 to clients";
         QTest::newRow("another cluster's client address") << "MEMBER"
                                                           << "STRANGER"
-                                                          << "a member of another cluster answers there";
+                                                          << "that address belongs to a member of another cluster";
     }
     void nothingIsAddedWhereNoWayLeads() {
         QFETCH(QString, peer);

@@ -118,7 +118,7 @@ private slots:
         QVERIFY(ctl({"cluster", "log", "n1"}).out.contains(" I | "));
         const Outcome grown = ctl({"cluster", "start", "demo", "--nodes", "5"});
         QCOMPARE(grown.code, 2);
-        QVERIFY2(grown.error.contains("--nodes=5: cluster demo exists, with 3 nodes"), qPrintable(grown.error));
+        QVERIFY2(grown.error.contains("--nodes=5: cluster demo already exists with 3 nodes"), qPrintable(grown.error));
     }
 
     void statusSaysWhoLeadsAndWhyANodeEnded() {
@@ -260,7 +260,7 @@ private slots:
         VERIFY_DONE(ctl({"cluster", "stop", "n2"}));
         VERIFY_DONE(ctl(line.split(' ').mid(1)));
         QCOMPARE(ctl({"cluster", "list"}).out.count('\n'), 2);  // no cluster called n2
-        QVERIFY(ctl({"cluster", "log", "n2"}).out.contains("--- started again, "));
+        QVERIFY(ctl({"cluster", "log", "n2"}).out.contains("--- restarted, "));
 
         runtime.reset();
         QVERIFY(ctl({"cluster", "list"}).out.contains("3 of 3 up"));

@@ -252,7 +252,7 @@ private slots:
         };
         const QString free = QString::number(findPorts(1).front().client);
         QByteArray said = refusal({"http://127.0.0.1:" + free});
-        QVERIFY2(said.contains("no member responds at http://127.0.0.1:" + free.toUtf8()), said);
+        QVERIFY2(said.contains("no member is responding at http://127.0.0.1:" + free.toUtf8()), said);
         said = refusal({"127.0.0.1"});
         QVERIFY2(said.contains("the port is missing"), said);
         said = refusal({cluster->endpoint(0), "--peer-url", "0.0.0.0:2380"});

@@ -196,12 +196,12 @@ private slots:
                  qPrintable(started.out));
         QVERIFY(e2e::eventually([] { return tlsCtl({"put", "k", "v"}).code == 0; }));
         const QString status = tlsCtl({"cluster", "status"}).out;
-        QVERIFY2(status.contains("clients    TLS, without a certificate of their own\n"), qPrintable(status));
+        QVERIFY2(status.contains("clients    TLS, no client certificate required\n"), qPrintable(status));
         VERIFY_DONE(tlsCtl({"cluster", "stop"}));
         // What it is stays: the flag is not needed again, and another one is refused.
         const Ended other = tlsCtl({"cluster", "start", "demo", "--client-cert-auth", "--detach"});
         QCOMPARE(other.code, 2);
-        QVERIFY2(other.error.contains("--client-cert-auth: cluster demo exists, with TLS server"),
+        QVERIFY2(other.error.contains("--client-cert-auth: cluster demo already exists with TLS server"),
                  qPrintable(other.error));
         VERIFY_DONE(tlsCtl({"cluster", "start", "demo", "--detach"}));
         QVERIFY(e2e::eventually([] { return tlsCtl({"get", "k"}).out == "k\nv\n"; }));

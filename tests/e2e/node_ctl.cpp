@@ -237,9 +237,8 @@ private slots:
         const Output output = toolOn("raftariumctl", QStringLiteral("127.0.0.1:1"), argumentsOf("put num -100"));
         QCOMPARE(output.exitCode, 2);
         QCOMPARE(output.err,
-                 QByteArray("Error: unknown shorthand flag: '1' in -100\n"
-                            "An argument that begins with \"-\" stands after \"--\": raftariumctl put ... -- "
-                            "-100\nRun 'raftariumctl put --help' for usage.\n"));
+                 QByteArray("Error: unknown shorthand flag: '1' in -100\nPut \"--\" before arguments that start with "
+                            "\"-\": raftariumctl put ... -- -100\nRun 'raftariumctl put --help' for usage.\n"));
     }
 
     // Groups without a command show their help, as etcdctl's do; what is no command of theirs is an error.
@@ -283,7 +282,7 @@ private slots:
         QCOMPARE(json.err, QByteArray("Error: unhealthy cluster\n"));
         const Output bench = toolOn("raftariumctl", all, argumentsOf("bench put --total 20 --clients 4 --conns 4"));
         QVERIFY2(bench.exitCode == 0 && bench.out.contains("errors: 0") &&
-                     bench.out.contains("left out: " + dead.toUtf8() + ": "),
+                     bench.out.contains("skipped: " + dead.toUtf8() + ": "),
                  bench.out + bench.err);
         for (const char* line : {"get k", "put k v", "member list", "endpoint health", "endpoint status", "defrag",
                                  "lease grant 5", "lease keep-alive --once 1", "watch k", "bench put --total 5"}) {

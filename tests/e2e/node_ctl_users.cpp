@@ -328,7 +328,7 @@ private slots:
         QCOMPARE(ours(wordsOf("--user root get a"), "top\n").out, QByteArray("Password: \na\n1\n"));
         const Output nobody = ours(wordsOf("--user root get a"));
         QCOMPARE(nobody.exitCode, 2);
-        QVERIFY2(nobody.err.contains("nobody is here to be asked for a password"), nobody.err);
+        QVERIFY2(nobody.err.contains("cannot read a password"), nobody.err);
         QCOMPARE(ours(wordsOf("--user root:top user add ada")).exitCode, 2);
     }
 

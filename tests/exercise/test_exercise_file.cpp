@@ -18,7 +18,7 @@ private slots:
         QTest::addColumn<QString>("problem");
         QTest::newRow("unknown name") << "!= old"
                                       << "!= olt"
-                                      << "x.yaml:6: nothing called \"olt\"";
+                                      << "x.yaml:6: unknown name \"olt\"";
         QTest::newRow("no condition") << ", when: leader != old"
                                       << ""
                                       << "x.yaml:6: \"when\" is missing";

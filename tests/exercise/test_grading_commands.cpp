@@ -61,7 +61,7 @@ private slots:
         QVERIFY(rejection({}).contains("Specify its file with --exercise"));
         QVERIFY(rejection({&task, {"Bob"}}).contains("not by \"Bob\""));
         task.fingerprint = other.fingerprint;
-        QVERIFY(rejection({&task, {}}).contains("different cluster or preparation"));
+        QVERIFY(rejection({&task, {}}).contains("did not start from the cluster and setup"));
     }
 
     void anUnrelatedFileDoesNotFailASubmission() {

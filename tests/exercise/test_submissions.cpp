@@ -47,8 +47,8 @@ private slots:
         std::filesystem::create_symlink("b", "in/b");
         QCOMPARE(::mkfifo("in/c", 0600), 0);
         add("in/d", m_good);
-        expectRows({"in/a: Links to folders", "in/b: This file or folder cannot", "in/c: This file or folder cannot",
-                    "in/d: All goals"});
+        expectRows({"in/a: Symbolic links to folders", "in/b: This file or folder cannot",
+                    "in/c: This file or folder cannot", "in/d: All goals"});
     }
 
     void anUnreadableFolderIsReported() {

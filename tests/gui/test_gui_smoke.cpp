@@ -236,7 +236,7 @@ void TestSmoke::aKilledAppLeavesItsRecording() {
         QVERIFY(recorder.waitForStarted());
     }
     const auto dumped = [&] { return ctl({QStringLiteral("trace"), QStringLiteral("dump"), recording}).out; };
-    QTRY_VERIFY_WITH_TIMEOUT(dumped().contains("n1 reports"), 60'000);
+    QTRY_VERIFY_WITH_TIMEOUT(dumped().contains("n1 is in term"), 60'000);
     QCOMPARE(ctl({QStringLiteral("put"), QStringLiteral("marker"), QStringLiteral("5")}).code, 0);
     QTRY_VERIFY_WITH_TIMEOUT(dumped().contains("put marker = 5"), 30'000);
     (isApp ? app : recorder).kill();

@@ -155,7 +155,7 @@ private slots:
         QCOMPARE(state(Rule::electionTimeout), QString("never"));
         const RuleModel::Row& decides = model.rows()[static_cast<std::size_t>(model.decided())];
         QCOMPARE(decides.comparison, QString("2 < 3"));
-        QCOMPARE(decides.said, QString("rejected: term is compared before length"));
+        QCOMPARE(decides.said, QString("rejected: its last term is older, and terms are compared before length"));
         QCOMPARE(decides.sides.size(), 2);
 
         session.player()->seek(5 * second);

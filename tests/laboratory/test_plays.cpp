@@ -90,7 +90,7 @@ private slots:
                                     "timer: n1\r\ntimer: n9\n77\narrives: vote from n2 to n1\n timer: n2 \narrives: "
                                     "vote request from n1 to n3\n4\n"
                                     "arrives: vote request from n2 to n3\narrives: vote from n3 to n2");
-        QVERIFY2(said.contains("no member \"n9\"") && said.contains("no message with the number 77"), said);
+        QVERIFY2(said.contains("no member \"n9\"") && said.contains("no held message with the number 77"), said);
         const auto read = laboratory::findSchedule(file.toStdString());
         QVERIFY2(read.ok() && read->steps == schedule::scheduleCalled("two-leaders")->steps, said);
     }

@@ -61,21 +61,21 @@ private slots:
         };
         row("good", "{wait: calm, say: {en: '{leader} leads', zh_CN: '{leader}'}}", "");
         row("nobody may lead", "{do: [kill n1], wait: 'leader != n1', say: {en: '{leader} leads', zh_CN: '{leader}'}}",
-            "the caption names {leader}, and \"wait\" has not made sure that there is one");
+            "the caption uses {leader}, but \"wait\" does not guarantee that such a node exists");
         row("nobody waited", "{do: [kill n1], say: {en: 'Term {term(leader)}', zh_CN: '{term(leader)}'}}",
-            "the caption names {leader}");
+            "the caption uses {leader}");
         row("a name is somebody", "{remember: {boss: leader}, say: {en: '{boss} leads', zh_CN: '{boss}'}}", "");
         row("a question before anything is sure",
             "{ask: {en: 'Does {leader} lead?', zh_CN: '{leader}？'}, choices: [{en: Y, zh_CN: Y, right: true}, {en: N, "
             "zh_CN: "
             "N}], do: [put x 1], say: {en: S, zh_CN: S}}",
-            "the question names {leader}, and there may be nobody");
+            "the question uses {leader}, which may not match any node");
         row("a reveal that moves nothing",
             "{ask: {en: Q, zh_CN: Q}, choices: [{en: Y, zh_CN: Y, right: true}, {en: N, zh_CN: N}], say: {en: S, "
             "zh_CN: S}}",
-            "the reveal moves nothing");
+            "nothing happens after this question is answered");
         row("written in the background", "{do: [{background: put x 5}], say: {en: x = 5 is written, zh_CN: x = 5}}",
-            "the caption speaks of x = 5, which is written in the background");
+            "the caption mentions x = 5, which is written in the background");
         row("and waited for",
             "{do: [{background: put x 5}], wait: \"entry(n1, 'put x = 5') > 0\", say: {en: x = 5 is there, zh_CN: x = "
             "5}}",
@@ -92,23 +92,23 @@ private slots:
             "{task: {en: T, zh_CN: T}, hints: [{en: Choose “Fly”, zh_CN: 选择“起飞”}], solution: [start], wait: calm, "
             "say: {en: "
             "S, zh_CN: S}}",
-            "no button or menu of the app says “Fly” and “起飞”");
+            "no button or menu item in the app is labeled “Fly” and “起飞”");
         row("another label in Chinese",
             "{task: {en: Choose “Transfer leadership”, zh_CN: 选择“移交领导权”}, solution: [start], wait: calm, say: "
             "{en: S, "
             "zh_CN: S}}",
-            "in Chinese it is “把领导权移交给它”");
+            "the Chinese label is “把领导权移交给它”");
         row("a label in one language",
             "{task: {en: Choose Start, zh_CN: 选择“启动”}, solution: [start], wait: calm, say: {en: S, zh_CN: S}}",
-            "do not name the same number of labels");
+            "quote different numbers of labels");
         row("a piece of another word", "{say: {en: a key, zh_CN: 关键在于日志索引}, term: {en: key, zh_CN: 日志}}", "");
         row("inside a glossary word", "{say: {en: its index, zh_CN: 提交索引就是索引}, term: {en: index, zh_CN: 索引}}",
-            "the new word “索引” is found inside “提交索引” first");
+            "the new term “索引” first appears inside “提交索引”");
         row("one character", "{say: {en: a key, zh_CN: 关键}, term: {en: key, zh_CN: 键}}",
-            "the new word “键” is one character");
+            "the new term “键” is a single character");
         row("inside an English word",
             "{say: {en: the election timeout, zh_CN: 选举}, term: {en: election, zh_CN: 选举}}",
-            "the new word “election” is found inside “election timeout” first");
+            "the new term “election” first appears inside “election timeout”");
     }
     void whatCouldBeBetter() {
         QFETCH(QString, step);

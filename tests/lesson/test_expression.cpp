@@ -65,18 +65,18 @@ private slots:
         QTest::addColumn<QString>("says");
         for (const auto& [expression, says] : {std::pair("", "missing"),
                                                {"1 +", "missing"},
-                                               {"(1", "bracket"},
-                                               {"1 2", "\"2\" does not belong there"},
+                                               {"(1", "parenthesis"},
+                                               {"1 2", "\"2\" is not expected here"},
                                                {"== 1", "before \"==\""},
-                                               {"a = 1", "does not belong"},
-                                               {"'abc", "does not end"},
+                                               {"a = 1", "is not expected"},
+                                               {"'abc", "closing quote"},
                                                {"role", "role(NODE)"},
                                                {"role(n1, n2)", "role(NODE)"},
                                                {"weather(n1)", "weather"},
-                                               {"99999999999999999999", "no number"},
-                                               {"1 # 2", "place 3"}})
+                                               {"99999999999999999999", "not a number"},
+                                               {"1 # 2", "position 3"}})
             QTest::newRow(expression) << expression << says;
-        QTest::newRow("deep") << QString(1000, '(') << "too many brackets";
+        QTest::newRow("deep") << QString(1000, '(') << "parentheses are nested too deeply";
     }
     void wrongExpressions() {
         QFETCH(QString, expression);
@@ -130,21 +130,21 @@ private slots:
                                          {"at n1 user ada pen student --user root:top", ""},
                                          {"at n1 auth on", ""},
                                          {"at n1 get x --user ada:pen as seen", ""},
-                                         {"at n1 role student eat notes/*", "missing or wrong"},
-                                         {"at n1 auth maybe", "missing or wrong"},
+                                         {"at n1 role student eat notes/*", "missing or invalid"},
+                                         {"at n1 auth maybe", "missing or invalid"},
                                          {"at n1 get x --user ada as seen", "NAME:PASSWORD"},
-                                         {"", "nothing to do"},
+                                         {"", "is empty"},
                                          {"explode n2", "explode"},
                                          {"kill", "kill"},
-                                         {"at n1 dance", "cannot \"dance\""},
-                                         {"at", "cannot \"\""},
+                                         {"at n1 dance", "unknown client command \"dance\""},
+                                         {"at", "unknown client command \"\""},
                                          {"at n1 get x", "needs a name"},
                                          {"at n1 put x 5 as y", "no result"},
-                                         {"at n1 put x", "missing or wrong"},
-                                         {"at n1 put x 5 6", "\"6\" is too much"},
-                                         {"at n1 grant soon as l", "missing or wrong"},
-                                         {"at n1 txn x=6 if z@1 as done", "missing or wrong"},
-                                         {"at n1 get x --revision as y", "missing or wrong"},
+                                         {"at n1 put x", "missing or invalid"},
+                                         {"at n1 put x 5 6", "\"6\" is an unexpected argument"},
+                                         {"at n1 grant soon as l", "missing or invalid"},
+                                         {"at n1 txn x=6 if z@1 as done", "missing or invalid"},
+                                         {"at n1 get x --revision as y", "missing or invalid"},
                                          {"put x $HOME", "$"}})
             QTest::newRow(line) << line << says;
     }

@@ -78,11 +78,11 @@ private slots:
         QTest::addColumn<QByteArray>("problem");
         const QByteArray good = "- id: log\n  name: {en: log, zh_CN: 日志}\n  says: {en: Changes., zh_CN: 变更。}\n";
         QTest::newRow("good") << good << QByteArray();
-        QTest::newRow("no list") << QByteArray("log: 1\n") << QByteArray("x.yaml:1: a glossary is a list");
-        QTest::newRow("empty") << QByteArray() << QByteArray("x.yaml:1: a glossary is a list");
+        QTest::newRow("no list") << QByteArray("log: 1\n") << QByteArray("x.yaml:1: a glossary must be a list");
+        QTest::newRow("empty") << QByteArray() << QByteArray("x.yaml:1: a glossary must be a list");
         QTest::newRow("no YAML") << QByteArray("- {id: a\n") << QByteArray("invalid YAML");
         QTest::newRow("one language") << QByteArray("- id: log\n  name: {en: log}\n  says: {en: a, zh_CN: b}\n")
-                                      << QByteArray("x.yaml:2: the text is missing in zh_CN");
+                                      << QByteArray("x.yaml:2: the zh_CN text is missing");
         QTest::newRow("no text") << QByteArray("- id: log\n  name: {en: log, zh_CN: 日志}\n")
                                  << QByteArray("x.yaml:1: \"says\" is missing");
         QTest::newRow("no id") << QByteArray("- name: {en: log, zh_CN: 日志}\n  says: {en: a, zh_CN: b}\n")
@@ -90,8 +90,8 @@ private slots:
         QTest::newRow("unknown key") << good + "  color: red\n"
                                      << QByteArray("x.yaml:4: a term has an unknown key \"color\"");
         QTest::newRow("unknown relation") << good + "  see: [moon]\n"
-                                          << QByteArray("x.yaml:4: there is no term with the id \"moon\"");
-        QTest::newRow("twice") << good + good << QByteArray("x.yaml:4: there is another term with the id \"log\"");
+                                          << QByteArray("x.yaml:4: unknown term ID \"moon\"");
+        QTest::newRow("twice") << good + good << QByteArray("x.yaml:4: duplicate term ID \"log\"");
     }
     void whatIsWrongIsSaid() {
         QFETCH(QByteArray, text);

@@ -77,45 +77,47 @@ private slots:
         row("no YAML", "title: {", "invalid YAML");
         row("unknown key", with("number: 3", "nummer: 3"), "bad.yaml:1: a lesson has an unknown key \"nummer\"");
         row("twice", with("number: 3", "number: 3\nnumber: 4"), "bad.yaml:2: \"number\" appears twice");
-        row("place", with("number: 3", "place: 3"), "bad.yaml:1: \"place\" is a part of the course");
-        row("place of what", with("number: 3", "place: 0.3"), "bad.yaml:1: \"place\" is a part of the course");
+        row("place", with("number: 3", "place: 3"), "bad.yaml:1: \"place\" must be a part and a lesson number");
+        row("place of what", with("number: 3", "place: 0.3"),
+            "bad.yaml:1: \"place\" must be a part and a lesson number");
         row("a task says it itself",
             with("within: 5s", "first: {en: \"a\", zh_CN: \"b\"}\n    task: {en: \"Do it\", zh_CN: \"做\"}"),
-            "bad.yaml:9: a task says itself what is to be done");
+            "bad.yaml:9: \"first\" is not allowed in a task");
         row("until what", with("[\"kill {old}\"]", "[{until: \"leader =\"}]"), "bad.yaml:7: in \"leader =\"");
         row("no number", with("number: 3", "number: three"), "bad.yaml:1: \"number\" must be a number from 0 to 999");
-        row("no Chinese", with(", zh_CN: \"标题\"", ""), "bad.yaml:2: the text is missing in zh_CN");
+        row("no Chinese", with(", zh_CN: \"标题\"", ""), "bad.yaml:2: the zh_CN text is missing");
         row("empty text", with("\"标题\"", "\"\""), "bad.yaml:2: expected a string");
-        row("long title", with("A title", std::string(80, 'a').c_str()), "too long for its place: 80 of 60");
+        row("long title", with("A title", std::string(80, 'a').c_str()),
+            "too long: it needs 80 columns, and the limit is 60");
         row("nodes", with("nodes: 3", "nodes: 10"), "bad.yaml:4: \"nodes\" must be a number from 1 to 9");
         row("switch", with("pre-vote: off", "pre-vote: maybe"), "bad.yaml:4: \"pre-vote\" must be on or off");
         row("pace", with("pre-vote: off", "pace: fast"), "bad.yaml:4: \"pace\" must be classroom, paper or etcd");
         row("tls", with("pre-vote: off", "tls: some"), "bad.yaml:4: \"tls\" must be off, server or mutual");
         row("snapshots", with("pre-vote: off", "snapshot-count: -1"), "\"snapshot-count\" must be a number from 0");
-        row("entry", with("within: 5s", "show: {entry: \"entry(nobody, 1)\"}"), "nothing called \"nobody\" is known");
+        row("entry", with("within: 5s", "show: {entry: \"entry(nobody, 1)\"}"), "unknown name \"nobody\"");
         row("no steps", std::string(kGood).substr(0, std::string(kGood).find("steps:")), "a lesson needs \"steps\"");
         row("steps are no list", std::string(kGood).substr(0, std::string(kGood).find("steps:")) + "steps: none\n",
             "bad.yaml:5: \"steps\" must be a list");
         row("bad deed", with("kill {old}", "explode {old}"), "bad.yaml:7:");
-        row("unknown name", with("kill {old}", "kill {who}"), "bad.yaml:7: nothing called \"who\" is known here");
-        row("name too late", with("{old: leader}", "{young: leader}"), "nothing called \"old\" is known here");
-        row("bad name", with("{old: leader}", "{term: leader}"), "bad.yaml:6: \"term\" cannot be a name");
+        row("unknown name", with("kill {old}", "kill {who}"), "bad.yaml:7: unknown name \"who\"");
+        row("name too late", with("{old: leader}", "{young: leader}"), "unknown name \"old\"");
+        row("bad name", with("{old: leader}", "{term: leader}"), "bad.yaml:6: \"term\" is not a valid name");
         row("bad condition", with("leader != old\"\n", "leader != \"\n"), "bad.yaml:8: in \"leader != \"");
-        row("bad time", with("within: 5s", "within: soon"), "bad.yaml:9: \"within\" must be a time");
-        row("placeholders differ", with("{leader} 领导", "领导"), "do not have the same {...}");
+        row("bad time", with("within: 5s", "within: soon"), "bad.yaml:9: \"within\" must be a duration");
+        row("placeholders differ", with("{leader} 领导", "领导"), "must have the same {...}");
         row("one choice", with("      - {en: \"Another\", zh_CN: \"别的\", right: \"leader != old\"}\n", ""),
             "two to four choices");
         row("nothing right",
             with(", right: \"leader == old\"}\n      - {en: \"Another\", zh_CN: \"别的\", right: \"leader != old\"}",
                  "}\n      - {en: \"Another\", zh_CN: \"别的\"}"),
-            "no choice can be right");
+            "no choice is marked as correct");
         row("no reason", with("    say: {en: \"Another one.\", zh_CN: \"另一个。\"}\n", ""),
             "a question needs \"say\"");
-        row("new word", with("within: 5s", "term: {en: \"crown\", zh_CN: \"王冠\"}"), "must stand in the caption");
-        row("picture", with("within: 5s", "show: {picture: cake}"), "\"cake\" is none of ring, logs, space-time");
-        row("disc", with("within: 5s", "show: {disc: cake}"), "\"cake\" is none of value, term");
-        row("looks", with("number: 3", "looks: fine"), "bad.yaml:1: \"fine\" is none of cells, sheet");
-        row("task without an end", with("within: 5s", "task: {en: \"Do it\", zh_CN: \"做\"}"), "a task has \"wait\"");
+        row("new word", with("within: 5s", "term: {en: \"crown\", zh_CN: \"王冠\"}"), "must appear in the caption");
+        row("picture", with("within: 5s", "show: {picture: cake}"), "\"cake\" must be one of ring, logs, space-time");
+        row("disc", with("within: 5s", "show: {disc: cake}"), "\"cake\" must be one of value, term");
+        row("looks", with("number: 3", "looks: fine"), "bad.yaml:1: \"fine\" must be one of cells, sheet");
+        row("task without an end", with("within: 5s", "task: {en: \"Do it\", zh_CN: \"做\"}"), "a task needs \"wait\"");
     }
     void badLessons() {
         QFETCH(QByteArray, text);
@@ -187,7 +189,7 @@ private slots:
         // Whose title is in both is checked for both.
         const auto half = parseLesson(with(", zh_CN: \"内容\"", ""), "a.yaml", "a", Languages::oneIsEnough);
         QVERIFY(!half.ok());
-        QCOMPARE(half.error().text, std::string("a.yaml:3: the text is missing in zh_CN"));
+        QCOMPARE(half.error().text, std::string("a.yaml:3: the zh_CN text is missing"));
     }
 
     void aThirdLanguageIsOptional() {

@@ -154,7 +154,7 @@ private slots:
         run.look(state, 7 * kSecondNs);
         QVERIFY(!run.take());
         QCOMPARE(run.phase(), Phase::failed);
-        QVERIFY2(run.problem().find("\"leader == n3\" did not hold: leader = n1") != std::string::npos,
+        QVERIFY2(run.problem().find("\"leader == n3\" did not become true: leader = n1") != std::string::npos,
                  run.problem().c_str());
     }
 
@@ -191,7 +191,7 @@ private slots:
         run.look(state, 7 * kSecondNs);
         QVERIFY(!run.take());
         QCOMPARE(run.phase(), Phase::failed);
-        QVERIFY(run.problem().find("there is no \"follower(3)\"") != std::string::npos);
+        QVERIFY(run.problem().find("\"follower(3)\" has no value") != std::string::npos);
         run.again();
         run.look(state, 8 * kSecondNs);
         QVERIFY(!run.take());
@@ -354,7 +354,7 @@ private slots:
         state.nowNs = 2 * kSecondNs;
         run.look(state, 2 * kSecondNs);
         QCOMPARE(run.phase(), Phase::failed);
-        QVERIFY(run.problem().find("0 choices are right") != std::string::npos);
+        QVERIFY(run.problem().find("0 choices are correct") != std::string::npos);
     }
 
     // What a step has arranged stays as it is, until a later one is to move something.
@@ -399,7 +399,7 @@ private slots:
         passOn(state, 2);
         run.look(state, 3 * kSecondNs);
         QCOMPARE(run.phase(), Phase::told);
-        QVERIFY2(run.problem().find("by now it is \"n2 leads\"") != std::string::npos, run.problem().c_str());
+        QVERIFY2(run.problem().find("would now say \"n2 leads\"") != std::string::npos, run.problem().c_str());
     }
 
     // One sentence a step: it stands before anything moves.

@@ -97,7 +97,7 @@ static const FeedRow kRows[] = {
      "n3 rejects n2: term 3 already has a leader"},
     {"refused, lease",
      {9, 3, 1, VoteCast{2, 4, false, VoteResult::leaderLease, 1, 5, 2, 4, 0}},
-     "n3 ignored n2: it heard from its leader within the election timeout"},
+     "n3 ignores n2: it heard from its leader within the election timeout"},
     {"refused, old",
      {9, 3, 1, VoteCast{2, 1, false, VoteResult::oldTerm, 1, 5, 2, 4, 0}},
      "n3 rejects n2: term 1 is out of date"},
@@ -136,7 +136,7 @@ static const FeedRow kRows[] = {
      2},
     {"silent",
      {9, 2, 0, StreamEnded{"unix:/run/x/n2: Socket closed"}},
-     "n2 stopped reporting, so its current state is unknown",
+     "n2 stopped sending telemetry, so its current state is unknown",
      2},
     {"cut",
      {9, 2, 1,
@@ -200,7 +200,7 @@ static const FeedRow kRows[] = {
      ""},
     {"request failed",
      {9, 2, 1, ClientRequest{1, RequestPhase::failed, "put x = 1", 0, 0, "no leader", 0}},
-     "n2 failed: put x = 1: no leader",
+     "Request to n2 failed: put x = 1: no leader",
      2},
     {"watcher, slow client",
      {9, 2, 1, WatcherMoved{{1, 1, WatcherGroup::victim, "a", "", 7}, WatcherGroup::synced, WatcherCause::queueFull}},
@@ -299,7 +299,7 @@ void TestFeed::membersHaveTheirNames() {
     reduce(state, {7, 1, 3, CommitAdvanced{5, 2}});
     const auto line = describe({8, 1, 4, CommitAdvanced{6, 3}}, state);
     QVERIFY(line);
-    QCOMPARE(line->plain(), std::string("n1 commits entry 6, remove n4, which is internal"));
+    QCOMPARE(line->plain(), std::string("n1 commits internal entry 6, remove n4"));
 }
 
 void TestFeed::everyLineFillsItsSentence() {

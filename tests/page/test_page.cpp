@@ -177,7 +177,7 @@ void TestPage::whatIsTooLargeIsRefused() {
     for (char& byte : content.recording) byte = static_cast<char>(random.generate());
     const auto page = page::pageOf(content);
     QVERIFY(!page.ok());
-    QVERIFY2(page.error().text.find("54 MB") != std::string::npos, page.error().text.c_str());
+    QVERIFY2(page.error().text.find("54 MiB") != std::string::npos, page.error().text.c_str());
 }
 
 QJsonObject TestPage::browse(const QString& page, const QStringList& expressions) const {

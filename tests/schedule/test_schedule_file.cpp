@@ -80,29 +80,30 @@ private slots:
         row("an unknown key", "steps:\n  - timer: n1\nrule: x\n",
             "f:3: a schedule has an unknown key \"rule\"; allowed keys: title");
         row("an unknown rule", "without: votes\nsteps:\n  - timer: n1\n",
-            "f:1: there is no rule \"votes\"; the rules are one-vote-a-term");
+            "f:1: unknown rule \"votes\"; the rules are one-vote-a-term");
         row("an unknown light", "breaks: it\nsteps:\n  - timer: n1\n",
-            "f:1: there is no light \"it\"; what can break: nothing, one-leader-a-term");
-        row("an unknown step", "steps:\n  - timer: n1\n  - explodes: n1\n", "f:3: a step is one of: \"timer: n1\"");
-        row("an unknown member", "steps:\n  - timer: n4\n", "f:2: there is no member \"n4\"; they are n1 to n3");
+            "f:1: unknown safety check \"it\"; \"breaks\" must be one of nothing, one-leader-a-term");
+        row("an unknown step", "steps:\n  - timer: n1\n  - explodes: n1\n",
+            "f:3: a step must be one of: \"timer: n1\"");
+        row("an unknown member", "steps:\n  - timer: n4\n", "f:2: there is no member \"n4\"; the members are n1 to n3");
         row("an unknown message", "steps:\n  - arrives: letter from n1 to n2\n",
-            "f:2: there is no message \"letter\"; the kinds are vote request");
-        row("no way", "steps:\n  - arrives: vote to n2\n", "f:2: a message is named by its kind and its way");
-        row("to itself", "steps:\n  - arrives: vote from n2 to n2\n", "f:2: n2 sends itself no messages");
+            "f:2: unknown message type \"letter\"; the types are vote request");
+        row("no way", "steps:\n  - arrives: vote to n2\n", "f:2: expected a message type, sender and receiver");
+        row("to itself", "steps:\n  - arrives: vote from n2 to n2\n", "f:2: n2 cannot send a message to itself");
         row("a write without a member", "leader: n1\nsteps:\n  - writes: x = 1\n",
-            "f:3: a write says what and where: x = 1 at n1");
+            "f:3: expected a key, a value and a node, as in: x = 1 at n1");
         row("a step of two", "steps:\n  - timer: n1\n    dies: n1\n",
             "f:3: this step has an unknown key \"dies\"; allowed keys: timer, say");
         row("nth of nothing", "steps:\n  - arrives: vote from n1 to n2\n    nth: 0\n",
             "f:3: \"nth\" must be a number from 1 to 100");
         row("voters without a leader", "voters: n1\nsteps:\n  - timer: n1\n", "f:1: \"voters\" needs a \"leader\"");
         row("an unknown voter", "steps:\n  - voters: n1, n4 at n1\n", "f:2: there is no member \"n4\"");
-        row("nobody is asked", "steps:\n  - voters: n1, n2\n", "f:2: a change says who votes");
-        row("the dead", "steps:\n  - dies: n2\n  - timer: n2\n", "f:3: n2 is dead then: start it before");
+        row("nobody is asked", "steps:\n  - voters: n1, n2\n", "f:2: expected the new voters");
+        row("the dead", "steps:\n  - dies: n2\n  - timer: n2\n", "f:3: n2 is down at this step: start it first");
         row("messages of the dead", "steps:\n  - timer: n1\n  - dies: n1\n  - arrives: vote request from n1 to n2\n",
-            "f:4: n1 is dead then, and the messages that it still had to send are gone with it");
-        row("it lives", "steps:\n  - starts: n2\n", "f:2: n2 runs already");
-        row("a death by luck", "steps:\n  - hangs: n2\n  - dies: n2\n", "f:3: the disk of n2 hangs then");
+            "f:4: n1 is down at this step, and its undelivered messages were lost with it");
+        row("it lives", "steps:\n  - starts: n2\n", "f:2: n2 is already running");
+        row("a death by luck", "steps:\n  - hangs: n2\n  - dies: n2\n", "f:3: the disk of n2 is frozen at this step");
         row("two of them", "members: 9\nsteps:\n  - timer: n7\n",
             "f:1: \"members\" must be a number from 1 to 5\nf:3: there is no member \"n7\"");
         row("a full-width colon", "steps：\n  - timer: n1\n", "f:1: ");

@@ -153,7 +153,7 @@ struct ActionReader {
         const auto given = takeWord("what");
         if (!given || *given == word) return;
         otherKind = true;
-        fail({RAFTARIUM_TEXT("Control", "there is no \"{0}\" here"), {*given}});
+        fail({RAFTARIUM_TEXT("Control", "unexpected \"{0}\""), {*given}});
     }
     void node(const char* name, const char*, std::string& field) {
         if (options) return;
@@ -414,10 +414,10 @@ base::Result<ActionLine> parseAction(std::string_view line) {
     if (!words) return words.error();
     if (!words->empty() && words->front() == "raftariumctl") {
         if (words->size() < 2 || (*words)[1] != "cluster") {
-            return refuse({RAFTARIUM_TEXT("Control",
-                                          "only \"raftariumctl cluster\" acts on a cluster; the line begins "
-                                          "with {0}"),
-                           {absl::StrJoin(std::span(*words).first(std::min<std::size_t>(words->size(), 2)), " ")}});
+            return refuse(
+                {RAFTARIUM_TEXT("Control",
+                                "only \"raftariumctl cluster\" commands can be actions, but this line starts with {0}"),
+                 {absl::StrJoin(std::span(*words).first(std::min<std::size_t>(words->size(), 2)), " ")}});
         }
         words->erase(words->begin(), words->begin() + 2);
     }

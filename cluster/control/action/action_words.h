@@ -100,7 +100,7 @@ void describe(RestartNode& a, V& v) {
 template <typename V>
 void describe(WipeNode& a, V& v) {
     v.command("wipeNode", "wipe",
-              "Deletes a node's data and re-adds it as a new member ('*' wipes all nodes, which must be stopped)");
+              "Deletes a node's data and re-adds it as a new member ('*' wipes all nodes; stop them first)");
     v.node("node", "Node name, or '*'", a.node);
 }
 template <typename V>
@@ -207,7 +207,7 @@ void describe(RepeatOnLink& a, V& v) {
 }
 template <typename V>
 void describe(HoldLink& a, V& v) {
-    v.command("holdLink", "hold", "Holds every message on a link until it is released manually");
+    v.command("holdLink", "hold", "Holds all messages on a link until you release them");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
     v.flag("bothWays", "--both-ways", kBothWaysHelp, a.bothWays, true);
@@ -256,7 +256,8 @@ void describe(SetProtocol& a, V& v) {
 }
 template <typename V>
 void describe(SwitchRule& a, V& v) {
-    v.command("switchRule", "rule", "Enables the nodes' missing rule and deletes their data (all must be stopped)");
+    v.command("switchRule", "rule",
+              "Enables the rule that the nodes were created without, and deletes their data (stop them first)");
     v.flag("on", "--off", "Disable the rule again", a.on, false);
 }
 template <typename V>
@@ -279,7 +280,7 @@ void describe(Compact& a, V& v) {
 }
 template <typename V>
 void describe(Defragment& a, V& v) {
-    v.command("defragment", "defragment", "Returns the free pages of a node's store to the file system");
+    v.command("defragment", "defragment", "Frees the unused disk space in a node's store");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>

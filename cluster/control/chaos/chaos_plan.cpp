@@ -119,7 +119,7 @@ base::Status checkChaos(std::size_t nodes, const ChaosOptions& options) {
     if (options.anyNumber || minorityOf(nodes) > 0) return {};
     return base::sayError(base::Errc::invalidArgument,
                           {RAFTARIUM_TEXT("Control",
-                                          "a cluster of {0} nodes cannot lose any node and keep a quorum: use three or "
+                                          "a cluster of {0} nodes loses its quorum if any node fails: use three or "
                                           "more nodes, or allow faults on any number of nodes"),
                            {nodes}});
 }

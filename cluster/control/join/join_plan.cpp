@@ -57,7 +57,7 @@ base::Status checkUser(const client::ClientOptions& options, client::EtcdClient&
     if (!read && !isApiError(read.error(), ApiError::permissionDenied))
         return base::sayError(
             read.error().code,
-            {RAFTARIUM_TEXT("Join", "{0} responds, but reading from it failed: {1}"), {url, textOf(read.error())}});
+            {RAFTARIUM_TEXT("Join", "{0} is reachable, but reading from it failed: {1}"), {url, textOf(read.error())}});
     if (user.empty() && read) return {};
     const auto listed = client::UsersClient::create(options)->users();
     if (listed || !isApiError(listed.error(), ApiError::permissionDenied)) return {};
@@ -83,7 +83,8 @@ base::Status checkMembers(const std::vector<client::MemberInfo>& members) {
     if (members.size() < kNodesMax) return {};
     return base::sayError(
         Errc::outOfRange,
-        {RAFTARIUM_TEXT("Join", "this cluster has {0} members, and Raftarium cannot show any more"), {members.size()}});
+        {RAFTARIUM_TEXT("Join", "this cluster already has {0} members, the most that Raftarium can show"),
+         {members.size()}});
 }
 
 base::Status checkFile(const char* flag, const std::string& path) {
@@ -148,7 +149,7 @@ base::Error unreached(const std::string& url, const base::Error& error) {
                               {RAFTARIUM_TEXT("Join", "the cluster at {0} rejected the user name or password"), {url}});
     return base::sayError(
         error.code,
-        {RAFTARIUM_TEXT("Join", "no member responds at {0} ({1}). Use a client URL, usually with port 2379"),
+        {RAFTARIUM_TEXT("Join", "no member is responding at {0} ({1}). Use a client URL, usually with port 2379"),
          {url, textOf(error)}});
 }
 

@@ -135,15 +135,15 @@ base::Status leave(const std::string& cluster, bool forget) {
     if (!spec->joined)
         return base::sayError(
             Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Join", "{0} is a local cluster, not one that you joined: destroy it instead"), {cluster}});
+            {RAFTARIUM_TEXT("Join", "{0} is a local cluster, so there is nothing to leave: destroy it instead"),
+             {cluster}});
     const auto lock = ClusterLock::acquire(directory);
     if (!lock) {
         if (lock.error().code != Errc::unavailable) return lock.error();
         return base::sayError(
             Errc::unavailable,
             {RAFTARIUM_TEXT(
-                 "Join",
-                 "{0} is open (process {1} supervises it): close it there, and the learner leaves automatically"),
+                 "Join", "{0} is still open in process {1}: close it there, and the learner will leave automatically"),
              {cluster, ClusterLock::holder(directory).pid}});
     }
     if (!forget) {

@@ -70,7 +70,7 @@ base::Error whyNotAdded(const base::Error& error) {
         return base::sayError(
             Errc::unavailable,
             {RAFTARIUM_TEXT("Join",
-                            "the cluster does not accept a new member while another is down or has just started: {0}"),
+                            "the cluster cannot add a member while another member is down or has just started: {0}"),
              {textOf(error)}});
     return error;
 }
@@ -122,8 +122,8 @@ base::Status removeLearner(const ClusterSpec& spec) {
     std::vector<std::unique_ptr<client::EtcdClient>> clients;
     for (const std::string& url : urlsOfOthers(spec)) clients.push_back(clientOf(spec, {url}));
     const auto deadline = Clock::now() + kLeaveWithin;
-    base::Error last = base::sayError(Errc::unavailable,
-                                      {RAFTARIUM_TEXT("Join", "a different cluster responds at their addresses"), {}});
+    base::Error last = base::sayError(
+        Errc::unavailable, {RAFTARIUM_TEXT("Join", "their addresses now belong to a different cluster"), {}});
     do {
         for (const auto& client : clients) {
             const auto gone = removeBy(*client, spec);

@@ -36,7 +36,7 @@ base::Result<Fd> listenAt(const std::string& host, std::uint16_t port) {
     const int on = 1;
     if (socket) ::setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
     if (!socket || ::bind(socket.get(), address.get(), address.size) != 0 || ::listen(socket.get(), 8) != 0)
-        return ioError("cannot listen at " + host + " port " + std::to_string(port), errno);
+        return ioError("cannot listen on " + host + " port " + std::to_string(port), errno);
     return socket;
 }
 

@@ -90,7 +90,7 @@ bool isHere(const std::string& host) {
 
 Unreached tryToReach(const std::string& host, std::uint16_t port, milliseconds within) {
     const std::vector<SocketAddress> found = resolve(host, port);
-    if (found.empty()) return {"the name " + host + " cannot be resolved", true};
+    if (found.empty()) return {"the host name " + host + " cannot be resolved", true};
     const auto until = Clock::now() + within;
     int error = 0;
     for (std::size_t i = 0; i < found.size(); ++i) {
@@ -98,7 +98,7 @@ Unreached tryToReach(const std::string& host, std::uint16_t port, milliseconds w
         error = connectTo(found[i], left / static_cast<int>(found.size() - i));
         if (error == 0) return {};
     }
-    return {error == ETIMEDOUT ? "no answer" : std::strerror(error), false};
+    return {error == ETIMEDOUT ? "connection timed out" : std::strerror(error), false};
 }
 
 }  // namespace raftarium::control

@@ -49,7 +49,7 @@ std::string whyNoClients(const JoinPlan& plan, const client::MemberInfo& member)
     options.dialTimeoutMs = options.requestTimeoutMs = kAnswerMs;
     const auto status = client::EtcdClient::create(options)->status();
     if (!status) return status.error().text;
-    return status->header.clusterId == plan.clusterId ? "" : "a member of another cluster answers there";
+    return status->header.clusterId == plan.clusterId ? "" : "that address belongs to a member of another cluster";
 }
 
 base::Status checkMember(const JoinPlan& plan, const client::MemberInfo& member, bool asked) {

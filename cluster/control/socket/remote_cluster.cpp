@@ -34,7 +34,7 @@ constexpr std::chrono::hours kManyKeysWithin{1};  // a supervisor that ends clos
 base::Error gone(const std::string& cluster) {
     return base::sayError(
         base::Errc::unavailable,
-        {RAFTARIUM_TEXT("Control", "the supervisor of cluster {0} is gone: open the cluster again"), {cluster}});
+        {RAFTARIUM_TEXT("Control", "the supervisor of cluster {0} has exited: open the cluster again"), {cluster}});
 }
 
 base::Error unanswered(const std::string& cluster, std::chrono::seconds within) {

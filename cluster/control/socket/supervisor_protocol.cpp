@@ -363,7 +363,7 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
             return messages ? toLine({{"ok", true}, {"messages", messagesToJson(*messages)}})
                             : errorLine(messages.error());
         }
-        return errorLine({Errc::unimplemented, "the supervisor does not know the operation \"" + op.substr(0, 40) +
+        return errorLine({Errc::unimplemented, "the supervisor does not support the operation \"" + op.substr(0, 40) +
                                                    "\": it may be an older version; restart it"});
     } catch (const json::exception& error) {
         return errorLine({Errc::invalidArgument, std::string("bad request: ") + error.what()});
@@ -377,7 +377,7 @@ base::Result<json> readAnswer(const std::string& line) {
         !object["error"].value("text", json("")).is_string() || !object["error"].value("code", json("")).is_string()) {
         return base::sayError(Errc::internal, {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response"), {}});
     }
-    base::Error error{Errc::internal, object["error"].value("text", std::string("error without a message"))};
+    base::Error error{Errc::internal, object["error"].value("text", std::string("unknown error"))};
     error.api = static_cast<int>(base::apiErrorNamed(error.text));
     const std::string name = object["error"].value("code", std::string());
     for (const auto& [code, text] : kCodes) {

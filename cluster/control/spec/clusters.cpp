@@ -70,7 +70,7 @@ ClusterStatus statusOf(const std::string& name) {
     auto spec = readSpec(directory);
     if (spec) {
         status.spec = std::move(*spec);
-        if (status.running) status.problem = "its supervisor does not answer";
+        if (status.running) status.problem = "its supervisor is not responding";
     } else {
         status.problem = spec.error().text;
     }
@@ -88,7 +88,7 @@ base::Status checkOptions(const CreateOptions& options) {
     if (options.nodes >= 1 && options.nodes <= 9) return {};
     return base::sayError(
         base::Errc::invalidArgument,
-        {RAFTARIUM_TEXT("Control", "a cluster of {0} nodes: the number of nodes must be 1 to 9"), {options.nodes}});
+        {RAFTARIUM_TEXT("Control", "cannot create a cluster of {0} nodes: choose 1 to 9"), {options.nodes}});
 }
 
 }  // namespace
@@ -204,18 +204,19 @@ base::Status destroyCluster(const std::string& name) {
                                                      {name, clustersDirectory()}});
     }
     if (const auto spec = readSpec(directory); spec && spec->joined)
-        return base::sayError(base::Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Control",
-                                              "{0} is a remote cluster that still contains your learner: 'raftariumctl "
-                                              "cluster leave {0}' removes the learner and deletes its local data"),
-                               {name}});
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Control",
+                            "your learner is still a member of the remote cluster {0}: run 'raftariumctl cluster leave "
+                            "{0}' to remove it and delete its local data"),
+             {name}});
     // Held until all is gone, so that nobody opens what is being deleted.
     const auto lock = ClusterLock::acquire(directory);
     if (!lock) {
         if (lock.error().code != base::Errc::unavailable) return lock.error();
         return base::sayError(
             base::Errc::unavailable,
-            {RAFTARIUM_TEXT("Control", "cluster {0} is running (process {1} supervises it): stop it first"),
+            {RAFTARIUM_TEXT("Control", "cluster {0} is running (supervised by process {1}): stop it first"),
              {name, ClusterLock::holder(directory).pid}});
     }
     if (auto sockets = socketDirectory(directory); sockets) fs::remove_all(*sockets, error);

@@ -46,7 +46,7 @@ base::Status copyFile(const std::string& from, const std::string& to, std::vecto
     const Fd copy(::open(to.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
     if (!copy) return ioError("cannot write " + to, errno);
     struct stat status {};
-    if (::fstat(source.get(), &status) != 0) return ioError("cannot examine " + from, errno);
+    if (::fstat(source.get(), &status) != 0) return ioError("cannot access " + from, errno);
     for (off_t at = 0; at < status.st_size;) {
         off_t begin = ::lseek(source.get(), at, SEEK_DATA);
         if (begin < 0 && errno == ENXIO) break;

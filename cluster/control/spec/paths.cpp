@@ -46,7 +46,7 @@ base::Status makePrivateDirectory(const std::string& path) {
     if ((status.st_mode & 077) == 0) return {};
     // Some file systems take the change and ignore it.
     if (::chmod(path.c_str(), 0700) != 0 || ::lstat(path.c_str(), &status) != 0 || (status.st_mode & 077) != 0)
-        return ioError("cannot create " + path + " private", errno != 0 ? errno : EPERM);
+        return ioError("cannot make " + path + " private", errno != 0 ? errno : EPERM);
     return {};
 }
 

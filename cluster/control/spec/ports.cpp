@@ -84,12 +84,11 @@ base::Result<std::vector<std::uint16_t>> choosePorts(std::size_t count, const st
         }
     }
     if (ports.size() == count) return ports;
-    return base::sayError(
-        base::Errc::unavailable,
-        {RAFTARIUM_TEXT(
-             "Control",
-             "no {0} consecutive free ports between {1} and {2} on 127.0.0.1: stop programs that listen there"),
-         {count, range->first, range->last}});
+    return base::sayError(base::Errc::unavailable,
+                          {RAFTARIUM_TEXT("Control",
+                                          "cannot find {0} consecutive free ports between {1} and {2} on 127.0.0.1: "
+                                          "stop the programs that are using them"),
+                           {count, range->first, range->last}});
 }
 
 }  // namespace raftarium::control

@@ -50,7 +50,7 @@ public:
     std::string text(const char* name) {
         const json* field = find(name);
         if (field != nullptr && field->is_string()) return field->get<std::string>();
-        fail(name, "must be a text");
+        fail(name, "must be a string");
         return {};
     }
     bool flag(const char* name) {
@@ -66,7 +66,7 @@ public:
             const auto value = field->get<std::int64_t>();
             if (value >= lowest && value <= highest) return value;
         }
-        fail(name, "must be a whole number from " + std::to_string(lowest) + " to " + std::to_string(highest));
+        fail(name, "must be an integer from " + std::to_string(lowest) + " to " + std::to_string(highest));
         return lowest;
     }
     std::vector<std::string> texts(const char* name) {
@@ -119,18 +119,18 @@ base::Result<NodeSpec> decodeNode(const json& object, std::size_t position, cons
     }
     node.name = fields.text("name");
     const auto id = base::parseHexId(fields.text("id"));
-    if (!id || *id == 0) fields.fail("id", "must be a member id in hex");
+    if (!id || *id == 0) fields.fail("id", "must be a member ID in hex");
     node.id = id.value_or(0);
     if (object.contains("peerUrls")) node.peerUrls = urlsIn(fields, "peerUrls");
     if (node.isForeign()) {
         if (!isPlainName(node.name, kForeignNameMax))
-            fields.fail("name", "must be 1 to 60 letters, digits, '.', '-' and '_'");
-        if (node.peerUrls.empty()) fields.fail("peerUrls", "must have a URL");
+            fields.fail("name", "must be 1 to 60 letters, digits, '.', '-' or '_'");
+        if (node.peerUrls.empty()) fields.fail("peerUrls", "must contain at least one URL");
         node.clientUrls = urlsIn(fields, "clientUrls");
         if (!fields.error.empty()) return bad(directory, fields.error);
         return node;
     }
-    if (!validNodeName(node.name)) fields.fail("name", "must be 1 to 16 of a-z and 0-9");
+    if (!validNodeName(node.name)) fields.fail("name", "must be 1 to 16 lowercase letters or digits");
     if (object.contains("listenPeerUrl")) {
         node.listenPeerUrl = fields.text("listenPeerUrl");
         if (!base::Url::parse(node.listenPeerUrl)) fields.fail("listenPeerUrl", "must be a URL");
@@ -149,12 +149,12 @@ base::Status checkDistinct(const ClusterSpec& spec) {
     std::set<std::uint64_t> ids;
     std::set<int> ports;
     for (const NodeSpec& node : spec.nodes) {
-        if (!names.insert(node.name).second) return bad(spec.directory, "two nodes are called " + node.name);
-        if (!ids.insert(node.id).second) return bad(spec.directory, "two nodes have the id " + base::hexId(node.id));
+        if (!names.insert(node.name).second) return bad(spec.directory, "two nodes are named " + node.name);
+        if (!ids.insert(node.id).second) return bad(spec.directory, "two nodes have the ID " + base::hexId(node.id));
         if (node.isForeign()) continue;
         for (const int port : {node.clientPort, node.peerPort}) {
             if (!ports.insert(port).second) {
-                return bad(spec.directory, "port " + std::to_string(port) + " is given twice");
+                return bad(spec.directory, "port " + std::to_string(port) + " is used twice");
             }
         }
     }
@@ -178,7 +178,7 @@ JoinedCluster joinedFrom(const json& object, Fields& outer) {
     }
     Fields fields(object, "joined.");
     joined.clusterId = base::parseHexId(fields.text("clusterId")).value_or(0);
-    if (joined.clusterId == 0) fields.fail("clusterId", "must be a cluster id in hex");
+    if (joined.clusterId == 0) fields.fail("clusterId", "must be a cluster ID in hex");
     if (object.contains("url")) joined.url = fields.text("url");
     joined.credentials.caFile = fields.text("caFile");
     joined.credentials.certFile = fields.text("certFile");
@@ -294,15 +294,14 @@ base::Result<ClusterSpec> decodeSpec(const std::string& text, const std::string&
     const json object = base::parseLimitedJson<json>(text);
     if (!object.is_object()) return bad(directory, "not a JSON object");
     Fields fields(object, "");
-    if (fields.text("format") != kFormat) return bad(directory, "not the spec of a Raftarium cluster");
+    if (fields.text("format") != kFormat) return bad(directory, "not a Raftarium cluster file");
     const std::int64_t version = fields.number("formatVersion", 1, UINT32_MAX);
     if (fields.error.empty() && version > kSpecFormatVersion) {
-        return base::sayError(
-            base::Errc::unimplemented,
-            {RAFTARIUM_TEXT(
-                 "Control",
-                 "{0}: written by a newer Raftarium (format {1}, this one reads up to {2}): update Raftarium"),
-             {specFile(directory), version, kSpecFormatVersion}});
+        return base::sayError(base::Errc::unimplemented,
+                              {RAFTARIUM_TEXT("Control",
+                                              "{0} was written by a newer version of Raftarium (format {1}; this "
+                                              "version supports up to {2}): update Raftarium"),
+                               {specFile(directory), version, kSpecFormatVersion}});
     }
     ClusterSpec spec;
     spec.directory = directory;
@@ -363,7 +362,7 @@ base::Result<ClusterSpec> decodeSpec(const std::string& text, const std::string&
         node->tls = spec.tls != ClientTls::off;
         node->peerTls = spec.peerTls;
         if (node->isForeign() && !spec.joined)
-            return bad(directory, node->name + " is foreign, but the cluster was not joined");
+            return bad(directory, node->name + " is marked as foreign, but this is not a joined cluster");
         spec.nodes.push_back(std::move(*node));
     }
     if (auto distinct = checkDistinct(spec); !distinct) return distinct.error();

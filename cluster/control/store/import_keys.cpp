@@ -81,7 +81,7 @@ base::Error explainFirstFailure(const ImportBatch& batch, const base::Error& err
 base::Text leasesLostText(std::int64_t keys) {
     return {RAFTARIUM_TEXT(
                 "Control",
-                "Keys that had a lease in the file: {0}. They were imported without a lease and will not expire."),
+                "{0} of the keys had a lease in the file. They were imported without a lease and will not expire."),
             {keys}};
 }
 

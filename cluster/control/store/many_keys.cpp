@@ -110,12 +110,11 @@ StoreActions::Outcome StoreActions::perform(const DeleteKeys& action) const {
         return base::sayError(base::Errc::invalidArgument,
                               {RAFTARIUM_TEXT("Control", "no key was given: specify the keys to delete"), {}});
     if (spans.size() > kSpansATransaction)
-        return base::sayError(
-            base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT(
-                 "Control",
-                 "{0} keys and prefixes exceed the limit of {1} per transaction: select a prefix or fewer keys"),
-             {spans.size(), kSpansATransaction}});
+        return base::sayError(base::Errc::invalidArgument,
+                              {RAFTARIUM_TEXT("Control",
+                                              "cannot delete {0} keys and prefixes at once (the limit is {1} per "
+                                              "transaction): select a prefix or fewer keys"),
+                               {spans.size(), kSpansATransaction}});
     const auto servers = storeServers(m_status, m_access);
     if (!servers) return servers.error();
     const auto deleted = client::deleteSpans(*servers, spans, action.unchangedSince);

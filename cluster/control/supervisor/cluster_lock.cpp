@@ -33,7 +33,9 @@ base::Result<ClusterLock> ClusterLock::acquire(const std::string& clusterDirecto
         if (errno == EAGAIN || errno == EACCES) {
             return base::sayError(
                 base::Errc::unavailable,
-                {RAFTARIUM_TEXT("Control", "another process supervises the cluster (it holds {0})"), {path}});
+                {RAFTARIUM_TEXT("Control",
+                                "another process is already supervising this cluster (it holds the lock {0})"),
+                 {path}});
         }
         return ioError("cannot lock " + path, errno);
     }

@@ -42,10 +42,9 @@ void noteForeign(NodeTable& table, const ForeignMembers& seen) {
     }
     for (const NodeSpec& node : table.spec().nodes) {
         if (!node.isForeign()) continue;
-        const base::Text why =
-            node.clientUrls.empty()
-                ? base::Text{RAFTARIUM_TEXT("Control", "has not started yet"), {}}
-                : base::Text{RAFTARIUM_TEXT("Control", "does not answer at {0}"), {node.clientUrl()}};
+        const base::Text why = node.clientUrls.empty()
+                                   ? base::Text{RAFTARIUM_TEXT("Control", "has not started yet"), {}}
+                                   : base::Text{RAFTARIUM_TEXT("Control", "not responding at {0}"), {node.clientUrl()}};
         table.heard(node.id, seen.answering.contains(node.id), why);
     }
 }

@@ -60,7 +60,7 @@ MemberChanges::Members MemberChanges::make(const std::string& without,
         const std::uint64_t seen = m_table.changes();
         bool allRun = false;
         base::Error refused{base::Errc::unavailable,
-                            "changing the membership needs a running member: start the cluster first"};
+                            "cannot change the membership because no member is running: start the cluster first"};
         for (const client::ClientOptions& options : askable(without, allRun)) {
             auto changed = change(*m_access.etcd(options));
             if (changed) return changed;

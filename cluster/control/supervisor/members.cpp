@@ -213,12 +213,11 @@ base::Status Members::rejoin(std::size_t index) {
     const auto added = m_changes.make(
         spec.name, [&](client::EtcdClient& client) { return client.memberAdd({spec.peerUrl()}, learner); });
     if (!added) {
-        return base::sayError(
-            added.error().code,
-            {RAFTARIUM_TEXT(
-                 "Control",
-                 "{0} was removed from the cluster and wiped, but not added back: {1}; wipe it again to retry"),
-             {spec.name, textOf(added.error())}});
+        return base::sayError(added.error().code,
+                              {RAFTARIUM_TEXT("Control",
+                                              "{0} was removed from the cluster and wiped, but could not be added "
+                                              "back: {1}; wipe it again to retry"),
+                               {spec.name, textOf(added.error())}});
     }
     const auto written = m_table.changeSpec([&](ClusterSpec& changed) {
         changed.reconfigured = true;

@@ -111,7 +111,7 @@ base::Result<std::uint64_t> beginLog(const std::string& path) {
         return 0;
     }
     std::ofstream out(path, std::ios::binary | std::ios::app);
-    out << "--- started again, " << absl::FormatTime("%Y-%m-%d %H:%M:%S", absl::Now(), absl::LocalTimeZone()) << "\n";
+    out << "--- restarted, " << absl::FormatTime("%Y-%m-%d %H:%M:%S", absl::Now(), absl::LocalTimeZone()) << "\n";
     out.flush();
     if (!out) return ioError("cannot write " + path, errno);
     return static_cast<std::uint64_t>(out.tellp());

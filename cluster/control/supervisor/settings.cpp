@@ -80,7 +80,7 @@ bool Settings::tellNew(std::size_t index, const NodeEntry& node) {
         m_told[node.spec.name].wakes = node.wakes;
     }
     base::Text problem;
-    if (!told) problem = {RAFTARIUM_TEXT("Control", "pace and faults could not be set: {0}"), {textOf(told.error())}};
+    if (!told) problem = {RAFTARIUM_TEXT("Control", "cannot set the pace and faults: {0}"), {textOf(told.error())}};
     m_table.serves(index, node.starts, std::move(problem));
     // What has changed meanwhile was told to the nodes that counted as running: this one did not yet.
     if (engine.control && version() != before) (void)tell(node);

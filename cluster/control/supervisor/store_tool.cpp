@@ -70,7 +70,8 @@ base::Status restoreStores(const std::string& nodeProgram, const ClusterSpec& sp
 
 base::Status damageStore(const std::string& nodeProgram, const NodeSpec& node, const std::string& key) {
     if (key.find('\0') != std::string::npos)
-        return base::Error{base::Errc::invalidArgument, "a key with a zero byte cannot be damaged: choose another"};
+        return base::Error{base::Errc::invalidArgument,
+                           "cannot corrupt a key that contains a null byte: choose another key"};
     return runStoreTool(nodeProgram, node, {"db", "damage", "--", node.dataDir, key});
 }
 

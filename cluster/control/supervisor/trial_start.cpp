@@ -151,7 +151,7 @@ base::Result<TrialOutcome> tryStart(const TrialRequest& request, const std::atom
         std::this_thread::sleep_for(kTrialPause);
     }
     return base::sayError(base::Errc::timeout,
-                          {RAFTARIUM_TEXT("Control", "the copy neither started serving nor exited within {0} s"),
+                          {RAFTARIUM_TEXT("Control", "the copy did not start serving within {0} s"),
                            {static_cast<int>(kTrialPatience.count())}});
 }
 

@@ -14,25 +14,25 @@ base::Text nameOf(MessageKind kind) {
         case MessageKind::voteGranted:
             return {RAFTARIUM_TEXT("Message", "vote"), {}};
         case MessageKind::voteRefused:
-            return {RAFTARIUM_TEXT("Message", "refusal"), {}};
+            return {RAFTARIUM_TEXT("Message", "vote rejection"), {}};
         case MessageKind::append:
             return {RAFTARIUM_TEXT("Message", "append"), {}};
         case MessageKind::appendAck:
-            return {RAFTARIUM_TEXT("Message", "acknowledgement"), {}};
+            return {RAFTARIUM_TEXT("Message", "acknowledgment"), {}};
         case MessageKind::appendReject:
             return {RAFTARIUM_TEXT("Message", "rejection"), {}};
         case MessageKind::heartbeat:
             return {RAFTARIUM_TEXT("Message", "heartbeat"), {}};
         case MessageKind::heartbeatAck:
-            return {RAFTARIUM_TEXT("Message", "heartbeat answer"), {}};
+            return {RAFTARIUM_TEXT("Message", "heartbeat response"), {}};
         case MessageKind::snapshot:
             return {RAFTARIUM_TEXT("Message", "snapshot"), {}};
         case MessageKind::timeoutNow:
-            return {RAFTARIUM_TEXT("Message", "call to campaign"), {}};
+            return {RAFTARIUM_TEXT("Message", "campaign request"), {}};
         case MessageKind::readIndex:
             return {RAFTARIUM_TEXT("Message", "read request"), {}};
         case MessageKind::readIndexAnswer:
-            return {RAFTARIUM_TEXT("Message", "read answer"), {}};
+            return {RAFTARIUM_TEXT("Message", "read response"), {}};
         case MessageKind::proposal:
             return {RAFTARIUM_TEXT("Message", "proposal"), {}};
         case MessageKind::transferRequest:

@@ -119,7 +119,7 @@ std::optional<RuleCheck::Fault> RuleCheck::compare(const RuleFired& fired, const
         if (*wanted[place] == valueOf(fired.values, place)) continue;
         return Fault{event.node, fired.rule, event.atNs,
                      "value " + std::to_string(place) + " of (" + listOf(fired.values) + ") is " +
-                         std::to_string(*wanted[place]) + " by the events before it"};
+                         std::to_string(*wanted[place]) + " according to the preceding events"};
     }
     if (compared > 0) ++m_checked[static_cast<std::size_t>(fired.rule)];
     m_checkedValues += compared;
@@ -146,8 +146,9 @@ std::optional<RuleCheck::Fault> RuleCheck::vote(const VoteCast& cast, const Even
     }
     const bool granted = cast.result == VoteResult::granted;
     if (granted == (failed == Rule::unknown)) return std::nullopt;
-    return Fault{node.id, failed == Rule::unknown ? Rule::logUpToDate : failed, event.atNs,
-                 granted ? "a vote is given against a rule" : "a vote is refused though all rules allow it"};
+    return Fault{
+        node.id, failed == Rule::unknown ? Rule::logUpToDate : failed, event.atNs,
+        granted ? "a vote was granted in violation of a rule" : "a vote was rejected although all rules allow it"};
 }
 
 // A leader commits by counting: the two rules must have allowed this very entry.
@@ -157,11 +158,12 @@ std::optional<RuleCheck::Fault> RuleCheck::commit(const CommitAdvanced& commit, 
     if (valueOf(seen.majority, 0) != commit.index ||
         outcomeOf(Rule::majorityCommits, seen.majority) != RuleOutcome::passed)
         return Fault{node.id, Rule::majorityCommits, event.atNs,
-                     "entry " + std::to_string(commit.index) + " is committed without a majority"};
+                     "entry " + std::to_string(commit.index) + " was committed without a majority"};
     if (valueOf(seen.ownTerm, 0) != commit.index ||
         outcomeOf(Rule::commitOwnTermOnly, seen.ownTerm) != RuleOutcome::passed)
-        return Fault{node.id, Rule::commitOwnTermOnly, event.atNs,
-                     "entry " + std::to_string(commit.index) + " of an earlier term is committed by counting"};
+        return Fault{
+            node.id, Rule::commitOwnTermOnly, event.atNs,
+            "entry " + std::to_string(commit.index) + " from an earlier term was committed by counting replicas"};
     return std::nullopt;
 }
 

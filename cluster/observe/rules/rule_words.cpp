@@ -56,8 +56,8 @@ constexpr std::array kWords = {
           false,
           {RAFTARIUM_TEXT("Rules", "ticks since {2}"), 3},
           {RAFTARIUM_TEXT("Rules", "lease in ticks"), 4},
-          RAFTARIUM_TEXT("Rules", "no leader heard recently: continue"),
-          RAFTARIUM_TEXT("Rules", "ignored: {2} was heard recently, so {1} gets no response"),
+          RAFTARIUM_TEXT("Rules", "no recent contact with a leader: continue"),
+          RAFTARIUM_TEXT("Rules", "ignored: it heard from {2} recently, so {1} gets no response"),
           {}},
     Words{Rule::oneVotePerTerm,
           0xe,
@@ -65,7 +65,7 @@ constexpr std::array kWords = {
           {},
           {},
           RAFTARIUM_TEXT("Rules", "term {0}: free to vote for {2}"),
-          RAFTARIUM_TEXT("Rules", "rejected: term {0} already has a vote or a leader"),
+          RAFTARIUM_TEXT("Rules", "rejected: it has already voted or knows the leader in term {0}"),
           {}},
     Words{Rule::logUpToDate,
           0x10,
@@ -105,7 +105,7 @@ constexpr std::array kWords = {
           {RAFTARIUM_TEXT("Rules", "votes"), 1},
           {RAFTARIUM_TEXT("Rules", "needed"), 3},
           RAFTARIUM_TEXT("Rules", "won: it has {1} of {4} votes"),
-          RAFTARIUM_TEXT("Rules", "lost: {2} rejected"),
+          RAFTARIUM_TEXT("Rules", "lost: {2} voted no"),
           RAFTARIUM_TEXT("Rules", "{1} of {4} votes, {3} needed")},
     Words{Rule::leaderOfTerm, 0x2, false, {}, {}, RAFTARIUM_TEXT("Rules", "{1} is the leader of term {0}"), {}, {}},
     Words{Rule::committedStays,
@@ -113,7 +113,7 @@ constexpr std::array kWords = {
           false,
           {RAFTARIUM_TEXT("Rules", "append begins at"), 0},
           {RAFTARIUM_TEXT("Rules", "committed up to"), 1},
-          RAFTARIUM_TEXT("Rules", "responds with {1} without comparing"),
+          RAFTARIUM_TEXT("Rules", "responds with index {1} without comparing entries"),
           {},
           {}},
     Words{Rule::logMatching,
@@ -169,7 +169,7 @@ constexpr std::array kWords = {
           false,
           {RAFTARIUM_TEXT("Rules", "rejected at"), 1},
           {RAFTARIUM_TEXT("Rules", "retry from"), 3},
-          RAFTARIUM_TEXT("Rules", "{0} is retried from {3}"),
+          RAFTARIUM_TEXT("Rules", "retries {0} from entry {3}"),
           {},
           {}},
     Words{Rule::snapshotInstead,
@@ -185,7 +185,7 @@ constexpr std::array kWords = {
           false,
           {},
           {},
-          RAFTARIUM_TEXT("Rules", "{0} has {1}, which does not count toward the quorum"),
+          RAFTARIUM_TEXT("Rules", "{0} has entry {1}, but does not count toward the quorum"),
           {},
           {}},
     Words{Rule::majorityCommits,
@@ -207,7 +207,7 @@ constexpr std::array kWords = {
     Words{Rule::checkQuorum,
           0x0,
           false,
-          {RAFTARIUM_TEXT("Rules", "voters heard"), 0},
+          {RAFTARIUM_TEXT("Rules", "active voters"), 0},
           {RAFTARIUM_TEXT("Rules", "needed"), 1},
           RAFTARIUM_TEXT("Rules", "it stays leader"),
           RAFTARIUM_TEXT("Rules", "it steps down: others may have elected a leader"),
@@ -218,7 +218,7 @@ constexpr std::array kWords = {
           true,
           {RAFTARIUM_TEXT("Rules", "term at commit {0}"), 1},
           {RAFTARIUM_TEXT("Rules", "own term"), 2},
-          RAFTARIUM_TEXT("Rules", "the read may begin at {0}"),
+          RAFTARIUM_TEXT("Rules", "the read can proceed at index {0}"),
           {},
           RAFTARIUM_TEXT("Rules", "the read waits for the first commit of term {2}")},
     Words{Rule::readIndexConfirmed,
@@ -228,14 +228,14 @@ constexpr std::array kWords = {
           {RAFTARIUM_TEXT("Rules", "needed"), 2},
           RAFTARIUM_TEXT("Rules", "reads up to {0} are served"),
           {},
-          RAFTARIUM_TEXT("Rules", "reads wait")},
+          RAFTARIUM_TEXT("Rules", "reads must wait")},
     Words{Rule::oneChangeAtATime,
           0x0,
           false,
           {RAFTARIUM_TEXT("Rules", "last change at"), 0},
           {RAFTARIUM_TEXT("Rules", "applied up to"), 1},
           RAFTARIUM_TEXT("Rules", "the change may be proposed"),
-          RAFTARIUM_TEXT("Rules", "rejected: the last change is not applied yet"),
+          RAFTARIUM_TEXT("Rules", "rejected: the previous change has not been applied yet"),
           {}},
     Words{Rule::transferStarted, 0x1, false, {}, {}, RAFTARIUM_TEXT("Rules", "{0} will take over"), {}, {}},
     Words{Rule::successorHasAll,
@@ -279,7 +279,9 @@ RuleOutcome electionOutcome(Values v) {
 base::TextValue detailOf(Rule rule, Values v) {
     switch (rule) {
         case Rule::logUpToDate:
-            if (at(v, 0) != at(v, 2)) return base::Text{RAFTARIUM_TEXT("Rules", "term is compared before length"), {}};
+            if (at(v, 0) != at(v, 2))
+                return base::Text{
+                    RAFTARIUM_TEXT("Rules", "its last term is older, and terms are compared before length"), {}};
             return base::Text{RAFTARIUM_TEXT("Rules", "its log is shorter"), {}};
         case Rule::logMatching:
             if (at(v, 0) > at(v, 3)) return base::Text{RAFTARIUM_TEXT("Rules", "the log ends at {0}"), {at(v, 3)}};

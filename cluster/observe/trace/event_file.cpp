@@ -92,7 +92,7 @@ base::Result<std::string> unpacked(const std::string& bytes) {
         std::string out(size, '\0');
         if (ZSTD_decompress(out.data(), out.size(), bytes.data(), bytes.size()) == size) return out;
     }
-    return base::Error{base::Errc::corruption, "the file for older events gives back something else"};
+    return base::Error{base::Errc::corruption, "the file for older events is corrupt"};
 }
 
 }  // namespace
@@ -141,7 +141,7 @@ base::Result<std::vector<Event>> EventFile::read(const Place& place) const {
         auto& record = *google::protobuf::Arena::CreateMessage<pb::TraceRecord>(&arena);
         if (length > left.size() || base::crc32c(0, left.substr(0, length)) != crc ||
             !record.ParseFromArray(left.data(), static_cast<int>(length)))
-            return base::Error{base::Errc::corruption, "the file for older events gives back something else"};
+            return base::Error{base::Errc::corruption, "the file for older events is corrupt"};
         left.remove_prefix(length);
         if (record.has_batch()) {
             (void)telemetry::decodeBatch(record.batch().batch(), record.batch().node_id(), events);

@@ -19,8 +19,7 @@ constexpr std::size_t kFrameBytes =
 constexpr std::size_t kLengthBytes = 4;
 
 base::Error unreadable() {
-    return base::sayError(base::Errc::corruption,
-                          {RAFTARIUM_TEXT("Recording", "compressed records that cannot be read"), {}});
+    return base::sayError(base::Errc::corruption, {RAFTARIUM_TEXT("Recording", "cannot decompress the records"), {}});
 }
 
 }  // namespace

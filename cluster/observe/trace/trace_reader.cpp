@@ -38,10 +38,11 @@ public:
         std::string_view bytes;
         const auto first = m_records->next(bytes);
         if (!first) return first.error();
-        if (!*first) return m_records->damaged({RAFTARIUM_TEXT("Recording", "the file ends before its header"), {}});
+        if (!*first)
+            return m_records->damaged({RAFTARIUM_TEXT("Recording", "the file ends before the end of its header"), {}});
         pb::TraceRecord record;
         if (!parse(bytes, record) || !record.has_header())
-            return m_records->damaged({RAFTARIUM_TEXT("Recording", "no header"), {}});
+            return m_records->damaged({RAFTARIUM_TEXT("Recording", "the header is missing"), {}});
         const pb::TraceHeader& header = record.header();
         m_head = {header.cluster(), header.started_wall_ns(), header.started_mono_ns()};
         m_inOrder = header.format_version() >= kVersionInOrder;
@@ -49,7 +50,7 @@ public:
         return base::sayError(
             base::Errc::unimplemented,
             {RAFTARIUM_TEXT("Recording",
-                            "recording {0} has format version {1}; this program reads versions {2} to {3}"),
+                            "recording {0} has format version {1}, but this program supports only versions {2} to {3}"),
              {m_records->path(), header.format_version(), kTraceVersionOldest, kTraceVersion}});
     }
 
@@ -87,7 +88,7 @@ private:
         google::protobuf::Arena arena;
         auto& record = *google::protobuf::Arena::CreateMessage<pb::TraceRecord>(&arena);
         if (!parse(bytes, record))
-            return m_records->damaged({RAFTARIUM_TEXT("Recording", "a record that cannot be parsed"), {}});
+            return m_records->damaged({RAFTARIUM_TEXT("Recording", "cannot parse a record"), {}});
         if (record.has_batch()) {
             (void)telemetry::decodeBatch(record.batch().batch(), record.batch().node_id(), m_waiting);
         } else if (record.has_mark()) {

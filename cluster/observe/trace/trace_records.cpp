@@ -70,7 +70,8 @@ base::Result<bool> TraceRecords::nextFrame() {
     char header[kTraceFrameHeader];
     if (!m_in->read(header, sizeof header)) return cannotRead(m_path);
     const std::uint32_t length = base::readFixed32Le(header), crc = base::readFixed32Le(header + 4);
-    if (length > kTraceFrameMax) return damaged({RAFTARIUM_TEXT("Recording", "a record of {0} bytes"), {length}});
+    if (length > kTraceFrameMax)
+        return damaged({RAFTARIUM_TEXT("Recording", "invalid record length of {0} bytes"), {length}});
     m_cut = length > m_size - m_offset - kTraceFrameHeader;
     if (m_cut) return false;
     m_frame.resize(length);
@@ -82,7 +83,7 @@ base::Result<bool> TraceRecords::nextFrame() {
         if (!zeros) return zeros;
         m_cut = *zeros;
         if (m_cut) return false;
-        if (found == crc) return damaged({RAFTARIUM_TEXT("Recording", "a record of {0} bytes"), {length}});
+        if (found == crc) return damaged({RAFTARIUM_TEXT("Recording", "invalid record length of {0} bytes"), {length}});
     }
     if (found != crc)
         return damaged(
@@ -104,7 +105,7 @@ base::Result<bool> TraceRecords::next(std::string_view& record) {
         }
         trace::v1::TraceRecord frame;
         if (!frame.ParseFromString(m_frame) || !frame.has_packed())
-            return damaged({RAFTARIUM_TEXT("Recording", "a record that cannot be parsed"), {}});
+            return damaged({RAFTARIUM_TEXT("Recording", "cannot parse a record"), {}});
         trace::v1::PackedRecords& part = *frame.mutable_packed();
         const auto opened = m_packed.open({part.begins(), part.bytes(), std::move(*part.mutable_data())});
         if (!opened) return damaged(*opened.error().said);

@@ -40,7 +40,7 @@ public:
     base::Status add(const Event& event) final {
         pb::TraceRecord record;
         if (!telemetry::encodeSupervisorEvent(event, record))
-            return base::Error{base::Errc::invalidArgument, "events of nodes are recorded in batches"};
+            return base::Error{base::Errc::invalidArgument, "node events must be recorded in batches"};
         return add(record);
     }
     base::Status addMark(TimeNs at, const std::string& text) final {
@@ -70,9 +70,9 @@ private:
     base::Status add(const pb::TraceRecord& record) {
         m_record.clear();
         if (!record.SerializeToString(&m_record))
-            return base::Error{base::Errc::invalidArgument, "a telemetry batch holds text that is not UTF-8"};
+            return base::Error{base::Errc::invalidArgument, "a telemetry batch contains invalid UTF-8"};
         if (m_record.size() > kTraceRecordMax)
-            return base::Error{base::Errc::outOfRange, "a telemetry batch is larger than a trace record may be"};
+            return base::Error{base::Errc::outOfRange, "a telemetry batch exceeds the maximum record size"};
         return put(m_record);
     }
 

@@ -57,7 +57,7 @@ public:
         m_required = false;
         argument("preset", help);
         option("--heartbeat", "Time between heartbeats, such as 100ms");
-        option("--election", "Minimum election timeout; each timeout is random, up to twice this");
+        option("--election", "Minimum election timeout; the actual timeout is random, up to twice this value");
         option("--link-delay", "Delay added to each message");
     }
     void onOff(const char*, const char* name, const char* help, std::optional<bool>&) { option(name, help); }
@@ -168,20 +168,21 @@ base::Status run(Commands& commands, Action action) {
     if (!outcome) return refused(**cluster, action, outcome.error());
     if (const auto* checkpoint = std::get_if<control::Checkpoint>(&action))
         return print("cluster " + checkpoint->name +
-                     " has a copy of all data; start it with 'raftariumctl cluster start " + checkpoint->name + "'\n");
+                     " now has a copy of all the data; start it with 'raftariumctl cluster start " + checkpoint->name +
+                     "'\n");
     if (outcome->keys > 0 || std::holds_alternative<control::PutBackKeys>(action))
         return print(std::to_string(outcome->keys) + " keys changed\n" +
                      (outcome->leasesLost > 0 ? control::leasesLostText(outcome->leasesLost).english() + "\n" : ""));
     if (outcome->sentOnce > 0)
         return print(std::to_string(outcome->sentOnce) +
-                     (outcome->sentOnce == 1 ? " message carries a client's write and was"
-                                             : " messages carry clients' writes and were") +
-                     " sent once: a second copy would write it again, over what others have written since\n");
+                     (outcome->sentOnce == 1 ? " message contains a client write and was"
+                                             : " messages contain client writes and were") +
+                     " delivered only once, because a duplicate could overwrite newer values\n");
     const auto* add = std::get_if<control::AddNode>(&action);
     if (add == nullptr) return {};
     return print("added " + outcome->node +
                  (add->learner
-                      ? ", a learner; 'raftariumctl cluster promote " + outcome->node + "' promotes it to voter"
+                      ? " as a learner; run 'raftariumctl cluster promote " + outcome->node + "' to make it a voter"
                       : std::string()) +
                  "\n");
 }

@@ -47,13 +47,13 @@ nlohmann::ordered_json percentilesJson(const load::Histogram& histogram) {
 
 std::string reportText(const load::LoadSpec& spec, const load::LoadReport& report) {
     char line[200];
-    std::snprintf(line, sizeof line, "%llu in %.2f s: %.0f a second; errors: %llu\n",
+    std::snprintf(line, sizeof line, "%llu in %.2f s: %.0f per second; errors: %llu\n",
                   static_cast<unsigned long long>(report.operations), report.seconds, report.perSecond(),
                   static_cast<unsigned long long>(report.errors));
     std::string out = std::string(load::loadKindName(spec.kind)) + ": " + line;
     if (!report.firstError.empty()) out += "first error: " + report.firstError + "\n";
     if (spec.kind == load::LoadKind::watch) out += "watch events: " + std::to_string(report.watchEvents) + "\n";
-    for (const std::string& each : report.unreachable) out += "left out: " + each + "\n";
+    for (const std::string& each : report.unreachable) out += "skipped: " + each + "\n";
     if (report.latency.count() == 0) return out;
     out += "latency        " + percentiles(report.latency);
     if (report.lateness.count() > 0) {
@@ -83,7 +83,8 @@ std::string reportJson(const load::LoadSpec& spec, const load::LoadReport& repor
 base::Status bench(const Commands& commands, load::LoadSpec& spec) {
     const auto format = commands.format();
     if (!format) return format.error();
-    if (*format != Format::simple && *format != Format::json) return usage("bench prints text, or -w json");
+    if (*format != Format::simple && *format != Format::json)
+        return usage("bench supports only text output and -w json");
     auto servers = commands.servers();
     if (!servers) return servers.error();
     spec.endpoints = std::move(servers->endpoints);

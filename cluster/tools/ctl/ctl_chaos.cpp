@@ -36,7 +36,7 @@ base::Result<control::ChaosOptions> optionsOf(const ChaosArguments& arguments, c
                                            {"--lasts", &arguments.lasts, &options.lastsMs}}) {
         if (text->empty()) continue;
         const auto ms = control::parseTime(*text);
-        if (!ms) return usage(std::string(flag) + "=" + *text + ": must be a time such as 60s or 1.5s");
+        if (!ms) return usage(std::string(flag) + "=" + *text + ": must be a duration such as 60s or 1.5s");
         *into = *ms;
     }
     if (auto checked = control::checkChaos(spec.nodes.size(), options); !checked) return usage(checked.error().text);
@@ -44,7 +44,7 @@ base::Result<control::ChaosOptions> optionsOf(const ChaosArguments& arguments, c
 }
 
 void tell(const control::ChaosRun::Done& done, const std::string& cluster) {
-    const char* const how = done.left     ? "  left out: too many nodes are harmed already"
+    const char* const how = done.left     ? "  skipped: too many nodes already have faults"
                             : done.status ? ""
                                           : "  failed: ";
     std::printf("%s%s%s\n", lineOf(done.act, cluster).c_str(), how,
@@ -96,7 +96,7 @@ void addChaosCommand(Commands& commands, CLI::App* cluster) {
     command->add_option("--for", arguments->forTime, "Duration, such as 60s")->capture_default_str();
     command->add_option("--every", arguments->every, "Average time between faults (default: depends on the pace)");
     command->add_option("--lasts", arguments->lasts, "Average duration of a fault (default: depends on the pace)");
-    command->add_flag("--any-number", arguments->anyNumber, "Allow faults on so many nodes that the quorum is lost");
+    command->add_flag("--any-number", arguments->anyNumber, "Allow faults that cause a loss of quorum");
     command->add_flag("--plan", arguments->onlyPlan, "Print the faults without injecting them");
     commands.onRun(command, [&commands, command, arguments] {
         arguments->seedGiven = command->count("--seed") > 0;

@@ -89,9 +89,9 @@ std::string faultText(const observe::LinkFaults& link, const std::map<std::uint6
 
 std::string remarkOf(const control::NodeStatus& node) {
     if (node.disk.none()) return node.text;
-    const std::string disk = telemetry::hangs(node.disk) ? "its disk hangs"
-                             : node.disk.failNext        ? "its next sync fails"
-                                                  : "each sync takes " + goDuration(node.disk.syncDelayNs) + " longer";
+    const std::string disk = telemetry::hangs(node.disk) ? "disk frozen"
+                             : node.disk.failNext        ? "next fsync will fail"
+                                                  : "each fsync takes " + goDuration(node.disk.syncDelayNs) + " longer";
     return node.text.empty() ? disk : node.text + "; " + disk;
 }
 
@@ -112,8 +112,8 @@ std::string statusText(const ClusterStatus& status) {
     if (!status.spec.copiedFrom.empty()) out += "copied     from " + status.spec.copiedFrom + "\n";
     if (status.spec.tls != control::ClientTls::off) {
         out += std::string("clients    TLS, ") +
-               (status.spec.tls == control::ClientTls::mutual ? "with a certificate of their own"
-                                                              : "without a certificate of their own") +
+               (status.spec.tls == control::ClientTls::mutual ? "client certificate required"
+                                                              : "no client certificate required") +
                "\n";
         out += "etcdctl    " + control::etcdctlCall(control::serversOf(status.spec)) + "\n";
     }
@@ -197,7 +197,7 @@ void addCreateOptions(CLI::App* command, CreateArguments& arguments) {
         ->check(CLI::NonNegativeNumber);
     command
         ->add_option("--snapshot-count", arguments.create.snapshotCount,
-                     "Entries applied between snapshots, and kept for lagging followers; 0 for 100000")
+                     "Number of entries between snapshots, which are also kept for lagging followers; 0 for 100000")
         ->check(CLI::Range(std::int64_t{0}, control::kSnapshotCountMax));
     command->add_flag(
         "--tls", arguments.tls,
@@ -221,12 +221,12 @@ void addClusterCommands(Commands& commands) {
 
     auto* create = cluster->add_subcommand("create", "Creates a cluster without starting it");
     auto arguments = std::make_shared<CreateArguments>();
-    create->add_option("name", arguments->create.name, "Name: a-z, 0-9, -")->required();
+    create->add_option("name", arguments->create.name, "Cluster name (a-z, 0-9 and -)")->required();
     addCreateOptions(create, *arguments);
     commands.onRun(create, [arguments]() -> base::Status {
         const auto spec = control::createCluster(createOptions(*arguments));
         if (!spec) return spec.error();
-        return print("created cluster " + spec->name + " of " + std::to_string(spec->nodes.size()) + " nodes in " +
+        return print("created cluster " + spec->name + " with " + std::to_string(spec->nodes.size()) + " nodes in " +
                      spec->directory + "\nstart it with 'raftariumctl cluster start " + spec->name + "'\n");
     });
 
@@ -262,7 +262,7 @@ void addClusterCommands(Commands& commands) {
     destroy->add_option("name", *name, "Name of the cluster")->required();
     destroy->add_flag("--yes", *yes, "Confirm the deletion");
     commands.onRun(destroy, [name, yes]() -> base::Status {
-        if (!*yes) return usage("this deletes cluster " + *name + " and all its data: say --yes to do it");
+        if (!*yes) return usage("this deletes cluster " + *name + " and all its data: add --yes to confirm");
         return control::destroyCluster(*name);
     });
 }

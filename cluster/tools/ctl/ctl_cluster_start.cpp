@@ -123,10 +123,10 @@ base::Status startHere(const StartArguments& arguments) {
     if (!status.ownedHere) return up;
     // Nobody stays in a cluster of others for nothing; its files, and this output, go when it is left.
     if (!up && status.spec.joined)
-        return base::Error{base::Errc::unavailable, "the learner did not start; it says:\n" +
-                                                        (*cluster)->logTail(status.nodes.front().spec.name, 800)};
+        return base::Error{base::Errc::unavailable,
+                           "the learner failed to start:\n" + (*cluster)->logTail(status.nodes.front().spec.name, 800)};
     if (!up) std::fprintf(stderr, "Error: %s\n", up.error().text.c_str());
-    (void)print(std::string("supervising; Ctrl-C stops all nodes\n"));  // also if nobody reads it
+    (void)print(std::string("supervising the cluster; press Ctrl-C to stop all nodes\n"));  // also if nobody reads it
     supervise(**cluster);
     return {};
 }
@@ -174,7 +174,7 @@ base::Status startDetached(const StartArguments& arguments) {
                          "; stop it with 'raftariumctl cluster stop --cluster " + arguments.create.name + "'\n");
         }
         if (::waitpid(*pid, nullptr, WNOHANG) == *pid) {
-            return base::Error{base::Errc::unavailable, "the supervisor ended: " + control::lastLine(log, *begin) +
+            return base::Error{base::Errc::unavailable, "the supervisor exited: " + control::lastLine(log, *begin) +
                                                             " (its output is in " + log + ")"};
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
@@ -185,19 +185,19 @@ base::Status startDetached(const StartArguments& arguments) {
 base::Status checkKnown(const StartArguments& arguments, const control::ClusterSpec& known) {
     if (arguments.nodesGiven && static_cast<std::size_t>(arguments.create.nodes) != known.nodes.size()) {
         return usage("--nodes=" + std::to_string(arguments.create.nodes) + ": cluster " + known.name +
-                     " exists, with " + std::to_string(known.nodes.size()) +
+                     " already exists with " + std::to_string(known.nodes.size()) +
                      " nodes; choose another name, or change it with 'raftariumctl cluster add' and 'remove'");
     }
     const control::ClientTls tls = createOptions(arguments).tls;
     if (arguments.tlsGiven && tls != known.tls) {
         return usage(std::string(tls == control::ClientTls::mutual ? "--client-cert-auth" : "--tls") + ": cluster " +
-                     known.name + " exists, with TLS " + control::clientTlsName(known.tls) +
-                     "; that is chosen when a cluster is made: choose another name");
+                     known.name + " already exists with TLS " + control::clientTlsName(known.tls) +
+                     "; TLS cannot be changed later, so choose another name");
     }
     if (arguments.paceGiven && control::pacePreset(arguments.pace) != known.pace) {
         return usage("--pace=" + arguments.pace + ": cluster " + known.name +
-                     " exists, with another pace; change it with 'raftariumctl cluster pace " + arguments.pace +
-                     "' when it runs");
+                     " already exists with a different pace; change it with 'raftariumctl cluster pace " +
+                     arguments.pace + "' while it is running");
     }
     return {};
 }
@@ -222,7 +222,7 @@ base::Status findNode(Commands& commands, StartArguments& arguments) {
     }
     if (clusters.empty()) return {};
     if (clusters.size() > 1)
-        return usage("several clusters that run have a node " + name + " (" + absl::StrJoin(clusters, ", ") +
+        return usage("several running clusters have a node " + name + " (" + absl::StrJoin(clusters, ", ") +
                      "): choose one with --cluster NAME");
     arguments.create.name = clusters.front();
     arguments.node = name;
@@ -293,7 +293,7 @@ base::Status start(Commands& commands, StartArguments& arguments) {
     if (isNew()) {
         auto created = control::createCluster(createOptions(arguments));
         if (!created) return created.error();
-        if (auto said = print("created cluster " + created->name + " of " + std::to_string(created->nodes.size()) +
+        if (auto said = print("created cluster " + created->name + " with " + std::to_string(created->nodes.size()) +
                               " nodes in " + created->directory + "\n");
             !said) {
             return said;
@@ -304,8 +304,7 @@ base::Status start(Commands& commands, StartArguments& arguments) {
     if (known && known->joined && !control::ClusterLock::holder(known->directory).held) {
         if (arguments.detach)
             return usage(known->name +
-                         " is a cluster of others, in which a learner stays only while somebody looks: leave "
-                         "out --detach");
+                         " is a remote cluster, and its learner can only run in the foreground: remove --detach");
         return stayInJoined(*known, arguments.nodeProgram);
     }
     return arguments.detach ? startDetached(arguments) : startHere(arguments);
@@ -346,7 +345,7 @@ void addClusterStartCommand(Commands& commands, CLI::App* cluster) {
     auto arguments = std::make_shared<StartArguments>();
     command->add_option("name", arguments->create.name, "Name of the cluster (default: --cluster, or demo)");
     addCreateOptions(command, *arguments);
-    command->add_option("--node", arguments->node, "Start only this node (default cluster: the running one)");
+    command->add_option("--node", arguments->node, "Start only this node (by default, in the running cluster)");
     command->add_flag("--detach", arguments->detach, "Run the supervisor in the background");
     command->add_option("--node-program", arguments->nodeProgram,
                         "Path of raftarium-node (default: next to this program)");

@@ -26,9 +26,9 @@ base::Result<std::int64_t> milliseconds(const char* flag, const std::string& typ
     if (typed.empty()) return otherwise;
     const auto ns = parseDuration(typed);
     if (!ns)
-        return usage(
-            "invalid argument " + goQuoted(typed) + " for \"" + flag + "\" flag: a duration is such as 2s or 500ms",
-            Exit::failed);
+        return usage("invalid argument " + goQuoted(typed) + " for \"" + flag +
+                         "\" flag: expected a duration such as 2s or 500ms",
+                     Exit::failed);
     return *ns / 1'000'000;
 }
 
@@ -154,9 +154,9 @@ base::Result<client::Servers> Commands::chooseServers() const {
     const client::Credentials& given = m_global.credentials;
     if (!m_global.discoveryDomain.empty())
         return usage(
-            "--discovery-srv: servers are not looked up in DNS. Name them with --endpoints; 'dig +short SRV "
+            "--discovery-srv: DNS discovery is not supported. List the servers with --endpoints; 'dig +short SRV "
             "_etcd-client._tcp." +
-                m_global.discoveryDomain + "' lists them",
+                m_global.discoveryDomain + "' shows them",
             Exit::unsupported);
     client::Servers out;
     out.credentials = given;
@@ -165,7 +165,7 @@ base::Result<client::Servers> Commands::chooseServers() const {
         std::string all = m_global.endpoints;  // one flag may have several, and there may be several flags
         std::replace(all.begin(), all.end(), '\n', ',');
         out.endpoints = splitList(all);
-        if (out.endpoints.empty()) return usage("--endpoints \"" + m_global.endpoints + "\": no endpoint is named");
+        if (out.endpoints.empty()) return usage("--endpoints \"" + m_global.endpoints + "\": no endpoint was given");
         return out;
     }
     if (m_program == Program::etcdctl) {

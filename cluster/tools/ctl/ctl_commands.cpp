@@ -55,7 +55,7 @@ void addCompletionCommand(Commands& commands) {
     auto shell = std::make_shared<std::string>();
     auto bare = std::make_shared<bool>(false);
     completion->add_flag("--no-descriptions", *bare, "Omit the descriptions of commands and options");
-    commands.needs(completion, "completion command needs the name of a shell: bash, zsh or fish");
+    commands.needs(completion, "completion needs a shell name: bash, zsh or fish");
     completion->add_option("shell", *shell, "bash, zsh or fish")->required();
     commands.onRun(completion, [&commands, shell, bare]() -> base::Status {
         Tree tree = treeOf(commands.app());

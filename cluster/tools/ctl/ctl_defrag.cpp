@@ -37,7 +37,7 @@ void addDefragCommand(Commands& commands) {
     auto* command =
         commands.app().add_subcommand("defrag", commands.program() == Program::etcdutl
                                                     ? "Defragments the store of a stopped member"
-                                                    : "Defragments the storage of the members with given endpoints");
+                                                    : "Defragments the storage of the members at the given endpoints");
     auto all = std::make_shared<bool>(false);
     auto directory = std::make_shared<std::string>();
     auto* files = command->add_option("--data-dir", *directory, "Data directory of a stopped member");
@@ -53,7 +53,7 @@ void addDefragCommand(Commands& commands) {
         if (!done)
             return base::Error{done.error().code,
                                "Failed to defragment etcd data[" + *directory + "] (" + done.error().text + ")"};
-        std::fprintf(stderr, "%s: %llu bytes, were %llu\n", done->path.c_str(),
+        std::fprintf(stderr, "%s: %llu bytes (was %llu)\n", done->path.c_str(),
                      static_cast<unsigned long long>(done->bytes), static_cast<unsigned long long>(done->bytesBefore));
         return {};
     });

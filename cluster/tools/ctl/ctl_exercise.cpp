@@ -190,7 +190,7 @@ base::Status gradeExercise(const ExerciseArguments& arguments) {
 }  // namespace
 
 void addExerciseCommands(Commands& commands) {
-    auto* exercises = commands.app().add_subcommand("exercise", "Run and grade student exercises");
+    auto* exercises = commands.app().add_subcommand("exercise", "Runs and grades student exercises");
     exercises->require_subcommand(1);
     auto arguments = std::make_shared<ExerciseArguments>();
     const auto add = [&](const char* name, const char* help, base::Status (*work)(const ExerciseArguments&)) {
@@ -198,11 +198,11 @@ void addExerciseCommands(Commands& commands) {
         commands.onRun(command, [arguments, work] { return work(*arguments); });
         return command;
     };
-    add("list", "List the built-in exercises", listExercises);
-    auto* run = add("run", "Start a cluster for an exercise and record your attempt", runExercise);
-    auto* grade = add("grade", "Grade submissions; exit with status 1 if any did not pass", gradeExercise);
-    auto* check = add("check", "Validate an exercise file and report errors by line", checkExercise);
-    auto* trying = add("try", "Play and grade an exercise's sample solutions and mistakes", tryExercise);
+    add("list", "Lists the built-in exercises", listExercises);
+    auto* run = add("run", "Starts a cluster for an exercise and records your attempt", runExercise);
+    auto* grade = add("grade", "Grades submissions; exits with status 1 if any did not pass", gradeExercise);
+    auto* check = add("check", "Checks an exercise file and reports errors with line numbers", checkExercise);
+    auto* trying = add("try", "Plays and grades an exercise's sample solutions and mistakes", tryExercise);
     for (CLI::App* command : {run, check, trying})
         command->add_option("exercise", arguments->name, "Name of a built-in exercise, or path to a file")->required();
     for (CLI::App* command : {run, grade, trying})

@@ -22,10 +22,9 @@ void addFileCommands(Commands& commands) {
     backup->add_option("--backup-dir", arguments->to.data, "Data directory of the copy")->required();
     backup->add_option("--backup-wal-dir", arguments->to.wal,
                        "WAL directory of the copy, if it should be outside its data directory");
-    backup->add_flag("--with-v3", arguments->withV3,
-                     "Include the v3 keys, which are the only kind stored (default: true)");
+    backup->add_flag("--with-v3", arguments->withV3, "Include the v3 keys; no other keys are stored (default: true)");
     commands.onRun(backup, [arguments]() -> base::Status {
-        if (!arguments->withV3) return usage("--with-v3=false: there are no keys of etcd's API 2 here");
+        if (!arguments->withV3) return usage("--with-v3=false is not supported because Raftarium stores no v2 keys");
         return copyMember(storage::posixFileSystem(), arguments->from, arguments->to);
     });
 }

@@ -17,7 +17,7 @@ void addForkCommand(Commands& commands, CLI::App* cluster) {
         const auto from = commands.chosenCluster();
         if (!from) return from.error();
         if (auto copied = control::forkCluster(*from, *name); !copied) return copied;
-        if (auto said = print("cluster " + *name + " begins where " + *from + " is now\n"); !said) return said;
+        if (auto said = print("cluster " + *name + " is a copy of " + *from + "\n"); !said) return said;
         return startInBackground(*name, *nodeProgram);
     });
 }

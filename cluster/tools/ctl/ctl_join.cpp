@@ -24,7 +24,7 @@ struct JoinArguments {
 // The signals that end a program are blocked everywhere but here, where a person who is asked may end it.
 base::Result<std::string> askPerson(const std::string& question) {
     if (::isatty(0) == 0)
-        return usage("nobody is here to be asked (the input is no terminal): say --yes to agree beforehand");
+        return usage("cannot ask for confirmation because standard input is not a terminal: add --yes to confirm");
     std::fprintf(stderr, "%s ", question.c_str());
     sigset_t blocked, none;
     ::sigemptyset(&none);
@@ -48,13 +48,13 @@ std::string membersText(const control::JoinPlan& plan) {
 // What an earlier program left behind in the same cluster. True: go on with it.
 base::Result<bool> goesOn(const Commands& commands, const control::ClusterSpec& abandoned, bool yes) {
     const std::string text = control::abandonedText(abandoned).english();
-    std::fprintf(stderr, "%s, because Raftarium ended without leaving it\n", text.c_str());
+    std::fprintf(stderr, "%s, because Raftarium exited before removing it\n", text.c_str());
     if (auto known = commands.actIn(abandoned.name); !known) return known.error();
     if (yes) return true;
-    const auto answer = askPerson("Go on with it, or remove it? [g/r]");
+    const auto answer = askPerson("Go on using it, or remove it? [g/r]");
     if (!answer) return answer.error();
     if (*answer == "g") return true;
-    if (*answer != "r") return usage("neither g nor r: all stays as it is");
+    if (*answer != "r") return usage("expected g or r; nothing was changed");
     if (auto left = control::leave(abandoned.name); !left) return left.error();
     return false;
 }
@@ -68,7 +68,7 @@ base::Status joinCluster(Commands& commands, const JoinArguments& arguments) {
     for (const control::ClusterSpec& abandoned : control::abandonedJoins()) {
         const bool same = control::isAmong(abandoned, request.url);
         if (!same) {
-            std::fprintf(stderr, "note: %s; 'raftariumctl cluster leave %s' removes it\n",
+            std::fprintf(stderr, "note: %s; run 'raftariumctl cluster leave %s' to remove it\n",
                          control::abandonedText(abandoned).english().c_str(), abandoned.name.c_str());
             continue;
         }
@@ -92,11 +92,12 @@ base::Status joinCluster(Commands& commands, const JoinArguments& arguments) {
 }  // namespace
 
 base::Status stayInJoined(const control::ClusterSpec& spec, const std::string& nodeProgram) {
-    (void)print("look at it with 'raftarium --open " + spec.name + "' or 'raftariumctl cluster feed --cluster " +
+    (void)print("view it with 'raftarium --open " + spec.name + "' or 'raftariumctl cluster feed --cluster " +
                 spec.name + "'\n");
     const base::Status ended = superviseHere(spec.name, nodeProgram);
     if (auto left = control::leave(spec.name); !left) return left;
-    if (auto said = print(std::string("left: the learner was removed from the cluster, and its data here deleted\n"));
+    if (auto said =
+            print(std::string("left: the learner was removed from the cluster, and its local data was deleted\n"));
         !said)
         return said;
     return ended;
@@ -123,7 +124,8 @@ void addJoinCommands(Commands& commands, CLI::App* cluster) {
     auto name = std::make_shared<std::string>();
     auto forget = std::make_shared<bool>(false);
     leave->add_option("name", *name, "Local name of the cluster, as shown by 'cluster list'")->required();
-    leave->add_flag("--forget", *forget, "Delete only the local data, because the remote cluster no longer exists");
+    leave->add_flag("--forget", *forget,
+                    "Only delete the local data (use this if the remote cluster no longer exists)");
     commands.onRun(leave, [&commands, name, forget]() -> base::Status {
         if (auto known = commands.actIn(*name); !known) return known;
         if (auto left = control::leave(*name, *forget); !left) return left;

@@ -104,7 +104,7 @@ void PutArguments::add(CLI::App* command) {
     command->add_flag("--ignore-value", options.ignoreValue, "Keep the current value");
     command->add_flag("--ignore-lease", options.ignoreLease, "Keep the current lease");
     command->add_option("--keep-versions", options.keepVersions,
-                        "Maximum versions of this key to keep from now on (-1 for all; Raftarium only)");
+                        "Maximum number of versions to keep for this key (-1 for all; Raftarium only)");
 }
 
 base::Result<client::TxnPut> PutArguments::request() const {

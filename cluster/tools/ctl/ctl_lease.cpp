@@ -71,7 +71,7 @@ void addGrantAndRevoke(Commands& commands, CLI::App* lease) {
     grant->add_option("ttl", *ttl, "TTL in seconds")->required();
     commands.onRun(grant, [&commands, ttl]() -> base::Status {
         const auto seconds = base::parseNumber<std::int64_t>(*ttl);
-        if (!seconds) return usage("bad TTL (\"" + *ttl + "\"): a number of seconds");
+        if (!seconds) return usage("bad TTL (\"" + *ttl + "\"): expected a number of seconds");
         return answer(commands, [&](client::EtcdClient& client, const Formatter& formatter) -> Formatter::Text {
             const auto granted = client.leaseGrant(*seconds);
             if (!granted)

@@ -70,10 +70,10 @@ base::Status checkLessons(const std::vector<std::string>& names) {
     if (!lessons) return lessons.error();
     std::string out;
     for (const Lesson& one : *lessons) {
-        out += one.name + ": good, " + std::to_string(one.steps.size()) + " steps, " + std::to_string(one.questions()) +
-               " questions\n";
+        out += one.name + ": valid, " + std::to_string(one.steps.size()) + " steps, " +
+               std::to_string(one.questions()) + " questions\n";
         for (const lesson::Advice& advice : lesson::adviceOn(one))
-            out += one.name + ".yaml:" + std::to_string(advice.fileLine) + ": better: " + advice.text + "\n";
+            out += one.name + ".yaml:" + std::to_string(advice.fileLine) + ": suggestion: " + advice.text + "\n";
     }
     return print(out);
 }
@@ -105,7 +105,7 @@ base::Status runLesson(const LessonArguments& arguments) {
         std::count_if(marks->begin(), marks->end(), [](const lesson::Mark& mark) { return mark.right(); });
     const base::Nanoseconds took = (clock.monotonicNow() - begin) / base::kMillisecond * base::kMillisecond;
     return print(found->name + ": done in " + goDuration(took) + ", " + std::to_string(right) + " of " +
-                 std::to_string(marks->size()) + " answers right\n");
+                 std::to_string(marks->size()) + " answers correct\n");
 }
 
 // Every run is one line of the record, "NAME SECONDS" or "NAME failed: why". Runs that stand in it are not done again,
@@ -156,7 +156,7 @@ base::Status listFacts() {
 void addTalk(CLI::App* command, LessonArguments& arguments) {
     command
         ->add_option("--talk", arguments.talkSeconds,
-                     "Seconds to pause at each caption, question and task, checking that captions stay true")
+                     "Seconds to pause at each caption, question and task to check that the captions stay true")
         ->check(CLI::Range(0, 3600));
 }
 

@@ -37,7 +37,7 @@ base::Status moveLeader(const Commands& commands, const std::string& text) {
         if (!moved) return moved.error();
         return print(formatter->leaderMoved(*moved, status->leader, *target));
     }
-    return exitingWith({base::Errc::unavailable, "no leader endpoint given: name the leader's with --endpoints"},
+    return exitingWith({base::Errc::unavailable, "no leader endpoint given: include the leader in --endpoints"},
                        Exit::badArguments);
 }
 
@@ -60,7 +60,7 @@ base::Status alarms(const Commands& commands, bool disarm) {
 }
 
 void addAlarmCommands(Commands& commands) {
-    auto* alarm = commands.app().add_subcommand("alarm", "Alarm related commands");
+    auto* alarm = commands.app().add_subcommand("alarm", "Lists and disarms alarms");
     alarm->require_subcommand(1);
     commands.onRun(alarm->add_subcommand("list", "Lists all alarms"), [&commands] { return alarms(commands, false); });
     commands.onRun(alarm->add_subcommand("disarm", "Disarms all alarms"),

@@ -71,12 +71,13 @@ void addAddCommand(Commands& commands, CLI::App* member) {
         std::string name, peerUrls;
         bool learner = false;
     };
-    auto* add = member->add_subcommand("add", "Adds a member into the cluster");
+    auto* add = member->add_subcommand("add", "Adds a member to the cluster");
     auto wanted = std::make_shared<New>();
     commands.needs(add, "member name not provided");
     add->add_option("name", wanted->name, "Member name")->required();
     add->add_option("--peer-urls", wanted->peerUrls, "Comma-separated peer URLs");
-    add->add_flag("--learner", wanted->learner, "It gets the log, and has no vote until it is promoted");
+    add->add_flag("--learner", wanted->learner,
+                  "Add it as a learner, which receives the log but cannot vote until it is promoted");
     commands.onRun(add, [&commands, wanted]() -> base::Status {
         if (wanted->peerUrls.empty()) return usage("member peer urls not provided");
         return change(

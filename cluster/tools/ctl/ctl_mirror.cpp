@@ -31,7 +31,7 @@ struct MirrorArguments {
     void add(CLI::App* command) {
         command->add_option("destination", destination, "Endpoint of the destination cluster")->required();
         command->add_option("--prefix", prefix, "Mirror only keys with this prefix");
-        command->add_option("--dest-prefix", destinationPrefix, "Prefix to use in the destination instead");
+        command->add_option("--dest-prefix", destinationPrefix, "Replacement prefix for keys in the destination");
         command->add_flag("--no-dest-prefix", noDestinationPrefix, "Remove the prefix in the destination");
         command->add_option("--dest-cacert", credentials.caFile, "CA bundle (PEM) for the destination's certificates");
         command->add_option("--dest-cert", credentials.certFile, "Client certificate for the destination (PEM)");

@@ -19,7 +19,7 @@ constexpr const char* kOurs = "/member/snap/backend.lmdb";
 constexpr const char* kEtcds = "/member/snap/db";
 
 base::Error runs(const std::string& path) {
-    return {base::Errc::unavailable, path + " is in use: stop the member first, or name it with --endpoints"};
+    return {base::Errc::unavailable, path + " is in use: stop the member first, or connect to it with --endpoints"};
 }
 
 // etcd locks its database with flock() while it runs.
@@ -125,7 +125,7 @@ base::Status copyMember(base::FileSystem& fs, const MemberFolders& from, const M
                            from.data + " is not a member's data directory: it has no member/snap/db"};
     for (const std::string& folder : {to.data, walOf(to)})
         if (const auto content = fs.list(folder); fs.exists(folder) && !(content && content->empty()))
-            return base::Error{base::Errc::exists, folder + " exists"};
+            return base::Error{base::Errc::exists, folder + " already exists"};
     if (auto copied = copyFiles(fs, from.data + "/member/snap", to.data + "/member/snap"); !copied) return copied;
     return copyFiles(fs, walOf(from), walOf(to));
 }

@@ -94,8 +94,7 @@ base::Result<std::string> askPassword(const std::string& question) {
     std::fputs("\n", stdout);
     std::fflush(stdout);
     if (answer) return std::move(*answer);
-    return usage(silent ? "interrupted"
-                        : "nobody is here to be asked for a password (the input is no terminal, and it is empty)");
+    return usage(silent ? "interrupted" : "cannot read a password: standard input is empty and is not a terminal");
 }
 
 base::Result<std::string> askNewPassword(const std::string& user) {

@@ -22,13 +22,13 @@ void addServerFlags(Commands& commands) {
         ->envname("ETCDCTL_KEEPALIVE_TIME");
     app.add_option("--keepalive-timeout", global.keepAliveTimeout, "Keepalive ping timeout (default: 5s)")
         ->envname("ETCDCTL_KEEPALIVE_TIMEOUT");
-    app.add_option("-d,--discovery-srv", global.discoveryDomain, "Not supported: servers are not looked up in DNS")
+    app.add_option("-d,--discovery-srv", global.discoveryDomain, "Not supported (no DNS discovery)")
         ->envname("ETCDCTL_DISCOVERY_SRV");
     app.add_option("--discovery-srv-name", global.discoveryName,
-                   "Accepted for compatibility with etcdctl, for --discovery-srv")
+                   "Accepted for compatibility with etcdctl; only applies to --discovery-srv")
         ->envname("ETCDCTL_DISCOVERY_SRV_NAME");
     app.add_flag("--insecure-discovery")
-        ->description("Accepted for compatibility with etcdctl, for --discovery-srv")
+        ->description("Accepted for compatibility with etcdctl; only applies to --discovery-srv")
         ->envname("ETCDCTL_INSECURE_DISCOVERY");
 }
 
@@ -42,7 +42,7 @@ void addCredentialFlags(CLI::App& app, Global& global) {
     app.add_option("--user", global.credentials.user,
                    "NAME[:PASSWORD] for authentication (prompts if the password is missing)")
         ->envname("ETCDCTL_USER");
-    app.add_option("--password", global.credentials.password, "Password; --user is then only the name")
+    app.add_option("--password", global.credentials.password, "Password; if set, --user is taken as the name only")
         ->envname("ETCDCTL_PASSWORD");
     app.add_flag("--insecure-transport", global.insecureTransport,
                  "Skip TLS if an endpoint has no scheme and no TLS file is given (default: true)")

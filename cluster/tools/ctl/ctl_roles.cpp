@@ -24,7 +24,7 @@ struct KeyArguments {
         endOption = command->add_option("endkey", end, "End of the range (exclusive)");
         command->add_flag("--prefix", prefix, std::string(verb) + " a prefix permission");
         command->add_flag("--from-key", fromKey,
-                          std::string(verb) + " a permission of keys that are greater than or equal to the given key");
+                          std::string(verb) + " a permission on all keys greater than or equal to the given key");
     }
 };
 
@@ -64,7 +64,7 @@ void addRoleNameCommand(Commands& commands, CLI::App* role, const char* name, co
 }
 
 void addRoleGetCommand(Commands& commands, CLI::App* role) {
-    auto* command = role->add_subcommand("get", "Gets detailed information of a role");
+    auto* command = role->add_subcommand("get", "Shows a role's details");
     auto which = std::make_shared<std::string>();
     commands.needs(command, "role get command requires role name as its argument");
     command->add_option("role", *which, "Name of the role")->required();
@@ -82,7 +82,7 @@ void addRoleGrantCommand(Commands& commands, CLI::App* role) {
         std::string role, type;
         KeyArguments keys;
     };
-    auto* command = role->add_subcommand("grant-permission", "Grants a key to a role");
+    auto* command = role->add_subcommand("grant-permission", "Grants a role permission on a key or range");
     auto grant = std::make_shared<Grant>();
     commands.needs(command, "role grant command requires role name, permission type, and key [endkey] as its argument");
     command->add_option("role", grant->role, "Name of the role")->required();
@@ -104,7 +104,7 @@ void addRoleRevokeCommand(Commands& commands, CLI::App* role) {
         std::string role;
         KeyArguments keys;
     };
-    auto* command = role->add_subcommand("revoke-permission", "Revokes a key from a role");
+    auto* command = role->add_subcommand("revoke-permission", "Revokes a role's permission on a key or range");
     auto revoke = std::make_shared<Revoke>();
     commands.needs(command, "role revoke-permission command requires role name and key [endkey] as its argument");
     command->add_option("role", revoke->role, "Name of the role")->required();

@@ -67,7 +67,7 @@ base::Status checkSchedules(const std::vector<std::string>& names) {
         all.push_back(std::move(*found));
     }
     std::string out;
-    for (const Schedule& one : all) out += one.name + ": good, " + std::to_string(one.steps.size()) + " steps\n";
+    for (const Schedule& one : all) out += one.name + ": valid, " + std::to_string(one.steps.size()) + " steps\n";
     return print(out);
 }
 
@@ -99,7 +99,7 @@ void printStep(const Schedule& played, const StepReport& one, bool differs) {
 }
 
 std::string brokenText(const laboratory::PlayResult& result) {
-    std::string out = std::string("broken: ") + schedule::lightName(result.broken->property) + ". " +
+    std::string out = std::string("violated: ") + schedule::lightName(result.broken->property) + ". " +
                       result.broken->rule.english() + "\n";
     for (const observe::Fact* fact : {&result.broken->earlier, &result.broken->later})
         out += "  step " + std::to_string(stepOf(*fact, result.steps)) + ": " + fact->text.english() + "\n";
@@ -108,10 +108,11 @@ std::string brokenText(const laboratory::PlayResult& result) {
 
 base::Status asExpected(const Schedule& played, const laboratory::PlayResult& result, bool withRule) {
     if (withRule && result.broken)
-        return base::Error{base::Errc::aborted, "it broke although the members have the rule"};
+        return base::Error{base::Errc::aborted, "a safety check failed even with the rule enabled"};
     if (withRule || !played.breaks) return {};
     if (result.broken && result.broken->property == *played.breaks) return {};
-    return base::Error{base::Errc::aborted, std::string("it did not break ") + schedule::lightName(*played.breaks)};
+    return base::Error{base::Errc::aborted,
+                       std::string("the schedule did not violate ") + schedule::lightName(*played.breaks)};
 }
 
 base::Status playSchedule(const Commands& commands, const ScheduleArguments& arguments) {
@@ -135,7 +136,7 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
     ordered_json out{{"name", found->name}, {"missing", rule.name}, {"without", toJson(*found, *without)}};
     base::Status good = asExpected(*found, *without, false);
     if (arguments.withRule) {
-        if (plain) std::printf("\nThe same with the rule:\n");
+        if (plain) std::printf("\nReplay with the rule:\n");
         options.withRule = true;
         const auto with = laboratory::playOnce(*found, options, arguments.nodeProgram,
                                                [](const StepReport&) { return !isSignalWaiting(); });
@@ -147,8 +148,8 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
             if (plain) printStep(*found, one, differs && differs->step == one.step);
         if (plain && with->broken) std::printf("%s", brokenText(*with).c_str());
         if (plain && !with->broken && differs)
-            std::printf("nothing breaks: step %zu differs. %s\n", differs->step + 1, differs->why.english().c_str());
-        if (plain && !found->costs.empty()) std::printf("What the rule costs: %s\n", found->costs.en.c_str());
+            std::printf("no violation: step %zu differs. %s\n", differs->step + 1, differs->why.english().c_str());
+        if (plain && !found->costs.empty()) std::printf("Cost of the rule: %s\n", found->costs.en.c_str());
         if (good) good = asExpected(*found, *with, true);
     }
     if (!plain)
@@ -195,8 +196,8 @@ void addScheduleCommands(Commands& commands) {
     auto* play = schedules->add_subcommand("play", "Plays a schedule on real processes with its rule disabled");
     auto played = std::make_shared<ScheduleArguments>();
     play->add_option("schedule", played->name, "Name or file")->required();
-    play->add_flag("--with-rule", played->withRule, "Then replay it with the rule and show where it differs");
-    play->add_option("--message-ms", played->messageMs, "Delivery time of each message, to make it easier to watch")
+    play->add_flag("--with-rule", played->withRule, "Also replay it with the rule and show the first difference");
+    play->add_option("--message-ms", played->messageMs, "Time each message takes to arrive, to make it easier to watch")
         ->check(CLI::Range(0, 60'000));
     addScheduleProgram(play, *played);
     commands.onRun(play, [&commands, played] { return playSchedule(commands, *played); });

@@ -53,7 +53,8 @@ base::Result<schedule::Step> typedStep(const std::string& line, const schedule::
     schedule::Schedule longer = before;
     std::size_t number = 0;
     const bool isNumber = absl::SimpleAtoi(line, &number);
-    if (isNumber && (number < 1 || number > held.size())) return usage("no message with the number " + line + " waits");
+    if (isNumber && (number < 1 || number > held.size()))
+        return usage("there is no held message with the number " + line);
     if (isNumber) longer.steps.push_back(arrivalOf(held[number - 1]));
     const auto read =
         schedule::parseSchedule(schedule::writeSchedule(longer) + (isNumber ? "" : "  - " + line + "\n"), "line", "");
@@ -63,7 +64,7 @@ base::Result<schedule::Step> typedStep(const std::string& line, const schedule::
 
 std::string stepOutcome(const laboratory::StepReport& report) {
     std::string out = report.said.english() + "\n";
-    if (report.broken) out += "broken: " + report.broken->rule.english() + "\n";
+    if (report.broken) out += "violated: " + report.broken->rule.english() + "\n";
     for (std::size_t i = 0; i < report.held.size(); ++i)
         absl::StrAppend(&out, "  ", i + 1, "  ", schedule::lineOf(arrivalOf(report.held[i])), "\n");
     return out;
@@ -72,8 +73,8 @@ std::string stepOutcome(const laboratory::StepReport& report) {
 base::Status recordSteps(laboratory::Player& player, const std::string& file) {
     if (auto begun = player.begin(); !begun) return begun;
     (void)print(
-        std::string("Type a step (timer: n1, writes: x = 1 at n1, dies: n2 ...) or the number of a message that waits. "
-                    "Ctrl-D ends.\n"));
+        std::string("Type a step (timer: n1, writes: x = 1 at n1, dies: n2 ...) or the number of a held message. Press "
+                    "Ctrl-D to finish.\n"));
     schedule::Schedule written = player.schedule();  // without the steps that could not happen
     std::vector<schedule::MessageChoice> held;
     while (const auto line = answeredLine()) {
@@ -94,13 +95,13 @@ base::Status recordSteps(laboratory::Player& player, const std::string& file) {
         if (!(std::ofstream(file) << schedule::writeSchedule(written)).flush())
             return control::ioError("cannot write " + file, errno);
     }
-    if (written.steps.empty()) return usage("no step has happened, so " + file + " was not written");
+    if (written.steps.empty()) return usage("no steps were recorded, so " + file + " was not written");
     return print(absl::StrCat(file, ": ", written.steps.size(), " steps\n"));
 }
 
 base::Status recordSchedule(const RecordArguments& arguments) {
     if (std::error_code error; std::filesystem::exists(arguments.file, error))
-        return usage(arguments.file + " exists: name another file");
+        return usage(arguments.file + " already exists: choose another file name");
     schedule::Schedule begin;
     begin.members = arguments.members;
     for (int number = 1; number <= begin.members; ++number)
@@ -109,7 +110,8 @@ base::Status recordSchedule(const RecordArguments& arguments) {
         return usage(absl::StrCat("--leader ", arguments.leader, ": the members are n1 to n", begin.members));
     begin.without = schedule::missingRule(arguments.without).value_or(schedule::MissingRule::none);
     if (!arguments.without.empty() && begin.without == schedule::MissingRule::none)
-        return usage("--without " + arguments.without + ": 'raftariumctl schedule rules' lists the rules");
+        return usage("--without " + arguments.without +
+                     ": unknown rule; run 'raftariumctl schedule rules' to list the rules");
     blockSignals();
     const auto cluster = control::TemporaryCluster::create(laboratory::clusterFor(begin), arguments.nodeProgram);
     if (!cluster) return cluster.error();

@@ -89,7 +89,7 @@ base::Status status(const Commands& commands, const std::string& path) {
 base::Status restore(const node::RestoreOptions& options) {
     const auto restored = node::restoreMember(storage::posixFileSystem(), options);
     if (!restored) return restored.error();
-    std::fprintf(stderr, "Restored %llu pairs of %s into %s: member %s of cluster %s\n",
+    std::fprintf(stderr, "Restored %llu keys from %s into %s: member %s of cluster %s\n",
                  static_cast<unsigned long long>(restored->pairs), options.snapshotPath.c_str(),
                  restored->dataDir.c_str(), base::hexId(restored->nodeId).c_str(),
                  base::hexId(restored->clusterId).c_str());
@@ -130,7 +130,7 @@ void addRestore(Commands& commands, CLI::App* snapshot) {
     command->add_flag("--mark-compacted", *markCompacted,
                       "Mark all earlier revisions as compacted (use together with --bump-revision)");
     command->add_option("--initial-memory-map-size", commands.global().ignored,
-                        "Accepted for compatibility with etcdctl; the size follows the snapshot");
+                        "Accepted for compatibility with etcdctl; the size is determined by the snapshot");
     if (commands.program() == Program::etcdutl) {
         commands.needs(command, "required flag(s) \"data-dir\" not set");
         command->get_option("--data-dir")->required();
@@ -148,7 +148,7 @@ void addRestore(Commands& commands, CLI::App* snapshot) {
 
 void addSave(Commands& commands, CLI::App* snapshot) {
     auto saved = std::make_shared<std::vector<std::string>>();
-    auto* saving = snapshot->add_subcommand("save", "Stores an etcd node backend snapshot to a given file");
+    auto* saving = snapshot->add_subcommand("save", "Saves a snapshot of a member's store to a file");
     takeFile(saving, *saved);
     commands.onRun(saving, [&commands, saved]() -> base::Status {
         if (commands.program() == Program::etcdutl)
@@ -165,7 +165,7 @@ void addSnapshotCommands(Commands& commands) {
     snapshot->require_subcommand(1);
     addSave(commands, snapshot);
     auto shown = std::make_shared<std::vector<std::string>>();
-    auto* showing = snapshot->add_subcommand("status", "Gets backend snapshot status of a given file");
+    auto* showing = snapshot->add_subcommand("status", "Shows the status of a snapshot file");
     takeFile(showing, *shown);
     commands.onRun(showing, [&commands, shown]() -> base::Status {
         const auto file = onlyFile(*shown, "snapshot status requires exactly one argument");

@@ -112,7 +112,7 @@ bool wasInterrupted(int signals) {
 
 base::Status record(const Commands& commands, const std::string& path, const std::string& duration) {
     const auto length = parseDuration(duration);
-    if (!duration.empty() && !length) return usage("--for " + duration + ": not a duration such as 10s");
+    if (!duration.empty() && !length) return usage("--for " + duration + ": must be a duration such as 10s");
     sigset_t blocked;
     ::sigemptyset(&blocked);
     for (const int number : {SIGINT, SIGTERM}) ::sigaddset(&blocked, number);
@@ -167,7 +167,7 @@ base::Status dumpJson(const std::string& path) {
         std::string line;
         if (!entry.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) ||
             !google::protobuf::util::MessageToJsonString(entry, &line, options).ok())
-            return (*records)->damaged({RAFTARIUM_TEXT("Recording", "a record that cannot be parsed"), {}});
+            return (*records)->damaged({RAFTARIUM_TEXT("Recording", "cannot parse a record"), {}});
         if (auto printed = print(line + "\n"); !printed) return printed;
     }
 }
@@ -175,7 +175,8 @@ base::Status dumpJson(const std::string& path) {
 base::Status dump(const Commands& commands, const std::string& path) {
     const auto format = commands.format();
     if (!format) return format.error();
-    if (*format != Format::simple && *format != Format::json) return usage("trace dump prints text, or -w json");
+    if (*format != Format::simple && *format != Format::json)
+        return usage("trace dump supports only text output and -w json");
     const auto reader = observe::TraceReader::open(path);
     if (!reader) return reader.error();
     if (*format == Format::json) return dumpJson(path);
@@ -193,8 +194,9 @@ base::Status dump(const Commands& commands, const std::string& path) {
         count += events->size();
         if (auto printed = print(tell(state, *events, origin)); !printed) return printed;
     }
-    return print(std::to_string(count) + " events\n" +
-                 ((*reader)->cut() ? "(the recording ends inside a record: its writer was interrupted)\n" : ""));
+    return print(
+        std::to_string(count) + " events\n" +
+        ((*reader)->cut() ? "(the recording ends in the middle of a record because it was interrupted)\n" : ""));
 }
 
 }  // namespace

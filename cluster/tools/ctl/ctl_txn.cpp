@@ -54,7 +54,7 @@ base::Status setValue(client::TxnCompare& compare, const std::string& value) {
         return {};
     }
     const auto number = base::parseNumber<std::int64_t>(value);
-    if (!number) return usage("\"" + value + "\" is no number");
+    if (!number) return usage("\"" + value + "\" is not a number");
     compare.number = *number;
     return {};
 }
@@ -95,8 +95,9 @@ base::Status readTxn(std::istream& in, bool interactive, client::Txn& txn) {
 }  // namespace
 
 base::Result<client::TxnCompare> parseTxnCompare(const std::string& line) {
-    const base::Error malformed = badLine("malformed comparison: " + line +
-                                          " (it should be like value(\"key\") = \"text\" or mod(\"key\") > \"0\")");
+    const base::Error malformed =
+        badLine("malformed comparison: " + line +
+                " (expected something like value(\"key\") = \"text\" or mod(\"key\") > \"0\")");
     const std::size_t open = line.find('(');
     if (open == std::string::npos) return malformed;
     client::TxnCompare compare;
@@ -125,7 +126,7 @@ base::Result<client::TxnCompare> parseTxnCompare(const std::string& line) {
 
 base::Result<client::TxnOp> parseTxnOp(const std::string& line) {
     const auto typed = wordsOf(line);
-    if (!typed) return badLine("invalid txn request: " + line + " (a quote is missing, or an escape is none)");
+    if (!typed) return badLine("invalid txn request: " + line + " (missing quote or invalid escape)");
     std::vector<std::string> words;  // the last first, as CLI11 wants them
     for (auto word = typed->rbegin(); word != typed->rend(); ++word)
         words.push_back(word->quoted || word->text == "++" ? asText(word->text) : word->text);
@@ -143,7 +144,7 @@ base::Result<client::TxnOp> parseTxnOp(const std::string& line) {
     try {
         app.parse(std::move(words));
     } catch (const CLI::ParseError&) {
-        return badLine("invalid txn request: " + line + " (it should be like put KEY VALUE, get KEY or del KEY)");
+        return badLine("invalid txn request: " + line + " (expected put KEY VALUE, get KEY or del KEY)");
     }
     const auto asOp = [](auto request) -> base::Result<client::TxnOp> {
         if (!request) return request.error();
@@ -157,7 +158,7 @@ base::Result<client::TxnOp> parseTxnOp(const std::string& line) {
 }
 
 void addTxnCommand(Commands& commands) {
-    auto* command = commands.app().add_subcommand("txn", "Processes all requests of the input in one transaction");
+    auto* command = commands.app().add_subcommand("txn", "Runs all requests from standard input in one transaction");
     commands.needs(command, "txn command does not accept argument");
     auto interactive = std::make_shared<bool>(false);
     command->add_flag("-i,--interactive", *interactive, "Prompt for each part of the transaction");

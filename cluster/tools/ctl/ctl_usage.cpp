@@ -42,7 +42,7 @@ std::string unknownFlag(const CLI::App& command, const std::string& word) {
     std::string text = word.starts_with("--") ? "unknown flag: " + word.substr(0, word.find('='))
                                               : "unknown shorthand flag: '" + word.substr(1, 1) + "' in " + word;
     if (takesArguments(command))
-        text += "\nAn argument that begins with \"-\" stands after \"--\": " + pathOf(command) + " ... -- " + word;
+        text += "\nPut \"--\" before arguments that start with \"-\": " + pathOf(command) + " ... -- " + word;
     return text;
 }
 
@@ -97,7 +97,8 @@ int judgeRest(const Commands& commands, const CLI::App& app, const CLI::App& com
         const CLI::ExtrasError error(rest);
         return complain(commands, command, whatIsWrong(commands, app, command, typed, error));
     }
-    for (const std::string& word : rest) std::fprintf(stderr, "Not needed: %s\n", withoutMark(word).c_str());
+    for (const std::string& word : rest)
+        std::fprintf(stderr, "Ignoring extra argument: %s\n", withoutMark(word).c_str());
     return kGoOn;
 }
 

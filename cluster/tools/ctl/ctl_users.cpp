@@ -97,7 +97,7 @@ void addNewUserCommand(Commands& commands, CLI::App* user) {
                   "Prompt for the password; --interactive=false reads it from standard input (default: true)");
     add->add_option("--new-user-password", wanted->password, "Password of the new user");
     add->add_flag("--no-password", wanted->noPassword,
-                  "Create a user that can sign in only with a certificate with this common name");
+                  "Create a user without a password, who authenticates by certificate common name");
     commands.onRun(add, [&commands, wanted]() -> base::Status {
         if (const auto format = commands.format(); !format) return format.error();
         const auto added = userToAdd(*wanted);
@@ -109,7 +109,7 @@ void addNewUserCommand(Commands& commands, CLI::App* user) {
 }
 
 void addUserPasswordCommand(Commands& commands, CLI::App* user) {
-    auto* command = user->add_subcommand("passwd", "Changes password of user");
+    auto* command = user->add_subcommand("passwd", "Changes a user's password");
     auto who = std::make_shared<std::string>();
     auto interactive = std::make_shared<bool>(true);
     commands.needs(command, "user passwd command requires user name as its argument");
@@ -144,12 +144,12 @@ base::Status showDetail(const Commands& commands, const std::string& user) {
 }
 
 void addUserGetCommand(Commands& commands, CLI::App* user) {
-    auto* command = user->add_subcommand("get", "Gets detailed information of a user");
+    auto* command = user->add_subcommand("get", "Shows a user's details");
     auto who = std::make_shared<std::string>();
     auto detail = std::make_shared<bool>(false);
     commands.needs(command, "user get command requires user name as its argument");
     command->add_option("user", *who, "Name of the user")->required();
-    command->add_flag("--detail", *detail, "Show permissions of roles granted to the user");
+    command->add_flag("--detail", *detail, "Show the permissions of the user's roles");
     commands.onRun(command, [&commands, who, detail] {
         if (*detail) return showDetail(commands, *who);
         return showUsers(commands, [&](client::UsersClient& client, const Formatter& formatter) -> Formatter::Text {
@@ -175,7 +175,7 @@ void addAuthCommands(Commands& commands) {
         return switchAuth(commands, "Authentication Disabled\n",
                           [](client::UsersClient& client) { return client.disable(); });
     });
-    auto* status = auth->add_subcommand("status", "Returns authentication status");
+    auto* status = auth->add_subcommand("status", "Shows whether authentication is enabled");
     commands.needs(status, "auth status command does not accept any arguments");
     commands.onRun(status, [&commands] {
         return showUsers(commands, [](client::UsersClient& client, const Formatter& formatter) -> Formatter::Text {

@@ -17,12 +17,12 @@ void addDamage(Commands& commands, CLI::App& database) {
         "damage", "Flips one bit of a value in a stopped member's store, to demonstrate corruption detection");
     auto directory = std::make_shared<std::string>(), key = std::make_shared<std::string>();
     damage->add_option("directory", *directory, "Data directory of the member")->required();
-    damage->add_option("key", *key, "Key whose latest value is changed")->required();
+    damage->add_option("key", *key, "Key whose latest value is to be corrupted")->required();
     commands.onRun(damage, [directory, key]() -> base::Status {
         const auto revision = node::damageStore(storage::posixFileSystem(), *directory, *key);
         if (!revision) return revision.error();
         return print("the value of " + *key + " at revision " + std::to_string(*revision) +
-                     " is another one now, in this member's store alone\n");
+                     " is now corrupted in this member's store only\n");
     });
 }
 
@@ -36,7 +36,8 @@ void addDatabaseCommands(Commands& commands) {
     commands.onRun(dump, [&commands, path]() -> base::Status {
         const auto format = commands.format();
         if (!format) return format.error();
-        if (*format != Format::simple && *format != Format::json) return usage("db dump prints text, or -w json");
+        if (*format != Format::simple && *format != Format::json)
+            return usage("db dump supports only text output and -w json");
         return inspect::dumpDatabase(*path, {.json = *format == Format::json},
                                      [](std::string_view part) { return print(std::string(part)); });
     });
@@ -52,7 +53,7 @@ void addWalCommands(Commands& commands) {
     auto path = std::make_shared<std::string>();
     auto options = std::make_shared<inspect::WalDumpOptions>();
     auto types = std::make_shared<std::string>();
-    commands.needs(dump, "wal dump needs a data directory, a log directory or a .wal file, or --wal-dir");
+    commands.needs(dump, "wal dump needs a data directory, a WAL directory, a .wal file or --wal-dir");
     dump->add_option("path", *path, "Data directory, WAL directory or .wal file");
     dump->add_option("--wal-dir", options->walDir, "WAL directory, if it is outside the data directory");
     dump->add_flag("--raw", options->raw, "Print every record with its offset and CRC instead of the entries");
@@ -62,7 +63,8 @@ void addWalCommands(Commands& commands) {
     commands.onRun(dump, [&commands, dump, path, options, types]() -> base::Status {
         const auto format = commands.format();
         if (!format) return format.error();
-        if (*format != Format::simple && *format != Format::json) return usage("wal dump prints text, or -w json");
+        if (*format != Format::simple && *format != Format::json)
+            return usage("wal dump supports only text output and -w json");
         if (path->empty() && options->walDir.empty()) return usage(commands.needsOf(dump));
         options->json = *format == Format::json;
         options->entryTypes = splitList(*types);
@@ -72,7 +74,7 @@ void addWalCommands(Commands& commands) {
         if (*damaged == 0) return {};
         return base::Error{base::Errc::corruption, "the log in " + (path->empty() ? options->walDir : *path) +
                                                        " is damaged in " + std::to_string(*damaged) +
-                                                       (*damaged == 1 ? " place, told" : " places, told") + " above"};
+                                                       (*damaged == 1 ? " place (see" : " places (see") + " above)"};
     });
     addDatabaseCommands(commands);
 }

@@ -77,12 +77,13 @@ base::Status watch(client::EtcdClient& client, const Formatter& formatter, const
 }  // namespace
 
 void WatchArguments::add(CLI::App* command) {
-    command->add_option("key", words, "Key, optional range end, and after -- a command to run for each event");
+    command->add_option("key", words,
+                        "Key and optional range end, then optionally -- and a command to run for each event");
     command->add_flag("--prefix", prefix, "Watch all keys with this prefix");
-    command->add_option("--rev", options.startRevision, "Revision to start watching");
+    command->add_option("--rev", options.startRevision, "Revision to start watching from");
     command->add_flag("--prev-kv", options.prevKv, "Print the previous key-value pair with each event");
     command->add_flag("--progress-notify", options.progressNotify,
-                      "Get periodic watch progress notification from server");
+                      "Request periodic progress notifications from the server");
 }
 
 base::Result<WatchRequest> WatchArguments::request(std::size_t behindFlags) const {

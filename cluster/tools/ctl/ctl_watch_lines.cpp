@@ -51,7 +51,7 @@ base::Status watchByLines(client::EtcdClient& client, const Formatter& formatter
         if (!line.empty() && line.back() == '\r') line.pop_back();
         const auto words = wordsOf(line);
         if (!words || words->empty()) {
-            refuse(line, words ? "watch and progress supported" : "a quote is missing, or an escape is none");
+            refuse(line, words ? "watch and progress supported" : "missing quote or invalid escape");
         } else if (words->front().text == "progress") {
             for (const auto& watch : watches) client::requestProgress(*watch);
         } else if (words->front().text != "watch") {

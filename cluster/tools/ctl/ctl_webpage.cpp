@@ -66,11 +66,12 @@ base::Status makePage(const PageArguments& arguments) {
         if (text.empty()) continue;
         const auto parsed = timeOf(text);
         if (!parsed || *parsed < 0)
-            return usage(std::string(name) + " " + text + ": not a time since the beginning, such as 90s or 1:30");
+            return usage(std::string(name) + " " + text +
+                         ": must be a time from the start of the recording, such as 90s or 1:30");
         *time = *parsed;
     }
     if (options.toNs > 0 && options.toNs <= options.fromNs)
-        return usage("--to " + arguments.to + " is not after --from " + arguments.from);
+        return usage("--to " + arguments.to + " must be later than --from " + arguments.from);
     const auto page = page::pageOfFile(arguments.recording, options);
     if (!page) return page.error();
     if (arguments.output == "-") return print(*page);

@@ -219,8 +219,8 @@ base::Result<std::string> completionScript(std::string_view shell, const Tree& p
     if (shell == "bash") return filled(kBash, {name, bashTable(program), {}, {}});
     if (shell == "zsh") return filled(kZsh, {name, zshTable(program), {}, {}});
     if (shell == "fish") return filled(kFish, fishPieces(program));
-    return base::Error{base::Errc::invalidArgument,
-                       "no completion for the shell \"" + std::string(shell) + "\": choose bash, zsh or fish"};
+    return base::Error{base::Errc::invalidArgument, "completion is not available for the shell \"" +
+                                                        std::string(shell) + "\": choose bash, zsh or fish"};
 }
 
 }  // namespace raftarium::tools

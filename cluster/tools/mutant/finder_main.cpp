@@ -64,22 +64,24 @@ int findSchedule(const std::vector<std::string>& arguments) {
         const std::string text{std::istreambuf_iterator<char>(file), {}};
         const auto whole = schedule::parseSchedule(text, arguments[1], "");
         if (!whole) return fail(whole.error().text, kBadArguments);
-        if (!whole->breaks) return fail("what this schedule shows is no light that turns red", kBadArguments);
+        if (!whole->breaks) return fail("this schedule does not demonstrate a safety violation", kBadArguments);
         raft::activeMutant = mutantOf(whole->without);
         const auto out = shrunk(*whole);
-        if (!out) return fail("it breaks nothing as it is", kNothingFound);
+        if (!out) return fail("this schedule does not violate any safety check", kNothingFound);
         std::fputs(writeSchedule(*out).c_str(), stdout);
         return 0;
     }
     const auto rule = arguments.empty() ? std::nullopt : schedule::missingRule(arguments.front());
     if (!rule || mutantOf(*rule) == raft::Mutant::none || !schedule::wordsOf(*rule).keeps)
-        return fail("name a rule that keeps something safe: raftariumctl schedule rules lists them", kBadArguments);
+        return fail(
+            "specify a rule that protects a safety property; run 'raftariumctl schedule rules' to list the rules",
+            kBadArguments);
     FinderOptions options = optionsFor(*rule);
     for (std::size_t i = 1; i < arguments.size(); i += 2) {
         const auto number = i + 1 < arguments.size() ? base::parseNumber<std::uint32_t>(arguments[i + 1])
                                                      : std::optional<std::uint32_t>();
         if (!number || (arguments[i] != "--seed" && arguments[i] != "--tries"))
-            return fail(arguments[i] + ": there are --seed N and --tries N", kBadArguments);
+            return fail(arguments[i] + ": the options are --seed N and --tries N", kBadArguments);
         if (arguments[i] == "--seed")
             options.seed = *number;
         else
@@ -87,7 +89,7 @@ int findSchedule(const std::vector<std::string>& arguments) {
     }
     raft::activeMutant = mutantOf(*rule);
     const auto found = shortest(*rule, options);
-    if (!found) return fail("nothing was found; try more: --tries", kNothingFound);
+    if (!found) return fail("no schedule was found; try a higher --tries", kNothingFound);
     std::fputs(writeSchedule(*found).c_str(), stdout);
     return 0;
 }

@@ -42,10 +42,10 @@ base::Status claimDirectory(const node::Config& config) {
         return base::Error{
             base::Errc::exists,
             directory.string() +
-                " has the data of a sound member, which this program could spoil: name another directory"};
+                " contains a regular member's data, which this program could corrupt: choose another directory"};
     fs::create_directories(directory, error);
     if (error || !std::ofstream(directory / kMark).put('\n').flush())
-        return base::Error{base::Errc::ioError, "cannot write into " + directory.string()};
+        return base::Error{base::Errc::ioError, "cannot write to " + directory.string()};
     return {};
 }
 
@@ -58,7 +58,7 @@ bool chooseMutant(std::vector<std::string>& arguments) {
         const auto rule = schedule::missingRule(std::string_view(*it).substr(kMissingRule.size()));
         raft::activeMutant = rule ? tools::mutantOf(*rule) : raft::Mutant::none;
         if (raft::activeMutant == raft::Mutant::none) {
-            std::fprintf(stderr, "raftarium-node-mutant: %s names no rule that it can be without\n", it->c_str());
+            std::fprintf(stderr, "raftarium-node-mutant: %s does not name a rule that can be disabled\n", it->c_str());
             return false;
         }
         arguments.erase(it);

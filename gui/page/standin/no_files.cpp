@@ -19,8 +19,7 @@ base::Result<std::vector<Event>> EventFile::read(const Place&) const { return mi
 RecordUnpacker::RecordUnpacker() : m_context(nullptr) {}
 RecordUnpacker::~RecordUnpacker() = default;
 base::Status RecordUnpacker::open(const PackedPart&) {
-    return base::sayError(base::Errc::corruption,
-                          {RAFTARIUM_TEXT("Recording", "compressed records that cannot be read"), {}});
+    return base::sayError(base::Errc::corruption, {RAFTARIUM_TEXT("Recording", "cannot decompress the records"), {}});
 }
 base::Result<bool> RecordUnpacker::next(std::string_view&) { return false; }
 
