@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A cluster that is supervised here, and deleted with this object: for a rehearsal, a play or an exercise.
+// TemporaryCluster is a cluster that is supervised by this process and deleted with the object. It is used for headless
+// lessons, schedules and exercises.
 #pragma once
 
 #include "cluster/control/controller.h"
@@ -11,13 +12,12 @@
 
 namespace raftarium::control {
 
-// For a cluster whose data nobody needs. Asked to end, a leader would first look for a successor, and a member wait for
-// its disk.
+// Kills all nodes of a disposable cluster. A graceful stop would wait for a leadership transfer and for the disks.
 void killNodes(Cluster& cluster);
 
 class TemporaryCluster {
 public:
-    // Its name gets a number, since others may do the same meanwhile. No node is started.
+    // A number is appended to the name, because other processes may create clusters concurrently. No node is started.
     static base::Result<std::unique_ptr<TemporaryCluster>> create(CreateOptions options,
                                                                   const std::string& nodeProgram);
     ~TemporaryCluster();
@@ -26,7 +26,7 @@ public:
 
     const std::string& name() const { return m_name; }
     const std::shared_ptr<Cluster>& cluster() const { return m_cluster; }  // null after stop()
-    // Kills the nodes, which ends the calls that wait at them.
+    // Kills the nodes, which also aborts their pending requests.
     void stop();
 
 private:

@@ -17,7 +17,7 @@ using observe::ProcessState;
 
 namespace {
 
-constexpr std::int64_t kPeerPortMin = 1024, kPeerPortMax = 65535;  // below are those of the system
+constexpr std::int64_t kPeerPortMin = 1024, kPeerPortMax = 65535;  // lower ports are privileged
 
 const NodeStatus* nodeOf(const ClusterStatus& status, const std::string& name) {
     for (const NodeStatus& node : status.nodes)
@@ -31,7 +31,7 @@ constexpr bool isAboutLinks =
     std::is_same_v<T, Partition> || std::is_same_v<T, DelayLink> || std::is_same_v<T, DropOnLink> ||
     std::is_same_v<T, RepeatOnLink> || std::is_same_v<T, HoldLink>;
 
-// What only nodes with a control service can do, each by itself.
+// Returns whether the action needs the target node's own control service.
 bool needsControl(const Action& action) {
     return std::visit(
         [](const auto& one) {
@@ -44,18 +44,18 @@ bool needsControl(const Action& action) {
         action);
 }
 
-// Both ends are members that take no faults: nothing can be done to what they send each other.
+// A link cannot have faults if neither end supports fault injection.
 std::optional<base::Error> whyNoLink(const NodeStatus& from, const NodeStatus& to) {
     if (&from == &to || engineOf(from.spec.engine).control || engineOf(to.spec.engine).control) return {};
     return untouchableLink(from.spec.name, to.spec.name);
 }
 
-// Faults are set where a link begins or ends, so one end is enough.
+// Faults can be injected at either end of a link, so one capable end is enough.
 struct LinkJudge {
     using Reason = std::optional<base::Error>;
     const ClusterStatus& status;
 
-    // A cut must be whole. Of other faults on many links as many are set as can be; `all`: one that cannot is too many.
+    // If `all` is set, as for a cut, every link must support faults. Otherwise faults are set wherever possible.
     Reason links(const std::string& from, const std::string& to, bool all) const {
         Reason first;
         for (const NodeStatus& a : status.nodes)
@@ -92,7 +92,7 @@ struct LinkJudge {
     }
 };
 
-// What is done to our member and its links in a cluster of others; everything else would change what is theirs.
+// Returns whether the action affects only our own member and its links in a remote cluster.
 bool staysWithUs(const Action& action) {
     return std::visit(
         [](const auto& one) {
@@ -106,7 +106,7 @@ bool staysWithUs(const Action& action) {
         action);
 }
 
-// Through the API of the others' members, where a person has allowed it.
+// Returns whether the action writes through the API, which a remote cluster allows only if the user has enabled writes.
 bool writesToStore(const Action& action) {
     return std::visit(
         [](const auto& one) {
@@ -140,7 +140,7 @@ std::optional<base::Error> whyNotInJoined(const Action& action, const NodeStatus
 struct Judge {
     using Reason = std::optional<base::Error>;
     const ClusterStatus& status;
-    const NodeStatus* node;  // that the action is about, or null
+    const NodeStatus* node;  // the action's target, or null
 
     bool stopped() const { return node != nullptr && node->process == ProcessState::stopped; }
     const std::string& name() const { return node->spec.name; }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What may be done to a cluster now, and why not.
+// These functions decide whether an action is currently possible on a cluster, and explain why if it is not.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -14,19 +14,19 @@
 
 namespace raftarium::control {
 
-// Why the action cannot be done to the cluster as it is, in a sentence that says what to do first; nullopt if it can be
-// tried. Menus show it, and the supervisor refuses with it. The members themselves may still refuse: whether a change
-// of members is safe, for instance, only they know.
+// Returns an error that says why the action is not possible and what to do first, or nullopt if it can be attempted.
+// Menus show the error, and the supervisor rejects the action with it. The members may still reject an action: only
+// they know whether a membership change is safe, for example.
 std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& status);
 
-// The reasons that are about one process: what it is forbids what is asked.
+// These errors say that the state of a process does not allow the action.
 base::Error notRunning(const std::string& node);
 base::Error stillRunning(const std::string& node);
 base::Error pausedAlready(const std::string& node);
 base::Error notPaused(const std::string& node);
 base::Error runsAlready(const std::string& node, observe::ProcessState state);
-base::Error notServing(const std::string& node, observe::ProcessState state);             // state is not running
-base::Error unknownNode(const std::string& node, const std::vector<std::string>& names);  // lists the names there are
-base::Error untouchableLink(const std::string& from, const std::string& to);              // neither end takes faults
+base::Error notServing(const std::string& node, observe::ProcessState state);             // for any state but running
+base::Error unknownNode(const std::string& node, const std::vector<std::string>& names);  // lists the valid names
+base::Error untouchableLink(const std::string& from, const std::string& to);              // neither end supports faults
 
 }  // namespace raftarium::control

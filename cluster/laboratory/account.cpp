@@ -18,12 +18,12 @@ using base::Text;
 using observe::ClusterState;
 using observe::Event;
 
-// What is told of several.
+// When several things happen in a step, the one with the highest weight is reported.
 enum Weight { kAside = 1, kEntry, kRefusal, kVote, kCommit, kRole, kAnswer, kDeath };
 
 using Said = std::optional<std::pair<int, Text>>;
 
-// What stands in the log, as people wrote it: "put x = 5".
+// Returns an entry as the user wrote it, such as "x = 5".
 std::string entryText(const observe::LogEntry& entry) {
     constexpr std::size_t kLongest = 24;
     std::string text = entry.text.starts_with("put ") ? entry.text.substr(4) : entry.text;
@@ -115,7 +115,8 @@ Said tell(const observe::ConfigurationChanged& change, const std::string& self, 
           const Event& event) {
     const observe::NodeState* const node = before.node(event.node);
     const observe::Configuration& now = change.configuration;
-    if (node == nullptr || node->configuration.members.size() != now.members.size()) return std::nullopt;  // it starts
+    if (node == nullptr || node->configuration.members.size() != now.members.size())
+        return std::nullopt;  // it is starting
     if (now.voters == node->configuration.voters && now.votersOutgoing == node->configuration.votersOutgoing)
         return std::nullopt;
     const std::string voters = observe::namesOf(before, now.voters);

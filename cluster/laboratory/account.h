@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What members did in a step, in short sentences for those who watch.
+// StepSummary describes what the members did during one step, in short sentences.
 #pragma once
 
 #include "cluster/base/text.h"
@@ -15,17 +15,17 @@ namespace raftarium::laboratory {
 
 class Account {
 public:
-    // Events in the order of time, each with the state just before it.
+    // Add events in time order, each with the state just before it.
     void add(const observe::Event& event, const observe::ClusterState& before);
-    // What a client was told.
+    // Adds a response to a client.
     void add(base::Text answer);
-    void addWaiting(const std::string& member);                     // it gives a client no answer yet
-    void addObjection(const std::string& member, base::Text said);  // of a rule that it keeps
+    void addWaiting(const std::string& member);                     // has not responded to a client yet
+    void addObjection(const std::string& member, base::Text said);  // a rule that the member enforced
 
-    // What matters most of it; "Nothing changes" if nothing happened.
+    // Returns the most important sentence, or "Nothing changes".
     base::Text said() const;
-    std::vector<std::string> members() const;  // that did something, in this order
-    std::vector<std::string> acts() const;     // all of it, in English
+    std::vector<std::string> members() const;  // those that acted, in order
+    std::vector<std::string> acts() const;     // all sentences, in English
 
 private:
     struct Act {
@@ -34,8 +34,8 @@ private:
         base::Text text;
     };
     std::vector<Act> m_acts;
-    std::optional<base::Text> m_objection;  // said where nothing else is worth it
-    std::optional<bool> m_confirms;         // how an append was answered, if one was
+    std::optional<base::Text> m_objection;  // reported if nothing more important happened
+    std::optional<bool> m_confirms;         // whether an append was accepted, if there was one
 };
 
 }  // namespace raftarium::laboratory

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The schedule that a person means.
+// This function resolves a schedule argument from the command line.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -11,7 +11,7 @@
 
 namespace raftarium::laboratory {
 
-// One that comes with the program, by its name, or a file: what has a slash in it or ends with .yaml.
+// Returns the built-in schedule with this name, or loads a file if `wanted` contains a slash or ends in .yaml.
 base::Result<schedule::Schedule> findSchedule(const std::string& wanted);
 
 }  // namespace raftarium::laboratory

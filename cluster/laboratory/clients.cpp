@@ -45,7 +45,7 @@ void Clients::read(const std::string& node, client::ClientOptions options, const
         if (found->kvs.empty())
             return {RAFTARIUM_TEXT("Schedule", "{0} responds that {1} does not exist"), {node, key}};
         std::string value = found->kvs.front().value;
-        value.resize(std::min(value.find(".."), value.size()));  // what filled it up
+        value.resize(std::min(value.find(".."), value.size()));  // strip the padding
         return {RAFTARIUM_TEXT("Schedule", "{0} returns {1} = {2}"), {node, key, value}};
     });
 }
@@ -58,7 +58,7 @@ std::size_t Clients::waiting(const std::string& node) const {
 
 std::vector<base::Text> Clients::takeAnswers() {
     const std::lock_guard lock(m_shared->mutex);
-    // Whose thread was quicker is chance.
+    // Sort the responses, because the order in which the threads finish is arbitrary.
     std::sort(m_shared->answers.begin(), m_shared->answers.end(),
               [](const base::Text& a, const base::Text& b) { return a.english() > b.english(); });
     return std::exchange(m_shared->answers, {});

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Clients that write and read, each in its own thread: most calls of a schedule wait for later steps.
+// Clients sends a schedule's reads and writes, each on its own thread, because most of them block until a later step.
 #pragma once
 
 #include "cluster/base/text.h"
@@ -19,16 +19,16 @@ namespace raftarium::laboratory {
 
 class Clients {
 public:
-    // Waits for the calls that are still open.
+    // Waits for the pending requests.
     ~Clients();
 
     void write(const std::string& node, client::ClientOptions options, const std::string& key, const std::string& value,
                std::size_t bytes);
     void read(const std::string& node, client::ClientOptions options, const std::string& key);
 
-    // Calls at this member that have no answer yet.
+    // Returns the number of pending requests to this member.
     std::size_t waiting(const std::string& node) const;
-    // What clients were told since the last time: "A client reads x = 1".
+    // Returns the responses since the last call, as sentences.
     std::vector<base::Text> takeAnswers();
 
 private:

@@ -13,7 +13,7 @@ namespace {
 
 using observe::ProcessState;
 
-// The longest ticks there are (node/control_limits.h).
+// The longest tick that a node accepts (node/control_limits.h).
 constexpr client::PaceSettings kQuiet{60 * base::kSecond, 1000, 2000, -1, -1};
 
 }  // namespace
@@ -60,7 +60,7 @@ client::ControlClient& Crew::control(const std::string& name) {
 std::optional<client::ControlState> Crew::stateOf(const std::string& name) {
     auto state = control(name).state();
     if (state) return std::move(*state);
-    m_controls.erase(name);  // its process has ended, and another one may take its place
+    m_controls.erase(name);  // the process has exited and may be replaced
     return std::nullopt;
 }
 
@@ -90,7 +90,7 @@ bool Crew::rests(const std::string& name) {
 
 base::Status Crew::awaitRest() {
     return m_subscriber.await("the members to become idle", [this](const Subscriber::Events&) {
-        look();  // one may have ended by itself
+        look();  // a member may have exited by itself
         const std::vector<std::string> names = running();
         return std::all_of(names.begin(), names.end(), [this](const std::string& name) { return rests(name); });
     });

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The members of a cluster, one by one: who runs, what they hold, and whether they rest.
+// MemberControl queries and controls the individual members of a cluster while a schedule is played.
 #pragma once
 
 #include "cluster/client/admin_client.h"
@@ -20,26 +20,26 @@ class Crew {
 public:
     Crew(std::shared_ptr<control::Cluster> cluster, Subscriber& subscriber);
 
-    // The members as they are now: after any of them has been started, wiped or killed.
+    // Reloads the members' status. Call it after a member has been started, wiped or killed.
     void look();
     const std::vector<control::NodeStatus>& nodes() const { return m_status.nodes; }
     const control::ClusterSpec& spec() const { return m_status.spec; }
     const control::NodeSpec* specOf(const std::string& name) const;
     bool runs(const std::string& name) const;
     std::vector<std::string> running() const;
-    std::string reasonOf(const std::string& name) const;  // why it does not run
+    std::string reasonOf(const std::string& name) const;  // why the member is down
 
-    // Its control service; whoever does not run does not answer.
+    // These use the member's control service, which only responds while the member is running.
     client::ControlClient& control(const std::string& name);
     std::optional<client::ControlState> stateOf(const std::string& name);
 
-    // All that run are processes that serve, and reach each other.
+    // Waits until all running members are serving and connected to each other.
     base::Status awaitConnected();
-    // Nothing happens by itself any more, and all that happened has been heard.
+    // Waits until the members are idle and all their events have been received.
     base::Status awaitRest();
-    // No heartbeat and no timer for hours.
+    // Slows the member's clock so that no heartbeat or timer fires for hours.
     base::Status quiet(const std::string& name);
-    // The leader proposes that these vote, and all others learn.
+    // Asks the leader to make these members the voters, and all others learners.
     base::Status setVoters(const std::string& leader, const std::vector<std::string>& voters);
 
 private:

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The lights during a play. A double vote is a breach already, but what it is good for is seen when there are two
-// leaders: as soon as such a consequence is there, it is the one that is told.
+// SafetyMonitor runs the safety checks while a schedule is played. A double vote is already a violation, but its
+// consequence, two leaders, shows better why the rule exists. So a consequence is reported in preference to the vote.
 #pragma once
 
 #include "cluster/observe/checks/checker.h"

@@ -12,11 +12,12 @@
 namespace raftarium::laboratory {
 namespace {
 
-// Heartbeats carry what a new leader has to tell; after that there are none.
+// A new leader needs heartbeats to announce its commit index. They are turned off after the setup.
 constexpr control::PaceSpec kLively{50, 10'000, 0};
 constexpr std::int64_t kSlowHeartbeatMs = 25'000, kSlowElectionMs = 50'000;
 
-// The members have published themselves and agreed on the cluster's version: from now on nobody writes by himself.
+// Returns whether the members have published their attributes and agreed on the cluster version. After that, no member
+// proposes entries by itself.
 bool hasStarted(const observe::ClusterState& state, std::size_t members, bool setsVersion) {
     const std::string version = "cluster version " + base::clusterVersionText(base::kEtcdLevel);
     const observe::NodeState* leader = state.node(state.leader);
@@ -35,7 +36,7 @@ bool hasStarted(const observe::ClusterState& state, std::size_t members, bool se
            });
 }
 
-// All members know of so many voters, and of no change that is under way.
+// Returns whether all members see this many voters and no pending membership change.
 bool allCount(const observe::ClusterState& state, std::size_t voters) {
     return std::all_of(state.nodes.begin(), state.nodes.end(), [voters](const auto& node) {
         const observe::Configuration& known = node.second.configuration;
@@ -89,7 +90,7 @@ void Opening::takeEvents(const Follow& follow) {
 base::Status Opening::elect(const Follow& follow) {
     if (auto heard = m_crew.awaitRest(); !heard) return heard;  // so that no message is missed
     if (auto asked = m_crew.control(m_schedule.leader).runOutTimer(); !asked) return asked.error();
-    // A leader turns to the version when it has applied its empty entry.
+    // A leader sets the cluster version once it has applied its empty entry.
     const bool setsVersion = m_options.withRule || m_schedule.without != schedule::MissingRule::firstEntry;
     const auto awaitVoters = [&](std::size_t voters) {
         return m_subscriber.await("the election of " + m_schedule.leader, [&](const Subscriber::Events&) {
@@ -106,7 +107,7 @@ base::Status Opening::elect(const Follow& follow) {
     return apply(control::SetPace{{kSlowHeartbeatMs, kSlowElectionMs, m_options.messageMs}});
 }
 
-// The last heartbeats and their answers say nothing new: those on their way arrive, those that are held are dropped.
+// The last heartbeats and their responses carry nothing new. Those in flight are delivered, and held ones are dropped.
 base::Status Opening::clearLinks(const Follow& follow) {
     return m_subscriber.await("the heartbeats to stop", [&](const Subscriber::Events&) {
         for (const std::string& name : m_crew.running())

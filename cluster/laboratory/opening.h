@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Brings the members to where a schedule begins: with a leader whose log all have and know to be committed, or before
-// anybody has led. From then on no message arrives and no timer runs out by itself.
+// ClusterSetup brings the members into a schedule's initial state: either with a leader whose log is fully replicated
+// and committed, or before the first election. From then on, no message is delivered and no timer fires by itself.
 #pragma once
 
 #include "cluster/laboratory/crew.h"
@@ -23,7 +23,7 @@ public:
             const PlayOptions& options)
         : m_cluster(cluster), m_crew(crew), m_subscriber(subscriber), m_schedule(schedule), m_options(options) {}
 
-    // `follow` gets all that happens meanwhile, in the order of time.
+    // `follow` receives all events of the setup, in time order.
     base::Status begin(const Follow& follow);
 
 private:
@@ -38,7 +38,7 @@ private:
     Subscriber& m_subscriber;
     const schedule::Schedule& m_schedule;
     const PlayOptions& m_options;
-    observe::TimeNs m_beganNs = 0;  // earlier events are of the members that were here before
+    observe::TimeNs m_beganNs = 0;  // earlier events belong to the previous members
     observe::ClusterState m_state;
     std::set<observe::MessageKey> m_sent, m_ended;
 };

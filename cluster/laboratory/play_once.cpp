@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A play in a cluster that is there for it alone.
+// This file plays a schedule on a temporary cluster.
 #include "cluster/control/temporary_cluster.h"
 #include "cluster/laboratory/player.h"
 
@@ -38,7 +38,7 @@ base::Result<PlayResult> playOnce(const schedule::Schedule& schedule, const Play
     }
     result.steps = (*player)->reports();
     if (!result.steps.empty()) result.broken = result.steps.back().broken;
-    (*cluster)->stop();  // and with its members the clients' calls that still wait
+    (*cluster)->stop();  // this also aborts the pending client requests
     if (!played) return played.error();
     return result;
 }

@@ -25,15 +25,15 @@ using base::Text;
 using schedule::Act;
 using schedule::Step;
 
-constexpr std::int64_t kCallWithinMs = 3'600'000;  // people may talk between two steps
+constexpr std::int64_t kCallWithinMs = 3'600'000;  // a teacher may talk between two steps
 
-// Asked for by its kind and way; nothing if no such message waits.
+// Returns the held message with this type, sender and receiver, if there is one.
 std::optional<observe::Message> chosenOf(const client::ControlState& sender, const schedule::MessageChoice& choice,
                                          observe::NodeId to) {
     int nth = 0;
     for (const observe::Message& one : sender.held)
         if (one.kind == choice.kind && one.to == to && ++nth == choice.nth) return one;
-    // With PreVote a member asks for votes in that way first.
+    // With PreVote, a member sends a pre-vote request first.
     if (choice.kind != observe::MessageKind::voteRequest) return std::nullopt;
     return chosenOf(sender, {observe::MessageKind::preVoteRequest, choice.from, choice.to, choice.nth}, to);
 }
@@ -84,7 +84,7 @@ public:
             report.acts.push_back(message.from + " has a message for " + message.to + ": " +
                                   schedule::kindName(message.kind));
         std::sort(report.acts.begin(), report.acts.end());
-        // How many heartbeats a leader sends until its timer runs out depends on where its clock stood.
+        // The number of heartbeats that a leader sends before its timer fires depends on the phase of its clock.
         report.acts.erase(std::unique(report.acts.begin(), report.acts.end()), report.acts.end());
         report.broken = m_lights.broken();
         report.toNs = m_sinceNs = m_clock.monotonicNow();
@@ -116,7 +116,7 @@ private:
             !observe::onlyOldVotersLack(fired->rule, fired->values))
             return;
         observe::RuleDecision decision = observe::decisionOf(fired->rule, fired->values, m_state);
-        // A leader that hears of a higher term has to go: that rule objects by applying.
+        // A leader that sees a higher term must step down, so that rule objects when it passes, not when it rejects.
         const observe::NodeState* const node = m_state.node(event.node);
         const bool deposes =
             fired->rule == observe::Rule::higherTermStepsDown && node != nullptr && node->role == observe::Role::leader;
@@ -136,7 +136,7 @@ private:
         return all;
     }
 
-    // All rest, and clients have been told what they were told.
+    // Waits until all members are idle and the clients have received their responses.
     base::Status awaitAnswers() {
         if (auto rest = m_crew.awaitRest(); !rest) return rest;
         return m_subscriber.await("a response to the client", [this](const Subscriber::Events&) {
@@ -148,7 +148,7 @@ private:
         });
     }
 
-    // A text: why it could not happen.
+    // Returns an empty text, or the reason why the step was not possible.
     base::Result<Text> perform(const Step& step, StepReport& report) {
         const bool isMessage = step.act == Act::arrives || step.act == Act::lost;
         const bool startsOne = step.act == Act::starts;
@@ -179,7 +179,7 @@ private:
         return Text();
     }
 
-    // The supervisor tells of processes in a stream of its own, for which the members' rest does not wait.
+    // The supervisor reports process events in a separate stream, which awaitIdle() does not cover.
     base::Status awaitProcess(const std::string& name, observe::ProcessState state) {
         return m_subscriber.await("a status change from " + name, [&](const Subscriber::Events& events) {
             return std::any_of(events.begin(), events.end(), [&](const observe::Event& event) {
@@ -237,12 +237,12 @@ private:
         if (auto set = m_cluster->apply(hangs); !set) return set.error();
         if (auto noted = noteStored(m_crew.specOf(name)->dataDir); !noted) return noted.error();
         m_hanging.insert(name);
-        return done(m_crew.quiet(name));  // with the disk its supervisor has told it the pace again
+        return done(m_crew.quiet(name));  // setting the disk fault also reset the pace
     }
 
     base::Result<Text> forget(const std::string& name) {
         if (auto killed = kill(name); !killed) return killed.error();
-        // A disk that did not hang had stored everything: the members rested.
+        // If the disk was not frozen, everything is durable, because the members were idle.
         if (m_hanging.erase(name) == 0) return Text();
         if (auto healed = m_cluster->apply(control::HealDisk{name}); !healed) return healed.error();
         if (auto cut = forgetUnstored(m_crew.specOf(name)->dataDir); !cut) return cut.error();
@@ -268,7 +268,7 @@ private:
         else
             m_clients.read(step.node, std::move(options), step.key);
         const auto come = m_subscriber.await("the client's request to arrive", [&](const Subscriber::Events&) {
-            if (m_clients.waiting(step.node) <= open) return true;  // it has its answer
+            if (m_clients.waiting(step.node) <= open) return true;  // the client has its response
             const auto now = m_crew.stateOf(step.node);
             return now && before && now->callsWaiting > before->callsWaiting;
         });
@@ -286,8 +286,8 @@ private:
     Lights m_lights;
     observe::ClusterState m_state;
     observe::TimeNs m_sinceNs = 0;
-    std::set<std::string> m_hanging;       // members whose disk hangs
-    std::optional<Objection> m_objection;  // in the step that is played
+    std::set<std::string> m_hanging;       // members with a frozen disk
+    std::optional<Objection> m_objection;  // for the current step
     std::vector<StepReport> m_reports;
 };
 

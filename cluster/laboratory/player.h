@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Plays a schedule on the real processes of a cluster: every message is held and every timer stands, and what the
-// schedule says is let happen, one step after the other. After each step the player waits until nothing moves any more;
-// it waits for that and for nothing else, so that a step comes out the same however fast the machine is.
+// Player plays a schedule on the real processes of a cluster. All messages and timers are held, and the schedule
+// releases them one step at a time. After each step the player waits until the members are idle, never for a fixed
+// time, so the result does not depend on the speed of the machine.
 //
-// The cluster has as many members as the schedule (clusterFor()). Everybody else may look at it meanwhile, but must not
-// act on it.
+// The cluster must have as many members as the schedule (see clusterFor()). Others may observe it during playback, but
+// must not act on it.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -28,65 +28,66 @@
 
 namespace raftarium::laboratory {
 
-// A cluster for this schedule, whose members lack its rule. Its name says so: "without-one-vote-a-term".
+// Returns the options for a cluster whose members lack the schedule's rule, with a name such as
+// "without-one-vote-a-term".
 control::CreateOptions clusterFor(const schedule::Schedule& schedule);
 
-// The schedule's rule spoke against what a member was asked to do. One that lacks the rule did it all the same.
+// The schedule's rule rejected something that a member was asked to do. A member without the rule did it anyway.
 struct Objection {
     std::string member;
     observe::RuleDecision decision;
 };
 
-// What came of a step.
+// The result of one step.
 struct StepReport {
-    std::size_t step = 0;              // of the schedule, from 0
-    bool happened = true;              // false: what it asks for was not there, because something was prevented before
-    base::Text said;                   // "n3 votes for n2 in term 2"; or why it could not happen
-    std::vector<std::string> members;  // that did something
-    std::optional<telemetry::MessageKey> message;  // that arrived or was lost
-    // Its events lie behind the first and up to the second (CLOCK_MONOTONIC).
+    std::size_t step = 0;                          // zero-based index in the schedule
+    bool happened = true;                          // false if an earlier step made this one impossible
+    base::Text said;                               // "n3 votes for n2 in term 2", or why the step was impossible
+    std::vector<std::string> members;              // the members that acted
+    std::optional<telemetry::MessageKey> message;  // the message that was delivered or lost
+    // The step's events are in the range (fromNs, toNs] of CLOCK_MONOTONIC.
     observe::TimeNs fromNs = 0, toNs = 0;
-    std::vector<schedule::MessageChoice> held;  // the messages that wait now
+    std::vector<schedule::MessageChoice> held;  // the messages held after the step
     std::optional<Objection> objection;
-    observe::MaybeViolation broken;  // the light that is red by now, with its two facts
-    // All that members did, without times and ids: equal in two plays where the same happened.
+    observe::MaybeViolation broken;  // the safety violation so far, if any
+    // Everything that the members did, without times or IDs, so that two playbacks can be compared.
     std::vector<std::string> acts;
 };
 
 class Player {
 public:
-    // `cluster`: the name of one that has a supervisor. It may be in any state.
+    // `cluster` is the name of a supervised cluster, which may be in any state.
     static base::Result<std::unique_ptr<Player>> create(const std::string& cluster, schedule::Schedule schedule,
                                                         PlayOptions options = {});
-    // Clients' calls that still wait end with their members: stop these before.
+    // Stop the members first, because the destructor waits for pending client requests.
     virtual ~Player() = default;
 
-    // The members begin anew, without the data they had, and come to where the schedule begins. Blocks.
+    // Wipes and restarts the members, and brings them into the schedule's initial state. Blocks.
     virtual base::Status begin() = 0;
-    // The next step. Blocks until its members rest. Not behind the last step.
+    // Plays the next step and blocks until the members are idle. Must not be called after the last step.
     virtual base::Result<StepReport> next() = 0;
-    // One step more at the end of the schedule, for somebody who makes it up as it goes.
+    // Appends a step, for building a schedule interactively.
     virtual void append(schedule::Step step) = 0;
-    // From any thread: begin() and next() return soon, with Errc::aborted.
+    // Makes begin() and next() return Errc::aborted soon. Thread-safe.
     virtual void cancel() = 0;
 
     virtual const schedule::Schedule& schedule() const = 0;
-    virtual const std::vector<StepReport>& reports() const = 0;  // of the steps that were played since begin()
+    virtual const std::vector<StepReport>& reports() const = 0;  // one for each step played since begin()
     bool atEnd() const { return reports().size() == schedule().steps.size(); }
 };
 
-// Where the same schedule came out differently, without the rule and with it: the step, and what happened there with
-// the rule. Nothing if all was the same.
+// The first step at which playbacks without and with the rule differ, and what happened there with the rule.
 struct Difference {
     std::size_t step = 0;
     base::Text why;
 };
 std::optional<Difference> firstDifference(const std::vector<StepReport>& without, const std::vector<StepReport>& with);
 
-// The step in which a fact was told, from 1; 0: before the first.
+// Returns the one-based step in which a fact was reported, or 0 if that was before the first step.
 std::size_t stepOf(const observe::Fact& fact, const std::vector<StepReport>& steps);
 
-// A whole play in a cluster of its own, which is gone afterwards. `onStep` is called after each step; false ends it.
+// playOnce() plays a whole schedule on a temporary cluster. It calls `onStep` after each step, and stops if that
+// returns false.
 struct PlayResult {
     std::vector<StepReport> steps;
     observe::MaybeViolation broken;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A power cut: what a disk that hung had been given, but had not stored, is gone.
+// These functions simulate a power failure, which loses everything that was written to a frozen disk.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -10,9 +10,9 @@
 
 namespace raftarium::laboratory {
 
-// When the disk begins to hang, and its member rests: what is in the log now is stored. It is noted beside the data.
+// Saves a copy of the WAL next to the data. Call it when the disk freezes, while the member is idle.
 base::Status noteStored(const std::string& dataDirectory);
-// The member is dead: its log is as it was noted.
+// Restores the saved WAL. The member must be down.
 base::Status forgetUnstored(const std::string& dataDirectory);
 
 }  // namespace raftarium::laboratory

@@ -11,7 +11,7 @@
 namespace raftarium::laboratory {
 namespace {
 
-constexpr std::chrono::milliseconds kLookEvery{10};  // for what no event tells
+constexpr std::chrono::milliseconds kLookEvery{10};  // for conditions that no event signals
 
 }  // namespace
 
@@ -26,7 +26,7 @@ void Subscriber::hear(Events events) {
     {
         const std::lock_guard lock(m_mutex);
         for (const observe::Event& event : events) {
-            // A member that starts again counts from the beginning.
+            // A restarted member numbers its events from the beginning.
             if (std::holds_alternative<observe::StreamEnded>(event.kind))
                 m_heard[event.node] = 0;
             else
@@ -43,7 +43,7 @@ base::Status Subscriber::await(const std::string& what, const std::function<bool
     while (true) {
         if (m_cancelled) return base::Error{base::Errc::aborted, "playback was stopped"};
         const Events seen = m_events;
-        lock.unlock();  // the condition may ask members, and heardOf()
+        lock.unlock();  // the condition may call members and heardOf()
         const bool holds = condition(seen);
         lock.lock();
         if (holds) return {};

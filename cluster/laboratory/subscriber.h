@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Hears everything that the members of a cluster and their supervisor tell, and waits for it.
+// Subscriber collects all events from a cluster's members and supervisor, and waits for conditions on them.
 #pragma once
 
 #include "cluster/control/feed/live_feed.h"
@@ -24,13 +24,13 @@ public:
 
     Subscriber(std::shared_ptr<control::Cluster> cluster, std::chrono::milliseconds patience);
 
-    // Until the condition holds, which is asked anew with each event, and a few times a second for what no event tells.
-    // It sees the events that nobody has taken yet. Errc::timeout (with `what`) after the patience, Errc::aborted after
-    // cancel().
+    // Waits until the condition is true. It is evaluated on each event and also periodically, and receives the events
+    // that have not been taken yet. Fails with Errc::timeout (naming `what`) after the timeout, or with Errc::aborted
+    // after cancel().
     base::Status await(const std::string& what, const std::function<bool(const Events&)>& condition);
-    // The number of the last event that this member has told.
+    // Returns the sequence number of the last event received from this member.
     std::uint64_t heardOf(observe::NodeId member) const;
-    // Everything since the last time, in the order of time.
+    // Returns all events since the last call, in time order.
     Events take();
 
     void cancel();
@@ -44,7 +44,7 @@ private:
     Events m_events;
     std::map<observe::NodeId, std::uint64_t> m_heard;
     bool m_cancelled = false;
-    std::unique_ptr<control::LiveFeed> m_feed;  // last: it calls hear()
+    std::unique_ptr<control::LiveFeed> m_feed;  // declared last, because it calls hear()
 };
 
 }  // namespace raftarium::laboratory

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a lesson says while it is taken, sentence by sentence, for the recording.
+// CaptionLog collects the captions of a running lesson for the recording.
 #pragma once
 
 #include "cluster/lesson/run.h"
@@ -13,12 +13,12 @@ namespace raftarium::lesson {
 
 class CaptionLog {
 public:
-    // The sentence that stands there since the last call; whoever runs the lesson asks whenever it has looked.
+    // Returns the caption if it has changed since the last call. Call it after each update of the run.
     std::optional<observe::Caption> look(const Run& run, observe::TimeNs nowNs);
 
 private:
     std::size_t m_step = 0;
-    Words m_text;  // the latest, of this step
+    Words m_text;  // the latest caption of this step
     observe::TimeNs m_askedNs = 0;
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The key "cluster" of a lesson or an exercise.
+// This function reads the "cluster" key of a lesson or exercise file.
 #pragma once
 
 #include "cluster/control/controller.h"

@@ -53,7 +53,7 @@ base::Status ObservedCluster::end() {
     m_feed.reset();
     m_recording.reset();
     if (m_own) m_own->stop();
-    m_performer.reset();  // its calls at members that hung have ended with them
+    m_performer.reset();  // its blocked requests were aborted when the members exited
     return m_written;
 }
 

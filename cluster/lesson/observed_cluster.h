@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A temporary cluster without a screen, whose state is followed and on which a lesson's lines are done. One thread.
+// ObservedCluster is a headless temporary cluster that tracks its own state and runs a lesson's commands. It is not
+// thread-safe.
 #pragma once
 
 #include "cluster/control/feed/event_order.h"
@@ -21,31 +22,31 @@ class ObservedCluster {
 public:
     struct Options {
         control::CreateOptions cluster;
-        std::string nodeProgram;  // "": as openCluster() finds it
+        std::string nodeProgram;  // empty for the default of openCluster()
         control::PaceSpec pace;
-        std::string recording, title;  // a file, and the name in it; "": nothing is recorded
+        std::string recording, title;  // the file and its title; empty to record nothing
     };
     static base::Result<std::unique_ptr<ObservedCluster>> start(const Options& options);
     ~ObservedCluster() { (void)end(); }
 
-    // Takes in what has happened, and waits a moment if nothing has. `each` is called when an event is in the state.
+    // Processes new events, or waits briefly if there are none. `each` is called after each event has been applied.
     const observe::ClusterState& look(const std::function<void(const observe::Event&)>& each = {});
     const observe::ClusterState& state() const { return m_state; }
-    bool stopped() const { return m_stopped; }  // by somebody else
+    bool stopped() const { return m_stopped; }  // stopped externally
 
-    // Not after end().
+    // Must not be called after end().
     Outcome perform(const Deed& deed) { return m_performer->perform(deed); }
     control::ClusterSpec spec() const { return m_own->cluster()->status().spec; }
-    control::Recording* recording() const { return m_recording.get(); }  // null: there is none
+    control::Recording* recording() const { return m_recording.get(); }  // null if not recording
 
-    // Ends the recording, then the nodes. An error: not all of it is in the file.
+    // Finishes the recording and then stops the nodes. An error means that the recording is incomplete.
     base::Status end();
 
 private:
     ObservedCluster() = default;
 
     std::unique_ptr<control::TemporaryCluster> m_own;
-    base::Status m_written;  // the recording's, until that has ended
+    base::Status m_written;  // the recording's write status
     std::shared_ptr<control::Recording> m_recording;
     std::atomic<bool> m_stopped{false};
     control::EventOrder m_order;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The one order of events: by time, and at the same time by node and by the node's own count.
+// This function defines the total order of events: by time, then by node, then by the node's sequence number.
 #pragma once
 
 #include "cluster/observe/event.h"

@@ -7,7 +7,7 @@ namespace raftarium::observe {
 
 namespace {
 
-constexpr std::size_t kTailMost = 256;  // entries, as in the streams of members
+constexpr std::size_t kTailMost = 256;  // entries; the same limit as in a member's stream
 
 }  // namespace
 
@@ -30,7 +30,7 @@ FullState fullStateOf(const NodeState& node) {
         if (const LogEntry* entry = node.log.find(index))
             out.tail.push_back(*entry);
         else
-            out.tail.clear();  // it is gapless, and ends with the log
+            out.tail.clear();  // the tail must be contiguous and end at the last index
     }
     out.configuration = node.configuration;
     out.progress = node.progress;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What is known of a member, as the member itself would say it when somebody begins to listen.
+// This function converts a member's known state into the FullState that the member would send to a new subscriber.
 #pragma once
 
 #include "cluster/observe/cluster_state.h"

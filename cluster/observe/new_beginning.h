@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// When the data of all members is deleted or replaced, a new cluster begins under the old names and ids. What was known
-// of the old one says nothing about it.
+// When the data of all members is deleted or replaced, a new cluster starts with the old names and IDs. This function
+// detects such a reset, after which everything known about the old cluster is invalid.
 #pragma once
 
 #include "cluster/observe/event.h"
 
 namespace raftarium::observe {
 
-// By the actions' names in recordings (control/action/action_words.h), which stay as they are.
+// It matches the action names in recordings (control/action/action_words.h), which never change.
 inline bool isNewBeginning(const Event& event) {
     const auto* const taken = std::get_if<ActionTaken>(&event.kind);
     if (taken == nullptr || taken->outcome != ActionOutcome::done) return false;

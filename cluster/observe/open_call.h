@@ -9,8 +9,9 @@
 
 namespace raftarium::observe {
 
-// The leader that took this call still leads, and has not committed it. Where timers are held, that lasts any time.
-// A call learns its index with its answer, so it is looked for among the oldest entries that wait.
+// This function returns whether the leader that accepted a request is still the leader and has not committed it. With
+// held timers, that can last indefinitely. A request's index is only known from its response, so the oldest uncommitted
+// entries are searched for it.
 inline bool awaitsCommit(const ClusterState& state, const ClientCall& call) {
     constexpr std::uint64_t kEntriesLookedAt = 64;
     const NodeState* node = state.node(call.node);

@@ -61,7 +61,7 @@ ordered_json captionJson(const observe::Caption& caption, observe::TimeNs beginN
     return out;
 }
 
-// What users typed is in it: nothing of that ends the element or begins another.
+// The JSON contains user text, so it is escaped such that it cannot close the element or open another.
 std::string inElement(const ordered_json& json) {
     std::string text = json.dump(-1, ' ', false, ordered_json::error_handler_t::replace), out;
     out.reserve(text.size());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A session as one HTML file, which plays in a browser without a network: the player (resources/player, made from
-// gui/page), the recording as it is, and what was said. It can be saved out of the page again.
+// These functions export a session as a single HTML file that plays offline in a browser. The file contains the player
+// (resources/player, built from gui/page), the captions, and the recording, which can be extracted again.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -17,32 +17,32 @@
 
 namespace raftarium::page {
 
-// The largest page that is made. A phone still opens it, and a mail server may take it.
+// The maximum page size. A phone can still open such a page, and mail servers usually accept it.
 inline constexpr std::size_t kPageMostBytes = 16U << 20;
-// So many events need some 700 MB of a browser's memory.
+// This many events need about 700 MB of memory in a browser.
 inline constexpr std::size_t kEventsMost = 1'000'000;
 
 struct PageContent {
     observe::Said title;
-    observe::TimeNs beginNs = 0, endNs = 0;  // of its events
-    bool hasValues = true;                   // those of keys
-    std::vector<observe::Caption> captions;  // in the order of time
+    observe::TimeNs beginNs = 0, endNs = 0;  // times of the first and last event
+    bool hasValues = true;                   // whether the values of keys are included
+    std::vector<observe::Caption> captions;  // in time order
     observe::TraceMarks marks;
-    std::string recording;  // the file's bytes, its records not packed (observe::recordingIn)
+    std::string recording;  // the recording's bytes, uncompressed (observe::recordingIn)
 };
-// The error says how large it would be.
+// If the page is too large, the error gives its size.
 base::Result<std::string> pageOf(const PageContent& content);
 
 struct PageOptions {
-    observe::TimeNs fromNs = 0, toNs = 0;  // since the recording's beginning; toNs 0: its end
-    std::string lesson;                    // only the time in which it was taken; empty: all
-    // Whether the values of keys stay. Unset: those of a lesson do, since they are its own; others do not.
+    observe::TimeNs fromNs = 0, toNs = 0;  // relative to the start; a toNs of 0 means the end
+    std::string lesson;                    // exports only this lesson; empty for everything
+    // Whether to include the values of keys. By default, they are included only for a lesson, which wrote them itself.
     std::optional<bool> values;
 };
-// Of a recording in a file.
+// Exports a recording file.
 base::Result<std::string> pageOfFile(const std::string& path, const PageOptions& options);
 
-// The player with its page, without a session; see embed_player.cmake.
+// Returns the player's HTML without a session; see embed_player.cmake.
 std::string_view playerHtml();
 
 }  // namespace raftarium::page

@@ -14,8 +14,8 @@ namespace raftarium::page {
 
 namespace {
 
-constexpr observe::TimeNs kLeadNs = 3'000'000'000;    // before a lesson's first sentence
-constexpr observe::TimeNs kAfterNs = 20'000'000'000;  // behind its last
+constexpr observe::TimeNs kLeadNs = 3'000'000'000;    // before a lesson's first caption
+constexpr observe::TimeNs kAfterNs = 20'000'000'000;  // after its last caption
 
 std::string namesOf(const std::vector<observe::Caption>& captions) {
     std::string names, last;
@@ -27,7 +27,7 @@ std::string namesOf(const std::vector<observe::Caption>& captions) {
     return names;
 }
 
-// The time in which the lesson was taken.
+// Returns the time range of the lesson.
 base::Result<observe::Stretch> stretchOf(const std::string& lesson, const std::vector<observe::Caption>& captions) {
     observe::Stretch stretch;
     bool found = false;
@@ -55,7 +55,7 @@ base::Result<observe::Stretch> stretchOf(const std::string& lesson, const std::v
 base::Result<observe::TimeNs> beginOf(const std::string& path) {
     const auto reader = observe::TraceReader::open(path);
     if (!reader) return reader.error();
-    const auto first = (*reader)->next(1000);  // those of several members are in order among so many
+    const auto first = (*reader)->next(1000);  // enough to merge the streams of all members
     if (!first) return first.error();
     if (first->empty())
         return base::sayError(base::Errc::notFound, {RAFTARIUM_TEXT("Page", "the recording {0} is empty"), {path}});

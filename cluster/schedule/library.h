@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The schedules that are part of the programs (resources/schedules).
+// These functions give access to the built-in schedules (resources/schedules).
 #pragma once
 
 #include "cluster/schedule/schedule.h"
@@ -12,9 +12,9 @@
 
 namespace raftarium::schedule {
 
-const std::vector<yaml::EmbeddedFile>& embeddedFiles();  // made while building
+const std::vector<yaml::EmbeddedFile>& embeddedFiles();  // generated at build time
 
-const std::vector<Schedule>& schedules();               // all of them; sorted by name
-const Schedule* scheduleCalled(std::string_view name);  // null: there is none
+const std::vector<Schedule>& schedules();               // sorted by name
+const Schedule* scheduleCalled(std::string_view name);  // null if there is none
 
 }  // namespace raftarium::schedule

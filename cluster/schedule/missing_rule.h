@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The rules of Raft that members can be without, to show what each is good for. Most are missing in the program
-// raftarium-node-mutant only (tools/mutant); two are switches that every member has.
+// MissingRule lists the Raft rules that can be disabled to show what each one is for. Most can only be disabled in
+// raftarium-node-mutant (tools/mutant); two are options of every node.
 #pragma once
 
 #include "cluster/base/text.h"
@@ -33,7 +33,7 @@ enum class MissingRule : std::uint8_t {
     bothMajorities,
     previousMustMatch,
     freshReadIds,
-    // What members have learned since the paper: without these nothing wrong is told, but the cluster pays for it.
+    // These rules were added after the paper. Disabling them costs availability, not safety.
     firstEntry,
     preVote,
     checkQuorum,
@@ -41,17 +41,17 @@ enum class MissingRule : std::uint8_t {
 
 struct RuleWords {
     MissingRule rule = MissingRule::none;
-    const char* name = "";       // in files and commands: "one-vote-a-term"
-    base::TextTemplate title;    // "One vote a term"
-    base::TextTemplate without;  // what a member does without it, a whole sentence
-    // Where it stands in the rule-book; unknown: it is no rule of that.
+    const char* name = "";       // as in files and commands: "one-vote-a-term"
+    base::TextTemplate title;    // "One vote per term"
+    base::TextTemplate without;  // a sentence about what a node does without it
+    // The corresponding rule in the rule book, or unknown if there is none.
     telemetry::Rule inBook = telemetry::Rule::unknown;
-    // Safety that ends without it; none: the rule saves time, not data.
+    // The safety property that the rule protects; empty if it only affects availability.
     std::optional<observe::Property> keeps;
-    bool isSwitch = false;  // a setting of every member, not of the mutant program
+    bool isSwitch = false;  // an option of every node, not only of the mutant
 };
 
-std::span<const RuleWords> missingRules();  // without `none`
+std::span<const RuleWords> missingRules();  // excludes `none`
 const RuleWords& wordsOf(MissingRule rule);
 std::optional<MissingRule> missingRule(std::string_view name);
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What cannot be in a schedule, whatever the members do: the dead do nothing, and the living do not start.
+// This function finds steps that are impossible whatever the members do, such as a stopped node acting or a running
+// node starting.
 #pragma once
 
 #include "cluster/schedule/schedule.h"
@@ -12,6 +13,6 @@
 
 namespace raftarium::schedule {
 
-std::vector<std::pair<int, std::string>> implausibleIn(const Schedule& schedule);  // with their lines
+std::vector<std::pair<int, std::string>> implausibleIn(const Schedule& schedule);  // line numbers and errors
 
 }  // namespace raftarium::schedule

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What happens to a few members in which order, as data. Every message waits, and no timer runs: so nothing happens but
-// what stands here, and it happens the same each time. resources/schedules/README.md teaches the files.
+// A Schedule is an ordered list of events for a small cluster. All messages and timers are held, so only the listed
+// steps happen, and they happen the same way every time. resources/schedules/README.md describes the file format.
 #pragma once
 
 #include "cluster/base/localized_text.h"
@@ -23,34 +23,34 @@ namespace raftarium::schedule {
 using Words = base::LocalizedText;
 
 enum class Act : std::uint8_t {
-    timer,    // the member's election timer runs out
-    arrives,  // a message that waits reaches its receiver
-    lost,     // a message that waits is lost
-    dies,     // the member's process is killed; the messages that it had sent and that still wait are gone with it
-    starts,   // it starts again, with what is on its disk
-    hangs,    // its disk stores nothing more, until the member dies
-    forgets,  // it dies by a power cut: its disk has only what it had stored for certain
-    writes,   // a client writes a key at this member
-    reads,    // a client reads a key at this member (linearizable)
-    voters,   // this member, a leader, is asked to make some members the voters, and all others learners
+    timer,    // the member's election timer fires
+    arrives,  // a held message is delivered
+    lost,     // a held message is dropped
+    dies,     // the member is killed, and the held messages that it sent are lost
+    starts,   // the member restarts from its disk
+    hangs,    // the member's disk freezes until the member is killed
+    forgets,  // the member loses power, and keeps only what was durable
+    writes,   // a client writes a key through this member
+    reads,    // a client reads a key through this member (linearizable)
+    voters,   // this leader is asked to make some members voters and the rest learners
 };
 
-// One of the messages that wait.
+// Identifies a held message.
 struct MessageChoice {
     telemetry::MessageKind kind = telemetry::MessageKind::other;
     std::string from, to;
-    int nth = 1;  // of those of this kind on this way, the oldest first
+    int nth = 1;  // among messages of this type on this link, oldest first
     friend bool operator==(const MessageChoice&, const MessageChoice&) = default;
 };
 
 struct Step {
     Act act = Act::timer;
-    std::string node;                 // not of arrives and lost
-    MessageChoice message;            // of arrives and lost
-    std::string key, value;           // of writes; reads has the key
-    std::size_t bytes = 0;            // of writes: the value is filled up to so many
-    std::vector<std::string> voters;  // of voters
-    Words say;                        // what people read at it; may be empty
+    std::string node;                 // unused for arrives and lost
+    MessageChoice message;            // for arrives and lost
+    std::string key, value;           // for writes; reads uses only the key
+    std::size_t bytes = 0;            // for writes: pads the value to this size
+    std::vector<std::string> voters;  // for voters
+    Words say;                        // optional caption
     int fileLine = 0;
     friend bool operator==(const Step& a, const Step& b) {
         return a.act == b.act && a.node == b.node && a.message == b.message && a.key == b.key && a.value == b.value &&
@@ -59,17 +59,18 @@ struct Step {
 };
 
 struct Schedule {
-    std::string name;  // of its file, without the ending
+    std::string name;  // the file name without its extension
     Words title;
-    Words about, with;  // what comes of it without the rule, and with it
-    Words costs;        // what the cluster pays for having the rule
+    Words about, with;  // the outcome without and with the rule
+    Words costs;        // what the rule costs the cluster
     MissingRule without = MissingRule::none;
-    // The light that is red at the end, and at no time with the rule; none: what the rule saves is no safety.
+    // The safety property that is violated at the end without the rule, and never with it. Empty if the rule is not
+    // about safety.
     std::optional<observe::Property> breaks;
     int members = 3;  // n1, n2 ...
-    // Who leads when it begins: then all have the same log, and know that it is committed. Empty: nobody has led yet.
+    // The initial leader, whose log is fully replicated and committed. Empty if there has been no election yet.
     std::string leader;
-    std::vector<std::string> voters;  // when it begins, the leader among them; the others learn. Empty: all
+    std::vector<std::string> voters;  // the initial voters, including the leader; empty for all
     bool preVote = false, checkQuorum = false;
     std::vector<Step> steps;
 };
@@ -77,15 +78,15 @@ struct Schedule {
 inline constexpr int kMembersMax = 5;
 inline constexpr std::size_t kStepsMax = 100;
 
-// "arrives: vote request from n1 to n3", as files have it.
+// Formats a step as in a file: "arrives: vote request from n1 to n3".
 std::string lineOf(const Step& step);
-// "The vote request of n1 reaches n3", for people.
+// Describes a step for the user: "n1's vote request reaches n3".
 base::Text textOf(const Step& step);
 
-// Whether a client writes in it: then it is about the logs, else about votes.
+// Returns whether a client writes. If so, the schedule is about logs; otherwise it is about elections.
 bool hasWrites(const Schedule& schedule);
 
-// "vote request"; the names in files, and what is no such name.
+// These convert to and from the names used in files, such as "vote request".
 std::string kindName(telemetry::MessageKind kind);
 std::optional<telemetry::MessageKind> kindOfName(std::string_view name);
 const char* lightName(observe::Property property);  // "one-leader-a-term"

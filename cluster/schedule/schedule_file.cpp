@@ -19,7 +19,7 @@ namespace {
 
 using yaml::YamlReader;
 
-constexpr std::size_t kValueBytesMax = 1'400'000;  // what a member takes as one request
+constexpr std::size_t kValueBytesMax = 1'400'000;  // the largest request that a member accepts
 constexpr std::size_t kNameMax = 60;
 
 constexpr std::pair<Act, const char*> kActs[] = {
@@ -90,7 +90,7 @@ private:
         m_yaml.note(breaks, "unknown safety check \"" + name + "\"; \"breaks\" must be one of " + names);
     }
 
-    // One text serves both languages where people write for themselves.
+    // In a user's own file, a single string serves for both languages.
     Words words(const YAML::Node& node) {
         if (!node) return {};
         if (node.IsScalar()) return {node.Scalar(), node.Scalar()};
@@ -119,7 +119,7 @@ private:
         return {};
     }
 
-    // "n1, n2", also with the commas of Chinese.
+    // Parses "n1, n2", and also accepts Chinese commas.
     std::vector<std::string> members(const YAML::Node& where, const std::string& text) {
         const std::string spaced = absl::StrReplaceAll(text, {{",", " "}, {"，", " "}, {"、", " "}});
         std::vector<std::string> out = absl::StrSplit(spaced, ' ', absl::SkipEmpty());
@@ -265,7 +265,8 @@ std::string writeSchedule(const Schedule& schedule) {
     for (const Step& step : schedule.steps) {
         const std::string line = lineOf(step);
         const std::size_t colon = line.find(": ") + 2;
-        const bool plain = step.act != Act::writes && step.act != Act::reads;  // what a client wrote may be anything
+        const bool plain =
+            step.act != Act::writes && step.act != Act::reads;  // a client's key or value may need quoting
         out += "  - " + line.substr(0, colon) + (plain ? line.substr(colon) : quoted(line.substr(colon))) + "\n";
         if (step.message.nth != 1) out += "    nth: " + std::to_string(step.message.nth) + "\n";
         if (step.bytes != 0) out += "    bytes: " + std::to_string(step.bytes) + "\n";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Schedules as YAML files.
+// These functions read and write schedules as YAML.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -11,9 +11,9 @@
 
 namespace raftarium::schedule {
 
-// The error has a line for each thing that is wrong: "FILE:LINE: what, and what may stand there".
+// The error has one line per problem, in the form "FILE:LINE: message".
 base::Result<Schedule> parseSchedule(const std::string& text, const std::string& file, const std::string& name);
-// Reads back as the same schedule.
+// The output parses back to the same schedule.
 std::string writeSchedule(const Schedule& schedule);
 
 }  // namespace raftarium::schedule

@@ -41,10 +41,10 @@ constexpr int kExitCannotRun = 1;
 constexpr int kExitBadFlags = 2;
 constexpr base::Nanoseconds kClientGrace = 250 * base::kMillisecond;
 
-// Kept until the end of main: what ended the node from inside, if anything.
+// Holds the fatal error that stopped the node, if any, until main returns.
 struct Fatal {
-    std::atomic<bool> told{false};      // by the first of several reasons
-    std::atomic<bool> happened{false};  // `error` can be read
+    std::atomic<bool> told{false};      // set by the first of several errors
+    std::atomic<bool> happened{false};  // `error` is ready to be read
     base::Error error;
     const pthread_t mainThread = pthread_self();
 
@@ -58,13 +58,13 @@ struct Fatal {
 
 void printError(const std::string& text) { std::fprintf(stderr, "raftarium-node: %s\n", text.c_str()); }
 
-// The controller's nodes end with it, however it ends. The parent may have gone before the request took effect.
+// Makes a supervised node exit with its parent. The parent may already have exited before the request took effect.
 bool dieWithParent(pid_t parent) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     return getppid() == parent;
 }
 
-// Each connection, segment and table takes a descriptor; the soft limit of 1024 is soon reached.
+// Each connection, segment and table needs a descriptor, so the soft limit of 1024 is soon reached.
 void raiseFileLimit() {
     rlimit limit = {};
     if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == limit.rlim_max) return;
@@ -81,7 +81,7 @@ sigset_t blockSignals() {
     return signals;
 }
 
-// Waits for the first signal of the set; SIGUSR1 is how the node's own threads wake the main one.
+// Waits for any signal in the set. The node's own threads use SIGUSR1 to wake the main thread.
 int waitForSignal(const sigset_t& signals) {
     int received = 0;
     while (sigwait(&signals, &received) != 0 || received == SIGHUP) {
@@ -89,7 +89,7 @@ int waitForSignal(const sigset_t& signals) {
     return received;
 }
 
-// From now on a second signal ends the process at once.
+// From now on, a second signal terminates the process immediately.
 void endAtNextSignal(const sigset_t& signals) {
     std::thread([signals] {
         int received = SIGUSR1;
@@ -98,7 +98,8 @@ void endAtNextSignal(const sigset_t& signals) {
     }).detach();
 }
 
-// Names are looked up and other members asked before anything is written: SIGINT and SIGTERM need not wait for that.
+// While names are resolved and other members are queried, nothing has been written, so SIGINT and SIGTERM may terminate
+// the process immediately.
 class MayEndAtOnce {
 public:
     MayEndAtOnce() {
@@ -117,8 +118,7 @@ private:
     sigset_t m_signals;
 };
 
-// What the other members know of the cluster, before the first start. Its URLs are written there as `config` has them
-// afterwards.
+// Fetches the membership from the other members before the first start, and updates `config` to match its URLs.
 base::Result<node::Membership> askOthers(node::Config& config) {
     const MayEndAtOnce mayEnd;
     const auto warn = [](const std::string& line) { printError("warning: " + line); };
@@ -129,7 +129,7 @@ base::Result<node::Membership> askOthers(node::Config& config) {
     return existing;
 }
 
-// --memory-mlock. With MCL_ONFAULT: the store's address space is far larger than the store.
+// Implements --memory-mlock. MCL_ONFAULT is needed because the store's address space is far larger than its data.
 void lockMemory() {
     if (mlockall(MCL_CURRENT | MCL_ONFAULT) == 0) return;
     printError(std::string("warning: --memory-mlock has no effect: ") + std::strerror(errno) +
@@ -174,10 +174,10 @@ int run(node::Config config, const sigset_t& signals) {
     });
 
     rpc::NodeServers servers(node, transport, config);
-    const base::Status started = servers.start();  // before the node says that it serves clients
+    const base::Status started = servers.start();  // before the node reports that it is serving
     if (started) {
         node.start(&servers.loopThread());
-        // Anyone may send SIGUSR1; it counts only when the node has said why.
+        // Anyone can send SIGUSR1, so it only counts once the node has recorded an error.
         while (waitForSignal(signals) == SIGUSR1 && !fatal.happened.load(std::memory_order_acquire)) {
         }
     } else {
@@ -191,15 +191,15 @@ int run(node::Config config, const sigset_t& signals) {
     int code = started ? 0 : kExitCannotRun;
     if (started && fatalEnd) {
         printError(fatal.error.text);
-        // Removed from the cluster: the member did what it was told.
+        // Being removed from the cluster is not a failure.
         if (fatal.error.code != base::Errc::aborted) code = kExitCannotRun;
     }
     if (!ended) std::quick_exit(code);
     return code;
 }
 
-// Each thread's heap would give memory back and ask for it again with every burst of requests. The second is what the
-// first would otherwise pin at 128 KiB.
+// Otherwise each thread's heap would release memory and request it again with every burst of requests. Setting the
+// first limit would pin the second at 128 KiB, so both are set.
 void keepFreedMemory() {
     mallopt(M_TRIM_THRESHOLD, 8 << 20);
     mallopt(M_MMAP_THRESHOLD, 4 << 20);

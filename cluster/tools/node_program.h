@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// One member of a cluster, as a program. Exit codes: 0 stopped as asked or removed from the cluster, 1 cannot run (the
-// text says what, where and what to do), 2 bad flags.
+// This function runs one cluster member as a program. It exits with 0 when stopped or removed from the cluster, 1 if it
+// cannot run (with a message that says why), and 2 for invalid flags.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -15,11 +15,11 @@
 namespace raftarium::tools {
 
 struct NodeProgram {
-    // Looks at the settings, and may change them, before anything is done with them. May be empty.
+    // An optional hook that may inspect and change the configuration before it is used.
     std::function<base::Status(node::Config&)> prepare;
 };
 
-// `arguments`: without the program's name.
+// `arguments` excludes the program name.
 int runNode(std::vector<std::string> arguments, const NodeProgram& program = {});
 
 }  // namespace raftarium::tools

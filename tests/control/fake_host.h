@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Stands in for the machine when a part of the supervisor is tested: no process is started. What it is asked to launch
-// runs at once, listens at its admin socket, and obeys signals.
+// FakeHost replaces real processes in the supervisor's tests. A launched fake process runs immediately, listens on its
+// admin socket and responds to signals.
 #pragma once
 
 #include "cluster/control/socket/line_socket.h"
@@ -19,7 +19,7 @@ namespace raftarium::control::testing {
 
 class FakeHost final : public ProcessHost {
 public:
-    std::optional<base::Error> refuses;  // the next launches
+    std::optional<base::Error> refuses;  // if set, launches fail with this error
     bool heedsTerm = true;
 
     base::Status launch(Command command) override {
@@ -67,7 +67,7 @@ public:
         return true;
     }
 
-    // The process ends by itself.
+    // Simulates the process exiting by itself.
     void end(pid_t pid, int exitCode, int signal = 0) {
         std::function<void(int, int)> exited;
         {
@@ -80,7 +80,7 @@ public:
         exited(exitCode, signal);
     }
 
-    // All signals so far: "15 18".
+    // Returns the signals sent since the last call, such as "15 18".
     std::string takeSignals() {
         const std::lock_guard lock(m_mutex);
         return std::exchange(m_signals, {});

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The members of a cluster as their API tells of them and changes them, without any server.
+// FakeMembers implements a cluster's membership API without a server.
 #pragma once
 
 #include "cluster/base/api_error.h"
@@ -29,7 +29,7 @@ public:
         const std::lock_guard lock(m_mutex);
         return m_members;
     }
-    // What the next changes are answered, in this order; `done`: the change is made all the same.
+    // Queues an error for the next change. If `done` is set, the change is applied anyway.
     void answerNext(base::Error error, bool done = false) {
         const std::lock_guard lock(m_mutex);
         m_answers.push_back({std::move(error), done});
@@ -88,7 +88,7 @@ private:
             return std::pair(client::Header(), m_of.now());
         }
 
-        // Not asked here.
+        // The tests do not use these methods.
         base::Result<client::RangeResult> range(const std::string&, const client::RangeOptions&) override {
             return no();
         }

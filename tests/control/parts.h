@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The parts of a supervisor on a machine that starts no processes, for a cluster in a directory of its own.
+// This fixture builds a supervisor's components on a FakeHost, for a cluster in a temporary directory.
 #pragma once
 
 #include "cluster/control/controller.h"
@@ -18,7 +18,7 @@
 
 namespace raftarium::control::testing {
 
-// Must be made before any other part.
+// This must be constructed before the other components.
 struct OwnDirectory {
     OwnDirectory() {
         qputenv("XDG_DATA_HOME", directory.path().toUtf8());
@@ -36,7 +36,7 @@ public:
     }
     ~Parts() { table.end(); }
 
-    // The process changes so far: "n1 starting, n1 running".
+    // Returns the process state changes so far, such as "n1 starting, n1 running".
     std::string told() const {
         const std::lock_guard lock(m_mutex);
         return m_told;

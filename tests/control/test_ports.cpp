@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Which ports nodes get, and that tests beside each other get different ones.
+// These tests check how ports are assigned to nodes, and that concurrent tests get different ones.
 #include "cluster/control/spec/ports.h"
 #include "tests/ports/free_ports.h"
 #include "tests/runner/claims.h"

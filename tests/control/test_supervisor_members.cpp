@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Who is in the cluster, as its API, its spec and the processes have it; without any process or server.
+// These tests check that the API, the spec and the processes agree on the membership. They use no real processes.
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/members.h"
 #include "tests/control/fake_members.h"
@@ -21,7 +21,7 @@ using observe::ProcessState;
 class TestSupervisorMembers : public QObject {
     Q_OBJECT
 
-    // All run, and n1 leads.
+    // All nodes are running, and n1 is the leader.
     struct Cluster : Parts {
         explicit Cluster(int nodes) : Parts(nodes) {
             std::vector<client::MemberInfo> list;
@@ -33,12 +33,12 @@ class TestSupervisorMembers : public QObject {
                 table.serves(i, 1, {});
             }
             api.set(std::move(list));
-            api.onRemoved = [this](std::uint64_t id) {  // it hears of it, and ends
+            api.onRemoved = [this](std::uint64_t id) {  // the removed member exits
                 for (const NodeEntry& node : table.nodes())
                     if (node.spec.id == id) host.end(node.pid, 0);
             };
         }
-        // The members as the spec and as the API have them are the same.
+        // Returns whether the spec and the API list the same members.
         bool agrees() const {
             std::vector<std::uint64_t> written, known;
             for (const NodeSpec& node : readSpec(table.spec().directory).value().nodes) written.push_back(node.id);
@@ -69,13 +69,13 @@ private slots:
         QVERIFY(std::find(arguments.begin(), arguments.end(), "--initial-cluster-state=existing") != arguments.end());
         QVERIFY(cluster.members.promote("n4").ok());
         QVERIFY(std::ranges::none_of(cluster.api.now(), &client::MemberInfo::learner));
-        // Its name is not used again.
+        // Its name is not reused.
         QVERIFY(cluster.members.remove("n4").ok());
         QVERIFY(cluster.agrees());
         QCOMPARE(cluster.members.add(false).value(), std::string("n5"));
     }
 
-    // An answer that got lost is no refusal: the members are asked whether it was done.
+    // A lost response is not a rejection: the member list shows whether the change was applied.
     void aLostAnswerIsLookedUp() {
         Cluster cluster(3);
         cluster.api.answerNext({base::Errc::timeout, "no answer"}, true);
@@ -94,7 +94,7 @@ private slots:
         QCOMPARE(cluster.api.asked(), 3);
         cluster.api.answerNext(base::makeError(base::ApiError::learnerNotReady));
         QVERIFY(base::isApiError(cluster.members.promote("n2").error(), base::ApiError::learnerNotReady));
-        // With one stopped, nobody waits for what cannot come.
+        // With a node stopped, the change must not wait for all voters to connect.
         QVERIFY(cluster.processes.stop("n3").ok());
         cluster.api.answerNext(base::makeError(base::ApiError::unhealthy));
         QVERIFY(base::isApiError(cluster.members.promote("n2").error(), base::ApiError::unhealthy));
@@ -109,7 +109,7 @@ private slots:
         QVERIFY(now.spec.id != before.id && now.spec.peerPort == before.peerPort);
         QVERIFY(!std::filesystem::exists(before.dataDir + "/member"));
         QCOMPARE(now.state, ProcessState::starting);
-        QVERIFY(!cluster.members.wipe("*").ok());  // they run
+        QVERIFY(!cluster.members.wipe("*").ok());  // the nodes are running
         QVERIFY(cluster.processes.stopAll().ok());
         QVERIFY(cluster.members.wipe("*").ok());
         QVERIFY(!cluster.table.spec().reconfigured);
@@ -131,7 +131,7 @@ private slots:
         const auto copied = cluster.members.checkpoint("copy");
         QVERIFY2(copied.ok(), copied ? "" : copied.error().text.c_str());
         QCOMPARE(cluster.stateOf("n1"), ProcessState::running);
-        QCOMPARE(cluster.stateOf("n2"), ProcessState::paused);  // as it was
+        QCOMPARE(cluster.stateOf("n2"), ProcessState::paused);  // unchanged
         QVERIFY(readSpec(clusterDirectory("copy")).ok());
     }
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The table of nodes and what starts and ends their processes, without any process.
+// These tests check the node table and the starting and stopping of nodes. They use no real processes.
 #include "tests/control/parts.h"
 #include "tests/runner/test_class.h"
 
@@ -23,7 +23,7 @@ private slots:
         QCOMPARE(parts.stateOf("n1"), ProcessState::starting);
         QCOMPARE(parts.processes.start("n1").error().code, base::Errc::exists);
         parts.table.serves(0, 1, {});
-        parts.table.serves(0, 1, {});  // no news
+        parts.table.serves(0, 1, {});  // no change, so no event
         QVERIFY(parts.processes.pause("n1").ok());
         QCOMPARE(parts.processes.pause("n1").error().code, base::Errc::exists);
         QVERIFY(parts.processes.resume("n1").ok());
@@ -67,7 +67,7 @@ private slots:
         QVERIFY(parts.table.at(0).text.english().starts_with("exited with 3"));
     }
 
-    // Whoever waits for an end does not take a later start for the process that he waits for.
+    // A caller waiting for a process to exit must not mistake a later process for it.
     void anEndIsSeenAlsoBehindTheNextStart() {
         Parts parts(1);
         QVERIFY(parts.processes.start("n1").ok());
@@ -76,7 +76,7 @@ private slots:
         parts.host.end(first[0].second.pid, 0);
         QVERIFY(parts.processes.start("n1").ok());
         QVERIFY(parts.table.awaitEnd(first, std::chrono::milliseconds(1)));
-        // What is told of the first start does not count for the second.
+        // A report about the first start must not affect the second.
         parts.table.serves(0, first[0].second.starts, {});
         QVERIFY(!parts.table.paused(0, first[0].second.starts));
         QCOMPARE(parts.stateOf("n1"), ProcessState::starting);
@@ -90,10 +90,10 @@ private slots:
         other.join();
         QVERIFY(parts.table.changes() > seen);
         parts.table.end();
-        parts.table.awaitChange(parts.table.changes(), std::nullopt);  // nobody waits any more
+        parts.table.awaitChange(parts.table.changes(), std::nullopt);  // returns immediately after shutdown
     }
 
-    // The spec decides who is there; an index stays that of its node.
+    // The spec determines which nodes exist, and a node's index never changes.
     void nodesComeAndGoWithTheSpec() {
         Parts parts(3);
         QVERIFY(parts.table

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What nodes are told, when they start, resume, and while they run; without any process.
+// These tests check which settings nodes receive when they start, resume and run. They use no real processes.
 #include "cluster/control/supervisor/settings.h"
 #include "tests/control/parts.h"
 #include "tests/control/patience.h"
@@ -51,14 +51,14 @@ private slots:
         QCOMPARE(parts.of("n2").paces, 0);
     }
 
-    // What changes while a node is being told everything reaches it as well.
+    // A change made while a node is receiving its initial settings must reach it too.
     void aChangeMeanwhileIsNotLost() {
         Told parts(1);
         std::atomic<bool> first = true;
         parts.access.control = [&, make = parts.access.control](const std::string& address) {
             auto client = make(address);
             if (!first.exchange(false)) return client;
-            // Told now is the pace of before: the node does not count as running yet.
+            // This call carries the old pace, because the node is not marked as running yet.
             (void)client->setPace({});
             (void)parts.settings->setPace(paceOf(PacePreset::paper));
             return client;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the programs of commit c8712e6 left on a disk: three members with snapshots, a compacted history and a lease,
-// and a recording of them. n2 was killed before the last write, n1 after it; n3 was stopped in good order.
+// This test opens data written by commit c8712e6: three members with snapshots, a compacted history and a lease, and a
+// recording. n2 was killed before the last write, n1 after it, and n3 was stopped gracefully.
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
@@ -28,7 +28,7 @@ private slots:
         const auto spec = control::readSpec(m_unpacked.filePath("earlier").toStdString());
         VERIFY_OK(spec);
         VERIFY_OK(control::makeDirectory(control::clustersDirectory()));
-        VERIFY_OK(control::copyCluster(*spec, "demo"));  // the same files, on ports that are free
+        VERIFY_OK(control::copyCluster(*spec, "demo"));  // the same files, on free ports
         auto opened = control::openCluster("demo", fixture.program);
         VERIFY_OK(opened);
         fixture.cluster = std::move(*opened);
@@ -42,7 +42,7 @@ private slots:
         const auto hash = client->hashKv(0);
         VERIFY_OK(hash);
         QCOMPARE(hash->header.revision, 27);
-        QCOMPARE(hash->hash, 3632341083U);  // as that version said
+        QCOMPARE(hash->hash, 3632341083U);  // as reported by that version
         const auto leases = client->leases();
         VERIFY_OK(leases);
         QCOMPARE(leases->size(), 1U);
@@ -59,7 +59,7 @@ private slots:
         VERIFY_OK(read);
         QVERIFY(!read->cut);
         QCOMPARE(read->cluster, std::string("earlier"));
-        QCOMPARE(read->events.size(), 1976U);  // as that version said
+        QCOMPARE(read->events.size(), 1976U);  // as reported by that version
     }
 
 private:

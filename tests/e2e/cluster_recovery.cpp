@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A local cluster after a disaster: restored from a snapshot, or left to its last survivor.
+// These tests recover a local cluster from a disaster, using a snapshot or its last surviving node.
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/runner/test_class.h"
 

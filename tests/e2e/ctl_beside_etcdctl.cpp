@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl, called etcdctl and etcdutl, beside those of etcd 3.5: every command and flag (ctl/table.py) on servers
-// of both kinds; and the page of an etcd course, as typed, with both kinds of tools.
+// These tests compare raftariumctl, invoked as etcdctl and etcdutl, with etcd 3.5's tools. They run every command and
+// flag (ctl/table.py) against both kinds of server, and the commands of an etcd course with both sets of tools.
 #include "tests/e2e/node_cluster.h"
 #include "tests/e2e/peers.h"
 #include "tests/runner/test_class.h"

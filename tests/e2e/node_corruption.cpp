@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A member whose store differs from the others': how it is found, by members of ours and of real etcd, and what works
-// while the alarm CORRUPT is on.
+// These tests check how Raftarium and etcd members detect a corrupt store, and what works during a CORRUPT alarm.
 #include "tests/e2e/mixed_cluster.h"
 #include "tests/e2e/node_api.h"
 #include "tests/e2e/peers.h"
@@ -15,7 +14,7 @@ using namespace raftarium::e2e;
 
 namespace {
 
-// Three members; that at `damaged` has another value of "b" than the others when this returns, and does not run.
+// Returns three members. The one at index `damaged` is stopped and has a different value for "b".
 std::unique_ptr<NodeCluster> damagedCluster(const QString& members, int damaged, const QStringList& flags) {
     auto cluster = startMixed(members, flags);
     if (!cluster->waitHealthy()) return nullptr;
@@ -57,18 +56,18 @@ private slots:
         QVERIFY2(cluster->waitEnded(2), cluster->log(2));
         QCOMPARE(cluster->exitCode(2), 1);
         QVERIFY2(cluster->log(2).contains("this member's store differs from the store of n"), cluster->log(2));
-        // A sound one starts with the flag.
+        // A healthy member starts with the flag.
         cluster->terminate(1);
         cluster->start(1);
         QVERIFY2(cluster->waitHealthy(), logsOf(*cluster));
-        // The damaged one starts without it.
+        // The corrupt member starts without it.
         cluster->setEnvironment(QStringLiteral("ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK"), QString());
         cluster->start(2);
         QVERIFY2(cluster->waitHealthy(), logsOf(*cluster));
         QVERIFY(!sameStore(cluster->endpoints()));
     }
 
-    // Whoever leads raises the alarm; the damaged one is of ours.
+    // The leader raises the alarm, whichever kind it is. The corrupt member is a Raftarium node.
     void theLeaderFindsOut_data() {
         QTest::addColumn<QString>("members");
         QTest::addColumn<QStringList>("flags");
@@ -89,10 +88,10 @@ private slots:
         const int damaged = static_cast<int>(members.lastIndexOf('o'));
         const auto cluster = damagedCluster(members, damaged, flags);
         QVERIFY(cluster != nullptr);
-        // No member is healthy for etcdctl once the alarm is on.
+        // etcdctl reports every member as unhealthy during the alarm.
         cluster->start(damaged);
         QVERIFY2(moveLeaderTo(*cluster, 0), logsOf(*cluster));
-        // Right behind a compaction the hashes of whole stores cannot be compared, in etcd neither.
+        // As in etcd, the hashes of whole stores cannot be compared right after a compaction.
         if (flags != QStringList{"--experimental-corrupt-check-time=1s"}) cluster->ctl(0, {"compact", "4"});
         QVERIFY2(waitUntil([&] {
                      return cluster->ctl(0, {"alarm", "list"}).out == "alarm:CORRUPT \n";
@@ -104,7 +103,7 @@ private slots:
         QVERIFY(cluster->ctl(other, {"get", "a"}).out.contains("value"));
     }
 
-    // Answers under the alarm are those of a real etcd, of either level.
+    // Responses during the alarm match those of both etcd versions.
     void whatWorksUnderTheAlarm_data() {
         QTest::addColumn<QString>("etcd");
         QTest::newRow("3.4") << "e";

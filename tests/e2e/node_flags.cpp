@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A member started by the line that kubeadm writes into the manifest of etcd, and asked as Kubernetes asks it.
+// These tests start a member with the command line from kubeadm's etcd manifest, and query it as Kubernetes does.
 #include "tests/e2e/node_cluster.h"
 #include "tests/e2e/peers.h"
 #include "tests/runner/test_class.h"
@@ -15,7 +15,7 @@ using namespace raftarium::e2e;
 
 namespace {
 
-// Of kubeadm 1.33, and what 1.34 has in the place of two of its flags. PLACEHOLDERS stand for addresses and paths.
+// These are kubeadm 1.33's flags, and 1.34's replacements for two of them. Addresses and paths are PLACEHOLDERS.
 const char* const kCommon =
     "--advertise-client-urls=https://127.0.0.1:CLIENT --cert-file=PKI/server.pem --client-cert-auth=true "
     "--data-dir=DATA --initial-advertise-peer-urls=https://127.0.0.1:PEER --initial-cluster=cp1=https://127.0.0.1:PEER "
@@ -73,7 +73,7 @@ private slots:
         QVERIFY2(serves, said);
         QCOMPARE(live + ready + health, 0);
         QCOMPARE(member.exitCode(), 0);
-        // Nothing in the line is left undone.
+        // No flag is ignored.
         QVERIFY2(!said.contains("warning"), said);
     }
 };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The JSON gateway, asked by curl as a real etcd beside it (gateway/gateway_suite.py), and signed tokens, which a
-// member of etcd takes from ours, and ours from it (gateway/token_suite.py).
+// These tests compare the JSON gateway with etcd's, using curl (gateway/gateway_suite.py), and check that Raftarium and
+// etcd accept each other's signed tokens (gateway/token_suite.py).
 #include "tests/e2e/node_cluster.h"
 #include "tests/e2e/peers.h"
 #include "tests/runner/test_class.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// --force-new-cluster: the last survivor of a cluster goes on alone, with its data. The same is done to real etcd.
+// These tests check that --force-new-cluster lets the last survivor continue alone with its data, as in etcd.
 #include "tests/e2e/mixed_cluster.h"
 #include "tests/e2e/node_api.h"
 #include "tests/e2e/peers.h"
@@ -14,7 +14,7 @@ using namespace raftarium::e2e;
 namespace {
 
 struct Outcome {
-    QByteArray members;  // without ids, which differ by the ports
+    QByteArray members;  // without IDs, which depend on the ports
     QByteArray keys;
     bool sameId = false;
     bool sameHash = false;
@@ -29,7 +29,7 @@ private slots:
 
     void theLastOneGoesOn_data() {
         QTest::addColumn<QString>("members");
-        // The survivor is the last one.
+        // The last member is the survivor.
         for (const char* members : {"ooo", "ffo", "fff"}) QTest::newRow(members) << QString::fromLatin1(members);
     }
     void theLastOneGoesOn() {
@@ -52,7 +52,7 @@ private:
             return holds;
         };
         if (!check(cluster->waitHealthy(), "no cluster")) return out;
-        // A member that serves may still look for its leader.
+        // A member that is serving may not have found its leader yet.
         const auto put = [&](int member, const QString& key, const QString& value) {
             return waitUntil([&] { return cluster->ctl(member, {"put", key, value}).out == "OK\n"; });
         };
@@ -62,7 +62,7 @@ private:
         const auto hash = hashKv(cluster->endpoint(2));
         cluster->kill(0);
         cluster->kill(1);
-        // A killed etcd may forget that its last entry was committed: it keeps that in memory until its next write.
+        // A killed etcd may forget that its last entry was committed, because it only saves that with its next write.
         if (members[2] == 'f')
             cluster->terminate(2);
         else
@@ -73,7 +73,7 @@ private:
         if (!check(cluster->waitHealthy(), "the survivor does not serve")) return out;
         const auto later = hashKv(cluster->endpoint(2));
         out.sameHash = hash && later && hash->hash() == later->hash();
-        // Again without the flag, as its users are told.
+        // Restart without the flag, as users are advised to.
         cluster->terminate(2);
         cluster->setEnvironment(QStringLiteral("ETCD_FORCE_NEW_CLUSTER"), QString());
         cluster->start(2);
@@ -85,7 +85,7 @@ private:
             const QList<QByteArray> parts = line.split(',');
             if (parts.size() == 6) out.members += (parts[1] + parts[2] + parts[5] + "\n").mid(1);
         }
-        // One of the old members comes back, and is told that it is none any more.
+        // One of the old members returns and learns that it has been removed.
         if (members[0] == 'o') {
             cluster->start(0);
             check(waitUntil([&] { return cluster->log(0).contains("removed from the cluster"); }),

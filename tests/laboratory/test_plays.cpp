@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Every schedule that comes with the program, on real processes: without its rule the light turns red that it names,
-// with the rule all stay as they should. RAFTARIUM_LONG=1 plays each 20 times.
+// These tests play every built-in schedule on real processes. Without its rule, the schedule's safety check must fail;
+// with the rule, all checks must pass. RAFTARIUM_LONG=1 plays each one 20 times.
 #include "cluster/laboratory/choice.h"
 #include "cluster/laboratory/player.h"
 #include "cluster/schedule/library.h"
@@ -61,7 +61,7 @@ private slots:
         }
     }
 
-    // Each step lasts longer than a leader's round over its leases.
+    // Each step lasts longer than the interval of the leader's lease check.
     void nobodySendsWhatNoStepAskedFor() {
         const auto slow = laboratory::playOnce(*schedule::scheduleCalled("leads-on"), {.messageMs = 600});
         QVERIFY(slow.ok());
@@ -131,7 +131,7 @@ private:
         return {};
     }
     QTemporaryDir m_directory;
-    // The first step that comes out otherwise with the rule, and how its sentence begins.
+    // The first step that differs with the rule, and the start of its description.
     const std::map<std::string, std::pair<std::size_t, QString>> m_differences{
         {"applied-too-early", {1, "n1 has x = 1 in its log"}},
         {"check-quorum", {2, "n1 steps down"}},

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The player's own code as a program of this machine: what it says of a recording must be what a browser says.
-// Usage: answer_states RECORDING BEGIN_NS    with instants on stdin, one a line; prints the state at each.
+// This program is a native build of the player's code, whose output must match the browser's.
+// Usage: answer_states RECORDING BEGIN_NS    reads one time per line from stdin, and prints the state at each
 #include "gui/page/player/session.h"
 
 #include <cstdlib>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A session as an HTML file: what is in it, and that a browser says the same of it as this machine.
+// These tests check the contents of an exported HTML page, and that a browser shows the same states as native code.
 #include "cluster/observe/history.h"
 #include "cluster/observe/trace/event_writer.h"
 #include "cluster/observe/trace/stretch.h"
@@ -73,7 +73,7 @@ private slots:
 private:
     QString path(const char* name) const { return m_folder.filePath(QLatin1String(name)); }
     std::string recording() const { return path("demo.raftrace").toStdString(); }
-    // What the browser says to these expressions; it has no network.
+    // Evaluates these expressions in a browser that has no network access.
     QJsonObject browse(const QString& page, const QStringList& expressions) const;
     bool save(const QString& to, const std::string& page) const {
         QFile file(to);
@@ -106,7 +106,8 @@ void TestPage::textsOfUsersStayText() {
 void TestPage::aStretchBeginsWithItsState() {
     History whole;
     whole.append(m_events);
-    for (const TimeNs after : {4'000'000'000, 8'000'000'000, 13'000'000'000}) {  // calm, a member dead, divided
+    for (const TimeNs after :
+         {4'000'000'000, 8'000'000'000, 13'000'000'000}) {  // healthy, one member down, partitioned
         const TimeNs fromNs = m_beginNs + after;
         auto reader = TraceReader::open(recording());
         QVERIFY(reader.ok());
@@ -154,9 +155,9 @@ void TestPage::valuesAreLeftOutUnlessAskedFor() {
         const auto page = page::pageOfFile(recording(), options);
         return page.ok() && page->find("\"values\":true") != std::string::npos;
     };
-    QVERIFY(values({}));  // those of a lesson are its own
+    QVERIFY(values({}));  // a lesson's own values are included
     QVERIFY(!values(from(0, false)));
-    QVERIFY(!values(from(14'000'000'000, {})));  // no lesson was taken then
+    QVERIFY(!values(from(14'000'000'000, {})));  // no lesson was running at that time
     QVERIFY(values(from(14'000'000'000, true)));
 }
 
@@ -173,7 +174,7 @@ void TestPage::pagesCarryLicenseNotices() {
 void TestPage::whatIsTooLargeIsRefused() {
     page::PageContent content;
     content.recording.resize(40U << 20);
-    QRandomGenerator random(1);  // so that it cannot be packed
+    QRandomGenerator random(1);  // random data does not compress
     for (char& byte : content.recording) byte = static_cast<char>(random.generate());
     const auto page = page::pageOf(content);
     QVERIFY(!page.ok());
@@ -205,7 +206,7 @@ void TestPage::theBrowserSaysTheSame() {
     }
     expressions.append(QStringLiteral("document.title"));
     expressions.append(QStringLiteral("document.querySelectorAll('img').length"));
-    // A hundred faults, each with its end: none is left out.
+    // All 100 faults and their recoveries must be listed.
     expressions.append(
         QStringLiteral("sentencesOf({captions: [], marks: []}, Array.from({length: 200}, "
                        "(_, i) => ({at: i * 1e9, severity: 2 - i % 2, text: ''}))).length"));
@@ -253,7 +254,7 @@ void TestPage::noAnswerStandsBeforeItsQuestion() {
     QCOMPARE(said[QStringLiteral("results")].toArray(), QJsonArray({"Who writes?", "Who writes?", "The larger side."}));
 }
 
-// The page that stands first in the README opens with today's browser and reader.
+// The demo page linked from the README must open with the current browser and reader.
 void TestPage::theOpenerPlays() {
     const QString opener = QStringLiteral(RAFTARIUM_OPENER);
     const QByteArray page = readAll(opener);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What people type, as the commands get it; and with which code each program ends.
+// These tests check how command lines are normalized, and which exit code each program returns.
 #include "cluster/base/api_error.h"
 #include "cluster/tools/ctl/ctl_check.h"
 #include "cluster/tools/ctl/ctl_command.h"
@@ -23,7 +23,7 @@ private slots:
             QTest::newRow(typed) << ours << spelled;
         };
         row("get a", "get a");
-        row("comp 5", "comp 5");  // compaction, or completion
+        row("comp 5", "comp 5");  // ambiguous: compaction or completion
         row("compact 5", "compact 5");
         row("snap sav f", "snapshot save f");
         row("-w json mem li", "-w json member list");

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What is done to keys, to leases and to the store, through the API of the running members. It needs no supervisor,
-// only what is known of the cluster at the moment.
+// StoreActions performs actions on keys, leases and the store through the API of the running members. It needs no
+// supervisor, only a snapshot of the cluster's status.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -20,18 +20,18 @@ class StoreActions {
 public:
     using Outcome = base::Result<ActionOutcome>;
 
-    // The access must outlive this.
+    // `access` must outlive this object.
     StoreActions(ClusterStatus status, const NodeAccess& access) : m_status(std::move(status)), m_access(access) {}
 
     Outcome perform(const Put& action) const;
     Outcome perform(const DeleteKey& action) const;
     Outcome perform(const KeepVersions& action) const;
     Outcome perform(const EditKey& action) const;
-    // Of many keys: many_keys.cpp.
+    // Actions on many keys, implemented in many_keys.cpp.
     Outcome perform(const PutBackKeys& action) const;
     Outcome perform(const DeleteKeys& action) const;
     Outcome perform(const ImportKeys& action) const;
-    // Of leases and of the store as a whole: store_upkeep.cpp.
+    // Actions on leases and on the whole store, implemented in store_maintenance.cpp.
     Outcome perform(const GrantLease& action) const;
     Outcome perform(const RenewLease& action) const;
     Outcome perform(const PutWithLease& action) const;
@@ -42,8 +42,8 @@ public:
 
 private:
     using Client = base::Result<std::unique_ptr<client::EtcdClient>>;
-    Client keyClient() const;  // of the running nodes, the leader first
-    // For work on the whole store, which may take long; of this node alone, unless it is empty.
+    Client keyClient() const;  // connects to the running nodes, leader first
+    // Returns a client with a long timeout for maintenance. If `node` is not empty, it connects to that node only.
     Client storeClient(const std::string& node) const;
 
     const ClusterStatus m_status;
@@ -56,7 +56,7 @@ concept StoreAction = requires(const StoreActions& store, const T& action) {
     store.perform(action);
 };
 
-// A lease as people write it: its id in hex.
+// Parses a lease ID in hex.
 base::Result<std::int64_t> leaseOf(const std::string& text);
 base::Result<ActionOutcome> outcomeAt(const base::Result<client::Header>& header);
 

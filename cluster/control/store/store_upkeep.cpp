@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What is done to the store as a whole, and to leases: through the API of the running members.
+// This file implements the lease and maintenance actions of StoreActions.
 #include "cluster/control/store/servers.h"
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/why_not.h"
@@ -9,7 +9,7 @@
 namespace raftarium::control {
 namespace {
 
-constexpr std::int64_t kUpkeepWithinMs = 120'000;  // rows of a large store are removed, or copied into a new file
+constexpr std::int64_t kUpkeepWithinMs = 120'000;  // compacting or defragmenting a large store is slow
 
 }  // namespace
 

@@ -16,7 +16,7 @@ bool sameNodes(const std::vector<NodeSpec>& a, const std::vector<NodeSpec>& b) {
     });
 }
 
-// Ours, then the others as their API lists them: those that are known in their old places, new ones behind.
+// Returns our nodes, then the remote members. Known members keep their positions, and new ones are appended.
 std::vector<NodeSpec> nodesWith(const std::vector<client::MemberInfo>& members, const std::vector<NodeSpec>& before) {
     std::vector<NodeSpec> nodes = before;
     std::erase_if(nodes, [](const NodeSpec& node) { return node.isForeign(); });
@@ -27,7 +27,7 @@ std::vector<NodeSpec> nodesWith(const std::vector<client::MemberInfo>& members, 
     std::stable_sort(others.begin(), others.end(),
                      [&](const NodeSpec& a, const NodeSpec& b) { return place(a) < place(b); });
     for (NodeSpec& other : others)
-        if (nodes.size() < kNodesMax) nodes.push_back(std::move(other));  // no more can be shown
+        if (nodes.size() < kNodesMax) nodes.push_back(std::move(other));  // the app cannot show more
     return nodes;
 }
 
@@ -37,7 +37,7 @@ void noteForeign(NodeTable& table, const ForeignMembers& seen) {
     const std::vector<NodeSpec> before = table.spec().nodes;
     if (!seen.members.empty()) {
         const std::vector<NodeSpec> now = nodesWith(seen.members, before);
-        // If it cannot be written, the next look tries again.
+        // If the spec cannot be written, the next poll retries.
         if (!sameNodes(now, before)) (void)table.changeSpec([&](ClusterSpec& spec) { spec.nodes = now; });
     }
     for (const NodeSpec& node : table.spec().nodes) {

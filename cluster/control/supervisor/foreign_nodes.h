@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// In a cluster of others: who of them answers, and who joins and leaves.
+// These functions track the members of a remote cluster: which are reachable, and which join or leave.
 #pragma once
 
 #include "cluster/control/join/foreign_members.h"
@@ -12,10 +12,11 @@
 
 namespace raftarium::control {
 
-// Writes into the table what was seen of the others.
+// Records the observed state of the remote members in the table.
 void noteForeign(NodeTable& table, const ForeignMembers& seen);
 
-// Looks from time to time, until it is destroyed; null in a cluster of our own. The table must outlive it.
+// Polls the remote members until the result is destroyed. Returns null for a local cluster. `table` must outlive the
+// result.
 std::unique_ptr<ForeignWatch> watchForeign(NodeTable& table, const NodeAccess& access);
 
 }  // namespace raftarium::control

@@ -18,15 +18,15 @@ namespace {
 
 constexpr std::chrono::seconds kHealthyWithin{20};
 constexpr std::chrono::milliseconds kAskAgainAfter{200};
-constexpr std::int64_t kChangeWithinMs = 10'000;  // longer than a member takes before it gives up a change itself
+constexpr std::int64_t kChangeWithinMs = 10'000;  // longer than a member's own timeout for the change
 
-// Whether the change may have been made although an error came back.
+// Returns whether the change may have been applied despite the error.
 bool unclear(const base::Error& error) {
     return (error.code == base::Errc::timeout || error.code == base::Errc::unavailable) &&
            !isApiError(error, ApiError::unhealthy);
 }
 
-// The answer; where it is unclear, what the members say now if one of them is as it should be.
+// Returns the response. If its outcome is unknown, returns the current member list if that shows the change.
 template <typename IsDone>
 MemberChanges::Members orAsSeen(client::EtcdClient& client, MemberChanges::Members answer, const IsDone& isDone) {
     if (answer || !unclear(answer.error())) return answer;

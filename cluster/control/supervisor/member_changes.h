@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Changes of the membership as an operator makes them: through the API of the running members, which may refuse for a
-// while.
+// MemberChanges changes the membership as an operator would: through the API of the running members, which may reject a
+// change for a while.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -20,13 +20,13 @@ class MemberChanges {
 public:
     using Members = base::Result<std::vector<client::MemberInfo>>;
 
-    // Table and access must outlive this.
+    // `table` and `access` must outlive this object.
     MemberChanges(NodeTable& table, const NodeAccess& access) : m_table(table), m_access(access) {}
 
-    // Asks the running members but `without`, the leader first. etcd allows a change when all voters were connected for
-    // five seconds, which is awaited if they all run.
+    // Sends the change to the running members except `without`, leader first. etcd only allows a change once all voters
+    // have been connected for five seconds, so this waits for that if they are all running.
     Members make(const std::string& without, const std::function<Members(client::EtcdClient&)>& change) const;
-    // These two look whether it was done where no clear answer came back.
+    // If the outcome is unknown, these two check the member list to see whether the change was applied.
     Members add(const std::string& peerUrl, bool learner) const;
     Members update(std::uint64_t id, const std::string& peerUrl) const;
 

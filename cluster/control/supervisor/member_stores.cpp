@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The part of Members that changes the stores of nodes that do not run.
+// This file implements the methods of Members that modify the stores of stopped nodes.
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/supervisor/members.h"
 #include "cluster/control/supervisor/store_tool.h"
@@ -32,7 +32,7 @@ void dropRestored(const ClusterSpec& spec) {
 
 }  // namespace
 
-// No node's data is touched before the new directories of all are whole.
+// No node's data is touched until the new directories of all nodes are complete.
 base::Status Members::restore(const std::string& snapshot) {
     const MutexLock lock(m_mutex);
     ClusterSpec spec = m_table.spec();

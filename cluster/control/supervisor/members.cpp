@@ -21,7 +21,7 @@ using observe::ProcessState;
 
 namespace {
 
-constexpr std::chrono::seconds kLeavesWithin{5};  // a member that hears of its removal ends a second later, by itself
+constexpr std::chrono::seconds kLeavesWithin{5};  // a removed member exits by itself after a second
 
 std::uint32_t nextNumber(const ClusterSpec& spec) {
     std::uint32_t next = spec.nextNode;
@@ -33,7 +33,7 @@ std::uint32_t nextNumber(const ClusterSpec& spec) {
     return next;
 }
 
-// Like the others, with ports and a directory of its own.
+// Returns a spec like those of the other nodes, with its own ports and directory.
 NodeSpec nodeLikeOthers(const ClusterSpec& spec, std::uint32_t number, const std::vector<std::uint16_t>& ports) {
     const NodeSpec& other = spec.nodes.front();
     NodeSpec node;
@@ -104,11 +104,11 @@ base::Status Members::promote(const std::string& name) {
     return {};
 }
 
-// Out of the membership, its process ended, its data deleted.
+// Removes the node from the membership, stops its process and deletes its data.
 base::Status Members::leave(const NodeEntry& node) {
     const auto removed =
         m_changes.make(node.spec.name, [&](client::EtcdClient& client) { return client.memberRemove(node.spec.id); });
-    // Somebody may have removed it already, with etcdctl say.
+    // The member may already have been removed, for example with etcdctl.
     if (!removed && removed.error().code != base::Errc::notFound) return removed.error();
     if (auto ended = m_processes.awaitLeave(node.spec.name, kLeavesWithin); !ended) return ended;
     return deleteData(node.spec.dataDir);
@@ -127,7 +127,7 @@ base::Status Members::remove(const std::string& name) {
     if (!written) return written;
     const std::string directory = m_table.spec().directory;
     for (const tls::CertificateFiles& own : {memberFiles(directory, name), peerFiles(directory, name)})
-        for (const std::string& file : {own.certFile, own.keyFile}) ::unlink(file.c_str());  // no other gets its name
+        for (const std::string& file : {own.certFile, own.keyFile}) ::unlink(file.c_str());  // its name is never reused
     return {};
 }
 
@@ -147,7 +147,7 @@ base::Status Members::forceNew(const std::string& name) {
     });
 }
 
-// As etcd's manual has it: the others learn the new URL first, then the member listens there.
+// As etcd's manual prescribes, the cluster learns the new URL before the member listens on it.
 base::Status Members::update(const std::string& name, std::uint16_t peerPort) {
     {
         const MutexLock lock(m_mutex);
@@ -188,7 +188,7 @@ base::Status Members::wipe(const std::string& name) {
     return runs ? m_processes.start(name) : base::Status{};
 }
 
-// Wiped in a running cluster: the old member goes, an empty one with a new id takes its name and addresses.
+// Replaces a wiped member of a running cluster with an empty one that has a new ID but the same name and addresses.
 base::Status Members::rejoin(std::size_t index) {
     const NodeEntry node = m_table.at(index);
     const NodeSpec& spec = node.spec;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Who is in the cluster: through the API of the running members, then the processes, the spec and the data directories.
-// One change at a time; calls block, from any thread.
+// Members changes the cluster's membership, and keeps the processes, the spec and the data directories in step with it.
+// Calls block, run one at a time, and are thread-safe.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -19,29 +19,30 @@ namespace raftarium::control {
 
 class Members {
 public:
-    // `changed`: the members that run are to be told of their links to a new one. All must outlive this.
+    // `changed` is called when the running members need link settings for a new member. All references must outlive
+    // this object.
     Members(NodeTable& table, Processes& processes, const NodeAccess& access, std::function<void()> changed)
         : m_table(table), m_processes(processes), m_changes(table, access), m_changed(std::move(changed)) {}
 
-    base::Result<std::string> add(bool learner);  // its name
+    base::Result<std::string> add(bool learner);  // returns the new node's name
     base::Status promote(const std::string& node);
     base::Status remove(const std::string& node);
-    base::Status update(const std::string& node, std::uint16_t peerPort);  // 0: a port that is free
-    base::Status wipe(const std::string& node);                            // "*": all
+    base::Status update(const std::string& node, std::uint16_t peerPort);  // 0 picks a free port
+    base::Status wipe(const std::string& node);                            // "*" wipes all nodes
 
-    // As action.h has them: RestoreCluster, ForceNewCluster, DamageStore.
+    // See RestoreCluster, ForceNewCluster and DamageStore in action.h.
     base::Status restore(const std::string& snapshot);
     base::Status forceNew(const std::string& node);
     base::Status damage(const std::string& node, const std::string& key);
 
-    // Copies the data of all nodes while they stand still (action.h: Checkpoint).
+    // Copies the data of all nodes while they are paused (see Checkpoint in action.h).
     base::Status checkpoint(const std::string& name);
 
 private:
     base::Status leave(const NodeEntry& node);
     base::Status rejoin(std::size_t index);
     base::Status wipeAll();
-    // The nodes there are now become the first members of a new cluster.
+    // Makes the current nodes the initial members of a new cluster.
     static void makeFirstMembers(ClusterSpec& spec);
     base::Status standStill(std::vector<std::string>& paused);
 
@@ -49,7 +50,7 @@ private:
     Processes& m_processes;
     const MemberChanges m_changes;
     const std::function<void()> m_changed;
-    Mutex m_mutex;  // one change at a time
+    Mutex m_mutex;  // serializes changes
 };
 
 }  // namespace raftarium::control

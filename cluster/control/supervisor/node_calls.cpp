@@ -17,7 +17,7 @@ using observe::ProcessState;
 
 namespace {
 
-// A second copy of what carries a client's write would write it again: it goes once.
+// A duplicate of a message that carries a client write would repeat the write, so it is delivered only once.
 bool goesOnce(const observe::Message& message, HeldAction action) {
     return action == HeldAction::duplicate && message.kind == observe::MessageKind::proposal;
 }
@@ -55,12 +55,12 @@ base::Status NodeCalls::transferLeadership(const std::string& to) const {
         if (node.removed || node.state != ProcessState::running) continue;
         const std::uint64_t leader = leaderSeenBy(node.spec, now.spec.credentials(), m_access);
         if (leader == 0) continue;
-        if (leader == targetId) return {};  // it leads already
+        if (leader == targetId) return {};  // already the leader
         const auto known = std::find_if(now.nodes.begin(), now.nodes.end(),
                                         [&](const NodeEntry& one) { return !one.removed && one.spec.id == leader; });
         if (known == now.nodes.end()) continue;
         const auto control = controlOf(*known);
-        if (!control) continue;  // what this node believes is old: ask the next
+        if (!control) continue;  // this node's view is stale, so try the next one
         if (auto done = (*control)->transferLeadership(targetId); !done) return done.error();
         return {};
     }
@@ -80,7 +80,7 @@ base::Result<std::vector<observe::Message>> NodeCalls::held() const {
         if (!state) {
             const auto index = m_table.find(node.spec.name);
             if (!index || m_table.at(*index).starts != node.starts || m_table.at(*index).pid == 0)
-                continue;  // it ended meanwhile, and what it held with it
+                continue;  // the node has exited, and its held messages are gone
             return state.error();
         }
         std::move(state->held.begin(), state->held.end(), std::back_inserter(out));
@@ -106,7 +106,7 @@ base::Result<ActionOutcome> NodeCalls::resolveHeld(const HeldName& message, Held
     const auto index = m_table.find(message.node);
     if (!index) return index.error();
     const NodeEntry sender = m_table.at(*index);
-    // Messages are held where their link begins; those of a sender that takes no faults, where it ends.
+    // Messages are held at the sender, or at the receiver if the sender does not support fault injection.
     const bool atSender = engineOf(sender.spec.engine).control;
     for (const NodeEntry& node : atSender ? std::vector<NodeEntry>{sender} : listening()) {
         const auto control = controlOf(node);

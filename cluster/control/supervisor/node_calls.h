@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What single running nodes are asked for, at their control service: to lead, to hand over, and what becomes of the
-// messages that they hold.
+// NodeCalls sends requests to the control service of individual nodes: to campaign, to transfer leadership, and to list
+// or release held messages.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -18,7 +18,7 @@ namespace raftarium::control {
 
 class NodeCalls {
 public:
-    // Table and access must outlive this.
+    // `table` and `access` must outlive this object.
     NodeCalls(const NodeTable& table, const NodeAccess& access) : m_table(table), m_access(access) {}
 
     base::Status campaign(const std::string& node) const;
@@ -29,7 +29,7 @@ public:
 private:
     using Control = std::unique_ptr<client::ControlClient>;
     base::Result<Control> controlOf(const NodeEntry& node) const;
-    std::vector<NodeEntry> listening() const;  // that run and have a control service
+    std::vector<NodeEntry> listening() const;  // running nodes that have a control service
     base::Result<ActionOutcome> resolveAll(HeldAction action) const;
 
     const NodeTable& m_table;

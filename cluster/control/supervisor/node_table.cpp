@@ -20,7 +20,7 @@ NodeTable::NodeTable(ClusterSpec spec, Report report) : m_report(std::move(repor
     for (const NodeSpec& node : m_spec.nodes) {
         NodeEntry& entry = m_nodes.emplace_back();
         entry.spec = node;
-        if (node.isForeign()) entry.state = ProcessState::running;  // until one hears otherwise
+        if (node.isForeign()) entry.state = ProcessState::running;  // assumed until the first poll
     }
 }
 
@@ -96,7 +96,8 @@ void NodeTable::takeSpec(ClusterSpec spec) {
     std::vector<NodeSpec> added = m_spec.nodes;
     for (NodeEntry& node : m_nodes) {
         if (node.removed) continue;
-        // Ours keeps its name, also as a new member; what others run keeps its id, also under a new name.
+        // Our nodes are matched by name, which survives a wipe. Remote members are matched by ID, which survives a
+        // rename.
         const auto it = std::find_if(added.begin(), added.end(), [&](const NodeSpec& one) {
             return node.spec.isForeign() ? one.id == node.spec.id : one.name == node.spec.name;
         });
@@ -113,7 +114,7 @@ void NodeTable::takeSpec(ClusterSpec spec) {
     for (NodeSpec& node : added) {
         NodeEntry& entry = m_nodes.emplace_back();
         entry.spec = std::move(node);
-        if (entry.spec.isForeign()) publish(entry);  // ours is heard of when it starts
+        if (entry.spec.isForeign()) publish(entry);  // our nodes are published when they start
     }
 }
 

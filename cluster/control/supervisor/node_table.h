@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The nodes of a cluster as its supervisor knows them: what is written of them in the spec, and what their processes
-// do. This is the one place where that is kept. The parts of the supervisor (processes.h, settings.h, members.h) ask
-// the table and tell it; each change of a process becomes an event, in the order of the changes. Safe from any thread.
+// NodeTable is the supervisor's single record of each node's spec and process state. The other parts of the supervisor
+// (processes.h, settings.h, members.h) read and update it, and every process state change is published as an event, in
+// order. It is thread-safe.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -25,67 +25,68 @@ namespace raftarium::control {
 struct NodeEntry {
     NodeSpec spec;
     observe::ProcessState state = observe::ProcessState::stopped;
-    pid_t pid = 0;             // 0 while stopped, and for a moment while starting
-    std::uint64_t starts = 0;  // how often it was started
-    std::uint64_t wakes = 0;   // how often it was started or resumed: each time it has to be told its settings
-    bool wasRunning = false;   // since it was started: paused before that, it resumes as starting
-    bool removed = false;      // from the cluster; the entry stays, so that indexes stay what they are
+    pid_t pid = 0;             // 0 while stopped, and briefly while starting
+    std::uint64_t starts = 0;  // number of starts
+    std::uint64_t wakes = 0;   // number of starts and resumes; each needs the settings again
+    bool wasRunning = false;   // since the last start; if false, it resumes as "starting"
+    bool removed = false;      // the entry is kept, so that indexes remain stable
     int exitCode = 0, signal = 0;
     base::Text text;
 
     bool listens() const { return pid != 0 && state != observe::ProcessState::paused; }
-    bool isGone() const { return removed || spec.isForeign(); }  // there is no process of ours to start or to end
+    bool isGone() const { return removed || spec.isForeign(); }  // we have no process to start or stop
 };
 
 class NodeTable {
 public:
-    // Gets each change of a process. It is called while the table is locked, and must not ask it.
+    // Receives each process state change. It is called with the table locked, so it must not call back into the table.
     using Report = std::function<void(observe::Event)>;
 
     NodeTable(ClusterSpec spec, Report report);
 
-    // --- what there is. An index stays that of its node.
+    // --- Queries. A node's index never changes.
     struct View {
         ClusterSpec spec;
         std::vector<NodeEntry> nodes;
     };
-    View view() const;  // both of one moment
-    // For people and clients: without faults and disk use, and not said to run.
+    View view() const;  // a consistent snapshot of both
+    // Returns the status for users and clients, without faults, disk usage or the `running` flag.
     ClusterStatus status() const;
     ClusterSpec spec() const;
     std::vector<NodeEntry> nodes() const;
     NodeEntry at(std::size_t index) const;
-    base::Result<std::size_t> find(const std::string& name) const;  // the error lists the names there are
+    base::Result<std::size_t> find(const std::string& name) const;  // the error lists the valid names
 
-    // --- the spec. It is written to its file first; if that fails, nothing has changed. Nodes that it has no more
-    // count as removed, and new ones are added at the end.
+    // --- The spec. It is written to its file first, and nothing changes if that fails. Nodes missing from the new spec
+    // are marked as removed, and new nodes are appended.
     base::Status changeSpec(const std::function<void(ClusterSpec&)>& change);
-    // Where the sockets are depends on the supervisor, and is not written.
+    // The socket directory depends on the supervisor, so it is not saved.
     void setSockets(const std::string& directory);
 
-    // --- a process of ours, in the order of its life
-    base::Result<NodeEntry> begin(std::size_t index);  // it is starting from here on; or why it cannot be started
+    // --- The lifecycle of a local process, in order
+    base::Result<NodeEntry> begin(std::size_t index);  // marks the node as starting, or explains why it cannot start
     void notStarted(std::size_t index, base::Text why);
     void started(std::size_t index, pid_t pid);
-    // It serves, and has its settings; `problem` says which it did not take. Of another start than this one: nothing.
+    // Marks the node as serving; `problem` describes any rejected setting. Ignored if `starts` refers to an earlier
+    // start.
     void serves(std::size_t index, std::uint64_t starts, base::Text problem);
-    // False: it has ended meanwhile.
+    // These return false if the process has exited in the meantime.
     bool paused(std::size_t index, std::uint64_t starts);
     bool resumed(std::size_t index, std::uint64_t starts);
     void exited(std::size_t index, int exitCode, int signal, base::Text text);
 
-    // --- a member that others run; `why` it does not answer
+    // --- Remote members; `why` explains why one is unreachable
     void heard(std::uint64_t id, bool answers, base::Text why);
 
-    // --- waiting
-    NodeEntry settled(std::size_t index);  // with its pid, where it is starting just now
-    // All of these have ended, also if they were started again since.
+    // --- Waiting
+    NodeEntry settled(std::size_t index);  // waits for the pid if the node is starting
+    // Waits until all these processes have exited, even if the nodes have been restarted since.
     bool awaitEnd(const std::vector<std::pair<std::size_t, NodeEntry>>& nodes, std::chrono::milliseconds within);
-    // Changes of any node are counted. Returns when there are more than `seen`, at the end of the time (none: it waits
-    // on), and when the supervisor ends.
+    // The table counts changes to any node. awaitChange() returns when the count exceeds `seen`, when the optional
+    // timeout elapses, or when the supervisor shuts down.
     std::uint64_t changes() const;
     void awaitChange(std::uint64_t seen, std::optional<std::chrono::milliseconds> within);
-    void end();  // nobody waits any more
+    void end();  // wakes all waiters for shutdown
     bool ending() const;
 
 private:

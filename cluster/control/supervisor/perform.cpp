@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Each kind of action goes to the part that does it, and everybody hears of it.
+// This file dispatches each action to the component that performs it, and publishes the action as an event.
 #include "cluster/base/byte_text.h"
 #include "cluster/base/clock.h"
 #include "cluster/control/action/action_words.h"
@@ -18,7 +18,7 @@ namespace raftarium::control {
 namespace {
 
 constexpr observe::TimeNs kLateNs = base::kSecond;
-constexpr std::size_t kActionTextMax = 16 << 10;  // of an event: a subscriber's socket has to take it at once
+constexpr std::size_t kActionTextMax = 16 << 10;  // an event must fit into a subscriber's socket buffer
 
 base::Result<ActionOutcome> outcomeOf(const base::Status& status) {
     if (!status) return status.error();
@@ -32,7 +32,7 @@ struct LocalCluster::Performer {
     using Faults = FaultTable;
     LocalCluster& on;
 
-    // --- processes
+    // --- Processes
     Outcome operator()(const StartAll&) {
         return begun([&] { return on.m_processes.startAll(); });
     }
@@ -48,7 +48,7 @@ struct LocalCluster::Performer {
     Outcome operator()(const PauseNode& a) { return outcomeOf(on.m_processes.pause(a.node)); }
     Outcome operator()(const ResumeNode& a) { return outcomeOf(on.m_processes.resume(a.node)); }
 
-    // --- members
+    // --- Membership
     Outcome operator()(const AddNode& a) {
         auto name = on.m_members.add(a.learner);
         if (!name) return name.error();
@@ -59,7 +59,7 @@ struct LocalCluster::Performer {
     Outcome operator()(const PromoteNode& a) { return outcomeOf(on.m_members.promote(a.node)); }
     Outcome operator()(const RemoveNode& a) { return outcomeOf(on.m_members.remove(a.node)); }
     Outcome operator()(const UpdateNode& a) {
-        return outcomeOf(on.m_members.update(a.node, static_cast<std::uint16_t>(a.peerPort)));  // whyNot() checked it
+        return outcomeOf(on.m_members.update(a.node, static_cast<std::uint16_t>(a.peerPort)));  // validated by whyNot()
     }
     Outcome operator()(const WipeNode& a) { return outcomeOf(on.m_members.wipe(a.node)); }
     Outcome operator()(const Checkpoint& a) { return outcomeOf(on.m_members.checkpoint(a.name)); }
@@ -69,12 +69,12 @@ struct LocalCluster::Performer {
         return begun([&] { return on.m_members.forceNew(a.node); });
     }
 
-    // --- single nodes, at their control service
+    // --- Requests to a node's control service
     Outcome operator()(const Campaign& a) { return outcomeOf(on.m_calls.campaign(a.node)); }
     Outcome operator()(const TransferLeadership& a) { return outcomeOf(on.m_calls.transferLeadership(a.node)); }
     Outcome operator()(const ResolveHeld& a) { return on.m_calls.resolveHeld(a.message, a.action); }
 
-    // --- settings, links and disks
+    // --- Settings, links and disks
     Outcome operator()(const SetPace& a) { return outcomeOf(on.m_settings.setPace(a.pace)); }
     Outcome operator()(const SetProtocol& a) { return outcomeOf(on.m_settings.setProtocol(a.preVote, a.checkQuorum)); }
     Outcome operator()(const SwitchRule& a) {
@@ -111,14 +111,14 @@ struct LocalCluster::Performer {
         return faults([&](Faults& faults) { return faults.hold(a.from, a.to, a.bothWays, a.hold); });
     }
 
-    // --- keys and the store
+    // --- Keys and the store
     template <typename T>
     Outcome operator()(const T& action) {
         return StoreActions(on.statusWithoutDisk(), on.m_access).perform(action);
     }
 
 private:
-    // Starting a node after the cluster was stopped begins a new supervisor.
+    // Starting a node after the cluster was stopped starts a new supervisor.
     template <typename Start>
     Outcome begun(const Start& start) {
         if (auto supervised = on.ensureSupervision(); !supervised) return supervised.error();
@@ -169,7 +169,7 @@ void LocalCluster::reportTaken(observe::Event event, const std::optional<std::st
         taken.outcome = telemetry::ActionOutcome::failed;
         taken.error = *error;
     }
-    // Before what came of it, but not so late that what was already shown had to be put in order again.
+    // Date the action before its effects, but not so far back that events already shown would have to be reordered.
     event.atNs = std::max(event.atNs, base::SystemClock().monotonicNow() - kLateNs);
     report(std::move(event));
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Where the processes of nodes run: this machine (launcher.h), or what a test puts in its place.
+// ProcessHost is the interface for running node processes. It is implemented by launcher.h and by a fake in the tests.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -18,8 +18,8 @@ struct Command {
     std::vector<std::string> arguments;
     std::vector<std::string> environment;  // NAME=VALUE
     std::string outputFile;                // standard output and error, appended
-    std::string directory = {};            // where it runs; empty: where this process does
-    // On a thread of the host, in this order; they must not call launch().
+    std::string directory = {};            // working directory; empty to inherit ours
+    // These are called on a thread of the host, in this order. They must not call launch().
     std::function<void(pid_t)> onStarted;
     std::function<void(int exitCode, int signal)> onExited;
 };
@@ -28,11 +28,11 @@ class ProcessHost {
 public:
     virtual ~ProcessHost() = default;
 
-    // Returns when the program was executed, or why it was not.
+    // Returns once the program has been executed, or with the reason why it could not be.
     virtual base::Status launch(Command command) = 0;
-    // False if the process has ended. Never reaches another process that got the same number.
+    // Returns false if the process has exited. Never signals another process that has reused the pid.
     virtual bool signal(pid_t pid, int number) = 0;
-    // SIGSTOP, and waits until all threads of the process stand still. False if it ended.
+    // Sends SIGSTOP and waits until all threads of the process have stopped. Returns false if it has exited.
     virtual bool pause(pid_t pid) = 0;
 };
 

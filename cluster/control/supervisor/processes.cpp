@@ -39,7 +39,7 @@ base::Status awaitPorts(const NodeSpec& node, std::chrono::milliseconds within) 
 
 }  // namespace
 
-// Everything that a start needs, and the command that does it.
+// Prepares everything that the node needs to start, and returns the command to run.
 base::Result<Command> Processes::prepare(std::size_t index, const NodeEntry& node) const {
     const ClusterSpec cluster = m_table.spec();
     const NodeSpec& spec = node.spec;
@@ -93,7 +93,7 @@ base::Status Processes::startAll() {
     return first;
 }
 
-// A stopped process takes the signal when it continues.
+// A paused process only receives the signal once it is resumed.
 void Processes::terminate(const NodeEntry& node) {
     m_host.signal(node.pid, SIGTERM);
     m_host.signal(node.pid, SIGCONT);

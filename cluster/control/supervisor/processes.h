@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Starts, stops, freezes and kills the processes of nodes. Calls block until it is done; from any thread.
+// Processes starts, stops, pauses and kills node processes. Calls block until they are complete, and are thread-safe.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -21,32 +21,32 @@ class Processes {
 public:
     struct Patience {
         std::chrono::milliseconds grace{5000};         // from SIGTERM to SIGKILL
-        std::chrono::milliseconds killedWithin{5000};  // a killed process can stay a while in the kernel
-        std::chrono::milliseconds portsWithin{2000};   // a predecessor that was killed a moment ago may still hold them
+        std::chrono::milliseconds killedWithin{5000};  // a killed process can linger in the kernel
+        std::chrono::milliseconds portsWithin{2000};   // a process that was just killed may still hold the ports
     };
 
-    // `nodeProgram`: the path of raftarium-node. Table and host must outlive this.
+    // `nodeProgram` is the path of raftarium-node. `table` and `host` must outlive this object.
     Processes(NodeTable& table, ProcessHost& host, std::string nodeProgram)
         : Processes(table, host, std::move(nodeProgram), Patience()) {}
     Processes(NodeTable& table, ProcessHost& host, std::string nodeProgram, Patience patience)
         : m_table(table), m_host(host), m_program(std::move(nodeProgram)), m_patience(patience) {}
 
-    // Asked at each start: do the timers of this node stand? It is told so only once it serves, and shall not begin an
-    // election before that. Set it before the first start.
+    // `held` is called at each start to check whether the node's timers are held. A node only gets its settings once it
+    // is serving, and must not start an election before then. Call this before the first start.
     void setTimersHeld(std::function<bool(std::uint64_t)> held) { m_timersHeld = std::move(held); }
 
     base::Status start(const std::string& node);
-    base::Status startAll();  // those that do not run
+    base::Status startAll();  // starts the nodes that are down
     base::Status stop(const std::string& node);
     base::Status stopAll();
     base::Status kill(const std::string& node);
     base::Status pause(const std::string& node);
     base::Status resume(const std::string& node);
-    base::Status restart(const std::string& node, const std::vector<std::string>& flags = {});  // for this start alone
+    base::Status restart(const std::string& node, const std::vector<std::string>& flags = {});  // for this start only
 
     const std::string& program() const { return m_program; }
 
-    // Gives a member that hears of its removal the time to end by itself; then it is stopped.
+    // Gives a removed member time to exit by itself, and then stops it.
     base::Status awaitLeave(const std::string& node, std::chrono::milliseconds within);
 
 private:

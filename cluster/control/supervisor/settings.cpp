@@ -56,7 +56,7 @@ void Settings::run() {
     }
 }
 
-// A node listens a moment before it knows who it is, and refuses until then.
+// A node listens briefly before it knows its identity, and rejects requests until then.
 bool Settings::waitsLonger(const NodeEntry& node) {
     const MutexLock lock(m_mutex);
     Told& told = m_told[node.spec.name];
@@ -68,7 +68,7 @@ bool Settings::waitsLonger(const NodeEntry& node) {
     return now - *told.refusedSince < kTakenWithin;
 }
 
-// True if the node has what it needs, or gave no hope.
+// Returns true if the node has its settings, or if retrying is pointless.
 bool Settings::tellNew(std::size_t index, const NodeEntry& node) {
     const Engine& engine = engineOf(node.spec.engine);
     if (!engine.serves(node.spec, m_table.spec().credentials())) return false;
@@ -82,7 +82,7 @@ bool Settings::tellNew(std::size_t index, const NodeEntry& node) {
     base::Text problem;
     if (!told) problem = {RAFTARIUM_TEXT("Control", "cannot set the pace and faults: {0}"), {textOf(told.error())}};
     m_table.serves(index, node.starts, std::move(problem));
-    // What has changed meanwhile was told to the nodes that counted as running: this one did not yet.
+    // Concurrent changes only went to nodes marked as running, which this one was not yet.
     if (engine.control && version() != before) (void)tell(node);
     return true;
 }
@@ -97,7 +97,7 @@ void Settings::noteChange() {
     ++m_version;
 }
 
-// A failure is over when it has happened, or the process has ended before.
+// An injected failure is cleared once it has occurred or the process has exited.
 observe::DiskFaults Settings::diskNow(const Told& told, const NodeEntry& node) {
     observe::DiskFaults disk = told.disk;
     disk.failNext = disk.failNext && told.diskStarts == node.starts && node.state != ProcessState::stopped;
@@ -135,7 +135,7 @@ base::Status Settings::tellAll() {
     base::Status first;
     const std::size_t count = m_table.nodes().size();
     for (std::size_t index = 0; index < count; ++index) {
-        // Others get everything when they start, become reachable or resume.
+        // Other nodes get all settings when they start, become reachable or resume.
         const auto running = [&]() -> std::optional<NodeEntry> {
             NodeEntry node = m_table.at(index);
             const bool runs = node.pid != 0 && node.state == ProcessState::running;
@@ -180,7 +180,7 @@ base::Status Settings::setDisk(const std::string& name, const observe::DiskFault
         told.diskStarts = node.starts;
         ++m_version;
     }
-    // One that does not run now is told when it does.
+    // A node that is not running gets the setting later.
     return node.state == ProcessState::running ? tell(node) : base::Status();
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What running nodes are told: pace and protocol, the faults of their links and disks. A thread of its own waits until
-// each node that was started or resumed serves, and tells it everything; only then the node counts as running. Calls
-// are safe from any thread; they tell the nodes that run now, and return when those know.
+// Settings sends the pace, the protocol options, and the link and disk faults to the nodes. A background thread waits
+// until each started or resumed node is serving and sends it all settings; only then is the node marked as running.
+// Calls are thread-safe, and return once the running nodes have applied the change.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -25,7 +25,7 @@ namespace raftarium::control {
 
 class Settings {
 public:
-    // Table and access must outlive this.
+    // `table` and `access` must outlive this object.
     Settings(NodeTable& table, const NodeAccess& access);
     ~Settings();  // after NodeTable::end()
     Settings(const Settings&) = delete;
@@ -35,22 +35,22 @@ public:
     base::Status setDisk(const std::string& node, const observe::DiskFaults& disk);
     base::Status setPace(const PaceSpec& pace);
     base::Status setProtocol(std::optional<bool> preVote, std::optional<bool> checkQuorum);
-    base::Status tellAll();  // after a change of members: each is told of its links to the others
+    base::Status tellAll();  // resends the link settings after a membership change
 
-    // What was set by hand.
+    // These return the manually injected faults.
     std::vector<observe::LinkFaults> faults();
     observe::DiskFaults diskOf(const std::string& node) const;
     bool holdsTimers(std::uint64_t node);  // FaultTable::kTimers
 
 private:
-    // Of one node. What it was told holds for one start of its process.
+    // The settings that were sent to one node. They are valid until its process restarts.
     struct Told {
-        std::uint64_t wakes = 0;  // it has everything since that one (NodeEntry::wakes)
+        std::uint64_t wakes = 0;  // NodeEntry::wakes when it last got all settings
         std::optional<std::chrono::steady_clock::time_point> refusedSince;
         std::uint64_t refusedWakes = 0;
-        observe::DiskFaults disk;      // of the disk under its log, set by hand
-        std::uint64_t diskStarts = 0;  // when that was set
-        observe::DiskFaults knows;     // what the process knows of it
+        observe::DiskFaults disk;      // faults injected into its WAL disk
+        std::uint64_t diskStarts = 0;  // NodeEntry::starts when `disk` was set
+        observe::DiskFaults knows;     // the disk faults that the process has received
         std::uint64_t knowsStarts = 0;
     };
 
@@ -65,12 +65,12 @@ private:
 
     NodeTable& m_table;
     const NodeAccess& m_access;
-    // One call at a time, so that an older one cannot arrive after a newer.
+    // Serializes calls, so that an older setting cannot overtake a newer one.
     Mutex m_order RAFTARIUM_ACQUIRED_BEFORE(m_mutex);
     mutable Mutex m_mutex;
     FaultTable m_faults RAFTARIUM_GUARDED_BY(m_mutex);
-    std::uint64_t m_version RAFTARIUM_GUARDED_BY(m_mutex) = 0;         // grows with each change
-    std::map<std::string, Told> m_told RAFTARIUM_GUARDED_BY(m_mutex);  // by the node's name, which is not used again
+    std::uint64_t m_version RAFTARIUM_GUARDED_BY(m_mutex) = 0;         // incremented on each change
+    std::map<std::string, Told> m_told RAFTARIUM_GUARDED_BY(m_mutex);  // by node name, which is never reused
     std::thread m_thread;
 };
 

@@ -44,7 +44,7 @@ base::Status runStoreTool(const std::string& nodeProgram, const NodeSpec& node, 
 
 base::Status restoreStores(const std::string& nodeProgram, const ClusterSpec& spec, const std::string& snapshot,
                            const std::string& suffix) {
-    // Behind a snapshot stands its SHA-256; a database that was copied out of a data directory has none.
+    // A snapshot ends with its SHA-256; a database copied from a data directory does not.
     constexpr std::uintmax_t kPageBytes = 512;
     std::error_code error;
     const bool hasHash = std::filesystem::file_size(snapshot, error) % kPageBytes != 0;

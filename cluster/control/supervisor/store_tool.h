@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What is done to the stores of nodes that do not run. Control links no part of a member, so raftariumctl does it, the
-// one beside `nodeProgram`. Calls block; the error has what it said.
+// These functions modify the stores of stopped nodes. This library does not link any node code, so they run the
+// raftariumctl next to `nodeProgram`. Calls block, and errors include its output.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -12,8 +12,8 @@
 
 namespace raftarium::control {
 
-// A data directory for each node of `spec`, as first members, with the store of a snapshot. It is made at the node's
-// dataDir with `suffix` behind it.
+// Restores the snapshot into a data directory for each node of `spec`, as the initial members of a cluster. Each
+// directory is the node's dataDir with `suffix` appended.
 base::Status restoreStores(const std::string& nodeProgram, const ClusterSpec& spec, const std::string& snapshot,
                            const std::string& suffix = {});
 base::Status damageStore(const std::string& nodeProgram, const NodeSpec& node, const std::string& key);

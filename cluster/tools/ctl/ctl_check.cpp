@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl check perf|datascale.
+// This file implements "raftariumctl check perf" and "check datascale".
 #include "cluster/tools/ctl/ctl_check.h"
 
 #include "cluster/client/http_get.h"
@@ -18,7 +18,8 @@
 namespace raftarium::tools {
 namespace {
 
-// As etcdctl has them. `perf` writes at a rate for a minute, `datascale` so many keys as fast as it goes.
+// These match etcdctl's workloads. `perf` writes at a fixed rate for a minute; `datascale` writes a fixed number of
+// keys as fast as possible.
 struct Workload {
     std::string_view name, longName;
     int clients;
@@ -86,7 +87,7 @@ base::Status cleanUp(const Commands& commands, client::EtcdClient& client, const
     return arguments.defragment ? defragmentAll(commands) : base::Status();
 }
 
-// Writes, and deletes again what was written, also after Ctrl-C.
+// Writes the keys and then deletes them, even after Ctrl-C.
 base::Result<load::LoadReport> writeKeys(const Commands& commands, const CheckArguments& arguments, load::LoadSpec spec,
                                          const Interrupt& interrupt,
                                          const std::function<base::Status()>& atTheTop = {}) {
@@ -114,7 +115,9 @@ base::Result<load::LoadReport> writeKeys(const Commands& commands, const CheckAr
     return report;
 }
 
-base::Error failed() { return programEnded(static_cast<int>(Exit::failed), ""); }  // all has been said
+base::Error failed() {
+    return programEnded(static_cast<int>(Exit::failed), "");
+}  // the failure has already been printed
 
 base::Status checkPerf(const Commands& commands, const CheckArguments& arguments) {
     const auto workload = arguments.workload();
@@ -134,7 +137,7 @@ base::Status checkPerf(const Commands& commands, const CheckArguments& arguments
     return verdict.passed ? base::Status() : base::Status(failed());
 }
 
-// The server's memory, as it says it in its metrics.
+// Reads the server's resident memory from its metrics.
 base::Result<double> residentBytes(const std::string& endpoint, const client::Credentials& credentials) {
     constexpr std::string_view kName = "\nprocess_resident_memory_bytes ";
     const auto metrics = client::httpGet(endpoint, credentials, "/metrics");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The verdicts of `check perf`, in etcdctl's words and by its limits.
+// This function evaluates the results of `check perf`, with etcdctl's limits and wording.
 #pragma once
 
 #include "cluster/load/load.h"
@@ -14,8 +14,8 @@ struct PerfVerdict {
     bool passed = false;
     std::string text;
 };
-// `wanted`: writes a second. 90 % of them will do; no answer may take longer than half a second, and the standard
-// deviation may be a tenth of one.
+// `wanted` is in writes per second. To pass, the run must reach 90% of that, with no response slower than 500 ms and a
+// standard deviation of at most 100 ms.
 PerfVerdict judgePerf(const load::LoadReport& report, double wanted);
 
 }  // namespace raftarium::tools

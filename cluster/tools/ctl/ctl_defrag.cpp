@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl defrag: of members that run, and of the files of one that does not.
+// This file implements "raftariumctl defrag", for running members and for the files of a stopped one.
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_offline.h"
@@ -45,7 +45,7 @@ void addDefragCommand(Commands& commands) {
         commands.needs(command, "required flag(s) \"data-dir\" not set");
         files->required();
     } else {
-        command->add_flag("--cluster", *all, "Use the endpoints of all members");  // as with endpoint status
+        command->add_flag("--cluster", *all, "Use the endpoints of all members");  // as in "endpoint status"
     }
     commands.onRun(command, [&commands, all, directory]() -> base::Status {
         if (directory->empty()) return defragment(commands, *all);

@@ -10,7 +10,8 @@
 namespace raftarium::tools {
 namespace {
 
-// Error::api of errors that are made here: below all codes of the layers underneath, with the exit code in it.
+// Error::api values for errors created here. They encode the exit code, and are lower than any code of the other
+// layers.
 constexpr int kUsage = -1000, kFailure = -2000, kProgram = -3000, kRoom = 1000;
 
 bool isOf(const base::Error& error, int kind) { return error.api <= kind && error.api > kind - kRoom; }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// By which name the program was called, and with which code it ends. raftariumctl ends with 2 after wrong arguments and
-// with 1 after other errors. Called etcdctl or etcdutl it ends with the codes of those.
+// These functions determine the name under which the program was invoked, and its exit code. raftariumctl exits with 2
+// for invalid arguments and 1 for other errors. As etcdctl or etcdutl, it uses their exit codes.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -14,25 +14,25 @@
 namespace raftarium::tools {
 
 enum class Program : std::uint8_t { raftariumctl, etcdctl, etcdutl };
-Program programCalled(std::string_view path);  // argv[0], perhaps a link
+Program programCalled(std::string_view path);  // `path` is argv[0], which may be a link
 const char* nameOf(Program program);
 
-// etcdctl's codes.
+// etcdctl's exit codes.
 enum class Exit : std::uint8_t {
     failed = 1,
     noConnection = 2,
     badInput = 3,
-    unsupported = 4,  // a flag has a value that cannot be served
+    unsupported = 4,  // a flag has an unsupported value
     interrupted = 5,
     badArguments = 128,
 };
 
-// Wrong arguments.
+// Returns an error for invalid arguments.
 base::Error usage(const std::string& text, Exit exit = Exit::badArguments);
 bool isUsage(const base::Error& error);
-// The same error; etcdctl ends with this code.
+// Returns the same error, with the code that etcdctl exits with.
 base::Error exitingWith(base::Error error, Exit exit);
-// A program that was run for the user ended with `code`, and so do we, whatever our name is.
+// Returns an error that passes on the exit code of a child program, regardless of our own name.
 base::Error programEnded(int code, const std::string& text);
 
 int exitCode(const base::Error& error, Program program);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl backup: what etcdutl does to files, beside `snapshot` and `defrag`.
+// This file implements "raftariumctl backup", etcdutl's only command besides `snapshot` and `defrag`.
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_offline.h"

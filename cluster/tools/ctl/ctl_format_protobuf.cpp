@@ -157,7 +157,7 @@ std::string ofMembers(const client::Header& header, const std::vector<client::Me
 
 std::string ofMemberChange(const client::Header& header, const client::MemberInfo* added,
                            const std::vector<client::MemberInfo>& members) {
-    if (added == nullptr) return ofMembers(header, members);  // these messages are alike
+    if (added == nullptr) return ofMembers(header, members);  // both messages have the same layout
     pb::MemberAddResponse message;
     set(message.mutable_header(), header);
     set(message.mutable_member(), *added);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The words of a line that is typed into a running command (`txn`, `watch -i`).
+// These functions split a line of interactive input (`txn`, `watch -i`) into words.
 #pragma once
 
 #include <optional>
@@ -16,10 +16,10 @@ struct LineWord {
     bool quoted = false;
 };
 
-// Takes the next word off the line: in double quotes with Go's escapes, in single quotes as it stands, or up to one of
-// `ends`. Nullopt if a quote is missing or an escape is none.
+// Removes and returns the next word: double-quoted with Go's escapes, single-quoted literally, or unquoted up to one of
+// `ends`. Returns nullopt for a missing quote or an invalid escape.
 std::optional<LineWord> takeWord(std::string_view& line, std::string_view ends);
-// All words, with blanks between.
+// Splits the whole line at whitespace.
 std::optional<std::vector<LineWord>> wordsOf(std::string_view line);
 
 }  // namespace raftarium::tools

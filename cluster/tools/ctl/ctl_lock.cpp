@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl lock, elect: by keys, leases and watches alone, in one line with etcdctl's.
+// This file implements "raftariumctl lock" and "elect". They use only keys, leases and watches, and interoperate with
+// etcdctl's.
 #include "cluster/client/lease_keeper.h"
 #include "cluster/client/ownership.h"
 #include "cluster/tools/ctl/ctl_command.h"
@@ -14,7 +15,7 @@ namespace {
 
 using client::EtcdClient, client::LeaseKeeper, client::Ownership;
 
-// A place in the line, with a lease that is kept alive; it ends with Ctrl-C or with the lease.
+// A session keeps a lease alive for a lock or an election, until Ctrl-C or until the lease expires.
 class Place {
 public:
     Place(EtcdClient& client, std::stop_token interrupted) : m_client(client), m_interrupted(std::move(interrupted)) {}
@@ -30,7 +31,7 @@ public:
         if (!turn && m_lease->ended().stop_requested()) return sessionExpired();
         return turn;
     }
-    // Prints the key, and keeps it until Ctrl-C.
+    // Prints the key and holds it until Ctrl-C.
     base::Status hold(const Ownership& turn, const Formatter& formatter) {
         const auto own = m_client.range(turn.key);
         if (!own) return own.error();
@@ -74,7 +75,7 @@ void addLockCommand(Commands& commands) {
         if (words.empty()) return usage("lock takes a lock name argument and an optional command to execute");
         const auto formatter = commands.formatter();
         if (!formatter) return formatter.error();
-        const Interrupt interrupt;  // before the client, which has threads
+        const Interrupt interrupt;  // before the client starts its threads
         const auto client = commands.client();
         if (!client) return client.error();
         Place place(**client, interrupt.token());

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl make-mirror: copies the keys as they are, then each change, one transaction for each revision.
+// This file implements "raftariumctl make-mirror". It copies the current keys, then mirrors each revision in one
+// transaction.
 #include "cluster/client/files_check.h"
 #include "cluster/client/txn.h"
 #include "cluster/tools/ctl/ctl_command.h"
@@ -20,7 +21,7 @@ namespace {
 using client::EtcdClient;
 
 constexpr std::int64_t kPageKeys = 1000;
-constexpr std::size_t kBatchOps = 100, kBatchBytes = 1 << 20;  // below what a server takes in one request
+constexpr std::size_t kBatchOps = 100, kBatchBytes = 1 << 20;  // below a server's limits for one request
 constexpr std::chrono::seconds kTellEvery{30};
 
 struct MirrorArguments {
@@ -74,7 +75,7 @@ private:
     std::string firstKey() const { return m_arguments.prefix.empty() ? std::string(1, '\0') : m_arguments.prefix; }
     std::string rangeEnd() const { return client::prefixEnd(m_arguments.prefix); }
 
-    // All pages at the revision of the first one, which is returned.
+    // Copies all pages at the revision of the first page, and returns that revision.
     base::Result<std::int64_t> copyAll() {
         client::RangeOptions options;
         options.rangeEnd = rangeEnd();
@@ -150,7 +151,7 @@ private:
     EtcdClient& m_from;
     client::TxnClient& m_to;
     const MirrorArguments& m_arguments;
-    client::Txn m_batch;  // of one thread at a time: first the caller's, then the watch's
+    client::Txn m_batch;  // used first by the caller's thread, then by the watch's
     std::size_t m_batchBytes = 0;
     std::atomic<std::int64_t> m_copied = 0;
 };

@@ -81,7 +81,7 @@ base::Status copyFiles(base::FileSystem& fs, const std::string& from, const std:
     if (!names) return names.error();
     if (auto made = fs.createDirectories(to); !made) return made;
     for (const std::string& name : *names) {
-        // Locks are those of a process, and parts of files those of one that ended.
+        // Skip lock files and temporary files, which belong to a particular process.
         if (name.ends_with("-lock") || name.ends_with(".tmp") || fs.list(from + "/" + name)) continue;
         const auto file = fs.open(from + "/" + name, base::OpenMode::read);
         if (!file) return file.error();
@@ -112,7 +112,7 @@ base::Result<StoreSize> defragmentStore(base::FileSystem& fs, const std::string&
 
 base::Status copyMember(base::FileSystem& fs, const MemberFolders& from, const MemberFolders& to) {
     const std::string ours = from.data + kOurs, etcds = from.data + kEtcds;
-    std::unique_ptr<storage::LmdbBackend> backend;  // has the lock meanwhile
+    std::unique_ptr<storage::LmdbBackend> backend;  // holds the lock during the copy
     if (fs.exists(ours)) {
         auto opened = storage::openLmdbBackend(ours, {});
         if (!opened) return opened.error().code == base::Errc::unavailable ? runs(ours) : opened.error();

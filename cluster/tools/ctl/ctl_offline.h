@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Work on the files of a member that does not run, ours or etcd's. Of one that runs they refuse it.
+// These functions work on the files of a stopped Raftarium or etcd member. They fail if the member is running.
 #pragma once
 
 #include "cluster/base/file_system.h"
@@ -19,9 +19,9 @@ struct StoreSize {
 base::Result<StoreSize> defragmentStore(base::FileSystem& fs, const std::string& dataDir);
 
 struct MemberFolders {
-    std::string data, wal;  // an empty `wal`: in the data directory
+    std::string data, wal;  // `wal` is empty if it is inside the data directory
 };
-// Copies log and store. `to` must not be there yet, or be empty.
+// Copies the WAL and the store. `to` must be empty or not exist.
 base::Status copyMember(base::FileSystem& fs, const MemberFolders& from, const MemberFolders& to);
 
 }  // namespace raftarium::tools

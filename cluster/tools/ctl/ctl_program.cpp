@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The trees of the three programs that this one can be.
+// This file builds the command trees of raftariumctl, etcdctl and etcdutl.
 #include "cluster/tools/ctl/ctl_command.h"
 
 namespace raftarium::tools {
@@ -14,7 +14,7 @@ void addServerFlags(Commands& commands) {
     app.add_option("--endpoints", global.endpoints,
                    std::string("Comma-separated server endpoints (default: ") +
                        (ours ? "the local cluster)" : "127.0.0.1:2379)"))
-        ->multi_option_policy(CLI::MultiOptionPolicy::Join)  // with line ends between
+        ->multi_option_policy(CLI::MultiOptionPolicy::Join)  // joined with newlines
         ->envname("ETCDCTL_ENDPOINTS");
     app.add_option("--dial-timeout", global.dialTimeout, "Connection timeout")->envname("ETCDCTL_DIAL_TIMEOUT");
     app.add_option("--command-timeout", global.commandTimeout, "Command timeout")->envname("ETCDCTL_COMMAND_TIMEOUT");
@@ -56,7 +56,7 @@ CLI::Option* addFormatFlag(CLI::App& app, Global& global) {
     return app.add_option("-w,--write-out", global.writeOut, "Output format: simple, json, table, fields, protobuf");
 }
 
-// What etcdctl has.
+// Adds etcdctl's commands.
 void addClient(Commands& commands) {
     CLI::App& app = commands.app();
     Global& global = commands.global();

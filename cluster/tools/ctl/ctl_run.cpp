@@ -40,7 +40,7 @@ base::Result<ProgramEnd> runProgram(const std::vector<std::string>& program,
     environment.insert(environment.end(), variables.begin(), variables.end());
     posix_spawnattr_t attributes;
     sigset_t none;
-    ::sigemptyset(&none);  // what is blocked here is none of its business
+    ::sigemptyset(&none);  // the child must not inherit our blocked signals
     ::posix_spawnattr_init(&attributes);
     ::posix_spawnattr_setsigmask(&attributes, &none);
     ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Programs that are run for the user (`watch … -- PROGRAM`, `lock … PROGRAM`), and the signals that end a command.
+// These helpers run programs for the user (`watch … -- PROGRAM`, `lock … PROGRAM`) and handle the signals that stop a
+// command.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -14,13 +15,15 @@
 namespace raftarium::tools {
 
 struct ProgramEnd {
-    int code = 0;  // as a shell has it: 128 and the number if it was ended by a signal
+    int code = 0;  // as in a shell: 128 plus the signal number if it was killed
     int signal = 0;
 };
-// Waits until it has ended. `variables` ("NAME=value") are added to its environment. The error: it cannot be started.
+// Runs the program and waits for it. `variables` ("NAME=value") are added to its environment. Fails if it cannot be
+// started.
 base::Result<ProgramEnd> runProgram(const std::vector<std::string>& program, const std::vector<std::string>& variables);
 
-// While this exists, Ctrl-C and SIGTERM ask for a stop instead of ending the program. Make it before any thread.
+// While this object exists, Ctrl-C and SIGTERM request a stop instead of ending the process. Create it before any
+// thread.
 class Interrupt {
 public:
     Interrupt();
@@ -34,7 +37,7 @@ private:
     std::thread m_waiting;
 };
 
-// Waits until one of them is asked for.
+// Waits until a stop is requested on either token.
 void awaitEither(const std::stop_token& one, const std::stop_token& other);
 
 }  // namespace raftarium::tools

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl schedule: what breaks members that lack a rule of Raft, step by step.
+// This file implements "raftariumctl schedule", which shows step by step what breaks when a Raft rule is disabled.
 #include "cluster/control/supervisor/node_command.h"
 #include "cluster/laboratory/choice.h"
 #include "cluster/laboratory/player.h"
@@ -121,7 +121,7 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
     const auto found = laboratory::findSchedule(arguments.name);
     if (!found) return found.error();
     const bool plain = *format != Format::json;
-    blockSignals();  // so that the cluster is deleted
+    blockSignals();  // so that the cluster is always deleted
     laboratory::PlayOptions options;
     options.messageMs = arguments.messageMs;
     const schedule::RuleWords& rule = schedule::wordsOf(found->without);
@@ -157,7 +157,7 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
     return good;
 }
 
-// Only the program without the rules can find what breaks without them.
+// The search runs in the mutant program, because only that can disable rules.
 base::Status runFinder(const ScheduleArguments& arguments, std::vector<std::string> words) {
     const auto node = control::findNodeProgram(arguments.nodeProgram);
     if (!node) return node.error();

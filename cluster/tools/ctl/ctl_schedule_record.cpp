@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl schedule record: somebody chooses step after step on real processes, and the file follows.
+// This file implements "raftariumctl schedule record", which saves the steps that the user chooses on real processes.
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/temporary_cluster.h"
 #include "cluster/laboratory/player.h"
@@ -25,7 +25,7 @@ struct RecordArguments {
     int members = 3;
 };
 
-// Nothing at the end of the input, and after Ctrl-C.
+// Returns nullopt at the end of the input and after Ctrl-C.
 std::optional<std::string> answeredLine() {
     std::string line;
     while (!isSignalWaiting()) {
@@ -47,7 +47,7 @@ schedule::Step arrivalOf(const schedule::MessageChoice& message) {
     return step;
 }
 
-// The number of a message that waits, or a step as files have it. It is checked as the file's next line.
+// Parses the number of a held message, or a step in file syntax. The step is validated as the next line of the file.
 base::Result<schedule::Step> typedStep(const std::string& line, const schedule::Schedule& before,
                                        const std::vector<schedule::MessageChoice>& held) {
     schedule::Schedule longer = before;
@@ -75,7 +75,7 @@ base::Status recordSteps(laboratory::Player& player, const std::string& file) {
     (void)print(
         std::string("Type a step (timer: n1, writes: x = 1 at n1, dies: n2 ...) or the number of a held message. Press "
                     "Ctrl-D to finish.\n"));
-    schedule::Schedule written = player.schedule();  // without the steps that could not happen
+    schedule::Schedule written = player.schedule();  // impossible steps are left out
     std::vector<schedule::MessageChoice> held;
     while (const auto line = answeredLine()) {
         if (line->empty()) continue;
@@ -118,7 +118,7 @@ base::Status recordSchedule(const RecordArguments& arguments) {
     const auto player = laboratory::Player::create((*cluster)->name(), begin);
     if (!player) return player.error();
     base::Status recorded = recordSteps(**player, arguments.file);
-    (*cluster)->stop();  // before the player, which waits for its clients
+    (*cluster)->stop();  // before destroying the player, which waits for its clients
     return recorded;
 }
 

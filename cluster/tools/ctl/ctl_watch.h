@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a watch is told, on the command line or in a line of `watch -i`, and what is done with its events.
+// These types parse the arguments of a watch, from the command line or from `watch -i`, and print its events.
 #pragma once
 
 #include "cluster/client/etcd_client.h"
@@ -20,12 +20,12 @@ struct WatchRequest {
 };
 
 struct WatchArguments {
-    std::vector<std::string> words;  // key, end of the range, and behind "--" a program with its arguments
+    std::vector<std::string> words;  // key, range end, and after "--" a program with its arguments
     bool prefix = false;
     client::WatchOptions options;
 
     void add(CLI::App* command);
-    // `behindFlags`: how many of the words stand behind "--".
+    // `behindFlags` is the number of words after "--".
     base::Result<WatchRequest> request(std::size_t behindFlags) const;
 };
 
@@ -33,7 +33,7 @@ struct WatchArguments {
 class WatchPrinter {
 public:
     explicit WatchPrinter(const Formatter& formatter) : m_formatter(formatter) {}
-    // The error: nothing can be printed, or the program failed.
+    // Fails if the output cannot be written or the program fails.
     base::Status show(const client::WatchUpdate& update, const std::vector<std::string>& program);
 
 private:
@@ -41,7 +41,7 @@ private:
     std::mutex m_printing;
 };
 
-// Reads lines from the input, "watch KEY …" and "progress", until it ends.
+// Reads "watch KEY …" and "progress" commands until the end of the input.
 base::Status watchByLines(client::EtcdClient& client, const Formatter& formatter);
 
 }  // namespace raftarium::tools

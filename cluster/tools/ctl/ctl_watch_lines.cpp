@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl watch --interactive.
+// This file implements "raftariumctl watch --interactive".
 #include "cluster/client/watch_progress.h"
 #include "cluster/tools/ctl/ctl_line.h"
 #include "cluster/tools/ctl/ctl_usage.h"
@@ -14,14 +14,14 @@
 namespace raftarium::tools {
 namespace {
 
-// The words behind "watch".
+// Parses the words after "watch".
 base::Result<WatchRequest> parseWatchLine(const std::vector<LineWord>& words) {
     const auto dashes = std::find_if(words.begin() + 1, words.end(),
                                      [](const LineWord& word) { return !word.quoted && word.text == "--"; });
     const std::size_t behind = dashes == words.end() ? 0 : static_cast<std::size_t>(words.end() - dashes) - 1;
     if (dashes != words.end() && behind == 0)
         return usage("bad number of arguments (found separator --, but no commands)");
-    std::vector<std::string> typed;  // the last first, as CLI11 wants them
+    std::vector<std::string> typed;  // in reverse order, as CLI11 expects
     for (auto word = words.end(); word != words.begin() + 1;) {
         --word;
         if (word == dashes) continue;
@@ -59,7 +59,7 @@ base::Status watchByLines(client::EtcdClient& client, const Formatter& formatter
         } else if (const auto request = parseWatchLine(*words); !request) {
             refuse(line, request.error().text);
         } else {
-            // What ends one watch has been printed; the others go on.
+            // When one watch fails, its error is printed and the others continue.
             watches.push_back(client.watch(
                 request->key, request->options,
                 [&printer, program = request->program](const client::WatchUpdate& update) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl trace page, trace lesson: a recording as an HTML file, and a lesson as a recording.
+// This file implements "raftariumctl trace page", which exports a recording as HTML, and "trace lesson", which records
+// a lesson.
 #include "cluster/tools/ctl/ctl_webpage.h"
 
 #include "cluster/lesson/library.h"
@@ -23,7 +24,7 @@ struct PageArguments {
     bool values = false, redactValues = false;
 };
 
-// "90s", "1m30s", 90, or "1:30.5" as players show it.
+// Parses "90s", "1m30s", "90" or "1:30.5".
 std::optional<observe::TimeNs> timeOf(const std::string& text) {
     if (text.find(':') == std::string::npos) {
         const auto whole = parseDuration(text);
@@ -44,7 +45,7 @@ std::optional<observe::TimeNs> timeOf(const std::string& text) {
 }
 
 base::Status save(const std::string& path, const std::string& page) {
-    // Whoever has the old one open, or runs out of disk, keeps it.
+    // Write to a temporary file, so that the old page survives a full disk and stays intact for its readers.
     const std::string unfinished = path + ".part";
     std::ofstream out(unfinished, std::ios::binary);
     out << page;

@@ -10,7 +10,7 @@ namespace {
 
 using TypedWords = std::vector<std::string>;
 
-// By its name, an alias, or the beginning of one name alone.
+// Finds a command by its name, an alias or a unique prefix.
 const CLI::App* commandCalled(const CLI::App& group, const std::string& word) {
     const auto commands = group.get_subcommands([](const CLI::App*) { return true; });
     const auto exact =
@@ -25,7 +25,7 @@ const CLI::App* commandCalled(const CLI::App& group, const std::string& word) {
     return found;
 }
 
-// "--rev", "-w": of this command, or of one above it; null if there is none.
+// Finds an option such as "--rev" or "-w" in this command or its parents. Returns null if there is none.
 const CLI::Option* optionCalled(const CLI::App* command, const std::string& flag) {
     for (; command != nullptr; command = command->get_parent())
         for (const CLI::Option* option : command->get_options())
@@ -33,7 +33,7 @@ const CLI::Option* optionCalled(const CLI::App* command, const std::string& flag
     return nullptr;
 }
 
-// "-w=json" as "--write-out=json". Returns whether the next word is the flag's value.
+// Rewrites "-w=json" as "--write-out=json". Returns whether the next word is the flag's value.
 bool spellFlag(const CLI::App* command, std::string& word) {
     const bool isShort = word[1] != '-' && word.size() > 2 && word[2] == '=';
     const CLI::Option* const option = optionCalled(command, isShort ? word.substr(0, 2) : word);
@@ -48,7 +48,7 @@ bool isBoolean(const std::string& text) {
     return std::find(kValues.begin(), kValues.end(), text) != kValues.end();
 }
 
-// `endpoint --cluster demo status`: a name, though the flag of this place has none. It moves to the front.
+// In `endpoint --cluster demo status`, the flag has a name although it takes none here, so both move to the front.
 bool moveClusterName(const CLI::App& group, TypedWords& words, std::size_t at, std::size_t& flagsEnd) {
     constexpr std::string_view kFlag = "--cluster";
     const CLI::Option* const own = group.get_option_no_throw(std::string(kFlag));
@@ -131,7 +131,7 @@ void moveEarlyFlags(const CLI::App& program, TypedWords& words, std::size_t flag
 void spellOut(const CLI::App& program, TypedWords& words, std::size_t& flagsEnd) {
     moveEarlyFlags(program, words, flagsEnd);
     const CLI::App* command = &program;
-    bool named = false;  // what comes now are its arguments
+    bool named = false;  // the remaining words are its arguments
     for (std::size_t i = 0; i < flagsEnd; ++i) {
         std::string& word = words[i];
         if (word.size() > 1 && word.front() == '-') {

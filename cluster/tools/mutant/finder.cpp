@@ -20,7 +20,7 @@ using schedule::Schedule;
 using schedule::Step;
 using Steps = std::vector<Step>;
 
-// The core's own checks find some bugs before anything is broken for others: such a walk leads nowhere.
+// The core's own assertions catch some bugs before a violation is visible. Such a walk is discarded.
 struct CheckFailed {};
 class WithoutAborts {
 public:
@@ -34,21 +34,22 @@ public:
 
 const Step& oneOf(const Steps& steps, base::Rng& rng) { return steps[rng.below(steps.size())]; }
 
-// What the last step has sent. Going on with that finishes elections and commits, which chance alone seldom does.
+// Returns the messages sent by the last step. Delivering them first completes elections and commits, which random
+// choices rarely do.
 Steps sentSince(const Steps& before, Steps now) {
     std::erase_if(now, [&](const Step& one) { return std::find(before.begin(), before.end(), one) != before.end(); });
     return now;
 }
 
-// A walk through what can happen. Messages move most of the time, or nothing would come of anything. Where nobody has
-// led yet, new leaders write more than the model knows of (their own entries): so there are elections only.
+// Performs one random walk. Most steps deliver messages, because otherwise nothing would progress. Without an initial
+// leader the walk has only elections, because real leaders then write entries that the model does not know about.
 std::optional<Steps> walk(const Schedule& begin, const FinderOptions& options, std::size_t longest,
                           std::uint64_t seed) try {
     base::Rng rng(seed);
     Model model(begin);
     Steps steps;
     int writes = 0;
-    // Each walk has habits of its own, in percent: what one bug needs often, another needs seldom.
+    // Each walk has its own probabilities, in percent, because different bugs need different mixes.
     const std::uint64_t timers = 3 + rng.below(25), calls = 3 + rng.below(30), replies = 40 + rng.below(55);
     Steps waited;
     for (std::size_t turn = 0; steps.size() < longest && turn < 100 * longest; ++turn) {
@@ -67,7 +68,7 @@ std::optional<Steps> walk(const Schedule& begin, const FinderOptions& options, s
         if (step.act == Act::writes && step.bytes != 0 && !options.large) continue;
         if (!model.perform(step)) continue;
         waited = now.messages;
-        // Messages of one kind and way are numbered: the highest number is free again.
+        // Messages of one type on one link are numbered, so the highest number becomes free.
         const auto gone = std::find_if(waited.rbegin(), waited.rend(), [&](const Step& one) {
             return one.message.kind == step.message.kind && one.message.from == step.message.from &&
                    one.message.to == step.message.to;
@@ -82,7 +83,7 @@ std::optional<Steps> walk(const Schedule& begin, const FinderOptions& options, s
     return std::nullopt;
 }
 
-// The steps that are possible, up to the one that breaks it; nothing if none does.
+// Returns the possible steps up to the first violation, or nullopt if there is none.
 std::optional<Steps> replay(const Schedule& begin, const Steps& steps) try {
     Model model(begin);
     Steps done;
@@ -103,7 +104,7 @@ Steps without(const Steps& steps, std::size_t one, std::size_t other) {
     return out;
 }
 
-// First stretches, then pairs and single steps: a message and the answer to it often go together only.
+// Removes ranges first, then pairs and single steps, because a message and its response often have to go together.
 Steps shrink(const Schedule& begin, Steps steps) {
     for (std::size_t length = steps.size() / 2; length > 1; length /= 2)
         for (std::size_t at = 0; at + length <= steps.size();) {
@@ -126,7 +127,7 @@ Steps shrink(const Schedule& begin, Steps steps) {
     return steps;
 }
 
-// Members are numbered in the order in which they come: the leader first.
+// Renumbers the members in order of appearance, starting with the leader.
 Schedule named(const Schedule& begin, Steps steps) {
     std::map<std::string, std::string> names;
     const auto rename = [&names](std::string& name) {
@@ -153,7 +154,7 @@ std::optional<Schedule> findShortest(const Schedule& begin, const FinderOptions&
     const WithoutAborts withoutAborts;
     std::optional<Steps> best;
     for (int one = 0; one < options.tries; ++one) {
-        // A much longer walk seldom shrinks to a shorter schedule than the best so far.
+        // A much longer walk rarely shrinks to a shorter schedule than the best so far.
         const auto longest = static_cast<std::size_t>(options.longest);
         auto found = walk(begin, options, best ? std::min(longest, 2 * best->size()) : longest,
                           options.seed + static_cast<std::uint64_t>(one));

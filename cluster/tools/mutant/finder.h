@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Finds what breaks a core without a rule, and makes it as short as it goes. The same seed finds the same.
+// These functions search for a schedule that violates safety when a rule is disabled, and minimize it. The same seed
+// gives the same result.
 #pragma once
 
 #include "cluster/schedule/schedule.h"
@@ -13,17 +14,17 @@ namespace raftarium::tools {
 
 struct FinderOptions {
     std::uint64_t seed = 1;
-    int tries = 20'000;    // walks through what can happen, each a schedule of its own
-    int longest = 40;      // steps of a walk
-    bool faults = false;   // members die and disks forget
-    bool large = false;    // clients also write what fills a message of its own
-    bool changes = false;  // leaders make themselves the only voter
+    int tries = 20'000;    // number of random walks
+    int longest = 40;      // maximum steps per walk
+    bool faults = false;   // allow crashes and power failures
+    bool large = false;    // allow writes that fill a whole message
+    bool changes = false;  // allow leaders to make themselves the only voter
 };
 
-// From where `begin` begins; its steps are not looked at. Nothing: no walk broke anything.
+// Searches from the initial state of `begin`, ignoring its steps. Returns nullopt if no walk finds a violation.
 std::optional<schedule::Schedule> findShortest(const schedule::Schedule& begin, const FinderOptions& options);
 
-// Without every step that can be left out, one or two at a time. Nothing: it breaks nothing as it is.
+// Removes every unnecessary step or pair of steps. Returns nullopt if the schedule violates nothing.
 std::optional<schedule::Schedule> shrunk(const schedule::Schedule& whole);
 
 }  // namespace raftarium::tools

@@ -27,7 +27,7 @@ int fail(const std::string& text, int code) {
     return code;
 }
 
-// Deaths and power cuts only where the rule is about them: else they make a schedule longer to find, and no shorter.
+// Crashes and power failures are only enabled for rules about them, because they slow down the search.
 FinderOptions optionsFor(MissingRule rule) {
     FinderOptions options;
     options.faults = rule == MissingRule::votesAreStored || rule == MissingRule::answerAfterDisk;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftarium-node-mutant find-schedule RULE [--seed N] [--tries N]: writes the shortest schedule that it finds to
-// standard output. With --shorten FILE it writes that one without what can be left out. People call it by `raftariumctl
+// This function implements "raftarium-node-mutant find-schedule RULE [--seed N] [--tries N]", which prints the shortest
+// schedule that it finds. With --shorten FILE, it minimizes that schedule instead. Users run it through `raftariumctl
 // schedule find` and `shorten`.
 #pragma once
 
@@ -11,6 +11,6 @@
 
 namespace raftarium::tools {
 
-int findSchedule(const std::vector<std::string>& arguments);  // the exit code: 1 if there is none, 2 for bad arguments
+int findSchedule(const std::vector<std::string>& arguments);  // returns 1 if none is found, 2 for bad arguments
 
 }  // namespace raftarium::tools

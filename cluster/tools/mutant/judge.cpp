@@ -26,7 +26,7 @@ void Judge::look(const std::vector<const raft::Raft*>& members) {
         for (std::size_t b = a + 1; b < members.size(); ++b) compareLogs(*members[a], *members[b]);
 }
 
-// Where an index has the same term in both, all before it must be the same.
+// If both logs have the same term at an index, they must be identical up to that index.
 void Judge::compareLogs(const raft::Raft& a, const raft::Raft& b) {
     bool same = false;
     const raft::Index first = std::max(a.log().firstIndex(), b.log().firstIndex());

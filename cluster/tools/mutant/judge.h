@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Sees all members at once, and tells which property of Raft is broken: by what comes of it (two leaders, a leader
-// without a committed entry), not by the rule that was missed.
+// SafetyChecker inspects all members at once and reports which of Raft's properties are violated. It checks outcomes
+// (two leaders, or a leader that lacks a committed entry), not the disabled rule itself.
 #pragma once
 
 #include "cluster/observe/checks/violation.h"
@@ -19,10 +19,10 @@ class Judge {
 public:
     void look(const std::vector<const raft::Raft*>& members);
     void applied(const raft::Entry& entry);
-    // A client was told that what stands at this index is written; and, later, what a read has seen of that.
+    // Records that the write in this entry was acknowledged to a client.
     void answered(const raft::Entry& entry);
     std::size_t answers() const { return m_answered.size(); }
-    // A read that was asked when there had been `answers` of them, served by a member that had applied these terms.
+    // Records a read that began after `answers` acknowledged writes, served by a member that had applied these terms.
     void served(std::size_t answers, const std::map<raft::Index, raft::Term>& applied);
 
     bool broke(observe::Property property) const { return m_broken[static_cast<std::size_t>(property)]; }

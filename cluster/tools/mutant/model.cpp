@@ -19,11 +19,11 @@ using schedule::Act;
 using schedule::Step;
 using telemetry::MessageKind;
 
-// Real members put 1 MiB into a message. Here messages and values are that much smaller, or copying them would be all
-// the work.
+// Real members put up to 1 MiB in a message. Messages and values are scaled down by this factor, so that copying does
+// not dominate.
 constexpr std::size_t kSmaller = 1024;
 constexpr std::uint64_t kBytesPerMessage = (1 << 20) / kSmaller;
-constexpr std::size_t kLargeBytes = 1'100'000;  // such a write goes in a message of its own
+constexpr std::size_t kLargeBytes = 1'100'000;  // such a write needs its own message
 
 MessageKind kindOf(const raft::Message& message) {
     return telemetry::messageKindOf(static_cast<std::uint32_t>(message.type), message.reject);
@@ -34,16 +34,16 @@ std::string nameOf(raft::NodeId id) { return "n" + std::to_string(id); }
 
 struct Model::Member {
     raft::Config config;
-    raft::MemoryStorage stable;  // what survives
+    raft::MemoryStorage stable;  // survives a crash
     std::unique_ptr<raft::RawNode> node;
     std::vector<raft::Message> held;                // in the order sent
-    std::map<raft::NodeId, raft::Message> notices;  // appends without entries, which the next append makes needless
+    std::map<raft::NodeId, raft::Message> notices;  // empty appends, superseded by the next append
     bool hangs = false;
     raft::ConfState conf;
     std::map<raft::Index, raft::Term> applied;
-    std::map<std::string, std::size_t> reads;                    // by context: how many writes had been answered before
-    std::vector<std::pair<raft::Index, std::size_t>> confirmed;  // reads that wait for this index
-    std::vector<std::string> writes;                             // of clients that wait here
+    std::map<std::string, std::size_t> reads;                    // by context: the number of writes acknowledged before
+    std::vector<std::pair<raft::Index, std::size_t>> confirmed;  // reads waiting for this index
+    std::vector<std::string> writes;                             // pending client writes
 
     std::string name() const { return nameOf(config.id); }
     const raft::Raft& core() const { return node->core(); }
@@ -124,7 +124,7 @@ bool Model::perform(const Step& step) {
             member->node->campaign();
             break;
         case Act::dies:
-            // What a disk that hangs was given may be there afterwards, or not.
+            // Writes to a frozen disk may or may not survive.
             if (member->hangs) return false;
             [[fallthrough]];
         case Act::forgets:
@@ -198,7 +198,7 @@ void Model::drain(Member& member) {
             if (message.to == raft::kLocalAppendThread) append = &message;
             if (message.type == MessageType::vote) votes.push_back(message);
         }
-        // As in a node: a candidate asks for votes only once its term is on disk.
+        // As in a real node, a candidate only requests votes once its term is durable.
         if (append != nullptr) append->responses.insert(append->responses.end(), votes.begin(), votes.end());
         for (raft::Message& message : ready.messages) {
             if (message.to == raft::kLocalAppendThread)
@@ -230,7 +230,7 @@ void Model::send(Member& member, raft::Message message) {
 }
 
 void Model::store(Member& member, raft::Message work) {
-    if (member.hangs) return;  // and its answers with it
+    if (member.hangs) return;  // the responses are lost too
     const raft::HardState hard{work.term, work.vote, work.commit};
     if (!hard.empty()) member.stable.setHardState(hard);
     if (work.snapshot) member.stable.applySnapshot(work.snapshot);

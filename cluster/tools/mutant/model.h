@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The members of a schedule as cores alone, in one process: each step of a schedule does here what it does to real
-// processes, in microseconds. Messages wait at their senders, as there.
+// Model simulates a schedule's members as bare Raft cores in one process. Each step has the same effect as on real
+// processes, but takes microseconds. Messages are held at their senders, as they are there.
 #pragma once
 
 #include "cluster/raft/raw_node.h"
@@ -19,19 +19,20 @@ namespace raftarium::tools {
 
 class Model {
 public:
-    // At where the schedule begins; its steps are not looked at.
+    // Starts in the schedule's initial state, ignoring its steps.
     explicit Model(const schedule::Schedule& begin);
     ~Model();
 
-    // False: it is not possible now, and nothing happened.
+    // Returns false, and changes nothing, if the step is not possible now.
     bool perform(const schedule::Step& step);
-    // Whether this property does not hold any more.
+    // Returns whether this property has been violated.
     bool broke(observe::Property property) const { return m_judge.broke(property); }
 
     struct Choices {
         std::vector<schedule::Step> messages, timers, writes, reads, faults, changes;
     };
-    // All that can happen now, but for losses: a message that waits for ever is lost, too.
+    // Returns all possible steps except message losses, because a message that is never delivered is equivalent to a
+    // lost one.
     Choices choices(int writes) const;
 
 private:
@@ -42,7 +43,7 @@ private:
     bool setVoters(Member& leader, const std::vector<std::string>& voters);
     void start(Member& member);
     void stop(Member& member);
-    // Until it has nothing more to do by itself.
+    // Runs the member until it is idle.
     void drain(Member& member);
     void send(Member& member, raft::Message message);
     void store(Member& member, raft::Message work);

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftarium-node-mutant: raftarium-node without one rule of Raft, to show what breaks then. It keeps nobody's data: it
-// takes no directory that another program has written, and nobody can join its clusters.
+// raftarium-node-mutant is raftarium-node with one Raft rule disabled, to show what breaks. It is not for real data: it
+// rejects directories written by another program, and no member can join its clusters.
 //
-//   raftarium-node-mutant --missing-rule=NAME FLAGS OF raftarium-node    the names: raftariumctl schedule rules
-//   raftarium-node-mutant find-schedule ...                              see finder_main.h
+//   raftarium-node-mutant --missing-rule=NAME FLAGS   see "raftariumctl schedule rules" and raftarium-node's flags
+//   raftarium-node-mutant find-schedule ...           see finder_main.h
 //
-// RAFTARIUM_MUTANT=N chooses a seeded bug by its number (cluster/raft/mutant.h), for tests.
+// RAFTARIUM_MUTANT=N selects a seeded bug by its number (cluster/raft/mutant.h), for tests.
 #include "cluster/base/numbers.h"
 #include "cluster/tools/mutant/finder_main.h"
 #include "cluster/tools/mutant/mutant_of.h"
@@ -49,7 +49,7 @@ base::Status claimDirectory(const node::Config& config) {
     return {};
 }
 
-// False: there is no such rule.
+// Returns false if there is no such rule.
 bool chooseMutant(std::vector<std::string>& arguments) {
     if (const char* number = std::getenv("RAFTARIUM_MUTANT"))
         raft::activeMutant = static_cast<raft::Mutant>(base::parseNumber<std::uint8_t>(number).value_or(0));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// How the core is without a rule: the seeded bug (cluster/raft/mutant.h) that stands for it.
+// This function maps a disabled rule to the seeded bug (cluster/raft/mutant.h) that implements it.
 #pragma once
 
 #include "cluster/raft/mutant.h"
