@@ -6,7 +6,7 @@
 #include "cluster/base/clock.h"
 #include "cluster/base/coding.h"
 #include "cluster/control/spec/cluster_spec.h"
-#include "cluster/observe/new_beginning.h"
+#include "cluster/observe/cluster_reset.h"
 
 #include <algorithm>
 #include <csignal>

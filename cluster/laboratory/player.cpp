@@ -4,12 +4,12 @@
 #include "cluster/laboratory/player.h"
 
 #include "cluster/base/clock.h"
-#include "cluster/laboratory/account.h"
 #include "cluster/laboratory/clients.h"
-#include "cluster/laboratory/crew.h"
-#include "cluster/laboratory/lights.h"
-#include "cluster/laboratory/opening.h"
+#include "cluster/laboratory/cluster_setup.h"
+#include "cluster/laboratory/member_control.h"
 #include "cluster/laboratory/power_cut.h"
+#include "cluster/laboratory/safety_monitor.h"
+#include "cluster/laboratory/step_summary.h"
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/telemetry/hanging_disk.h"
 

@@ -3,7 +3,7 @@
 
 #include "cluster/schedule/schedule_file.h"
 
-#include "cluster/schedule/plausible.h"
+#include "cluster/schedule/impossible_steps.h"
 #include "cluster/yaml/yaml_reader.h"
 
 #include <absl/strings/str_join.h>

@@ -3,7 +3,7 @@
 
 #include "gui/laboratory/laboratory.h"
 
-#include "cluster/laboratory/choice.h"
+#include "cluster/laboratory/find_schedule.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 

@@ -3,7 +3,7 @@
 
 #include "gui/stage/stage_item.h"
 
-#include "cluster/observe/new_beginning.h"
+#include "cluster/observe/cluster_reset.h"
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/layout_search.h"
 #include "gui/stage/partition_shape.h"

@@ -5,7 +5,7 @@
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/members.h"
 #include "tests/control/fake_members.h"
-#include "tests/control/parts.h"
+#include "tests/control/supervisor_fixture.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the node table and the starting and stopping of nodes. They use no real processes.
-#include "tests/control/parts.h"
+#include "tests/control/supervisor_fixture.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>

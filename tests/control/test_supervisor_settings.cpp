@@ -3,9 +3,9 @@
 
 // These tests check which settings nodes receive when they start, resume and run. They use no real processes.
 #include "cluster/control/supervisor/settings.h"
-#include "tests/control/parts.h"
 #include "tests/control/patience.h"
 #include "tests/control/recorder.h"
+#include "tests/control/supervisor_fixture.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>

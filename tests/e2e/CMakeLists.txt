@@ -3,7 +3,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   cluster_copies.cpp
   cluster_ctl.cpp
   cluster_disks.cpp
-  cluster_earlier.cpp
+  cluster_old_data.cpp
   cluster_faults.cpp
   cluster_feed.cpp
   cluster_hold.cpp

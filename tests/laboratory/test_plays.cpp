@@ -3,7 +3,7 @@
 
 // These tests play every built-in schedule on real processes. Without its rule, the schedule's safety check must fail;
 // with the rule, all checks must pass. RAFTARIUM_LONG=1 plays each one 20 times.
-#include "cluster/laboratory/choice.h"
+#include "cluster/laboratory/find_schedule.h"
 #include "cluster/laboratory/player.h"
 #include "cluster/schedule/library.h"
 #include "cluster/schedule/schedule_file.h"

@@ -4,7 +4,7 @@
 #include "cluster/observe/checks/checker.h"
 
 #include "cluster/base/coding.h"
-#include "cluster/observe/new_beginning.h"
+#include "cluster/observe/cluster_reset.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "cluster/base/coding.h"
+#include "cluster/observe/cluster_reset.h"
 #include "cluster/observe/cluster_state.h"
-#include "cluster/observe/new_beginning.h"
 #include "cluster/observe/reduce/reducers.h"
 
 #include <algorithm>

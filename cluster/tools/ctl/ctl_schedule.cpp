@@ -3,7 +3,7 @@
 
 // This file implements "raftariumctl schedule", which shows step by step what breaks when a Raft rule is disabled.
 #include "cluster/control/supervisor/node_command.h"
-#include "cluster/laboratory/choice.h"
+#include "cluster/laboratory/find_schedule.h"
 #include "cluster/laboratory/player.h"
 #include "cluster/schedule/library.h"
 #include "cluster/tools/ctl/ctl_command.h"

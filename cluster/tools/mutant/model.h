@@ -7,7 +7,7 @@
 
 #include "cluster/raft/raw_node.h"
 #include "cluster/schedule/schedule.h"
-#include "cluster/tools/mutant/judge.h"
+#include "cluster/tools/mutant/safety_checker.h"
 
 #include <deque>
 #include <map>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/laboratory/choice.h"
+#include "cluster/laboratory/find_schedule.h"
 
 #include "cluster/control/text_blocks.h"
 #include "cluster/schedule/library.h"

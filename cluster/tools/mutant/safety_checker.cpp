@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/tools/mutant/judge.h"
+#include "cluster/tools/mutant/safety_checker.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/laboratory/crew.h"
+#include "cluster/laboratory/member_control.h"
 
 #include "cluster/base/clock.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/laboratory/account.h"
+#include "cluster/laboratory/step_summary.h"
 
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/laboratory/opening.h"
+#include "cluster/laboratory/cluster_setup.h"
 
 #include "cluster/base/clock.h"
 #include "cluster/base/version.h"

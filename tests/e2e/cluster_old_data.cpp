@@ -15,7 +15,7 @@
 
 using namespace raftarium;
 
-class ClusterEarlier : public QObject {
+class ClusterOldData : public QObject {
     Q_OBJECT
 private slots:
     void initTestCase() {
@@ -66,5 +66,5 @@ private:
     QTemporaryDir m_unpacked;
 };
 
-RAFTARIUM_TEST_CLASS(ClusterEarlier)
-#include "cluster_earlier.moc"
+RAFTARIUM_TEST_CLASS(ClusterOldData)
+#include "cluster_old_data.moc"

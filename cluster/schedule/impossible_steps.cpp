@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/schedule/plausible.h"
+#include "cluster/schedule/impossible_steps.h"
 
 #include <set>
 

@@ -5,7 +5,7 @@
 // and committed, or before the first election. From then on, no message is delivered and no timer fires by itself.
 #pragma once
 
-#include "cluster/laboratory/crew.h"
+#include "cluster/laboratory/member_control.h"
 #include "cluster/laboratory/play_options.h"
 #include "cluster/laboratory/subscriber.h"
 #include "cluster/schedule/schedule.h"
