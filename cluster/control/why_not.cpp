@@ -47,11 +47,11 @@ bool needsControl(const Action& action) {
 // A link cannot have faults if neither end supports fault injection.
 std::optional<base::Error> whyNoLink(const NodeStatus& from, const NodeStatus& to) {
     if (&from == &to || engineOf(from.spec.engine).control || engineOf(to.spec.engine).control) return {};
-    return untouchableLink(from.spec.name, to.spec.name);
+    return linkWithoutFaultSupport(from.spec.name, to.spec.name);
 }
 
 // Faults can be injected at either end of a link, so one capable end is enough.
-struct LinkJudge {
+struct LinkChecker {
     using Reason = std::optional<base::Error>;
     const ClusterStatus& status;
 
@@ -93,7 +93,7 @@ struct LinkJudge {
 };
 
 // Returns whether the action affects only our own member and its links in a remote cluster.
-bool staysWithUs(const Action& action) {
+bool affectsOnlyOurMember(const Action& action) {
     return std::visit(
         [](const auto& one) {
             using T = std::decay_t<decltype(one)>;
@@ -124,7 +124,7 @@ std::optional<base::Error> whyNotInJoined(const Action& action, const NodeStatus
         return base::sayError(Errc::unimplemented,
                               {RAFTARIUM_TEXT("Control", "{0} is a remote member and cannot be controlled from here"),
                                {node->spec.name}});
-    if (staysWithUs(action)) return {};
+    if (affectsOnlyOurMember(action)) return {};
     if (!writesToStore(action))
         return base::sayError(
             Errc::unimplemented,
@@ -137,7 +137,7 @@ std::optional<base::Error> whyNotInJoined(const Action& action, const NodeStatus
          {}});
 }
 
-struct Judge {
+struct ActionChecker {
     using Reason = std::optional<base::Error>;
     const ClusterStatus& status;
     const NodeStatus* node;  // the action's target, or null
@@ -145,12 +145,12 @@ struct Judge {
     bool stopped() const { return node != nullptr && node->process == ProcessState::stopped; }
     const std::string& name() const { return node->spec.name; }
 
-    Reason operator()(const StartNode&) const { return stopped() ? Reason() : runsAlready(name(), node->process); }
+    Reason operator()(const StartNode&) const { return stopped() ? Reason() : alreadyRunning(name(), node->process); }
     Reason operator()(const StopNode&) const { return stopped() ? Reason(notRunning(name())) : Reason(); }
     Reason operator()(const KillNode&) const { return stopped() ? Reason(notRunning(name())) : Reason(); }
     Reason operator()(const PauseNode&) const {
         if (stopped()) return notRunning(name());
-        return node->process == ProcessState::paused ? Reason(pausedAlready(name())) : Reason();
+        return node->process == ProcessState::paused ? Reason(alreadyPaused(name())) : Reason();
     }
     Reason operator()(const ResumeNode&) const {
         if (stopped()) return notRunning(name());
@@ -253,7 +253,7 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
                                     [](const NodeStatus& one) { return one.spec.isForeign(); });
     if (joined)
         if (auto reason = whyNotInJoined(action, node, status.spec.writesAllowed)) return reason;
-    if (auto reason = std::visit(LinkJudge{status}, action)) return reason;
+    if (auto reason = std::visit(LinkChecker{status}, action)) return reason;
     if (needsControl(action)) {
         for (const NodeStatus& one : status.nodes) {
             if ((node != nullptr && node != &one) || engineOf(one.spec.engine).control) continue;
@@ -263,7 +263,7 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
                  {one.spec.name, engineOf(one.spec.engine).name}});
         }
     }
-    return std::visit(Judge{status, node}, action);
+    return std::visit(ActionChecker{status, node}, action);
 }
 
 base::Error notRunning(const std::string& node) {
@@ -275,7 +275,7 @@ base::Error stillRunning(const std::string& node) {
                           {RAFTARIUM_TEXT("Control", "{0} is still running: stop it first"), {node}});
 }
 
-base::Error pausedAlready(const std::string& node) {
+base::Error alreadyPaused(const std::string& node) {
     return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is already paused"), {node}});
 }
 
@@ -283,7 +283,7 @@ base::Error notPaused(const std::string& node) {
     return base::sayError(Errc::unavailable, {RAFTARIUM_TEXT("Control", "{0} is not paused"), {node}});
 }
 
-base::Error runsAlready(const std::string& node, ProcessState state) {
+base::Error alreadyRunning(const std::string& node, ProcessState state) {
     if (state == ProcessState::paused)
         return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is paused: resume it instead"), {node}});
     return base::sayError(Errc::exists, {RAFTARIUM_TEXT("Control", "{0} is already running"), {node}});
@@ -298,7 +298,7 @@ base::Error notServing(const std::string& node, ProcessState state) {
     return notRunning(node);
 }
 
-base::Error untouchableLink(const std::string& from, const std::string& to) {
+base::Error linkWithoutFaultSupport(const std::string& from, const std::string& to) {
     return base::sayError(
         Errc::unimplemented,
         {RAFTARIUM_TEXT("Control",

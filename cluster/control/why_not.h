@@ -22,11 +22,11 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
 // These errors say that the state of a process does not allow the action.
 base::Error notRunning(const std::string& node);
 base::Error stillRunning(const std::string& node);
-base::Error pausedAlready(const std::string& node);
+base::Error alreadyPaused(const std::string& node);
 base::Error notPaused(const std::string& node);
-base::Error runsAlready(const std::string& node, observe::ProcessState state);
+base::Error alreadyRunning(const std::string& node, observe::ProcessState state);
 base::Error notServing(const std::string& node, observe::ProcessState state);             // for any state but running
 base::Error unknownNode(const std::string& node, const std::vector<std::string>& names);  // lists the valid names
-base::Error untouchableLink(const std::string& from, const std::string& to);              // neither end supports faults
+base::Error linkWithoutFaultSupport(const std::string& from, const std::string& to);      // neither end supports faults
 
 }  // namespace raftarium::control

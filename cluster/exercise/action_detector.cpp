@@ -53,7 +53,7 @@ ActionDetector::ActionDetector(const observe::ClusterState& start) : m_startComm
 }
 
 std::vector<DetectedAction> ActionDetector::add(const observe::Event& event, const observe::ClusterState& after) {
-    if (observe::isNewBeginning(event)) forgetData();
+    if (observe::isClusterReset(event)) forgetData();
     const observe::NodeState* const node = after.node(event.node);
     if (node == nullptr) return {};
     NodeHistory& history = m_nodes[event.node];

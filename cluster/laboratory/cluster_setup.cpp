@@ -13,7 +13,7 @@ namespace raftarium::laboratory {
 namespace {
 
 // A new leader needs heartbeats to announce its commit index. They are turned off after the setup.
-constexpr control::PaceSpec kLively{50, 10'000, 0};
+constexpr control::PaceSpec kSetupPace{50, 10'000, 0};
 constexpr std::int64_t kSlowHeartbeatMs = 25'000, kSlowElectionMs = 50'000;
 
 // Returns whether the members have published their attributes and agreed on the cluster version. After that, no member
@@ -37,7 +37,7 @@ bool hasStarted(const observe::ClusterState& state, std::size_t members, bool se
 }
 
 // Returns whether all members see this many voters and no pending membership change.
-bool allCount(const observe::ClusterState& state, std::size_t voters) {
+bool allSeeVoters(const observe::ClusterState& state, std::size_t voters) {
     return std::all_of(state.nodes.begin(), state.nodes.end(), [voters](const auto& node) {
         const observe::Configuration& known = node.second.configuration;
         return known.voters.size() == voters && known.votersOutgoing.empty();
@@ -46,36 +46,36 @@ bool allCount(const observe::ClusterState& state, std::size_t voters) {
 
 }  // namespace
 
-base::Status Opening::apply(const control::Action& action) {
+base::Status ClusterSetup::apply(const control::Action& action) {
     const auto done = m_cluster.apply(action);
     return done ? base::Status() : base::Status(done.error());
 }
 
-base::Status Opening::beginAnew() {
-    m_crew.look();
-    for (const std::string& name : m_crew.running())
+base::Status ClusterSetup::resetMembers() {
+    m_memberControl.refresh();
+    for (const std::string& name : m_memberControl.running())
         if (auto killed = apply(control::KillNode{name}); !killed) return killed;
-    const bool isMade = !m_crew.spec().missingRule.empty();
+    const bool isMade = !m_memberControl.spec().missingRule.empty();
     if (auto wiped = isMade ? apply(control::SwitchRule{m_options.withRule}) : apply(control::WipeNode{"*"}); !wiped)
         return wiped;
-    for (const control::NodeStatus& node : m_crew.nodes())
+    for (const control::NodeStatus& node : m_memberControl.nodes())
         if (auto healed = apply(control::HealDisk{node.spec.name}); !healed) return healed;
     const control::PaceSpec slow{kSlowHeartbeatMs, kSlowElectionMs, m_options.messageMs};
     const auto isBack = [this](schedule::MissingRule rule) { return m_options.withRule && m_schedule.without == rule; };
     const control::SetProtocol protocol{m_schedule.preVote || isBack(schedule::MissingRule::preVote),
                                         m_schedule.checkQuorum || isBack(schedule::MissingRule::checkQuorum)};
     for (const control::Action& action : std::initializer_list<control::Action>{
-             control::HealAll{}, control::SetPace{m_schedule.leader.empty() ? slow : kLively}, protocol,
+             control::HealAll{}, control::SetPace{m_schedule.leader.empty() ? slow : kSetupPace}, protocol,
              control::HoldLink{"*", "timers", false, true}})
         if (auto done = apply(action); !done) return done;
     if (m_schedule.leader.empty())
         if (auto held = apply(control::HoldLink{"*", "*", false, true}); !held) return held;
     m_beganNs = base::SystemClock().monotonicNow();
     if (auto started = apply(control::StartAll{}); !started) return started;
-    return m_crew.awaitConnected();
+    return m_memberControl.awaitConnected();
 }
 
-void Opening::takeEvents(const Follow& follow) {
+void ClusterSetup::takeEvents(const Follow& follow) {
     Subscriber::Events events = m_subscriber.take();
     std::erase_if(events, [this](const observe::Event& event) { return event.atNs < m_beganNs; });
     for (const observe::Event& event : events) {
@@ -87,20 +87,20 @@ void Opening::takeEvents(const Follow& follow) {
     follow(events);
 }
 
-base::Status Opening::elect(const Follow& follow) {
-    if (auto heard = m_crew.awaitRest(); !heard) return heard;  // so that no message is missed
-    if (auto asked = m_crew.control(m_schedule.leader).runOutTimer(); !asked) return asked.error();
+base::Status ClusterSetup::elect(const Follow& follow) {
+    if (auto heard = m_memberControl.awaitIdle(); !heard) return heard;  // so that no message is missed
+    if (auto asked = m_memberControl.control(m_schedule.leader).runOutTimer(); !asked) return asked.error();
     // A leader sets the cluster version once it has applied its empty entry.
     const bool setsVersion = m_options.withRule || m_schedule.without != schedule::MissingRule::firstEntry;
     const auto awaitVoters = [&](std::size_t voters) {
         return m_subscriber.await("the election of " + m_schedule.leader, [&](const Subscriber::Events&) {
             takeEvents(follow);
-            return hasStarted(m_state, m_crew.nodes().size(), setsVersion) && allCount(m_state, voters);
+            return hasStarted(m_state, m_memberControl.nodes().size(), setsVersion) && allSeeVoters(m_state, voters);
         });
     };
-    if (auto started = awaitVoters(m_crew.nodes().size()); !started) return started;
+    if (auto started = awaitVoters(m_memberControl.nodes().size()); !started) return started;
     if (!m_schedule.voters.empty()) {
-        if (auto asked = m_crew.setVoters(m_schedule.leader, m_schedule.voters); !asked) return asked;
+        if (auto asked = m_memberControl.setVoters(m_schedule.leader, m_schedule.voters); !asked) return asked;
         if (auto changed = awaitVoters(m_schedule.voters.size()); !changed) return changed;
     }
     if (auto held = apply(control::HoldLink{"*", "*", false, true}); !held) return held;
@@ -108,24 +108,24 @@ base::Status Opening::elect(const Follow& follow) {
 }
 
 // The last heartbeats and their responses carry nothing new. Those in flight are delivered, and held ones are dropped.
-base::Status Opening::clearLinks(const Follow& follow) {
+base::Status ClusterSetup::clearLinks(const Follow& follow) {
     return m_subscriber.await("the heartbeats to stop", [&](const Subscriber::Events&) {
-        for (const std::string& name : m_crew.running())
-            (void)m_crew.control(name).resolveHeld({}, observe::HeldAction::drop);
+        for (const std::string& name : m_memberControl.running())
+            (void)m_memberControl.control(name).resolveHeld({}, observe::HeldAction::drop);
         const std::size_t before = m_sent.size() + m_ended.size();
-        if (!m_crew.awaitRest()) return false;
+        if (!m_memberControl.awaitIdle()) return false;
         takeEvents(follow);
         return before == m_sent.size() + m_ended.size() &&
                std::includes(m_ended.begin(), m_ended.end(), m_sent.begin(), m_sent.end());
     });
 }
 
-base::Status Opening::begin(const Follow& follow) {
-    if (auto anew = beginAnew(); !anew) return anew;
+base::Status ClusterSetup::begin(const Follow& follow) {
+    if (auto anew = resetMembers(); !anew) return anew;
     if (!m_schedule.leader.empty())
         if (auto elected = elect(follow); !elected) return elected;
-    for (const std::string& name : m_crew.running())
-        if (auto quiet = m_crew.quiet(name); !quiet) return quiet;
+    for (const std::string& name : m_memberControl.running())
+        if (auto quiet = m_memberControl.quiet(name); !quiet) return quiet;
     return clearLinks(follow);
 }
 

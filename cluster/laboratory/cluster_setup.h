@@ -8,6 +8,7 @@
 #include "cluster/laboratory/member_control.h"
 #include "cluster/laboratory/play_options.h"
 #include "cluster/laboratory/subscriber.h"
+#include "cluster/observe/cluster_state.h"
 #include "cluster/schedule/schedule.h"
 
 #include <functional>
@@ -15,26 +16,30 @@
 
 namespace raftarium::laboratory {
 
-class Opening {
+class ClusterSetup {
 public:
     using Follow = std::function<void(const Subscriber::Events&)>;
 
-    Opening(control::Cluster& cluster, Crew& crew, Subscriber& subscriber, const schedule::Schedule& schedule,
-            const PlayOptions& options)
-        : m_cluster(cluster), m_crew(crew), m_subscriber(subscriber), m_schedule(schedule), m_options(options) {}
+    ClusterSetup(control::Cluster& cluster, MemberControl& memberControl, Subscriber& subscriber,
+                 const schedule::Schedule& schedule, const PlayOptions& options)
+        : m_cluster(cluster),
+          m_memberControl(memberControl),
+          m_subscriber(subscriber),
+          m_schedule(schedule),
+          m_options(options) {}
 
     // `follow` receives all events of the setup, in time order.
     base::Status begin(const Follow& follow);
 
 private:
-    base::Status beginAnew();
+    base::Status resetMembers();
     base::Status elect(const Follow& follow);
     base::Status clearLinks(const Follow& follow);
     void takeEvents(const Follow& follow);
     base::Status apply(const control::Action& action);
 
     control::Cluster& m_cluster;
-    Crew& m_crew;
+    MemberControl& m_memberControl;
     Subscriber& m_subscriber;
     const schedule::Schedule& m_schedule;
     const PlayOptions& m_options;

@@ -16,7 +16,7 @@ base::Result<schedule::Schedule> findSchedule(const std::string& wanted) {
         const std::string file = wanted.substr(wanted.rfind('/') + 1);
         return schedule::parseSchedule(*text, wanted, file.substr(0, file.rfind('.')));
     }
-    if (const schedule::Schedule* found = schedule::scheduleCalled(wanted)) return *found;
+    if (const schedule::Schedule* found = schedule::builtInSchedule(wanted)) return *found;
     std::string names;
     for (const schedule::Schedule& one : schedule::schedules()) names += (names.empty() ? "" : ", ") + one.name;
     return base::Error{base::Errc::notFound, "unknown schedule \"" + wanted + "\"; choose one of " + names +

@@ -16,12 +16,12 @@
 
 namespace raftarium::laboratory {
 
-class Crew {
+class MemberControl {
 public:
-    Crew(std::shared_ptr<control::Cluster> cluster, Subscriber& subscriber);
+    MemberControl(std::shared_ptr<control::Cluster> cluster, Subscriber& subscriber);
 
     // Reloads the members' status. Call it after a member has been started, wiped or killed.
-    void look();
+    void refresh();
     const std::vector<control::NodeStatus>& nodes() const { return m_status.nodes; }
     const control::ClusterSpec& spec() const { return m_status.spec; }
     const control::NodeSpec* specOf(const std::string& name) const;
@@ -36,14 +36,14 @@ public:
     // Waits until all running members are serving and connected to each other.
     base::Status awaitConnected();
     // Waits until the members are idle and all their events have been received.
-    base::Status awaitRest();
+    base::Status awaitIdle();
     // Slows the member's clock so that no heartbeat or timer fires for hours.
     base::Status quiet(const std::string& name);
     // Asks the leader to make these members the voters, and all others learners.
     base::Status setVoters(const std::string& leader, const std::vector<std::string>& voters);
 
 private:
-    bool rests(const std::string& name);
+    bool isIdle(const std::string& name);
 
     const std::shared_ptr<control::Cluster> m_cluster;
     Subscriber& m_subscriber;

@@ -8,7 +8,7 @@
 namespace raftarium::laboratory {
 
 control::CreateOptions clusterFor(const schedule::Schedule& schedule) {
-    const schedule::RuleWords& rule = schedule::wordsOf(schedule.without);
+    const schedule::RuleInfo& rule = schedule::ruleInfo(schedule.without);
     control::CreateOptions options;
     options.name =
         schedule.without == schedule::MissingRule::none ? std::string("schedule") : std::string("without-") + rule.name;

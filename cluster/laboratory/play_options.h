@@ -11,9 +11,9 @@ namespace raftarium::laboratory {
 inline constexpr std::int64_t kWatchedMessageMs = 1200;  // slow enough for a viewer to follow
 
 struct PlayOptions {
-    bool withRule = false;             // enables the rule, so that nothing is violated
-    std::int64_t messageMs = 0;        // how long each message is in flight
-    std::int64_t patienceMs = 60'000;  // how long to wait for a step to settle
+    bool withRule = false;            // enables the rule, so that nothing is violated
+    std::int64_t messageMs = 0;       // how long each message is in flight
+    std::int64_t timeoutMs = 60'000;  // how long to wait for a step to settle
 };
 
 }  // namespace raftarium::laboratory

@@ -44,16 +44,16 @@ public:
         : m_schedule(std::move(schedule)),
           m_options(options),
           m_cluster(std::move(cluster)),
-          m_subscriber(m_cluster, std::chrono::milliseconds(options.patienceMs)),
-          m_crew(m_cluster, m_subscriber) {}
+          m_subscriber(m_cluster, std::chrono::milliseconds(options.timeoutMs)),
+          m_memberControl(m_cluster, m_subscriber) {}
 
     base::Status begin() override {
         m_reports.clear();
         m_hanging.clear();
-        m_lights = {};
+        m_safety = {};
         m_state = {};
-        Opening opening(*m_cluster, m_crew, m_subscriber, m_schedule, m_options);
-        if (auto begun = opening.begin([this](const Subscriber::Events& events) { follow(events, nullptr); }); !begun)
+        ClusterSetup setup(*m_cluster, m_memberControl, m_subscriber, m_schedule, m_options);
+        if (auto begun = setup.begin([this](const Subscriber::Events& events) { follow(events, nullptr); }); !begun)
             return begun;
         m_sinceNs = m_clock.monotonicNow();
         return {};
@@ -68,16 +68,16 @@ public:
         const base::Result<Text> prevented = perform(step, report);
         if (!prevented) return prevented.error();
         if (auto rest = awaitAnswers(); !rest) return rest.error();
-        Account account;
-        follow(m_subscriber.take(), &account);
-        for (Text& answer : m_clients.takeAnswers()) account.add(std::move(answer));
+        StepSummary summary;
+        follow(m_subscriber.take(), &summary);
+        for (Text& answer : m_clients.takeAnswers()) summary.add(std::move(answer));
         if ((step.act == Act::writes || step.act == Act::reads) && m_clients.waiting(step.node) > open)
-            account.addWaiting(step.node);
-        if (m_objection && m_options.withRule) account.addObjection(m_objection->member, m_objection->decision.said);
+            summary.addWaiting(step.node);
+        if (m_objection && m_options.withRule) summary.addObjection(m_objection->member, m_objection->decision.said);
         report.happened = *prevented->pattern.source == '\0';
-        report.said = report.happened ? account.said() : *prevented;
-        report.members = account.members();
-        report.acts = account.acts();
+        report.said = report.happened ? summary.said() : *prevented;
+        report.members = summary.members();
+        report.acts = summary.acts();
         report.held = held();
         report.objection = std::exchange(m_objection, std::nullopt);
         for (const schedule::MessageChoice& message : report.held)
@@ -86,7 +86,7 @@ public:
         std::sort(report.acts.begin(), report.acts.end());
         // The number of heartbeats that a leader sends before its timer fires depends on the phase of its clock.
         report.acts.erase(std::unique(report.acts.begin(), report.acts.end()), report.acts.end());
-        report.broken = m_lights.broken();
+        report.broken = m_safety.broken();
         report.toNs = m_sinceNs = m_clock.monotonicNow();
         m_reports.push_back(report);
         return report;
@@ -98,20 +98,20 @@ public:
     const std::vector<StepReport>& reports() const override { return m_reports; }
 
 private:
-    void follow(const Subscriber::Events& events, Account* account) {
+    void follow(const Subscriber::Events& events, StepSummary* summary) {
         for (const observe::Event& event : events) {
-            if (account != nullptr) {
-                account->add(event, m_state);
+            if (summary != nullptr) {
+                summary->add(event, m_state);
                 noteObjection(event);
             }
-            m_lights.add(event);
+            m_safety.add(event);
             observe::reduce(m_state, event);
         }
     }
 
     void noteObjection(const observe::Event& event) {
         const auto* const fired = std::get_if<observe::RuleFired>(&event.kind);
-        if (fired == nullptr || fired->rule != schedule::wordsOf(m_schedule.without).inBook) return;
+        if (fired == nullptr || fired->rule != schedule::ruleInfo(m_schedule.without).inBook) return;
         if (m_schedule.without == schedule::MissingRule::bothMajorities &&
             !observe::onlyOldVotersLack(fired->rule, fired->values))
             return;
@@ -127,9 +127,9 @@ private:
 
     std::vector<schedule::MessageChoice> held() {
         std::vector<schedule::MessageChoice> all;
-        for (const std::string& name : m_crew.running()) {
+        for (const std::string& name : m_memberControl.running()) {
             std::map<std::pair<observe::NodeId, observe::MessageKind>, int> seen;
-            if (const auto state = m_crew.stateOf(name))
+            if (const auto state = m_memberControl.stateOf(name))
                 for (const observe::Message& one : state->held)
                     all.push_back({one.kind, name, m_state.nameOf(one.to), ++seen[{one.to, one.kind}]});
         }
@@ -138,10 +138,10 @@ private:
 
     // Waits until all members are idle and the clients have received their responses.
     base::Status awaitAnswers() {
-        if (auto rest = m_crew.awaitRest(); !rest) return rest;
+        if (auto rest = m_memberControl.awaitIdle(); !rest) return rest;
         return m_subscriber.await("a response to the client", [this](const Subscriber::Events&) {
-            for (const std::string& name : m_crew.running()) {
-                const auto state = m_crew.stateOf(name);
+            for (const std::string& name : m_memberControl.running()) {
+                const auto state = m_memberControl.stateOf(name);
                 if (state && m_clients.waiting(name) > state->callsWaiting) return false;
             }
             return true;
@@ -154,11 +154,11 @@ private:
         const bool startsOne = step.act == Act::starts;
         for (const std::string& name :
              isMessage ? std::vector{step.message.from, step.message.to} : std::vector{step.node})
-            if (!startsOne && !m_crew.runs(name) && !(step.act == Act::lost && name == step.message.to))
+            if (!startsOne && !m_memberControl.runs(name) && !(step.act == Act::lost && name == step.message.to))
                 return Text{RAFTARIUM_TEXT("Schedule", "{0} is no longer running"), {name}};
         switch (step.act) {
             case Act::timer:
-                return done(m_crew.control(step.node).runOutTimer());
+                return done(m_memberControl.control(step.node).runOutTimer());
             case Act::arrives:
             case Act::lost:
                 return letGo(step, report);
@@ -202,15 +202,16 @@ private:
 
     base::Result<Text> letGo(const Step& step, StepReport& report) {
         const schedule::MessageChoice& choice = step.message;
-        const auto sender = m_crew.stateOf(choice.from);
-        const control::NodeSpec* const receiver = m_crew.specOf(choice.to);
+        const auto sender = m_memberControl.stateOf(choice.from);
+        const control::NodeSpec* const receiver = m_memberControl.specOf(choice.to);
         const auto message = sender ? chosenOf(*sender, choice, receiver->id) : std::nullopt;
         if (!message)
             return Text{RAFTARIUM_TEXT("Schedule", "{0} has not sent a {1} to {2}"),
                         {choice.from, observe::nameOf(choice.kind), choice.to}};
         report.message = message->key;
         const auto action = step.act == Act::lost ? observe::HeldAction::drop : observe::HeldAction::deliver;
-        if (auto gone = m_crew.control(choice.from).resolveHeld(message->key, action); !gone) return gone.error();
+        if (auto gone = m_memberControl.control(choice.from).resolveHeld(message->key, action); !gone)
+            return gone.error();
         const auto come = m_subscriber.await("the message to arrive", [&](const Subscriber::Events& events) {
             return std::any_of(events.begin(), events.end(), [&](const observe::Event& event) {
                 const auto* const received = std::get_if<observe::MessageReceived>(&event.kind);
@@ -225,19 +226,19 @@ private:
 
     base::Result<Text> start(const std::string& name) {
         if (auto started = m_cluster->apply(control::StartNode{name}); !started) return started.error();
-        if (auto connected = m_crew.awaitConnected(); !connected) return connected.error();
-        if (!m_crew.runs(name))
-            return Text{RAFTARIUM_TEXT("Schedule", "{0} failed to start: {1}"), {name, m_crew.reasonOf(name)}};
-        if (auto quiet = m_crew.quiet(name); !quiet) return quiet.error();
+        if (auto connected = m_memberControl.awaitConnected(); !connected) return connected.error();
+        if (!m_memberControl.runs(name))
+            return Text{RAFTARIUM_TEXT("Schedule", "{0} failed to start: {1}"), {name, m_memberControl.reasonOf(name)}};
+        if (auto quiet = m_memberControl.quiet(name); !quiet) return quiet.error();
         return done(awaitProcess(name, observe::ProcessState::running));
     }
 
     base::Result<Text> hang(const std::string& name) {
         const control::SlowDisk hangs{name, telemetry::kHangingNs / base::kMillisecond};
         if (auto set = m_cluster->apply(hangs); !set) return set.error();
-        if (auto noted = noteStored(m_crew.specOf(name)->dataDir); !noted) return noted.error();
+        if (auto noted = saveDurableLog(m_memberControl.specOf(name)->dataDir); !noted) return noted.error();
         m_hanging.insert(name);
-        return done(m_crew.quiet(name));  // setting the disk fault also reset the pace
+        return done(m_memberControl.quiet(name));  // setting the disk fault also reset the pace
     }
 
     base::Result<Text> forget(const std::string& name) {
@@ -245,22 +246,22 @@ private:
         // If the disk was not frozen, everything is durable, because the members were idle.
         if (m_hanging.erase(name) == 0) return Text();
         if (auto healed = m_cluster->apply(control::HealDisk{name}); !healed) return healed.error();
-        if (auto cut = forgetUnstored(m_crew.specOf(name)->dataDir); !cut) return cut.error();
+        if (auto cut = restoreDurableLog(m_memberControl.specOf(name)->dataDir); !cut) return cut.error();
         return Text();
     }
 
     base::Result<Text> setVoters(const Step& step) {
-        const observe::NodeState* const node = m_state.node(m_crew.specOf(step.node)->id);
+        const observe::NodeState* const node = m_state.node(m_memberControl.specOf(step.node)->id);
         if (node == nullptr || node->role != observe::Role::leader)
             return Text{RAFTARIUM_TEXT("Schedule", "{0} is not the leader"), {step.node}};
-        return done(m_crew.setVoters(step.node, step.voters));
+        return done(m_memberControl.setVoters(step.node, step.voters));
     }
 
     base::Result<Text> call(const Step& step) {
-        const auto before = m_crew.stateOf(step.node);
+        const auto before = m_memberControl.stateOf(step.node);
         client::ClientOptions options;
-        options.endpoints = {m_crew.specOf(step.node)->clientUrl()};
-        options.credentials = m_crew.spec().credentials();
+        options.endpoints = {m_memberControl.specOf(step.node)->clientUrl()};
+        options.credentials = m_memberControl.spec().credentials();
         options.requestTimeoutMs = kCallWithinMs;
         const std::size_t open = m_clients.waiting(step.node);
         if (step.act == Act::writes)
@@ -269,7 +270,7 @@ private:
             m_clients.read(step.node, std::move(options), step.key);
         const auto come = m_subscriber.await("the client's request to arrive", [&](const Subscriber::Events&) {
             if (m_clients.waiting(step.node) <= open) return true;  // the client has its response
-            const auto now = m_crew.stateOf(step.node);
+            const auto now = m_memberControl.stateOf(step.node);
             return now && before && now->callsWaiting > before->callsWaiting;
         });
         if (!come) return come.error();
@@ -281,9 +282,9 @@ private:
     const std::shared_ptr<control::Cluster> m_cluster;
     const base::SystemClock m_clock;
     Subscriber m_subscriber;
-    Crew m_crew;
+    MemberControl m_memberControl;
     Clients m_clients;
-    Lights m_lights;
+    SafetyMonitor m_safety;
     observe::ClusterState m_state;
     observe::TimeNs m_sinceNs = 0;
     std::set<std::string> m_hanging;       // members with a frozen disk

@@ -23,11 +23,11 @@ base::Status copyOver(const fs::path& from, const fs::path& to) {
 
 }  // namespace
 
-base::Status noteStored(const std::string& dataDirectory) {
+base::Status saveDurableLog(const std::string& dataDirectory) {
     return copyOver(logOf(dataDirectory), noteOf(dataDirectory));
 }
 
-base::Status forgetUnstored(const std::string& dataDirectory) {
+base::Status restoreDurableLog(const std::string& dataDirectory) {
     return copyOver(noteOf(dataDirectory), logOf(dataDirectory));
 }
 

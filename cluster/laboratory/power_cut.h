@@ -11,8 +11,8 @@
 namespace raftarium::laboratory {
 
 // Saves a copy of the WAL next to the data. Call it when the disk freezes, while the member is idle.
-base::Status noteStored(const std::string& dataDirectory);
+base::Status saveDurableLog(const std::string& dataDirectory);
 // Restores the saved WAL. The member must be down.
-base::Status forgetUnstored(const std::string& dataDirectory);
+base::Status restoreDurableLog(const std::string& dataDirectory);
 
 }  // namespace raftarium::laboratory

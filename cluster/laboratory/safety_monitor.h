@@ -9,7 +9,7 @@
 
 namespace raftarium::laboratory {
 
-class Lights {
+class SafetyMonitor {
 public:
     void add(const observe::Event& event) {
         m_all.add(event);

@@ -19,7 +19,7 @@ using observe::ClusterState;
 using observe::Event;
 
 // When several things happen in a step, the one with the highest weight is reported.
-enum Weight { kAside = 1, kEntry, kRefusal, kVote, kCommit, kRole, kAnswer, kDeath };
+enum Weight { kMinor = 1, kEntry, kRejection, kVote, kCommit, kRole, kAnswer, kDeath };
 
 using Said = std::optional<std::pair<int, Text>>;
 
@@ -33,7 +33,8 @@ std::string entryText(const observe::LogEntry& entry) {
 }
 bool isOfClient(const observe::LogEntry& entry) { return entry.text.starts_with("put "); }
 
-Said tell(const observe::RoleChanged& change, const std::string& self, const ClusterState& before, const Event& event) {
+Said describe(const observe::RoleChanged& change, const std::string& self, const ClusterState& before,
+              const Event& event) {
     const observe::NodeState* const was = before.node(event.node);
     switch (change.role) {
         case observe::Role::leader:
@@ -52,13 +53,13 @@ Said tell(const observe::RoleChanged& change, const std::string& self, const Clu
     if (was == nullptr) return std::nullopt;
     if (was->role == observe::Role::leader) return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} steps down"), {self}}}};
     if (was->role == observe::Role::candidate || was->role == observe::Role::preCandidate)
-        return {{kAside, {RAFTARIUM_TEXT("Schedule", "{0} abandons its election"), {self}}}};
+        return {{kMinor, {RAFTARIUM_TEXT("Schedule", "{0} abandons its election"), {self}}}};
     if (change.leader != 0 && change.leader != was->leader)
-        return {{kAside, {RAFTARIUM_TEXT("Schedule", "{0} follows {1}"), {self, before.nameOf(change.leader)}}}};
+        return {{kMinor, {RAFTARIUM_TEXT("Schedule", "{0} follows {1}"), {self, before.nameOf(change.leader)}}}};
     return std::nullopt;
 }
 
-Said tell(const observe::VoteCast& cast, const std::string& self, const ClusterState& before, const Event& event) {
+Said describe(const observe::VoteCast& cast, const std::string& self, const ClusterState& before, const Event& event) {
     if (cast.candidate == event.node) return std::nullopt;
     const std::string candidate = before.nameOf(cast.candidate);
     switch (cast.result) {
@@ -67,33 +68,34 @@ Said tell(const observe::VoteCast& cast, const std::string& self, const ClusterS
                 return {{kVote, {RAFTARIUM_TEXT("Schedule", "{0} would vote for {1}"), {self, candidate}}}};
             return {{kVote, {RAFTARIUM_TEXT("Schedule", "{0} votes for {1}"), {self, candidate}}}};
         case observe::VoteResult::alreadyVoted:
-            return {{kRefusal,
+            return {{kRejection,
                      {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}: it voted for {2} in this term"),
                       {self, candidate, before.nameOf(cast.votedFor)}}}};
         case observe::VoteResult::logBehind:
             return {
-                {kRefusal, {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}, whose log is behind"), {self, candidate}}}};
+                {kRejection, {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}, whose log is behind"), {self, candidate}}}};
         case observe::VoteResult::leaderKnown:
         case observe::VoteResult::leaderLease:
-            return {{kRefusal, {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}: it has a leader"), {self, candidate}}}};
+            return {{kRejection, {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}: it has a leader"), {self, candidate}}}};
         case observe::VoteResult::oldTerm:
-            return {{kRefusal,
+            return {{kRejection,
                      {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}, whose term is out of date"), {self, candidate}}}};
     }
     return std::nullopt;
 }
 
-Said tell(const observe::LogAppended& appended, const std::string& self, const ClusterState&, const Event&) {
+Said describe(const observe::LogAppended& appended, const std::string& self, const ClusterState&, const Event&) {
     if (appended.entries.empty()) return std::nullopt;
     const observe::LogEntry& last = appended.entries.back();
     for (auto one = appended.entries.rbegin(); one != appended.entries.rend(); ++one)
         if (isOfClient(*one))
             return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} has {1} in its log"), {self, entryText(*one)}}}};
-    return {{kAside,
+    return {{kMinor,
              {RAFTARIUM_TEXT("Schedule", "{0} has entry {1} of term {2} in its log"), {self, last.index, last.term}}}};
 }
 
-Said tell(const observe::LogTruncated& cut, const std::string& self, const ClusterState& before, const Event& event) {
+Said describe(const observe::LogTruncated& cut, const std::string& self, const ClusterState& before,
+              const Event& event) {
     const observe::NodeState* const was = before.node(event.node);
     for (std::uint64_t index = cut.toIndex; was != nullptr && index > 0 && index >= cut.fromIndex; --index)
         if (const observe::LogEntry* gone = was->log.find(index); gone != nullptr && isOfClient(*gone))
@@ -102,7 +104,8 @@ Said tell(const observe::LogTruncated& cut, const std::string& self, const Clust
              {RAFTARIUM_TEXT("Schedule", "{0} removes entry {1} of term {2}"), {self, cut.fromIndex, cut.fromTerm}}}};
 }
 
-Said tell(const observe::CommitAdvanced& now, const std::string& self, const ClusterState& before, const Event& event) {
+Said describe(const observe::CommitAdvanced& now, const std::string& self, const ClusterState& before,
+              const Event& event) {
     const observe::NodeState* const was = before.node(event.node);
     if (was == nullptr || now.index <= was->log.commitIndex) return std::nullopt;
     for (std::uint64_t index = now.index; index > was->log.commitIndex; --index)
@@ -111,12 +114,11 @@ Said tell(const observe::CommitAdvanced& now, const std::string& self, const Clu
     return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} commits entry {1}"), {self, now.index}}}};
 }
 
-Said tell(const observe::ConfigurationChanged& change, const std::string& self, const ClusterState& before,
-          const Event& event) {
+Said describe(const observe::ConfigurationChanged& change, const std::string& self, const ClusterState& before,
+              const Event& event) {
     const observe::NodeState* const node = before.node(event.node);
     const observe::Configuration& now = change.configuration;
-    if (node == nullptr || node->configuration.members.size() != now.members.size())
-        return std::nullopt;  // it is starting
+    if (node == nullptr || node->configuration.members.size() != now.members.size()) return std::nullopt;  // starting
     if (now.voters == node->configuration.voters && now.votersOutgoing == node->configuration.votersOutgoing)
         return std::nullopt;
     const std::string voters = observe::namesOf(before, now.voters);
@@ -127,7 +129,7 @@ Said tell(const observe::ConfigurationChanged& change, const std::string& self, 
               {self, observe::namesOf(before, now.votersOutgoing), voters}}}};
 }
 
-Said tell(const observe::ProcessChanged& change, const std::string& self, const ClusterState&, const Event&) {
+Said describe(const observe::ProcessChanged& change, const std::string& self, const ClusterState&, const Event&) {
     if (change.state == observe::ProcessState::running)
         return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} has only what is on its disk"), {self}}}};
     if (change.state != observe::ProcessState::stopped || change.text.empty()) return std::nullopt;
@@ -136,21 +138,21 @@ Said tell(const observe::ProcessChanged& change, const std::string& self, const 
     return {{kDeath, {RAFTARIUM_TEXT("Schedule", "{0} finds its own log inconsistent and exits"), {self}}}};
 }
 
-Said tell(const observe::DiskChanged& change, const std::string& self, const ClusterState&, const Event&) {
+Said describe(const observe::DiskChanged& change, const std::string& self, const ClusterState&, const Event&) {
     if (change.faults.syncDelayNs == 0) return std::nullopt;
-    return {{kAside, {RAFTARIUM_TEXT("Schedule", "{0} can no longer write to disk"), {self}}}};
+    return {{kMinor, {RAFTARIUM_TEXT("Schedule", "{0} can no longer write to disk"), {self}}}};
 }
 
 template <typename T>
-Said tell(const T&, const std::string&, const ClusterState&, const Event&) {
+Said describe(const T&, const std::string&, const ClusterState&, const Event&) {
     return std::nullopt;
 }
 
 }  // namespace
 
-void Account::add(const Event& event, const ClusterState& before) {
+void StepSummary::add(const Event& event, const ClusterState& before) {
     const std::string self = before.nameOf(event.node);
-    Said said = std::visit([&](const auto& kind) { return tell(kind, self, before, event); }, event.kind);
+    Said said = std::visit([&](const auto& kind) { return describe(kind, self, before, event); }, event.kind);
     if (said) m_acts.push_back({said->first, self, std::move(said->second)});
     const auto* const sent = std::get_if<observe::MessageSent>(&event.kind);
     if (sent == nullptr) return;
@@ -164,17 +166,17 @@ void Account::add(const Event& event, const ClusterState& before) {
     }
 }
 
-void Account::add(Text answered) { m_acts.push_back({kAnswer, {}, std::move(answered)}); }
+void StepSummary::add(Text answered) { m_acts.push_back({kAnswer, {}, std::move(answered)}); }
 
-void Account::addWaiting(const std::string& member) {
-    m_acts.push_back({kAside, member, {RAFTARIUM_TEXT("Schedule", "{0} does not respond yet"), {member}}});
+void StepSummary::addWaiting(const std::string& member) {
+    m_acts.push_back({kMinor, member, {RAFTARIUM_TEXT("Schedule", "{0} does not respond yet"), {member}}});
 }
 
-void Account::addObjection(const std::string& member, Text said) {
+void StepSummary::addObjection(const std::string& member, Text said) {
     m_objection = Text{RAFTARIUM_TEXT("Schedule", "{0} follows the rule ({1})"), {member, std::move(said)}};
 }
 
-Text Account::said() const {
+Text StepSummary::said() const {
     const auto most =
         std::max_element(m_acts.begin(), m_acts.end(), [](const Act& a, const Act& b) { return a.weight < b.weight; });
     if (m_objection && (most == m_acts.end() || most->weight == 0)) return *m_objection;
@@ -184,7 +186,7 @@ Text Account::said() const {
     return {RAFTARIUM_TEXT("Schedule", "{0}, and rejects the append"), {most->text}};
 }
 
-std::vector<std::string> Account::members() const {
+std::vector<std::string> StepSummary::members() const {
     std::vector<std::string> out;
     for (const Act& act : m_acts)
         if (!act.member.empty() && std::find(out.begin(), out.end(), act.member) == out.end())
@@ -192,7 +194,7 @@ std::vector<std::string> Account::members() const {
     return out;
 }
 
-std::vector<std::string> Account::acts() const {
+std::vector<std::string> StepSummary::acts() const {
     std::vector<std::string> out;
     for (const Act& act : m_acts) out.push_back(act.text.english());
     return out;

@@ -13,7 +13,7 @@
 
 namespace raftarium::laboratory {
 
-class Account {
+class StepSummary {
 public:
     // Add events in time order, each with the state just before it.
     void add(const observe::Event& event, const observe::ClusterState& before);

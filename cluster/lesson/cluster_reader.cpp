@@ -33,7 +33,7 @@ void readCluster(YamlReader& yaml, const YAML::Node& node, control::CreateOption
     if (const YAML::Node without = node["without"]) {
         const std::string name = yaml.text(without);
         const auto rule = schedule::missingRule(name);
-        if (!rule || schedule::wordsOf(*rule).isSwitch)
+        if (!rule || schedule::ruleInfo(*rule).isSwitch)
             yaml.note(without, "unknown rule \"" + name + "\"; run 'raftariumctl schedule rules' to list the rules");
         options.missingRule = name;
     }

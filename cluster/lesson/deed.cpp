@@ -193,7 +193,7 @@ base::Result<Doing> parsePlay(Rest rest) {
     play.withRule = takeFlag(rest, "--with-rule");
     play.as = takeResultName(rest);
     play.schedule = takeWord(rest).value_or("");
-    const schedule::Schedule* const found = schedule::scheduleCalled(play.schedule);
+    const schedule::Schedule* const found = schedule::builtInSchedule(play.schedule);
     if (found == nullptr)
         return base::Error{base::Errc::notFound, "unknown schedule \"" + play.schedule +
                                                      "\"; run 'raftariumctl schedule list' to list the schedules"};

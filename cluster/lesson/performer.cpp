@@ -183,7 +183,7 @@ base::Status Performer::play(const Play& play) {
         laboratory::PlayOptions options;
         options.withRule = play.withRule;
         options.messageMs = status.spec.timing.linkDelayMs == 0 ? 0 : laboratory::kWatchedMessageMs;
-        auto player = laboratory::Player::create(status.spec.name, *schedule::scheduleCalled(play.schedule), options);
+        auto player = laboratory::Player::create(status.spec.name, *schedule::builtInSchedule(play.schedule), options);
         if (!player) return player.error();
         // The members begin anew, which ends the calls of the play before.
         if (auto begun = (*player)->begin(); !begun) return begun;
@@ -200,7 +200,7 @@ Outcome Performer::performOnce(const Doing& doing, std::int64_t withinMs) {
         Outcome out{play(*played), {}};
         if (!out.status || played->as.empty()) return out;
         const auto broken = m_player->reports().empty() ? std::nullopt : m_player->reports().back().broken;
-        out.named[played->as] = broken ? schedule::lightName(broken->property) : "";
+        out.named[played->as] = broken ? schedule::propertyName(broken->property) : "";
         return out;
     }
     const auto* const asked = std::get_if<Call>(&doing);

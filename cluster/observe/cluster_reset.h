@@ -10,7 +10,7 @@
 namespace raftarium::observe {
 
 // It matches the action names in recordings (control/action/action_words.h), which never change.
-inline bool isNewBeginning(const Event& event) {
+inline bool isClusterReset(const Event& event) {
     const auto* const taken = std::get_if<ActionTaken>(&event.kind);
     if (taken == nullptr || taken->outcome != ActionOutcome::done) return false;
     return taken->json == R"({"action":"wipeNode","node":"*"})" ||

@@ -7,7 +7,7 @@ namespace raftarium::observe {
 
 namespace {
 
-constexpr std::size_t kTailMost = 256;  // entries; the same limit as in a member's stream
+constexpr std::size_t kMaxTailEntries = 256;  // entries; the same limit as in a member's stream
 
 }  // namespace
 
@@ -25,7 +25,7 @@ FullState fullStateOf(const NodeState& node) {
     out.durableIndex = node.log.durableIndex;
     out.commitIndex = node.log.commitIndex;
     out.appliedIndex = node.log.appliedIndex;
-    const std::uint64_t last = node.log.lastIndex, first = last < kTailMost ? 1 : last - kTailMost + 1;
+    const std::uint64_t last = node.log.lastIndex, first = last < kMaxTailEntries ? 1 : last - kMaxTailEntries + 1;
     for (std::uint64_t index = first; index <= last; ++index) {
         if (const LogEntry* entry = node.log.find(index))
             out.tail.push_back(*entry);

@@ -1,4 +1,4 @@
-# The player is part of the programs, so that they make pages without its compiler. Its bytes are compiled on their own.
+# The player is embedded in the programs, so exporting a page does not need Emscripten. Its bytes are compiled separately.
 find_package(ZLIB REQUIRED)
 set(RAFTARIUM_PLAYER ${PROJECT_SOURCE_DIR}/resources/player/player.html)
 set(RAFTARIUM_PLAYER_SOURCE ${CMAKE_CURRENT_BINARY_DIR}/player_html.cpp)

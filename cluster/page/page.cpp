@@ -62,7 +62,7 @@ ordered_json captionJson(const observe::Caption& caption, observe::TimeNs beginN
 }
 
 // The JSON contains user text, so it is escaped such that it cannot close the element or open another.
-std::string inElement(const ordered_json& json) {
+std::string escapeForScript(const ordered_json& json) {
     std::string text = json.dump(-1, ' ', false, ordered_json::error_handler_t::replace), out;
     out.reserve(text.size());
     for (const char letter : text) {
@@ -74,18 +74,18 @@ std::string inElement(const ordered_json& json) {
     return out;
 }
 
-std::string inMegabytes(std::size_t bytes) { return std::to_string((bytes + (1U << 20) - 1) >> 20) + " MiB"; }
+std::string inMebibytes(std::size_t bytes) { return std::to_string((bytes + (1U << 20) - 1) >> 20) + " MiB"; }
 
 }  // namespace
 
 base::Result<std::string> pageOf(const PageContent& content) {
     const std::string recording = base64(packed(content.recording));
     std::string page(playerHtml());
-    if (const std::size_t size = page.size() + recording.size(); size > kPageMostBytes)
+    if (const std::size_t size = page.size() + recording.size(); size > kMaxPageBytes)
         return base::sayError(
             base::Errc::outOfRange,
             {RAFTARIUM_TEXT("Page", "the page would be {0}, over the limit of {1}: choose a shorter time range"),
-             {inMegabytes(size), inMegabytes(kPageMostBytes)}});
+             {inMebibytes(size), inMebibytes(kMaxPageBytes)}});
     auto captions = ordered_json::array();
     for (const observe::Caption& caption : content.captions) captions.push_back(captionJson(caption, content.beginNs));
     auto marks = ordered_json::array();
@@ -96,7 +96,7 @@ base::Result<std::string> pageOf(const PageContent& content) {
                                {"values", content.hasValues},
                                {"captions", captions},
                                {"marks", marks}};
-    page += "<script type=\"application/json\" id=\"session\">" + inElement(session) + "</script>\n";
+    page += "<script type=\"application/json\" id=\"session\">" + escapeForScript(session) + "</script>\n";
     page += "<script type=\"application/gzip\" id=\"recording\">" + recording + "</script>\n";
     return page;
 }

@@ -18,9 +18,9 @@
 namespace raftarium::page {
 
 // The maximum page size. A phone can still open such a page, and mail servers usually accept it.
-inline constexpr std::size_t kPageMostBytes = 16U << 20;
+inline constexpr std::size_t kMaxPageBytes = 16U << 20;
 // This many events need about 700 MB of memory in a browser.
-inline constexpr std::size_t kEventsMost = 1'000'000;
+inline constexpr std::size_t kMaxPageEvents = 1'000'000;
 
 struct PageContent {
     observe::Said title;

@@ -77,7 +77,7 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
     }
     if (options.fromNs > 0) stretch.fromNs = std::max(stretch.fromNs, *beginNs + options.fromNs);
     if (options.toNs > 0) stretch.toNs = std::min(stretch.toNs, *beginNs + options.toNs);
-    stretch.eventsMost = kEventsMost;
+    stretch.eventsMost = kMaxPageEvents;
 
     const auto reader = observe::TraceReader::open(path);
     if (!reader) return reader.error();
@@ -93,12 +93,12 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
     if (copied->events == 0)
         return base::sayError(base::Errc::outOfRange,
                               {RAFTARIUM_TEXT("Page", "nothing was recorded in that time range"), {}});
-    if (copied->events > kEventsMost)
+    if (copied->events > kMaxPageEvents)
         return base::sayError(base::Errc::outOfRange,
                               {RAFTARIUM_TEXT("Page",
                                               "the page would have more than {0} events, which is too many for a "
                                               "browser: choose a shorter time range"),
-                               {kEventsMost}});
+                               {kMaxPageEvents}});
     content.beginNs = copied->beginNs;
     content.endNs = copied->endNs;
     content.title = {(*reader)->head().cluster, (*reader)->head().cluster};

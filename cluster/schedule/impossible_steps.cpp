@@ -7,11 +7,11 @@
 
 namespace raftarium::schedule {
 
-std::vector<std::pair<int, std::string>> implausibleIn(const Schedule& schedule) {
+std::vector<std::pair<int, std::string>> findImpossibleSteps(const Schedule& schedule) {
     std::vector<std::pair<int, std::string>> out;
     std::set<std::string> dead, hanging;
     for (const Step& step : schedule.steps) {
-        const auto needsLife = [&](const std::string& node) {
+        const auto requireRunning = [&](const std::string& node) {
             if (dead.contains(node)) out.emplace_back(step.fileLine, node + " is down at this step: start it first");
         };
         switch (step.act) {
@@ -21,7 +21,7 @@ std::vector<std::pair<int, std::string>> implausibleIn(const Schedule& schedule)
                     out.emplace_back(
                         step.fileLine,
                         step.message.from + " is down at this step, and its undelivered messages were lost with it");
-                if (step.act == Act::arrives) needsLife(step.message.to);
+                if (step.act == Act::arrives) requireRunning(step.message.to);
                 break;
             case Act::starts:
                 hanging.erase(step.node);
@@ -36,7 +36,7 @@ std::vector<std::pair<int, std::string>> implausibleIn(const Schedule& schedule)
                             step.node + "\"");
                 [[fallthrough]];
             case Act::forgets:
-                needsLife(step.node);
+                requireRunning(step.node);
                 dead.insert(step.node);
                 break;
             case Act::hangs:
@@ -46,7 +46,7 @@ std::vector<std::pair<int, std::string>> implausibleIn(const Schedule& schedule)
             case Act::writes:
             case Act::reads:
             case Act::voters:
-                needsLife(step.node);
+                requireRunning(step.node);
                 break;
         }
     }

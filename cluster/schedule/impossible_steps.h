@@ -13,6 +13,6 @@
 
 namespace raftarium::schedule {
 
-std::vector<std::pair<int, std::string>> implausibleIn(const Schedule& schedule);  // line numbers and errors
+std::vector<std::pair<int, std::string>> findImpossibleSteps(const Schedule& schedule);  // line numbers and errors
 
 }  // namespace raftarium::schedule

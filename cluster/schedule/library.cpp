@@ -21,7 +21,7 @@ const std::vector<Schedule>& schedules() {
     return all;
 }
 
-const Schedule* scheduleCalled(std::string_view name) {
+const Schedule* builtInSchedule(std::string_view name) {
     for (const Schedule& one : schedules())
         if (one.name == name) return &one;
     return nullptr;

@@ -14,7 +14,7 @@ namespace raftarium::schedule {
 
 const std::vector<yaml::EmbeddedFile>& embeddedFiles();  // generated at build time
 
-const std::vector<Schedule>& schedules();               // sorted by name
-const Schedule* scheduleCalled(std::string_view name);  // null if there is none
+const std::vector<Schedule>& schedules();                // sorted by name
+const Schedule* builtInSchedule(std::string_view name);  // null if there is none
 
 }  // namespace raftarium::schedule

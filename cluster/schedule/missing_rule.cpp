@@ -11,9 +11,9 @@ namespace {
 using observe::Property;
 using telemetry::Rule;
 
-const RuleWords kNone{};
+const RuleInfo kNone{};
 
-const RuleWords kRules[] = {
+const RuleInfo kRules[] = {
     {MissingRule::oneVoteATerm, "one-vote-a-term", RAFTARIUM_TEXT("MissingRule", "One vote per term"),
      RAFTARIUM_TEXT("MissingRule", "A node votes for every candidate that asks in a term."), Rule::oneVotePerTerm,
      Property::electionSafety},
@@ -81,16 +81,16 @@ const RuleWords kRules[] = {
 
 }  // namespace
 
-std::span<const RuleWords> missingRules() { return kRules; }
+std::span<const RuleInfo> missingRules() { return kRules; }
 
-const RuleWords& wordsOf(MissingRule rule) {
+const RuleInfo& ruleInfo(MissingRule rule) {
     const auto found =
-        std::find_if(std::begin(kRules), std::end(kRules), [rule](const RuleWords& one) { return one.rule == rule; });
+        std::find_if(std::begin(kRules), std::end(kRules), [rule](const RuleInfo& one) { return one.rule == rule; });
     return found == std::end(kRules) ? kNone : *found;
 }
 
 std::optional<MissingRule> missingRule(std::string_view name) {
-    for (const RuleWords& one : kRules)
+    for (const RuleInfo& one : kRules)
         if (name == one.name) return one.rule;
     return std::nullopt;
 }

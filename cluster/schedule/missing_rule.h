@@ -39,7 +39,7 @@ enum class MissingRule : std::uint8_t {
     checkQuorum,
 };
 
-struct RuleWords {
+struct RuleInfo {
     MissingRule rule = MissingRule::none;
     const char* name = "";       // as in files and commands: "one-vote-a-term"
     base::TextTemplate title;    // "One vote per term"
@@ -51,8 +51,8 @@ struct RuleWords {
     bool isSwitch = false;  // an option of every node, not only of the mutant
 };
 
-std::span<const RuleWords> missingRules();  // excludes `none`
-const RuleWords& wordsOf(MissingRule rule);
+std::span<const RuleInfo> missingRules();  // excludes `none`
+const RuleInfo& ruleInfo(MissingRule rule);
 std::optional<MissingRule> missingRule(std::string_view name);
 
 }  // namespace raftarium::schedule

@@ -16,12 +16,12 @@ namespace {
 using observe::Property;
 using telemetry::MessageKind;
 
-constexpr std::pair<Property, const char*> kLights[] = {{Property::electionSafety, "one-leader-a-term"},
-                                                        {Property::leaderAppendOnly, "leaders-only-add"},
-                                                        {Property::logMatching, "logs-match"},
-                                                        {Property::leaderCompleteness, "leaders-have-all"},
-                                                        {Property::stateMachineSafety, "same-entry-applied"},
-                                                        {Property::linearizability, "reads-are-current"}};
+constexpr std::pair<Property, const char*> kPropertyNames[] = {{Property::electionSafety, "one-leader-a-term"},
+                                                               {Property::leaderAppendOnly, "leaders-only-add"},
+                                                               {Property::logMatching, "logs-match"},
+                                                               {Property::leaderCompleteness, "leaders-have-all"},
+                                                               {Property::stateMachineSafety, "same-entry-applied"},
+                                                               {Property::linearizability, "reads-are-current"}};
 
 // These names are part of the schedule file format, so they must never change.
 constexpr std::pair<MessageKind, const char*> kKinds[] = {{MessageKind::voteRequest, "vote request"},
@@ -58,14 +58,14 @@ std::optional<MessageKind> kindOfName(std::string_view name) {
     return std::nullopt;
 }
 
-const char* lightName(Property property) {
-    for (const auto& [each, name] : kLights)
+const char* propertyName(Property property) {
+    for (const auto& [each, name] : kPropertyNames)
         if (each == property) return name;
     return "";
 }
 
-std::optional<Property> lightOfName(std::string_view name) {
-    for (const auto& [property, each] : kLights)
+std::optional<Property> propertyOfName(std::string_view name) {
+    for (const auto& [property, each] : kPropertyNames)
         if (name == each) return property;
     return std::nullopt;
 }

@@ -89,7 +89,7 @@ bool hasWrites(const Schedule& schedule);
 // These convert to and from the names used in files, such as "vote request".
 std::string kindName(telemetry::MessageKind kind);
 std::optional<telemetry::MessageKind> kindOfName(std::string_view name);
-const char* lightName(observe::Property property);  // "one-leader-a-term"
-std::optional<observe::Property> lightOfName(std::string_view name);
+const char* propertyName(observe::Property property);  // "one-leader-a-term"
+std::optional<observe::Property> propertyOfName(std::string_view name);
 
 }  // namespace raftarium::schedule

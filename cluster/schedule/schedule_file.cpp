@@ -73,20 +73,20 @@ private:
             const auto known = missingRule(name);
             if (!known && !name.empty()) {
                 std::vector<std::string> names;
-                for (const RuleWords& one : missingRules()) names.emplace_back(one.name);
+                for (const RuleInfo& one : missingRules()) names.emplace_back(one.name);
                 m_yaml.note(rule, "unknown rule \"" + name + "\"; the rules are " + absl::StrJoin(names, ", "));
             }
             out.without = known.value_or(MissingRule::none);
         }
-        out.breaks = wordsOf(out.without).keeps;
+        out.breaks = ruleInfo(out.without).keeps;
         const YAML::Node breaks = root["breaks"];
         if (!breaks) return;
         const std::string name = m_yaml.text(breaks);
-        out.breaks = lightOfName(name);
+        out.breaks = propertyOfName(name);
         if (out.breaks || name == "nothing") return;
         std::string names = "nothing";
-        for (std::size_t light = 0; light < observe::kPropertyCount; ++light)
-            names += std::string(", ") + lightName(static_cast<observe::Property>(light));
+        for (std::size_t property = 0; property < observe::kPropertyCount; ++property)
+            names += std::string(", ") + propertyName(static_cast<observe::Property>(property));
         m_yaml.note(breaks, "unknown safety check \"" + name + "\"; \"breaks\" must be one of " + names);
     }
 
@@ -241,7 +241,7 @@ base::Result<Schedule> parseSchedule(const std::string& text, const std::string&
     schedule.name = name;
     ScheduleReader(yaml).read(*root, schedule);
     if (yaml.good())
-        for (const auto& [line, problem] : implausibleIn(schedule)) yaml.note(line, problem);
+        for (const auto& [line, problem] : findImpossibleSteps(schedule)) yaml.note(line, problem);
     if (!yaml.good()) return yaml.error();
     return schedule;
 }
@@ -252,10 +252,10 @@ std::string writeSchedule(const Schedule& schedule) {
     if (!schedule.about.empty()) out += "about: " + textsOf(schedule.about) + "\n";
     if (!schedule.with.empty()) out += "with: " + textsOf(schedule.with) + "\n";
     if (!schedule.costs.empty()) out += "costs: " + textsOf(schedule.costs) + "\n";
-    const RuleWords& rule = wordsOf(schedule.without);
+    const RuleInfo& rule = ruleInfo(schedule.without);
     if (schedule.without != MissingRule::none) out += std::string("without: ") + rule.name + "\n";
     if (schedule.breaks != rule.keeps)
-        out += std::string("breaks: ") + (schedule.breaks ? lightName(*schedule.breaks) : "nothing") + "\n";
+        out += std::string("breaks: ") + (schedule.breaks ? propertyName(*schedule.breaks) : "nothing") + "\n";
     if (schedule.members != 3) out += "members: " + std::to_string(schedule.members) + "\n";
     if (!schedule.leader.empty()) out += "leader: " + schedule.leader + "\n";
     if (!schedule.voters.empty()) out += "voters: " + absl::StrJoin(schedule.voters, ", ") + "\n";

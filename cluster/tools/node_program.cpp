@@ -43,13 +43,13 @@ constexpr base::Nanoseconds kClientGrace = 250 * base::kMillisecond;
 
 // Holds the fatal error that stopped the node, if any, until main returns.
 struct Fatal {
-    std::atomic<bool> told{false};      // set by the first of several errors
+    std::atomic<bool> claimed{false};   // set by the first of several errors
     std::atomic<bool> happened{false};  // `error` is ready to be read
     base::Error error;
     const pthread_t mainThread = pthread_self();
 
     void tell(base::Error reason) {
-        if (told.exchange(true)) return;
+        if (claimed.exchange(true)) return;
         error = std::move(reason);
         happened.store(true, std::memory_order_release);
         pthread_kill(mainThread, SIGUSR1);
@@ -100,9 +100,9 @@ void endAtNextSignal(const sigset_t& signals) {
 
 // While names are resolved and other members are queried, nothing has been written, so SIGINT and SIGTERM may terminate
 // the process immediately.
-class MayEndAtOnce {
+class InterruptibleScope {
 public:
-    MayEndAtOnce() {
+    InterruptibleScope() {
         sigemptyset(&m_signals);
         for (const int each : {SIGTERM, SIGINT}) {
             signal(each, [](int) { _exit(0); });
@@ -110,17 +110,17 @@ public:
         }
         pthread_sigmask(SIG_UNBLOCK, &m_signals, nullptr);
     }
-    ~MayEndAtOnce() { pthread_sigmask(SIG_BLOCK, &m_signals, nullptr); }
-    MayEndAtOnce(const MayEndAtOnce&) = delete;
-    MayEndAtOnce& operator=(const MayEndAtOnce&) = delete;
+    ~InterruptibleScope() { pthread_sigmask(SIG_BLOCK, &m_signals, nullptr); }
+    InterruptibleScope(const InterruptibleScope&) = delete;
+    InterruptibleScope& operator=(const InterruptibleScope&) = delete;
 
 private:
     sigset_t m_signals;
 };
 
 // Fetches the membership from the other members before the first start, and updates `config` to match its URLs.
-base::Result<node::Membership> askOthers(node::Config& config) {
-    const MayEndAtOnce mayEnd;
+base::Result<node::Membership> queryMembership(node::Config& config) {
+    const InterruptibleScope interruptible;
     const auto warn = [](const std::string& line) { printError("warning: " + line); };
     rpc::takeUrlsOfInitialCluster(config, warn);
     if (!config.initialClusterExisting) return rpc::membersKnownToOthers(config);
@@ -143,7 +143,7 @@ int run(node::Config config, const sigset_t& signals) {
     }
     rpc::PeerTransport transport{rpc::PeerAccess(config)};
     const bool first = node::Node::isFirstStart(config);
-    const base::Result<node::Membership> existing = first ? askOthers(config) : node::Membership();
+    const base::Result<node::Membership> existing = first ? queryMembership(config) : node::Membership();
     if (!existing) {
         printError(existing.error().text);
         return kExitCannotRun;
@@ -157,7 +157,7 @@ int run(node::Config config, const sigset_t& signals) {
     if (config.lockMemory) lockMemory();
     node::Node& node = **created;
     if (!first && config.initialCorruptCheck) {
-        const MayEndAtOnce mayEnd;
+        const InterruptibleScope interruptible;
         if (const base::Status equal = rpc::checkStoreWithOthers(config, node); !equal) {
             printError(equal.error().text);
             return kExitCannotRun;

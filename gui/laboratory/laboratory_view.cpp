@@ -21,7 +21,7 @@ void Laboratory::list() {
     std::vector<schedule::Schedule> all(schedule::schedules().begin(), schedule::schedules().end());
     std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.without < b.without; });
     for (const schedule::Schedule& one : all) {
-        const schedule::RuleWords& rule = schedule::wordsOf(one.without);
+        const schedule::RuleInfo& rule = schedule::ruleInfo(one.without);
         rows.push_back({QString::fromStdString(one.name), inLanguage(one.title), inLanguage(one.about),
                         say(base::Text{rule.title, {}}), !one.breaks});
     }
@@ -85,8 +85,8 @@ int Laboratory::held() const {
     return report ? static_cast<int>(report->held.size()) : 0;
 }
 
-QString Laboratory::rule() const { return say(base::Text{schedule::wordsOf(m_schedule.without).title, {}}); }
-QString Laboratory::without() const { return say(base::Text{schedule::wordsOf(m_schedule.without).without, {}}); }
+QString Laboratory::rule() const { return say(base::Text{schedule::ruleInfo(m_schedule.without).title, {}}); }
+QString Laboratory::without() const { return say(base::Text{schedule::ruleInfo(m_schedule.without).without, {}}); }
 
 ObjectionRow Laboratory::objection() const {
     for (auto at = std::min(static_cast<std::size_t>(m_shown), m_without.size()); at-- > 0;) {

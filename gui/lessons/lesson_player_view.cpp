@@ -111,7 +111,7 @@ double LessonPlayer::storyEnd() const { return shownCaption() ? static_cast<doub
 QStringList LessonPlayer::looks() const {
     QStringList out;
     if (!m_run) return out;
-    if (const schedule::Schedule* played = schedule::scheduleCalled(m_run->lesson().played))
+    if (const schedule::Schedule* played = schedule::builtInSchedule(m_run->lesson().played))
         return looksForSchedule(*played);
     if (m_run->lesson().looks.empty()) return out;
     out.append(QStringLiteral("values"));

@@ -217,7 +217,7 @@ void StageItem::takeScriptedVotes() {
         if (vote && voter && !vote->preVote && vote->result == observe::VoteResult::granted &&
             vote->term == voter->term && voter->votedFor != 0 && vote->candidate != voter->votedFor)
             m_frame.firstVotes[event.node] = vote->candidate;
-        return !observe::isNewBeginning(event);
+        return !observe::isClusterReset(event);
     });
 }
 

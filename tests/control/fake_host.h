@@ -20,7 +20,7 @@ namespace raftarium::control::testing {
 class FakeHost final : public ProcessHost {
 public:
     std::optional<base::Error> refuses;  // if set, launches fail with this error
-    bool heedsTerm = true;
+    bool exitsOnSigterm = true;
 
     base::Status launch(Command command) override {
         if (refuses) return *refuses;
@@ -51,7 +51,7 @@ public:
             if (it == m_running.end()) return false;
             m_signals += (m_signals.empty() ? "" : " ") + std::to_string(number);
             Process& process = it->second;
-            if (number == SIGTERM && heedsTerm) process.ending = true;
+            if (number == SIGTERM && exitsOnSigterm) process.ending = true;
             if (number == SIGCONT) process.frozen = false;
             if (number != SIGKILL && (!process.ending || process.frozen)) return true;
         }

@@ -19,31 +19,31 @@
 namespace raftarium::control::testing {
 
 // This must be constructed before the other components.
-struct OwnDirectory {
-    OwnDirectory() {
+struct TemporaryHome {
+    TemporaryHome() {
         qputenv("XDG_DATA_HOME", directory.path().toUtf8());
         qputenv("XDG_RUNTIME_DIR", directory.path().toUtf8());
     }
     QTemporaryDir directory;
 };
 
-class Parts {
+class SupervisorFixture {
 public:
-    explicit Parts(int nodes)
+    explicit SupervisorFixture(int nodes)
         : table(createCluster({.name = "demo", .nodes = nodes, .pace = PacePreset::etcd}).value(),
                 [this](observe::Event event) { note(event); }) {
         table.setSockets(socketDirectory(table.spec().directory).value());
     }
-    ~Parts() { table.end(); }
+    ~SupervisorFixture() { table.end(); }
 
     // Returns the process state changes so far, such as "n1 starting, n1 running".
-    std::string told() const {
+    std::string changes() const {
         const std::lock_guard lock(m_mutex);
-        return m_told;
+        return m_changes;
     }
     observe::ProcessState stateOf(const std::string& node) const { return table.at(table.find(node).value()).state; }
 
-    OwnDirectory own;
+    TemporaryHome own;
     NodeTable table;
     FakeHost host;
     Processes processes{
@@ -56,11 +56,12 @@ private:
         constexpr const char* kStates[] = {"stopped", "starting", "running", "paused"};
         const auto& change = std::get<observe::ProcessChanged>(event.kind);
         const std::lock_guard lock(m_mutex);
-        m_told += (m_told.empty() ? "" : ", ") + change.name + " " + kStates[static_cast<std::size_t>(change.state)];
+        m_changes +=
+            (m_changes.empty() ? "" : ", ") + change.name + " " + kStates[static_cast<std::size_t>(change.state)];
     }
 
     mutable std::mutex m_mutex;
-    std::string m_told;
+    std::string m_changes;
 };
 
 }  // namespace raftarium::control::testing

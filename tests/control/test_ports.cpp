@@ -34,7 +34,7 @@ private slots:
         QVERIFY(seven.error().text.find(std::to_string(six->back())) != std::string::npos);
     }
 
-    void aBadRangeIsNamed() {
+    void reportsAnInvalidRange() {
         for (const std::string bad : {"21000", "21199-21000", "80-90", "21000-70000", "a-b", "-"}) {
             qputenv("RAFTARIUM_PORTS", bad.c_str());
             const auto chosen = control::choosePorts(2, {}, 1);
@@ -43,7 +43,7 @@ private slots:
         }
     }
 
-    void aListenerTakesItsPort() {
+    void skipsAPortInUse() {
         const auto port = static_cast<std::uint16_t>(test::freePort());
         QVERIFY(control::portIsFree(port));
         const control::Fd server(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
@@ -55,7 +55,7 @@ private slots:
         QVERIFY(!control::portIsFree(port));
     }
 
-    void whatAnotherTestClaimedIsLeftOut() {
+    void skipsPortsClaimedByOtherTests() {
         const int drawn = test::freePort();
         QCOMPARE(test::claim("port-" + std::to_string(drawn)), -1);
         const control::Fd others(test::claim("port-" + std::to_string(drawn + 1)));

@@ -15,15 +15,15 @@
 using namespace raftarium;
 using namespace raftarium::control;
 using control::testing::FakeMembers;
-using control::testing::Parts;
+using control::testing::SupervisorFixture;
 using observe::ProcessState;
 
 class TestSupervisorMembers : public QObject {
     Q_OBJECT
 
     // All nodes are running, and n1 is the leader.
-    struct Cluster : Parts {
-        explicit Cluster(int nodes) : Parts(nodes) {
+    struct Cluster : SupervisorFixture {
+        explicit Cluster(int nodes) : SupervisorFixture(nodes) {
             std::vector<client::MemberInfo> list;
             for (std::size_t i = 0; i < table.nodes().size(); ++i) {
                 const NodeSpec node = table.at(i).spec;
@@ -58,7 +58,7 @@ class TestSupervisorMembers : public QObject {
     };
 
 private slots:
-    void oneJoinsWhatRuns() {
+    void nodeJoinsARunningCluster() {
         Cluster cluster(3);
         const auto name = cluster.members.add(true);
         QVERIFY2(name.ok(), name ? "" : name.error().text.c_str());
@@ -76,7 +76,7 @@ private slots:
     }
 
     // A lost response is not a rejection: the member list shows whether the change was applied.
-    void aLostAnswerIsLookedUp() {
+    void lostResponseIsVerified() {
         Cluster cluster(3);
         cluster.api.answerNext({base::Errc::timeout, "no answer"}, true);
         QVERIFY(cluster.members.add(false).ok());
@@ -86,7 +86,7 @@ private slots:
         QCOMPARE(cluster.table.status().nodes.size(), std::size_t{4});
     }
 
-    void refusalsThatPassAreWaitedFor() {
+    void transientRejectionsAreRetried() {
         Cluster cluster(3);
         cluster.api.answerNext(base::makeError(base::ApiError::unhealthy));
         cluster.api.answerNext(base::makeError(base::ApiError::notSupportedForLearner));
@@ -100,7 +100,7 @@ private slots:
         QVERIFY(base::isApiError(cluster.members.promote("n2").error(), base::ApiError::unhealthy));
     }
 
-    void theWipedComesBackAsANewMember() {
+    void wipedNodeRejoinsAsANewMember() {
         Cluster cluster(3);
         const NodeSpec before = cluster.table.at(1).spec;
         QVERIFY(cluster.members.wipe("n2").ok());
@@ -116,7 +116,7 @@ private slots:
         QVERIFY(!std::filesystem::exists(cluster.table.at(0).spec.dataDir));
     }
 
-    void anotherPortIsTakenWithARestart() {
+    void portChangeRestartsTheNode() {
         Cluster cluster(2);
         const NodeEntry before = cluster.table.at(1);
         QVERIFY(cluster.members.update("n2", 0).ok());
@@ -125,7 +125,7 @@ private slots:
         QCOMPARE(cluster.api.now()[1].peerUrls.front(), now.spec.peerUrl());
     }
 
-    void aCheckpointFindsAllStanding() {
+    void checkpointPausesAllNodes() {
         Cluster cluster(2);
         QVERIFY(cluster.processes.pause("n2").ok());
         const auto copied = cluster.members.checkpoint("copy");

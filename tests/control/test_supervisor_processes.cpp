@@ -11,92 +11,92 @@
 
 using namespace raftarium;
 using namespace raftarium::control;
-using control::testing::Parts;
+using control::testing::SupervisorFixture;
 using observe::ProcessState;
 
 class TestSupervisorProcesses : public QObject {
     Q_OBJECT
 private slots:
-    void eachChangeIsTold() {
-        Parts parts(2);
-        QVERIFY(parts.processes.start("n1").ok());
-        QCOMPARE(parts.stateOf("n1"), ProcessState::starting);
-        QCOMPARE(parts.processes.start("n1").error().code, base::Errc::exists);
-        parts.table.serves(0, 1, {});
-        parts.table.serves(0, 1, {});  // no change, so no event
-        QVERIFY(parts.processes.pause("n1").ok());
-        QCOMPARE(parts.processes.pause("n1").error().code, base::Errc::exists);
-        QVERIFY(parts.processes.resume("n1").ok());
-        QCOMPARE(parts.processes.resume("n1").error().code, base::Errc::unavailable);
-        QVERIFY(parts.processes.kill("n1").ok());
-        QCOMPARE(parts.told(), std::string("n1 starting, n1 running, n1 paused, n1 running, n1 stopped"));
-        QCOMPARE(parts.table.at(0).text.english(), std::string("killed (SIGKILL)"));
-        QCOMPARE(parts.processes.kill("n1").error().code, base::Errc::unavailable);
-        QCOMPARE(parts.processes.kill("n7").error().code, base::Errc::notFound);
+    void everyChangeIsPublished() {
+        SupervisorFixture fixture(2);
+        QVERIFY(fixture.processes.start("n1").ok());
+        QCOMPARE(fixture.stateOf("n1"), ProcessState::starting);
+        QCOMPARE(fixture.processes.start("n1").error().code, base::Errc::exists);
+        fixture.table.serves(0, 1, {});
+        fixture.table.serves(0, 1, {});  // no change, so no event
+        QVERIFY(fixture.processes.pause("n1").ok());
+        QCOMPARE(fixture.processes.pause("n1").error().code, base::Errc::exists);
+        QVERIFY(fixture.processes.resume("n1").ok());
+        QCOMPARE(fixture.processes.resume("n1").error().code, base::Errc::unavailable);
+        QVERIFY(fixture.processes.kill("n1").ok());
+        QCOMPARE(fixture.changes(), std::string("n1 starting, n1 running, n1 paused, n1 running, n1 stopped"));
+        QCOMPARE(fixture.table.at(0).text.english(), std::string("killed (SIGKILL)"));
+        QCOMPARE(fixture.processes.kill("n1").error().code, base::Errc::unavailable);
+        QCOMPARE(fixture.processes.kill("n7").error().code, base::Errc::notFound);
     }
 
-    void oneThatDoesNotHeedIsKilled() {
-        Parts parts(2);
-        QVERIFY(parts.processes.startAll().ok());
-        QVERIFY(parts.processes.stop("n1").ok());
-        QCOMPARE(parts.host.takeSignals(), std::string("15"));
-        parts.host.heedsTerm = false;
-        QVERIFY(parts.processes.stop("n2").ok());
-        QCOMPARE(parts.host.takeSignals(), std::string("15 18 9"));
-        QCOMPARE(parts.stateOf("n2"), ProcessState::stopped);
+    void nodeThatIgnoresSigtermIsKilled() {
+        SupervisorFixture fixture(2);
+        QVERIFY(fixture.processes.startAll().ok());
+        QVERIFY(fixture.processes.stop("n1").ok());
+        QCOMPARE(fixture.host.takeSignals(), std::string("15"));
+        fixture.host.exitsOnSigterm = false;
+        QVERIFY(fixture.processes.stop("n2").ok());
+        QCOMPARE(fixture.host.takeSignals(), std::string("15 18 9"));
+        QCOMPARE(fixture.stateOf("n2"), ProcessState::stopped);
     }
 
-    void aFrozenOneEndsInGoodOrder() {
-        Parts parts(1);
-        QVERIFY(parts.processes.start("n1").ok());
-        QVERIFY(parts.processes.pause("n1").ok());
-        QVERIFY(parts.processes.stopAll().ok());
-        QCOMPARE(parts.host.takeSignals(), std::string("15 18"));
-        QCOMPARE(parts.table.at(0).text.english(), std::string("stopped"));
+    void pausedNodeStopsGracefully() {
+        SupervisorFixture fixture(1);
+        QVERIFY(fixture.processes.start("n1").ok());
+        QVERIFY(fixture.processes.pause("n1").ok());
+        QVERIFY(fixture.processes.stopAll().ok());
+        QCOMPARE(fixture.host.takeSignals(), std::string("15 18"));
+        QCOMPARE(fixture.table.at(0).text.english(), std::string("stopped"));
     }
 
-    void whatCannotStartSaysWhy() {
-        Parts parts(1);
-        parts.host.refuses = base::Error{base::Errc::ioError, "cannot run it"};
-        QVERIFY(!parts.processes.startAll().ok());
-        QCOMPARE(parts.stateOf("n1"), ProcessState::stopped);
-        QCOMPARE(parts.table.at(0).text.english(), std::string("cannot run it"));
-        parts.host.refuses.reset();
-        QVERIFY(parts.processes.start("n1").ok());
-        parts.host.end(parts.table.at(0).pid, 3);
-        QVERIFY(parts.table.at(0).text.english().starts_with("exited with 3"));
+    void failedStartReportsTheReason() {
+        SupervisorFixture fixture(1);
+        fixture.host.refuses = base::Error{base::Errc::ioError, "cannot run it"};
+        QVERIFY(!fixture.processes.startAll().ok());
+        QCOMPARE(fixture.stateOf("n1"), ProcessState::stopped);
+        QCOMPARE(fixture.table.at(0).text.english(), std::string("cannot run it"));
+        fixture.host.refuses.reset();
+        QVERIFY(fixture.processes.start("n1").ok());
+        fixture.host.end(fixture.table.at(0).pid, 3);
+        QVERIFY(fixture.table.at(0).text.english().starts_with("exited with 3"));
     }
 
     // A caller waiting for a process to exit must not mistake a later process for it.
-    void anEndIsSeenAlsoBehindTheNextStart() {
-        Parts parts(1);
-        QVERIFY(parts.processes.start("n1").ok());
-        const std::vector<std::pair<std::size_t, NodeEntry>> first{{0, parts.table.at(0)}};
-        QVERIFY(!parts.table.awaitEnd(first, std::chrono::milliseconds(1)));
-        parts.host.end(first[0].second.pid, 0);
-        QVERIFY(parts.processes.start("n1").ok());
-        QVERIFY(parts.table.awaitEnd(first, std::chrono::milliseconds(1)));
+    void exitIsSeenAfterARestart() {
+        SupervisorFixture fixture(1);
+        QVERIFY(fixture.processes.start("n1").ok());
+        const std::vector<std::pair<std::size_t, NodeEntry>> first{{0, fixture.table.at(0)}};
+        QVERIFY(!fixture.table.awaitEnd(first, std::chrono::milliseconds(1)));
+        fixture.host.end(first[0].second.pid, 0);
+        QVERIFY(fixture.processes.start("n1").ok());
+        QVERIFY(fixture.table.awaitEnd(first, std::chrono::milliseconds(1)));
         // A report about the first start must not affect the second.
-        parts.table.serves(0, first[0].second.starts, {});
-        QVERIFY(!parts.table.paused(0, first[0].second.starts));
-        QCOMPARE(parts.stateOf("n1"), ProcessState::starting);
+        fixture.table.serves(0, first[0].second.starts, {});
+        QVERIFY(!fixture.table.paused(0, first[0].second.starts));
+        QCOMPARE(fixture.stateOf("n1"), ProcessState::starting);
     }
 
-    void aChangeWakesWhoeverWaits() {
-        Parts parts(1);
-        const std::uint64_t seen = parts.table.changes();
-        std::thread other([&] { QVERIFY(parts.processes.start("n1").ok()); });
-        parts.table.awaitChange(seen, std::nullopt);
+    void changeWakesWaiters() {
+        SupervisorFixture fixture(1);
+        const std::uint64_t seen = fixture.table.changes();
+        std::thread other([&] { QVERIFY(fixture.processes.start("n1").ok()); });
+        fixture.table.awaitChange(seen, std::nullopt);
         other.join();
-        QVERIFY(parts.table.changes() > seen);
-        parts.table.end();
-        parts.table.awaitChange(parts.table.changes(), std::nullopt);  // returns immediately after shutdown
+        QVERIFY(fixture.table.changes() > seen);
+        fixture.table.end();
+        fixture.table.awaitChange(fixture.table.changes(), std::nullopt);  // returns immediately after shutdown
     }
 
     // The spec determines which nodes exist, and a node's index never changes.
     void nodesComeAndGoWithTheSpec() {
-        Parts parts(3);
-        QVERIFY(parts.table
+        SupervisorFixture fixture(3);
+        QVERIFY(fixture.table
                     .changeSpec([](ClusterSpec& spec) {
                         spec.nodes.erase(spec.nodes.begin());
                         spec.nodes.push_back(spec.nodes.back());
@@ -104,13 +104,13 @@ private slots:
                         spec.nodes.front().id = 77;  // n2, as a new member
                     })
                     .ok());
-        QCOMPARE(parts.table.find("n1").error().code, base::Errc::notFound);
-        QCOMPARE(parts.table.find("n2").value(), std::size_t{1});
-        QCOMPARE(parts.table.at(1).spec.id, std::uint64_t{77});
-        QCOMPARE(parts.table.find("n4").value(), std::size_t{3});
-        QCOMPARE(parts.told(), std::string("n1 stopped"));
-        QCOMPARE(parts.processes.start("n1").error().code, base::Errc::notFound);
-        QCOMPARE(parts.table.status().nodes.size(), std::size_t{3});
+        QCOMPARE(fixture.table.find("n1").error().code, base::Errc::notFound);
+        QCOMPARE(fixture.table.find("n2").value(), std::size_t{1});
+        QCOMPARE(fixture.table.at(1).spec.id, std::uint64_t{77});
+        QCOMPARE(fixture.table.find("n4").value(), std::size_t{3});
+        QCOMPARE(fixture.changes(), std::string("n1 stopped"));
+        QCOMPARE(fixture.processes.start("n1").error().code, base::Errc::notFound);
+        QCOMPARE(fixture.table.status().nodes.size(), std::size_t{3});
     }
 };
 

@@ -42,11 +42,11 @@ class TestNodeCorruption : public QObject {
 private slots:
     void initTestCase() { RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(), "etcd and etcdctl are not installed"); }
 
-    void itDoesNotStart_data() {
+    void corruptMemberDoesNotStart_data() {
         QTest::addColumn<QString>("members");
         for (const char* members : {"ooo", "ffo"}) QTest::newRow(members) << QString::fromLatin1(members);
     }
-    void itDoesNotStart() {
+    void corruptMemberDoesNotStart() {
         QFETCH(QString, members);
         RAFTARIUM_SKIP_WITHOUT(enginesAreThere(members), "this version of etcd is not there");
         const auto cluster = damagedCluster(members, 2, {});
@@ -68,7 +68,7 @@ private slots:
     }
 
     // The leader raises the alarm, whichever kind it is. The corrupt member is a Raftarium node.
-    void theLeaderFindsOut_data() {
+    void leaderDetectsCorruption_data() {
         QTest::addColumn<QString>("members");
         QTest::addColumn<QStringList>("flags");
         const QStringList all{"--experimental-corrupt-check-time=1s"};
@@ -81,7 +81,7 @@ private slots:
         QTest::newRow("etcd over ours, all stores") << "fof" << all;
         QTest::newRow("etcd over ours, compactions") << "fof" << compactions;
     }
-    void theLeaderFindsOut() {
+    void leaderDetectsCorruption() {
         QFETCH(QString, members);
         QFETCH(QStringList, flags);
         RAFTARIUM_SKIP_WITHOUT(enginesAreThere(members), "this version of etcd is not there");
@@ -104,12 +104,12 @@ private slots:
     }
 
     // Responses during the alarm match those of both etcd versions.
-    void whatWorksUnderTheAlarm_data() {
+    void requestsDuringTheAlarm_data() {
         QTest::addColumn<QString>("etcd");
         QTest::newRow("3.4") << "e";
         QTest::newRow("3.5") << "f";
     }
-    void whatWorksUnderTheAlarm() {
+    void requestsDuringTheAlarm() {
         QFETCH(QString, etcd);
         RAFTARIUM_SKIP_WITHOUT(enginesAreThere(etcd), "this version of etcd is not there");
         const auto ours = startMixed("o"), theirs = startMixed(etcd);

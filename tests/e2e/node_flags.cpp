@@ -29,13 +29,13 @@ const char* const kCommon =
 class TestNodeFlags : public QObject {
     Q_OBJECT
 private slots:
-    void theLineOfAManifest_data() {
+    void kubeadmCommandLine_data() {
         QTest::addColumn<QString>("more");
         QTest::newRow("1.33")
             << "--experimental-initial-corrupt-check=true --experimental-watch-progress-notify-interval=5s";
         QTest::newRow("1.34") << "--feature-gates=InitialCorruptCheck=true --watch-progress-notify-interval=5s";
     }
-    void theLineOfAManifest() {
+    void kubeadmCommandLine() {
         QFETCH(QString, more);
         QTemporaryDir directory;
         const QString files = makeCertificates(directory.path());

@@ -27,12 +27,12 @@ class TestNodeSurvivor : public QObject {
 private slots:
     void initTestCase() { RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(), "etcd and etcdctl are not installed"); }
 
-    void theLastOneGoesOn_data() {
+    void lastSurvivorContinues_data() {
         QTest::addColumn<QString>("members");
         // The last member is the survivor.
         for (const char* members : {"ooo", "ffo", "fff"}) QTest::newRow(members) << QString::fromLatin1(members);
     }
-    void theLastOneGoesOn() {
+    void lastSurvivorContinues() {
         QFETCH(QString, members);
         RAFTARIUM_SKIP_WITHOUT(enginesAreThere(members), "this version of etcd is not there");
         const Outcome outcome = survive(members);

@@ -62,15 +62,15 @@ private slots:
     }
 
     // Each step lasts longer than the interval of the leader's lease check.
-    void nobodySendsWhatNoStepAskedFor() {
-        const auto slow = laboratory::playOnce(*schedule::scheduleCalled("leads-on"), {.messageMs = 600});
+    void noUnscheduledMessagesAreSent() {
+        const auto slow = laboratory::playOnce(*schedule::builtInSchedule("leads-on"), {.messageMs = 600});
         QVERIFY(slow.ok());
         for (const auto& step : slow->steps)
             QVERIFY2(actsOf(step).find("heartbeat") == std::string::npos, actsOf(step).c_str());
     }
 
     void theOldVotersAreMissedAtOneStep() {
-        const auto steps = play(*schedule::scheduleCalled("two-majorities"), false).steps;
+        const auto steps = play(*schedule::builtInSchedule("two-majorities"), false).steps;
         QCOMPARE(steps.size(), 6U);
         for (const auto& step : steps) QCOMPARE(step.objection.has_value(), step.step == 2);
         QCOMPARE(steps[2].objection->decision.comparison, "1 < 2");
@@ -84,7 +84,7 @@ private slots:
         QCOMPARE(steps[0].said.english(), "n2 is not the leader");
     }
 
-    void oneIsRecordedWhileItIsTyped() {
+    void recordsAScheduleInteractively() {
         const QString file = m_directory.filePath("typed.yaml");
         const QByteArray said = ctl({"record", file, "--without", "one-vote-a-term"},
                                     "timer: n1\r\ntimer: n9\n77\narrives: vote from n2 to n1\n timer: n2 \narrives: "
@@ -92,13 +92,13 @@ private slots:
                                     "arrives: vote request from n2 to n3\narrives: vote from n3 to n2");
         QVERIFY2(said.contains("no member \"n9\"") && said.contains("no held message with the number 77"), said);
         const auto read = laboratory::findSchedule(file.toStdString());
-        QVERIFY2(read.ok() && read->steps == schedule::scheduleCalled("two-leaders")->steps, said);
+        QVERIFY2(read.ok() && read->steps == schedule::builtInSchedule("two-leaders")->steps, said);
     }
 
-    void theFinderIsAsShortAsAPerson() {
+    void finderMatchesTheBuiltInLength() {
         for (const char* name : {"two-leaders", "older-log", "leads-on", "two-majorities"}) {
-            const Schedule& written = *schedule::scheduleCalled(name);
-            const QByteArray text = ctl({"find", schedule::wordsOf(written.without).name, "--tries", "1000"});
+            const Schedule& written = *schedule::builtInSchedule(name);
+            const QByteArray text = ctl({"find", schedule::ruleInfo(written.without).name, "--tries", "1000"});
             const auto found = schedule::parseSchedule(text.toStdString(), "found", "found");
             QVERIFY2(found.ok(), text);
             QCOMPARE(found->steps.size(), written.steps.size());

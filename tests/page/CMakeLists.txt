@@ -1,4 +1,4 @@
-# The player's code, compiled for this machine against the same stand-ins for Qt as for the browser, but with the real protobuf.
+# This is a native build of the player's code. It uses the same Qt stand-ins as the browser build, but the real protobuf.
 set(PAGE ${PROJECT_SOURCE_DIR}/gui/page)
 add_executable(answer_states answer_states.cpp ${PAGE}/player/answers.cpp ${PAGE}/player/json.cpp ${PAGE}/player/session.cpp
   ${PAGE}/standin/qt_text.cpp ${PROJECT_SOURCE_DIR}/gui/glyphs/node_disc.cpp ${PROJECT_SOURCE_DIR}/gui/models/text/role_text.cpp

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Opens a page in headless Chromium, over its debugging pipe, and prints what expressions of JavaScript say there.
+"""Opens a page in headless Chromium through its debugging pipe, and prints the values of JavaScript expressions.
 
 Usage: browse.py URL [--size 1440x900] [--dark] [--picture FILE.png]    with expressions as a JSON list on stdin
 Prints {"results": [...], "problems": [...], "requests": [...], "seconds": until the page was ready}.
-RAFTARIUM_CHROMIUM names another browser than the one on the path.
+RAFTARIUM_CHROMIUM selects a browser other than the one on the PATH.
 """
 import argparse
 import base64
@@ -26,9 +26,9 @@ class Browser:
     def __init__(self, program: str, folder: str) -> None:
         command_out, self.commands = os.pipe()
         self.answers, answer_in = os.pipe()
-        # The browser reads from 3 and writes to 4.
+        # The browser reads from descriptor 3 and writes to descriptor 4.
         pipes = f"exec 3<&{command_out} 4>&{answer_in}; exec \"$@\""
-        root = ["--no-sandbox"] if os.geteuid() == 0 else []  # it does not start as root with it
+        root = ["--no-sandbox"] if os.geteuid() == 0 else []  # Chromium does not start as root with its sandbox
         self.process = subprocess.Popen(
             ["bash", "-c", pipes, "browser", program, *FLAGS, *root, f"--user-data-dir={folder}", "about:blank"],
             pass_fds=(command_out, answer_in), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
@@ -72,7 +72,7 @@ class Browser:
         return result["result"].get("value")
 
     def open(self, url: str) -> float:
-        """Seconds until the page is ready, or says why it will not be."""
+        """Returns the seconds until the page is ready or reports an error."""
         begin = time.monotonic()
         self.call("Page.navigate", url=url)
         ready = "document.documentElement?.dataset.ready ?? document.querySelector('#notice.wrong')?.textContent"

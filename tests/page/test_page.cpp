@@ -60,13 +60,13 @@ class TestPage : public QObject {
 
 private slots:
     void initTestCase();
-    void textsOfUsersStayText();
+    void userTextIsEscaped();
     void aStretchBeginsWithItsState();
     void aLessonIsFound();
     void valuesAreLeftOutUnlessAskedFor();
-    void whatIsTooLargeIsRefused();
-    void theBrowserSaysTheSame();
-    void noAnswerStandsBeforeItsQuestion();
+    void oversizedPageIsRejected();
+    void browserMatchesNativeCode();
+    void answerNeverPrecedesItsQuestion();
     void theOpenerPlays();
     void pagesCarryLicenseNotices();
 
@@ -95,7 +95,7 @@ void TestPage::initTestCase() {
     QVERIFY(events.finish().ok());
 }
 
-void TestPage::textsOfUsersStayText() {
+void TestPage::userTextIsEscaped() {
     const auto page = page::pageOfFile(recording(), {});
     QVERIFY2(page.ok(), page.ok() ? "" : page.error().text.c_str());
     QCOMPARE(page->find("document.title = 'broken'</script>"), std::string::npos);
@@ -171,7 +171,7 @@ void TestPage::pagesCarryLicenseNotices() {
         QVERIFY2(comment.find(text) != std::string::npos, text);
 }
 
-void TestPage::whatIsTooLargeIsRefused() {
+void TestPage::oversizedPageIsRejected() {
     page::PageContent content;
     content.recording.resize(40U << 20);
     QRandomGenerator random(1);  // random data does not compress
@@ -191,7 +191,7 @@ QJsonObject TestPage::browse(const QString& page, const QStringList& expressions
     return QJsonDocument::fromJson(browser.readAllStandardOutput()).object();
 }
 
-void TestPage::theBrowserSaysTheSame() {
+void TestPage::browserMatchesNativeCode() {
     RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty(), "needs chromium");
     const auto page = page::pageOfFile(recording(), from(0, true));
     QVERIFY(page.ok());
@@ -232,7 +232,7 @@ void TestPage::theBrowserSaysTheSame() {
     for (int i = 0; i < lines.size(); ++i) QCOMPARE(results[i].toString().toUtf8(), lines[i]);
 }
 
-void TestPage::noAnswerStandsBeforeItsQuestion() {
+void TestPage::answerNeverPrecedesItsQuestion() {
     RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty(), "needs chromium");
     const std::string file = path("asked.raftrace").toStdString();
     auto writer = TraceWriter::create(file, "asked");

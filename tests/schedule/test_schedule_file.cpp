@@ -15,19 +15,19 @@ using namespace raftarium::schedule;
 class TestScheduleFile : public QObject {
     Q_OBJECT
 private slots:
-    void allThatComeWithTheProgram() {
+    void builtInSchedules() {
         QVERIFY(schedules().size() >= 10);
         std::set<MissingRule> rules;
         for (const Schedule& one : schedules()) {
             QVERIFY2(!one.title.en.empty() && !one.title.in("zh_CN").empty() && one.title.en != one.title.in("zh_CN"),
                      one.name.c_str());
-            QCOMPARE(scheduleCalled(one.name), &one);
+            QCOMPARE(builtInSchedule(one.name), &one);
             if (one.breaks) rules.insert(one.without);
         }
         QVERIFY2(rules.size() >= 10, "at least ten rules are shown to be needed");
     }
 
-    void whatIsWrittenReadsBack() {
+    void roundTrips() {
         for (const Schedule& one : schedules()) {
             const auto again = parseSchedule(writeSchedule(one), "again", one.name);
             QVERIFY2(again.ok(), again ? "" : again.error().text.c_str());
@@ -40,7 +40,7 @@ private slots:
         }
     }
 
-    void whatAClientWritesStaysText() {
+    void clientValuesAreQuoted() {
         const auto read = parseSchedule(
             "leader: n1\nsteps:\n  - writes: \"a: b # c = 'd' \\\"e\\\" at 5 at n1\"\n  - writes: x = n1 at n2 at n1\n",
             "f", "f");
@@ -52,7 +52,7 @@ private slots:
         QVERIFY(again.ok() && again->steps == read->steps);
     }
 
-    void asPeopleSaveIt() {
+    void acceptsEditorVariations() {
         const std::string plain = "title: One text\nsteps:\n  - timer: n1\n";
         std::string windows;
         for (const char c : plain) windows += c == '\n' ? "\r\n" : std::string(1, c);
@@ -61,7 +61,7 @@ private slots:
         QCOMPARE(writeSchedule(*read), writeSchedule(*parseSchedule(plain, "f", "f")));
     }
 
-    void votersAsPeopleListThem() {
+    void parsesVoterLists() {
         for (const std::string list : {"n1, n2", "n2,n1", "n1，n2", "n1、n2 n2", "[n1, n2]"}) {
             const auto read = parseSchedule("leader: n1\nvoters: " + list + "\nsteps:\n  - timer: n2\n", "f", "f");
             QVERIFY2(read.ok(), list.c_str());

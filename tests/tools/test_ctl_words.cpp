@@ -16,7 +16,7 @@ using namespace raftarium::tools;
 class TestCtlWords : public QObject {
     Q_OBJECT
 private slots:
-    void spelledOut_data() {
+    void normalizesArguments_data() {
         QTest::addColumn<bool>("ours");
         QTest::addColumn<QString>("spelled");
         const auto row = [](const char* typed, const char* spelled, bool ours = true) {
@@ -52,7 +52,7 @@ private slots:
         row("--cluster demo endpoint health --cluster", "--cluster demo endpoint health --cluster");
         row("endpoint --cluster health -w=json", "endpoint --cluster health --write-out=json", false);
     }
-    void spelledOut() {
+    void normalizesArguments() {
         QFETCH(bool, ours);
         QFETCH(QString, spelled);
         const Program program = ours ? Program::raftariumctl : Program::etcdctl;
@@ -63,7 +63,7 @@ private slots:
         for (const QString& word : QString::fromUtf8(QTest::currentDataTag()).split(' '))
             words.push_back(word.toStdString());
         std::size_t flagsEnd = words.size();
-        spellOut(app, words, flagsEnd);
+        normalizeArguments(app, words, flagsEnd);
         QString said;
         for (const std::string& word : words) said += (said.isEmpty() ? "" : " ") + QString::fromStdString(word);
         QCOMPARE(said, spelled);
@@ -71,10 +71,10 @@ private slots:
     }
 
     void programsByName() {
-        QCOMPARE(programCalled("/usr/local/bin/etcdctl"), Program::etcdctl);
-        QCOMPARE(programCalled("etcdutl"), Program::etcdutl);
-        QCOMPARE(programCalled("./raftariumctl"), Program::raftariumctl);
-        QCOMPARE(programCalled("/etcdctl/x"), Program::raftariumctl);
+        QCOMPARE(programFromPath("/usr/local/bin/etcdctl"), Program::etcdctl);
+        QCOMPARE(programFromPath("etcdutl"), Program::etcdutl);
+        QCOMPARE(programFromPath("./raftariumctl"), Program::raftariumctl);
+        QCOMPARE(programFromPath("/etcdctl/x"), Program::raftariumctl);
     }
 
     void exitCodes() {
@@ -90,7 +90,7 @@ private slots:
         QVERIFY(isUsage(usage("x")) && !isUsage(programEnded(7, "x")));
     }
 
-    void performanceIsJudged() {
+    void performanceVerdicts() {
         load::LoadReport report;
         for (int i = 0; i < 100; ++i) report.latency.add(i % 2 == 0 ? 1'000'000 : 3'000'000);
         report.operations = 9'100;

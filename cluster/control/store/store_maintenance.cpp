@@ -9,7 +9,7 @@
 namespace raftarium::control {
 namespace {
 
-constexpr std::int64_t kUpkeepWithinMs = 120'000;  // compacting or defragmenting a large store is slow
+constexpr std::int64_t kMaintenanceTimeoutMs = 120'000;  // compacting or defragmenting a large store is slow
 
 }  // namespace
 
@@ -80,7 +80,7 @@ StoreActions::Outcome StoreActions::perform(const RevokeLease& action) const {
 StoreActions::Client StoreActions::storeClient(const std::string& node) const {
     client::ClientOptions options;
     options.credentials = m_status.spec.credentials();
-    options.requestTimeoutMs = kUpkeepWithinMs;
+    options.requestTimeoutMs = kMaintenanceTimeoutMs;
     std::vector<std::string> names;
     for (const NodeStatus& one : m_status.nodes) {
         names.push_back(one.spec.name);

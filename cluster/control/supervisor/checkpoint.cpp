@@ -11,7 +11,7 @@ namespace raftarium::control {
 using observe::ProcessState;
 
 // Pauses the nodes that run; those that were paused or stopped already stay so.
-base::Status Members::standStill(std::vector<std::string>& paused) {
+base::Status Members::pauseAll(std::vector<std::string>& paused) {
     for (const NodeEntry& node : m_table.nodes()) {
         if (node.removed || node.state == ProcessState::stopped || node.state == ProcessState::paused) continue;
         auto done = m_processes.pause(node.spec.name);
@@ -27,7 +27,7 @@ base::Status Members::checkpoint(const std::string& name) {
     const MutexLock lock(m_mutex);
     std::vector<std::string> paused;
     const auto copyNow = [&]() -> base::Status {
-        if (auto still = standStill(paused); !still) return still;
+        if (auto still = pauseAll(paused); !still) return still;
         const NodeTable::View before = m_table.view();
         if (auto copied = copyCluster(before.spec, name); !copied) return copied.error();
         // Somebody else may have let a node go on, or started one, and its files changed while they were read.

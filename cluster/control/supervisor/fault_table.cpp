@@ -63,7 +63,7 @@ base::Result<std::vector<FaultTable::Link>> FaultTable::links(const std::string&
         std::vector<Link> own;
         for (const std::uint64_t id : *begins)
             if (takes(id)) own.emplace_back(id, id);
-        if (own.empty()) return untouchableLink(from, to);
+        if (own.empty()) return linkWithoutFaultSupport(from, to);
         return own;
     }
     const auto ends = ids(to);
@@ -76,7 +76,7 @@ base::Result<std::vector<FaultTable::Link>> FaultTable::links(const std::string&
             if (bothWays) found.insert({end, begin});
         }
     }
-    if (found.empty() && from != to) return untouchableLink(from, to);
+    if (found.empty() && from != to) return linkWithoutFaultSupport(from, to);
     if (found.empty()) {
         return base::sayError(
             base::Errc::invalidArgument,

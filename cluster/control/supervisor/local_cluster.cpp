@@ -27,7 +27,7 @@ LocalCluster::LocalCluster(ClusterSpec spec, std::string nodeProgram, NodeAccess
       m_processes(m_table, m_launcher, std::move(nodeProgram)),
       m_settings(m_table, m_access),
       m_calls(m_table, m_access),
-      m_members(m_table, m_processes, m_access, [this] { (void)m_settings.tellAll(); }) {
+      m_members(m_table, m_processes, m_access, [this] { (void)m_settings.sendToAll(); }) {
     m_processes.setTimersHeld([this](std::uint64_t node) { return m_settings.holdsTimers(node); });
 }
 

@@ -21,15 +21,16 @@ constexpr std::chrono::milliseconds kAskAgainAfter{200};
 constexpr std::int64_t kChangeWithinMs = 10'000;  // longer than a member's own timeout for the change
 
 // Returns whether the change may have been applied despite the error.
-bool unclear(const base::Error& error) {
+bool isOutcomeUnknown(const base::Error& error) {
     return (error.code == base::Errc::timeout || error.code == base::Errc::unavailable) &&
            !isApiError(error, ApiError::unhealthy);
 }
 
 // Returns the response. If its outcome is unknown, returns the current member list if that shows the change.
 template <typename IsDone>
-MemberChanges::Members orAsSeen(client::EtcdClient& client, MemberChanges::Members answer, const IsDone& isDone) {
-    if (answer || !unclear(answer.error())) return answer;
+MemberChanges::Members confirmIfUnknown(client::EtcdClient& client, MemberChanges::Members answer,
+                                        const IsDone& isDone) {
+    if (answer || !isOutcomeUnknown(answer.error())) return answer;
     auto now = client.members();
     if (!now || std::none_of(now->second.begin(), now->second.end(), isDone)) return answer;
     return std::move(now->second);
@@ -37,7 +38,7 @@ MemberChanges::Members orAsSeen(client::EtcdClient& client, MemberChanges::Membe
 
 }  // namespace
 
-std::vector<client::ClientOptions> MemberChanges::askable(const std::string& without, bool& allRun) const {
+std::vector<client::ClientOptions> MemberChanges::candidateEndpoints(const std::string& without, bool& allRun) const {
     const ClusterStatus now = m_table.status();
     allRun = std::all_of(now.nodes.begin(), now.nodes.end(), [&](const NodeStatus& node) {
         return node.process == observe::ProcessState::running || node.spec.name == without ||
@@ -61,7 +62,7 @@ MemberChanges::Members MemberChanges::make(const std::string& without,
         bool allRun = false;
         base::Error refused{base::Errc::unavailable,
                             "cannot change the membership because no member is running: start the cluster first"};
-        for (const client::ClientOptions& options : askable(without, allRun)) {
+        for (const client::ClientOptions& options : candidateEndpoints(without, allRun)) {
             auto changed = change(*m_access.etcd(options));
             if (changed) return changed;
             refused = changed.error();
@@ -76,7 +77,7 @@ MemberChanges::Members MemberChanges::make(const std::string& without,
 
 MemberChanges::Members MemberChanges::add(const std::string& peerUrl, bool learner) const {
     return make("", [&](client::EtcdClient& client) {
-        return orAsSeen(client, client.memberAdd({peerUrl}, learner), [&](const client::MemberInfo& member) {
+        return confirmIfUnknown(client, client.memberAdd({peerUrl}, learner), [&](const client::MemberInfo& member) {
             return std::find(member.peerUrls.begin(), member.peerUrls.end(), peerUrl) != member.peerUrls.end();
         });
     });
@@ -85,8 +86,9 @@ MemberChanges::Members MemberChanges::add(const std::string& peerUrl, bool learn
 MemberChanges::Members MemberChanges::update(std::uint64_t id, const std::string& peerUrl) const {
     const std::vector<std::string> urls{peerUrl};
     return make("", [&](client::EtcdClient& client) {
-        return orAsSeen(client, client.memberUpdate(id, urls),
-                        [&](const client::MemberInfo& member) { return member.id == id && member.peerUrls == urls; });
+        return confirmIfUnknown(client, client.memberUpdate(id, urls), [&](const client::MemberInfo& member) {
+            return member.id == id && member.peerUrls == urls;
+        });
     });
 }
 

@@ -31,7 +31,7 @@ public:
     Members update(std::uint64_t id, const std::string& peerUrl) const;
 
 private:
-    std::vector<client::ClientOptions> askable(const std::string& without, bool& allRun) const;
+    std::vector<client::ClientOptions> candidateEndpoints(const std::string& without, bool& allRun) const;
 
     NodeTable& m_table;
     const NodeAccess& m_access;

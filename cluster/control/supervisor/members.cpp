@@ -237,7 +237,7 @@ base::Status Members::wipeAll() {
     std::vector<std::string> directories;
     for (const NodeEntry& node : m_table.nodes()) {
         if (node.removed) continue;
-        if (node.state != ProcessState::stopped) return runsAlready(node.spec.name, node.state);
+        if (node.state != ProcessState::stopped) return alreadyRunning(node.spec.name, node.state);
         directories.push_back(node.spec.dataDir);
     }
     for (const std::string& directory : directories)

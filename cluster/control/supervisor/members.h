@@ -44,7 +44,7 @@ private:
     base::Status wipeAll();
     // Makes the current nodes the initial members of a new cluster.
     static void makeFirstMembers(ClusterSpec& spec);
-    base::Status standStill(std::vector<std::string>& paused);
+    base::Status pauseAll(std::vector<std::string>& paused);
 
     NodeTable& m_table;
     Processes& m_processes;

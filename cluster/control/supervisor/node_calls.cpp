@@ -18,7 +18,7 @@ using observe::ProcessState;
 namespace {
 
 // A duplicate of a message that carries a client write would repeat the write, so it is delivered only once.
-bool goesOnce(const observe::Message& message, HeldAction action) {
+bool mustNotDuplicate(const observe::Message& message, HeldAction action) {
     return action == HeldAction::duplicate && message.kind == observe::MessageKind::proposal;
 }
 
@@ -95,7 +95,7 @@ base::Result<ActionOutcome> NodeCalls::resolveAll(HeldAction action) const {
         if (!control) return control.error();
         if (const auto state = (*control)->state(); state)
             outcome.sentOnce += std::count_if(state->held.begin(), state->held.end(),
-                                              [&](const auto& message) { return goesOnce(message, action); });
+                                              [&](const auto& message) { return mustNotDuplicate(message, action); });
         if (auto done = (*control)->resolveHeld({}, action); !done) return done.error();
     }
     return outcome;
@@ -118,7 +118,7 @@ base::Result<ActionOutcome> NodeCalls::resolveHeld(const HeldName& message, Held
             if (message.incarnation != 0 && one.key.incarnation != message.incarnation) continue;
             if (auto done = (*control)->resolveHeld(one.key, action); !done) return done.error();
             ActionOutcome outcome;
-            outcome.sentOnce = goesOnce(one, action) ? 1 : 0;
+            outcome.sentOnce = mustNotDuplicate(one, action) ? 1 : 0;
             return outcome;
         }
     }

@@ -131,7 +131,7 @@ std::string readTail(const std::string& path, std::size_t bytes) {
 
 std::string lastLine(const std::string& path, std::uint64_t begin) {
     constexpr const char* kBlank = " \t\r\n";
-    constexpr std::size_t kLineMax = 200;
+    constexpr std::size_t kLastLineMax = 200;
     std::error_code error;
     const std::uintmax_t size = std::filesystem::file_size(path, error);
     if (error || size <= begin) return {};
@@ -140,7 +140,7 @@ std::string lastLine(const std::string& path, std::uint64_t begin) {
     if (end == std::string::npos) return {};
     const std::size_t before = tail.rfind('\n', end);
     const std::size_t first = before == std::string::npos ? 0 : before + 1;
-    return tail.substr(first, std::min(end + 1 - first, kLineMax));
+    return tail.substr(first, std::min(end + 1 - first, kLastLineMax));
 }
 
 base::Text exitText(int exitCode, int signal, const std::string& logFile, std::uint64_t begin) {

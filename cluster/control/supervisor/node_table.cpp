@@ -133,7 +133,7 @@ base::Result<NodeEntry> NodeTable::begin(std::size_t index) {
     if (node.removed)
         return base::sayError(base::Errc::notFound,
                               {RAFTARIUM_TEXT("Control", "{0} was removed from the cluster"), {node.spec.name}});
-    if (node.state != ProcessState::stopped) return runsAlready(node.spec.name, node.state);
+    if (node.state != ProcessState::stopped) return alreadyRunning(node.spec.name, node.state);
     node.state = ProcessState::starting;
     node.starts++;
     node.wakes++;

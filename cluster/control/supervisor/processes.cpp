@@ -44,7 +44,7 @@ base::Result<Command> Processes::prepare(std::size_t index, const NodeEntry& nod
     const ClusterSpec cluster = m_table.spec();
     const NodeSpec& spec = node.spec;
     if (auto made = ensureCertificates(cluster); !made) return made.error();
-    if (auto free = awaitPorts(spec, m_patience.portsWithin); !free) return free.error();
+    if (auto free = awaitPorts(spec, m_timeouts.portsWithin); !free) return free.error();
     Command command;
     command.outputFile = logFile(cluster.directory, spec.name);
     if (auto made = makeDirectory(cluster.directory + "/logs"); !made) return made.error();
@@ -101,10 +101,10 @@ void Processes::terminate(const NodeEntry& node) {
 
 base::Status Processes::awaitEnd(const Running& nodes, bool killAfterGrace) {
     if (killAfterGrace) {
-        if (m_table.awaitEnd(nodes, m_patience.grace)) return {};
+        if (m_table.awaitEnd(nodes, m_timeouts.grace)) return {};
         for (const auto& [index, node] : nodes) m_host.signal(node.pid, SIGKILL);
     }
-    if (m_table.awaitEnd(nodes, m_patience.killedWithin)) return {};
+    if (m_table.awaitEnd(nodes, m_timeouts.killedWithin)) return {};
     return base::sayError(base::Errc::timeout,
                           {RAFTARIUM_TEXT("Control", "a killed node has not exited yet; its disk may be stuck"), {}});
 }
@@ -135,7 +135,7 @@ base::Status Processes::pause(const std::string& name) {
     const auto node = runningOne(name);
     if (!node) return node.error();
     const auto& [index, entry] = node->front();
-    if (entry.state == ProcessState::paused) return pausedAlready(name);
+    if (entry.state == ProcessState::paused) return alreadyPaused(name);
     if (m_host.pause(entry.pid) && m_table.paused(index, entry.starts)) return {};
     return base::sayError(base::Errc::unavailable,
                           {RAFTARIUM_TEXT("Control", "{0} exited while it was being paused"), {name}});

@@ -19,7 +19,7 @@ namespace raftarium::control {
 
 class Processes {
 public:
-    struct Patience {
+    struct Timeouts {
         std::chrono::milliseconds grace{5000};         // from SIGTERM to SIGKILL
         std::chrono::milliseconds killedWithin{5000};  // a killed process can linger in the kernel
         std::chrono::milliseconds portsWithin{2000};   // a process that was just killed may still hold the ports
@@ -27,9 +27,9 @@ public:
 
     // `nodeProgram` is the path of raftarium-node. `table` and `host` must outlive this object.
     Processes(NodeTable& table, ProcessHost& host, std::string nodeProgram)
-        : Processes(table, host, std::move(nodeProgram), Patience()) {}
-    Processes(NodeTable& table, ProcessHost& host, std::string nodeProgram, Patience patience)
-        : m_table(table), m_host(host), m_program(std::move(nodeProgram)), m_patience(patience) {}
+        : Processes(table, host, std::move(nodeProgram), Timeouts()) {}
+    Processes(NodeTable& table, ProcessHost& host, std::string nodeProgram, Timeouts timeouts)
+        : m_table(table), m_host(host), m_program(std::move(nodeProgram)), m_timeouts(timeouts) {}
 
     // `held` is called at each start to check whether the node's timers are held. A node only gets its settings once it
     // is serving, and must not start an election before then. Call this before the first start.
@@ -61,7 +61,7 @@ private:
     NodeTable& m_table;
     ProcessHost& m_host;
     const std::string m_program;
-    const Patience m_patience;
+    const Timeouts m_timeouts;
     std::function<bool(std::uint64_t)> m_timersHeld = [](std::uint64_t) { return false; };
 };
 

@@ -39,10 +39,10 @@ Settings::Settings(NodeTable& table, const NodeAccess& access)
 
 Settings::~Settings() { m_thread.join(); }
 
-bool Settings::wants(const NodeEntry& node) const {
+bool Settings::needsSettings(const NodeEntry& node) const {
     const MutexLock lock(m_mutex);
-    const auto told = m_told.find(node.spec.name);
-    return node.listens() && !node.isGone() && (told == m_told.end() || told->second.wakes != node.wakes);
+    const auto sent = m_sent.find(node.spec.name);
+    return node.listens() && !node.isGone() && (sent == m_sent.end() || sent->second.wakes != node.wakes);
 }
 
 void Settings::run() {
@@ -51,39 +51,39 @@ void Settings::run() {
         bool waiting = false;
         const std::vector<NodeEntry> nodes = m_table.nodes();
         for (std::size_t index = 0; index < nodes.size(); ++index)
-            if (wants(nodes[index]) && !tellNew(index, nodes[index])) waiting = true;
+            if (needsSettings(nodes[index]) && !sendInitial(index, nodes[index])) waiting = true;
         m_table.awaitChange(seen, waiting ? std::optional<std::chrono::milliseconds>(kServesLookEvery) : std::nullopt);
     }
 }
 
 // A node listens briefly before it knows its identity, and rejects requests until then.
-bool Settings::waitsLonger(const NodeEntry& node) {
+bool Settings::shouldRetry(const NodeEntry& node) {
     const MutexLock lock(m_mutex);
-    Told& told = m_told[node.spec.name];
+    SentSettings& sent = m_sent[node.spec.name];
     const auto now = std::chrono::steady_clock::now();
-    if (!told.refusedSince || told.refusedWakes != node.wakes) {
-        told.refusedSince = now;
-        told.refusedWakes = node.wakes;
+    if (!sent.refusedSince || sent.refusedWakes != node.wakes) {
+        sent.refusedSince = now;
+        sent.refusedWakes = node.wakes;
     }
-    return now - *told.refusedSince < kTakenWithin;
+    return now - *sent.refusedSince < kTakenWithin;
 }
 
 // Returns true if the node has its settings, or if retrying is pointless.
-bool Settings::tellNew(std::size_t index, const NodeEntry& node) {
+bool Settings::sendInitial(std::size_t index, const NodeEntry& node) {
     const Engine& engine = engineOf(node.spec.engine);
     if (!engine.serves(node.spec, m_table.spec().credentials())) return false;
     const std::uint64_t before = version();
-    const base::Status told = engine.control ? tell(node) : base::Status();
-    if (!told && waitsLonger(node)) return false;
+    const base::Status sent = engine.control ? sendTo(node) : base::Status();
+    if (!sent && shouldRetry(node)) return false;
     {
         const MutexLock lock(m_mutex);
-        m_told[node.spec.name].wakes = node.wakes;
+        m_sent[node.spec.name].wakes = node.wakes;
     }
     base::Text problem;
-    if (!told) problem = {RAFTARIUM_TEXT("Control", "cannot set the pace and faults: {0}"), {textOf(told.error())}};
+    if (!sent) problem = {RAFTARIUM_TEXT("Control", "cannot set the pace and faults: {0}"), {textOf(sent.error())}};
     m_table.serves(index, node.starts, std::move(problem));
     // Concurrent changes only went to nodes marked as running, which this one was not yet.
-    if (engine.control && version() != before) (void)tell(node);
+    if (engine.control && version() != before) (void)sendTo(node);
     return true;
 }
 
@@ -98,13 +98,13 @@ void Settings::noteChange() {
 }
 
 // An injected failure is cleared once it has occurred or the process has exited.
-observe::DiskFaults Settings::diskNow(const Told& told, const NodeEntry& node) {
-    observe::DiskFaults disk = told.disk;
-    disk.failNext = disk.failNext && told.diskStarts == node.starts && node.state != ProcessState::stopped;
+observe::DiskFaults Settings::diskNow(const SentSettings& sent, const NodeEntry& node) {
+    observe::DiskFaults disk = sent.disk;
+    disk.failNext = disk.failNext && sent.diskStarts == node.starts && node.state != ProcessState::stopped;
     return disk;
 }
 
-base::Status Settings::tell(const NodeEntry& node) {
+base::Status Settings::sendTo(const NodeEntry& node) {
     const MutexLock order(m_order);
     const ClusterSpec spec = m_table.spec();
     std::vector<observe::LinkFaults> links;
@@ -114,9 +114,9 @@ base::Status Settings::tell(const NodeEntry& node) {
         const MutexLock lock(m_mutex);
         m_faults.setNodes(spec.nodes);
         links = m_faults.forNode(node.spec.id, spec.timing.linkDelayMs);
-        const Told& told = m_told[node.spec.name];
-        disk = diskNow(told, node);
-        knowsDisk = disk == (told.knowsStarts == node.starts ? told.knows : observe::DiskFaults());
+        const SentSettings& sent = m_sent[node.spec.name];
+        disk = diskNow(sent, node);
+        knowsDisk = disk == (sent.knowsStarts == node.starts ? sent.knows : observe::DiskFaults());
     }
     const auto control = m_access.control("unix:" + node.spec.adminSocket);
     if (!links.empty())
@@ -125,13 +125,13 @@ base::Status Settings::tell(const NodeEntry& node) {
     if (knowsDisk) return {};
     if (auto set = control->setDiskFaults(disk); !set) return set.error();
     const MutexLock lock(m_mutex);
-    Told& told = m_told[node.spec.name];
-    told.knows = disk;
-    told.knowsStarts = node.starts;
+    SentSettings& sent = m_sent[node.spec.name];
+    sent.knows = disk;
+    sent.knowsStarts = node.starts;
     return {};
 }
 
-base::Status Settings::tellAll() {
+base::Status Settings::sendToAll() {
     base::Status first;
     const std::size_t count = m_table.nodes().size();
     for (std::size_t index = 0; index < count; ++index) {
@@ -144,10 +144,10 @@ base::Status Settings::tellAll() {
         };
         const std::optional<NodeEntry> node = running();
         if (!node) continue;
-        const auto told = tell(*node);
-        if (!told && first && running())
-            first = base::sayError(told.error().code, {RAFTARIUM_TEXT("Control", "{0} rejected the setting: {1}"),
-                                                       {node->spec.name, textOf(told.error())}});
+        const auto sent = sendTo(*node);
+        if (!sent && first && running())
+            first = base::sayError(sent.error().code, {RAFTARIUM_TEXT("Control", "{0} rejected the setting: {1}"),
+                                                       {node->spec.name, textOf(sent.error())}});
     }
     return first;
 }
@@ -160,7 +160,7 @@ base::Status Settings::changeFaults(const std::function<base::Status(FaultTable&
         if (auto changed = change(m_faults); !changed) return changed;
         ++m_version;
     }
-    return tellAll();
+    return sendToAll();
 }
 
 base::Status Settings::setDisk(const std::string& name, const observe::DiskFaults& disk) {
@@ -175,13 +175,13 @@ base::Status Settings::setDisk(const std::string& name, const observe::DiskFault
     const NodeEntry node = m_table.at(*index);
     {
         const MutexLock lock(m_mutex);
-        Told& told = m_told[name];
-        told.disk = disk;
-        told.diskStarts = node.starts;
+        SentSettings& sent = m_sent[name];
+        sent.disk = disk;
+        sent.diskStarts = node.starts;
         ++m_version;
     }
     // A node that is not running gets the setting later.
-    return node.state == ProcessState::running ? tell(node) : base::Status();
+    return node.state == ProcessState::running ? sendTo(node) : base::Status();
 }
 
 base::Status Settings::setPace(const PaceSpec& pace) {
@@ -192,7 +192,7 @@ base::Status Settings::setPace(const PaceSpec& pace) {
     });
     if (!written) return written;
     noteChange();
-    return tellAll();
+    return sendToAll();
 }
 
 base::Status Settings::setProtocol(std::optional<bool> preVote, std::optional<bool> checkQuorum) {
@@ -202,7 +202,7 @@ base::Status Settings::setProtocol(std::optional<bool> preVote, std::optional<bo
     });
     if (!written) return written;
     noteChange();
-    return tellAll();
+    return sendToAll();
 }
 
 std::vector<observe::LinkFaults> Settings::faults() {
@@ -227,8 +227,8 @@ observe::DiskFaults Settings::diskOf(const std::string& name) const {
     if (!index) return {};
     const NodeEntry node = m_table.at(*index);
     const MutexLock lock(m_mutex);
-    const auto told = m_told.find(name);
-    return told == m_told.end() ? observe::DiskFaults() : diskNow(told->second, node);
+    const auto sent = m_sent.find(name);
+    return sent == m_sent.end() ? observe::DiskFaults() : diskNow(sent->second, node);
 }
 
 }  // namespace raftarium::control

@@ -35,7 +35,7 @@ public:
     base::Status setDisk(const std::string& node, const observe::DiskFaults& disk);
     base::Status setPace(const PaceSpec& pace);
     base::Status setProtocol(std::optional<bool> preVote, std::optional<bool> checkQuorum);
-    base::Status tellAll();  // resends the link settings after a membership change
+    base::Status sendToAll();  // resends the link settings after a membership change
 
     // These return the manually injected faults.
     std::vector<observe::LinkFaults> faults();
@@ -44,7 +44,7 @@ public:
 
 private:
     // The settings that were sent to one node. They are valid until its process restarts.
-    struct Told {
+    struct SentSettings {
         std::uint64_t wakes = 0;  // NodeEntry::wakes when it last got all settings
         std::optional<std::chrono::steady_clock::time_point> refusedSince;
         std::uint64_t refusedWakes = 0;
@@ -55,13 +55,13 @@ private:
     };
 
     void run();
-    bool wants(const NodeEntry& node) const;
-    bool tellNew(std::size_t index, const NodeEntry& node);
-    bool waitsLonger(const NodeEntry& node);
-    base::Status tell(const NodeEntry& node);
+    bool needsSettings(const NodeEntry& node) const;
+    bool sendInitial(std::size_t index, const NodeEntry& node);
+    bool shouldRetry(const NodeEntry& node);
+    base::Status sendTo(const NodeEntry& node);
     std::uint64_t version() const;
     void noteChange();
-    static observe::DiskFaults diskNow(const Told& told, const NodeEntry& node);
+    static observe::DiskFaults diskNow(const SentSettings& sent, const NodeEntry& node);
 
     NodeTable& m_table;
     const NodeAccess& m_access;
@@ -69,8 +69,8 @@ private:
     Mutex m_order RAFTARIUM_ACQUIRED_BEFORE(m_mutex);
     mutable Mutex m_mutex;
     FaultTable m_faults RAFTARIUM_GUARDED_BY(m_mutex);
-    std::uint64_t m_version RAFTARIUM_GUARDED_BY(m_mutex) = 0;         // incremented on each change
-    std::map<std::string, Told> m_told RAFTARIUM_GUARDED_BY(m_mutex);  // by node name, which is never reused
+    std::uint64_t m_version RAFTARIUM_GUARDED_BY(m_mutex) = 0;                 // incremented on each change
+    std::map<std::string, SentSettings> m_sent RAFTARIUM_GUARDED_BY(m_mutex);  // by node name, which is never reused
     std::thread m_thread;
 };
 

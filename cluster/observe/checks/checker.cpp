@@ -168,7 +168,7 @@ struct Checker::Visitor {
 
 void Checker::add(const Event& event) {
     m_nowNs = std::max(m_nowNs, event.atNs);
-    if (isNewBeginning(event)) beginAnew();
+    if (isClusterReset(event)) beginAnew();
     if (m_violation || event.node == 0) return;
     if (const auto* boxed = std::get_if<Boxed<FullState>>(&event.kind)) {
         const FullState& full = **boxed;

@@ -83,7 +83,7 @@ void findLeader(ClusterState& state) {
 
 void reduce(ClusterState& state, const Event& event) {
     state.nowNs = std::max(state.nowNs, event.atNs);
-    if (isNewBeginning(event)) forgetData(state);
+    if (isClusterReset(event)) forgetData(state);
     // What came of an action is told by the events that follow; it may be about no node at all.
     if (std::holds_alternative<ActionTaken>(event.kind)) return;
     auto [it, isNew] = state.nodes.try_emplace(event.node);

@@ -18,7 +18,7 @@ bool isOf(const base::Error& error, int kind) { return error.api <= kind && erro
 
 }  // namespace
 
-Program programCalled(std::string_view path) {
+Program programFromPath(std::string_view path) {
     const std::string_view name = path.substr(path.rfind('/') + 1);
     if (name == "etcdctl") return Program::etcdctl;
     return name == "etcdutl" ? Program::etcdutl : Program::raftariumctl;

@@ -14,7 +14,7 @@
 namespace raftarium::tools {
 
 enum class Program : std::uint8_t { raftariumctl, etcdctl, etcdutl };
-Program programCalled(std::string_view path);  // `path` is argv[0], which may be a link
+Program programFromPath(std::string_view path);  // `path` is argv[0], which may be a link
 const char* nameOf(Program program);
 
 // etcdctl's exit codes.

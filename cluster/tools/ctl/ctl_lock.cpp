@@ -16,9 +16,10 @@ namespace {
 using client::EtcdClient, client::LeaseKeeper, client::Ownership;
 
 // A session keeps a lease alive for a lock or an election, until Ctrl-C or until the lease expires.
-class Place {
+class LockSession {
 public:
-    Place(EtcdClient& client, std::stop_token interrupted) : m_client(client), m_interrupted(std::move(interrupted)) {}
+    LockSession(EtcdClient& client, std::stop_token interrupted)
+        : m_client(client), m_interrupted(std::move(interrupted)) {}
 
     base::Result<Ownership> await(const std::string& name, const std::string& value, std::int64_t ttlSeconds) {
         auto lease = LeaseKeeper::begin(m_client, ttlSeconds);
@@ -78,10 +79,10 @@ void addLockCommand(Commands& commands) {
         const Interrupt interrupt;  // before the client starts its threads
         const auto client = commands.client();
         if (!client) return client.error();
-        Place place(**client, interrupt.token());
-        const auto turn = place.await(words.front(), "", arguments->ttlSeconds);
+        LockSession session(**client, interrupt.token());
+        const auto turn = session.await(words.front(), "", arguments->ttlSeconds);
         if (!turn) return turn.error();
-        if (words.size() == 1) return place.hold(*turn, *formatter);
+        if (words.size() == 1) return session.hold(*turn, *formatter);
         return runLocked({words.begin() + 1, words.end()}, *turn);
     });
 }
@@ -114,9 +115,9 @@ void addElectCommand(Commands& commands) {
                     static_cast<void>(print(formatter->range(owner, false, false, false)));
                 },
                 interrupt.token());
-        Place place(**client, interrupt.token());
-        const auto turn = place.await(words.front(), words.back(), kSessionSeconds);
-        return turn ? place.hold(*turn, *formatter) : base::Status(turn.error());
+        LockSession session(**client, interrupt.token());
+        const auto turn = session.await(words.front(), words.back(), kSessionSeconds);
+        return turn ? session.hold(*turn, *formatter) : base::Status(turn.error());
     });
 }
 

@@ -10,7 +10,7 @@
 using namespace raftarium;
 
 int main(int argc, char** argv) {
-    const tools::Program program = tools::programCalled(argc > 0 ? argv[0] : "");
+    const tools::Program program = tools::programFromPath(argc > 0 ? argv[0] : "");
     CLI::App app("", tools::nameOf(program));
     tools::Commands commands(app, program);
     tools::addProgram(commands);

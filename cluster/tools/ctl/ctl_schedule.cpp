@@ -39,22 +39,22 @@ base::Status listSchedules(const Commands& commands) {
         for (const Schedule& one : schedule::schedules())
             out.push_back({{"name", one.name},
                            {"title", {{"en", one.title.en}, {"zh_CN", one.title.in(base::kChinese)}}},
-                           {"without", schedule::wordsOf(one.without).name},
-                           {"breaks", one.breaks ? schedule::lightName(*one.breaks) : ""},
+                           {"without", schedule::ruleInfo(one.without).name},
+                           {"breaks", one.breaks ? schedule::propertyName(*one.breaks) : ""},
                            {"steps", one.steps.size()}});
         return print(out.dump() + "\n");
     }
     std::vector<std::vector<std::string>> rows;
     for (const Schedule& one : schedule::schedules())
         rows.push_back({one.name, std::to_string(one.steps.size()) + " steps",
-                        std::string("without ") + schedule::wordsOf(one.without).name, one.title.en});
+                        std::string("without ") + schedule::ruleInfo(one.without).name, one.title.en});
     return print(columns(rows));
 }
 
 base::Status listRules() {
     std::vector<std::vector<std::string>> rows;
-    for (const schedule::RuleWords& rule : schedule::missingRules())
-        rows.push_back({rule.name, rule.keeps ? schedule::lightName(*rule.keeps) : "-", rule.without.source});
+    for (const schedule::RuleInfo& rule : schedule::missingRules())
+        rows.push_back({rule.name, rule.keeps ? schedule::propertyName(*rule.keeps) : "-", rule.without.source});
     return print(columns(rows));
 }
 
@@ -76,7 +76,7 @@ ordered_json toJson(const observe::MaybeViolation& broken, const std::vector<Ste
     auto facts = ordered_json::array();
     for (const observe::Fact* fact : {&broken->earlier, &broken->later})
         facts.push_back({{"step", stepOf(*fact, steps)}, {"text", fact->text.english()}});
-    return {{"light", schedule::lightName(broken->property)}, {"rule", broken->rule.english()}, {"facts", facts}};
+    return {{"light", schedule::propertyName(broken->property)}, {"rule", broken->rule.english()}, {"facts", facts}};
 }
 
 ordered_json toJson(const Schedule& played, const laboratory::PlayResult& result) {
@@ -99,7 +99,7 @@ void printStep(const Schedule& played, const StepReport& one, bool differs) {
 }
 
 std::string brokenText(const laboratory::PlayResult& result) {
-    std::string out = std::string("violated: ") + schedule::lightName(result.broken->property) + ". " +
+    std::string out = std::string("violated: ") + schedule::propertyName(result.broken->property) + ". " +
                       result.broken->rule.english() + "\n";
     for (const observe::Fact* fact : {&result.broken->earlier, &result.broken->later})
         out += "  step " + std::to_string(stepOf(*fact, result.steps)) + ": " + fact->text.english() + "\n";
@@ -112,7 +112,7 @@ base::Status asExpected(const Schedule& played, const laboratory::PlayResult& re
     if (withRule || !played.breaks) return {};
     if (result.broken && result.broken->property == *played.breaks) return {};
     return base::Error{base::Errc::aborted,
-                       std::string("the schedule did not violate ") + schedule::lightName(*played.breaks)};
+                       std::string("the schedule did not violate ") + schedule::propertyName(*played.breaks)};
 }
 
 base::Status playSchedule(const Commands& commands, const ScheduleArguments& arguments) {
@@ -124,7 +124,7 @@ base::Status playSchedule(const Commands& commands, const ScheduleArguments& arg
     blockSignals();  // so that the cluster is always deleted
     laboratory::PlayOptions options;
     options.messageMs = arguments.messageMs;
-    const schedule::RuleWords& rule = schedule::wordsOf(found->without);
+    const schedule::RuleInfo& rule = schedule::ruleInfo(found->without);
     if (plain && found->without != schedule::MissingRule::none)
         std::printf("Without the rule \"%s\":\n", rule.title.source);
     const auto without = laboratory::playOnce(*found, options, arguments.nodeProgram, [&](const StepReport& one) {

@@ -169,7 +169,7 @@ int parse(Commands& commands, Typed typed) {
     CLI::App& app = commands.app();
     takeTexts(app);
     if (commands.program() == Program::etcdctl) app.allow_extras();
-    spellOut(app, typed.words, typed.flagsEnd);
+    normalizeArguments(app, typed.words, typed.flagsEnd);
     commands.setWordsBehindFlags(typed.words.size() - typed.flagsEnd, typed.hasSeparator);
     try {
         app.parse(std::vector<std::string>(typed.words.rbegin(), typed.words.rend()));  // as CLI11 wants them

@@ -82,11 +82,11 @@ base::Status makePage(const PageArguments& arguments) {
     return print("wrote " + output + ", " + humanBytes(page->size()) + ": open it in any browser\n");
 }
 
-struct FilmArguments {
+struct TraceLessonArguments {
     std::string lesson, file, nodeProgram;
 };
 
-base::Status film(const FilmArguments& arguments) {
+base::Status traceLesson(const TraceLessonArguments& arguments) {
     const auto found = lesson::findLesson(arguments.lesson);
     if (!found) return found.error();
     lesson::RehearsalOptions options;
@@ -96,14 +96,14 @@ base::Status film(const FilmArguments& arguments) {
     return print("recorded " + found->name + " to " + arguments.file + "\n");
 }
 
-void addFilmCommand(Commands& commands, CLI::App* trace) {
+void addTraceLessonCommand(Commands& commands, CLI::App* trace) {
     auto* command = trace->add_subcommand("lesson", "Runs a lesson automatically and records it with its captions");
-    auto arguments = std::make_shared<FilmArguments>();
+    auto arguments = std::make_shared<TraceLessonArguments>();
     command->add_option("lesson", arguments->lesson, "Name, position in the course (2.3), number or file")->required();
     command->add_option("file", arguments->file, "File to write")->required();
     command->add_option("--node-program", arguments->nodeProgram,
                         "Path of raftarium-node (default: next to this program)");
-    commands.onRun(command, [arguments] { return film(*arguments); });
+    commands.onRun(command, [arguments] { return traceLesson(*arguments); });
 }
 
 }  // namespace
@@ -121,7 +121,7 @@ void addPageCommand(Commands& commands, CLI::App* trace) {
                                      "Include values (default: only the values written by a lesson)");
     command->add_flag("--redact-values", arguments->redactValues, "Omit all values")->excludes(values);
     commands.onRun(command, [arguments] { return makePage(*arguments); });
-    addFilmCommand(commands, trace);
+    addTraceLessonCommand(commands, trace);
 }
 
 }  // namespace raftarium::tools

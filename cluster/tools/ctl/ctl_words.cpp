@@ -11,7 +11,7 @@ namespace {
 using TypedWords = std::vector<std::string>;
 
 // Finds a command by its name, an alias or a unique prefix.
-const CLI::App* commandCalled(const CLI::App& group, const std::string& word) {
+const CLI::App* findCommand(const CLI::App& group, const std::string& word) {
     const auto commands = group.get_subcommands([](const CLI::App*) { return true; });
     const auto exact =
         std::find_if(commands.begin(), commands.end(), [&](const CLI::App* each) { return each->check_name(word); });
@@ -26,7 +26,7 @@ const CLI::App* commandCalled(const CLI::App& group, const std::string& word) {
 }
 
 // Finds an option such as "--rev" or "-w" in this command or its parents. Returns null if there is none.
-const CLI::Option* optionCalled(const CLI::App* command, const std::string& flag) {
+const CLI::Option* findOption(const CLI::App* command, const std::string& flag) {
     for (; command != nullptr; command = command->get_parent())
         for (const CLI::Option* option : command->get_options())
             if (!option->get_positional() && option->check_name(flag)) return option;
@@ -34,9 +34,9 @@ const CLI::Option* optionCalled(const CLI::App* command, const std::string& flag
 }
 
 // Rewrites "-w=json" as "--write-out=json". Returns whether the next word is the flag's value.
-bool spellFlag(const CLI::App* command, std::string& word) {
+bool normalizeFlag(const CLI::App* command, std::string& word) {
     const bool isShort = word[1] != '-' && word.size() > 2 && word[2] == '=';
-    const CLI::Option* const option = optionCalled(command, isShort ? word.substr(0, 2) : word);
+    const CLI::Option* const option = findOption(command, isShort ? word.substr(0, 2) : word);
     if (option == nullptr) return false;
     if (!isShort) return option->get_items_expected_max() > 0;
     if (!option->get_lnames().empty()) word = "--" + option->get_lnames().front() + word.substr(2);
@@ -56,7 +56,7 @@ bool moveClusterName(const CLI::App& group, TypedWords& words, std::size_t at, s
     if (group.get_parent()->get_option_no_throw(std::string(kFlag)) == nullptr) return false;
     std::string name;
     if (words[at] == kFlag) {
-        if (at + 1 >= flagsEnd || words[at + 1].starts_with('-') || commandCalled(group, words[at + 1]) != nullptr)
+        if (at + 1 >= flagsEnd || words[at + 1].starts_with('-') || findCommand(group, words[at + 1]) != nullptr)
             return false;
         name = words[at + 1];
         words.erase(words.begin() + static_cast<std::ptrdiff_t>(at) + 1);
@@ -83,7 +83,7 @@ void collectOptions(const CLI::App& command, const std::string& flag, std::vecto
 std::size_t earlyFlagLength(const CLI::App& group, const TypedWords& words, std::size_t at, std::size_t flagsEnd) {
     const std::string& word = words[at];
     const std::string flag = word.substr(0, word[1] == '-' ? word.find('=') : 2);
-    if (optionCalled(&group, flag) != nullptr) return 0;
+    if (findOption(&group, flag) != nullptr) return 0;
     std::vector<const CLI::Option*> options;
     collectOptions(group, flag, options);
     if (options.empty()) return 0;
@@ -94,7 +94,7 @@ std::size_t earlyFlagLength(const CLI::App& group, const TypedWords& words, std:
     const std::string& next = words[at + 1];
     if (!next.starts_with('-')) {
         options.clear();
-        if (const CLI::App* const command = commandCalled(group, next)) collectOptions(*command, flag, options);
+        if (const CLI::App* const command = findCommand(group, next)) collectOptions(*command, flag, options);
     }
     return std::any_of(options.begin(), options.end(), isSwitch) ? 1 : 2;
 }
@@ -114,9 +114,9 @@ void moveEarlyFlags(const CLI::App& program, TypedWords& words, std::size_t flag
                 at += taken;
                 continue;
             }
-            const CLI::Option* const option = optionCalled(command, word);
+            const CLI::Option* const option = findOption(command, word);
             if (option != nullptr && option->get_items_expected_max() > 0 && at + 1 < flagsEnd) length = 2;
-        } else if (const CLI::App* const found = commandCalled(*command, word)) {
+        } else if (const CLI::App* const found = findCommand(*command, word)) {
             command = found;
         } else {
             return;
@@ -128,24 +128,24 @@ void moveEarlyFlags(const CLI::App& program, TypedWords& words, std::size_t flag
 
 }  // namespace
 
-void spellOut(const CLI::App& program, TypedWords& words, std::size_t& flagsEnd) {
+void normalizeArguments(const CLI::App& program, TypedWords& words, std::size_t& flagsEnd) {
     moveEarlyFlags(program, words, flagsEnd);
     const CLI::App* command = &program;
     bool named = false;  // the remaining words are its arguments
     for (std::size_t i = 0; i < flagsEnd; ++i) {
         std::string& word = words[i];
         if (word.size() > 1 && word.front() == '-') {
-            if (!moveClusterName(*command, words, i, flagsEnd) && spellFlag(command, words[i])) ++i;
+            if (!moveClusterName(*command, words, i, flagsEnd) && normalizeFlag(command, words[i])) ++i;
             continue;
         }
         if (named) continue;
-        if (word == "help" && command == &program && commandCalled(program, word) == nullptr) {
+        if (word == "help" && command == &program && findCommand(program, word) == nullptr) {
             words.erase(words.begin() + static_cast<std::ptrdiff_t>(i));
             words.insert(words.begin() + static_cast<std::ptrdiff_t>(flagsEnd) - 1, "--help");
             --i;
             continue;
         }
-        const CLI::App* const found = commandCalled(*command, word);
+        const CLI::App* const found = findCommand(*command, word);
         named = found == nullptr;
         if (named) continue;
         if (!found->check_name(word)) word = found->get_name();

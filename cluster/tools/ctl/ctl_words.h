@@ -14,6 +14,6 @@
 namespace raftarium::tools {
 
 // Rewrites `words` as CLI11 expects them. The first `flagsEnd` words come before "--".
-void spellOut(const CLI::App& program, std::vector<std::string>& words, std::size_t& flagsEnd);
+void normalizeArguments(const CLI::App& program, std::vector<std::string>& words, std::size_t& flagsEnd);
 
 }  // namespace raftarium::tools

@@ -166,7 +166,7 @@ std::optional<Schedule> findShortest(const Schedule& begin, const FinderOptions&
     return named(begin, std::move(*best));
 }
 
-std::optional<Schedule> shrunk(const Schedule& whole) {
+std::optional<Schedule> minimize(const Schedule& whole) {
     const WithoutAborts withoutAborts;
     auto steps = replay(whole, whole.steps);
     if (!steps) return std::nullopt;

@@ -25,6 +25,6 @@ struct FinderOptions {
 std::optional<schedule::Schedule> findShortest(const schedule::Schedule& begin, const FinderOptions& options);
 
 // Removes every unnecessary step or pair of steps. Returns nullopt if the schedule violates nothing.
-std::optional<schedule::Schedule> shrunk(const schedule::Schedule& whole);
+std::optional<schedule::Schedule> minimize(const schedule::Schedule& whole);
 
 }  // namespace raftarium::tools

@@ -39,7 +39,7 @@ FinderOptions optionsFor(MissingRule rule) {
 std::optional<Schedule> shortest(MissingRule rule, const FinderOptions& options) {
     Schedule begin;
     begin.without = rule;
-    begin.breaks = schedule::wordsOf(rule).keeps;
+    begin.breaks = schedule::ruleInfo(rule).keeps;
     if (rule == MissingRule::learnersDoNotCount) {
         begin.members = 4;
         begin.leader = "n1";
@@ -66,13 +66,13 @@ int findSchedule(const std::vector<std::string>& arguments) {
         if (!whole) return fail(whole.error().text, kBadArguments);
         if (!whole->breaks) return fail("this schedule does not demonstrate a safety violation", kBadArguments);
         raft::activeMutant = mutantOf(whole->without);
-        const auto out = shrunk(*whole);
+        const auto out = minimize(*whole);
         if (!out) return fail("this schedule does not violate any safety check", kNothingFound);
         std::fputs(writeSchedule(*out).c_str(), stdout);
         return 0;
     }
     const auto rule = arguments.empty() ? std::nullopt : schedule::missingRule(arguments.front());
-    if (!rule || mutantOf(*rule) == raft::Mutant::none || !schedule::wordsOf(*rule).keeps)
+    if (!rule || mutantOf(*rule) == raft::Mutant::none || !schedule::ruleInfo(*rule).keeps)
         return fail(
             "specify a rule that protects a safety property; run 'raftariumctl schedule rules' to list the rules",
             kBadArguments);

@@ -113,7 +113,7 @@ void Model::stop(Member& member) {
 bool Model::perform(const Step& step) {
     if (step.act == Act::arrives || step.act == Act::lost) {
         if (!deliver(step.message, step.act == Act::arrives)) return false;
-        judge();
+        checkSafety();
         return true;
     }
     Member* const member = find(step.node);
@@ -145,7 +145,7 @@ bool Model::perform(const Step& step) {
         }
         case Act::reads: {
             std::string context = std::to_string(++m_reads);
-            member->reads[context] = m_judge.answers();
+            member->reads[context] = m_checker.answers();
             member->node->readIndex(base::Bytes(std::move(context)));
             break;
         }
@@ -157,7 +157,7 @@ bool Model::perform(const Step& step) {
             break;
     }
     drain(*member);
-    judge();
+    checkSafety();
     return true;
 }
 
@@ -241,13 +241,13 @@ void Model::store(Member& member, raft::Message work) {
 void Model::apply(Member& member, raft::Message work) {
     for (const raft::Entry& entry : work.entries) {
         member.applied[entry.index] = entry.term;
-        m_judge.applied(entry);
+        m_checker.applied(entry);
         if (entry.type == raft::EntryType::confChangeV2)
             member.conf = member.node->applyConfChange(raft::decodeConfChangeV2(entry.data.view()).value());
         const auto waits = std::find(member.writes.begin(), member.writes.end(), std::string(entry.data.view()));
         if (waits == member.writes.end()) continue;
         member.writes.erase(waits);
-        m_judge.answered(entry);
+        m_checker.answered(entry);
     }
     for (raft::Message& response : work.responses) send(member, std::move(response));
 }
@@ -256,16 +256,16 @@ void Model::serveReads(Member& member) {
     const raft::Index last = member.applied.empty() ? 1 : member.applied.rbegin()->first;
     std::erase_if(member.confirmed, [&](const auto& read) {
         if (read.first > last) return false;
-        m_judge.served(read.second, member.applied);
+        m_checker.served(read.second, member.applied);
         return true;
     });
 }
 
-void Model::judge() {
+void Model::checkSafety() {
     std::vector<const raft::Raft*> running;
     for (const auto& member : m_members)
         if (member->node) running.push_back(&member->core());
-    m_judge.look(running);
+    m_checker.inspect(running);
 }
 
 Model::Choices Model::choices(int writes) const {

@@ -26,7 +26,7 @@ public:
     // Returns false, and changes nothing, if the step is not possible now.
     bool perform(const schedule::Step& step);
     // Returns whether this property has been violated.
-    bool broke(observe::Property property) const { return m_judge.broke(property); }
+    bool broke(observe::Property property) const { return m_checker.broke(property); }
 
     struct Choices {
         std::vector<schedule::Step> messages, timers, writes, reads, faults, changes;
@@ -49,11 +49,11 @@ private:
     void store(Member& member, raft::Message work);
     void apply(Member& member, raft::Message work);
     void serveReads(Member& member);
-    void judge();
+    void checkSafety();
 
     std::vector<std::unique_ptr<Member>> m_members;
     raft::ConfState m_first;
-    Judge m_judge;
+    SafetyChecker m_checker;
     int m_reads = 0;
 };
 

@@ -9,7 +9,7 @@ namespace raftarium::tools {
 
 using observe::Property;
 
-void Judge::look(const std::vector<const raft::Raft*>& members) {
+void SafetyChecker::inspect(const std::vector<const raft::Raft*>& members) {
     for (const raft::Raft* member : members) {
         const raft::Log& log = member->log();
         if (member->role() == raft::Role::leader) {
@@ -27,7 +27,7 @@ void Judge::look(const std::vector<const raft::Raft*>& members) {
 }
 
 // If both logs have the same term at an index, they must be identical up to that index.
-void Judge::compareLogs(const raft::Raft& a, const raft::Raft& b) {
+void SafetyChecker::compareLogs(const raft::Raft& a, const raft::Raft& b) {
     bool same = false;
     const raft::Index first = std::max(a.log().firstIndex(), b.log().firstIndex());
     for (raft::Index index = std::min(a.log().lastIndex(), b.log().lastIndex()); index >= first; --index) {
@@ -37,14 +37,14 @@ void Judge::compareLogs(const raft::Raft& a, const raft::Raft& b) {
     }
 }
 
-void Judge::applied(const raft::Entry& entry) {
+void SafetyChecker::applied(const raft::Entry& entry) {
     const auto [known, first] = m_applied.try_emplace(entry.index, entry.term);
     if (!first && known->second != entry.term) breaks(Property::stateMachineSafety);
 }
 
-void Judge::answered(const raft::Entry& entry) { m_answered.push_back({entry.term, entry.index}); }
+void SafetyChecker::answered(const raft::Entry& entry) { m_answered.push_back({entry.term, entry.index}); }
 
-void Judge::served(std::size_t answers, const std::map<raft::Index, raft::Term>& applied) {
+void SafetyChecker::served(std::size_t answers, const std::map<raft::Index, raft::Term>& applied) {
     for (std::size_t i = 0; i < answers; ++i) {
         const auto found = applied.find(m_answered[i].index);
         if (found == applied.end() || found->second != m_answered[i].term) breaks(Property::linearizability);

@@ -15,9 +15,9 @@
 
 namespace raftarium::tools {
 
-class Judge {
+class SafetyChecker {
 public:
-    void look(const std::vector<const raft::Raft*>& members);
+    void inspect(const std::vector<const raft::Raft*>& members);
     void applied(const raft::Entry& entry);
     // Records that the write in this entry was acknowledged to a client.
     void answered(const raft::Entry& entry);

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""Runs the shell blocks of a page as somebody who types them (cluster/COURSE.md), on ports that are free.
+"""Runs the shell blocks of a page (cluster/COURSE.md) as a reader would type them, on free ports.
 
     course.py PAGE --tools FOLDER --node FOLDER
 
-FOLDER has etcdctl and etcdutl, and raftarium-node. A comment behind two blanks is what the command prints, in any
-line and without regard to blanks; "Ctrl-C" at its end interrupts the command when it has printed that."""
+The folders contain etcdctl and etcdutl, and raftarium-node. A comment after two spaces gives text that the command must
+print, on any line and ignoring whitespace. If it ends in "Ctrl-C", the command is interrupted once it has printed that."""
 from __future__ import annotations
 
 import argparse
@@ -38,7 +38,7 @@ class Command:
 
 
 def blocks(page: str) -> list[tuple[str, str]]:
-    """Heading and content of each block of shell commands."""
+    """Returns the heading and content of each block of shell commands."""
     found = re.findall(r"^## (.*?)\n(.*?)(?=^## |\Z)", page, re.S | re.M)
     return [(title, block) for title, text in found for block in re.findall(r"```sh\n(.*?)```", text, re.S)]
 
@@ -82,7 +82,7 @@ class Shell:
                       lambda found: f"{found.group(1)}:{self.port(found.group(2))}", text)
 
     def serve(self, text: str) -> str:
-        """Where the page leaves a port to its default, the server gets a free one by its environment."""
+        """Where the page uses a default port, a free one is passed to the server in its environment."""
         client, peer = self.port("2379"), self.port("2380")
         defaults = {"--listen-client-urls": client, "--advertise-client-urls": client, "--listen-peer-urls": peer}
         name = found.group(1) if (found := re.search(r"--name (\S+)", text)) else "default"
@@ -114,7 +114,7 @@ class Shell:
         self.servers.clear()
 
     def run(self, command: Command) -> str:
-        """What is wrong with it, or nothing."""
+        """Returns a description of the failure, if there is one."""
         text = self.on_free_ports(command.text)
         if text.endswith("&"):
             return self.serve(text[:-1].strip())

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""Whether the table has every command and flag that the real programs' help names, and ours have them, too."""
+"""Checks that both the table and our programs cover every command and flag in the help of etcd's tools."""
 from __future__ import annotations
 
 import re
@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import table
 
-# What no row can have, and why.
+# Commands and flags that no row can test, with the reasons.
 LEFT_OUT = {"help": "prints the help", "discovery-srv": "asks other machines, by DNS", "write-out": "stands in most rows as -w",
             "completion powershell": "ours completes in bash, zsh and fish"}
 

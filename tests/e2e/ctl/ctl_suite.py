@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""raftariumctl, called etcdctl and etcdutl, beside the real ones: the same commands (table.py), each on a server of its
-own; the same standard output, exit code and error.
+"""Compares raftariumctl, invoked as etcdctl and etcdutl, with the real tools. Each runs the commands in table.py against
+its own server, and the standard output, exit code and error must match.
 
     ctl_suite.py --real FOLDER --ours FOLDER --server PROGRAM [--server PROGRAM] [--only PATTERN] [--show]
 
-FOLDER has etcdctl and etcdutl. A server is etcd or raftarium-node; a second one gets the commands that tell them apart.
---show prints what each command said."""
+FOLDER contains etcdctl and etcdutl. A server is etcd or raftarium-node; a second one only gets the commands whose results
+depend on the server. --show prints the output of each command."""
 from __future__ import annotations
 
 import argparse
@@ -20,13 +20,13 @@ import coverage
 import restored
 import table
 import together
-from lane import Lane, Said
+from lane import Lane, Output
 
 
-def alike(row: table.Row, real: Said, ours: Said) -> bool:
+def alike(row: table.Row, real: Output, ours: Output) -> bool:
     if row.differs:
         return True
-    # Of a wrong flag the real ones print their whole help, ours a hint.
+    # For an invalid flag, the real tools print their whole help, and ours print a hint.
     out = "" if real.code != 0 and real.out == "HELP\n" else real.out
     said = real.code == 0 or bool(row.says and ours.error) or any(line.startswith(real.error) for line in ours.errors)
     return out == ours.out and real.code == ours.code and said
@@ -40,7 +40,7 @@ def run_together(real: str, ours: str, server: str) -> list[str]:
         lane.stop()
 
 
-def run(tools: str, server: str, rows: list[tuple[str, table.Row]]) -> list[Said]:
+def run(tools: str, server: str, rows: list[tuple[str, table.Row]]) -> list[Output]:
     lane = Lane(f"{tools}/etcdctl", f"{tools}/etcdutl", server)
     try:
         return [lane.run(program, row) for program, row in rows]
@@ -48,8 +48,8 @@ def run(tools: str, server: str, rows: list[tuple[str, table.Row]]) -> list[Said
         lane.stop()
 
 
-def tells_servers_apart(row: table.Row, said: Said) -> bool:
-    """What ends before it reaches one is the same on any, and so are most of the forms in which answers are printed."""
+def tells_servers_apart(row: table.Row, said: Output) -> bool:
+    """Commands that fail before reaching a server, and most output formats, are the same on any server."""
     return said.code not in (4, 128) and said.out != "HELP\n" and not re.search("-w (table|fields|protobuf)", row.line)
 
 

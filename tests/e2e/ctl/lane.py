@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""One pair of tools, real or ours, with a server of its own: runs rows in order and keeps what each printed."""
+"""A lane is one set of tools, real or ours, with its own server. It runs rows in order and keeps their output."""
 from __future__ import annotations
 
 import ctypes
@@ -25,11 +25,11 @@ WITHIN_S = 60.0
 
 
 @dataclass(frozen=True)
-class Said:
+class Output:
     out: str
-    error: str  # the first line that is an error's, or the first one
+    error: str  # the first error line, or else the first line
     code: int
-    errors: tuple[str, ...] = ()  # all of them
+    errors: tuple[str, ...] = ()  # all error lines
 
 
 def end_with_parent() -> None:
@@ -77,9 +77,9 @@ class Lane:
         return subprocess.run(self.command("etcdctl", line), env=self.environment({}), stdin=subprocess.DEVNULL,
                               capture_output=True, timeout=WITHIN_S)
 
-    def run(self, program: str, row: Row) -> Said:
+    def run(self, program: str, row: Row) -> Output:
         long = bool(row.until or row.kill)
-        # What ends by itself is started without a function in between, which takes twice as long.
+        # Commands that exit by themselves are started without a pre-exec function, which would take twice as long.
         process = subprocess.Popen(self.command(program, row.line), env=self.environment(row.env), cwd=self.folder.name,
                                    stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
                                    preexec_fn=end_with_parent if long else None)
@@ -128,7 +128,7 @@ class Lane:
         process.wait()
         return bytes(out), err
 
-    def said(self, out: bytes, err: bytes, code: int) -> Said:
+    def said(self, out: bytes, err: bytes, code: int) -> Output:
         text = self.without_ids(out).decode("utf-8", "backslashreplace")
         wrong = err.decode("utf-8", "backslashreplace")
         if granted := re.search(r"lease ([0-9a-f]{16}) granted", text):
@@ -141,14 +141,14 @@ class Lane:
             self.mask_number("MEMBER2", int(added.group(1)))
         errors = [self.masked(line) for line in wrong.splitlines() if line and not line.startswith("{")]
         main = [line for line in errors if line.startswith("Error")] or errors or [""]
-        return Said(self.masked(text), main[0], code, tuple(errors))
+        return Output(self.masked(text), main[0], code, tuple(errors))
 
     def without_ids(self, message: bytes) -> bytes:
-        """Numbers as the messages of -w protobuf have them. What is as long as an id is one."""
+        """Masks numbers in -w protobuf output. Any number as long as an ID is treated as one."""
         if b"\x08" not in message:
             return message
         message = re.sub(rb"(?<=[\x08\x10\x18])[\x80-\xff]{8,9}[\x01-\x7f]", b"ID", message)
-        return re.sub(rb"([\x0a\x12]).(?=\x08ID)", rb"\1", message, flags=re.S)  # the length goes with the id's
+        return re.sub(rb"([\x0a\x12]).(?=\x08ID)", rb"\1", message, flags=re.S)  # the length depends on the ID's
 
     def masked(self, text: str) -> str:
         if text.startswith(("NAME:", "Usage:")) or "\nUsage: " in text:
@@ -162,7 +162,7 @@ class Lane:
 
 
 def members_in_order(text: str) -> str:
-    """Servers list members by ids, which differ."""
+    """Servers sort members by ID, and the IDs differ between servers."""
     def ordered(found: re.Match[str], separator: str) -> str:
         return found.group(1) + separator.join(sorted(found.group(2).split(separator))) + found.group(3)
 

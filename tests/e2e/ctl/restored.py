@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""Directories that both etcdutls restore from one file, with higher revisions: each kind of server starts on each of
-them, and all serve the same."""
+"""Both etcdutls restore the same snapshot with a revision bump. Each kind of server must start on each directory and
+serve the same data."""
 from __future__ import annotations
 
 import re
@@ -33,7 +33,7 @@ def started(server: str, folder: str, client: int, peer: int) -> subprocess.Pope
 
 
 def faults(real: str, ours: str, servers: list[str]) -> list[str]:
-    """What goes wrong; nothing if all is well."""
+    """Returns the failures, if any."""
     lane = Lane(f"{real}/etcdctl", f"{real}/etcdutl", servers[0])
     try:
         for line in ("put a 1", "put a 2", "put b 3", "del b"):

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""Commands for etcdctl and etcdutl, in an order that each server goes through once. Every command and every flag of the
-real programs stands here at least once; the suite says which is missing.
+"""Commands for etcdctl and etcdutl, which run once on each server, in order. Every command and flag of the real tools
+appears at least once, and the suite reports any that are missing.
 
-A line is read as a shell reads it. @MEMBER@, @LEASE@, @HOST@ (without a scheme), @URL@, @DIR@ and @OTHER@ (a second
-server's address) stand for what this run has."""
+Each line is parsed as a shell would parse it. @MEMBER@, @LEASE@, @HOST@ (without a scheme), @URL@, @DIR@ and @OTHER@ (a
+second server's address) are replaced with the values of the current run."""
 from __future__ import annotations
 
 import shlex
@@ -16,15 +16,15 @@ class Row:
     line: str
     stdin: str = ""
     env: dict[str, str] = field(default_factory=dict)
-    # For a command that does not end by itself: when its output has `ready`, the `meanwhile` commands are run; when it
-    # has `until`, it is interrupted (or killed, if it would not end).
+    # For a command that does not exit by itself: once its output contains `ready`, the `meanwhile` commands are run.
+    # Once it contains `until`, the command is interrupted, or killed if it does not exit.
     ready: str = ""
-    meanwhile: tuple[str | tuple[str, str], ...] = ()  # with a second text: again, until that is printed
+    meanwhile: tuple[str | tuple[str, str], ...] = ()  # a pair is repeated until its second text is printed
     until: str = ""
     kill: bool = False
-    # Why ours says something else in its error; the rest is the same.
+    # Why our error message differs. Everything else is still compared.
     says: str = ""
-    # Why ours does something else. Then nothing is compared.
+    # Why our behavior differs. Nothing is compared.
     differs: str = ""
 
     def words(self) -> list[str]:
@@ -132,7 +132,7 @@ TXN = [
     Row("txn x"),
 ]
 
-# Before there are leases: their ids are drawn, and stand in the hash.
+# These run before any lease exists, because lease IDs are random and are part of the hash.
 HASHES = [
     *formats("endpoint hashkv"),
     *lines("""

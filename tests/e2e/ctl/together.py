@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""Both etcdctls on one server at the same time: locks and elections are one line for all."""
+"""Runs both etcdctls against one server at once, to check that they share the same locks and elections."""
 from __future__ import annotations
 
 import signal
@@ -35,7 +35,7 @@ def until(condition: Callable[[], bool]) -> bool:
 
 
 def faults(real: str, ours: str, host: str) -> list[str]:
-    """What goes wrong; nothing if all is well."""
+    """Returns the failures, if any."""
     def keys(prefix: str) -> int:
         listed = subprocess.run([real, "--endpoints", host, "get", "--prefix", prefix, "--keys-only"],
                                 capture_output=True, text=True, timeout=WITHIN_S)

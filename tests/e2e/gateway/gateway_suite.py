@@ -1,16 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""Requests in JSON, sent by curl to two servers with an empty store; their answers must be the same, byte for byte.
+"""Sends JSON requests with curl to two servers with empty stores. Their responses must match byte for byte.
 
     gateway_suite.py OURS THEIRS --level 3.4|3.5 [--only NAME] [--print]     http://127.0.0.1:2379
 
-Ids of clusters and members, terms and the like are replaced, because they differ from cluster to cluster. What differs
-between versions of etcd, and is left out of the comparison:
+Cluster IDs, member IDs, terms and the like are masked, because they differ between clusters. These differences
+between etcd versions are ignored:
 
-3.4  the order of the fields in an error, trailers behind it, and 412 for what 3.5 answers with 400
-3.5  Debian builds it with another gateway than etcd itself (grpc-gateway 2): it writes spaces between fields, no "error" in
-     errors, has other texts for faults in the JSON, and takes base64 without padding
+3.4  the order of the fields in an error, the trailers after it, and status 412 where 3.5 uses 400
+3.5  Debian builds it with a different gateway than upstream (grpc-gateway 2), which puts spaces between fields, omits
+     "error" from errors, words JSON errors differently, and accepts base64 without padding
 """
 import argparse
 import base64
@@ -27,18 +27,18 @@ def b64(text: str) -> str:
 
 @dataclass
 class Row:
-    """One request. `lines`: of a stream that goes on, after which curl is stopped."""
+    """One request. For an endless stream, curl is stopped after `lines` lines."""
     name: str
     path: str
     body: object = field(default_factory=dict)
     lines: int = 0
     method: str = "POST"
     headers: tuple[str, ...] = ()
-    # What this request is answered with is kept as $NAME for the bodies that follow: a place in the JSON answer.
+    # A path into the JSON response whose value is saved as $NAME for later request bodies.
     keep: tuple[str, ...] = ()
-    # A fault that the gateway finds, not the server: compared with 3.4 only.
+    # An error detected by the gateway rather than the server. It is only compared with 3.4.
     fault: bool = False
-    only: str = ""  # a level
+    only: str = ""  # restricts the row to one etcd version
 
 
 def put(key: str, value: str, **more: object) -> dict[str, object]:
@@ -82,7 +82,7 @@ ROWS = [
     Row("future revision", "/v3/kv/range", {"key": b64("a"), "revision": 99}),
     Row("v3beta", "/v3beta/kv/range", {"key": b64("a")}),
     Row("v3alpha", "/v3alpha/kv/range", {"key": b64("a")}),
-    # What is wrong
+    # Invalid requests
     Row("no body", "/v3/kv/range", ""),
     Row("spaces", "/v3/kv/range", "  \n"),
     Row("something behind the request", "/v3/kv/range", '{"key":"YQ=="} x'),
@@ -205,14 +205,14 @@ ROWS = [
     Row("delete u again", "/v3/auth/user/delete", {"name": "u"}),
 ]
 
-# What two clusters differ in, whatever they are asked.
+# Fields that differ between any two clusters.
 OWN = re.compile(r'"(cluster_id|member_id|raft_term|ID|peerURLs|clientURLs|token|TTL|hash)":(\[[^]]*\]|"[^"]*"|\d+)')
 SINCE_36 = re.compile(r',"hash_revision":"\d+"')
 TRAILER = "Grpc-Trailer-Content-Type: application/grpc"
 
 
 def compact(value: object) -> str:
-    """As etcd writes it."""
+    """Formats JSON as etcd does."""
     text = json.dumps(value, separators=(",", ":"), ensure_ascii=False)
     for character in "<>&\u2028\u2029":
         text = text.replace(character, f"\\u{ord(character):04x}")
@@ -220,7 +220,7 @@ def compact(value: object) -> str:
 
 
 def comparable(line: str, level: str) -> str:
-    """An answer's line without what the two levels write differently."""
+    """Returns a response line without the parts that differ between the two versions."""
     line = line.replace(TRAILER, "").strip()
     if not line.startswith("{"):
         return line
@@ -241,7 +241,7 @@ class Server:
         return text
 
     def ask(self, row: Row, level: str) -> str:
-        """Status, kind of the content, and the body, as one text."""
+        """Returns the status, content type and body as one string."""
         body = self.filled(row.body if isinstance(row.body, str) else json.dumps(row.body))
         command = ["curl", "--silent", "--no-buffer", "--include", "--max-time", "60", "--noproxy", "*",
                    "--request", row.method, self.url + row.path]

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""Two members with the same --auth-token=jwt,... and an empty store: each must take the tokens of the other.
+"""Two members with the same --auth-token=jwt,... and empty stores must accept each other's tokens.
 
     token_suite.py URL URL
 """
@@ -38,7 +38,7 @@ def main() -> int:
             assert ask(url, "/v3/kv/range", {"key": "YQ=="}, token).get("count") == "1", (url, token)
         spoiled = tokens[0][:-6] + "AAAAAA"
         assert ask(url, "/v3/kv/range", {"key": "YQ=="}, spoiled).get("message") == "etcdserver: invalid auth token", url
-        # A change of users makes all tokens old.
+        # Any change to the users invalidates all tokens.
         assert "header" in ask(url, "/v3/auth/user/add", {"name": "u", "password": "p"}, tokens[0])
         old = ask(url, "/v3/kv/range", {"key": "YQ=="}, tokens[0])
         assert old.get("message") == "etcdserver: revision of auth store is old", (url, old)
