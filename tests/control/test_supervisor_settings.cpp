@@ -29,7 +29,7 @@ class TestSupervisorSettings : public QObject {
         }
         bool runs(const std::string& node) const { return stateOf(node) == ProcessState::running; }
         Recorder::Told of(const std::string& node) const {
-            return recorder.changes(table.at(table.find(node).value()).spec.adminSocket);
+            return recorder.told(table.at(table.find(node).value()).spec.adminSocket);
         }
         Recorder recorder;
         NodeAccess access = recorder.access();

@@ -64,7 +64,7 @@ std::vector<std::string> flagsOf(const Tree& command, bool withValue) {
     return out;
 }
 
-constexpr const char* kBash = R"(# Completes @NAME@ in bash. Made from its table of commands.
+constexpr const char* kBash = R"(# Completes @NAME@ in bash. Generated from its command definitions.
 _@ID@_at() {
   commands='' flags='' values=''
   case $1 in
@@ -111,7 +111,7 @@ std::string bashTable(const Tree& program) {
 
 // Its words are described as "word:what it does".
 constexpr const char* kZsh = R"(#compdef @NAME@
-# Completes @NAME@ in zsh. Made from its table of commands.
+# Completes @NAME@ in zsh. Generated from its command definitions.
 _@ID@_at() {
   commands=() flags=() values=()
   case $1 in
@@ -166,7 +166,7 @@ std::string zshTable(const Tree& program) {
     return out;
 }
 
-constexpr const char* kFish = R"(# Completes @NAME@ in fish. Made from its table of commands.
+constexpr const char* kFish = R"(# Completes @NAME@ in fish. Generated from its command definitions.
 function __@ID@_at
     set -l paths @PATHS@
     set -l values @VALUES@
