@@ -18,10 +18,11 @@ struct NodeStatus {
     NodeSpec spec;
     observe::ProcessState process = observe::ProcessState::stopped;
     int pid = 0;
-    std::string text;  // exit reason: "killed (SIGKILL)", "exited with 1: <last line of its output>"
+    std::string text;  // exit reason: "killed (SIGKILL)", "exited with code 1: <last line of its output>"
     std::string logFile;
     base::Text said = {};           // the text as data; without a template if there is none
     observe::DiskFaults disk = {};  // set by hand
+    std::string message = {};       // the part of `text` that observe::ProcessChanged carries
 };
 
 struct ClusterStatus {

@@ -4,7 +4,6 @@
 #include "cluster/exercise/action_detector.h"
 
 #include "cluster/base/clock.h"
-#include "cluster/base/coding.h"
 #include "cluster/control/spec/cluster_spec.h"
 #include "cluster/observe/cluster_reset.h"
 
@@ -16,10 +15,18 @@
 namespace raftarium::exercise {
 namespace {
 
-// Recordings describe a log entry only by its summary (wire/request_text.cpp). These summaries map to one verb each.
-constexpr std::pair<std::string_view, std::string_view> kVerbsBySummary[] = {
-    {"put ", "put"}, {"delete ", "del"},    {"lease grant ", "grant"}, {"alarm clear ", "disarm"},
-    {"add ", "add"}, {"update ", "update"}, {"promote ", "promote"},
+using telemetry::OperationKind;
+
+// These operations map to one verb each.
+constexpr std::pair<OperationKind, std::string_view> kVerbsByOperation[] = {
+    {OperationKind::put, "put"},
+    {OperationKind::deleteRange, "del"},
+    {OperationKind::leaseGrant, "grant"},
+    {OperationKind::alarmClear, "disarm"},
+    {OperationKind::addMember, "add"},
+    {OperationKind::addLearner, "add"},
+    {OperationKind::updateMember, "update"},
+    {OperationKind::promoteMember, "promote"},
 };
 
 // A process gets these signals from its own faults, so they are not the student's doing.
@@ -117,25 +124,28 @@ void ActionDetector::onEntry(const observe::Event& event, const observe::LogEntr
     std::uint64_t& lastIndex = m_lastIndexByTerm[entry.term];
     if (entry.index <= lastIndex) return;
     lastIndex = entry.index;
-    for (const auto& [summary, verb] : kVerbsBySummary)
-        if (entry.text.starts_with(summary)) m_detected.push_back({verb, event.atNs, 0});
-    if (entry.text.starts_with("txn "))
+    const telemetry::Operation& operation = *entry.operation;
+    for (const auto& [kind, verb] : kVerbsByOperation)
+        if (operation.kind == kind) m_detected.push_back({verb, event.atNs, 0});
+    if (operation.kind == OperationKind::txn)
         m_transactionNs[entry.index] = event.atNs;
     else
         m_transactionNs.erase(entry.index);
-    if (entry.text.starts_with("lease revoke ")) onRevokeEntry(event, entry.text, *after.node(event.node));
-    if (!entry.text.starts_with("remove ")) return;
+    if (operation.kind == OperationKind::leaseRevoke) onRevokeEntry(event, operation.lease, *after.node(event.node));
+    if (operation.kind != OperationKind::removeMember) return;
     observe::NodeId removed = 0;
-    for (const auto& [id, node] : after.nodes)
-        if (entry.text == "remove " + base::hexId(id) || entry.text == "remove " + node.name) removed = id;
+    for (const auto& [id, node] : after.nodes) {
+        const bool matches = operation.member == id || (!operation.name.empty() && operation.name == node.name);
+        if (matches && operation.furtherChanges.empty()) removed = id;
+    }
     if (removed != 0) m_nodes[removed].removed = true;
     m_detected.push_back({"remove", event.atNs, removed});
 }
 
 // The leader proposes the same entry when a lease expires.
-void ActionDetector::onRevokeEntry(const observe::Event& event, std::string_view text, const observe::NodeState& node) {
+void ActionDetector::onRevokeEntry(const observe::Event& event, std::int64_t leaseId, const observe::NodeState& node) {
     for (const auto& [id, lease] : node.leases) {
-        if (text != "lease revoke " + base::hexId(static_cast<std::uint64_t>(id))) continue;
+        if (id != leaseId) continue;
         const bool expired = m_expiredLeases.contains(id) || (lease.deadlineNs != 0 && lease.deadlineNs <= event.atNs);
         if (!expired) m_detected.push_back({"revoke", event.atNs, 0});
     }

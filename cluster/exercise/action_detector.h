@@ -42,7 +42,7 @@ private:
     void onProcess(const observe::Event& event, const observe::ProcessChanged& process, const observe::NodeState& node);
     void onFullState(const observe::Event& event, const observe::FullState& state);
     void onEntry(const observe::Event& event, const observe::LogEntry& entry, const observe::ClusterState& after);
-    void onRevokeEntry(const observe::Event& event, std::string_view text, const observe::NodeState& node);
+    void onRevokeEntry(const observe::Event& event, std::int64_t leaseId, const observe::NodeState& node);
     void onConfiguration(const observe::Event& event, const observe::ConfigurationChanged& change);
     void onStoreEvent(const observe::Event& event);
     void forgetData();

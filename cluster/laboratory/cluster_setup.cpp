@@ -5,6 +5,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/base/version.h"
+#include "cluster/control/action/timer_actions.h"
 
 #include <algorithm>
 #include <string>
@@ -19,7 +20,7 @@ constexpr std::int64_t kSlowHeartbeatMs = 25'000, kSlowElectionMs = 50'000;
 // Returns whether the members have published their attributes and agreed on the cluster version. After that, no member
 // proposes entries by itself.
 bool hasStarted(const observe::ClusterState& state, std::size_t members, bool setsVersion) {
-    const std::string version = "cluster version " + base::clusterVersionText(base::kEtcdLevel);
+    const std::string version = base::clusterVersionText(base::kEtcdLevel);
     const observe::NodeState* leader = state.node(state.leader);
     if (leader == nullptr || state.nodes.size() < members) return false;
     for (const observe::Progress& follower : leader->progress)
@@ -27,7 +28,8 @@ bool hasStarted(const observe::ClusterState& state, std::size_t members, bool se
     bool hasVersion = !setsVersion;
     for (std::uint64_t index = leader->log.lastIndex; index > 0 && !hasVersion; --index) {
         const observe::LogEntry* const entry = leader->log.find(index);
-        hasVersion = entry != nullptr && entry->text == version;
+        hasVersion = entry != nullptr && entry->operation->kind == telemetry::OperationKind::clusterVersion &&
+                     entry->operation->name == version;
     }
     return hasVersion && std::all_of(state.nodes.begin(), state.nodes.end(), [&](const auto& node) {
                const observe::NodeState& one = node.second;
@@ -66,7 +68,7 @@ base::Status ClusterSetup::resetMembers() {
                                         m_schedule.checkQuorum || isBack(schedule::MissingRule::checkQuorum)};
     for (const control::Action& action : std::initializer_list<control::Action>{
              control::HealAll{}, control::SetPace{m_schedule.leader.empty() ? slow : kSetupPace}, protocol,
-             control::HoldLink{"*", "timers", false, true}})
+             control::holdTimers(true)})
         if (auto done = apply(action); !done) return done;
     if (m_schedule.leader.empty())
         if (auto held = apply(control::HoldLink{"*", "*", false, true}); !held) return held;

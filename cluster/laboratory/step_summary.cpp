@@ -5,6 +5,7 @@
 
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"
+#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 #include <csignal>
@@ -26,12 +27,12 @@ using Said = std::optional<std::pair<int, Text>>;
 // Returns an entry as the user wrote it, such as "x = 5".
 std::string entryText(const observe::LogEntry& entry) {
     constexpr std::size_t kLongest = 24;
-    std::string text = entry.text.starts_with("put ") ? entry.text.substr(4) : entry.text;
+    std::string text = telemetry::assignmentText(*entry.operation);
     if (const std::size_t filled = text.find(".."); filled != std::string::npos) text.resize(filled);
     if (text.size() > kLongest) text.resize(kLongest);
     return text;
 }
-bool isOfClient(const observe::LogEntry& entry) { return entry.text.starts_with("put "); }
+bool isOfClient(const observe::LogEntry& entry) { return entry.operation->kind == telemetry::OperationKind::put; }
 
 Said describe(const observe::RoleChanged& change, const std::string& self, const ClusterState& before,
               const Event& event) {

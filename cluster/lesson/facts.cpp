@@ -5,6 +5,7 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/observe/link_faults.h"
+#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 #include <array>
@@ -126,7 +127,7 @@ Value entryAt(const ClusterState& state, Arguments arguments) {
     return ofMember(state, arguments[0], [&](const NodeState& node) {
         const observe::LogEntries& log = node.log.entries;
         for (std::size_t i = log.size(); i-- > 0;)
-            if (log[i].text == textOf(arguments[1])) return number(log[i].index);
+            if (summaryOf(*log[i].operation) == textOf(arguments[1])) return number(log[i].index);
         return Value(std::int64_t{0});
     });
 }
@@ -228,7 +229,7 @@ Value copiesOf(const ClusterState& state, const Value& text, std::uint64_t obser
         const observe::LogEntries& log = node->log.entries;
         bool has = false;
         for (std::size_t i = log.size(); i-- > 0 && !has;)
-            has = log[i].index <= node->log.*end && log[i].text == textOf(text);
+            has = log[i].index <= node->log.*end && summaryOf(*log[i].operation) == textOf(text);
         copies += has ? 1 : 0;
     }
     return copies;

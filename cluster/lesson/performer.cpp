@@ -6,6 +6,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/base/coding.h"
 #include "cluster/client/key_writer.h"
+#include "cluster/control/action/timer_actions.h"
 #include "cluster/lesson/user_calls.h"
 #include "cluster/schedule/library.h"
 
@@ -145,7 +146,7 @@ Performer::Performer(std::shared_ptr<control::Cluster> cluster, std::int64_t tri
 
 Performer::~Performer() {
     // Whoever takes the cluster over would wait for a leader in vain.
-    (void)m_cluster->apply(control::HoldLink{"*", "timers", false, false});
+    (void)m_cluster->apply(control::holdTimers(false));
     for (std::thread& thread : m_background) thread.join();
 }
 

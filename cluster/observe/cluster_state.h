@@ -80,7 +80,7 @@ struct NodeState {
 struct ClientCall {
     std::uint64_t requestId = 0;
     NodeId node = 0;
-    std::string text;
+    SharedOperation operation;
     TimeNs receivedNs = 0, answeredNs = 0;
     RequestPhase phase = RequestPhase::received;
     std::uint64_t index = 0;

@@ -32,9 +32,9 @@ inline constexpr std::size_t kValuePreviewBytes = 128;
 
 // What only the node can do: read its own entries and requests. Called on the thread that encodes.
 struct Describer {
-    std::string (*entryText)(const LogEntry& entry);         // "put x = 5", at most 120 bytes, never secrets
+    Operation (*entryOperation)(const LogEntry& entry);
     std::uint64_t (*entryRequestId)(const LogEntry& entry);  // 0 if it has none
-    std::string (*requestText)(const base::Bytes& payload);  // as entryText
+    Operation (*requestOperation)(const base::Bytes& payload);
 };
 
 // Appends to batch.events. `events` are of one node, and of no kind that the supervisor alone reports.

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/telemetry/causes.h"
+#include "cluster/telemetry/operation.h"
 #include "proto/raftarium/telemetry.pb.h"
 #include "proto/raftarium/trace.pb.h"
 
@@ -34,6 +35,9 @@ RAFTARIUM_SAME_ENUM(WatcherCause, storeReplaced, v1::WatcherCause)
 RAFTARIUM_SAME_ENUM(LeaseChange, deadlineMoved, v1::LeaseEventKind)
 RAFTARIUM_SAME_ENUM(LeaseCause, expirySpread, v1::LeaseCause)
 RAFTARIUM_SAME_ENUM(RequestPhase, failed, v1::RequestPhase)
+RAFTARIUM_SAME_ENUM(OperationKind, otherEntryType, v1::OperationKind)
+RAFTARIUM_SAME_ENUM(CompareTarget, lease, v1::CompareTarget)
+RAFTARIUM_SAME_ENUM(CompareResult, notEqual, v1::CompareResult)
 RAFTARIUM_SAME_ENUM(LifecyclePhase, restarted, v1::LifecyclePhase)
 RAFTARIUM_SAME_ENUM(Rule, successorHasAll, v1::Rule)
 RAFTARIUM_SAME_ENUM(ProcessState, paused, trace::v1::ProcessState)

@@ -5,6 +5,7 @@
 #include "cluster/telemetry/codec_enums.h"
 #include "cluster/telemetry/codec_parts.h"
 #include "cluster/telemetry/old_reasons.h"
+#include "cluster/telemetry/operation_codec.h"
 
 #include <algorithm>
 #include <optional>
@@ -61,10 +62,10 @@ EventKind kindOf(const v1::WatcherMoved& in) {
         in.reason().empty() ? fromProto(in.cause(), WatcherCause::unknown) : oldWatcherCause(in.reason())};
 }
 EventKind kindOf(const v1::ClientRequest& in) {
-    return ClientRequest{in.request_id(),   fromProto(in.phase(), RequestPhase::received),
-                         in.text(),         in.index(),
-                         in.revision(),     in.error(),
-                         in.forwarded_to(), {}};
+    return ClientRequest{in.request_id(),     fromProto(in.phase(), RequestPhase::received),
+                         decodeOperation(in), in.index(),
+                         in.revision(),       in.error(),
+                         in.forwarded_to(),   {}};
 }
 EventKind kindOf(const v1::FaultsChanged& in) {
     FaultsChanged out;

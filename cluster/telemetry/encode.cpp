@@ -4,6 +4,7 @@
 #include "cluster/telemetry/codec.h"
 #include "cluster/telemetry/codec_enums.h"
 #include "cluster/telemetry/codec_parts.h"
+#include "cluster/telemetry/operation_codec.h"
 
 #include <variant>
 
@@ -177,7 +178,10 @@ struct Encoder {
         v1::ClientRequest& request = *out.mutable_client_request();
         request.set_request_id(e.requestId);
         request.set_phase(toProto(e.phase));
-        request.set_text(e.payload.isNull() ? e.text : describer.requestText(e.payload));
+        if (e.payload.isNull())
+            encodeOperation(*e.operation, request);
+        else
+            encodeOperation(describer.requestOperation(e.payload), request);
         request.set_index(e.index);
         request.set_revision(e.revision);
         request.set_error(e.error);

@@ -164,7 +164,7 @@ struct AlarmChanged {
 struct ClientRequest {
     std::uint64_t requestId = 0;
     RequestPhase phase = RequestPhase::received;
-    std::string text;  // of what is asked for, "put x = 5"; empty until the codec has described `payload`
+    SharedOperation operation;  // only in the phase `received`; unset until the codec has described `payload`
     std::uint64_t index = 0;
     std::int64_t revision = 0;
     std::string error;  // the answer's own text, as the client gets it

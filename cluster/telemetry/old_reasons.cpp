@@ -3,8 +3,6 @@
 
 #include "cluster/telemetry/old_reasons.h"
 
-#include "cluster/telemetry/process_words.h"
-
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -47,14 +45,5 @@ auto causeFromText(const Table& table, std::string_view reason) {
 
 RoleCause oldRoleCause(std::string_view reason) { return causeFromText(kRoleReasons, reason); }
 WatcherCause oldWatcherCause(std::string_view reason) { return causeFromText(kWatcherReasons, reason); }
-
-std::string processWords(std::string_view sentence) {
-    for (const std::string_view ours : {"stopped", "killed (", "removed from the cluster", "exited with "}) {
-        if (!sentence.starts_with(ours)) continue;
-        const std::size_t words = sentence.find(": ");
-        return words == std::string_view::npos ? std::string() : std::string(sentence.substr(words + 2));
-    }
-    return std::string(sentence);
-}
 
 }  // namespace raftarium::telemetry

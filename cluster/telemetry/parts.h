@@ -7,6 +7,7 @@
 #include "cluster/base/bytes.h"
 #include "cluster/telemetry/causes.h"
 #include "cluster/telemetry/ids.h"
+#include "cluster/telemetry/operation.h"
 
 #include <cstdint>
 #include <string>
@@ -16,9 +17,9 @@ namespace raftarium::telemetry {
 
 struct LogEntry {
     std::uint64_t index = 0, term = 0;
-    std::uint8_t type = 0;    // raftpb.EntryType
-    std::string text;         // "put x = 5", "noop"; empty until the codec has described `payload`
-    std::uint32_t bytes = 0;  // of the entry's data
+    std::uint8_t type = 0;      // raftpb.EntryType
+    SharedOperation operation;  // unset until the codec has described `payload`
+    std::uint32_t bytes = 0;    // of the entry's data
     std::uint64_t requestId = 0;
     base::Bytes payload{};  // inside the node only: the entry's data, shared with the log
     friend bool operator==(const LogEntry&, const LogEntry&) = default;

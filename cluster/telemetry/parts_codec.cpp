@@ -3,6 +3,7 @@
 
 #include "cluster/telemetry/codec_enums.h"
 #include "cluster/telemetry/codec_parts.h"
+#include "cluster/telemetry/operation_codec.h"
 
 #include <algorithm>
 
@@ -13,8 +14,13 @@ std::vector<std::string> textsOf(const google::protobuf::RepeatedPtrField<std::s
     return {texts.begin(), texts.end()};
 }
 LogEntry decodeEntry(const v1::EntrySummary& in) {
-    return {in.index(),      in.term(), static_cast<std::uint8_t>(std::min(in.type(), 255U)), in.text(), in.bytes(),
-            in.request_id(), {}};
+    return {in.index(),
+            in.term(),
+            static_cast<std::uint8_t>(std::min(in.type(), 255U)),
+            decodeOperation(in),
+            in.bytes(),
+            in.request_id(),
+            {}};
 }
 
 }  // namespace
@@ -107,7 +113,10 @@ void encode(const LogEntry& entry, const Describer& describer, v1::EntrySummary&
     out.set_index(entry.index);
     out.set_term(entry.term);
     out.set_type(entry.type);
-    out.set_text(described ? entry.text : describer.entryText(entry));
+    if (described)
+        encodeOperation(*entry.operation, out);
+    else
+        encodeOperation(describer.entryOperation(entry), out);
     out.set_bytes(entry.bytes);
     out.set_request_id(described ? entry.requestId : describer.entryRequestId(entry));
 }

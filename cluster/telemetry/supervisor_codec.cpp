@@ -3,7 +3,7 @@
 
 #include "cluster/telemetry/codec.h"
 #include "cluster/telemetry/codec_enums.h"
-#include "cluster/telemetry/process_words.h"
+#include "cluster/telemetry/old_summaries.h"
 
 #include <utility>
 #include <variant>
@@ -20,6 +20,7 @@ bool encodeSupervisorEvent(const Event& event, trace::v1::TraceRecord& out) {
         record.set_exit_code(process->exitCode);
         record.set_signal(process->signal);
         record.set_text(process->text);
+        record.set_text_is_message(!process->text.empty());
         return true;
     }
     if (const auto* ended = std::get_if<StreamEnded>(&event.kind)) {
@@ -48,7 +49,8 @@ bool decodeSupervisorEvent(const trace::v1::TraceRecord& in, Event& out) {
             const trace::v1::ProcessChanged& record = in.process();
             out = {record.at_ns(), record.node_id(), 0,
                    ProcessChanged{fromProto(record.state(), ProcessState::stopped), record.name(), record.exit_code(),
-                                  record.signal(), processWords(record.text())}};
+                                  record.signal(),
+                                  record.text_is_message() ? record.text() : parseOldProcessMessage(record.text())}};
             return true;
         }
         case trace::v1::TraceRecord::kStreamEnded: {

@@ -14,7 +14,7 @@ struct ProcessChanged {
     ProcessState state = ProcessState::stopped;
     std::string name;
     int exitCode = 0, signal = 0;
-    std::string text;
+    std::string text;  // the process's own last message, or a problem that the other fields do not describe
     friend bool operator==(const ProcessChanged&, const ProcessChanged&) = default;
 };
 // The stream of this node broke: from here on nothing is known of it until its next FullState.

@@ -20,13 +20,6 @@ observe::Role roleNamed(const QString& word) {
     return observe::Role::follower;
 }
 
-observe::ProcessState processNamed(const QString& word) {
-    if (word == QLatin1String("stopped")) return observe::ProcessState::stopped;
-    if (word == QLatin1String("starting")) return observe::ProcessState::starting;
-    if (word == QLatin1String("paused")) return observe::ProcessState::paused;
-    return observe::ProcessState::running;
-}
-
 }  // namespace
 
 MemberSign::MemberSign(QQuickItem* parent) : ShapeItem(parent) {
@@ -37,7 +30,7 @@ MemberSign::MemberSign(QQuickItem* parent) : ShapeItem(parent) {
 void MemberSign::draw(ShapeList& shapes) {
     observe::NodeState node;
     node.role = roleNamed(m_role);
-    node.process = processNamed(m_process);
+    node.process = static_cast<observe::ProcessState>(m_process);
     node.term = static_cast<std::uint64_t>(std::max(0.0, m_term));
     node.known = m_known;
     const qreal half = std::min(width(), height()) / 2;

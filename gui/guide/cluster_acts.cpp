@@ -3,6 +3,7 @@
 
 #include "gui/guide/cluster_acts.h"
 
+#include "cluster/control/action/timer_actions.h"
 #include "cluster/control/why_not.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/telemetry/hanging_disk.h"
@@ -93,8 +94,7 @@ void ClusterActs::ofCluster(Session& session) {
     const bool held = std::any_of(members.begin(), members.end(), [](const auto& one) {
         return one.second.process == ProcessState::running && one.second.deadline.deadlineNs < 0;
     });
-    add(held ? tr("Resume election timers") : tr("Hold election timers"),
-        control::HoldLink{"*", "timers", false, !held});
+    add(held ? tr("Resume election timers") : tr("Hold election timers"), control::holdTimers(!held));
     add(tr("Heal all links"), control::HealAll{});
     add(tr("Add a node"), control::AddNode{false});
     add(tr("Add a learner"), control::AddNode{true});

@@ -4,6 +4,7 @@
 // What is written into the log matrix: indexes, terms, the entries of the column at hand, the leader's view. All of it
 // is drawn with the shapes, since it moves or changes with each entry; only who stands in which row are texts of QML.
 #include "cluster/base/coding.h"
+#include "cluster/telemetry/operation_text.h"
 #include "gui/glyphs/entry_cell.h"
 #include "gui/glyphs/node_disc.h"
 #include "gui/logs/matrix_item.h"
@@ -146,7 +147,8 @@ void Writer::content(const MatrixRow& row, const QRectF& cell, const EntryLook& 
         return;
     }
     const QRectF place = cell.adjusted(frame.layout.cellWidth * 0.62, 0, -7 * u, 0);
-    const QString said = entry ? named(QString::fromStdString(entry->text)) : MatrixItem::tr("not reported");
+    const QString said =
+        entry ? named(QString::fromStdString(summaryOf(*entry->operation))) : MatrixItem::tr("not reported");
     MatrixText& text = put(place, said, body, filled ? palette.termText(look.term) : palette.text);
     text.data = entry != nullptr;
     text.fixed = text.data;

@@ -4,6 +4,7 @@
 #include "gui/spacetime/event_search.h"
 
 #include "cluster/observe/feed/message_names.h"
+#include "cluster/telemetry/operation_text.h"
 #include "gui/models/text/say.h"
 
 #include <algorithm>
@@ -32,7 +33,7 @@ public:
         return m_fits[kind] ? m_names[kind] : QString();
     }
     QString operator()(const observe::ClientRequest& request) const {
-        return request.phase == observe::RequestPhase::received ? whole(request.text) : QString();
+        return request.phase == observe::RequestPhase::received ? whole(summaryOf(*request.operation)) : QString();
     }
     QString operator()(const observe::KeyChanged& change) const { return whole(std::string(change.key.view())); }
     template <typename Other>

@@ -3,6 +3,8 @@
 
 #include "gui/spacetime/scene.h"
 
+#include "cluster/telemetry/operation_text.h"
+
 #include <algorithm>
 
 namespace raftarium::gui {
@@ -26,7 +28,7 @@ struct Collect {
         const auto add = [&](Scene::Way way, std::string text) {
             scene.clients.push_back({way, event.node, event.atNs, std::move(text), refOf(event)});
         };
-        if (request.phase == RequestPhase::received) add(Scene::Way::call, request.text);
+        if (request.phase == RequestPhase::received) add(Scene::Way::call, summaryOf(*request.operation));
         if (request.phase == RequestPhase::failed || !request.error.empty())  // includes a failed compare
             add(Scene::Way::failure, request.error);
         else if (request.phase == RequestPhase::answered)

@@ -11,12 +11,12 @@ PopupMenu {
 
     required property Session session
     property string node
-    property string process
+    property int process: NodeProcess.Running
     property string role
     property string line     // the text at the node on the stage
     property bool cutOff     // no message of it passes
     property bool faulty     // some link of it is not whole
-    readonly property bool runs: process === "running"
+    readonly property bool runs: process === NodeProcess.Running
     signal wipeAsked(string node)
     signal removeAsked(string node)
 

@@ -38,7 +38,7 @@ Rectangle {
     }
     function openNodeMenu(name: string) {
         const row = stage.labels.named(name), links = stage.linksOf(name), place = stage.centreOf(name)
-        nodeMenu.process = row.process ?? ""
+        nodeMenu.process = row.process ?? NodeProcess.Running
         nodeMenu.role = row.role ?? ""
         nodeMenu.line = row.line ?? ""
         nodeMenu.cutOff = links.cutOff

@@ -3,6 +3,7 @@
 
 // Clients outside the ring: what the newest of each node's asks for, and what became of it.
 #include "cluster/telemetry/compare_failed.h"
+#include "cluster/telemetry/operation_text.h"
 #include "gui/stage/flight_path.h"
 #include "gui/stage/stage_frame.h"
 
@@ -60,9 +61,9 @@ void drawWords(ShapeList& shapes, const StageFrame& frame, std::size_t place, co
     if (at.clientWords.width() <= 0) return;
     const Qt::AlignmentFlag side = at.clientWords.x() < at.client.x() ? Qt::AlignRight : Qt::AlignLeft;
     const QRectF line(at.clientWords.topLeft(), QSizeF(at.clientWords.width(), at.clientWords.height() / 2));
-    const QString value = frame.looks.values ? valueWords(call.text) : QString();
+    const QString value = frame.looks.values ? valueWords(*call.operation) : QString();
     shapes.text(line,
-                value.isEmpty() ? QString::fromStdString(call.text)
+                value.isEmpty() ? QString::fromStdString(summaryOf(*call.operation))
                                 : QCoreApplication::translate("StageModel", "write %1").arg(value),
                 {.color = frame.palette->text,
                  .pixels = frame.bodySize,

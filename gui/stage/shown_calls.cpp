@@ -29,7 +29,7 @@ ShownCalls callsShown(const observe::ClusterState& state, observe::TimeNs now) {
     int looked = 0;
     for (auto call = state.calls.rbegin(); call != state.calls.rend() && looked < kCallsLookedAt; ++call, ++looked) {
         const observe::ClientCall& one = call->second;
-        if (one.receivedNs > now || one.text.empty()) continue;  // without a text there is nothing to tell
+        if (one.receivedNs > now || one.operation->kind == telemetry::OperationKind::none) continue;
         if (one.answeredNs > 0 ? now - one.answeredNs > kAnswerShownNs : isOver(state, one, now)) continue;
         ShownCall& there = shown[one.node];
         if (there.call) ++there.others;

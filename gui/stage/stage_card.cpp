@@ -3,6 +3,7 @@
 
 #include "gui/stage/stage_card.h"
 
+#include "cluster/telemetry/operation_text.h"
 #include "gui/stage/free_place.h"
 #include "gui/stage/log_window.h"
 #include "gui/stage/shown_flight.h"
@@ -45,8 +46,9 @@ QStringList entryLines(const StageFrame& frame, const observe::Message& message)
     for (std::uint32_t i = 0; i < std::min(message.entryCount, kEntriesTold); ++i) {
         const std::uint64_t index = message.firstEntry + i;
         const observe::LogEntry* entry = sender ? sender->log.find(index) : nullptr;
-        lines.append(QStringLiteral("%1 · %2").arg(QString::number(index),
-                                                   entry ? QString::fromStdString(entry->text) : QStringLiteral("…")));
+        lines.append(QStringLiteral("%1 · %2").arg(
+            QString::number(index),
+            entry ? QString::fromStdString(summaryOf(*entry->operation)) : QStringLiteral("…")));
     }
     if (message.entryCount > kEntriesTold)
         lines.last() =
@@ -111,7 +113,7 @@ QVariantMap StageCard::ofEntry(const StageFrame& frame, const observe::EntryRef&
             without.append(member.name);
             continue;
         }
-        what = QString::fromStdString(entry->text);
+        what = QString::fromStdString(summaryOf(*entry->operation));
         if (node->log.durableIndex >= ref.index) disk.append(member.name);
         if (node->log.commitIndex >= ref.index) committed.append(member.name);
     }

@@ -67,7 +67,7 @@ QVariant StageModel::data(const QModelIndex& index, int role) const {
         case AlarmedRole:
             return row.alarmed;
         case ProcessRole:
-            return row.process;
+            return static_cast<int>(row.process);
         case RoleRole:
             return row.role;
         case DescriptionRole:
@@ -95,7 +95,7 @@ QHash<int, QByteArray> StageModel::roleNames() const {
 QVariant StageModel::named(const QString& name) const {
     for (const Row& row : m_rows)
         if (row.name == name)
-            return QVariantMap{{QStringLiteral("process"), row.process},
+            return QVariantMap{{QStringLiteral("process"), static_cast<int>(row.process)},
                                {QStringLiteral("role"), row.role},
                                {QStringLiteral("line"), row.line},
                                {QStringLiteral("reason"), row.reason}};
@@ -123,7 +123,7 @@ void StageModel::refresh(const Session& session, const StageLayout& layout, cons
             row.dim = true;
             row.ink = palette.text;
             row.line = tr("Not started");
-            row.process = QStringLiteral("stopped");
+            row.process = NodeProcess::Stopped;
         } else {
             const NodeState& node = found->second;
             row.dim = node.process == ProcessState::stopped || node.process == ProcessState::starting;
@@ -138,7 +138,7 @@ void StageModel::refresh(const Session& session, const StageLayout& layout, cons
                 row.reason = node.exitSignal != 0 ? tr("terminated by signal %1").arg(node.exitSignal)
                                                   : QString::fromStdString(node.processText);
             row.alarmed = alarmOf(state, node.id) != observe::AlarmType::none;
-            row.process = processWord(node.process);
+            row.process = NodeProcess::of(node.process);
             row.role = roleWord(node.role);
         }
         const QList<int> roles = changedRoles(m_rows[i], row);

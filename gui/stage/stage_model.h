@@ -5,6 +5,7 @@
 // frame is drawn with the shapes. Refreshed once a frame; only rows that changed are announced.
 #pragma once
 
+#include "gui/models/node_process.h"
 #include "gui/models/session.h"
 #include "gui/stage/stage_frame.h"
 #include "gui/theme/palette.h"
@@ -42,7 +43,8 @@ public:
         QString termText, line;
         QColor ink;
         bool dim = false, alarmed = false;
-        QString process, role;
+        NodeProcess::State process = NodeProcess::Running;
+        QString role;
         QString reason;  // why it is stopped
         friend bool operator==(const Row&, const Row&) = default;
     };

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The part of StageItem that answers the pointer: what is under it, what it selects, the wall it draws.
+#include "cluster/telemetry/operation_text.h"
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/log_window.h"
 #include "gui/stage/partition_shape.h"
@@ -65,7 +66,8 @@ QVariantMap StageItem::cellAt(QPointF point) const {
                     : index <= node->log.commitIndex  ? tr("index %1, term %2: %3 (committed)")
                     : index <= node->log.durableIndex ? tr("index %1, term %2: %3 (on disk, not committed)")
                                                       : tr("index %1, term %2: %3 (in the log, not on disk yet)"))
-                       .arg(QString::number(index), QString::number(entry->term), QString::fromStdString(entry->text));
+                       .arg(QString::number(index), QString::number(entry->term),
+                            QString::fromStdString(summaryOf(*entry->operation)));
         return {{QStringLiteral("kind"), QStringLiteral("cell")},
                 {QStringLiteral("text"), text},
                 {QStringLiteral("node"), nameAt(place)},

@@ -3,6 +3,8 @@
 
 #include "gui/stage/value_cells.h"
 
+#include "cluster/telemetry/operation_text.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -18,25 +20,26 @@ constexpr qreal kWide = 1.9, kNarrow = 0.66;  // of a cell's height
 bool isWrite(const observe::ClusterState& state, std::uint64_t index) {
     return std::any_of(state.nodes.begin(), state.nodes.end(), [index](const auto& node) {
         const observe::LogEntry* entry = node.second.left ? nullptr : node.second.log.find(index);
-        return entry && !valueWords(entry->text).isEmpty();
+        const telemetry::OperationKind kind = entry ? entry->operation->kind : telemetry::OperationKind::none;
+        return kind == telemetry::OperationKind::put || kind == telemetry::OperationKind::deleteRange ||
+               kind == telemetry::OperationKind::txn;
     });
 }
 
 }  // namespace
 
-QString valueWords(std::string_view entry) {
-    const auto rest = [&entry](std::string_view verb) {
-        return QString::fromUtf8(entry.data() + verb.size(), static_cast<qsizetype>(entry.size() - verb.size()));
-    };
-    if (entry.starts_with("put ")) {
-        entry = entry.substr(0, entry.find("................"));  // what a schedule fills a large value with
-        const QString said = rest("put ");
-        const auto lease = said.lastIndexOf(QLatin1String(" lease "));
-        return lease > 0 ? said.left(lease) : said;
+QString valueWords(const telemetry::Operation& operation) {
+    switch (operation.kind) {
+        case telemetry::OperationKind::put:
+            return QString::fromStdString(assignmentText(operation));
+        case telemetry::OperationKind::deleteRange:
+            return QCoreApplication::translate("StageModel", "no %1")
+                .arg(QString::fromStdString(keyRangeText(operation)));
+        case telemetry::OperationKind::txn:
+            return QCoreApplication::translate("StageModel", "transaction");
+        default:
+            return {};
     }
-    if (entry.starts_with("delete ")) return QCoreApplication::translate("StageModel", "no %1").arg(rest("delete "));
-    if (entry.starts_with("txn ")) return QCoreApplication::translate("StageModel", "transaction");
-    return {};
 }
 
 QString valueOf(const observe::LogView& log) {
@@ -44,8 +47,9 @@ QString valueOf(const observe::LogView& log) {
     for (std::uint64_t index = last; index > 0 && last - index < kLookedAt; --index) {
         const observe::LogEntry* entry = log.find(index);
         if (!entry) break;
-        if (entry->text.starts_with("txn ")) break;  // the log does not say what it has changed
-        if (QString said = valueWords(entry->text); !said.isEmpty()) return said;
+        // The log does not show which branch of a transaction ran.
+        if (entry->operation->kind == telemetry::OperationKind::txn) break;
+        if (QString said = valueWords(*entry->operation); !said.isEmpty()) return said;
     }
     return {};
 }
@@ -55,7 +59,7 @@ QString valueOf(const observe::ClusterState& state, const observe::Message& mess
     const observe::NodeState* sender = state.node(message.from);
     for (std::uint64_t index = message.firstEntry + message.entryCount; sender && index-- > message.firstEntry;)
         if (const observe::LogEntry* entry = sender->log.find(index))
-            if (QString said = valueWords(entry->text); !said.isEmpty()) return said;
+            if (QString said = valueWords(*entry->operation); !said.isEmpty()) return said;
     return {};
 }
 

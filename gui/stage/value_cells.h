@@ -12,7 +12,6 @@
 #include <QString>
 
 #include <cstdint>
-#include <string_view>
 #include <vector>
 
 namespace raftarium::gui {
@@ -27,7 +26,7 @@ std::vector<ValueCell> valueCells(const observe::ClusterState& state, const Stag
 QRectF placeOf(const ValueCell& cell, const StageLayout& layout, std::size_t place);
 
 // "x = 8", of the entry's "put x = 8"; empty for what no client wrote.
-QString valueWords(std::string_view entry);
+QString valueWords(const telemetry::Operation& operation);
 // What a node's store says: the last write that it has applied, as far as its log tells; empty: none.
 QString valueOf(const observe::LogView& log);
 // What a message carries, from its sender's log.

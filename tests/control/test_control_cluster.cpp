@@ -133,7 +133,8 @@ private slots:
         openCreated();
         VERIFY_OK(m_cluster->apply(StartAll{}));
         QTRY_COMPARE_WITH_TIMEOUT(stateOf(*m_cluster, 0), ProcessState::stopped, kWithinMs);
-        QCOMPARE(m_cluster->status().nodes[0].text, std::string("exited with 3: cannot open the log: disk on fire"));
+        QCOMPARE(m_cluster->status().nodes[0].text,
+                 std::string("exited with code 3: cannot open the log: disk on fire"));
     }
 
     void pauseAndResume() {

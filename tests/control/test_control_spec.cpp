@@ -459,18 +459,20 @@ private slots:
         const auto say = [&](const std::string& text) { std::ofstream(log, std::ios::app) << text; };
         QCOMPARE(*beginLog(log), std::uint64_t{0});
         say("panic: out of luck\n\n");
-        QCOMPARE(exitText(1, 0, log, 0).english(), std::string("exited with 1: panic: out of luck"));
+        QCOMPARE(exitText(readExit(1, 0, log, 0)).english(), std::string("exited with code 1: panic: out of luck"));
+        QCOMPARE(readExit(1, 0, log, 0).message, std::string("panic: out of luck"));
         const auto second = beginLog(log);
         QVERIFY(second.ok() && *second > 0);
         QVERIFY(readTail(log, 1000).starts_with("panic: out of luck\n\n--- restarted, 20"));
-        QCOMPARE(exitText(1, 0, log, *second).english(), std::string("exited with 1"));
+        QCOMPARE(exitText(readExit(1, 0, log, *second)).english(), std::string("exited with code 1"));
         say("start 2\n\n");
         QCOMPARE(lastLine(log, *second), std::string("start 2"));
         QCOMPARE(readTail(log, 3), std::string("2\n\n"));
-        QCOMPARE(exitText(0, 9, log, *second).english(), std::string("killed (SIGKILL)"));
-        QCOMPARE(exitText(0, 0, log, *second).english(), std::string("stopped"));
+        QCOMPARE(exitText(readExit(0, 9, log, *second)).english(), std::string("killed (SIGKILL)"));
+        QCOMPARE(exitText(readExit(0, 0, log, *second)).english(), std::string("stopped"));
         say("raftarium-node: this member (1) has been removed\n");
-        QCOMPARE(exitText(0, 0, log, *second).english(), std::string("stopped: this member (1) has been removed"));
+        QCOMPARE(exitText(readExit(0, 0, log, *second)).english(),
+                 std::string("stopped: this member (1) has been removed"));
     }
 
     void logsStaySmall() {

@@ -64,7 +64,7 @@ private slots:
         fixture.host.refuses.reset();
         QVERIFY(fixture.processes.start("n1").ok());
         fixture.host.end(fixture.table.at(0).pid, 3);
-        QVERIFY(fixture.table.at(0).text.english().starts_with("exited with 3"));
+        QVERIFY(fixture.table.at(0).text.english().starts_with("exited with code 3"));
     }
 
     // A caller waiting for a process to exit must not mistake a later process for it.

@@ -76,7 +76,7 @@ private slots:
             }
             return !text.empty();
         }));
-        for (const char* part : {"exited with 1", "cannot sync ", ".wal: Input/output error"})
+        for (const char* part : {"exited with code 1", "cannot sync ", ".wal: Input/output error"})
             QVERIFY2(text.find(part) != std::string::npos, text.c_str());
         QVERIFY(m_fixture->putSome(m_leader, 3));
         VERIFY_OK(m_fixture->cluster->apply(control::StartNode{m_follower}));  // with a healthy disk

@@ -4,6 +4,7 @@
 // These tests feed event sequences to ForbiddenActions, to check both what it detects and what it must not report.
 #include "cluster/base/clock.h"
 #include "cluster/exercise/forbidden_actions.h"
+#include "cluster/telemetry/old_summaries.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>
@@ -81,7 +82,7 @@ private slots:
 private:
     static Event from(NodeId node, EventKind kind) { return {0, node, 0, std::move(kind)}; }
     static Event entry(std::uint64_t index, const char* text) {
-        return from(1, LogAppended{{{index, 2, 0, text, 0, 0}}, index, index, 2});
+        return from(1, LogAppended{{{index, 2, 0, telemetry::parseOldSummary(text), 0, 0}}, index, index, 2});
     }
     static Event keyChange(std::uint64_t index, bool deleted) {
         KeyChanged change;

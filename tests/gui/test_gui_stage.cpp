@@ -3,6 +3,7 @@
 
 // The stage's geometry: layout, partitions, flights, shapes, labels; the timeline's scale; contrast of the themes.
 #include "cluster/base/clock.h"
+#include "cluster/telemetry/old_summaries.h"
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/flight_path.h"
 #include "gui/stage/glide.h"
@@ -363,11 +364,15 @@ void TestStage::deadClientsGo() {
     observe::NodeState& node = state.nodes[1];
     node.process = observe::ProcessState::running;
     node.pace = {.tickNs = kSecond / 100, .electionTicks = 100};
-    state.calls[7] = {.requestId = 7, .node = 1, .text = "put x = 5", .receivedNs = 10 * kSecond, .error = {}};
+    state.calls[7] = {.requestId = 7,
+                      .node = 1,
+                      .operation = telemetry::parseOldSummary("put x = 5"),
+                      .receivedNs = 10 * kSecond,
+                      .error = {}};
     QCOMPARE(callsShown(state, 11 * kSecond).size(), std::size_t{1});
     QVERIFY(callsShown(state, 18 * kSecond).empty());
     node.role = observe::Role::leader;
-    node.log.entries.pushBack({.index = 5, .text = {}, .requestId = 7});
+    node.log.entries.pushBack({.index = 5, .operation = {}, .requestId = 7});
     node.log.lastIndex = 5;
     QCOMPARE(callsShown(state, 600 * kSecond).size(), std::size_t{1});
     node.log.commitIndex = 5;
@@ -418,7 +423,7 @@ void TestStage::labelsFollowTheCluster() {
     session.player()->seek(options.startNs + options.killLeaderNs + kSecond / 2);
     labels.refresh(session, layout, Palette::night());
     QVERIFY(std::any_of(labels.rows().begin(), labels.rows().end(),
-                        [](const auto& row) { return row.process == QLatin1String("stopped"); }));
+                        [](const auto& row) { return row.process == NodeProcess::Stopped; }));
 }
 
 void TestStage::aFullStoreIsMarked() {

@@ -7,6 +7,7 @@
 #include "gui/app/cluster_link.h"
 #include "gui/app/options.h"
 #include "gui/app/window.h"
+#include "gui/models/node_process.h"
 #include "gui/models/settings.h"
 #include "gui/models/text/language.h"
 #include "gui/models/text/say.h"
@@ -294,8 +295,8 @@ void TestTranslation::everyMenuAndDialog() {
         for (const char* name : {"node", "from", "to"})
             if (popup->property(name).isValid()) popup->setProperty(name, QStringLiteral("n2"));
         // Of a menu, all that may be in it.
-        for (const char* process : {"running", "stopped", "paused"}) {
-            if (popup->property("process").isValid()) popup->setProperty("process", QString::fromLatin1(process));
+        for (const int process : {NodeProcess::Running, NodeProcess::Stopped, NodeProcess::Paused}) {
+            if (popup->property("process").isValid()) popup->setProperty("process", process);
             for (const char* role : {"follower", "leader", "learner"}) {
                 if (popup->property("role").isValid()) popup->setProperty("role", QString::fromLatin1(role));
                 QVERIFY(QMetaObject::invokeMethod(popup, "open"));

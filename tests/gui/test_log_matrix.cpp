@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The picture of the logs: what it says of a state, and where it puts it.
+#include "cluster/telemetry/old_summaries.h"
 #include "gui/logs/matrix_item.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
@@ -29,7 +30,7 @@ void setLog(ClusterState& state, NodeId id, const char* name, std::uint64_t term
         LogEntry entry;
         entry.index = ++node.log.lastIndex;
         entry.term = one;
-        entry.text = "put x " + std::to_string(entry.index);
+        entry.operation = telemetry::parseOldSummary("put x " + std::to_string(entry.index));
         node.log.entries.pushBack(entry);
     }
     node.log.durableIndex = node.log.lastIndex;

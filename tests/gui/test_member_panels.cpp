@@ -3,6 +3,7 @@
 
 // What the Node, Members and Security tabs make of the observed state: whose majority is needed, how fast a member is,
 // what a terminal gets, which certificate ends soon.
+#include "cluster/telemetry/old_summaries.h"
 #include "gui/models/text/language.h"
 #include "gui/models/text/size_text.h"
 #include "gui/panels/members/member_words.h"
@@ -59,7 +60,7 @@ void addEntry(observe::NodeState& node, const std::string& text, std::uint8_t ty
     entry.index = node.log.lastIndex;
     entry.term = 1;
     entry.type = type;
-    entry.text = text;
+    entry.operation = telemetry::parseOldSummary(text);
     node.log.entries.pushBack(std::move(entry));
 }
 
@@ -149,12 +150,11 @@ private slots:
         }
         state.nodes[1].log.durableIndex = 11;  // 9.9 entries
         QCOMPARE(learnerProgress(state).needed, std::uint64_t{10});
-        const QString refused =
-            QStringLiteral("etcdserver: can only promote a learner member which is in sync with leader");
+        const base::Error refused = base::makeError(base::ApiError::learnerNotReady);
         QVERIFY(isOfServer(refused));
         state.nodes[1].log.durableIndex = 100;
-        QVERIFY(refusalReason(refused, learnerProgress(state)).contains(QStringLiteral("needs 90")));
-        QVERIFY(refusalReason(QStringLiteral("etcdserver: something new"), {}).isEmpty());
+        QVERIFY(refusalReason(base::apiErrorOf(refused), learnerProgress(state)).contains(QStringLiteral("needs 90")));
+        QVERIFY(refusalReason(base::ApiError::noSpace, {}).isEmpty());
     }
 
     void theFirstStepThatLagsIsMarked() {

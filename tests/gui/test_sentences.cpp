@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests cover what a beginner sees: the caption, the step buttons and the values on the stage.
+#include "cluster/telemetry/old_summaries.h"
 #include "gui/app/caption.h"
 #include "gui/app/leadership.h"
 #include "gui/stage/layout_search.h"
@@ -22,7 +23,7 @@ void write(observe::ClusterState& state, const std::vector<std::string>& entries
         node.process = observe::ProcessState::running;
         for (const std::string& text : entries) {
             const std::uint64_t index = ++node.log.lastIndex;
-            node.log.entries.pushBack({.index = index, .term = 2, .text = text});
+            node.log.entries.pushBack({.index = index, .term = 2, .operation = telemetry::parseOldSummary(text)});
         }
         node.log.durableIndex = node.log.commitIndex = node.log.appliedIndex = node.log.lastIndex;
     }
@@ -68,9 +69,10 @@ private slots:
     }
 
     void valuesInPlaceOfTerms() {
-        QCOMPARE(valueWords("put x = 8"), QStringLiteral("x = 8"));
-        QCOMPARE(valueWords("put x = 8 lease 1a2b"), QStringLiteral("x = 8"));
-        for (const char* own : {"noop", "publish n1", "cluster version 3.4.0", ""}) QVERIFY(valueWords(own).isEmpty());
+        QCOMPARE(valueWords(telemetry::parseOldSummary("put x = 8")), QStringLiteral("x = 8"));
+        QCOMPARE(valueWords(telemetry::parseOldSummary("put x = 8 lease 1a2b")), QStringLiteral("x = 8"));
+        for (const char* own : {"noop", "publish n1", "cluster version 3.4.0", ""})
+            QVERIFY(valueWords(telemetry::parseOldSummary(own)).isEmpty());
         const StageLayout layout = layOut({1200, 640}, 3, {1, 15, {0, 0}, 0, true});
         observe::ClusterState state;
         write(state, {"noop", "publish n1", "cluster version 3.4.0"});

@@ -339,29 +339,30 @@ void TestSessionParts::actionsKnowWhatCanBeDoneToANode() {
     Roster roster;
     ClusterApi api;
     const Actions actions(player, roster, api);
-    const auto can = [&](Actions::NodeAct what, const char* process) {
-        return actions.whyNot(what, QStringLiteral("n1"), QLatin1String(process)).isEmpty();
+    const auto can = [&](Actions::NodeAct what, NodeProcess::State process) {
+        return actions.whyNot(what, QStringLiteral("n1"), process).isEmpty();
     };
-    QVERIFY(!can(Actions::Kill, "running"));  // there is no such node yet
+    QVERIFY(!can(Actions::Kill, NodeProcess::Running));  // there is no such node yet
     const ClusterState one = stateOf({{1, "n1"}});
     roster.refresh(one, one);
-    QVERIFY(!can(Actions::Remove, "running"));  // the last node stays
+    QVERIFY(!can(Actions::Remove, NodeProcess::Running));  // the last node stays
     const ClusterState two = stateOf({{1, "n1"}, {2, "n2"}});
     roster.refresh(two, two);
-    QVERIFY(can(Actions::Remove, "running"));
-    QVERIFY(can(Actions::Kill, "running") && can(Actions::Kill, "paused") && can(Actions::Kill, "starting") &&
-            !can(Actions::Kill, "stopped"));
-    QVERIFY(can(Actions::Pause, "running") && !can(Actions::Pause, "paused") && !can(Actions::Pause, "stopped"));
-    QVERIFY(can(Actions::Resume, "paused") && !can(Actions::Resume, "running"));
-    QVERIFY(can(Actions::Start, "stopped") && !can(Actions::Start, "running"));
-    QVERIFY(can(Actions::Campaign, "running") && !can(Actions::Campaign, "starting"));
+    QVERIFY(can(Actions::Remove, NodeProcess::Running));
+    QVERIFY(can(Actions::Kill, NodeProcess::Running) && can(Actions::Kill, NodeProcess::Paused) &&
+            can(Actions::Kill, NodeProcess::Starting) && !can(Actions::Kill, NodeProcess::Stopped));
+    QVERIFY(can(Actions::Pause, NodeProcess::Running) && !can(Actions::Pause, NodeProcess::Paused) &&
+            !can(Actions::Pause, NodeProcess::Stopped));
+    QVERIFY(can(Actions::Resume, NodeProcess::Paused) && !can(Actions::Resume, NodeProcess::Running));
+    QVERIFY(can(Actions::Start, NodeProcess::Stopped) && !can(Actions::Start, NodeProcess::Running));
+    QVERIFY(can(Actions::Campaign, NodeProcess::Running) && !can(Actions::Campaign, NodeProcess::Starting));
     // A real etcd takes signals, and no orders from us.
     Roster::Endpoint etcd;
     etcd.id = 1;
     etcd.name = QStringLiteral("n1");
     etcd.engine = control::EngineKind::etcd;
     roster.setEndpoints({etcd});
-    QVERIFY(can(Actions::Kill, "running") && !can(Actions::Campaign, "running"));
+    QVERIFY(can(Actions::Kill, NodeProcess::Running) && !can(Actions::Campaign, NodeProcess::Running));
 }
 
 // Lines to copy and the client of the panels know the files that a cluster with TLS needs.

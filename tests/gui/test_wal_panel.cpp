@@ -6,6 +6,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal.h"
+#include "cluster/telemetry/old_summaries.h"
 #include "gui/app/window.h"
 #include "gui/panels/log/log_model.h"
 #include "gui/panels/wal/disk_moment.h"
@@ -289,8 +290,10 @@ std::vector<observe::Event> threeMembers() {
         full.commitIndex = full.appliedIndex = commit;
         return full;
     };
-    const LogEntry first{1, 1, 0, "put a = 1", 9, 0}, old{2, 1, 0, "put old = 1", 9, 0},
-        second{2, 2, 0, "put b = 2", 9, 0}, third{3, 2, 0, "put c = 3", 9, 0};
+    const LogEntry first{1, 1, 0, telemetry::parseOldSummary("put a = 1"), 9, 0},
+        old{2, 1, 0, telemetry::parseOldSummary("put old = 1"), 9, 0},
+        second{2, 2, 0, telemetry::parseOldSummary("put b = 2"), 9, 0},
+        third{3, 2, 0, telemetry::parseOldSummary("put c = 3"), 9, 0};
     auto leader = state("n1", {first, second, third}, 2, 2);
     leader.role = Role::leader;
     return {{base::kSecond, 1, 1, std::move(leader)},
@@ -335,7 +338,7 @@ void TestWalPanel::whatOnlyMemoryHad() {
     std::vector<Event> events = threeMembers();
     events.push_back({2 * base::kSecond, 1, 2, WalSynced{3, 2, 80, 1, 1000, 0, 640}});
     LogAppended appended;
-    appended.entries = {{4, 2, 0, "put d = 4", 9, 0}};
+    appended.entries = {{4, 2, 0, telemetry::parseOldSummary("put d = 4"), 9, 0}};
     appended.firstIndex = 4;
     appended.lastIndex = 4;
     appended.lastTerm = 2;

@@ -12,6 +12,7 @@ set(ALLOW_auth base mvcc)
 set(ALLOW_telemetry base messages)
 set(ALLOW_wire base raft mvcc auth messages)
 set(ALLOW_storage ${ALLOW_wire} wire)
+list(APPEND ALLOW_wire telemetry)  # wire reads requests into telemetry's operations
 set(ALLOW_tls base)
 set(ALLOW_node ${ALLOW_storage} storage telemetry tls yaml)
 set(ALLOW_rpc ${ALLOW_node} node)

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
+#include "cluster/telemetry/old_summaries.h"
 
 #include <string>
 
@@ -30,7 +31,8 @@ inline observe::ClusterState modelCluster(int nodes = 3) {
         node.leader = 1;
         node.role = i == 1 ? observe::Role::leader : observe::Role::follower;
         for (std::uint64_t index = 1; index <= 3; ++index)
-            node.log.entries.pushBack({index, 2, 0, "put x = " + std::to_string(index), 9, 0});
+            node.log.entries.pushBack(
+                {index, 2, 0, telemetry::parseOldSummary("put x = " + std::to_string(index)), 9, 0});
         node.log.lastIndex = node.log.durableIndex = node.log.commitIndex = node.log.appliedIndex = 3;
         state.configuration.voters.push_back(node.id);
     }

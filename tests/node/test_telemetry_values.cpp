@@ -89,8 +89,8 @@ private slots:
         entry.data = base::Bytes("some bytes of an entry");
         const telemetry::LogEntry logged = valueOf(entry);
         QVERIFY(logged.payload.view().data() == entry.data.view().data());
-        QVERIFY(logged.text.empty());
-        QCOMPARE(valueOf(raft::Entry()).text, std::string("noop"));
+        QVERIFY(logged.operation->kind == telemetry::OperationKind::none);
+        QVERIFY(valueOf(raft::Entry()).operation->kind == telemetry::OperationKind::noop);
     }
     void leasesSayWhyTheirTimeMoved() {
         const auto renewed = storeValue<telemetry::LeaseChanged>(mvcc::trace::LeaseRenewed{5, 10, 100});

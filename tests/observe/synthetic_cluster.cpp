@@ -4,6 +4,7 @@
 #include "tests/observe/synthetic_cluster.h"
 
 #include "cluster/base/rng.h"
+#include "cluster/telemetry/operation_text.h"
 
 #include <queue>
 
@@ -235,7 +236,7 @@ private:
                 node.progress[id] = {id, ProgressState::probe, 0, node.last() + 1, 0, false, true};
                 node.heardNs[id] = m_now;
             }
-        appendOwn(node, {0, 0, 0, "noop", 0, 0});
+        appendOwn(node, {0, 0, 0, Operation(BasicOperation{.kind = OperationKind::noop}), 0, 0});
         at(m_options.heartbeatNs, [this, id = node.id, term = node.term] { beat(id, term); });
     }
 
@@ -252,7 +253,7 @@ private:
         if (changed) emit(node, RoleChanged{Role::follower, node.term, leader, cause, causedBy});
         if (!wasLeader) return;
         for (const auto& [index, request] : node.waiting)
-            emit(node, ClientRequest{request, RequestPhase::failed, "", 0, 0, "etcdserver: leader changed", 0});
+            emit(node, ClientRequest{request, RequestPhase::failed, {}, 0, 0, "etcdserver: leader changed", 0});
         node.waiting.clear();
         arm(node, true);
     }
@@ -482,10 +483,10 @@ private:
         const std::int64_t revision = revisionAt(node, index);
         if (entry.requestId != 0)
             emit(node, KeyChanged{revision, 0, false, base::Bytes("k" + std::to_string(entry.requestId % 10)),
-                                  base::Bytes(entry.text), 8, 1, revision, 0, index});
+                                  base::Bytes(summaryOf(*entry.operation)), 8, 1, revision, 0, index});
         const auto waiting = node.waiting.find(index);
         if (waiting == node.waiting.end()) return;
-        emit(node, ClientRequest{waiting->second, RequestPhase::answered, "", index, revision, "", 0});
+        emit(node, ClientRequest{waiting->second, RequestPhase::answered, {}, index, revision, "", 0});
         node.waiting.erase(waiting);
     }
 
@@ -514,11 +515,15 @@ private:
         if (id == 0) return;
         Member& node = member(id);
         const std::uint64_t request = ++m_requests;
-        const std::string text = "put k" + std::to_string(request % 10) + " = " + std::to_string(request);
-        emit(node, ClientRequest{request, RequestPhase::received, text, 0, 0, "", 0});
-        emit(node, ClientRequest{request, RequestPhase::proposed, "", node.last() + 1, 0, "", 0});
+        Operation put;
+        put.kind = OperationKind::put;
+        put.key = "k" + std::to_string(request % 10);
+        put.value = std::to_string(request);
+        put.valueSize = static_cast<std::uint32_t>(put.value.size());
+        emit(node, ClientRequest{request, RequestPhase::received, put, 0, 0, "", 0});
+        emit(node, ClientRequest{request, RequestPhase::proposed, {}, node.last() + 1, 0, "", 0});
         node.waiting[node.last() + 1] = request;
-        appendOwn(node, {0, 0, 0, text, static_cast<std::uint32_t>(text.size() + 16), request});
+        appendOwn(node, {0, 0, 0, put, static_cast<std::uint32_t>(summaryOf(put).size() + 16), request});
     }
 
     SyntheticOptions m_options;

@@ -6,6 +6,7 @@
 #include "cluster/observe/causes/put_trail.h"
 #include "cluster/observe/causes/why.h"
 #include "cluster/observe/causes/write_times.h"
+#include "cluster/telemetry/operation_text.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -142,7 +143,7 @@ void TestCauses::onePutSixInstants() {
     const std::uint64_t request = std::get<ClientRequest>(asked->kind).requestId;
     const auto trail = putTrail(m_history, RequestRef{request}, asked->atNs);
     QVERIFY(trail);
-    QCOMPARE(trail->text, std::get<ClientRequest>(asked->kind).text);
+    QCOMPARE(trail->text, summaryOf(*std::get<ClientRequest>(asked->kind).operation));
     QVERIFY(trail->revision > 0 && trail->index > 0 && trail->answeredNs > 0);
     QCOMPARE(trail->instants.size(), std::size_t{5});  // nobody watches in the model
     for (const PutStep step :

@@ -5,6 +5,7 @@
 // cluster keeps them all; what is missing is said.
 #include "cluster/observe/checks/light_history.h"
 #include "cluster/observe/cluster_state.h"
+#include "cluster/telemetry/old_summaries.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -40,7 +41,7 @@ public:
     }
     void append(NodeId node, std::uint64_t index, std::uint64_t term, const std::string& text = "put") {
         LogAppended appended;
-        appended.entries = {{index, term, 0, text, 3, index, {}}};
+        appended.entries = {{index, term, 0, parseOldSummary(text), 3, index, {}}};
         appended.firstIndex = appended.lastIndex = index;
         appended.lastTerm = term;
         tell(node, appended);
@@ -250,7 +251,7 @@ private slots:
         const auto put = [&](NodeId node, std::uint64_t id, std::int64_t revision) {
             ClientRequest request;
             request.requestId = id;
-            request.text = "put x = " + std::to_string(id);
+            request.operation = parseOldSummary("put x = " + std::to_string(id));
             telling.tell(node, request);
             KeyChanged change;
             change.main = revision;

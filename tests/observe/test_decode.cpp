@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "cluster/telemetry/codec.h"
+#include "cluster/telemetry/operation_text.h"
 #include "proto/raftarium/telemetry.pb.h"
 #include "tests/observe/random_telemetry.h"
 #include "tests/runner/test_class.h"
@@ -151,7 +152,7 @@ void TestDecode::valuesArrive() {
     QCOMPARE(state.name, std::string("n1"));
     QCOMPARE(state.incarnation, 99U);
     QCOMPARE(state.pid, 4321);
-    QCOMPARE(state.tail.at(0).text, std::string("put x = 5"));
+    QCOMPARE(summaryOf(*state.tail.at(0).operation), std::string("put x = 5"));
     QCOMPARE(state.watchers.at(0).key, std::string("k"));
     QCOMPARE(state.leases.at(0).id, 17);
     const auto& message = std::get<MessageSent>(events[1].kind).message;

@@ -7,6 +7,7 @@
 #include "cluster/observe/feed/sentences.h"
 #include "cluster/observe/history.h"
 #include "cluster/telemetry/app_watch.h"
+#include "cluster/telemetry/old_summaries.h"
 #include "tests/observe/random_telemetry.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
@@ -35,7 +36,8 @@ ClusterState threeNodes() {
         full.lastIndex = 5;
         full.firstIndex = 1;
         full.commitIndex = 4;
-        for (std::uint64_t i = 1; i <= 5; ++i) full.tail.push_back({i, 2, 0, "put x = " + std::to_string(i), 8, 0});
+        for (std::uint64_t i = 1; i <= 5; ++i)
+            full.tail.push_back({i, 2, 0, parseOldSummary("put x = " + std::to_string(i)), 8, 0});
         full.configuration.voters = {1, 2, 3};
         full.deadline = {5'000, 1'200'000'000, true};
         if (id == 1)
@@ -199,7 +201,7 @@ static const FeedRow kRows[] = {
      {9, 2, 1, WatcherMoved{{1, telemetry::kAppWatchMark | 3, WatcherGroup::unsynced, "a", "", 7}, WatcherGroup::none}},
      ""},
     {"request failed",
-     {9, 2, 1, ClientRequest{1, RequestPhase::failed, "put x = 1", 0, 0, "no leader", 0}},
+     {9, 2, 1, ClientRequest{1, RequestPhase::failed, parseOldSummary("put x = 1"), 0, 0, "no leader", 0}},
      "Request to n2 failed: put x = 1: no leader",
      2},
     {"watcher, slow client",
@@ -295,7 +297,7 @@ void TestFeed::membersHaveTheirNames() {
     ProcessChanged started;
     started.name = "n4";
     reduce(state, {5, kFourth, 1, started});
-    reduce(state, {6, 1, 2, LogAppended{{{6, 3, 0, "remove 3f2a5b7c9d1e4f60", 8, 0}}, 6, 6, 3}});
+    reduce(state, {6, 1, 2, LogAppended{{{6, 3, 0, parseOldSummary("remove 3f2a5b7c9d1e4f60"), 8, 0}}, 6, 6, 3}});
     reduce(state, {7, 1, 3, CommitAdvanced{5, 2}});
     const auto line = describe({8, 1, 4, CommitAdvanced{6, 3}}, state);
     QVERIFY(line);
@@ -338,7 +340,7 @@ void TestFeed::placesAreUsedWithoutGaps() {
 }
 
 void TestFeed::valuesAreNotExpandedAgain() {
-    const Event event{9, 1, 1, ClientRequest{1, RequestPhase::answered, "put {2} = {0}", 0, 7, "", 0}};
+    const Event event{9, 1, 1, ClientRequest{1, RequestPhase::answered, parseOldSummary("put {2} = {0}"), 0, 7, "", 0}};
     QCOMPARE(describe(event, threeNodes())->plain(), std::string("n1 responds: put {2} = {0}, revision 7"));
 }
 

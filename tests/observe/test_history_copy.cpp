@@ -5,6 +5,7 @@
 #include "cluster/observe/trace/history_copy.h"
 #include "cluster/observe/trace/trace_records.h"
 #include "cluster/observe/trace/without_values.h"
+#include "cluster/telemetry/old_summaries.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -84,7 +85,7 @@ void TestHistoryCopy::oldEventsMayGoMeanwhile() {
 }
 
 void TestHistoryCopy::valuesAreLeftOut() {
-    const LogEntry entry{5, 1, 0, "put card = secret-1", 20, 7};
+    const LogEntry entry{5, 1, 0, parseOldSummary("put card = secret-1"), 20, 7};
     FullState full;
     full.name = "n1";
     full.tail = {entry};
@@ -94,7 +95,7 @@ void TestHistoryCopy::valuesAreLeftOut() {
     change.valueSize = 8;
     ClientRequest request;
     request.requestId = 7;
-    request.text = "put card = secret-3 lease 12";
+    request.operation = parseOldSummary("put card = secret-3 lease 12");
     const std::vector<Event> events{
         {1, 1, 1, Boxed<FullState>(full)},
         {2, 1, 2, request},
@@ -115,7 +116,8 @@ void TestHistoryCopy::valuesAreLeftOut() {
         const auto done = copy.step(100);
         QVERIFY(done.ok() && *done);
         const QByteArray bytes = allRecords();
-        QCOMPARE(bytes.count("secret-"), stripped ? 0 : 9);
+        // Each of the three operations is stored twice: as fields and as a summary.
+        QCOMPARE(bytes.count("secret-"), stripped ? 0 : 12);
         QVERIFY(bytes.contains("card"));
         const auto read = readTrace(path());
         QVERIFY(read.ok());

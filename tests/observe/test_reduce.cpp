@@ -4,6 +4,8 @@
 // The reducer, kind by kind, and on anything.
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/history.h"
+#include "cluster/telemetry/old_summaries.h"
+#include "cluster/telemetry/operation_text.h"
 #include "tests/observe/random_telemetry.h"
 #include "tests/runner/test_class.h"
 
@@ -14,7 +16,7 @@ using namespace raftarium::observe;
 
 namespace {
 
-LogEntry entry(std::uint64_t index, std::uint64_t term) { return {index, term, 0, "e", 1, 0}; }
+LogEntry entry(std::uint64_t index, std::uint64_t term) { return {index, term, 0, parseOldSummary("noop"), 1, 0}; }
 
 // Gives events of node 1 one after the other, 1 ms apart.
 struct Feeder {
@@ -253,15 +255,15 @@ void TestReduce::tailJoinsTheKnownLog() {
 
 void TestReduce::calls() {
     Feeder feed;
-    feed(ClientRequest{7, RequestPhase::received, "put x = 5", 0, 0, "", 0});
-    feed(ClientRequest{7, RequestPhase::forwarded, "", 0, 0, "", 3});
-    feed(ClientRequest{7, RequestPhase::proposed, "", 12, 0, "", 0});
+    feed(ClientRequest{7, RequestPhase::received, parseOldSummary("put x = 5"), 0, 0, "", 0});
+    feed(ClientRequest{7, RequestPhase::forwarded, {}, 0, 0, "", 3});
+    feed(ClientRequest{7, RequestPhase::proposed, {}, 12, 0, "", 0});
     const ClientCall& call = feed.state.calls.at(7);
-    QCOMPARE(call.text, std::string("put x = 5"));
+    QCOMPARE(summaryOf(*call.operation), std::string("put x = 5"));
     QCOMPARE(call.index, 12U);
     QCOMPARE(call.forwardedTo, 3U);
     QCOMPARE(call.answeredNs, 0);
-    feed(ClientRequest{7, RequestPhase::answered, "", 12, 4, "", 0});
+    feed(ClientRequest{7, RequestPhase::answered, {}, 12, 4, "", 0});
     QCOMPARE(call.answeredNs, feed.now);
     QCOMPARE(call.revision, 4);
     feed.now += 6'000'000'000;

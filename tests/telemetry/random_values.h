@@ -36,6 +36,9 @@ constexpr RequestPhase lastOf(RequestPhase) { return RequestPhase::failed; }
 constexpr LifecyclePhase lastOf(LifecyclePhase) { return LifecyclePhase::restarted; }
 constexpr ProcessState lastOf(ProcessState) { return ProcessState::paused; }
 constexpr ActionOutcome lastOf(ActionOutcome) { return ActionOutcome::failed; }
+constexpr OperationKind lastOf(OperationKind) { return OperationKind::otherEntryType; }
+constexpr CompareTarget lastOf(CompareTarget) { return CompareTarget::lease; }
+constexpr CompareResult lastOf(CompareResult) { return CompareResult::notEqual; }
 constexpr Rule lastOf(Rule) { return Rule::successorHasAll; }
 
 class RandomValues {
@@ -115,9 +118,32 @@ private:
         kind = messageKindOf(type, reject);
         preVote = isPreVote(type);
     }
+    void fill(BasicOperation& value) {
+        auto& [kind, ignoreValue, redacted, valueSize, key, rangeEnd, bytes, lease, revision] = value;
+        all(kind, ignoreValue, redacted, valueSize, key, rangeEnd, bytes, lease, revision);
+        if (kind < OperationKind::noop) kind = OperationKind::txn;  // the first two kinds have no fields
+    }
+    void fill(Compare& value) {
+        auto& [target, result, redacted, valueSize, key, rangeEnd, bytes, number] = value;
+        all(target, result, redacted, valueSize, key, rangeEnd, bytes, number);
+    }
+    void fill(Transaction& value) {
+        auto& [compares, success, failure, compareCount, successCount, failureCount] = value;
+        all(compares, success, failure, compareCount, successCount, failureCount);
+    }
+    void fill(ConfChange& value) {
+        auto& [kind, member] = value;
+        all(kind, member);
+    }
+    void fill(SharedOperation& value) {
+        Operation operation(make<BasicOperation>());
+        all(operation.number, operation.member, operation.name, operation.peerUrls, operation.furtherChanges);
+        if (operation.kind == OperationKind::txn) operation.transaction = make<Transaction>();
+        value = std::move(operation);
+    }
     void fill(LogEntry& value) {
-        auto& [index, term, type, text, bytes, requestId, payload] = value;
-        all(index, term, type, text, bytes, requestId);
+        auto& [index, term, type, operation, bytes, requestId, payload] = value;
+        all(index, term, type, operation, bytes, requestId);
         payload = {};  // never leaves the node
     }
     void fill(Progress& value) {
@@ -277,8 +303,8 @@ private:
         all(alarm, active);
     }
     void fill(ClientRequest& value) {
-        auto& [requestId, phase, text, index, revision, error, forwardedTo, payload] = value;
-        all(requestId, phase, text, index, revision, error, forwardedTo);
+        auto& [requestId, phase, operation, index, revision, error, forwardedTo, payload] = value;
+        all(requestId, phase, operation, index, revision, error, forwardedTo);
         payload = {};  // never leaves the node
     }
     void fill(FaultsChanged& value) {

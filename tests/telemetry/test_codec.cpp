@@ -19,10 +19,12 @@ namespace {
 constexpr NodeId kNode = 7;
 constexpr std::size_t kKinds = std::variant_size_v<EventVariant>;
 
-std::string noText(const LogEntry&) { return "described"; }
+Operation entryOperation(const LogEntry&) { return Operation(BasicOperation{.kind = OperationKind::noop}); }
 std::uint64_t requestNumber(const LogEntry&) { return 77; }
-std::string requestText(const base::Bytes& payload) { return "request of " + std::to_string(payload.size()); }
-constexpr Describer kDescriber{noText, requestNumber, requestText};
+Operation requestOperation(const base::Bytes& payload) {
+    return Operation(BasicOperation{.kind = OperationKind::range, .key = std::string(payload.view())});
+}
+constexpr Describer kDescriber{entryOperation, requestNumber, requestOperation};
 
 // Through the bytes that a stream carries.
 template <typename Proto>
@@ -102,11 +104,11 @@ void TestCodec::theNodesBytesAreDescribed() {
     request.payload = base::Bytes("12345");
     const auto log = received({1, kNode, 1, LogAppended{{entry}, 4, 4, 1}});
     const auto& shown = std::get<LogAppended>(log.at(0).kind).entries.at(0);
-    QCOMPARE(shown.text, std::string("described"));
+    QVERIFY(shown.operation->kind == OperationKind::noop);
     QCOMPARE(shown.requestId, 77U);
     QVERIFY(shown.payload.isNull());
     const auto asked = received({1, kNode, 1, request});
-    QCOMPARE(std::get<ClientRequest>(asked.at(0).kind).text, std::string("request of 5"));
+    QCOMPARE(std::get<ClientRequest>(asked.at(0).kind).operation->key, std::string("12345"));
 }
 
 void TestCodec::keysAreCutToAPreview() {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/base/byte_text.h"
 #include "cluster/base/rng.h"
+#include "cluster/wire/request_operation.h"
 #include "cluster/wire/request_text.h"
 #include "proto/etcd/etcdserver.pb.h"
 #include "proto/etcd/raft.pb.h"
@@ -131,6 +133,37 @@ private slots:
             QCOMPARE(QString::fromStdString(text).toUtf8().toStdString(), text);  // still valid UTF-8
             QVERIFY(text.ends_with(" lease ffffffffffffffff"));
         }
+    }
+    void previewsGiveTheSameSummaryAsWholeKeys() {
+        for (const char* piece : {"k", "ä", " ", "\xff"}) {
+            for (std::string text = "a"; text.size() < 300; text += piece) {
+                const QByteArray data =
+                    encoded([&](Request& r) { r.mutable_put()->set_key(text), r.mutable_put()->set_value(text); });
+                const std::string head = "put " + base::byteTextEnds(text, 48) + " = ";
+                QCOMPARE(::describe(0, data), head + base::byteTextBegin(text, wire::kRequestTextMax - head.size()));
+            }
+        }
+    }
+    void transactionsAreTypedAndBounded() {
+        const QByteArray data = encoded([](Request& r) {
+            auto& compare = *r.mutable_txn()->add_compare();
+            compare.set_target(etcdserverpb::Compare::VALUE);
+            compare.set_result(etcdserverpb::Compare::NOT_EQUAL);
+            compare.set_key("a");
+            compare.set_value(std::string(1000, 'v'));
+            for (int i = 0; i < 20; ++i) r.mutable_txn()->add_success()->mutable_request_put()->set_key("b");
+            r.mutable_txn()->add_failure()->mutable_request_range()->set_revision(7);
+        });
+        const telemetry::Operation operation = wire::operationOfRequest(data.toStdString());
+        const telemetry::Transaction& txn = *operation.transaction;
+        QVERIFY(txn.compares.at(0).target == telemetry::CompareTarget::value);
+        QVERIFY(txn.compares.at(0).result == telemetry::CompareResult::notEqual);
+        QCOMPARE(txn.compares.at(0).value.size(), telemetry::kOperationPreviewBytes);
+        QCOMPARE(txn.compares.at(0).valueSize, 1000U);
+        QCOMPARE(txn.success.size(), telemetry::kTransactionItemsMax);
+        QCOMPARE(txn.successCount, 20U);
+        QCOMPARE(txn.success.at(0).key, std::string("b"));
+        QCOMPARE(txn.failure.at(0).revision, std::int64_t{7});
     }
     void secretsNeverShow() {
         for (int field = 1000; field < 1210; ++field) {

@@ -5,7 +5,6 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/control/engine.h"
-#include "cluster/telemetry/process_words.h"
 
 #include <algorithm>
 #include <utility>
@@ -23,8 +22,7 @@ LiveFeed::LiveFeed(std::shared_ptr<Cluster> cluster, Observer observer, std::sha
     const ClusterStatus status = m_cluster->status();
     const observe::TimeNs now = base::SystemClock().monotonicNow();
     for (const NodeStatus& node : status.nodes)
-        take({now, node.spec.id, 0,
-              observe::ProcessChanged{node.process, node.spec.name, 0, 0, telemetry::processWords(node.text)}});
+        take({now, node.spec.id, 0, observe::ProcessChanged{node.process, node.spec.name, 0, 0, node.message}});
     listen(status);
     m_thread = std::thread([this] { run(); });
 }

@@ -10,6 +10,7 @@
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/telemetry/codec.h"
+#include "cluster/telemetry/old_summaries.h"
 #include "proto/raftarium/trace.pb.h"
 
 #include <google/protobuf/util/json_util.h>
@@ -217,6 +218,7 @@ json statusToJson(const ClusterStatus& status) {
                          {"state", processStateName(node.process)},
                          {"pid", node.pid},
                          {"text", node.text},
+                         {"message", node.message},
                          {"clientUrl", node.spec.clientUrl()},
                          {"peerUrl", node.spec.peerUrl()},
                          {"adminSocket", node.spec.adminSocket},
@@ -254,6 +256,9 @@ base::Result<ClusterStatus> statusFromJson(const json& object) {
             status.nodes.push_back({status.spec.nodes[i], stateOf(nodes[i].at("state").get<std::string>()),
                                     nodes[i].at("pid").get<int>(), nodes[i].at("text").get<std::string>(),
                                     nodes[i].at("logFile").get<std::string>()});
+            NodeStatus& node = status.nodes.back();
+            node.message = nodes[i].contains("message") ? nodes[i]["message"].get<std::string>()
+                                                        : telemetry::parseOldProcessMessage(node.text);
         }
         for (std::size_t i = 0; i < nodes.size(); ++i) {
             if (!nodes[i].contains("said") || nodes[i]["said"].is_null()) continue;

@@ -4,6 +4,7 @@
 #include "cluster/control/supervisor/fault_table.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/control/action/timer_actions.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/why_not.h"
 
@@ -14,8 +15,6 @@ namespace raftarium::control {
 namespace {
 
 constexpr std::int64_t kDelayMaxMs = 60'000;
-
-bool isTimers(const std::string& to) { return to == FaultTable::kTimers; }
 
 }  // namespace
 
@@ -59,7 +58,7 @@ base::Result<std::vector<FaultTable::Link>> FaultTable::links(const std::string&
                                                               bool bothWays) const {
     const auto begins = ids(from);
     if (!begins) return begins.error();
-    if (isTimers(to)) {
+    if (targetsTimers(to)) {
         std::vector<Link> own;
         for (const std::uint64_t id : *begins)
             if (takes(id)) own.emplace_back(id, id);
@@ -96,7 +95,7 @@ base::Status FaultTable::changeLinks(const std::string& from, const std::string&
     if (!chosen) return chosen.error();
     Faults tried;
     change(tried);
-    if (isTimers(to) && (tried.cut || tried.dropShare > 0 || tried.repeatShare > 0)) {
+    if (targetsTimers(to) && (tried.cut || tried.dropShare > 0 || tried.repeatShare > 0)) {
         return base::sayError(base::Errc::invalidArgument,
                               {RAFTARIUM_TEXT("Control", "timers can only be held, delayed or healed"), {}});
     }

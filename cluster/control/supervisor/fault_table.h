@@ -20,11 +20,8 @@ namespace raftarium::control {
 
 class FaultTable {
 public:
-    // In place of the node where a link ends: what a node tells itself. Held, its timers stand: it begins no election,
-    // does not step down as leader, and gives up no write. Their delay is by how much more than that the election
-    // timeouts of the nodes lie apart; it is the pace's, as that of links. healAll() leaves them as they are.
-    static constexpr const char* kTimers = "timers";
-
+    // The destination of a link can also be a node's timers (action/timer_actions.h). Their delay is the extra gap
+    // between the election timeouts of the nodes, and it defaults to that of the pace. healAll() leaves timers alone.
     explicit FaultTable(const std::vector<NodeSpec>& nodes);
     // The members there are now. One that was wiped keeps its name under a new id, and its links their faults; those of
     // a removed one are forgotten.

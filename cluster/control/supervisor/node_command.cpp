@@ -143,21 +143,28 @@ std::string lastLine(const std::string& path, std::uint64_t begin) {
     return tail.substr(first, std::min(end + 1 - first, kLastLineMax));
 }
 
-base::Text exitText(int exitCode, int signal, const std::string& logFile, std::uint64_t begin) {
-    if (signal != 0) {
-        const char* const name = ::sigabbrev_np(signal);
+ProcessExit readExit(int exitCode, int signal, const std::string& logFile, std::uint64_t begin) {
+    if (signal != 0) return {exitCode, signal, {}};
+    std::string line = lastLine(logFile, begin);
+    if (exitCode != 0) return {exitCode, 0, std::move(line)};
+    // A node that exits on its own, because it was removed, prints the reason. After SIGTERM, the line is only a log
+    // line.
+    constexpr std::string_view kPrefix = "raftarium-node: ";
+    return {0, 0, line.starts_with(kPrefix) ? line.substr(kPrefix.size()) : std::string()};
+}
+
+base::Text exitText(const ProcessExit& exit) {
+    if (exit.signal != 0) {
+        const char* const name = ::sigabbrev_np(exit.signal);
         if (name != nullptr) return {RAFTARIUM_TEXT("Control", "killed ({0})"), {std::string("SIG") + name}};
-        return {RAFTARIUM_TEXT("Control", "killed (signal {0})"), {signal}};
+        return {RAFTARIUM_TEXT("Control", "killed (signal {0})"), {exit.signal}};
     }
-    const std::string line = lastLine(logFile, begin);
-    if (exitCode == 0) {
-        // A node that ended by itself (removed from the cluster) says why; after SIGTERM the last line is the log's.
-        constexpr std::string_view kSays = "raftarium-node: ";
-        if (!line.starts_with(kSays)) return {RAFTARIUM_TEXT("Control", "stopped"), {}};
-        return {RAFTARIUM_TEXT("Control", "stopped: {0}"), {line.substr(kSays.size())}};
+    if (exit.code == 0) {
+        if (exit.message.empty()) return {RAFTARIUM_TEXT("Control", "stopped"), {}};
+        return {RAFTARIUM_TEXT("Control", "stopped: {0}"), {exit.message}};
     }
-    if (line.empty()) return {RAFTARIUM_TEXT("Control", "exited with {0}"), {exitCode}};
-    return {RAFTARIUM_TEXT("Control", "exited with {0}: {1}"), {exitCode, line}};
+    if (exit.message.empty()) return {RAFTARIUM_TEXT("Control", "exited with code {0}"), {exit.code}};
+    return {RAFTARIUM_TEXT("Control", "exited with code {0}: {1}"), {exit.code, exit.message}};
 }
 
 }  // namespace raftarium::control

@@ -33,8 +33,14 @@ std::string readTail(const std::string& path, std::size_t bytes);
 // The last line behind `begin` that is not blank, at most 200 bytes.
 std::string lastLine(const std::string& path, std::uint64_t begin);
 
-// "exited with 1: <last line>", "killed (SIGKILL)", "stopped" for exit code 0, with the reason if it ended by
-// itself: "stopped: this member (...) has been removed from the cluster". `begin`: of its output in the file.
-base::Text exitText(int exitCode, int signal, const std::string& logFile, std::uint64_t begin);
+struct ProcessExit {
+    int code = 0, signal = 0;
+    std::string message;  // the reason that the process printed, if any
+};
+// `begin` is the offset in `logFile` where this run's output starts.
+ProcessExit readExit(int exitCode, int signal, const std::string& logFile, std::uint64_t begin);
+
+// Returns "exited with code 1: <message>", "killed (SIGKILL)", "stopped" or "stopped: <message>".
+base::Text exitText(const ProcessExit& exit);
 
 }  // namespace raftarium::control

@@ -7,7 +7,6 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/why_not.h"
-#include "cluster/telemetry/process_words.h"
 
 #include <algorithm>
 #include <utility>
@@ -33,8 +32,7 @@ void NodeTable::publish(const NodeEntry& node) {
     observe::Event event;
     event.atNs = base::SystemClock().monotonicNow();
     event.node = node.spec.id;
-    event.kind = observe::ProcessChanged{node.state, node.spec.name, node.exitCode, node.signal,
-                                         telemetry::processWords(node.text.english())};
+    event.kind = observe::ProcessChanged{node.state, node.spec.name, node.exitCode, node.signal, node.message};
     m_report(std::move(event));
     changed();
 }
@@ -51,6 +49,7 @@ ClusterStatus NodeTable::status() const {
         if (node.removed) continue;
         out.nodes.push_back({node.spec, node.state, node.pid, node.text.english(),
                              logFile(now.spec.directory, node.spec.name), node.text});
+        out.nodes.back().message = node.message;
     }
     out.spec = std::move(now.spec);
     return out;
@@ -109,6 +108,7 @@ void NodeTable::takeSpec(ClusterSpec spec) {
         node.removed = true;
         node.state = ProcessState::stopped;
         node.text = {RAFTARIUM_TEXT("Control", "removed from the cluster"), {}};
+        node.message.clear();
         publish(node);
     }
     for (NodeSpec& node : added) {
@@ -140,10 +140,14 @@ base::Result<NodeEntry> NodeTable::begin(std::size_t index) {
     node.wasRunning = false;
     node.exitCode = node.signal = 0;
     node.text = {};
+    node.message.clear();
     return node;
 }
 
-void NodeTable::notStarted(std::size_t index, base::Text why) { exited(index, 0, 0, std::move(why)); }
+void NodeTable::notStarted(std::size_t index, base::Text why) {
+    std::string message = why.english();
+    exited(index, 0, 0, std::move(why), std::move(message));
+}
 
 void NodeTable::started(std::size_t index, pid_t pid) {
     const MutexLock lock(m_mutex);
@@ -160,6 +164,7 @@ void NodeTable::serves(std::size_t index, std::uint64_t starts, base::Text probl
     node.state = ProcessState::running;
     node.wasRunning = true;
     node.text = std::move(problem);
+    node.message = node.text.english();
     if (isNews) publish(node);
 }
 
@@ -182,7 +187,7 @@ bool NodeTable::resumed(std::size_t index, std::uint64_t starts) {
     return true;
 }
 
-void NodeTable::exited(std::size_t index, int exitCode, int signal, base::Text text) {
+void NodeTable::exited(std::size_t index, int exitCode, int signal, base::Text text, std::string message) {
     const MutexLock lock(m_mutex);
     NodeEntry& node = m_nodes.at(index);
     node.state = ProcessState::stopped;
@@ -190,6 +195,7 @@ void NodeTable::exited(std::size_t index, int exitCode, int signal, base::Text t
     node.exitCode = exitCode;
     node.signal = signal;
     node.text = std::move(text);
+    node.message = std::move(message);
     publish(node);
 }
 
@@ -200,6 +206,7 @@ void NodeTable::heard(std::uint64_t id, bool answers, base::Text why) {
         if (node.removed || !node.spec.isForeign() || node.spec.id != id || node.state == now) continue;
         node.state = now;
         node.text = answers ? base::Text{} : std::move(why);
+        node.message = node.text.english();
         publish(node);
         return;
     }

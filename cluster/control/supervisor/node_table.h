@@ -31,7 +31,8 @@ struct NodeEntry {
     bool wasRunning = false;   // since the last start; if false, it resumes as "starting"
     bool removed = false;      // the entry is kept, so that indexes remain stable
     int exitCode = 0, signal = 0;
-    base::Text text;
+    base::Text text;      // the status for display
+    std::string message;  // the part of it that the other fields do not describe
 
     bool listens() const { return pid != 0 && state != observe::ProcessState::paused; }
     bool isGone() const { return removed || spec.isForeign(); }  // we have no process to start or stop
@@ -73,7 +74,7 @@ public:
     // These return false if the process has exited in the meantime.
     bool paused(std::size_t index, std::uint64_t starts);
     bool resumed(std::size_t index, std::uint64_t starts);
-    void exited(std::size_t index, int exitCode, int signal, base::Text text);
+    void exited(std::size_t index, int exitCode, int signal, base::Text text, std::string message);
 
     // --- Remote members; `why` explains why one is unreachable
     void heard(std::uint64_t id, bool answers, base::Text why);

@@ -61,7 +61,8 @@ base::Result<Command> Processes::prepare(std::size_t index, const NodeEntry& nod
     command.environment = nodeEnvironment();
     command.onStarted = [&table = m_table, index](pid_t pid) { table.started(index, pid); };
     command.onExited = [&table = m_table, index, log = command.outputFile, from = *begin](int exitCode, int signal) {
-        table.exited(index, exitCode, signal, exitText(exitCode, signal, log, from));
+        const ProcessExit exit = readExit(exitCode, signal, log, from);
+        table.exited(index, exit.code, exit.signal, exitText(exit), exit.message);
     };
     return command;
 }

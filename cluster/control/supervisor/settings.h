@@ -40,7 +40,7 @@ public:
     // These return the manually injected faults.
     std::vector<observe::LinkFaults> faults();
     observe::DiskFaults diskOf(const std::string& node) const;
-    bool holdsTimers(std::uint64_t node);  // FaultTable::kTimers
+    bool holdsTimers(std::uint64_t node);  // see action/timer_actions.h
 
 private:
     // The settings that were sent to one node. They are valid until its process restarts.

@@ -6,7 +6,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/node/telemetry/telemetry_enums.h"
 #include "cluster/wire/message_codec.h"
-#include "cluster/wire/request_text.h"
+#include "cluster/wire/request_operation.h"
 #include "cluster/wire/requests.h"
 
 #include <string_view>
@@ -67,7 +67,7 @@ telemetry::LogEntry valueOf(const raft::Entry& entry) {
     out.bytes = static_cast<std::uint32_t>(entry.data.size());
     out.payload = entry.data;
     // A leader's no-op has no bytes at all.
-    if (entry.data.isNull()) out.text = wire::describeEntry(entry);
+    if (entry.data.isNull()) out.operation = wire::operationOfEntry(entry.type, {});
     return out;
 }
 
@@ -97,11 +97,11 @@ telemetry::Alarm valueOf(const mvcc::Alarm& alarm) { return {alarm.member, value
 
 const telemetry::Describer& describer() {
     static const telemetry::Describer node{
-        [](const telemetry::LogEntry& entry) { return wire::describeEntry(typeOf(entry), entry.payload.view()); },
+        [](const telemetry::LogEntry& entry) { return wire::operationOfEntry(typeOf(entry), entry.payload.view()); },
         [](const telemetry::LogEntry& entry) {
             return typeOf(entry) == raft::EntryType::normal ? wire::requestIdOf(entry.payload.view()) : 0;
         },
-        [](const base::Bytes& payload) { return wire::describeRequest(payload.view()); }};
+        [](const base::Bytes& payload) { return wire::operationOfRequest(payload.view()); }};
     return node;
 }
 

@@ -3,6 +3,8 @@
 
 #include "cluster/observe/causes/put_trail.h"
 
+#include "cluster/telemetry/operation_text.h"
+
 #include <algorithm>
 #include <map>
 
@@ -103,7 +105,7 @@ public:
                                           : entry.index == wanted.index && (!wanted.term || entry.term == wanted.term);
                     if (!same) continue;
                     wanted = {entry.requestId, entry.index, entry.term, wanted.revision};
-                    if (!entry.text.empty()) text = entry.text;
+                    if (entry.operation->kind != OperationKind::none) text = summaryOf(*entry.operation);
                 }
             }
         }
@@ -128,7 +130,7 @@ public:
 
     void operator()(const ClientRequest& request) {
         if (request.requestId == 0 || request.requestId != m_trail.requestId) return;
-        if (m_trail.text.empty()) m_trail.text = request.text;
+        if (m_trail.text.empty()) m_trail.text = summaryOf(*request.operation);
         if (request.phase == RequestPhase::received) note(PutStep::received);
         if (request.phase != RequestPhase::answered || m_trail.answeredNs != 0) return;
         m_trail.answeredNs = m_event->atNs;

@@ -4,6 +4,7 @@
 #include "cluster/observe/checks/call_checks.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 
@@ -23,7 +24,8 @@ std::string readText(const ReadServed& read) { return "get " + base::byteTextBeg
 
 MaybeViolation CallChecks::asked(const Event& event, const ClientRequest& request, const NameOf& nameOf) {
     if (request.phase == RequestPhase::received) {
-        const auto [open, first] = m_open.try_emplace(request.requestId, Open{event.atNs, request.text.substr(0, 120)});
+        const auto [open, first] =
+            m_open.try_emplace(request.requestId, Open{event.atNs, summaryOf(*request.operation).substr(0, 120)});
         if (!first) return std::nullopt;
         m_openOrder.push_back(request.requestId);
         if (m_openOrder.size() <= kOpenMax) return std::nullopt;

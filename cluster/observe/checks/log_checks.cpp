@@ -3,6 +3,8 @@
 
 #include "cluster/observe/checks/log_checks.h"
 
+#include "cluster/telemetry/operation_text.h"
+
 #include <algorithm>
 #include <functional>
 
@@ -25,7 +27,8 @@ void extend(TermRuns& log, std::uint64_t first, std::uint64_t last, std::uint64_
 }
 
 std::uint64_t contentOf(const LogEntry& entry) {
-    std::uint64_t mixed = std::hash<std::string_view>()(entry.text);
+    // The summary is hashed because it is the same whether an older or a newer node reported the entry.
+    std::uint64_t mixed = std::hash<std::string>()(summaryOf(*entry.operation));
     for (const std::uint64_t value : {std::uint64_t{entry.type}, std::uint64_t{entry.bytes}, entry.requestId})
         mixed = (mixed ^ value) * 0x9E3779B97F4A7C15ULL;
     return mixed | 1;
@@ -104,7 +107,7 @@ MaybeViolation LogChecks::compareContent(const std::vector<LogEntry>& entries, c
                              {nameOf(print.by.node), entry.index, entry.term}}},
                            {by,
                             {RAFTARIUM_TEXT("Checks", "{0} stored entry {1} of term {2}: {3}"),
-                             {nameOf(by.node), entry.index, entry.term, entry.text}}});
+                             {nameOf(by.node), entry.index, entry.term, summaryOf(*entry.operation)}}});
     }
     return std::nullopt;
 }

@@ -3,6 +3,7 @@
 
 // Elections, the log, snapshots and membership.
 #include "cluster/observe/feed/feed_parts.h"
+#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 #include <string_view>
@@ -16,9 +17,9 @@ constexpr std::uint64_t kFarBehind = 10;  // entries: catching up from there is 
 constexpr TimeNs kSlowSync = 100'000'000;
 
 bool isOwn(const LogEntry& entry) {
-    const auto begins = [&entry](std::string_view word) { return entry.text.starts_with(word); };
-    return begins("noop") || begins("publish") || begins("cluster version") || begins("add ") || begins("remove ") ||
-           begins("promote ") || begins("update ");
+    const OperationKind kind = entry.operation->kind;
+    return kind == OperationKind::noop || kind == OperationKind::publish || kind == OperationKind::clusterVersion ||
+           isMemberChange(kind);
 }
 
 MaybeLine becameFollower(const Event& event, const ClusterState& before, const RoleChanged& change) {
@@ -128,11 +129,13 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const CommitAd
     if (!node || node->role != Role::leader || commit.index <= node->log.commitIndex) return std::nullopt;
     const LogEntry* entry = node->log.find(commit.index);
     // A new leader's first entry, the cluster's version, members; what comes of the latter has a line.
-    if (commit.index == node->log.commitIndex + 1 && entry && !entry->text.empty() && isOwn(*entry))
-        return feedLine(event, Say::committedOwn,
-                        {before.nameOf(event.node), text(commit.index), withNames(entry->text, before)});
-    if (commit.index == node->log.commitIndex + 1 && entry && !entry->text.empty())
-        return feedLine(event, Say::committedEntry, {before.nameOf(event.node), text(commit.index), entry->text});
+    if (commit.index == node->log.commitIndex + 1 && entry && isOwn(*entry))
+        return feedLine(
+            event, Say::committedOwn,
+            {before.nameOf(event.node), text(commit.index), withNames(summaryOf(*entry->operation), before)});
+    if (commit.index == node->log.commitIndex + 1 && entry && entry->operation->kind != OperationKind::none)
+        return feedLine(event, Say::committedEntry,
+                        {before.nameOf(event.node), text(commit.index), summaryOf(*entry->operation)});
     return feedLine(event, Say::committed, {before.nameOf(event.node), text(commit.index)});
 }
 

@@ -9,6 +9,7 @@
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/telemetry/app_watch.h"
 #include "cluster/telemetry/compare_failed.h"
+#include "cluster/telemetry/operation_text.h"
 
 #include <string_view>
 
@@ -247,12 +248,12 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const ClientRe
     const std::string self = before.nameOf(event.node);
     const auto call = before.calls.find(request.requestId);
     // No line without its beginning: a member's own request, or one whose first event was left out under load.
-    if (request.text.empty() && call == before.calls.end() && request.phase != RequestPhase::failed)
-        return std::nullopt;
+    const bool reported = request.operation->kind != OperationKind::none;
+    if (!reported && call == before.calls.end() && request.phase != RequestPhase::failed) return std::nullopt;
     const base::TextValue asked =
-        !request.text.empty() ? base::TextValue(request.text)
+        reported ? base::TextValue(summaryOf(*request.operation))
         : call != before.calls.end()
-            ? base::TextValue(call->second.text)
+            ? base::TextValue(summaryOf(*call->second.operation))
             : base::TextValue(base::Text{RAFTARIUM_TEXT("Feed", "request {0}"), {base::hexId(request.requestId)}});
     switch (request.phase) {
         case RequestPhase::received:

@@ -69,7 +69,7 @@ void reducePart(ClusterState& state, NodeState& node, const Event& event, const 
         call.node = node.id;
         call.receivedNs = event.atNs;
     }
-    if (!request.text.empty()) call.text = request.text;
+    if (request.operation->kind != OperationKind::none) call.operation = request.operation;
     if (request.index != 0) call.index = request.index;
     if (request.revision != 0) call.revision = request.revision;
     if (!request.error.empty()) call.error = request.error;

@@ -15,10 +15,10 @@ namespace {
 constexpr std::size_t kBatchEvents = 500;
 constexpr TimeNs kBatchNs = 1'000'000'000;  // readers of a long recording expect no event much later
 
-// Events of a history have their texts; only those inside a node have encoded requests in their place.
-const telemetry::Describer kDescriber{[](const telemetry::LogEntry& entry) { return entry.text; },
+// Events in a history already have their operations. Only events inside a node carry encoded requests.
+const telemetry::Describer kDescriber{[](const telemetry::LogEntry& entry) { return *entry.operation; },
                                       [](const telemetry::LogEntry& entry) { return entry.requestId; },
-                                      [](const base::Bytes&) { return std::string(); }};
+                                      [](const base::Bytes&) { return telemetry::Operation(); }};
 
 bool isOfSupervisor(const Event& event) {
     return std::holds_alternative<ProcessChanged>(event.kind) || std::holds_alternative<StreamEnded>(event.kind) ||

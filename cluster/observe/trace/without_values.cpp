@@ -4,6 +4,7 @@
 #include "cluster/observe/trace/without_values.h"
 
 #include "cluster/observe/trace/caption.h"
+#include "cluster/telemetry/operation_codec.h"
 #include "proto/raftarium/telemetry.pb.h"
 
 #include <string_view>
@@ -14,19 +15,52 @@ namespace raftarium::observe {
 
 namespace {
 
-constexpr std::string_view kRemoved = "…";
+template <typename Item>
+void redactValue(Item& item, bool hasValue) {
+    item.value.clear();
+    item.redacted = hasValue;
+}
 
-// A key may hold " = " itself: then a part of it goes, too.
-void strip(std::string& text) {
-    const std::size_t equals = text.find(" = ");
-    if (text.starts_with("put ") && equals != std::string::npos) text.replace(equals + 3, std::string::npos, kRemoved);
+void redactOperation(telemetry::BasicOperation& operation) {
+    redactValue(operation, operation.kind == telemetry::OperationKind::put && !operation.ignoreValue);
+}
+
+telemetry::Operation redacted(telemetry::Operation operation) {
+    redactOperation(operation);
+    if (operation.redacted) {
+        // In an old summary, what looks like a lease can be the end of the value.
+        operation.lease = 0;
+        operation.originalSummary.clear();
+    } else if (!operation.originalSummary.empty()) {
+        // The summary was not fully understood, so any part of it could be a value.
+        operation = {};
+        operation.kind = telemetry::OperationKind::unknown;
+        operation.originalSummary = telemetry::kRedactedText;
+    }
+    if (operation.kind != telemetry::OperationKind::txn) return operation;
+    telemetry::Transaction transaction = *operation.transaction;
+    for (telemetry::Compare& compare : transaction.compares)
+        redactValue(compare, compare.target == telemetry::CompareTarget::value);
+    for (telemetry::BasicOperation& inner : transaction.success) redactOperation(inner);
+    for (telemetry::BasicOperation& inner : transaction.failure) redactOperation(inner);
+    operation.transaction = std::move(transaction);
+    return operation;
+}
+
+// The operation is decoded and encoded again, which also drops any fields that a newer node added to it.
+template <typename Proto>
+void stripOperation(Proto& message) {
+    const telemetry::Operation operation = redacted(*telemetry::decodeOperation(message));
+    message.clear_text();
+    message.clear_operation();
+    telemetry::encodeOperation(operation, message);
 }
 
 void strip(telemetry::v1::Event& event) {
     if (event.has_key_changed()) event.mutable_key_changed()->clear_value();
-    if (event.has_client_request()) strip(*event.mutable_client_request()->mutable_text());
+    if (event.has_client_request()) stripOperation(*event.mutable_client_request());
     if (event.has_log_appended())
-        for (auto& entry : *event.mutable_log_appended()->mutable_entries()) strip(*entry.mutable_text());
+        for (auto& entry : *event.mutable_log_appended()->mutable_entries()) stripOperation(entry);
 }
 
 class Stripping final : public TraceWriter, public CaptionWriter {
@@ -37,7 +71,7 @@ public:
         telemetry::v1::EventBatch stripped = batch;
         for (auto& event : *stripped.mutable_events()) strip(event);
         if (stripped.has_full_state())
-            for (auto& entry : *stripped.mutable_full_state()->mutable_tail()) strip(*entry.mutable_text());
+            for (auto& entry : *stripped.mutable_full_state()->mutable_tail()) stripOperation(entry);
         return m_writer->add(node, stripped);
     }
     base::Status add(const Event& event) override {
@@ -47,7 +81,7 @@ public:
             return m_writer->add(event);
         Event stripped = event;
         auto& put = std::get<ActionTaken>(stripped.kind);
-        put.line = "put " + std::string(kRemoved);
+        put.line = "put " + std::string(telemetry::kRedactedText);
         put.json.clear();
         return m_writer->add(stripped);
     }

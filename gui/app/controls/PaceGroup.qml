@@ -36,7 +36,7 @@ ControlGroup {
         visible: root.session.summary.pace === "classroom"
         text: qsTr("Stagger timeouts")
         checked: true
-        onToggled: checked ? root.session.actions.heal("*", "timers", false) : root.session.actions.delay("*", "timers", 0)
+        onToggled: root.session.actions.staggerTimers(checked)
         Connections {
             target: root.session
             function onPhaseChanged() { apart.checked = true }

@@ -4,13 +4,13 @@
 #include "gui/models/control/actions.h"
 
 #include "cluster/control/action/command_text.h"
+#include "cluster/control/action/timer_actions.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/pair.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/why_not.h"
 #include "gui/models/text/byte_text.h"
-#include "gui/models/text/role_text.h"
 #include "gui/models/text/say.h"
 
 #include <QClipboard>
@@ -218,14 +218,14 @@ control::Action Actions::actionOf(NodeAct act, const QString& name) {
     Q_UNREACHABLE();
 }
 
-QString Actions::whyNot(const control::Action& action, const QString& name, const QString& process) const {
+QString Actions::whyNot(const control::Action& action, const QString& name, NodeProcess::State process) const {
     using observe::ProcessState;
     control::ClusterStatus status = m_roster.status(nullptr);
     status.spec.name = m_clusterName.toStdString();
     status.spec.writesAllowed = m_cluster && m_cluster->writesAllowed();
     for (control::NodeStatus& node : status.nodes)
-        for (const auto state : {ProcessState::stopped, ProcessState::starting, ProcessState::paused})
-            if (node.spec.name == name.toStdString() && process == processWord(state)) node.process = state;
+        if (node.spec.name == name.toStdString() && process != NodeProcess::Running)
+            node.process = static_cast<ProcessState>(process);
     const std::optional<base::Error> reason = control::whyNot(action, status);
     return reason ? gui::say(*reason) : QString();
 }
@@ -261,6 +261,8 @@ void Actions::isolate(const QString& name) {
     others.removeAll(name);
     partition({QVariant(QStringList{name}), QVariant(others)});
 }
+
+void Actions::staggerTimers(bool stagger) { act(control::staggerTimers(stagger)); }
 
 void Actions::delay(const QString& from, const QString& to, int ms) {
     act(control::DelayLink{from.toStdString(), to.toStdString(), ms, 0});

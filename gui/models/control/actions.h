@@ -11,6 +11,7 @@
 #include "cluster/control/controller.h"
 #include "gui/models/cluster_api.h"
 #include "gui/models/control/long_work.h"
+#include "gui/models/node_process.h"
 #include "gui/models/roster.h"
 #include "gui/models/summary.h"
 #include "gui/models/time/player.h"
@@ -68,13 +69,14 @@ public:
     static control::Action actionOf(NodeAct act, const QString& name);
     Q_INVOKABLE void node(NodeAct act, const QString& name) { this->act(actionOf(act, name)); }
     Q_INVOKABLE QString nodeCommand(NodeAct act, const QString& name) const { return lineOf(actionOf(act, name)); }
-    // Why it cannot be tried on a node whose process is in this state ("running", as the stage says it), in a sentence
+    // Why it cannot be tried on a node whose process is in this state, in a sentence
     // that says what to do first; empty if it can be: control/why_not.h decides.
-    Q_INVOKABLE QString whyNot(NodeAct act, const QString& name, const QString& process) const {
+    Q_INVOKABLE QString whyNot(NodeAct act, const QString& name, raftarium::gui::NodeProcess::State process) const {
         return whyNot(actionOf(act, name), name, process);
     }
-    // Of any action; where it is about no node that is there yet, name and process are empty.
-    QString whyNot(const control::Action& action, const QString& name = {}, const QString& process = {}) const;
+    // Of any action; where it is about no node that is there yet, the name is empty.
+    QString whyNot(const control::Action& action, const QString& name = {},
+                   NodeProcess::State process = NodeProcess::Running) const;
     Q_INVOKABLE void addNode(bool learner);
     Q_INVOKABLE void cut(const QString& from, const QString& to, bool bothWays);
     Q_INVOKABLE void heal(const QString& from, const QString& to, bool bothWays);
@@ -84,6 +86,7 @@ public:
     Q_INVOKABLE void isolate(const QString& name);           // it on one side, all others on the other
     Q_INVOKABLE void delay(const QString& from, const QString& to, int ms);
     Q_INVOKABLE void drop(const QString& from, const QString& to, qreal share);
+    Q_INVOKABLE void staggerTimers(bool stagger);
     Q_INVOKABLE void setPace(const QString& preset);  // classroom, paper or etcd
     Q_INVOKABLE void setProtocol(bool preVote, bool checkQuorum);
     Q_INVOKABLE void put(const QString& key, const QString& value);  // as text

@@ -12,7 +12,7 @@ namespace raftarium::gui {
 
 QString roleTitle(observe::Role role);  // "Leader": for people, in their language
 
-// For programs: QML's conditions, the JSON of a screenshot.
+// For programs: the JSON of a screenshot and of the HTML player, and for roles also QML's conditions.
 QString roleWord(observe::Role role);              // "leader"
 QString processWord(observe::ProcessState state);  // "running"
 

@@ -4,6 +4,7 @@
 #include "gui/panels/log/entry_view.h"
 
 #include "cluster/observe/causes/why.h"
+#include "cluster/telemetry/operation_text.h"
 #include "gui/models/text/say.h"
 #include "gui/panels/shared/with_names.h"
 
@@ -87,7 +88,7 @@ EntryView::Shown EntryView::shownAt(const observe::ClusterState& view) const {
         const observe::LogEntry* entry = node.log.find(m_entry->index);
         if (!entry || (m_entry->term != 0 && entry->term != m_entry->term)) continue;
         known = true;
-        shown.text = withNames(QString::fromStdString(entry->text), *m_session->roster());
+        shown.text = withNames(QString::fromStdString(summaryOf(*entry->operation)), *m_session->roster());
         shown.bytes = entry->bytes;
         shown.committed = shown.committed || entry->index <= node.log.commitIndex;
         if (entry->index <= node.log.durableIndex) onDisk.push_back(id);

@@ -3,6 +3,7 @@
 
 #include "gui/panels/log/log_model.h"
 
+#include "cluster/telemetry/operation_text.h"
 #include "gui/panels/shared/with_names.h"
 
 #include <algorithm>
@@ -50,8 +51,9 @@ QVariant LogModel::data(const QModelIndex& index, int role) const {
             return static_cast<double>(row.term);
         case Qt::DisplayRole:
         case TextRole:
-            return entry && m_session ? withNames(QString::fromStdString(entry->text), *m_session->roster())
-                                      : QString();
+            return entry && m_session
+                       ? withNames(QString::fromStdString(summaryOf(*entry->operation)), *m_session->roster())
+                       : QString();
         case BytesRole:
             return entry ? static_cast<double>(entry->bytes) : 0.0;
         case MembersRole:
@@ -112,7 +114,7 @@ void LogModel::frame() {
 
 bool LogModel::fits(const observe::LogEntry& entry) const {
     return m_search.isEmpty() || QString::number(entry.index) == m_search ||
-           QString::fromStdString(entry.text).contains(m_search, Qt::CaseInsensitive);
+           QString::fromStdString(summaryOf(*entry.operation)).contains(m_search, Qt::CaseInsensitive);
 }
 
 LogModel::Row LogModel::rowFor(const observe::LogEntry& entry, const std::vector<const observe::NodeState*>& nodes,

@@ -4,6 +4,7 @@
 // A voter in its group. The mark at its edge says whether its disk has the entry that the group waits for.
 import QtQuick
 import Raftarium.Glyphs
+import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
 
@@ -13,7 +14,7 @@ Item {
     required property voterMark shown
     required property double waitsFor
 
-    readonly property bool down: shown.process === "stopped" || shown.process === "starting"
+    readonly property bool down: shown.process === NodeProcess.Stopped || shown.process === NodeProcess.Starting
     readonly property bool leads: shown.role === "leader" && !down
     readonly property real crown: leads ? width * 0.09 : 0
 

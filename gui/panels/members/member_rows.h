@@ -4,6 +4,8 @@
 // What the Members tab shows, as QML gets it.
 #pragma once
 
+#include "gui/models/node_process.h"
+
 #include <QObject>
 #include <QString>
 #include <QtQml/qqmlregistration.h>
@@ -18,17 +20,18 @@ struct MemberLine {
     Q_PROPERTY(bool learner MEMBER learner CONSTANT)
     Q_PROPERTY(QString countsAs MEMBER countsAs CONSTANT)  // "voter, leads"
     Q_PROPERTY(QString heard MEMBER heard CONSTANT)        // how long ago by the leader, or why not
-    Q_PROPERTY(QString process MEMBER process CONSTANT)    // processWord()
-    Q_PROPERTY(QString version MEMBER version CONSTANT)    // empty: not known; likewise below
-    Q_PROPERTY(QString size MEMBER size CONSTANT)          // of its store
-    Q_PROPERTY(QString index MEMBER index CONSTANT)        // of its newest log entry
+    Q_PROPERTY(raftarium::gui::NodeProcess::State process MEMBER process CONSTANT)
+    Q_PROPERTY(QString version MEMBER version CONSTANT)  // empty: not known; likewise below
+    Q_PROPERTY(QString size MEMBER size CONSTANT)        // of its store
+    Q_PROPERTY(QString index MEMBER index CONSTANT)      // of its newest log entry
     Q_PROPERTY(QString peerUrl MEMBER peerUrl CONSTANT)
     Q_PROPERTY(QString clientUrl MEMBER clientUrl CONSTANT)
 
 public:
     QString name, id;
     bool learner = false;
-    QString countsAs, heard, process, version, size, index, peerUrl, clientUrl;
+    NodeProcess::State process = NodeProcess::Stopped;
+    QString countsAs, heard, version, size, index, peerUrl, clientUrl;
     const QString& key() const { return id; }
     friend bool operator==(const MemberLine&, const MemberLine&) = default;
 };
@@ -39,14 +42,15 @@ struct VoterMark {
     QML_VALUE_TYPE(voterMark)
     Q_PROPERTY(QString name MEMBER name CONSTANT)
     Q_PROPERTY(QString role MEMBER role CONSTANT)  // roleWord()
-    Q_PROPERTY(QString process MEMBER process CONSTANT)
+    Q_PROPERTY(raftarium::gui::NodeProcess::State process MEMBER process CONSTANT)
     Q_PROPERTY(double term MEMBER term CONSTANT)
     Q_PROPERTY(bool known MEMBER known CONSTANT)    // it reports
     Q_PROPERTY(bool has MEMBER has CONSTANT)        // its disk has the entry that is waited for
     Q_PROPERTY(bool leaves MEMBER leaves CONSTANT)  // with the change that is under way
 
 public:
-    QString name, role = QStringLiteral("follower"), process = QStringLiteral("stopped");
+    QString name, role = QStringLiteral("follower");
+    NodeProcess::State process = NodeProcess::Stopped;
     double term = 0;
     bool known = false, has = false, leaves = false;
     friend bool operator==(const VoterMark&, const VoterMark&) = default;

@@ -15,23 +15,23 @@ using Kind = MemberChange::Kind;
 
 QString memberText(const char* text) { return QCoreApplication::translate("Members", text); }
 struct KnownRefusal {
-    const char* says;
+    base::ApiError error;
     const char* reason;
 };
 constexpr KnownRefusal kRefusals[] = {
-    {"in sync with leader",
+    {base::ApiError::learnerNotReady,
      QT_TRANSLATE_NOOP("Members", "The learner has %1 of the leader's %2 entries and needs %3 (90%).")},
-    {"unhealthy cluster",
+    {base::ApiError::unhealthy,
      QT_TRANSLATE_NOOP("Members",
                        "All voters must have been connected for five seconds. Wait, or start the stopped nodes.")},
-    {"not enough started members",
+    {base::ApiError::memberNotEnoughStarted,
      QT_TRANSLATE_NOOP("Members",
                        "Too few voters are running to keep a quorum after this change. Start the others first.")},
-    {"too many learner",
+    {base::ApiError::tooManyLearners,
      QT_TRANSLATE_NOOP("Members", "Only one learner is allowed at a time. Promote or remove it first.")},
-    {"Peer URLs already exists", QT_TRANSLATE_NOOP("Members", "Another member has this peer URL.")},
-    {"can only promote a learner", QT_TRANSLATE_NOOP("Members", "This member is already a voter.")},
-    {"member not found", QT_TRANSLATE_NOOP("Members", "This member is no longer in the cluster.")},
+    {base::ApiError::peerUrlExists, QT_TRANSLATE_NOOP("Members", "Another member has this peer URL.")},
+    {base::ApiError::memberNotLearner, QT_TRANSLATE_NOOP("Members", "This member is already a voter.")},
+    {base::ApiError::memberNotFound, QT_TRANSLATE_NOOP("Members", "This member is no longer in the cluster.")},
 };
 
 }  // namespace
@@ -114,14 +114,16 @@ QString refusalTitle(const control::Action& action) {
     return {};
 }
 
-bool isOfServer(const QString& text) {
-    return text.startsWith(QLatin1String("etcdserver: ")) || text.startsWith(QLatin1String("raft: "));
+bool isOfServer(const base::Error& error) {
+    // The prefixes are part of etcd's API, and they identify errors that ApiError does not list.
+    return base::apiErrorOf(error) != base::ApiError::none || error.text.starts_with("etcdserver: ") ||
+           error.text.starts_with("raft: ");
 }
 
-QString refusalReason(const QString& server, const LearnerProgress& learner) {
+QString refusalReason(base::ApiError error, const LearnerProgress& learner) {
     for (const KnownRefusal& known : kRefusals) {
-        if (!server.contains(QLatin1String(known.says))) continue;
-        if (&known != &kRefusals[0]) return memberText(known.reason);
+        if (known.error != error) continue;
+        if (error != base::ApiError::learnerNotReady) return memberText(known.reason);
         if (learner.learner == 0) return {};
         return memberText(known.reason)
             .arg(QString::number(learner.match), QString::number(learner.last), QString::number(learner.needed));

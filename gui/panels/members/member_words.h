@@ -4,6 +4,7 @@
 // Sentences about changes of members.
 #pragma once
 
+#include "cluster/base/api_error.h"
 #include "cluster/control/action/action.h"
 #include "gui/panels/members/member_rows.h"
 #include "gui/panels/members/membership.h"
@@ -24,9 +25,9 @@ QString countsAs(const observe::ClusterState& state, const MemberChange& change,
 
 // What could not be done: "n6 cannot get a vote yet"; empty for an action that changes no members.
 QString refusalTitle(const control::Action& action);
-// Why, where etcd's text is one that is known; else empty.
-QString refusalReason(const QString& server, const LearnerProgress& learner);
-// A text of the server itself, and not a sentence of this app.
-bool isOfServer(const QString& text);
+// Why, where etcd's error is one that is known; else empty.
+QString refusalReason(base::ApiError error, const LearnerProgress& learner);
+// An error of the server itself, and not a sentence of this app.
+bool isOfServer(const base::Error& error);
 
 }  // namespace raftarium::gui

@@ -20,7 +20,7 @@ VoterMark markOf(const observe::NodeState* node) {
     VoterMark mark;
     if (node == nullptr) return mark;
     mark.role = roleWord(node->role);
-    mark.process = processWord(node->process);
+    mark.process = NodeProcess::of(node->process);
     mark.term = static_cast<double>(node->term);
     mark.known = node->known;
     return mark;
@@ -72,7 +72,7 @@ MemberLine MembersView::lineOf(const observe::Member& member, const LastHeard& h
     line.id = QString::fromStdString(base::hexId(member.id));
     line.learner = hasMember(state.configuration.learners, member.id);
     line.countsAs = countsAs(state, m_now.change, member.id);
-    line.process = processWord(node ? node->process : ProcessState::stopped);
+    line.process = NodeProcess::of(node ? node->process : ProcessState::stopped);
     if (!member.peerUrls.empty()) line.peerUrl = QString::fromStdString(member.peerUrls.front());
     if (!member.clientUrls.empty()) line.clientUrl = QString::fromStdString(member.clientUrls.front());
     const auto ago = heard.ago(member.id);
@@ -175,13 +175,15 @@ void MembersView::heardAnswer(const control::Action& action, const Actions::Outc
     if (!outcome) {
         const auto* promoted = std::get_if<control::PromoteNode>(&action);
         const QString text = say(outcome.error());
+        const base::ApiError error = base::apiErrorOf(outcome.error());
+        const bool ofServer = isOfServer(outcome.error());
         // Asked for too early by a moment: the wait goes on.
         if (promoted && m_promotion.learner().toStdString() == promoted->node &&
-            text.contains(QLatin1String("in sync")))
+            error == base::ApiError::learnerNotReady)
             return;
         if (promoted) m_promotion.cancel();
         const LearnerProgress learner = learnerProgress(session()->history().live());
-        m_refusal = {title, isOfServer(text) ? refusalReason(text, learner) : text, isOfServer(text) ? text : QString(),
+        m_refusal = {title, ofServer ? refusalReason(error, learner) : text, ofServer ? text : QString(),
                      promoted != nullptr && learner.learner != 0};
     }
     emit changed();

@@ -3,10 +3,7 @@
 
 #include "gui/panels/members/membership.h"
 
-#include "cluster/base/coding.h"
-
 #include <algorithm>
-#include <string_view>
 #include <utility>
 
 namespace raftarium::gui {
@@ -18,24 +15,31 @@ using observe::NodeId;
 using observe::NodeState;
 using Kind = MemberChange::Kind;
 
-struct MemberVerb {
-    std::string_view begin;
-    Kind kind;
-};
-// As the node describes such an entry (wire/request_text.cpp). "add learner" begins like "add".
-constexpr MemberVerb kMemberVerbs[] = {{"add learner ", Kind::addLearner},
-                                       {"add ", Kind::add},
-                                       {"promote ", Kind::promote},
-                                       {"remove ", Kind::remove},
-                                       {"update ", Kind::update}};
+Kind memberChangeKind(telemetry::OperationKind kind) {
+    switch (kind) {
+        case telemetry::OperationKind::addMember:
+            return Kind::add;
+        case telemetry::OperationKind::addLearner:
+            return Kind::addLearner;
+        case telemetry::OperationKind::promoteMember:
+            return Kind::promote;
+        case telemetry::OperationKind::removeMember:
+            return Kind::remove;
+        case telemetry::OperationKind::updateMember:
+            return Kind::update;
+        default:
+            return Kind::none;
+    }
+}
 
-// A member by its name, or by its id in hex; 0 if neither.
-NodeId memberCalled(const ClusterState& state, std::string_view word) {
+// Old recordings can identify the member only by its name.
+NodeId changedMember(const ClusterState& state, const telemetry::Operation& operation) {
+    if (operation.name.empty() || state.node(operation.member) != nullptr) return operation.member;
     for (const observe::Member& member : state.configuration.members)
-        if (member.name == word) return member.id;
+        if (member.name == operation.name) return member.id;
     for (const auto& [id, node] : state.nodes)
-        if (node.name == word) return id;
-    return base::parseHexId(word).value_or(0);
+        if (node.name == operation.name) return id;
+    return operation.member;
 }
 
 // The newest change of members in the leader's log that is not applied yet.
@@ -84,18 +88,14 @@ MemberChange memberChange(const ClusterState& state) {
         change.groups.push_back(groupOf(state, leader, now.voters, change.index));
         return change;
     }
-    const auto verb = std::find_if(std::begin(kMemberVerbs), std::end(kMemberVerbs), [&](const MemberVerb& one) {
-        return pending != nullptr && std::string_view(pending->text).starts_with(one.begin);
-    });
-    if (verb == std::end(kMemberVerbs)) {
+    if (pending != nullptr) change.kind = memberChangeKind(pending->operation->kind);
+    if (pending == nullptr || change.kind == Kind::none) {
         change.groups.push_back(groupOf(state, leader, now.voters, 0));
         return change;
     }
-    const std::string_view rest = std::string_view(pending->text).substr(verb->begin.size());
-    change.kind = verb->kind;
     change.index = pending->index;
     change.committed = leader->log.commitIndex >= pending->index;
-    change.member = memberCalled(state, rest.substr(0, rest.find(' ')));
+    change.member = changedMember(state, *pending->operation);
     change.groups.push_back(groupOf(state, leader, now.voters, change.index));
     std::vector<NodeId> next = now.voters;
     if (change.kind == Kind::remove) std::erase(next, change.member);

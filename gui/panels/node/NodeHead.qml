@@ -15,7 +15,7 @@ Item {
     required property Session session
     required property NodeView view
     readonly property bool silent: !view.known && view.term === 0  // it has never reported anything, as real etcd does not
-    readonly property bool down: view.process === "stopped" || view.process === "starting"
+    readonly property bool down: view.process === NodeProcess.Stopped || view.process === NodeProcess.Starting
 
     implicitHeight: Math.max(sign.height, words.height)
 

@@ -79,7 +79,7 @@ NodeView::Shown NodeView::shownOf(const observe::NodeState& node) const {
     Shown out;
     out.known = node.known;
     out.role = roleWord(node.role);
-    out.process = processWord(node.process);
+    out.process = NodeProcess::of(node.process);
     out.processText = QString::fromStdString(node.processText);
     out.term = static_cast<double>(node.term);
     out.roleLine = gui::roleLine(node);

@@ -4,6 +4,7 @@
 // The selected node at the playhead, as the panels show it.
 #pragma once
 
+#include "gui/models/node_process.h"
 #include "gui/panels/node/last_heard.h"
 #include "gui/panels/shared/playhead_follower.h"
 
@@ -22,7 +23,7 @@ class NodeView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(QString peerUrl READ peerUrl NOTIFY changed)  // by which the cluster knows it
     Q_PROPERTY(bool known READ known NOTIFY changed)         // it reports; else the rest is its last known state
     Q_PROPERTY(QString role READ role NOTIFY changed)        // "leader", see gui/models/text/role_text.h
-    Q_PROPERTY(QString process READ process NOTIFY changed)  // "running"
+    Q_PROPERTY(raftarium::gui::NodeProcess::State process READ process NOTIFY changed)
     Q_PROPERTY(QString processText READ processText NOTIFY changed)  // how it ended
     Q_PROPERTY(double term READ term NOTIFY changed)
     Q_PROPERTY(QString roleLine READ roleLine NOTIFY changed)  // "Leader of term 4"
@@ -44,7 +45,7 @@ public:
     QString peerUrl() const { return m_now.peerUrl; }
     bool known() const { return m_now.known; }
     QString role() const { return m_now.role; }
-    QString process() const { return m_now.process; }
+    NodeProcess::State process() const { return m_now.process; }
     QString processText() const { return m_now.processText; }
     double term() const { return m_now.term; }
     QString roleLine() const { return m_now.roleLine; }
@@ -66,7 +67,8 @@ protected:
 private:
     struct Shown {
         bool known = false;
-        QString role, process, processText, roleLine, since, peerUrl, progressNote;
+        NodeProcess::State process = NodeProcess::Running;
+        QString role, processText, roleLine, since, peerUrl, progressNote;
         double term = 0;
         QVariantList logSteps, facts, progress;
         QVariantMap following;

@@ -3,6 +3,7 @@
 
 #include "gui/panels/wal/disk_moment.h"
 
+#include "cluster/telemetry/operation_text.h"
 #include "gui/models/text/time_text.h"
 #include "gui/panels/shared/with_names.h"
 
@@ -93,8 +94,9 @@ void DiskMoment::addMemory(const observe::NodeState& node, Shown& shown) const {
             break;
         }
         const observe::LogEntry* entry = log.find(index);
-        const QString text =
-            entry ? withNames(QString::fromStdString(entry->text), *m_session->roster()) : tr("contents not reported");
+        const QString text = entry
+                                 ? withNames(QString::fromStdString(summaryOf(*entry->operation)), *m_session->roster())
+                                 : tr("contents not reported");
         shown.memory << (index <= committed ? tr("entry %1 (%2): in memory only, but other nodes have it")
                                             : tr("entry %1 (%2): in memory only"))
                             .arg(QString::number(index), text);
