@@ -28,7 +28,7 @@ struct PageContent {
     bool hasValues = true;                   // whether the values of keys are included
     std::vector<observe::Caption> captions;  // in time order
     observe::TraceMarks marks;
-    std::string recording;  // the recording's bytes, uncompressed (observe::recordingIn)
+    std::string recording;  // the recording's bytes, uncompressed (observe::createMemoryWriter)
 };
 // If the page is too large, the error gives its size.
 base::Result<std::string> pageOf(const PageContent& content);

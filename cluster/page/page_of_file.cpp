@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/observe/trace/stretch.h"
+#include "cluster/observe/trace/time_range_copy.h"
 #include "cluster/observe/trace/trace_in_memory.h"
 #include "cluster/observe/trace/without_values.h"
 #include "cluster/page/page.h"
@@ -28,8 +28,8 @@ std::string namesOf(const std::vector<observe::Caption>& captions) {
 }
 
 // Returns the time range of the lesson.
-base::Result<observe::Stretch> stretchOf(const std::string& lesson, const std::vector<observe::Caption>& captions) {
-    observe::Stretch stretch;
+base::Result<observe::TimeRange> stretchOf(const std::string& lesson, const std::vector<observe::Caption>& captions) {
+    observe::TimeRange stretch;
     bool found = false;
     for (const observe::Caption& caption : captions) {
         if (caption.lesson == lesson) {
@@ -69,7 +69,7 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
     if (!beginNs) return beginNs.error();
     const auto captions = observe::readCaptions(path);
     if (!captions) return captions.error();
-    observe::Stretch stretch;
+    observe::TimeRange stretch;
     if (!options.lesson.empty()) {
         const auto taken = stretchOf(options.lesson, *captions);
         if (!taken) return taken.error();
@@ -77,7 +77,7 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
     }
     if (options.fromNs > 0) stretch.fromNs = std::max(stretch.fromNs, *beginNs + options.fromNs);
     if (options.toNs > 0) stretch.toNs = std::min(stretch.toNs, *beginNs + options.toNs);
-    stretch.eventsMost = kMaxPageEvents;
+    stretch.maxEvents = kMaxPageEvents;
 
     const auto reader = observe::TraceReader::open(path);
     if (!reader) return reader.error();
@@ -86,9 +86,9 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
         return !caption.lesson.empty() && caption.atNs >= stretch.fromNs && caption.atNs <= stretch.toNs;
     });
     content.hasValues = options.values.value_or(isLesson);
-    auto writer = observe::recordingIn(content.recording, (*reader)->head());
+    auto writer = observe::createMemoryWriter(content.recording, (*reader)->head());
     if (!content.hasValues) writer = observe::withoutValues(std::move(writer));
-    const auto copied = observe::copyStretch(**reader, *captions, stretch, std::move(writer));
+    const auto copied = observe::copyTimeRange(**reader, *captions, stretch, std::move(writer));
     if (!copied) return copied.error();
     if (copied->events == 0)
         return base::sayError(base::Errc::outOfRange,

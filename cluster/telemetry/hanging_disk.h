@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A disk that hangs: no sync ends before the fault is taken away. It is told as a delay that is too long to wait for.
+// This header defines how telemetry represents a frozen disk, on which no fsync completes until the fault is removed.
+// The fault is reported as a delay that is too long to wait for.
 #pragma once
 
 #include "cluster/telemetry/parts.h"

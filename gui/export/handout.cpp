@@ -121,7 +121,7 @@ void Handout::copyOn() {
     m_copy.reset();
     if (!m_forPage) {
         m_forPage = true;
-        return begin(observe::recordingIn(m_recording, {m_session->clusterName().toStdString()}));
+        return begin(observe::createMemoryWriter(m_recording, {m_session->clusterName().toStdString()}));
     }
     if (auto written = writePage(); !written) return end(written);
     takeMoments();

@@ -3,7 +3,7 @@
 
 #include "gui/glyphs/entry_cell.h"
 
-#include "gui/glyphs/term_look.h"
+#include "gui/glyphs/term_color.h"
 
 #include <algorithm>
 
@@ -39,12 +39,13 @@ void drawEntry(ShapeList& shapes, const EntryLook& entry, const QRectF& rect, co
                     palette.strongLine);
         return;
     }
-    const QColor fill = withAlpha(termBody(palette, entry.term), strength);
+    const QColor fill = withAlpha(termBodyColor(palette, entry.term), strength);
     const QColor edge = withAlpha(palette.termEdge(entry.term), strength);
     const qreal line = std::max(1.5, size * 0.08);
     if (entry.state == EntryState::committed) {
         shapes.roundRect(rect, radius, fill);
-        if (palette.termEdge(entry.term) != termBody(palette, entry.term)) shapes.roundFrame(rect, radius, 1.2, edge);
+        if (palette.termEdge(entry.term) != termBodyColor(palette, entry.term))
+            shapes.roundFrame(rect, radius, 1.2, edge);
     } else {
         shapes.roundFrame(rect, radius, line, edge);
         const QRectF inside = rect.adjusted(line + 1.5, line + 1.5, -line - 1.5, -line - 1.5);

@@ -3,7 +3,7 @@
 
 #include "gui/glyphs/node_disc.h"
 
-#include "gui/glyphs/term_look.h"
+#include "gui/glyphs/term_color.h"
 
 #include <algorithm>
 
@@ -65,7 +65,7 @@ void drawNodeDisc(ShapeList& shapes, const NodeState* node, QPointF centre, cons
         shapes.line(at + QPointF(-x, x), at + QPointF(x, -x), 2.6 * u, p.stoppedEdge);
         return;
     }
-    const QColor fill = termBody(p, node->term);
+    const QColor fill = termBodyColor(p, node->term);
     const QColor edge = p.termEdge(node->term);
     const bool hollow = node->role == Role::learner;
     if (!node->known) {  // remembered, not seen

@@ -33,7 +33,7 @@ endforeach()
 file(GLOB DRAWN CONFIGURE_DEPENDS ${ROOT}/gui/stage/draw_*.cpp player/*.cpp standin/*.cpp)
 foreach(name theme/palette theme/shape_list glyphs/entry_cell glyphs/link_lane glyphs/log_marks glyphs/message_glyphs glyphs/message_marks
     glyphs/node_disc models/text/role_text models/text/say models/text/time_text stage/flight_path stage/glide stage/layout_plan
-    stage/layout_search stage/link_state stage/log_window stage/member_line stage/partition_shape stage/shown_calls stage/shown_flight
+    stage/layout_search stage/link_state stage/log_window stage/node_status_text stage/partition_shape stage/shown_calls stage/shown_flight
     stage/stage_frame stage/stage_layout stage/value_cells)
   list(APPEND DRAWN ${ROOT}/gui/${name}.cpp)
 endforeach()

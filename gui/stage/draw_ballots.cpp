@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// While an election goes on: whom each member voted for, as a slip at its disc.
+// During an election, each node's vote is drawn as a ballot next to its disc.
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/stage_frame.h"
 
@@ -31,65 +31,66 @@ Ballot ballotOf(const observe::ClusterState& state, const NodeState& voter) {
     return {};
 }
 
-// Small discs stand close together, and their slips shrink with them.
-int slipLetters(const StageLayout& layout) {
+// Small discs are close together, so their ballots shrink with them.
+int ballotFontSize(const StageLayout& layout) {
     const int least = std::min(layout.text, std::max(12, static_cast<int>(layout.discRadius * 0.34)));
     return std::max(least, static_cast<int>(layout.discRadius * 0.23));
 }
 
-void drawSlip(ShapeList& shapes, const StageFrame& frame, std::size_t place, const Ballot& ballot, qreal aside = 0) {
+void drawBallot(ShapeList& shapes, const StageFrame& frame, std::size_t place, const Ballot& ballot, qreal aside = 0) {
     const Palette& p = *frame.palette;
     const StageLayout& layout = *frame.layout;
-    const int letters = slipLetters(layout);
-    const QRectF slip = slipPlace(layout, place, aside);
+    const int fontSize = ballotFontSize(layout);
+    const QRectF rect = ballotRect(layout, place, aside);
     const QString name = QString::fromStdString(frame.state->nameOf(ballot.candidate));
     const qreal corner = 5 * layout.unit;
     if (ballot.vote == Vote::cast || ballot.vote == Vote::castAgain) {
-        shapes.roundRect(slip, corner, ballot.vote == Vote::cast ? p.grant : p.danger);
-        shapes.text(slip, QCoreApplication::translate("StageModel", "✓ voted for %1").arg(name),
-                    {.color = p.stage, .pixels = letters, .weight = QFont::DemiBold, .shrinks = true, .isData = false});
+        shapes.roundRect(rect, corner, ballot.vote == Vote::cast ? p.grant : p.danger);
+        shapes.text(
+            rect, QCoreApplication::translate("StageModel", "✓ voted for %1").arg(name),
+            {.color = p.stage, .pixels = fontSize, .weight = QFont::DemiBold, .shrinks = true, .isData = false});
         return;
     }
     const bool refused = ballot.vote == Vote::refused;
-    shapes.roundRect(slip, corner, p.stage);
+    shapes.roundRect(rect, corner, p.stage);
     if (refused)
-        shapes.roundFrame(slip, corner, 2 * layout.unit, p.danger);
+        shapes.roundFrame(rect, corner, 2 * layout.unit, p.danger);
     else
-        shapes.dashedFrame(slip, 1.2 * layout.unit, p.stoppedEdge);
-    shapes.text(slip,
+        shapes.dashedFrame(rect, 1.2 * layout.unit, p.stoppedEdge);
+    shapes.text(rect,
                 refused ? QCoreApplication::translate("StageModel", "rejected %1").arg(name)
                         : QCoreApplication::translate("StageModel", "no request yet"),
-                {.color = refused ? p.danger : p.dim, .pixels = letters, .shrinks = true, .isData = false});
+                {.color = refused ? p.danger : p.dim, .pixels = fontSize, .shrinks = true, .isData = false});
 }
 
-constexpr qreal kPairApart = 0.53;  // in widths of a slip: each of two from their common middle
+constexpr qreal kPairOffset = 0.53;  // each ballot's distance from the pair's center, in ballot widths
 
-// How far aside two slips lie, if neither is to cross the picture's edge.
-qreal withinPicture(const StageLayout& layout, std::size_t place, qreal aside) {
+// Adjusts the offset of a pair of ballots so that neither crosses the edge of the stage.
+qreal offsetWithinStage(const StageLayout& layout, std::size_t place, qreal aside) {
     const QRectF pair =
-        slipPlace(layout, place, aside - kPairApart).united(slipPlace(layout, place, aside + kPairApart));
+        ballotRect(layout, place, aside - kPairOffset).united(ballotRect(layout, place, aside + kPairOffset));
     const qreal margin = 4 * layout.unit;
     const qreal over = std::max(0.0, margin - pair.left()) - std::max(0.0, pair.right() + margin - layout.size.width());
-    return aside + over / slipPlace(layout, place).width();
+    return aside + over / ballotRect(layout, place).width();
 }
 
 }  // namespace
 
-QRectF slipPlace(const StageLayout& layout, std::size_t place, qreal aside) {
-    const int letters = slipLetters(layout);
-    const QSizeF size(letters * 7.4, letters * 2.0);
+QRectF ballotRect(const StageLayout& layout, std::size_t place, qreal aside) {
+    const int fontSize = ballotFontSize(layout);
+    const QSizeF size(fontSize * 7.4, fontSize * 2.0);
     const QPointF centre = layout.places[place].centre;
     const qreal below = centre.y() + layout.ringRadius + 6 * layout.unit;
-    // Where there is no room under the ring, it lies on the disc's lower edge.
+    // If there is no room below the ring, the ballot overlaps the disc's lower edge.
     const qreal lowest = (layout.legend.height() > 0 ? layout.legend.top() : layout.size.height()) - size.height();
     return {QPointF(centre.x() + size.width() * (aside - 0.5), std::min(below, lowest - 2 * layout.unit)), size};
 }
 
-QRectF wordsPlace(const StageLayout& layout, std::size_t place, const StageLooks& looks) {
+QRectF nodeLabelRect(const StageLayout& layout, std::size_t place, const StageLooks& looks) {
     const NodePlace& own = layout.places[place];
     QRectF words = own.words;
     if (!looks.ballots || words.isNull() || own.strip.isNull()) return words;
-    if (words.bottom() < own.centre.y() - layout.ringRadius || words.intersects(slipPlace(layout, place)))
+    if (words.bottom() < own.centre.y() - layout.ringRadius || words.intersects(ballotRect(layout, place)))
         words.translate(0, own.strip.bottom() - words.bottom());
     return words;
 }
@@ -100,13 +101,13 @@ void drawBallots(ShapeList& shapes, const StageFrame& frame) {
         const auto& voters = frame.state->configuration.voters;
         if (isDown(node) || !node->known || std::find(voters.begin(), voters.end(), node->id) == voters.end()) continue;
         if (const auto first = frame.firstVotes.find(node->id); first != frame.firstVotes.end()) {
-            // Both lie away from the middle, where the neighbour's is.
+            // Both ballots shift away from the center to make room for the neighbor's ballot.
             const qreal fromMiddle = frame.layout->places[place].centre.x() - frame.layout->places.front().centre.x();
-            const qreal away = withinPicture(*frame.layout, place, std::clamp(fromMiddle, -0.3, 0.3));
-            drawSlip(shapes, frame, place, {Vote::cast, first->second}, away - kPairApart);
-            drawSlip(shapes, frame, place, {Vote::castAgain, node->votedFor}, away + kPairApart);
+            const qreal away = offsetWithinStage(*frame.layout, place, std::clamp(fromMiddle, -0.3, 0.3));
+            drawBallot(shapes, frame, place, {Vote::cast, first->second}, away - kPairOffset);
+            drawBallot(shapes, frame, place, {Vote::castAgain, node->votedFor}, away + kPairOffset);
         } else {
-            drawSlip(shapes, frame, place, ballotOf(*frame.state, *node));
+            drawBallot(shapes, frame, place, ballotOf(*frame.state, *node));
         }
     }
 }

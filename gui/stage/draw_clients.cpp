@@ -61,7 +61,7 @@ void drawWords(ShapeList& shapes, const StageFrame& frame, std::size_t place, co
     if (at.clientWords.width() <= 0) return;
     const Qt::AlignmentFlag side = at.clientWords.x() < at.client.x() ? Qt::AlignRight : Qt::AlignLeft;
     const QRectF line(at.clientWords.topLeft(), QSizeF(at.clientWords.width(), at.clientWords.height() / 2));
-    const QString value = frame.looks.values ? valueWords(*call.operation) : QString();
+    const QString value = frame.looks.values ? valueLabel(*call.operation) : QString();
     shapes.text(line,
                 value.isEmpty() ? QString::fromStdString(summaryOf(*call.operation))
                                 : QCoreApplication::translate("StageModel", "write %1").arg(value),

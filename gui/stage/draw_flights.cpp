@@ -4,7 +4,7 @@
 // Messages on their way. Nothing here remembers a frame: position, trail and end follow from the times of the message
 // and the playhead.
 #include "gui/glyphs/message_marks.h"
-#include "gui/glyphs/term_look.h"
+#include "gui/glyphs/term_color.h"
 #include "gui/stage/shown_flight.h"
 #include "gui/stage/stage_frame.h"
 
@@ -42,7 +42,7 @@ void drawBeads(ShapeList& shapes, const StageFrame& frame, const ShownFlight& sh
     const qreal r = frame.layout->messageRadius;
     const QPointF way = shown.path.from - shown.path.to;
     const QPointF back = way / std::max(0.001, std::hypot(way.x(), way.y()));
-    const QColor color = termBody(*frame.palette, message.lastEntryTerm);
+    const QColor color = termBodyColor(*frame.palette, message.lastEntryTerm);
     const QColor edge = frame.palette->termEdge(message.lastEntryTerm);
     if (message.entryCount > 5) {
         const QPointF at = shown.at + back * (r * 2.5);
@@ -98,7 +98,7 @@ void drawCapsule(ShapeList& shapes, const StageFrame& frame, const ShownFlight& 
     if (!waits && !frame.reducedMotion)
         drawTrail(shapes, shown.path, std::max(0.0, shown.instant.share - 1.6 * kTrailShare), shown.instant.share,
                   high * 0.7, withAlpha(p.termEdge(term), 0.4F));
-    shapes.roundRect(place, high / 2, waits ? p.stage : termBody(p, term));
+    shapes.roundRect(place, high / 2, waits ? p.stage : termBodyColor(p, term));
     shapes.roundFrame(place, high / 2, 2 * frame.layout->unit, waits ? p.stoppedEdge : p.termEdge(term));
     shapes.text(place.adjusted(high * 0.25, 0, -high * 0.25, 0), said,
                 {.color = waits ? p.text : p.termText(term), .pixels = letters, .weight = QFont::DemiBold});

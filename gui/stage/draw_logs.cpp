@@ -81,7 +81,7 @@ void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, c
             shapes.roundFrame(rect.adjusted(-3, -3, 3, 3), 8, 2 * frame.layout->unit, p.accent);
         if (look.state == EntryState::missing) continue;
         const observe::LogEntry* entry = node.log.find(last);
-        QString said = cell.folded ? QStringLiteral("…") : entry ? valueWords(*entry->operation) : QString();
+        QString said = cell.folded ? QStringLiteral("…") : entry ? valueLabel(*entry->operation) : QString();
         // Another member has a write at this index.
         if (entry && said.isEmpty()) said = QCoreApplication::translate("StageModel", "term %1").arg(entry->term);
         const bool filled = isFilled(look.state) && !down;

@@ -21,10 +21,11 @@ std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Co
     if (!node.known || node.process != observe::ProcessState::running) return std::nullopt;
     const observe::Configuration& configuration = node.configuration.voters.empty() ? ofCluster : node.configuration;
     if (configuration.voters.empty()) return std::nullopt;
-    const bool asks = (node.role == observe::Role::candidate || node.role == observe::Role::preCandidate) && node.tally;
-    if (!asks && (node.role != observe::Role::leader || node.log.lastIndex == 0)) return std::nullopt;
+    const bool campaigning =
+        (node.role == observe::Role::candidate || node.role == observe::Role::preCandidate) && node.tally;
+    if (!campaigning && (node.role != observe::Role::leader || node.log.lastIndex == 0)) return std::nullopt;
     const auto agrees = [&](observe::NodeId voter) {
-        if (asks) return std::count(node.tally->granted.begin(), node.tally->granted.end(), voter) > 0;
+        if (campaigning) return std::count(node.tally->granted.begin(), node.tally->granted.end(), voter) > 0;
         if (voter == node.id) return node.log.durableIndex >= node.log.lastIndex;
         return std::any_of(node.progress.begin(), node.progress.end(), [&](const observe::Progress& progress) {
             return progress.peer == voter && progress.match >= node.log.lastIndex;

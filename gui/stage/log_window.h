@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Which part of the logs stands beside the nodes, and how many agree.
+// These functions choose the log entries that the stage shows next to the nodes, and count progress toward a quorum.
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
@@ -11,20 +11,20 @@
 
 namespace raftarium::gui {
 
-// The log cells that are visible: the same indexes at every node. They move on by half a strip at a time, so that new
-// entries are seen to fill free places.
+// The visible log cells have the same indexes at every node. The window advances by half its width at a time, so new
+// entries visibly fill empty cells.
 struct LogWindow {
     std::uint64_t first = 1;
-    std::uint64_t highest = 0;  // any node's last index
+    std::uint64_t highest = 0;  // the highest last index of all nodes
 };
 LogWindow logWindow(const observe::ClusterState& state, int columns);
 
-// Who agrees so far: with a leader, that its newest entry is on disk; with a candidate, that it leads.
+// For a leader, this counts the voters that have its newest entry on disk. For a candidate, it counts the votes.
 struct Quorum {
     int agreed = 0, voters = 0, needed = 0;
 };
-// Among the voters that the node itself knows, where it tells them. In a joint configuration: among the old ones,
-// once the new ones agree.
+// Uses the node's own configuration if it has reported one. In a joint configuration, the count switches to the old
+// voters once the new voters have a quorum.
 std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Configuration& ofCluster);
 
 }  // namespace raftarium::gui

@@ -14,10 +14,10 @@ namespace raftarium::gui {
 namespace {
 
 constexpr std::size_t kFlightsComfortable = 600;
-constexpr observe::TimeNs kLookBackMostNs = 1'800'000'000;
-constexpr observe::TimeNs kLookBackLeastNs = 20'000'000;
+constexpr observe::TimeNs kLookBackMaxNs = 1'800'000'000;
+constexpr observe::TimeNs kLookBackMinNs = 20'000'000;
 
-// How long a message takes that arrives, as a rule: the middle of those seen.
+// Returns the median latency of the delivered messages, or `before` if there are too few.
 observe::TimeNs typicalFlight(const std::vector<observe::Flight>& flights, observe::TimeNs before) {
     std::vector<observe::TimeNs> times;
     for (const observe::Flight& flight : flights)
@@ -62,7 +62,7 @@ const observe::Transfer* StageFrame::transferOf(const observe::Message& message)
 
 void StageFrame::takeFlights(const observe::History& history) {
     flights = history.flights(now - lookBackNs, now);
-    // A schedule begins by dropping the last heartbeats, which is none of its steps.
+    // A schedule first drops the remaining heartbeats. That is not one of its steps, so they are hidden.
     if (looks.scripted)
         std::erase_if(flights, [](const observe::Flight& one) {
             return one.dropReason == observe::DropReason::byHand &&
@@ -70,11 +70,11 @@ void StageFrame::takeFlights(const observe::History& history) {
                     one.message.kind == observe::MessageKind::heartbeatAck);
         });
     lineUpHeld();
-    // Under load ends are shown for a shorter while, so that a frame's work stays bounded.
+    // Under load, finished messages disappear sooner, which bounds the work per frame.
     if (flights.size() > kFlightsComfortable)
-        lookBackNs = std::max(kLookBackLeastNs, lookBackNs / 2);
+        lookBackNs = std::max(kLookBackMinNs, lookBackNs / 2);
     else if (flights.size() < kFlightsComfortable / 4)
-        lookBackNs = std::min(kLookBackMostNs, lookBackNs * 2);
+        lookBackNs = std::min(kLookBackMaxNs, lookBackNs * 2);
     typicalFlightNs = typicalFlight(flights, typicalFlightNs);
 }
 

@@ -83,9 +83,9 @@ struct StageFrame {
 std::vector<QRectF> transferPlaces(const StageFrame& frame);
 
 // Where a member's ballot lies. `aside`: by how much of its width it stands right of the middle.
-QRectF slipPlace(const StageLayout& layout, std::size_t place, qreal aside = 0);
+QRectF ballotRect(const StageLayout& layout, std::size_t place, qreal aside = 0);
 // Where its role is written: while ballots take the place of the logs, near its disc and clear of its ballot.
-QRectF wordsPlace(const StageLayout& layout, std::size_t place, const StageLooks& looks);
+QRectF nodeLabelRect(const StageLayout& layout, std::size_t place, const StageLooks& looks);
 
 // From back to front; what changes with every frame stands apart from what does not.
 void drawLinks(ShapeList& shapes, const StageFrame& frame);

@@ -5,7 +5,7 @@
 
 #include "gui/glyphs/node_disc.h"
 #include "gui/models/text/role_text.h"
-#include "gui/stage/member_line.h"
+#include "gui/stage/node_status_text.h"
 
 #include <algorithm>
 
@@ -117,7 +117,7 @@ void StageModel::refresh(const Session& session, const StageLayout& layout, cons
         Row row;
         row.name = ref.name;
         row.centre = place.centre;
-        row.words = wordsPlace(layout, i, looks);
+        row.words = nodeLabelRect(layout, i, looks);
         const auto found = state.nodes.find(ref.id);
         if (found == state.nodes.end()) {
             row.dim = true;
@@ -132,7 +132,7 @@ void StageModel::refresh(const Session& session, const StageLayout& layout, cons
             row.termText = looks.discValue ? valueOf(node.log)
                            : node.term > 0 ? tr("term %1").arg(node.term)
                                            : QString();
-            row.line = lineOf(node, state, layout.detail == NodeDetail::full && !looks.values);
+            row.line = nodeStatusText(node, state, layout.detail == NodeDetail::full && !looks.values);
             if (looks.sheet && node.role == Role::follower && !row.dim) row.line.clear();
             if (node.process == ProcessState::stopped)
                 row.reason = node.exitSignal != 0 ? tr("terminated by signal %1").arg(node.exitSignal)

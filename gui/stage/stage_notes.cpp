@@ -112,7 +112,7 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
         for (const QPointF& point : wall) taken.emplace_back(point.x() - r, point.y() - r, 2 * r, 2 * r);
     for (const QRectF& place : transferPlaces(frame)) taken.push_back(place);
     for (std::size_t place = 0; m_ballots && place < frame.ids.size(); ++place)
-        taken.push_back(slipPlace(*frame.layout, place));
+        taken.push_back(ballotRect(*frame.layout, place));
     for (const Note& note : notes)
         if (note.spot) taken.emplace_back(note.near.x() - r, note.near.y() - r, 2 * r, 2 * r);
     for (const Note& note : notes) {

@@ -13,10 +13,10 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr std::size_t kLookedAt = 200;        // entries back; older writes are folded in any case
-constexpr qreal kWide = 1.9, kNarrow = 0.66;  // of a cell's height
+constexpr std::size_t kEntriesScanned = 200;  // older writes are always folded
+constexpr qreal kWide = 1.9, kNarrow = 0.66;  // as multiples of the cell height
 
-// Some members lack an entry, or have another one there: it is a write if any of them says so.
+// Nodes can lack the entry or have a different one at this index. It counts as a write if any node has a write there.
 bool isWrite(const observe::ClusterState& state, std::uint64_t index) {
     return std::any_of(state.nodes.begin(), state.nodes.end(), [index](const auto& node) {
         const observe::LogEntry* entry = node.second.left ? nullptr : node.second.log.find(index);
@@ -28,7 +28,7 @@ bool isWrite(const observe::ClusterState& state, std::uint64_t index) {
 
 }  // namespace
 
-QString valueWords(const telemetry::Operation& operation) {
+QString valueLabel(const telemetry::Operation& operation) {
     switch (operation.kind) {
         case telemetry::OperationKind::put:
             return QString::fromStdString(assignmentText(operation));
@@ -44,12 +44,12 @@ QString valueWords(const telemetry::Operation& operation) {
 
 QString valueOf(const observe::LogView& log) {
     const std::uint64_t last = std::min(log.appliedIndex, log.lastIndex);
-    for (std::uint64_t index = last; index > 0 && last - index < kLookedAt; --index) {
+    for (std::uint64_t index = last; index > 0 && last - index < kEntriesScanned; --index) {
         const observe::LogEntry* entry = log.find(index);
         if (!entry) break;
         // The log does not show which branch of a transaction ran.
         if (entry->operation->kind == telemetry::OperationKind::txn) break;
-        if (QString said = valueWords(*entry->operation); !said.isEmpty()) return said;
+        if (QString label = valueLabel(*entry->operation); !label.isEmpty()) return label;
     }
     return {};
 }
@@ -59,7 +59,7 @@ QString valueOf(const observe::ClusterState& state, const observe::Message& mess
     const observe::NodeState* sender = state.node(message.from);
     for (std::uint64_t index = message.firstEntry + message.entryCount; sender && index-- > message.firstEntry;)
         if (const observe::LogEntry* entry = sender->log.find(index))
-            if (QString said = valueWords(*entry->operation); !said.isEmpty()) return said;
+            if (QString label = valueLabel(*entry->operation); !label.isEmpty()) return label;
     return {};
 }
 
@@ -70,11 +70,11 @@ std::vector<ValueCell> valueCells(const observe::ClusterState& state, const Stag
     if (highest == 0 || layout.columns == 0) return {};
     const qreal room = layout.columns * (layout.cell + layout.cellGap) - layout.cellGap;
     const qreal wide = layout.cell * kWide, narrow = layout.cell * kNarrow, gap = layout.cellGap;
-    // From the newest back, until only the cell for all that is older has room.
+    // Work backward from the newest entry until there is only room for one folded cell with all older entries.
     std::vector<ValueCell> cells;
     qreal used = 0;
     std::uint64_t index = highest;
-    for (; index > 0 && highest - index < kLookedAt; --index) {
+    for (; index > 0 && highest - index < kEntriesScanned; --index) {
         if (isWrite(state, index)) {
             const qreal rest = index > 1 ? narrow + gap : 0;
             if (used + wide + rest > room) break;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The logs for somebody who learns: a cell for each write, which says its value, the same places at all nodes. What the
-// cluster wrote for itself is folded into narrow cells, "…"; so are old writes for which there is no room.
+// These functions lay out the simplified log that beginners see. Each write gets a cell that shows its value, at the
+// same position on every node. The cluster's own entries, and old writes that do not fit, fold into narrow "…" cells.
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
@@ -18,18 +18,18 @@ namespace raftarium::gui {
 
 struct ValueCell {
     std::uint64_t first = 0, last = 0;  // indexes
-    qreal left = 0, width = 0;          // in the strip of a node
+    qreal left = 0, width = 0;          // within a node's log strip
     bool folded = false;
-    qreal unused = 0;  // of the strip: left of their disc the cells stand so much nearer to it
+    qreal unused = 0;  // spare width; a strip to the left of its node shifts by this much toward the node
 };
 std::vector<ValueCell> valueCells(const observe::ClusterState& state, const StageLayout& layout);
 QRectF placeOf(const ValueCell& cell, const StageLayout& layout, std::size_t place);
 
-// "x = 8", of the entry's "put x = 8"; empty for what no client wrote.
-QString valueWords(const telemetry::Operation& operation);
-// What a node's store says: the last write that it has applied, as far as its log tells; empty: none.
+// Returns "x = 8" for a put, or an empty string if the operation is not a write to keys.
+QString valueLabel(const telemetry::Operation& operation);
+// Returns the label of the last write that the node has applied, or an empty string if its log does not show one.
 QString valueOf(const observe::LogView& log);
-// What a message carries, from its sender's log.
+// Returns the label of the last write in an append message, looked up in the sender's log.
 QString valueOf(const observe::ClusterState& state, const observe::Message& message);
 
 }  // namespace raftarium::gui

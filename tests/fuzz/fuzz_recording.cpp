@@ -83,7 +83,7 @@ std::string compressedSeed() {
 
 std::vector<std::string> fuzz::seeds() {
     std::vector<std::string> out(12);
-    for (std::size_t i = 0; i < out.size(); ++i) writeEvents(*recordingIn(out[i], {"demo", 1, 1}), i + 1);
+    for (std::size_t i = 0; i < out.size(); ++i) writeEvents(*createMemoryWriter(out[i], {"demo", 1, 1}), i + 1);
     out.push_back(compressedSeed());
     return out;
 }

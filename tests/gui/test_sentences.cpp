@@ -69,10 +69,10 @@ private slots:
     }
 
     void valuesInPlaceOfTerms() {
-        QCOMPARE(valueWords(telemetry::parseOldSummary("put x = 8")), QStringLiteral("x = 8"));
-        QCOMPARE(valueWords(telemetry::parseOldSummary("put x = 8 lease 1a2b")), QStringLiteral("x = 8"));
+        QCOMPARE(valueLabel(telemetry::parseOldSummary("put x = 8")), QStringLiteral("x = 8"));
+        QCOMPARE(valueLabel(telemetry::parseOldSummary("put x = 8 lease 1a2b")), QStringLiteral("x = 8"));
         for (const char* own : {"noop", "publish n1", "cluster version 3.4.0", ""})
-            QVERIFY(valueWords(telemetry::parseOldSummary(own)).isEmpty());
+            QVERIFY(valueLabel(telemetry::parseOldSummary(own)).isEmpty());
         const StageLayout layout = layOut({1200, 640}, 3, {1, 15, {0, 0}, 0, true});
         observe::ClusterState state;
         write(state, {"noop", "publish n1", "cluster version 3.4.0"});

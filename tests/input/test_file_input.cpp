@@ -64,7 +64,7 @@ private slots:
 
     void zeroedTailReadsLikeATruncatedFile() {
         std::string whole;
-        const auto writer = observe::recordingIn(whole, {"demo", 1, 1});
+        const auto writer = observe::createMemoryWriter(whole, {"demo", 1, 1});
         QVERIFY(writer->flush().ok());
         const std::size_t headerEnd = whole.size();
         for (int i = 1; i <= 3; ++i) QVERIFY(writer->addMark(i, "mark").ok());

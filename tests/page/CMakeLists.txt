@@ -3,7 +3,7 @@ set(PAGE ${PROJECT_SOURCE_DIR}/gui/page)
 add_executable(answer_states answer_states.cpp ${PAGE}/player/answers.cpp ${PAGE}/player/json.cpp ${PAGE}/player/session.cpp
   ${PAGE}/standin/qt_text.cpp ${PROJECT_SOURCE_DIR}/gui/glyphs/node_disc.cpp ${PROJECT_SOURCE_DIR}/gui/models/text/role_text.cpp
   ${PROJECT_SOURCE_DIR}/gui/models/text/say.cpp ${PROJECT_SOURCE_DIR}/gui/models/text/time_text.cpp
-  ${PROJECT_SOURCE_DIR}/gui/stage/member_line.cpp ${PROJECT_SOURCE_DIR}/gui/theme/palette.cpp ${PROJECT_SOURCE_DIR}/gui/theme/shape_list.cpp)
+  ${PROJECT_SOURCE_DIR}/gui/stage/node_status_text.cpp ${PROJECT_SOURCE_DIR}/gui/theme/palette.cpp ${PROJECT_SOURCE_DIR}/gui/theme/shape_list.cpp)
 set_target_properties(answer_states PROPERTIES UNITY_BUILD_BATCH_SIZE 0 RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 target_include_directories(answer_states BEFORE PRIVATE ${PAGE}/standin)
 target_link_libraries(answer_states PRIVATE raftarium_observe)

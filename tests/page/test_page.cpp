@@ -4,7 +4,7 @@
 // These tests check the contents of an exported HTML page, and that a browser shows the same states as native code.
 #include "cluster/observe/history.h"
 #include "cluster/observe/trace/event_writer.h"
-#include "cluster/observe/trace/stretch.h"
+#include "cluster/observe/trace/time_range_copy.h"
 #include "cluster/observe/trace/trace_in_memory.h"
 #include "cluster/page/page.h"
 #include "tests/observe/synthetic_cluster.h"
@@ -112,8 +112,8 @@ void TestPage::aStretchBeginsWithItsState() {
         auto reader = TraceReader::open(recording());
         QVERIFY(reader.ok());
         std::string bytes;
-        const auto copied =
-            copyStretch(**reader, {}, {.fromNs = fromNs, .toNs = fromNs + 2'000'000'000}, recordingIn(bytes, {"part"}));
+        const auto copied = copyTimeRange(**reader, {}, {.fromNs = fromNs, .toNs = fromNs + 2'000'000'000},
+                                          createMemoryWriter(bytes, {"part"}));
         QVERIFY2(copied.ok(), copied.ok() ? "" : copied.error().text.c_str());
         QVERIFY(save(path("part.raftrace"), bytes));
         auto part = readTrace(path("part.raftrace").toStdString());
@@ -220,7 +220,7 @@ void TestPage::browserMatchesNativeCode() {
 
     std::string bytes;
     auto reader = TraceReader::open(recording());
-    QVERIFY(copyStretch(**reader, {}, {}, recordingIn(bytes, (*reader)->head())).ok());
+    QVERIFY(copyTimeRange(**reader, {}, {}, createMemoryWriter(bytes, (*reader)->head())).ok());
     QVERIFY(save(path("plain.raftrace"), bytes));
     QProcess native;
     native.start(QStringLiteral(RAFTARIUM_ANSWER_STATES), {path("plain.raftrace"), QString::number(m_beginNs)});

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What those who watched were told, as a recording keeps it.
+// A Caption records what a lesson or a teacher told the audience, so that a recording can show it again.
 #pragma once
 
 #include "cluster/base/localized_text.h"
@@ -31,7 +31,7 @@ struct Caption {
 
 class TraceWriter;
 
-// Every writer of trace_file.h takes them.
+// Every writer in trace_file.h implements this interface.
 class CaptionWriter {
 public:
     virtual ~CaptionWriter() = default;
@@ -39,7 +39,7 @@ public:
 };
 base::Status addCaption(TraceWriter& to, const Caption& caption);
 
-// What was said in a recording, without a look at its events, which are most of it.
+// Reads the captions of a recording without decoding its events, which make up most of the file.
 base::Result<std::vector<Caption>> readCaptions(const std::string& path);
 
 }  // namespace raftarium::observe

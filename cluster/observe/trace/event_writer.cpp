@@ -13,7 +13,7 @@ namespace raftarium::observe {
 namespace {
 
 constexpr std::size_t kBatchEvents = 500;
-constexpr TimeNs kBatchNs = 1'000'000'000;  // readers of a long recording expect no event much later
+constexpr TimeNs kBatchNs = 1'000'000'000;  // readers assume that no event is written much later than this
 
 // Events in a history already have their operations. Only events inside a node carry encoded requests.
 const telemetry::Describer kDescriber{[](const telemetry::LogEntry& entry) { return *entry.operation; },

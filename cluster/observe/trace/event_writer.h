@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Puts events into a recording as their nodes reported them: in batches, each of one node.
+// EventWriter writes events to a recording the way nodes report them, in batches that each belong to one node.
 #pragma once
 
 #include "cluster/observe/trace/trace_file.h"
@@ -16,8 +16,8 @@ class EventWriter {
 public:
     explicit EventWriter(std::unique_ptr<TraceWriter> writer) : m_writer(std::move(writer)) {}
 
-    base::Status write(const Event& event);  // in the order of time
-    base::Status finish();                   // writes what waits
+    base::Status write(const Event& event);  // events must be in time order
+    base::Status finish();                   // writes the pending batches
     TraceWriter& recording() { return *m_writer; }
 
 private:
@@ -26,7 +26,7 @@ private:
 
     const std::unique_ptr<TraceWriter> m_writer;
     std::map<NodeId, std::vector<Event>> m_nodes;  // not written yet
-    TimeNs m_batchesNs = 0;                        // when the first of them was
+    TimeNs m_batchesNs = 0;                        // the time of the first pending event
 };
 
 }  // namespace raftarium::observe

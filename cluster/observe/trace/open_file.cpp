@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Recordings that are files. All other code here reads them from wherever their bytes are.
+// These functions open recordings from files. The other code in this folder works with any source of bytes.
 #include "cluster/observe/trace/caption.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "cluster/observe/trace/trace_records.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+// This header turns a cluster state back into events, so that a recording can start in the middle of another one.
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
@@ -9,8 +10,8 @@
 
 namespace raftarium::observe {
 
-// Events just before `at` that lead from nothing to this state, so that a recording can begin in the middle of another.
-// What a member reports with its whole state is there; votes that are being counted and calls of clients are not.
+// Returns events just before `at` that rebuild `state` from nothing. They cover what a node reports in its full state,
+// so vote tallies and client requests in progress are left out.
 std::vector<Event> eventsOf(const ClusterState& state, TimeNs at);
 
 }  // namespace raftarium::observe

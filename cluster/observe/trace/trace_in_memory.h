@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+// This header declares a writer that keeps a recording in memory instead of a file.
 #pragma once
 
 #include "cluster/observe/trace/trace_file.h"
@@ -10,7 +11,7 @@
 
 namespace raftarium::observe {
 
-// Into `out`, which must outlive it; the records are not packed, so that whoever reads them needs no zstd.
-std::unique_ptr<TraceWriter> recordingIn(std::string& out, const TraceHead& head);
+// The writer appends to `out`, which must outlive it. The records are not packed, so readers do not need zstd.
+std::unique_ptr<TraceWriter> createMemoryWriter(std::string& out, const TraceHead& head);
 
 }  // namespace raftarium::observe

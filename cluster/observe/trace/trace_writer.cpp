@@ -165,7 +165,7 @@ base::Status addCaption(TraceWriter& to, const Caption& caption) {
     return writer ? writer->addCaption(caption) : base::Status{};
 }
 
-std::unique_ptr<TraceWriter> recordingIn(std::string& out, const TraceHead& head) {
+std::unique_ptr<TraceWriter> createMemoryWriter(std::string& out, const TraceHead& head) {
     out = beginning(head);
     return std::make_unique<MemoryWriter>(out);
 }

@@ -11,7 +11,7 @@
 #include "gui/models/text/say.h"
 #include "gui/page/player/json.h"
 #include "gui/page/player/session.h"
-#include "gui/stage/member_line.h"
+#include "gui/stage/node_status_text.h"
 
 #include <algorithm>
 #include <iterator>
@@ -102,7 +102,7 @@ std::string Session::described(observe::TimeNs at) {
     std::string out;
     for (const Member& member : members(state)) {
         const observe::NodeState* node = state.node(member.id);
-        if (node) out += member.name + ": " + gui::lineOf(*node, state, false).toStdString() + ". ";
+        if (node) out += member.name + ": " + gui::nodeStatusText(*node, state, false).toStdString() + ". ";
     }
     return out;
 }

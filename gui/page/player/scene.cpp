@@ -8,7 +8,7 @@
 #include "gui/page/player/json.h"
 #include "gui/stage/layout_search.h"
 #include "gui/stage/log_window.h"
-#include "gui/stage/member_line.h"
+#include "gui/stage/node_status_text.h"
 #include "gui/stage/partition_shape.h"
 #include "gui/stage/value_cells.h"
 
@@ -168,11 +168,11 @@ void Scene::drawNames() {
                           QCoreApplication::translate("raftarium::gui::StageModel", "term %1").arg(node->term),
                           {.color = ink, .pixels = small, .weight = QFont::Medium, .shrinks = true});
         }
-        const QRectF words = gui::wordsPlace(m_layout, place, m_frame.looks);
+        const QRectF words = gui::nodeLabelRect(m_layout, place, m_frame.looks);
         if (words.width() <= 0) continue;
-        const QString line =
-            node ? gui::lineOf(*node, *m_frame.state, m_layout.detail == gui::NodeDetail::full && !m_view.values)
-                 : QCoreApplication::translate("raftarium::gui::StageModel", "Not started");
+        const QString line = node ? gui::nodeStatusText(*node, *m_frame.state,
+                                                        m_layout.detail == gui::NodeDetail::full && !m_view.values)
+                                  : QCoreApplication::translate("raftarium::gui::StageModel", "Not started");
         const bool alarmed = node && gui::alarmOf(*m_frame.state, node->id) != observe::AlarmType::none;
         m_shapes.text(words, line,
                       {.color = alarmed && !down ? palette.danger

@@ -13,7 +13,7 @@ Rectangle {
 
     required property Session session
     required property MembersView view
-    readonly property learnerMark learner: view.learner
+    readonly property learnerStatus learner: view.learner
     readonly property bool known: learner.name.length > 0 && learner.last > 0  // there is one, and the leader tells how far it is
     readonly property changeRefusal refusal: view.refusal
     readonly property bool refused: refusal.ofLearner

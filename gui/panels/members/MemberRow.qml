@@ -12,7 +12,7 @@ Item {
 
     required property Session session
     required property MembersView view
-    required property memberLine row
+    required property memberItem row
     required property var places  // of its columns, see TableHead
     signal moveAsked(string name)
     signal removeAsked(string name)

@@ -11,7 +11,7 @@ import Raftarium.Theme
 Item {
     id: root
 
-    required property voterMark shown
+    required property voterItem shown
     required property double waitsFor
 
     readonly property bool down: shown.process === NodeProcess.Stopped || shown.process === NodeProcess.Starting

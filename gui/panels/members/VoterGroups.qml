@@ -45,8 +45,8 @@ Column {
         model: root.view.groups
         Item {
             id: group
-            required property voterGroupLine row
-            readonly property voterGroupLine shown: row
+            required property voterGroupItem row
+            readonly property voterGroupItem shown: row
             readonly property real labels: root.view.groups.count > 1 ? 3.6 * Theme.bodySize : 0
             readonly property real disc: Math.min(44 * Theme.u, (width - labels - figures.width - 2 * Theme.gap) / Math.max(1, shown.members.length) - Theme.gap)
             width: root.width
@@ -72,7 +72,7 @@ Column {
                     Repeater {
                         model: group.shown.members
                         VoterDisc {
-                            required property voterMark modelData
+                            required property voterItem modelData
                             width: group.disc
                             height: width
                             shown: modelData

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the Members tab shows, as QML gets it.
+// These value types carry the contents of the Members tab to QML.
 #pragma once
 
 #include "gui/models/node_process.h"
@@ -12,16 +12,16 @@
 
 namespace raftarium::gui {
 
-struct MemberLine {
+struct MemberItem {
     Q_GADGET
-    QML_VALUE_TYPE(memberLine)
+    QML_VALUE_TYPE(memberItem)
     Q_PROPERTY(QString name MEMBER name CONSTANT)
     Q_PROPERTY(QString id MEMBER id CONSTANT)  // hex, as etcdctl prints it
     Q_PROPERTY(bool learner MEMBER learner CONSTANT)
-    Q_PROPERTY(QString countsAs MEMBER countsAs CONSTANT)  // "voter, leads"
-    Q_PROPERTY(QString heard MEMBER heard CONSTANT)        // how long ago by the leader, or why not
+    Q_PROPERTY(QString countsAs MEMBER countsAs CONSTANT)  // "leader", "voter (leaving)"
+    Q_PROPERTY(QString heard MEMBER heard CONSTANT)        // time since the leader heard from it, or its state
     Q_PROPERTY(raftarium::gui::NodeProcess::State process MEMBER process CONSTANT)
-    Q_PROPERTY(QString version MEMBER version CONSTANT)  // empty: not known; likewise below
+    Q_PROPERTY(QString version MEMBER version CONSTANT)  // empty if unknown, as are the fields below
     Q_PROPERTY(QString size MEMBER size CONSTANT)        // of its store
     Q_PROPERTY(QString index MEMBER index CONSTANT)      // of its newest log entry
     Q_PROPERTY(QString peerUrl MEMBER peerUrl CONSTANT)
@@ -33,52 +33,52 @@ public:
     NodeProcess::State process = NodeProcess::Stopped;
     QString countsAs, heard, version, size, index, peerUrl, clientUrl;
     const QString& key() const { return id; }
-    friend bool operator==(const MemberLine&, const MemberLine&) = default;
+    friend bool operator==(const MemberItem&, const MemberItem&) = default;
 };
 
-// A voter as a disc in its group.
-struct VoterMark {
+// One voter, drawn as a disc in its group.
+struct VoterItem {
     Q_GADGET
-    QML_VALUE_TYPE(voterMark)
+    QML_VALUE_TYPE(voterItem)
     Q_PROPERTY(QString name MEMBER name CONSTANT)
     Q_PROPERTY(QString role MEMBER role CONSTANT)  // roleWord()
     Q_PROPERTY(raftarium::gui::NodeProcess::State process MEMBER process CONSTANT)
     Q_PROPERTY(double term MEMBER term CONSTANT)
-    Q_PROPERTY(bool known MEMBER known CONSTANT)    // it reports
-    Q_PROPERTY(bool has MEMBER has CONSTANT)        // its disk has the entry that is waited for
-    Q_PROPERTY(bool leaves MEMBER leaves CONSTANT)  // with the change that is under way
+    Q_PROPERTY(bool known MEMBER known CONSTANT)    // it sends telemetry
+    Q_PROPERTY(bool has MEMBER has CONSTANT)        // the pending entry is durable on it
+    Q_PROPERTY(bool leaves MEMBER leaves CONSTANT)  // the pending change removes it
 
 public:
     QString name, role = QStringLiteral("follower");
     NodeProcess::State process = NodeProcess::Stopped;
     double term = 0;
     bool known = false, has = false, leaves = false;
-    friend bool operator==(const VoterMark&, const VoterMark&) = default;
+    friend bool operator==(const VoterItem&, const VoterItem&) = default;
 };
 
-struct VoterGroupLine {
+struct VoterGroupItem {
     Q_GADGET
-    QML_VALUE_TYPE(voterGroupLine)
+    QML_VALUE_TYPE(voterGroupItem)
     Q_PROPERTY(QString label MEMBER label CONSTANT)
     Q_PROPERTY(QString text MEMBER text CONSTANT)  // "has 2, needs 3"
     Q_PROPERTY(bool enough MEMBER enough CONSTANT)
     Q_PROPERTY(bool decides MEMBER decides CONSTANT)
-    Q_PROPERTY(QList<raftarium::gui::VoterMark> members MEMBER members CONSTANT)
+    Q_PROPERTY(QList<raftarium::gui::VoterItem> members MEMBER members CONSTANT)
 
 public:
     QString label, text;
     bool enough = false, decides = false;
-    QList<VoterMark> members;
-    friend bool operator==(const VoterGroupLine&, const VoterGroupLine&) = default;
+    QList<VoterItem> members;
+    friend bool operator==(const VoterGroupItem&, const VoterGroupItem&) = default;
 };
 
-// What a change of members goes through.
+// One step of a membership change.
 struct ChangeStep {
     Q_GADGET
     QML_VALUE_TYPE(changeStep)
     Q_PROPERTY(QString text MEMBER text CONSTANT)
     Q_PROPERTY(bool done MEMBER done CONSTANT)
-    Q_PROPERTY(bool now MEMBER now CONSTANT)  // else it comes next
+    Q_PROPERTY(bool now MEMBER now CONSTANT)  // this step is in progress
 
 public:
     QString text;
@@ -86,32 +86,32 @@ public:
     friend bool operator==(const ChangeStep&, const ChangeStep&) = default;
 };
 
-// How far a learner is on its way to a vote.
-struct LearnerMark {
+// A learner's progress toward promotion.
+struct LearnerStatus {
     Q_GADGET
-    QML_VALUE_TYPE(learnerMark)
-    Q_PROPERTY(QString name MEMBER name CONSTANT)  // empty: there is none
+    QML_VALUE_TYPE(learnerStatus)
+    Q_PROPERTY(QString name MEMBER name CONSTANT)  // empty if there is no learner
     Q_PROPERTY(double match MEMBER match CONSTANT)
     Q_PROPERTY(double last MEMBER last CONSTANT)
     Q_PROPERTY(double needed MEMBER needed CONSTANT)
     Q_PROPERTY(double share MEMBER share CONSTANT)  // of the leader's log
-    Q_PROPERTY(double mark MEMBER mark CONSTANT)    // what it needs, likewise
+    Q_PROPERTY(double mark MEMBER mark CONSTANT)    // the share that promotion requires
     Q_PROPERTY(bool ready MEMBER ready CONSTANT)
 
 public:
     QString name;
     double match = 0, last = 0, needed = 0, share = 0, mark = 0;
     bool ready = false;
-    friend bool operator==(const LearnerMark&, const LearnerMark&) = default;
+    friend bool operator==(const LearnerStatus&, const LearnerStatus&) = default;
 };
 
-// Why the last change of members was not made.
+// The reason that the last membership change was rejected.
 struct ChangeRefusal {
     Q_GADGET
     QML_VALUE_TYPE(changeRefusal)
-    Q_PROPERTY(QString title MEMBER title CONSTANT)  // empty: it was not refused
+    Q_PROPERTY(QString title MEMBER title CONSTANT)  // empty if it was not rejected
     Q_PROPERTY(QString reason MEMBER reason CONSTANT)
-    Q_PROPERTY(QString server MEMBER server CONSTANT)  // its own text
+    Q_PROPERTY(QString server MEMBER server CONSTANT)  // the server's error message
     Q_PROPERTY(bool ofLearner MEMBER ofLearner CONSTANT)
 
 public:

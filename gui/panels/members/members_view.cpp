@@ -16,8 +16,8 @@ namespace raftarium::gui {
 
 namespace {
 
-VoterMark markOf(const observe::NodeState* node) {
-    VoterMark mark;
+VoterItem markOf(const observe::NodeState* node) {
+    VoterItem mark;
     if (node == nullptr) return mark;
     mark.role = roleWord(node->role);
     mark.process = NodeProcess::of(node->process);
@@ -30,7 +30,7 @@ VoterMark markOf(const observe::NodeState* node) {
 
 MembersView::MembersView(QObject* parent) : PlayheadFollower(parent) {
     connect(&m_promotion, &Promotion::changed, this, &MembersView::changed);
-    connect(&m_figures, &MemberFigures::changed, this, [this] {
+    connect(&m_statusPoller, &MemberStatusPoller::changed, this, [this] {
         if (session()) refreshNow();
     });
 }
@@ -38,7 +38,7 @@ MembersView::MembersView(QObject* parent) : PlayheadFollower(parent) {
 void MembersView::opened(Session* session) {
     disconnect(m_answers);
     m_refusal = {};
-    m_figures.forget();
+    m_statusPoller.clear();
     if (session) m_answers = connect(session->actions(), &Actions::finished, this, &MembersView::heardAnswer);
 }
 
@@ -47,13 +47,13 @@ QString MembersView::nameOf(observe::NodeId id) const {
     return name.isEmpty() ? QString::fromStdString(base::hexId(id)) : name;
 }
 
-VoterGroupLine MembersView::groupOf(const VoterGroup& group, std::size_t place) const {
+VoterGroupItem MembersView::groupOf(const VoterGroup& group, std::size_t place) const {
     std::vector<std::pair<QString, observe::NodeId>> voters;
     for (const observe::NodeId id : group.voters) voters.emplace_back(nameOf(id), id);
     std::sort(voters.begin(), voters.end());
-    QList<VoterMark> members;
+    QList<VoterItem> members;
     for (const auto& [name, id] : voters) {
-        VoterMark member = markOf(session()->view().node(id));
+        VoterItem member = markOf(session()->view().node(id));
         member.name = name;
         member.has = m_now.change.index != 0 && hasMember(group.have, id);
         member.leaves =
@@ -63,11 +63,11 @@ VoterGroupLine MembersView::groupOf(const VoterGroup& group, std::size_t place) 
     return {groupLabel(m_now.change, place), groupText(m_now.change, group), group.enough(), group.decides, members};
 }
 
-MemberLine MembersView::lineOf(const observe::Member& member, const LastHeard& heard) const {
+MemberItem MembersView::lineOf(const observe::Member& member, const LastHeard& heard) const {
     using observe::ProcessState;
     const observe::ClusterState& state = session()->view();
     const observe::NodeState* node = state.node(member.id);
-    MemberLine line;
+    MemberItem line;
     line.name = nameOf(member.id);
     line.id = QString::fromStdString(base::hexId(member.id));
     line.learner = hasMember(state.configuration.learners, member.id);
@@ -86,7 +86,7 @@ MemberLine MembersView::lineOf(const observe::Member& member, const LastHeard& h
                                                                  : tr("unknown");
     std::uint64_t index = node && node->known ? node->log.lastIndex : 0;
     // What they are now; nobody knows what they were.
-    if (const auto* figures = showsNow() ? m_figures.of(line.name) : nullptr) {
+    if (const auto* figures = showsNow() ? m_statusPoller.of(line.name) : nullptr) {
         line.version = figures->version;
         line.size = sizeText(figures->bytes);
         if (index == 0) index = figures->raftIndex;
@@ -104,17 +104,17 @@ void MembersView::refresh() {
     m_now.title = changeTitle(change, change.member == 0 ? tr("A member") : nameOf(change.member));
     const QList<ChangeStep> steps = changeSteps(change, nameOf(state.leader));
     m_steps.show({steps.begin(), steps.end()});
-    std::vector<VoterGroupLine> groups;
+    std::vector<VoterGroupItem> groups;
     for (std::size_t i = 0; i < change.groups.size(); ++i) groups.push_back(groupOf(change.groups[i], i));
     m_groups.show(std::move(groups));
     const LastHeard heard(session()->history(), state.leader, session()->player()->atNs());
     std::vector<std::pair<QString, const observe::Member*>> members;
     for (const observe::Member& member : state.configuration.members) members.emplace_back(nameOf(member.id), &member);
     std::sort(members.begin(), members.end());
-    std::vector<MemberLine> lines;
+    std::vector<MemberItem> lines;
     for (const auto& [name, member] : members) lines.push_back(lineOf(*member, heard));
     m_rows.show(std::move(lines));
-    if (session()->phase() == Session::Live) m_figures.ask(session()->roster()->endpoints());
+    if (session()->phase() == Session::Live) m_statusPoller.poll(session()->roster()->endpoints());
     const LearnerProgress learner = learnerProgress(state);
     if (learner.learner != 0) {
         const double last = static_cast<double>(std::max<std::uint64_t>(1, learner.last));

@@ -6,8 +6,8 @@
 #pragma once
 
 #include "gui/models/row_model.h"
-#include "gui/panels/members/member_figures.h"
 #include "gui/panels/members/member_rows.h"
+#include "gui/panels/members/member_status_poller.h"
 #include "gui/panels/members/membership.h"
 #include "gui/panels/members/promotion.h"
 #include "gui/panels/node/last_heard.h"
@@ -22,10 +22,10 @@ class MembersView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(QString title READ title NOTIFY changed)            // what is changing, or how many vote
     Q_PROPERTY(bool joint READ joint NOTIFY changed)               // both groups decide
     Q_PROPERTY(double waitsFor READ waitsFor NOTIFY changed)       // the index of the entry that is on its way; 0: none
-    Q_PROPERTY(raftarium::gui::Rows* groups READ groups CONSTANT)  // of VoterGroupLine: one, or two during a change
+    Q_PROPERTY(raftarium::gui::Rows* groups READ groups CONSTANT)  // of VoterGroupItem: one, or two during a change
     Q_PROPERTY(raftarium::gui::Rows* steps READ steps CONSTANT)    // of ChangeStep
-    Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)      // of MemberLine
-    Q_PROPERTY(raftarium::gui::LearnerMark learner READ learner NOTIFY changed)
+    Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)      // of MemberItem
+    Q_PROPERTY(raftarium::gui::LearnerStatus learner READ learner NOTIFY changed)
     Q_PROPERTY(raftarium::gui::ChangeRefusal refusal READ refusal NOTIFY changed)
     Q_PROPERTY(QString waiting READ waiting NOTIFY changed)  // the learner that gets its vote when it is ready
     Q_PROPERTY(QString waitingText READ waitingText NOTIFY changed)
@@ -41,8 +41,8 @@ public:
     Rows* groups() { return &m_groups; }
     Rows* steps() { return &m_steps; }
     Rows* rows() { return &m_rows; }
-    const std::vector<MemberLine>& lines() const { return m_rows.rows(); }
-    const LearnerMark& learner() const { return m_now.learner; }
+    const std::vector<MemberItem>& lines() const { return m_rows.rows(); }
+    const LearnerStatus& learner() const { return m_now.learner; }
     const ChangeRefusal& refusal() const { return m_refusal; }
     QString waiting() const { return m_promotion.learner(); }
     QString waitingText() const { return m_promotion.text(); }
@@ -69,21 +69,21 @@ private:
     struct Shown {
         MemberChange change;
         QString title, whyNoVoter, whyNoLearner;
-        LearnerMark learner;
+        LearnerStatus learner;
         friend bool operator==(const Shown&, const Shown&) = default;
     };
     QString nameOf(observe::NodeId id) const;
-    VoterGroupLine groupOf(const VoterGroup& group, std::size_t place) const;
-    MemberLine lineOf(const observe::Member& member, const LastHeard& heard) const;
+    VoterGroupItem groupOf(const VoterGroup& group, std::size_t place) const;
+    MemberItem lineOf(const observe::Member& member, const LastHeard& heard) const;
     void heardAnswer(const control::Action& action, const Actions::Outcome& outcome);
 
     Promotion m_promotion;
     QMetaObject::Connection m_answers;
     Shown m_now;
     ChangeRefusal m_refusal;
-    MemberFigures m_figures;
-    RowModel<MemberLine> m_rows;
-    RowModel<VoterGroupLine> m_groups;
+    MemberStatusPoller m_statusPoller;
+    RowModel<MemberItem> m_rows;
+    RowModel<VoterGroupItem> m_groups;
     RowModel<ChangeStep> m_steps;
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/observe/trace/stretch.h"
+#include "cluster/observe/trace/time_range_copy.h"
 
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/trace/event_writer.h"
@@ -18,12 +18,12 @@ namespace raftarium::observe {
 
 namespace {
 
-constexpr std::size_t kReadAtOnce = 20'000;
+constexpr std::size_t kCopyBatchEvents = 20'000;
 
-// What came before the stretch: the state, and the keys that each member's store had.
-class Before {
+// Accumulates the cluster state and the keys in each node's store up to the start of the range.
+class EarlierState {
 public:
-    void take(const Event& event) {
+    void add(const Event& event) {
         reduce(m_state, event);
         if (const auto* change = std::get_if<KeyChanged>(&event.kind)) {
             const std::pair key(event.node, std::string(change->key.view()));
@@ -54,9 +54,9 @@ private:
     std::map<std::pair<NodeId, std::string>, Event> m_keys;
 };
 
-base::Status writeWords(const TraceReader& from, const std::vector<Caption>& captions, const Stretch& stretch,
-                        TraceWriter& to) {
-    const auto isInside = [&stretch](TimeNs at) { return at >= stretch.fromNs && at <= stretch.toNs; };
+base::Status writeMarksAndCaptions(const TraceReader& from, const std::vector<Caption>& captions,
+                                   const TimeRange& range, TraceWriter& to) {
+    const auto isInside = [&range](TimeNs at) { return at >= range.fromNs && at <= range.toNs; };
     for (const auto& [at, text] : from.marks())
         if (isInside(at))
             if (auto written = to.addMark(at, text); !written) return written;
@@ -68,35 +68,36 @@ base::Status writeWords(const TraceReader& from, const std::vector<Caption>& cap
 
 }  // namespace
 
-base::Result<Copied> copyStretch(TraceReader& from, const std::vector<Caption>& captions, const Stretch& stretch,
-                                 std::unique_ptr<TraceWriter> to) {
+base::Result<CopyResult> copyTimeRange(TraceReader& from, const std::vector<Caption>& captions, const TimeRange& range,
+                                       std::unique_ptr<TraceWriter> to) {
     EventWriter writer(std::move(to));
-    Before before;
-    Copied copied;
+    EarlierState before;
+    CopyResult copied;
     const auto write = [&](const Event& event) {
         copied.endNs = std::max(copied.endNs, event.atNs);
         ++copied.events;
         return writer.write(event);
     };
-    while (copied.events <= stretch.eventsMost) {
-        auto events = from.next(kReadAtOnce);
+    while (copied.events <= range.maxEvents) {
+        auto events = from.next(kCopyBatchEvents);
         if (!events) return events.error();
-        if (events->empty() || events->front().atNs > stretch.toNs) break;
+        if (events->empty() || events->front().atNs > range.toNs) break;
         for (const Event& event : *events) {
-            if (event.atNs > stretch.toNs) break;
-            if (copied.events == 0 && event.atNs < stretch.fromNs) {
-                before.take(event);
+            if (event.atNs > range.toNs) break;
+            if (copied.events == 0 && event.atNs < range.fromNs) {
+                before.add(event);
                 continue;
             }
             if (copied.events == 0) {
-                copied.beginNs = before.empty() ? event.atNs : stretch.fromNs;
+                copied.beginNs = before.empty() ? event.atNs : range.fromNs;
                 for (const Event& earlier : before.events(copied.beginNs))
                     if (auto written = write(earlier); !written) return written.error();
             }
             if (auto written = write(event); !written) return written.error();
         }
     }
-    if (auto written = writeWords(from, captions, stretch, writer.recording()); !written) return written.error();
+    if (auto written = writeMarksAndCaptions(from, captions, range, writer.recording()); !written)
+        return written.error();
     if (auto written = writer.finish(); !written) return written.error();
     return copied;
 }

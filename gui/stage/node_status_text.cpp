@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/stage/member_line.h"
+#include "gui/stage/node_status_text.h"
 
 #include "cluster/telemetry/hanging_disk.h"
 #include "gui/glyphs/node_disc.h"
@@ -16,7 +16,7 @@ using observe::NodeState;
 using observe::ProcessState;
 using observe::Role;
 
-QString lineOf(const NodeState& node, const observe::ClusterState& state, bool full) {
+QString nodeStatusText(const NodeState& node, const observe::ClusterState& state, bool full) {
     if (node.process == ProcessState::stopped) return QCoreApplication::translate("StageModel", "Stopped");
     if (node.process == ProcessState::starting) return QCoreApplication::translate("StageModel", "Starting");
     if (node.process == ProcessState::paused) return QCoreApplication::translate("StageModel", "Paused");

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The colours of a term where terms stand next to each other. There are seven hues, so terms 2 and 9 have the same:
-// every second turn of the cycle is paler, with a strong edge.
+// This header chooses the fill color of a term. There are only seven hues, so terms 2 and 9 share one. To tell them
+// apart, every second cycle of hues is paler and has a strong outline.
 #pragma once
 
 #include "gui/theme/palette.h"
 
 namespace raftarium::gui {
 
-inline QColor termBody(const Palette& palette, std::uint64_t term) {
+inline QColor termBodyColor(const Palette& palette, std::uint64_t term) {
     const QColor plain = palette.termFill(term);
     const auto hues = palette.termFills.size();
     if (term == 0 || (term - 1) / hues % 2 == 0) return plain;
-    // The deep one has white letters: it gets deeper.
+    // The dark hue has white text, so it gets darker instead.
     if (palette.termText(term).lightness() > 128) return plain.darker(170);
     constexpr float kWhite = 0.62F;
     return QColor::fromRgbF(plain.redF() + (1 - plain.redF()) * kWhite, plain.greenF() + (1 - plain.greenF()) * kWhite,

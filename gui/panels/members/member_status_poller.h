@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// MemberStatusPoller periodically requests each member's version and store size, which telemetry does not report. It
+// lives on the GUI thread and runs one poll at a time on a pool thread.
+#pragma once
+
+#include "cluster/client/etcd_client.h"
+#include "gui/models/roster.h"
+
+#include <QElapsedTimer>
+#include <QObject>
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <vector>
+
+namespace raftarium::gui {
+
+class MemberStatusPoller : public QObject {
+    Q_OBJECT
+
+public:
+    struct Status {
+        QString version;
+        std::int64_t bytes = 0;
+        std::uint64_t raftIndex = 0;
+        friend bool operator==(const Status&, const Status&) = default;
+    };
+    static constexpr int kIntervalMs = 2000;
+
+    using QObject::QObject;
+    void poll(const std::vector<Roster::Endpoint>& members);  // does nothing if the last poll was recent
+    const Status* of(const QString& member) const;            // null if the member has not responded
+    void clear() { m_statuses.clear(); }
+
+signals:
+    void changed();
+
+private:
+    using Clients = std::map<QString, std::unique_ptr<client::EtcdClient>>;  // by address
+    using Statuses = std::map<QString, Status>;
+    static Statuses read(Clients& clients, const std::vector<Roster::Endpoint>& members);
+
+    std::shared_ptr<Clients> m_clients = std::make_shared<Clients>();  // used by one poll at a time
+    Statuses m_statuses;
+    QElapsedTimer m_sincePoll;
+    bool m_polling = false;
+};
+
+}  // namespace raftarium::gui
