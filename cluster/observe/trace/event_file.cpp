@@ -30,10 +30,10 @@ base::Error failed(const char* what) {
             std::string("cannot ") + what + " the file for older events: " + std::strerror(errno)};
 }
 
-// All that came over a stream has its texts already.
-const telemetry::Describer kDescribed{[](const LogEntry&) { return std::string(); },
+// All that came over a stream has its operations already.
+const telemetry::Describer kDescribed{[](const LogEntry&) { return Operation(); },
                                       [](const LogEntry&) { return std::uint64_t{0}; },
-                                      [](const base::Bytes&) { return std::string(); }};
+                                      [](const base::Bytes&) { return Operation(); }};
 
 void putRecord(std::string& out, const pb::TraceRecord& record, std::string& scratch) {
     scratch.clear();
