@@ -76,7 +76,7 @@ private slots:
         const observe::NodeState* leader = session.view().node(session.view().leader);
         QVERIFY(leader && !leader->known && leader->process == observe::ProcessState::running);
         QVERIFY(link.visiting());
-        QVERIFY(!session.actions()->whyNot(Actions::Kill, QStringLiteral("n1"), NodeProcess::Running).isEmpty());
+        QVERIFY(!session.actions()->whyNot(Actions::Kill, QStringLiteral("n1"), gui::NodeProcess::Running).isEmpty());
         session.load()->start();
         QVERIFY(!session.load()->running());
         checkReadOnly(session);
