@@ -4,10 +4,10 @@
 <context>
     <name>AsOfBar</name>
     <message numerus="yes">
-        <source>◆ %Ln changed later</source>
+        <source>◆ %Ln changed since</source>
         <translation>
-            <numerusform>◆ %Ln changed later</numerusform>
-            <numerusform>◆ %Ln changed later</numerusform>
+            <numerusform>◆ %Ln changed since</numerusform>
+            <numerusform>◆ %Ln changed since</numerusform>
         </translation>
     </message>
 </context>
@@ -137,17 +137,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Nothing is discarded now: %Ln versions are stored.</source>
-        <translation>
-            <numerusform>Nothing is discarded now: %Ln version is stored.</numerusform>
-            <numerusform>Nothing is discarded now: %Ln versions are stored.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Discards %Ln versions. History before revision %1 will no longer be readable.</source>
         <translation>
             <numerusform>Discards %Ln version. History before revision %1 will no longer be readable.</numerusform>
             <numerusform>Discards %Ln versions. History before revision %1 will no longer be readable.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln versions are stored, so nothing is discarded yet.</source>
+        <translation>
+            <numerusform>%Ln version is stored, so nothing is discarded yet.</numerusform>
+            <numerusform>%Ln versions are stored, so nothing is discarded yet.</numerusform>
         </translation>
     </message>
 </context>
@@ -181,10 +181,10 @@
 <context>
     <name>KeyRows</name>
     <message numerus="yes">
-        <source>Keeps its latest %n versions.</source>
+        <source>The latest %n versions are kept.</source>
         <translation>
-            <numerusform>Keeps its latest %n version.</numerusform>
-            <numerusform>Keeps its latest %n versions.</numerusform>
+            <numerusform>The latest %n version is kept.</numerusform>
+            <numerusform>The latest %n versions are kept.</numerusform>
         </translation>
     </message>
 </context>
@@ -239,10 +239,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Its %n keys are deleted immediately.</source>
+        <source>Its %n keys will be deleted immediately.</source>
         <translation>
-            <numerusform>Its %n key is deleted immediately.</numerusform>
-            <numerusform>Its %n keys are deleted immediately.</numerusform>
+            <numerusform>Its %n key will be deleted immediately.</numerusform>
+            <numerusform>Its %n keys will be deleted immediately.</numerusform>
         </translation>
     </message>
 </context>
@@ -313,24 +313,24 @@
 <context>
     <name>ValueView</name>
     <message numerus="yes">
-        <source>Value at %1 · %Ln bytes</source>
-        <translation>
-            <numerusform>Value at %1 · %Ln byte</numerusform>
-            <numerusform>Value at %1 · %Ln bytes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>By path: %Ln changes</source>
-        <translation>
-            <numerusform>By path: %Ln change</numerusform>
-            <numerusform>By path: %Ln changes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %Ln bytes are in the recording</source>
         <translation>
             <numerusform>%1 of %Ln byte is in the recording</numerusform>
             <numerusform>%1 of %Ln bytes are in the recording</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Value at revision %1 · %Ln bytes</source>
+        <translation>
+            <numerusform>Value at revision %1 · %Ln byte</numerusform>
+            <numerusform>Value at revision %1 · %Ln bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln JSON fields changed</source>
+        <translation>
+            <numerusform>%Ln JSON field changed</numerusform>
+            <numerusform>%Ln JSON fields changed</numerusform>
         </translation>
     </message>
 </context>
@@ -506,10 +506,10 @@
 <context>
     <name>raftarium::gui::TrailView</name>
     <message numerus="yes">
-        <source>%n candidacies since the previous leader</source>
+        <source>%n election attempts since the previous leader</source>
         <translation>
-            <numerusform>%n candidacy since the previous leader</numerusform>
-            <numerusform>%n candidacies since the previous leader</numerusform>
+            <numerusform>%n election attempt since the previous leader</numerusform>
+            <numerusform>%n election attempts since the previous leader</numerusform>
         </translation>
     </message>
 </context>

@@ -48,15 +48,15 @@
     </message>
     <message>
         <source>A learner receives the log but cannot vote until it is promoted</source>
-        <translation>它会收到日志，转为投票成员之前没有投票权</translation>
+        <translation>learner 会接收日志，但提升之前没有投票权</translation>
     </message>
     <message>
         <source>A voter counts toward the quorum at once, even before it has caught up</source>
-        <translation>它立即计入：在它收齐日志之前，多数派要由其他成员凑足</translation>
+        <translation>投票成员即使还没有追上日志，也会立即计入多数派</translation>
     </message>
     <message>
         <source>A membership change is in progress.</source>
-        <translation>集群正在进行一项变更。</translation>
+        <translation>成员变更正在进行。</translation>
     </message>
 </context>
 <context>
@@ -72,23 +72,23 @@
         <source>As of revision</source>
         <translation>截至修订版本</translation>
     </message>
-    <message numerus="yes">
-        <source>◆ %Ln changed later</source>
-        <translation>
-            <numerusform>◆ 已改 %Ln&#xa0;个</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Back to now</source>
         <translation>回到现在</translation>
     </message>
     <message>
-        <source>Drag to look back</source>
-        <translation>拖动可以回看</translation>
-    </message>
-    <message>
         <source>revision</source>
         <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Drag to view history</source>
+        <translation>拖动可查看历史</translation>
+    </message>
+    <message numerus="yes">
+        <source>◆ %Ln changed since</source>
+        <translation>
+            <numerusform>◆ 已改 %Ln&#xa0;个</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -135,15 +135,15 @@
     </message>
     <message>
         <source>Every node discards old versions of keys and keeps the latest version of each key. Reads and watches at earlier revisions will be rejected.</source>
-        <translation>所有成员都会删除键的旧版本。每个键的最新版本会保留。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
+        <translation>每个节点都会丢弃键的旧版本，并保留每个键的最新版本。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
     </message>
     <message>
         <source>Every node discards old versions of keys (about %1) and keeps the latest version of each key. Reads and watches at earlier revisions will be rejected.</source>
-        <translation>所有成员都会删除键的旧版本，约 %1。每个键的最新版本会保留。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
+        <translation>每个节点都会丢弃键的旧版本（约 %1），并保留每个键的最新版本。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
     </message>
     <message>
         <source>%1 rewrites its store into a new file without free pages. It applies no entries until it finishes. The other nodes keep running.</source>
-        <translation>%1 会把存储写入一个没有空闲页的新文件。完成之前它不应用任何条目。其他成员照常工作。</translation>
+        <translation>%1 会把存储重写到一个没有空闲页的新文件。完成之前它不应用任何条目，其他节点照常运行。</translation>
     </message>
     <message>
         <source>Recover</source>
@@ -151,15 +151,15 @@
     </message>
     <message>
         <source>Reclaim space</source>
-        <translation>腾出空间</translation>
+        <translation>回收空间</translation>
     </message>
     <message>
         <source>estimate for %1</source>
-        <translation>对 %1 的预测</translation>
+        <translation>%1 的估算值</translation>
     </message>
     <message>
         <source>Discards old versions of keys. The space saved is shown afterward.</source>
-        <translation>删除键的旧版本。它们占多少空间，事后才知道。</translation>
+        <translation>丢弃键的旧版本。完成后会显示节省的空间。</translation>
     </message>
     <message>
         <source>In use: %1 → %2. The file size does not change.</source>
@@ -171,7 +171,7 @@
     </message>
     <message>
         <source>Defragment one node at a time</source>
-        <translation>整理碎片，一次一个成员</translation>
+        <translation>逐个节点整理碎片</translation>
     </message>
     <message>
         <source>Defragment %1 (frees %2)</source>
@@ -194,11 +194,11 @@
     <name>Beside</name>
     <message>
         <source>%1 is the leader in term %2</source>
-        <translation>%1 在任期&#xa0;%2 领导</translation>
+        <translation>%1 是任期 %2 的领导者</translation>
     </message>
     <message>
         <source>Stop the second cluster and keep its data</source>
-        <translation>结束第二个集群。它的数据会保留。</translation>
+        <translation>停止第二个集群并保留其数据</translation>
     </message>
 </context>
 <context>
@@ -212,11 +212,11 @@
     <name>Bytes</name>
     <message>
         <source>Invalid hex: use two digits per byte, such as 0a ff.</source>
-        <translation>这不是十六进制：一个字节是两位数字，例如 0a ff。</translation>
+        <translation>十六进制无效：每个字节用两位数字，例如 0a ff。</translation>
     </message>
     <message>
         <source>Invalid base64.</source>
-        <translation>这不是 base64。</translation>
+        <translation>base64 无效。</translation>
     </message>
 </context>
 <context>
@@ -333,7 +333,7 @@
     </message>
     <message>
         <source>Show all certificates in the Security tab</source>
-        <translation>打开列出全部证书的标签页</translation>
+        <translation>在“安全”标签页中查看全部证书</translation>
     </message>
 </context>
 <context>
@@ -376,7 +376,7 @@
     </message>
     <message>
         <source>Copy file path</source>
-        <translation>复制文件名</translation>
+        <translation>复制文件路径</translation>
     </message>
 </context>
 <context>
@@ -405,7 +405,7 @@
     </message>
     <message>
         <source>The same seed repeats the same faults. Turning chaos off heals all faults.</source>
-        <translation>同一个种子会重现同样的过程。关闭后，一切故障都会修复。</translation>
+        <translation>相同的种子会重现相同的故障。关闭混沌测试会修复所有故障。</translation>
     </message>
 </context>
 <context>
@@ -714,7 +714,7 @@
     </message>
     <message>
         <source>The keys are deleted atomically, and only if none has changed since revision %1. Their history remains readable until the store is compacted.</source>
-        <translation>全部在一步内完成，而且只在修订版本&#xa0;%1 之后它们都没有变更时才执行。存储压缩之前，仍可查看它们的历史。</translation>
+        <translation>这些键会被原子地删除，前提是它们在修订版本 %1 之后都没有变更。存储压缩之前，仍可查看它们的历史。</translation>
     </message>
     <message>
         <source>Restore these keys to revision %1?</source>
@@ -845,7 +845,7 @@
     </message>
     <message>
         <source>Fork this cluster</source>
-        <translation>从这里运行一份副本</translation>
+        <translation>克隆这个集群</translation>
     </message>
     <message>
         <source>Copy the current data into a second cluster and open it next to this one</source>
@@ -853,7 +853,7 @@
     </message>
     <message>
         <source>Mirror actions to %1</source>
-        <translation>对 %1 也这样做</translation>
+        <translation>把操作同步到 %1</translation>
     </message>
 </context>
 <context>
@@ -875,11 +875,11 @@
     </message>
     <message>
         <source>Search for a command…</source>
-        <translation>要做什么，或者去哪里……</translation>
+        <translation>搜索命令…</translation>
     </message>
     <message>
-        <source>No matches. Try a few letters: “kn3” finds “Kill n3”.</source>
-        <translation>没有匹配的。几个字母就够了：“kn3”能找到“Kill n3”。</translation>
+        <source>No matches. Try an abbreviation: “kn3” finds “Kill n3”.</source>
+        <translation>没有匹配项。可以试试缩写：“kn3”能找到“Kill n3”。</translation>
     </message>
 </context>
 <context>
@@ -929,24 +929,24 @@
         <translation>试试下面的命令。Tab 补全单词，↑ 找回以前输入过的命令。</translation>
     </message>
     <message>
-        <source>It is installed with the app and must be in the same folder or on your PATH.</source>
-        <translation>它随本应用提供，会在应用所在目录和 PATH 中查找。</translation>
-    </message>
-    <message>
         <source>Copy the full command for use in a terminal</source>
-        <translation>整行命令，与终端中运行的一样</translation>
-    </message>
-    <message>
-        <source>command input; press Ctrl + D to finish</source>
-        <translation>命令的输入；按 Ctrl + D 结束输入</translation>
-    </message>
-    <message>
-        <source>runs raftariumctl and etcdctl commands on %1</source>
-        <translation>raftariumctl 和 etcdctl 的命令，对象是 %1</translation>
+        <translation>复制完整命令，以便在终端中使用</translation>
     </message>
     <message>
         <source>Cannot find raftariumctl</source>
-        <translation>没有 raftariumctl</translation>
+        <translation>找不到 raftariumctl</translation>
+    </message>
+    <message>
+        <source>Run a raftariumctl or etcdctl command on %1</source>
+        <translation>在 %1 上运行 raftariumctl 或 etcdctl 命令</translation>
+    </message>
+    <message>
+        <source>The raftariumctl program is installed with the app and must be in the same folder or on your PATH.</source>
+        <translation>raftariumctl 随本应用安装，必须位于应用所在目录或 PATH 中。</translation>
+    </message>
+    <message>
+        <source>Input for the command (Ctrl+D to finish)</source>
+        <translation>命令的输入（按 Ctrl+D 结束）</translation>
     </message>
 </context>
 <context>
@@ -1000,16 +1000,8 @@
         <translation>{0} {1}：必须是 on 或 off</translation>
     </message>
     <message>
-        <source>only &quot;raftariumctl cluster&quot; acts on a cluster; the line begins with {0}</source>
-        <translation>只有“raftariumctl cluster”能对集群执行动作；这一行却以 {0} 开头</translation>
-    </message>
-    <message>
         <source>{0}: must be classroom, paper or etcd</source>
         <translation>{0}：必须是 classroom、paper 或 etcd</translation>
-    </message>
-    <message>
-        <source>{0} is the last node of its cluster: stop the cluster and destroy it instead</source>
-        <translation>{0} 是集群的最后一个节点：请改为停止并销毁整个集群</translation>
     </message>
     <message>
         <source>{0} is not running: start it first</source>
@@ -1018,10 +1010,6 @@
     <message>
         <source>{0} is not paused</source>
         <translation>{0} 没有暂停</translation>
-    </message>
-    <message>
-        <source>{0} is paused: resume it</source>
-        <translation>{0} 已暂停：请让它继续</translation>
     </message>
     <message>
         <source>{0} is paused: resume it first</source>
@@ -1036,16 +1024,8 @@
         <translation>没有节点“{0}”；现有的节点是 {1}</translation>
     </message>
     <message>
-        <source>a cluster of {0} nodes: the number of nodes must be 1 to 9</source>
-        <translation>{0}&#xa0;个节点的集群：节点数必须是 1 到 9</translation>
-    </message>
-    <message>
         <source>there is no cluster &quot;{0}&quot; in {1}</source>
         <translation>{1} 中没有集群“{0}”</translation>
-    </message>
-    <message>
-        <source>cluster {0} is running (process {1} supervises it): stop it first</source>
-        <translation>集群 {0} 正在运行（由进程 {1} 管理）：请先停止它</translation>
     </message>
     <message>
         <source>heartbeat {0} ms: must be 10 ms to 60 s</source>
@@ -1060,20 +1040,8 @@
         <translation>链路延迟 {0}&#xa0;毫秒：必须是 0 到 60 秒</translation>
     </message>
     <message>
-        <source>no {0} consecutive free ports between {1} and {2} on 127.0.0.1: stop programs that listen there</source>
-        <translation>127.0.0.1 上 {1} 到 {2} 之间没有&#xa0;{0}&#xa0;个连续的空闲端口：请停止在那里监听的程序</translation>
-    </message>
-    <message>
-        <source>{0}: written by a newer Raftarium (format {1}, this one reads up to {2}): update Raftarium</source>
-        <translation>{0}：由更新版本的 Raftarium 写成（格式 {1}，当前程序最多读到 {2}）：请更新 Raftarium</translation>
-    </message>
-    <message>
         <source>there is no cluster in {0}</source>
         <translation>{0} 中没有集群</translation>
-    </message>
-    <message>
-        <source>another process supervises the cluster (it holds {0})</source>
-        <translation>另一个进程正在管理这个集群（它占用着 {0}）</translation>
     </message>
     <message>
         <source>delay {0} ms with jitter {1} ms: each must be 0 to 60 s</source>
@@ -1100,16 +1068,8 @@
         <translation>集群 {0} 没有运行：请用“raftariumctl cluster start {1}”启动，或者在应用中打开</translation>
     </message>
     <message>
-        <source>the supervisor of cluster {0} is gone: open the cluster again</source>
-        <translation>集群 {0} 的管理进程已经不在了：请重新打开集群</translation>
-    </message>
-    <message>
         <source>{0}</source>
         <translation>{0}</translation>
-    </message>
-    <message>
-        <source>pace and faults could not be set: {0}</source>
-        <translation>无法设置节奏和故障：{0}</translation>
     </message>
     <message>
         <source>removed from the cluster</source>
@@ -1132,22 +1092,6 @@
         <translation>已停止：{0}</translation>
     </message>
     <message>
-        <source>exited with {0}</source>
-        <translation>已退出，退出码 {0}</translation>
-    </message>
-    <message>
-        <source>exited with {0}: {1}</source>
-        <translation>已退出，退出码 {0}：{1}</translation>
-    </message>
-    <message>
-        <source>there is no &quot;{0}&quot; here</source>
-        <translation>这里没有“{0}”</translation>
-    </message>
-    <message>
-        <source>done here, but not in cluster {0}: {1}</source>
-        <translation>这里已完成，但集群 {0} 中没有完成：{1}</translation>
-    </message>
-    <message>
         <source>must be a list of keys such as {0}</source>
         <translation>必须是键的列表，例如 {0}</translation>
     </message>
@@ -1162,10 +1106,6 @@
     <message>
         <source>has not started yet</source>
         <translation>尚未启动</translation>
-    </message>
-    <message>
-        <source>does not answer at {0}</source>
-        <translation>在 {0} 没有应答</translation>
     </message>
     <message>
         <source>its &quot;{0}&quot; is not Base64</source>
@@ -1276,10 +1216,6 @@
         <translation>混沌测试的时间 {0}&#xa0;毫秒：必须是 100 毫秒到一天</translation>
     </message>
     <message>
-        <source>a cluster of {0} nodes cannot lose any node and keep a quorum: use three or more nodes, or allow faults on any number of nodes</source>
-        <translation>在 {0}&#xa0;个节点中，要让多数派继续工作，就一个也不能影响：请使用三个以上节点的集群，或者允许影响任意数量</translation>
-    </message>
-    <message>
         <source>{0}: this cluster&apos;s members connect to each other over {1}, so a new member must too</source>
         <translation>{0}：这个集群的成员之间通过 {1} 通信，新成员也必须如此</translation>
     </message>
@@ -1320,16 +1256,8 @@
         <translation>已经有集群“{0}”（{1}）：请换一个名称，或者先销毁它</translation>
     </message>
     <message>
-        <source>{0} is a remote cluster that still contains your learner: &apos;raftariumctl cluster leave {0}&apos; removes the learner and deletes its local data</source>
-        <translation>{0} 是别人的集群，其中还留有你的一个学习者：“raftariumctl cluster leave {0}”会移除它，并删除这里的数据</translation>
-    </message>
-    <message>
         <source>{0} was created with a Raft rule disabled, so its data cannot be used elsewhere</source>
         <translation>{0} 特意少了 Raft 的一条规则：它的数据不能用在别处</translation>
-    </message>
-    <message>
-        <source>{0} runs {1}, whose copies would connect to the original cluster: only Raftarium nodes can be copied</source>
-        <translation>{0} 运行的是 {1}，它的成员会与第一个集群通信：只有 Raftarium 自己的节点才能复制</translation>
     </message>
     <message>
         <source>{0} is not owned by the current user, so the nodes&apos; sockets would not be safe there; remove it, or set XDG_RUNTIME_DIR to a directory that you own</source>
@@ -1354,10 +1282,6 @@
     <message>
         <source>nothing was imported, because the request with the key &quot;{0}&quot; ({1} bytes with its value) is too large. Remove the key, or raise --max-request-bytes. The cluster reported: {2}</source>
         <translation>未导入任何键，因为包含键“{0}”（连同值共 {1} 字节）的请求过大。请删除该键，或调高 --max-request-bytes。集群返回：{2}</translation>
-    </message>
-    <message>
-        <source>Keys that had a lease in the file: {0}. They were imported without a lease and will not expire.</source>
-        <translation>文件中带有租约的键：{0}&#xa0;个。它们现在没有租约，会一直保留到被删除。</translation>
     </message>
     <message>
         <source>{0} of {1} keys were written before this error: {2}</source>
@@ -1460,10 +1384,6 @@
         <translation>这些词没有指明任何键：请说明删除哪些键</translation>
     </message>
     <message>
-        <source>{0} keys and prefixes exceed the limit of {1} per transaction: select a prefix or fewer keys</source>
-        <translation>键和前缀共有&#xa0;{0}&#xa0;个，超过了一个事务能删除的 {1}&#xa0;个：请选择一个前缀，或者少选一些</translation>
-    </message>
-    <message>
         <source>nothing was deleted: some of the keys changed after revision {0}. Review them and try again</source>
         <translation>没有删除任何内容：其中一些键在修订版本&#xa0;{0} 之后变更过。请查看后重试</translation>
     </message>
@@ -1520,10 +1440,6 @@
         <translation>只清空 {0} 的数据并不安全：忘记了投票和日志的成员，可能在同一任期投两次票，并丢掉已确认的写入。必须先把它移出集群再重新添加，为此其他成员必须在运行：{1}</translation>
     </message>
     <message>
-        <source>{0} was removed from the cluster and wiped, but not added back: {1}; wipe it again to retry</source>
-        <translation>{0} 已移出集群并清空数据，但没有重新添加：{1}；再次清空数据即可重试</translation>
-    </message>
-    <message>
         <source>there is no running leader to transfer from: wait for an election, or run campaign {0}</source>
         <translation>没有正在运行的领导者可以移交：请等待选举，或者让 {0} 竞选</translation>
     </message>
@@ -1572,10 +1488,6 @@
         <translation>一次同步可以延长 0 到 60 秒，或者 24 小时（磁盘卡住）；不能是 {0}&#xa0;毫秒</translation>
     </message>
     <message>
-        <source>the copy neither started serving nor exited within {0} s</source>
-        <translation>副本在 {0}&#xa0;秒内既没有开始服务，也没有结束</translation>
-    </message>
-    <message>
         <source>{0} is a remote member and cannot be controlled from here</source>
         <translation>{0} 由别人运行：它发生什么由他们决定</translation>
     </message>
@@ -1586,14 +1498,6 @@
     <message>
         <source>this remote cluster is open read-only: allow writes in the app&apos;s menu, or use etcdctl</source>
         <translation>这个集群属于别人，从这里只能查看：请在应用的菜单中允许写入，或者用 etcdctl 更改它</translation>
-    </message>
-    <message>
-        <source>{0} was created with all Raft rules, and they cannot be disabled</source>
-        <translation>{0} 具备 Raft 的全部规则，不能去掉</translation>
-    </message>
-    <message>
-        <source>{0} was created with a Raft rule disabled, so it cannot take data from another cluster</source>
-        <translation>{0} 特意少了 Raft 的一条规则：它不接收任何数据</translation>
     </message>
     <message>
         <source>cannot wipe all nodes while {0} is running: stop the nodes first</source>
@@ -1612,10 +1516,6 @@
         <translation>{0} 不能作为节点的端口：必须是 {1} 到 {2}</translation>
     </message>
     <message>
-        <source>{0} runs {1}, which does not support this action: it needs a Raftarium node</source>
-        <translation>{0} 运行的是 {1}，它做不到这件事：只有 Raftarium 自己的节点可以</translation>
-    </message>
-    <message>
         <source>{0} is already paused</source>
         <translation>{0} 已经暂停</translation>
     </message>
@@ -1626,6 +1526,106 @@
     <message>
         <source>cannot inject faults between {0} and {1}: at least one of them must be a Raftarium node</source>
         <translation>{0} 与 {1} 之间的链路无法改动：两端都不是 Raftarium 自己的节点，而至少要有一端是</translation>
+    </message>
+    <message>
+        <source>unexpected &quot;{0}&quot;</source>
+        <translation>多余的“{0}”</translation>
+    </message>
+    <message>
+        <source>only &quot;raftariumctl cluster&quot; commands can be actions, but this line starts with {0}</source>
+        <translation>只有“raftariumctl cluster”能对集群执行动作；这一行却以 {0} 开头</translation>
+    </message>
+    <message>
+        <source>a cluster of {0} nodes loses its quorum if any node fails: use three or more nodes, or allow faults on any number of nodes</source>
+        <translation>{0} 个节点的集群只要有一个节点故障就会失去多数派：请使用至少三个节点，或允许任意数量的节点发生故障</translation>
+    </message>
+    <message>
+        <source>the action succeeded here but failed in cluster {0}: {1}</source>
+        <translation>这里已完成，但集群 {0} 中没有完成：{1}</translation>
+    </message>
+    <message>
+        <source>the supervisor of cluster {0} has exited: open the cluster again</source>
+        <translation>集群 {0} 的管理进程已经不在了：请重新打开集群</translation>
+    </message>
+    <message>
+        <source>cannot create a cluster of {0} nodes: choose 1 to 9</source>
+        <translation>{0}&#xa0;个节点的集群：节点数必须是 1 到 9</translation>
+    </message>
+    <message>
+        <source>your learner is still a member of the remote cluster {0}: run &apos;raftariumctl cluster leave {0}&apos; to remove it and delete its local data</source>
+        <translation>你的学习者仍是远程集群 {0} 的成员：运行“raftariumctl cluster leave {0}”可移除它并删除本地数据</translation>
+    </message>
+    <message>
+        <source>cluster {0} is running (supervised by process {1}): stop it first</source>
+        <translation>集群 {0} 正在运行（由进程 {1} 管理）：请先停止它</translation>
+    </message>
+    <message>
+        <source>cannot copy {0} because it is running {1}, and the copy would connect to the original cluster. Only Raftarium nodes can be copied</source>
+        <translation>无法复制 {0}：它运行的是 {1}，副本会连接到原集群。只有 Raftarium 节点可以复制</translation>
+    </message>
+    <message>
+        <source>cannot find {0} consecutive free ports between {1} and {2} on 127.0.0.1: stop the programs that are using them</source>
+        <translation>127.0.0.1 上 {1} 到 {2} 之间没有&#xa0;{0}&#xa0;个连续的空闲端口：请停止在那里监听的程序</translation>
+    </message>
+    <message>
+        <source>{0} was written by a newer version of Raftarium (format {1}; this version supports up to {2}): update Raftarium</source>
+        <translation>{0}：由更新版本的 Raftarium 写成（格式 {1}，当前程序最多读到 {2}）：请更新 Raftarium</translation>
+    </message>
+    <message>
+        <source>{0} of the keys had a lease in the file. They were imported without a lease and will not expire.</source>
+        <translation>文件中带有租约的键：{0}&#xa0;个。它们现在没有租约，会一直保留到被删除。</translation>
+    </message>
+    <message>
+        <source>cannot delete {0} keys and prefixes at once (the limit is {1} per transaction): select a prefix or fewer keys</source>
+        <translation>键和前缀共有&#xa0;{0}&#xa0;个，超过了一个事务能删除的 {1}&#xa0;个：请选择一个前缀，或者少选一些</translation>
+    </message>
+    <message>
+        <source>another process is already supervising this cluster (it holds the lock {0})</source>
+        <translation>另一个进程正在管理这个集群（它占用着 {0}）</translation>
+    </message>
+    <message>
+        <source>not responding at {0}</source>
+        <translation>在 {0} 没有应答</translation>
+    </message>
+    <message>
+        <source>{0} was removed from the cluster and wiped, but could not be added back: {1}; wipe it again to retry</source>
+        <translation>{0} 已移出集群并清空数据，但没有重新添加：{1}；再次清空数据即可重试</translation>
+    </message>
+    <message>
+        <source>exited with code {0}</source>
+        <translation>已退出，退出码 {0}</translation>
+    </message>
+    <message>
+        <source>exited with code {0}: {1}</source>
+        <translation>已退出，退出码 {0}：{1}</translation>
+    </message>
+    <message>
+        <source>cannot set the pace and faults: {0}</source>
+        <translation>无法设置节奏和故障：{0}</translation>
+    </message>
+    <message>
+        <source>the copy did not start serving within {0} s</source>
+        <translation>副本在 {0}&#xa0;秒内既没有开始服务，也没有结束</translation>
+    </message>
+    <message>
+        <source>{0} was created as a regular cluster, so its Raft rules cannot be disabled</source>
+        <translation>{0} 具备 Raft 的全部规则，不能去掉</translation>
+    </message>
+    <message>
+        <source>{0} was created with a Raft rule disabled, so it cannot use data from another cluster</source>
+        <translation>{0} 创建时禁用了一条 Raft 规则，因此不能使用其他集群的数据</translation>
+    </message>
+    <message>
+        <source>{0} is the only node in the cluster: stop and destroy the cluster instead</source>
+        <translation>{0} 是集群的最后一个节点：请改为停止并销毁整个集群</translation>
+    </message>
+    <message>
+        <source>this action needs a Raftarium node, but {0} is running {1}</source>
+        <translation>此操作需要 Raftarium 节点，但 {0} 运行的是 {1}</translation>
+    </message>
+    <message>
+        <source>{0} is paused: resume it instead</source>
+        <translation>{0} 已暂停：请让它继续</translation>
     </message>
 </context>
 <context>
@@ -1657,7 +1657,7 @@
     </message>
     <message>
         <source>Restore all links</source>
-        <translation>所有链路都完好</translation>
+        <translation>恢复所有链路</translation>
     </message>
 </context>
 <context>
@@ -1684,7 +1684,7 @@
     </message>
     <message>
         <source>computed from data: %1</source>
-        <translation>它的数据得出 %1</translation>
+        <translation>根据数据算出：%1</translation>
     </message>
 </context>
 <context>
@@ -1695,11 +1695,11 @@
     </message>
     <message>
         <source>Items linked to the selection</source>
-        <translation>所选内容的其他名称</translation>
+        <translation>与所选内容关联的项目</translation>
     </message>
     <message>
         <source>Follow this write from the client&apos;s request to the watch event</source>
-        <translation>从客户端的调用到监听者的事件，跟随这次写入</translation>
+        <translation>追踪这次写入，从客户端请求直到监听事件</translation>
     </message>
 </context>
 <context>
@@ -1738,11 +1738,11 @@
     </message>
     <message>
         <source>The copy starts after truncating the torn tail</source>
-        <translation>副本启动了：它截掉了损坏的末尾</translation>
+        <translation>副本截断不完整的末尾后启动了</translation>
     </message>
     <message>
         <source>The copy starts without detecting any damage</source>
-        <translation>副本启动了，什么也没有察觉</translation>
+        <translation>副本启动了，没有检测到损坏</translation>
     </message>
     <message>
         <source>The copy could not be tested</source>
@@ -1775,10 +1775,6 @@
         <translation>请选择节点</translation>
     </message>
     <message>
-        <source>will fail</source>
-        <translation>即将失败</translation>
-    </message>
-    <message>
         <source>+%1 ms</source>
         <translation>+%1&#xa0;毫秒</translation>
     </message>
@@ -1800,15 +1796,19 @@
     </message>
     <message>
         <source>Extra fsync delay</source>
-        <translation>同步延长</translation>
+        <translation>fsync 额外延迟</translation>
     </message>
     <message>
         <source>Fail next fsync</source>
-        <translation>让下一次同步失败</translation>
+        <translation>让下一次 fsync 失败</translation>
     </message>
     <message>
         <source>The node exits because it can no longer guarantee durability</source>
-        <translation>节点会结束，因为它无法再兑现承诺</translation>
+        <translation>节点会退出，因为它无法再保证持久性</translation>
+    </message>
+    <message>
+        <source>next fsync fails</source>
+        <translation>下次 fsync 失败</translation>
     </message>
 </context>
 <context>
@@ -1840,24 +1840,24 @@
 <context>
     <name>Export</name>
     <message>
-        <source>{0} is not empty: choose another name</source>
-        <translation>{0} 不是空的：请换一个名字</translation>
-    </message>
-    <message>
-        <source>cannot write {0}: does the folder exist?</source>
-        <translation>无法写入 {0}：这个文件夹存在吗？</translation>
-    </message>
-    <message>
         <source>ffmpeg could not create {0}: {1}</source>
         <translation>ffmpeg 无法生成 {0}：{1}</translation>
     </message>
     <message>
         <source>This video format needs ffmpeg, which is not installed. Use a name ending in .webp for an animation that plays in browsers and slides.</source>
-        <translation>这种影片需要 ffmpeg，而它没有安装。以 .webp 结尾的名称会生成动图，浏览器和幻灯片都能显示。</translation>
+        <translation>这种视频格式需要 ffmpeg，但它没有安装。使用以 .webp 结尾的名称可生成动图，能在浏览器和幻灯片中播放。</translation>
     </message>
     <message>
         <source>could not create {0}: {1}</source>
         <translation>无法生成 {0}：{1}</translation>
+    </message>
+    <message>
+        <source>Cannot write {0}. Check that the folder exists.</source>
+        <translation>无法写入 {0}。请检查文件夹是否存在。</translation>
+    </message>
+    <message>
+        <source>{0} is not empty. Choose another name.</source>
+        <translation>{0} 不是空的。请换一个名称。</translation>
     </message>
 </context>
 <context>
@@ -1884,7 +1884,7 @@
     </message>
     <message>
         <source>Save screenshot</source>
-        <translation>保存图片</translation>
+        <translation>保存截图</translation>
     </message>
     <message>
         <source>Save as a vector image</source>
@@ -1892,7 +1892,7 @@
     </message>
     <message>
         <source>Export video</source>
-        <translation>保存一段时间</translation>
+        <translation>导出视频</translation>
     </message>
     <message>
         <source>Export handout</source>
@@ -1907,16 +1907,8 @@
         <translation>SVG 文件放大后依然清晰，其中的文字也可以修改。</translation>
     </message>
     <message>
-        <source>The video starts at the playhead. Use .mp4 or .webm for a video, .webp for an animation for browsers and slides, or no extension for a folder of images.</source>
-        <translation>从播放头处开始。以 .mp4 或 .webm 结尾的名称生成影片，以 .webp 结尾的生成可用于浏览器和幻灯片的动图，没有扩展名的生成图片文件夹。</translation>
-    </message>
-    <message>
-        <source>The video starts at the playhead. Use .webp for an animation for browsers and slides, or no extension for a folder of images. Install ffmpeg to export .mp4.</source>
-        <translation>从播放头处开始。以 .webp 结尾的名称生成可用于浏览器和幻灯片的动图，没有扩展名的生成图片文件夹。安装 ffmpeg 后也可以生成 .mp4。</translation>
-    </message>
-    <message>
         <source>Creates a folder with a page that replays the session in any browser, captioned screenshots of the key moments, the answers, and the recording.</source>
-        <translation>一个可以带回家的文件夹：能在任何浏览器里播放全过程的网页、关键时刻的图片和说明、答案，以及录像。</translation>
+        <translation>创建一个文件夹，其中有可在任何浏览器中回放本次会话的网页、关键时刻带字幕的截图、答案和录像。</translation>
     </message>
     <message>
         <source>Saves everything that happened in this session. Open it again with --replay.</source>
@@ -1927,20 +1919,16 @@
         <translation>正在写入：%1%</translation>
     </message>
     <message>
-        <source>Duration in cluster seconds</source>
-        <translation>集群时间的秒数</translation>
-    </message>
-    <message>
         <source>Scale, relative to the window</source>
         <translation>尺寸，为窗口的倍数</translation>
     </message>
     <message>
         <source>Include the caption</source>
-        <translation>带解说</translation>
+        <translation>包含字幕</translation>
     </message>
     <message>
         <source>Include values</source>
-        <translation>带键的值</translation>
+        <translation>包含值</translation>
     </message>
     <message>
         <source>Anyone who has the file can read the values in the store.</source>
@@ -1949,6 +1937,18 @@
     <message>
         <source>The file contains keys and sizes, but no values.</source>
         <translation>文件中有键和大小，没有值。</translation>
+    </message>
+    <message>
+        <source>The video starts at the playhead. Use .mp4 or .webm for a video, .webp for an animation that plays in browsers and slides, or no extension for a folder of images.</source>
+        <translation>视频从播放头处开始。.mp4 或 .webm 生成视频，.webp 生成可在浏览器和幻灯片中播放的动图，没有扩展名则生成图片文件夹。</translation>
+    </message>
+    <message>
+        <source>The video starts at the playhead. Use .webp for an animation that plays in browsers and slides, or no extension for a folder of images. Install ffmpeg to export .mp4.</source>
+        <translation>视频从播放头处开始。.webp 生成可在浏览器和幻灯片中播放的动图，没有扩展名则生成图片文件夹。安装 ffmpeg 后可以导出 .mp4。</translation>
+    </message>
+    <message>
+        <source>Duration, in seconds of cluster time</source>
+        <translation>时长（集群时间的秒数）</translation>
     </message>
 </context>
 <context>
@@ -2000,10 +2000,6 @@
         <translation>{0} 愿意在任期&#xa0;{2} 投票给 {1}</translation>
     </message>
     <message>
-        <source>{0} ignored {1}: it heard from its leader within the election timeout</source>
-        <translation>{0} 忽略了 {1}：它在选举超时之内收到过领导者的消息</translation>
-    </message>
-    <message>
         <source>{0} drops entries {1} to {2} of term {3}: they conflict with the leader&apos;s log</source>
         <translation>{0} 丢弃任期&#xa0;{3} 的条目&#xa0;{1} 到 {2}：它们与领导者的日志冲突</translation>
     </message>
@@ -2034,14 +2030,6 @@
     <message>
         <source>{0} starts</source>
         <translation>{0} 启动</translation>
-    </message>
-    <message>
-        <source>{0} reports: term {1}, log up to entry {2}</source>
-        <translation>{0} 报告：任期&#xa0;{1}，日志到条目&#xa0;{2}</translation>
-    </message>
-    <message>
-        <source>{0} reports again: term {1}, log up to entry {2}</source>
-        <translation>{0} 重新开始报告：任期&#xa0;{1}，日志到条目&#xa0;{2}</translation>
     </message>
     <message>
         <source>{0} is stopping</source>
@@ -2096,14 +2084,6 @@
         <translation>{1} 的告警 {0} 已解除</translation>
     </message>
     <message>
-        <source>{0} forwards to {1}: {2}</source>
-        <translation>{0} 转发给 {1}：{2}</translation>
-    </message>
-    <message>
-        <source>{0} failed: {1}: {2}</source>
-        <translation>{0} 失败：{1}：{2}</translation>
-    </message>
-    <message>
         <source>on</source>
         <translation>开启</translation>
     </message>
@@ -2134,10 +2114,6 @@
     <message>
         <source>All messages are held</source>
         <translation>所有消息都会被扣下</translation>
-    </message>
-    <message>
-        <source>PreVote is now {0}, CheckQuorum {1}</source>
-        <translation>PreVote：{0}，CheckQuorum：{1}</translation>
     </message>
     <message>
         <source>The network between {0} has changed</source>
@@ -2226,10 +2202,6 @@
         <translation>{0} 不再知道 {1} 有哪些条目：从条目&#xa0;{2} 开始探测</translation>
     </message>
     <message>
-        <source>{0} commits entry {1}, {2}, which is internal</source>
-        <translation>{0} 提交条目&#xa0;{1}（{2}），它不是客户端请求的</translation>
-    </message>
-    <message>
         <source>{0} compacts its log before entry {1}</source>
         <translation>{0} 从日志中删除 {1} 之前的条目</translation>
     </message>
@@ -2272,10 +2244,6 @@
     <message>
         <source>{0} resumes after a pause</source>
         <translation>{0} 在暂停之后继续运行</translation>
-    </message>
-    <message>
-        <source>{0} stopped reporting, so its current state is unknown</source>
-        <translation>{0} 不再报告：不知道它现在在做什么</translation>
     </message>
     <message>
         <source>{0} is serving clients</source>
@@ -2401,6 +2369,38 @@
         <source>Manual action failed: {0}: {1}</source>
         <translation>尝试手动操作：{0}；失败了：{1}</translation>
     </message>
+    <message>
+        <source>{0} ignores {1}: it heard from its leader within the election timeout</source>
+        <translation>{0} 忽略了 {1}：它在选举超时之内收到过领导者的消息</translation>
+    </message>
+    <message>
+        <source>{0} commits internal entry {1}, {2}</source>
+        <translation>{0} 提交内部条目 {1}（{2}）</translation>
+    </message>
+    <message>
+        <source>{0} is in term {1}, and its log ends at entry {2}</source>
+        <translation>{0} 处于任期 {1}，日志到条目 {2}</translation>
+    </message>
+    <message>
+        <source>{0} is sending telemetry again: it is in term {1}, and its log ends at entry {2}</source>
+        <translation>{0} 恢复发送遥测数据：任期 {1}，日志到条目 {2}</translation>
+    </message>
+    <message>
+        <source>{0} stopped sending telemetry, so its current state is unknown</source>
+        <translation>{0} 停止发送遥测数据，当前状态未知</translation>
+    </message>
+    <message>
+        <source>PreVote is now {0}, and CheckQuorum is {1}</source>
+        <translation>PreVote：{0}，CheckQuorum：{1}</translation>
+    </message>
+    <message>
+        <source>{0} forwards a request to {1}: {2}</source>
+        <translation>{0} 转发给 {1}：{2}</translation>
+    </message>
+    <message>
+        <source>Request to {0} failed: {1}: {2}</source>
+        <translation>发给 {0} 的请求失败：{1}：{2}</translation>
+    </message>
 </context>
 <context>
     <name>FindBar</name>
@@ -2433,7 +2433,7 @@
     </message>
     <message>
         <source>last contact</source>
-        <translation>上次联系</translation>
+        <translation>最后联系</translation>
     </message>
     <message>
         <source>election</source>
@@ -2479,7 +2479,7 @@
     </message>
     <message>
         <source>Open the lesson that demonstrates this</source>
-        <translation>演示它的课程</translation>
+        <translation>打开演示这一概念的课程</translation>
     </message>
     <message>
         <source>Misconceptions</source>
@@ -2487,23 +2487,23 @@
     </message>
     <message>
         <source>Find a term…</source>
-        <translation>查找词语……</translation>
+        <translation>查找术语…</translation>
     </message>
     <message>
         <source>Terms</source>
-        <translation>词语</translation>
+        <translation>术语</translation>
     </message>
     <message>
         <source>All terms</source>
-        <translation>全部词语</translation>
+        <translation>全部术语</translation>
     </message>
     <message>
         <source>No glossary term matches “%1”.</source>
-        <translation>课程中没有与“%1”匹配的词语。</translation>
+        <translation>术语表中没有与“%1”匹配的术语。</translation>
     </message>
     <message>
-        <source>Common misconceptions, and the facts</source>
-        <translation>人们常有的误解，以及事实</translation>
+        <source>Common misconceptions, corrected</source>
+        <translation>常见误解及更正</translation>
     </message>
 </context>
 <context>
@@ -2541,7 +2541,7 @@
     </message>
     <message>
         <source>Each event is described here before it is animated. During a lesson, the lesson’s text appears here.</source>
-        <translation>这里先说刚发生了什么，画面随后才动。上课时，由课程在这里说话。</translation>
+        <translation>每个事件都会先在这里说明，再播放动画。上课时，课程的文字显示在这里。</translation>
     </message>
     <message>
         <source>Everything is recorded. Drag here to go back in time while the cluster keeps running. Press L to return to live.</source>
@@ -2553,11 +2553,11 @@
     </message>
     <message>
         <source>The safety checks show whether Raft’s guarantees hold. The buttons on the right open the controls, the inspector and the event feed. Lessons are in the ☰ menu.</source>
-        <translation>指示灯显示 Raft 的承诺是否成立。右侧的按钮打开控制、检查器和“发生了什么”。课程在 ☰ 里。</translation>
+        <translation>安全检查显示 Raft 的各项保证是否成立。右侧的按钮打开控制、检查器和“发生了什么”。课程在 ☰ 菜单里。</translation>
     </message>
     <message>
         <source>Three views</source>
-        <translation>三种画面</translation>
+        <translation>三种视图</translation>
     </message>
     <message>
         <source>Press V to switch between the ring, the logs side by side, and space-time, where each message is an arrow. Ctrl+K finds any command, and F1 explains the term under the pointer.</source>
@@ -2657,11 +2657,11 @@
     </message>
     <message>
         <source>Leave Break Raft and return to your cluster</source>
-        <translation>离开实验室，回到你自己的集群。</translation>
+        <translation>离开“破坏 Raft”，回到你的集群</translation>
     </message>
     <message>
         <source>Leave the lesson and return to your cluster. Your progress is saved.</source>
-        <translation>离开课程。你自己的集群会回来；课程会记住这一步。</translation>
+        <translation>离开课程，回到你的集群。进度会保存。</translation>
     </message>
 </context>
 <context>
@@ -2718,8 +2718,8 @@
         <translation>这是一段录像</translation>
     </message>
     <message>
-        <source>It contains what the nodes reported: elections, messages, log entries and key changes. The store, watches and files are available only while a cluster is open.</source>
-        <translation>其中有成员报告的内容：选举、消息、日志条目、键的变更。存储、监听和文件只有在集群打开时才能读取。</translation>
+        <source>A recording contains what the nodes reported: elections, messages, log entries and key changes. The store, watches and files are available only while a cluster is open.</source>
+        <translation>录像包含节点报告的内容：选举、消息、日志条目和键的变更。存储、监听和文件只有在集群打开时才能读取。</translation>
     </message>
 </context>
 <context>
@@ -2733,20 +2733,12 @@
         <translation>{0} 的集群会检查用户：请用 --user NAME:PASSWORD 说明你是谁。只有 root 以及拥有 root 角色的用户才能添加成员</translation>
     </message>
     <message>
-        <source>{0} responds, but reading from it failed: {1}</source>
-        <translation>{0} 有应答，但无法从中读取：{1}</translation>
-    </message>
-    <message>
         <source>user {1} cannot add a member to the cluster at {0}: use --user with root or a user with the root role</source>
         <translation>{0} 的集群只允许 root 以及拥有 root 角色的用户添加成员，{1} 不行：请用 --user 换一个用户</translation>
     </message>
     <message>
         <source>this cluster already has a learner, {0} ({1}), and etcd allows only one: promote or remove it first (etcdctl member promote {1}, etcdctl member remove {1})</source>
         <translation>这个集群里已经有一个学习者 {0}（{1}），而 etcd 只允许一个：请先提升或移除它（etcdctl member promote {1}，etcdctl member remove {1}）</translation>
-    </message>
-    <message>
-        <source>this cluster has {0} members, and Raftarium cannot show any more</source>
-        <translation>这个集群有&#xa0;{0}&#xa0;个成员：再加一个就无法全部显示了</translation>
     </message>
     <message>
         <source>{0} {1}: not a readable PEM file</source>
@@ -2763,10 +2755,6 @@
     <message>
         <source>the cluster at {0} rejected the user name or password</source>
         <translation>{0} 的集群中没有用户名与密码都相符的用户</translation>
-    </message>
-    <message>
-        <source>no member responds at {0} ({1}). Use a client URL, usually with port 2379</source>
-        <translation>在 {0} 没有成员应答（{1}）。它必须是供客户端使用的 URL，端口通常是 2379</translation>
     </message>
     <message>
         <source>This adds a learner called {1} to the cluster at {0}. The leader replicates every entry to it, but it cannot vote and does not count toward the quorum. It leaves the cluster when you close it here.</source>
@@ -2789,28 +2777,12 @@
         <translation>集群中没有成员能在 {0} 访问到这台机器：请用 --peer-url 说明它们能访问的本机地址，并让防火墙放行；学习者已被移除</translation>
     </message>
     <message>
-        <source>{0} is a local cluster, not one that you joined: destroy it instead</source>
-        <translation>{0} 是你自己的集群，不是加入的集群：请改为销毁它</translation>
-    </message>
-    <message>
-        <source>{0} is open (process {1} supervises it): close it there, and the learner leaves automatically</source>
-        <translation>{0} 正打开着（由进程 {1} 管理）：请在那里关闭它，它会自行离开</translation>
-    </message>
-    <message>
         <source>the learner {0} ({1}) is still a member of the cluster at {2}</source>
         <translation>学习者 {0}（{1}）仍是 {2} 的集群的成员</translation>
     </message>
     <message>
         <source>this cluster already has a learner, and etcd allows only one: promote or remove it first</source>
         <translation>这个集群里已经有一个学习者，而 etcd 只允许一个：请先提升或移除它</translation>
-    </message>
-    <message>
-        <source>the cluster does not accept a new member while another is down or has just started: {0}</source>
-        <translation>这个集群有成员停机或刚刚启动，此时不接受新成员：{0}</translation>
-    </message>
-    <message>
-        <source>a different cluster responds at their addresses</source>
-        <translation>在这些地址上应答的是另一个集群</translation>
     </message>
     <message>
         <source>the other members reach {0} at {1}, which is unreachable from here ({2}). A new member needs that address too, so nothing was changed</source>
@@ -2827,6 +2799,34 @@
     <message>
         <source>{0} is a loopback address, but {1} runs on another machine ({2}): use --peer-url to give an address at which the members can reach this machine</source>
         <translation>每个成员通过 {0} 访问到的都是它自己，而 {1} 运行在另一台机器上（{2}）：请用 --peer-url 说明成员通过哪个地址访问本机</translation>
+    </message>
+    <message>
+        <source>{0} is reachable, but reading from it failed: {1}</source>
+        <translation>{0} 有应答，但无法从中读取：{1}</translation>
+    </message>
+    <message>
+        <source>this cluster already has {0} members, the most that Raftarium can show</source>
+        <translation>这个集群有&#xa0;{0}&#xa0;个成员：再加一个就无法全部显示了</translation>
+    </message>
+    <message>
+        <source>no member is responding at {0} ({1}). Use a client URL, usually with port 2379</source>
+        <translation>在 {0} 没有成员应答（{1}）。它必须是供客户端使用的 URL，端口通常是 2379</translation>
+    </message>
+    <message>
+        <source>{0} is a local cluster, so there is nothing to leave: destroy it instead</source>
+        <translation>{0} 是你自己的集群，不是加入的集群：请改为销毁它</translation>
+    </message>
+    <message>
+        <source>{0} is still open in process {1}: close it there, and the learner will leave automatically</source>
+        <translation>{0} 正打开着（由进程 {1} 管理）：请在那里关闭它，它会自行离开</translation>
+    </message>
+    <message>
+        <source>the cluster cannot add a member while another member is down or has just started: {0}</source>
+        <translation>这个集群有成员停机或刚刚启动，此时不接受新成员：{0}</translation>
+    </message>
+    <message>
+        <source>their addresses now belong to a different cluster</source>
+        <translation>在这些地址上应答的是另一个集群</translation>
     </message>
 </context>
 <context>
@@ -2848,10 +2848,6 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>Certificate, key</source>
-        <translation>证书和密钥</translation>
-    </message>
-    <message>
         <source>certificate</source>
         <translation>证书</translation>
     </message>
@@ -2861,7 +2857,7 @@
     </message>
     <message>
         <source>A non-voting learner joins the cluster and leaves when you close it. No keys are written unless you allow it.</source>
-        <translation>一个没有投票权的学习者会加入它，关闭时离开。除非你允许，否则不会向那里写入任何内容。</translation>
+        <translation>一个没有投票权的 learner 会加入集群，并在你关闭时离开。除非你允许，否则不会写入任何键。</translation>
     </message>
     <message>
         <source>User</source>
@@ -2872,16 +2868,8 @@
         <translation>可选</translation>
     </message>
     <message>
-        <source>file, for TLS</source>
-        <translation>文件，如果它使用 TLS</translation>
-    </message>
-    <message>
         <source>Client certificate</source>
         <translation>客户端证书</translation>
-    </message>
-    <message>
-        <source>file, if required</source>
-        <translation>文件，如有需要</translation>
     </message>
     <message>
         <source>Client key</source>
@@ -2896,20 +2884,24 @@
         <translation>本机的 peer URL</translation>
     </message>
     <message>
-        <source>how the members reach this machine</source>
-        <translation>它们访问本机的地址</translation>
-    </message>
-    <message>
         <source>Peer CA</source>
         <translation>成员间的 CA</translation>
+    </message>
+    <message>
+        <source>CA file, if using TLS</source>
+        <translation>CA 文件（使用 TLS 时）</translation>
+    </message>
+    <message>
+        <source>address members use to reach this machine</source>
+        <translation>成员访问本机所用的地址</translation>
+    </message>
+    <message>
+        <source>Certificate and key</source>
+        <translation>证书和私钥</translation>
     </message>
 </context>
 <context>
     <name>KeepVersions</name>
-    <message>
-        <source>Keep versions</source>
-        <translation>保留版本</translation>
-    </message>
     <message>
         <source>all</source>
         <translation>全部</translation>
@@ -2945,12 +2937,6 @@
         <translation>至少将删除 %1 个版本。%2 之前的修订版本将无法再读取。</translation>
     </message>
     <message numerus="yes">
-        <source>Nothing is discarded now: %Ln versions are stored.</source>
-        <translation>
-            <numerusform>现在不会删除：存有&#xa0;%Ln&#xa0;个版本。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Discards %Ln versions. History before revision %1 will no longer be readable.</source>
         <translation>
             <numerusform>会删除 %Ln&#xa0;个版本。修订版本&#xa0;%1 之前的内容将无法再读取。</numerusform>
@@ -2958,7 +2944,17 @@
     </message>
     <message>
         <source>Rewrites the key with this limit. %1</source>
-        <translation>会带着这个上限把值重新写入一次。%1</translation>
+        <translation>按此上限重写这个键。%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln versions are stored, so nothing is discarded yet.</source>
+        <translation>
+            <numerusform>现在不会删除：存有&#xa0;%Ln&#xa0;个版本。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Versions to keep</source>
+        <translation>保留的版本数</translation>
     </message>
 </context>
 <context>
@@ -2993,7 +2989,7 @@
     </message>
     <message>
         <source>as of %1</source>
-        <translation>查看 %1</translation>
+        <translation>截至 %1</translation>
     </message>
     <message numerus="yes">
         <source>%Ln older changes</source>
@@ -3043,10 +3039,6 @@
         <translation>删除</translation>
     </message>
     <message>
-        <source>At %4: version %1 · created %2 · modified %3</source>
-        <translation>在 %4：版本&#xa0;%1 · 创建于 %2 · 修改于 %3</translation>
-    </message>
-    <message>
         <source>Now: version %1 · created %2 · modified %3</source>
         <translation>现在：版本&#xa0;%1 · 创建于 %2 · 修改于 %3</translation>
     </message>
@@ -3088,7 +3080,7 @@
     </message>
     <message>
         <source>Loading history…</source>
-        <translation>正在读取它的历史…</translation>
+        <translation>正在加载历史…</translation>
     </message>
     <message>
         <source>Revision %1 is older than the loaded history</source>
@@ -3100,7 +3092,7 @@
     </message>
     <message>
         <source>Restores the value from revision %1, but only if the key is unchanged since revision %2.</source>
-        <translation>重新写入修订版本&#xa0;%1 的值，仅当这个键在 %2 之后没有变更时。否则什么也不写。</translation>
+        <translation>恢复修订版本 %1 的值，前提是这个键在修订版本 %2 之后没有变更。</translation>
     </message>
     <message>
         <source>Recreates the key with the value from revision %1, unless another client has already created it.</source>
@@ -3113,6 +3105,10 @@
     <message>
         <source>The key is deleted only if it is unchanged since revision %1. Its history remains readable until the store is compacted.</source>
         <translation>只有在修订版本&#xa0;%1 之后没有变更时才会删除。存储压缩之前，仍可查看它的历史。</translation>
+    </message>
+    <message>
+        <source>At revision %4: version %1 · created %2 · modified %3</source>
+        <translation>修订版本 %4 时：版本 %1 · 创建于 %2 · 修改于 %3</translation>
     </message>
 </context>
 <context>
@@ -3167,11 +3163,11 @@
     </message>
     <message>
         <source>No node is reachable. These keys were read at revision %1.</source>
-        <translation>现在没有成员应答。这些键是在修订版本&#xa0;%1 读取的。</translation>
+        <translation>没有可连接的节点。这些键是在修订版本 %1 读取的。</translation>
     </message>
     <message>
         <source>You don’t have permission to read all keys. Enter a prefix that you can read.</source>
-        <translation>没有读取全部键的权限。请输入可以读取的键的开头。</translation>
+        <translation>你没有读取全部键的权限。请输入你有权读取的前缀。</translation>
     </message>
     <message>
         <source>Revision %1 has been compacted</source>
@@ -3179,7 +3175,7 @@
     </message>
     <message>
         <source>The keys at that revision are no longer available. The oldest readable revision is %1.</source>
-        <translation>当时的键已经无从得知。可以读取的最旧修订版本是 %1。</translation>
+        <translation>该修订版本的键已不可用。可以读取的最旧修订版本是 %1。</translation>
     </message>
     <message>
         <source>Searching the recording…</source>
@@ -3187,7 +3183,7 @@
     </message>
     <message>
         <source>No node is reachable</source>
-        <translation>现在没有成员为客户端服务</translation>
+        <translation>没有可连接的节点</translation>
     </message>
     <message>
         <source>No key starts with “%1”</source>
@@ -3203,11 +3199,11 @@
     </message>
     <message>
         <source>Start a node or heal the partition.</source>
-        <translation>启动一个成员，或者修复隔开它们的故障。</translation>
+        <translation>请启动一个节点，或修复网络分区。</translation>
     </message>
     <message>
         <source>A recording contains only the keys that changed while it was recorded.</source>
-        <translation>录像只知道录制期间变更过的键。</translation>
+        <translation>录像只包含录制期间变更过的键。</translation>
     </message>
 </context>
 <context>
@@ -3220,15 +3216,11 @@
     </message>
     <message>
         <source>Searching…</source>
-        <translation>继续读取…</translation>
+        <translation>正在搜索…</translation>
     </message>
 </context>
 <context>
     <name>KeyRows</name>
-    <message>
-        <source>another key</source>
-        <translation>另一个键</translation>
-    </message>
     <message>
         <source>Key index, in memory</source>
         <translation>键索引，在内存中</translation>
@@ -3240,10 +3232,6 @@
     <message>
         <source>%1 version %2</source>
         <translation>%1 版本&#xa0;%2</translation>
-    </message>
-    <message>
-        <source>The store has no revision of this key.</source>
-        <translation>存储中没有这个键的修订版本。</translation>
     </message>
     <message>
         <source>Backend, on disk</source>
@@ -3265,15 +3253,23 @@
         <source>Only the newest %1 revisions are shown.</source>
         <translation>仅显示最新的 %1 个修订版本。</translation>
     </message>
-    <message numerus="yes">
-        <source>Keeps its latest %n versions.</source>
-        <translation>
-            <numerusform>保留它最新的 %n&#xa0;个版本。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 of the latest %2 rows</source>
         <translation>最新 %2&#xa0;行中的 %1&#xa0;行</translation>
+    </message>
+    <message>
+        <source>enter a key</source>
+        <translation>输入键</translation>
+    </message>
+    <message>
+        <source>The store has no revisions of this key.</source>
+        <translation>存储中没有这个键的修订版本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The latest %n versions are kept.</source>
+        <translation>
+            <numerusform>保留最新的 %n 个版本。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3320,7 +3316,7 @@
     </message>
     <message>
         <source>Play or pause</source>
-        <translation>暂停、播放</translation>
+        <translation>播放或暂停</translation>
     </message>
     <message>
         <source>Previous or next caption</source>
@@ -3344,7 +3340,7 @@
     </message>
     <message>
         <source>Add a named bookmark</source>
-        <translation>在时间上做标记，并为它命名</translation>
+        <translation>添加命名书签</translation>
     </message>
     <message>
         <source>Previous or next lesson step (also ← →)</source>
@@ -3376,15 +3372,11 @@
     </message>
     <message>
         <source>Next view</source>
-        <translation>下一种图</translation>
+        <translation>下一个视图</translation>
     </message>
     <message>
         <source>Hide panels</source>
         <translation>隐藏面板</translation>
-    </message>
-    <message>
-        <source>Filter messages on the ring</source>
-        <translation>环形图中显示哪些消息</translation>
     </message>
     <message>
         <source>Controls</source>
@@ -3400,7 +3392,7 @@
     </message>
     <message>
         <source>Show two tabs side by side</source>
-        <translation>在旁边打开第二个标签页</translation>
+        <translation>并排显示两个标签页</translation>
     </message>
     <message>
         <source>Previous or next tab</source>
@@ -3431,12 +3423,8 @@
         <translation>放大、缩小、还原</translation>
     </message>
     <message>
-        <source>Leave a field or tool, or deselect</source>
-        <translation>返回：退出文本、工具、选择</translation>
-    </message>
-    <message>
         <source>Search for a command</source>
-        <translation>查找任何东西，并执行</translation>
+        <translation>搜索命令</translation>
     </message>
     <message>
         <source>Open a cluster, file or folder</source>
@@ -3444,7 +3432,7 @@
     </message>
     <message>
         <source>Explain the term under the pointer</source>
-        <translation>指针下的词语是什么意思</translation>
+        <translation>解释指针下的术语</translation>
     </message>
     <message>
         <source>Presenter mode</source>
@@ -3452,11 +3440,19 @@
     </message>
     <message>
         <source>Show these shortcuts</source>
-        <translation>本页</translation>
+        <translation>显示这些快捷键</translation>
     </message>
     <message>
         <source>Quit</source>
         <translation>退出</translation>
+    </message>
+    <message>
+        <source>Filter messages in the ring view</source>
+        <translation>筛选环形视图中的消息</translation>
+    </message>
+    <message>
+        <source>Exit a field or tool, or deselect</source>
+        <translation>退出输入框或工具，或取消选择</translation>
     </message>
 </context>
 <context>
@@ -3527,7 +3523,7 @@
     </message>
     <message>
         <source>Choose a file exported from Raftarium, or the output of etcdctl with “-w json”. If any line is invalid, nothing is written.</source>
-        <translation>这里导出的文件，或者 etcdctl 带选项“-w json”时的输出。只要有一行无法读取，就什么也不写入。</translation>
+        <translation>请选择从 Raftarium 导出的文件，或 etcdctl 加“-w json”的输出。只要有一行无效，就不会写入任何内容。</translation>
     </message>
     <message>
         <source>Existing keys with the same names are overwritten and detached from their leases.</source>
@@ -3539,7 +3535,7 @@
     </message>
 </context>
 <context>
-    <name>LaboratoryHead</name>
+    <name>LaboratoryHeader</name>
     <message>
         <source>Break Raft</source>
         <translation>破坏 Raft</translation>
@@ -3564,11 +3560,11 @@
         <translation>去掉：%1</translation>
     </message>
     <message>
-        <source>Why does Raft need each rule? Step through real processes that run without it. Your own cluster is restored afterward.</source>
-        <translation>一条规则有什么用？让真实进程去掉它，一步一步地运行。你的集群会保留，结束后再回来。</translation>
+        <source>Why does Raft need each rule? Turn one off and step through what happens on real processes. Your own cluster is restored afterward.</source>
+        <translation>Raft 为什么需要每一条规则？关掉一条，在真实进程上逐步查看后果。结束后会恢复你自己的集群。</translation>
     </message>
     <message>
-        <source>Without: %1. No data is lost, but it costs time.</source>
+        <source>Without: %1. No data is lost, but the cluster loses time.</source>
         <translation>去掉：%1。不丢数据，但会耽误时间。</translation>
     </message>
 </context>
@@ -3588,11 +3584,11 @@
     </message>
     <message>
         <source>✓ All safety checks pass</source>
-        <translation>✓ 各项保证都成立</translation>
+        <translation>✓ 安全检查全部通过</translation>
     </message>
 </context>
 <context>
-    <name>LaboratorySide</name>
+    <name>LaboratorySidebar</name>
     <message>
         <source>step %1</source>
         <translation>第 %1 步</translation>
@@ -3607,7 +3603,7 @@
     </message>
     <message>
         <source>All safety checks pass</source>
-        <translation>各项保证都成立</translation>
+        <translation>安全检查全部通过</translation>
     </message>
     <message>
         <source>Show the cluster after this step</source>
@@ -3681,27 +3677,27 @@
     </message>
     <message>
         <source>%1: median %2, p99 %3</source>
-        <translation>%1：中位数 %2，99% 低于 %3</translation>
+        <translation>%1：中位数 %2，p99 为 %3</translation>
     </message>
     <message>
         <source>p99 %1</source>
-        <translation>99% 低于 %1</translation>
+        <translation>p99 为 %1</translation>
     </message>
     <message>
         <source>Time taken to fsync the WAL</source>
-        <translation>它的日志写到磁盘所花的时间</translation>
+        <translation>对 WAL 执行 fsync 的耗时</translation>
     </message>
     <message>
         <source>No writes in the last minute.</source>
-        <translation>这一分钟里它没有写入。</translation>
+        <translation>最近一分钟没有写入。</translation>
     </message>
     <message>
         <source>Time from commit until the entry is applied to the store</source>
-        <translation>从条目提交到进入它的存储</translation>
+        <translation>从提交到条目应用到存储的耗时</translation>
     </message>
     <message>
         <source>No entries applied in the last minute.</source>
-        <translation>这一分钟里它没有应用条目。</translation>
+        <translation>最近一分钟没有应用条目。</translation>
     </message>
 </context>
 <context>
@@ -3716,11 +3712,11 @@
     </message>
     <message>
         <source>Promote %1 when ready</source>
-        <translation>%1 就绪后授予投票权</translation>
+        <translation>就绪后提升 %1</translation>
     </message>
     <message>
         <source>Promote now</source>
-        <translation>立即授予投票权</translation>
+        <translation>立即提升</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -3728,7 +3724,7 @@
     </message>
     <message>
         <source>%1 can be promoted</source>
-        <translation>%1 可以获得投票权</translation>
+        <translation>%1 可以提升</translation>
     </message>
     <message>
         <source>%1 is catching up</source>
@@ -3740,7 +3736,7 @@
     </message>
     <message>
         <source>Wait until the learner has 90% of the log, then promote it to voter</source>
-        <translation>等它收到日志的九成，再授予投票权</translation>
+        <translation>等 learner 收到 90% 的日志后，再把它提升为投票成员</translation>
     </message>
 </context>
 <context>
@@ -3771,10 +3767,6 @@
         <translation>撤销这个租约？</translation>
     </message>
     <message>
-        <source>It has no keys.</source>
-        <translation>它没有键。</translation>
-    </message>
-    <message>
         <source>Revoke</source>
         <translation>撤销</translation>
     </message>
@@ -3800,31 +3792,35 @@
             <numerusform>还有&#xa0;%n&#xa0;个</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Its %n keys are deleted immediately.</source>
-        <translation>
-            <numerusform>它的 %n&#xa0;个键会立即随之删除。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>expired</source>
         <translation>已到期</translation>
     </message>
     <message>
         <source>key to attach</source>
-        <translation>带此租约的键</translation>
+        <translation>要关联的键</translation>
     </message>
     <message>
         <source>Attached keys</source>
-        <translation>它的键</translation>
+        <translation>关联的键</translation>
     </message>
     <message>
         <source>Show the key’s history</source>
-        <translation>打开它的历史</translation>
+        <translation>查看这个键的历史</translation>
     </message>
     <message>
         <source>TTL history</source>
-        <translation>为什么剩下这些时间</translation>
+        <translation>TTL 历史</translation>
+    </message>
+    <message numerus="yes">
+        <source>Its %n keys will be deleted immediately.</source>
+        <translation>
+            <numerusform>它关联的 %n 个键会被立即删除。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This lease has no keys.</source>
+        <translation>这个租约没有关联的键。</translation>
     </message>
 </context>
 <context>
@@ -3839,19 +3835,19 @@
     </message>
     <message>
         <source>Polled from etcd’s lease API.</source>
-        <translation>真正的 etcd 不报告它的租约：这些是它的应答。</translation>
+        <translation>通过 etcd 的租约 API 轮询得到。</translation>
     </message>
     <message>
         <source>TTLs are tracked by the leader, %1</source>
-        <translation>%1 是领导者，由它计时</translation>
+        <translation>TTL 由领导者 %1 计时</translation>
     </message>
     <message>
         <source>TTLs are not tracked while there is no leader</source>
-        <translation>没有人计时：没有领导者</translation>
+        <translation>没有领导者时，TTL 不计时</translation>
     </message>
     <message>
         <source>Click a lease to see its keys and how its TTL was renewed.</source>
-        <translation>点击一个租约，查看它的键，以及剩余时间的由来。</translation>
+        <translation>点击一个租约，查看它的键和 TTL 的续约记录。</translation>
     </message>
     <message>
         <source>No leases</source>
@@ -3859,14 +3855,14 @@
     </message>
     <message>
         <source>A key attached to a lease is deleted when the lease expires. Clients renew their leases for as long as they are running.</source>
-        <translation>带租约写入的键会在租约结束时删除。客户端只要还在，就会续约。</translation>
+        <translation>租约到期时，与它关联的键会被删除。客户端在运行期间会不断续约。</translation>
     </message>
 </context>
 <context>
     <name>Legend</name>
     <message>
         <source>held</source>
-        <translation>被扣下</translation>
+        <translation>已暂扣</translation>
     </message>
     <message>
         <source>lost</source>
@@ -3897,10 +3893,6 @@
         <translation>追加</translation>
     </message>
     <message>
-        <source>vote?</source>
-        <translation>请求投票</translation>
-    </message>
-    <message>
         <source>missing</source>
         <translation>缺失</translation>
     </message>
@@ -3913,36 +3905,12 @@
         <translation>已应用</translation>
     </message>
     <message>
-        <source>loses messages</source>
-        <translation>丢失消息</translation>
-    </message>
-    <message>
         <source>slow</source>
         <translation>缓慢</translation>
     </message>
     <message>
-        <source>holds messages</source>
-        <translation>扣下消息</translation>
-    </message>
-    <message>
-        <source>open</source>
-        <translation>畅通</translation>
-    </message>
-    <message>
         <source>snapshot</source>
         <translation>快照</translation>
-    </message>
-    <message>
-        <source>yes</source>
-        <translation>同意</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>反对</translation>
-    </message>
-    <message>
-        <source>pre-vote?</source>
-        <translation>请求预投票</translation>
     </message>
     <message>
         <source>heartbeat</source>
@@ -3985,10 +3953,6 @@
         <translation>图例</translation>
     </message>
     <message>
-        <source>in conflict</source>
-        <translation>冲突</translation>
-    </message>
-    <message>
         <source>match</source>
         <translation>match</translation>
     </message>
@@ -4006,7 +3970,7 @@
     </message>
     <message>
         <source>delivery unknown</source>
-        <translation>去向未知</translation>
+        <translation>是否送达未知</translation>
     </message>
     <message>
         <source>rejected</source>
@@ -4024,6 +3988,38 @@
         <source>heartbeat response</source>
         <translation>心跳应答</translation>
     </message>
+    <message>
+        <source>conflicting</source>
+        <translation>冲突</translation>
+    </message>
+    <message>
+        <source>vote request</source>
+        <translation>投票请求</translation>
+    </message>
+    <message>
+        <source>lossy link</source>
+        <translation>丢包链路</translation>
+    </message>
+    <message>
+        <source>holding messages</source>
+        <translation>暂扣消息中</translation>
+    </message>
+    <message>
+        <source>healthy link</source>
+        <translation>正常链路</translation>
+    </message>
+    <message>
+        <source>vote granted</source>
+        <translation>同意投票</translation>
+    </message>
+    <message>
+        <source>vote rejected</source>
+        <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>pre-vote request</source>
+        <translation>预投票请求</translation>
+    </message>
 </context>
 <context>
     <name>LessonAbout</name>
@@ -4033,11 +4029,11 @@
     </message>
     <message>
         <source>%1 min self-study · %2 questions</source>
-        <translation>独自学习 %1&#xa0;分钟 · %2&#xa0;个问题</translation>
+        <translation>自学 %1 分钟 · %2 个问题</translation>
     </message>
     <message>
         <source>Lesson plan</source>
-        <translation>一节课</translation>
+        <translation>教案</translation>
     </message>
     <message>
         <source>Common misconceptions</source>
@@ -4060,7 +4056,7 @@
     <name>LessonAnswer</name>
     <message>
         <source>You chose %1. The answer is %2: %3</source>
-        <translation>你说的是 %1。结果是 %2：%3</translation>
+        <translation>你选择了 %1。答案是 %2：%3</translation>
     </message>
     <message>
         <source>No prediction. The answer is %1: %2</source>
@@ -4083,15 +4079,15 @@
     </message>
     <message>
         <source>Show one possible solution</source>
-        <translation>用其中一种可行的办法来做</translation>
+        <translation>演示一种可行的解法</translation>
     </message>
     <message>
         <source>Reset this step</source>
-        <translation>重新布置</translation>
+        <translation>重置这一步</translation>
     </message>
     <message>
         <source>Start a new cluster and replay it up to this step</source>
-        <translation>一个新集群，带到这一步</translation>
+        <translation>启动新集群并回放到这一步</translation>
     </message>
     <message>
         <source>Keep waiting</source>
@@ -4109,14 +4105,6 @@
         <translation>✓ 和你的预测一样</translation>
     </message>
     <message>
-        <source>✕ predicted</source>
-        <translation>✕ 你的预测</translation>
-    </message>
-    <message>
-        <source>✓ the answer</source>
-        <translation>✓ 正确答案</translation>
-    </message>
-    <message>
         <source>✕ your answer</source>
         <translation>✕ 你的回答</translation>
     </message>
@@ -4127,6 +4115,14 @@
     <message>
         <source>✓ correct</source>
         <translation>✓ 正确</translation>
+    </message>
+    <message>
+        <source>✕ your prediction</source>
+        <translation>✕ 你的预测</translation>
+    </message>
+    <message>
+        <source>✓ correct answer</source>
+        <translation>✓ 正确答案</translation>
     </message>
 </context>
 <context>
@@ -4152,16 +4148,12 @@
         <translation>共 %2 题，答对 %1 题</translation>
     </message>
     <message>
-        <source>The others are worth a second look. Press ← to go back to them.</source>
-        <translation>其余的值得再看一遍：用 ← 回到那里。</translation>
-    </message>
-    <message>
         <source>You predicted every outcome.</source>
         <translation>你全都预料到了。</translation>
     </message>
     <message>
         <source>Review questions</source>
-        <translation>最后的问题</translation>
+        <translation>复习题</translation>
     </message>
     <message>
         <source>Common misconceptions</source>
@@ -4173,7 +4165,7 @@
     </message>
     <message>
         <source>Save a text file in your Documents folder</source>
-        <translation>作为文本文件保存到你的文档中</translation>
+        <translation>在“文档”文件夹中保存一个文本文件</translation>
     </message>
     <message>
         <source>Export handout…</source>
@@ -4181,15 +4173,19 @@
     </message>
     <message>
         <source>Export a web page, screenshots, the answers and the recording</source>
-        <translation>任何浏览器都能打开的网页、图片、答案和录像</translation>
+        <translation>导出网页、截图、答案和录像</translation>
     </message>
     <message>
         <source>Return to your own cluster</source>
         <translation>你自己的集群会回来。</translation>
     </message>
+    <message>
+        <source>The ones you missed are worth a second look. Press ← to go back to them.</source>
+        <translation>答错的题值得再看一遍。按 ← 返回。</translation>
+    </message>
 </context>
 <context>
-    <name>LessonHead</name>
+    <name>LessonHeader</name>
     <message>
         <source>Lesson %1 · %2</source>
         <translation>第&#xa0;%1&#xa0;课 · %2</translation>
@@ -4208,11 +4204,11 @@
     </message>
     <message>
         <source>Replaying the cluster up to this step…</source>
-        <translation>正在把集群带到这一步……</translation>
+        <translation>正在把集群回放到这一步…</translation>
     </message>
     <message>
         <source>Waiting for the cluster…</source>
-        <translation>集群正在工作…</translation>
+        <translation>正在等待集群…</translation>
     </message>
     <message>
         <source>Viewing the past</source>
@@ -4253,10 +4249,6 @@
         <translation>现在不用</translation>
     </message>
     <message>
-        <source>New here? Watch it happen first.</source>
-        <translation>第一次来？先看一遍。</translation>
-    </message>
-    <message>
         <source>Raft in two minutes</source>
         <translation>两分钟看懂 Raft</translation>
     </message>
@@ -4270,7 +4262,11 @@
     </message>
     <message>
         <source>Lessons are in the ☰ menu.</source>
-        <translation>它们在菜单 ☰ 里。</translation>
+        <translation>课程在 ☰ 菜单里。</translation>
+    </message>
+    <message>
+        <source>New here? Start with a quick demo.</source>
+        <translation>第一次来？先看一段简短的演示。</translation>
     </message>
 </context>
 <context>
@@ -4325,6 +4321,17 @@
     </message>
 </context>
 <context>
+    <name>LessonRoom</name>
+    <message>
+        <source>heartbeats</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>election timeout</source>
+        <translation>选举超时</translation>
+    </message>
+</context>
+<context>
     <name>LessonTimers</name>
     <message>
         <source>Whose timer ran out first?</source>
@@ -4335,20 +4342,20 @@
         <translation>✓ 已投票</translation>
     </message>
     <message>
-        <source>ran out</source>
-        <translation>走完了</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1&#xa0;秒</translation>
     </message>
     <message>
-        <source>Seconds since the leader was last heard from</source>
-        <translation>没有收到领导者消息的秒数</translation>
-    </message>
-    <message>
         <source>If the gap were shorter than the network delay, the vote could split. At classroom pace, the timeouts are spread further apart than that.</source>
         <translation>如果间隔小于网络延迟，就可能出现选票瓜分（split vote）。课堂节奏下，各个超时特意拉得比这更开。</translation>
+    </message>
+    <message>
+        <source>Seconds since the last message from the leader</source>
+        <translation>距上次收到领导者消息的秒数</translation>
+    </message>
+    <message>
+        <source>timed out</source>
+        <translation>已超时</translation>
     </message>
 </context>
 <context>
@@ -4370,7 +4377,7 @@
     </message>
     <message>
         <source>Safety checks: %1</source>
-        <translation>安全性质：%1</translation>
+        <translation>安全检查：%1</translation>
     </message>
     <message>
         <source>violated</source>
@@ -4378,7 +4385,7 @@
     </message>
     <message>
         <source>all pass</source>
-        <translation>全部成立</translation>
+        <translation>全部通过</translation>
     </message>
 </context>
 <context>
@@ -4396,10 +4403,6 @@
         <translation>显示这一时刻，并选中当时发生的事</translation>
     </message>
     <message>
-        <source>These cannot both happen in a cluster that follows the rule. Checking stopped here, because later violations may only be consequences of this one.</source>
-        <translation>遵守规则的集群不可能两者同时出现。检查到此为止：之后的现象可能只是它的后果。</translation>
-    </message>
-    <message>
         <source>Save recording…</source>
         <translation>保存录像…</translation>
     </message>
@@ -4414,6 +4417,10 @@
     <message>
         <source>All safety checks</source>
         <translation>所有安全检查</translation>
+    </message>
+    <message>
+        <source>These two events cannot both happen in a cluster that follows the rule. Checking stopped here, because later violations may only be consequences of this one.</source>
+        <translation>遵守规则的集群不可能两者同时出现。检查到此为止：之后的现象可能只是它的后果。</translation>
     </message>
 </context>
 <context>
@@ -4448,15 +4455,15 @@
     </message>
     <message>
         <source>Hold messages %1 → %2</source>
-        <translation>扣下消息 %1 → %2</translation>
+        <translation>暂扣消息 %1 → %2</translation>
     </message>
     <message>
         <source>Drop half of the messages</source>
-        <translation>丢失一半消息</translation>
+        <translation>丢弃一半消息</translation>
     </message>
     <message>
         <source>Stop dropping messages</source>
-        <translation>不丢失消息</translation>
+        <translation>停止丢弃消息</translation>
     </message>
 </context>
 <context>
@@ -4499,11 +4506,11 @@
     </message>
     <message>
         <source>Hold (some)</source>
-        <translation>扣下（部分）</translation>
+        <translation>暂扣（部分）</translation>
     </message>
     <message>
         <source>Hold</source>
-        <translation>扣下</translation>
+        <translation>暂扣</translation>
     </message>
     <message>
         <source>Cut (some)</source>
@@ -4543,7 +4550,7 @@
     </message>
     <message>
         <source>Each message waits at its sender until you release it</source>
-        <translation>每条消息都在发送方等待，直到放行</translation>
+        <translation>每条消息都在发送方等待，直到你放行</translation>
     </message>
     <message>
         <source>Reconnect</source>
@@ -4586,7 +4593,7 @@
     </message>
     <message>
         <source>Generate client writes</source>
-        <translation>客户端写入键</translation>
+        <translation>生成客户端写入</translation>
     </message>
     <message>
         <source>no response yet</source>
@@ -4679,7 +4686,7 @@
     </message>
     <message>
         <source>No entries yet</source>
-        <translation>没有已知的条目</translation>
+        <translation>还没有条目</translation>
     </message>
     <message>
         <source>Put a key to add an entry to every log.</source>
@@ -4687,15 +4694,15 @@
     </message>
     <message>
         <source>Request</source>
-        <translation>请求的内容</translation>
+        <translation>请求</translation>
     </message>
     <message>
         <source>Status</source>
         <translation>在本节点</translation>
     </message>
     <message>
-        <source>Entries %1 to %2 predate the telemetry. See the WAL tab.</source>
-        <translation>条目&#xa0;%1 到 %2 早于报告的范围：见 WAL 标签页。</translation>
+        <source>Entries %1 to %2 were written before telemetry began. See the WAL tab.</source>
+        <translation>条目 %1 到 %2 写于遥测开始之前。请查看 WAL 标签页。</translation>
     </message>
 </context>
 <context>
@@ -4713,11 +4720,11 @@
     </message>
     <message>
         <source>Drag a line between nodes to partition them.</source>
-        <translation>在图上拖出一条线：它把两侧的节点隔开。</translation>
+        <translation>在节点之间拖出一条线，即可把它们分区。</translation>
     </message>
     <message>
         <source>The app exited before the screenshot was taken.</source>
-        <translation>应用在拍下图片之前就结束了。</translation>
+        <translation>应用在截图之前就退出了。</translation>
     </message>
     <message>
         <source>No display is available. To run a cluster without one, use: raftariumctl cluster start demo</source>
@@ -4780,7 +4787,7 @@
     </message>
     <message>
         <source>A remote cluster is read-only until you allow writes</source>
-        <translation>它属于别人：在你允许之前，Raftarium 只是查看</translation>
+        <translation>在你允许写入之前，远程集群是只读的</translation>
     </message>
     <message>
         <source>Export handout…</source>
@@ -4792,7 +4799,7 @@
     </message>
     <message>
         <source>Screenshot (PNG)…</source>
-        <translation>图片（PNG）…</translation>
+        <translation>截图（PNG）…</translation>
     </message>
     <message>
         <source>Vector image (SVG)…</source>
@@ -4816,7 +4823,7 @@
     </message>
     <message>
         <source>Search commands…</source>
-        <translation>查找任何东西……</translation>
+        <translation>搜索命令…</translation>
     </message>
     <message>
         <source>Presenter mode</source>
@@ -4847,14 +4854,14 @@
     <name>MarkField</name>
     <message>
         <source>Bookmark name</source>
-        <translation>标记的名称</translation>
+        <translation>书签名称</translation>
     </message>
 </context>
 <context>
     <name>MarkNames</name>
     <message>
         <source>Go to this bookmark. Click again to rename or remove it</source>
-        <translation>转到这个标记。再次点击可以命名或删除</translation>
+        <translation>转到这个书签。再次点击可重命名或删除</translation>
     </message>
 </context>
 <context>
@@ -4908,7 +4915,7 @@
     </message>
     <message>
         <source>This deletes the node’s data directory, including its log, vote and keys. It rejoins as a new, empty member and catches up from the others. This cannot be undone.</source>
-        <translation>它的数据目录会被删除：日志、投票和键。它会作为新成员空手归来，再从其他成员取得全部内容。此操作无法撤消。</translation>
+        <translation>这会删除节点的数据目录，包括日志、投票和键。它会作为空的新成员重新加入，再从其他成员同步数据。此操作无法撤消。</translation>
     </message>
     <message>
         <source>This deletes the node’s data directory, including its log, vote and keys. This cannot be undone.</source>
@@ -4916,7 +4923,7 @@
     </message>
     <message>
         <source>The node is stopped and its data is deleted, and the other members continue without it. This cannot be undone, but you can add a new node.</source>
-        <translation>其他成员会继续工作；它的进程结束，数据也会删除。此操作无法撤消，但可以添加新的节点。</translation>
+        <translation>节点会被停止，其数据会被删除，其他成员继续运行。此操作无法撤消，但可以添加新节点。</translation>
     </message>
 </context>
 <context>
@@ -4939,43 +4946,43 @@
     </message>
     <message>
         <source>Membership actions for %1</source>
-        <translation>可以对 %1 的成员身份做什么</translation>
+        <translation>%1 的成员操作</translation>
     </message>
     <message>
         <source>Promote to voter</source>
-        <translation>授予投票权</translation>
+        <translation>提升为投票成员</translation>
     </message>
     <message>
         <source>%1 is already a voter.</source>
-        <translation>%1 已经有投票权。</translation>
+        <translation>%1 已经是投票成员。</translation>
     </message>
     <message>
         <source>Promote when ready</source>
-        <translation>就绪后授予投票权</translation>
+        <translation>就绪后提升</translation>
     </message>
     <message>
         <source>Change peer URL…</source>
-        <translation>更改它的 peer URL…</translation>
+        <translation>更改 peer URL…</translation>
     </message>
     <message>
         <source>Copy member ID</source>
-        <translation>复制它的 id</translation>
+        <translation>复制成员 ID</translation>
     </message>
     <message>
         <source>Copy peer URL</source>
-        <translation>复制它的 peer URL</translation>
+        <translation>复制 peer URL</translation>
     </message>
     <message>
         <source>This member has no peer URL yet.</source>
-        <translation>它还没有。</translation>
+        <translation>这个成员还没有 peer URL。</translation>
     </message>
     <message>
         <source>Copy client URL</source>
-        <translation>复制它的 client URL</translation>
+        <translation>复制 client URL</translation>
     </message>
     <message>
         <source>This member has not published a client URL yet.</source>
-        <translation>它还没有告诉其他成员。</translation>
+        <translation>这个成员还没有发布 client URL。</translation>
     </message>
 </context>
 <context>
@@ -5041,14 +5048,6 @@
         <translation>%1 没有被移除</translation>
     </message>
     <message>
-        <source>%1 keeps its address</source>
-        <translation>%1 保留原地址</translation>
-    </message>
-    <message>
-        <source>It has %1 of the leader&apos;s %2 entries and needs %3 (90%).</source>
-        <translation>它有领导者 %2&#xa0;个条目中的 %1&#xa0;个，需要&#xa0;%3&#xa0;个，即 90%。</translation>
-    </message>
-    <message>
         <source>All voters must have been connected for five seconds. Wait, or start the stopped nodes.</source>
         <translation>所有投票成员都必须已连接满五秒。请等待，或者启动已停止的成员。</translation>
     </message>
@@ -5058,11 +5057,7 @@
     </message>
     <message>
         <source>Only one learner is allowed at a time. Promote or remove it first.</source>
-        <translation>同一时间只能有一个学习者：请先授予它投票权，或者移除它。</translation>
-    </message>
-    <message>
-        <source>It is already a voter.</source>
-        <translation>它已经有投票权。</translation>
+        <translation>同一时间只能有一个 learner。请先提升或移除它。</translation>
     </message>
     <message>
         <source>This member is no longer in the cluster.</source>
@@ -5070,7 +5065,7 @@
     </message>
     <message>
         <source>%1 is promoted</source>
-        <translation>%1 获得投票权</translation>
+        <translation>%1 被提升</translation>
     </message>
     <message>
         <source>%1 changes its address</source>
@@ -5078,7 +5073,7 @@
     </message>
     <message>
         <source>Joint consensus: both configurations must agree</source>
-        <translation>由两组投票成员共同决定</translation>
+        <translation>联合共识：新旧两个配置都必须同意</translation>
     </message>
     <message numerus="yes">
         <source>%n voting members</source>
@@ -5088,15 +5083,15 @@
     </message>
     <message>
         <source>both configurations</source>
-        <translation>两组共同决定</translation>
+        <translation>新旧两个配置</translation>
     </message>
     <message>
         <source>new configuration only</source>
-        <translation>只由新的一组决定</translation>
+        <translation>仅新配置</translation>
     </message>
     <message>
         <source>new configuration only, from entry %1</source>
-        <translation>只由新的一组决定，见条目&#xa0;%1</translation>
+        <translation>从条目 %1 起仅新配置</translation>
     </message>
     <message>
         <source>entry %1 is in %2’s log</source>
@@ -5128,15 +5123,23 @@
     </message>
     <message>
         <source>%1 cannot be promoted yet</source>
-        <translation>%1 还不能获得投票权</translation>
+        <translation>%1 还不能提升</translation>
+    </message>
+    <message>
+        <source>The learner has %1 of the leader&apos;s %2 entries and needs %3 (90%).</source>
+        <translation>learner 已有领导者 %2 个条目中的 %1 个，需要 %3 个（90%）。</translation>
+    </message>
+    <message>
+        <source>This member is already a voter.</source>
+        <translation>这个成员已经是投票成员。</translation>
+    </message>
+    <message>
+        <source>%1’s address was not changed</source>
+        <translation>%1 的地址没有更改</translation>
     </message>
 </context>
 <context>
     <name>MembersPanel</name>
-    <message>
-        <source>No members are known yet</source>
-        <translation>还没有已知的成员</translation>
-    </message>
     <message>
         <source>Name</source>
         <translation>名称</translation>
@@ -5167,7 +5170,11 @@
     </message>
     <message>
         <source>ID</source>
-        <translation>编号</translation>
+        <translation>成员 ID</translation>
+    </message>
+    <message>
+        <source>No members yet</source>
+        <translation>还没有成员</translation>
     </message>
 </context>
 <context>
@@ -5313,23 +5320,23 @@
         <translation>%1 拒绝了它。</translation>
     </message>
     <message>
-        <source>refusal</source>
+        <source>vote rejection</source>
         <translation>拒绝</translation>
     </message>
     <message>
-        <source>acknowledgement</source>
+        <source>acknowledgment</source>
         <translation>确认</translation>
     </message>
     <message>
-        <source>heartbeat answer</source>
+        <source>heartbeat response</source>
         <translation>心跳应答</translation>
     </message>
     <message>
-        <source>call to campaign</source>
+        <source>campaign request</source>
         <translation>竞选指令</translation>
     </message>
     <message>
-        <source>read answer</source>
+        <source>read response</source>
         <translation>读应答</translation>
     </message>
 </context>
@@ -5349,7 +5356,7 @@
     </message>
     <message>
         <source>%1 more held</source>
-        <translation>还有&#xa0;%1&#xa0;条被扣下</translation>
+        <translation>还有 %1 条被暂扣</translation>
     </message>
     <message>
         <source>Inspect</source>
@@ -5566,12 +5573,8 @@
         <translation>100000 个条目</translation>
     </message>
     <message>
-        <source>2 GB</source>
-        <translation>2&#xa0;GB</translation>
-    </message>
-    <message>
         <source>Client security</source>
-        <translation>客户端使用</translation>
+        <translation>客户端安全</translation>
     </message>
     <message>
         <source>Mutual TLS</source>
@@ -5583,7 +5586,7 @@
     </message>
     <message>
         <source>Storage quota</source>
-        <translation>存储上限</translation>
+        <translation>存储配额</translation>
     </message>
     <message>
         <source>Snapshot every</source>
@@ -5596,6 +5599,10 @@
     <message>
         <source>None</source>
         <translation>无</translation>
+    </message>
+    <message>
+        <source>2 GiB</source>
+        <translation>2 GiB</translation>
     </message>
 </context>
 <context>
@@ -5617,10 +5624,6 @@
         <translation>范围</translation>
     </message>
     <message>
-        <source>from rev.</source>
-        <translation>起始版本</translation>
-    </message>
-    <message>
         <source>Watch</source>
         <translation>监听</translation>
     </message>
@@ -5634,19 +5637,23 @@
     </message>
     <message>
         <source>key prefix (empty for all keys)</source>
-        <translation>以…开头的键（留空：全部）</translation>
+        <translation>键前缀（留空表示所有键）</translation>
     </message>
     <message>
         <source>first key</source>
-        <translation>从这个键</translation>
+        <translation>起始键</translation>
     </message>
     <message>
         <source>range end (empty for no limit)</source>
-        <translation>到这个键（留空：到最后）</translation>
+        <translation>范围终点（留空表示不限）</translation>
     </message>
     <message>
         <source>start revision (empty for now)</source>
-        <translation>从修订版本（留空：从现在起）</translation>
+        <translation>起始修订版本（留空表示从现在起）</translation>
+    </message>
+    <message>
+        <source>start rev.</source>
+        <translation>起始 rev</translation>
     </message>
 </context>
 <context>
@@ -5732,10 +5739,6 @@
         <translation>压缩到</translation>
     </message>
     <message>
-        <source>silent</source>
-        <translation>无音讯</translation>
-    </message>
-    <message>
         <source>%1 s ago</source>
         <translation>%1&#xa0;秒前</translation>
     </message>
@@ -5749,19 +5752,23 @@
     </message>
     <message>
         <source>%1 is receiving a snapshot because %2 no longer has the entries it needs.</source>
-        <translation>%1 会收到快照：%2 已没有它缺少的条目。</translation>
+        <translation>%1 正在接收快照，因为 %2 已没有它需要的条目。</translation>
     </message>
     <message>
         <source>%1 is not responding. %2 keeps retrying.</source>
-        <translation>%1 没有应答。%2 继续询问。</translation>
+        <translation>%1 没有响应。%2 在不断重试。</translation>
     </message>
     <message>
-        <source>%1 is sent one message at a time until its response shows where the logs match.</source>
+        <source>no contact</source>
+        <translation>无联系</translation>
+    </message>
+    <message>
+        <source>%1 gets one message at a time until a response shows where the logs match.</source>
         <translation>%1 每次只收到一条消息，直到它的应答说明两份日志到哪里为止一致。</translation>
     </message>
     <message>
-        <source>It has %1 of the %2 votes it needs; %3 rejected.</source>
-        <translation>它需要&#xa0;%2&#xa0;票，已得 %1&#xa0;票；拒绝：%3。</translation>
+        <source>It has %1 of the %2 votes it needs, with %3 against.</source>
+        <translation>需要 %2 票，已得 %1 票，反对 %3 票。</translation>
     </message>
 </context>
 <context>
@@ -5772,11 +5779,11 @@
     </message>
     <message>
         <source>No telemetry</source>
-        <translation>它不报告任何情况</translation>
+        <translation>无遥测</translation>
     </message>
     <message>
         <source>its state is inferred from the other nodes</source>
-        <translation>对它的了解都来自其他成员</translation>
+        <translation>其状态根据其他节点推断</translation>
     </message>
     <message>
         <source>not reporting; this is its last known state</source>
@@ -5788,7 +5795,7 @@
     </message>
     <message>
         <source>Actions for %1</source>
-        <translation>可以对 %1 做什么</translation>
+        <translation>%1 的操作</translation>
     </message>
 </context>
 <context>
@@ -5851,19 +5858,19 @@
     </message>
     <message>
         <source>Promote to voter</source>
-        <translation>授予投票权</translation>
+        <translation>提升为投票成员</translation>
     </message>
     <message>
         <source>%1 is already a voter.</source>
-        <translation>%1 已经有投票权。</translation>
+        <translation>%1 已经是投票成员。</translation>
     </message>
     <message>
         <source>Isolate</source>
-        <translation>与所有节点切断</translation>
+        <translation>隔离</translation>
     </message>
     <message>
         <source>%1 is already isolated.</source>
-        <translation>%1 已经被切断。</translation>
+        <translation>%1 已被隔离。</translation>
     </message>
     <message>
         <source>All of %1’s links are healthy.</source>
@@ -5912,7 +5919,7 @@
     <name>NowNote</name>
     <message>
         <source>You are viewing the past. Actions here apply to the live cluster.</source>
-        <translation>画面显示的是过去。这里的操作发生在现在。</translation>
+        <translation>你正在查看过去。这里的操作作用于实时集群。</translation>
     </message>
 </context>
 <context>
@@ -6051,23 +6058,23 @@
     </message>
     <message>
         <source>Stop the load</source>
-        <translation>结束负载</translation>
+        <translation>停止负载</translation>
     </message>
     <message>
         <source>Write keys continuously</source>
-        <translation>不停地写入键</translation>
+        <translation>持续写入键</translation>
     </message>
     <message>
         <source>Stop chaos and heal all faults</source>
-        <translation>结束混沌，并修复一切</translation>
+        <translation>停止混沌测试并修复所有故障</translation>
     </message>
     <message>
         <source>Chaos: inject random faults</source>
-        <translation>混沌：随机故障</translation>
+        <translation>混沌测试：注入随机故障</translation>
     </message>
     <message>
         <source>Fork this cluster</source>
-        <translation>按现在的样子复制集群</translation>
+        <translation>克隆这个集群</translation>
     </message>
     <message>
         <source>Open recent</source>
@@ -6075,11 +6082,11 @@
     </message>
     <message>
         <source>A recording, WAL or snapshot…</source>
-        <translation>录像、日志或快照…</translation>
+        <translation>录像、WAL 或快照…</translation>
     </message>
     <message>
         <source>View</source>
-        <translation>画面</translation>
+        <translation>视图</translation>
     </message>
     <message>
         <source>Hide panels</source>
@@ -6087,7 +6094,7 @@
     </message>
     <message>
         <source>Expand the inspector</source>
-        <translation>给检查器的空间</translation>
+        <translation>放大检查器</translation>
     </message>
     <message>
         <source>Timeline lanes</source>
@@ -6103,7 +6110,7 @@
     </message>
     <message>
         <source>Common misconceptions</source>
-        <translation>人们常有的误解</translation>
+        <translation>常见误解</translation>
     </message>
     <message>
         <source>One-minute tour</source>
@@ -6135,7 +6142,7 @@
     </message>
     <message>
         <source>Screenshot (PNG)…</source>
-        <translation>图片（PNG）…</translation>
+        <translation>截图（PNG）…</translation>
     </message>
     <message>
         <source>Vector image (SVG)…</source>
@@ -6147,11 +6154,11 @@
     </message>
     <message>
         <source>Play or pause</source>
-        <translation>暂停，播放</translation>
+        <translation>播放或暂停</translation>
     </message>
     <message>
         <source>Add a bookmark</source>
-        <translation>设置标记</translation>
+        <translation>添加书签</translation>
     </message>
     <message>
         <source>Explain the selection</source>
@@ -6175,7 +6182,7 @@
     </message>
     <message>
         <source>Reset zoom</source>
-        <translation>恢复原来的大小</translation>
+        <translation>重置缩放</translation>
     </message>
 </context>
 <context>
@@ -6210,11 +6217,11 @@
     </message>
     <message>
         <source>Choose a recording, a WAL, a snapshot or a cluster folder.</source>
-        <translation>请选择录像、日志、快照或集群的文件夹。</translation>
+        <translation>请选择录像、WAL、快照或集群文件夹。</translation>
     </message>
     <message>
         <source>Open a recording, a WAL or data directory from Raftarium or etcd, a snapshot, or a cluster folder. You can also drop it on the window. The original is never modified.</source>
-        <translation>录像、成员（我们的或 etcd 的）的预写日志或数据目录、快照，或者集群的文件夹。也可以把它拖到窗口上。那里的内容不会被更改。</translation>
+        <translation>打开录像、Raftarium 或 etcd 的 WAL 或数据目录、快照，或集群文件夹。也可以把它拖到窗口上。原始文件不会被修改。</translation>
     </message>
     <message>
         <source>Create</source>
@@ -6226,18 +6233,18 @@
     </message>
 </context>
 <context>
-    <name>OpenRoom</name>
+    <name>OpenHost</name>
     <message>
         <source>Allow writes to this remote cluster?</source>
-        <translation>要写入别人的集群吗？</translation>
+        <translation>允许写入这个远程集群？</translation>
     </message>
     <message>
         <source>This cluster is open read-only. If you allow writes, your puts, deletes and compactions affect everyone who uses it. Writes stay enabled until you close the cluster or turn them off in the menu.</source>
-        <translation>到目前为止只是查看它。从现在起，你写入、删除或压缩的内容会在那里生效，影响所有使用它的人。关闭这个集群，或者在菜单中收回许可后，即告结束。</translation>
+        <translation>这个集群以只读方式打开。允许写入后，你的写入、删除和压缩会影响所有使用它的人。在关闭集群或在菜单中关闭写入之前，写入一直有效。</translation>
     </message>
     <message>
         <source>Allow writes</source>
-        <translation>允许</translation>
+        <translation>允许写入</translation>
     </message>
     <message>
         <source>Drop to open</source>
@@ -6245,30 +6252,7 @@
     </message>
     <message>
         <source>A recording, a WAL, a snapshot or a cluster folder</source>
-        <translation>录像、日志、快照或集群的文件夹</translation>
-    </message>
-</context>
-<context>
-    <name>OpenedList</name>
-    <message>
-        <source>cluster</source>
-        <translation>集群</translation>
-    </message>
-    <message>
-        <source>recording</source>
-        <translation>录像</translation>
-    </message>
-    <message>
-        <source>log</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>remote</source>
-        <translation>别处</translation>
-    </message>
-    <message>
-        <source>Recently opened</source>
-        <translation>最近打开</translation>
+        <translation>录像、WAL、快照或集群文件夹</translation>
     </message>
 </context>
 <context>
@@ -6325,24 +6309,12 @@
         <translation>1 到 9 之间的数</translation>
     </message>
     <message>
-        <source>seconds from 0 to 3600</source>
-        <translation>0 到 3600 之间的秒数</translation>
-    </message>
-    <message>
         <source>a number from 0.7 to 2</source>
         <translation>0.7 到 2 之间的数</translation>
     </message>
     <message>
         <source>ring, logs or space-time</source>
         <translation>ring、logs 或 space-time</translation>
-    </message>
-    <message>
-        <source>seconds, 0 or more</source>
-        <translation>秒数，不小于 0</translation>
-    </message>
-    <message>
-        <source>seconds up to 3600</source>
-        <translation>不超过 3600 的秒数</translation>
     </message>
     <message>
         <source>a number from 0.001 to 1</source>
@@ -6358,7 +6330,7 @@
     </message>
     <message>
         <source>For --join: do not ask for confirmation.</source>
-        <translation>用于 --join：事先同意，不再询问。</translation>
+        <translation>用于 --join：不再要求确认。</translation>
     </message>
     <message>
         <source>Omit values from the file written by --record.</source>
@@ -6374,7 +6346,7 @@
     </message>
     <message>
         <source>Also require a client certificate signed by the cluster&apos;s CA.</source>
-        <translation>它们还需要由集群的 CA 签发的证书。</translation>
+        <translation>同时要求由集群的 CA 签发的客户端证书。</translation>
     </message>
     <message>
         <source>Open the cluster with this name, creating it if needed.</source>
@@ -6382,31 +6354,19 @@
     </message>
     <message>
         <source>Number of nodes in a new cluster, 1 to 9 (default 5).</source>
-        <translation>新集群的节点数，1 到 9（5）。</translation>
+        <translation>新集群的节点数，1 到 9（默认 5）。</translation>
     </message>
     <message>
         <source>Replay a recording.</source>
-        <translation>显示一段录像。</translation>
+        <translation>回放一段录像。</translation>
     </message>
     <message>
         <source>Join a running etcd cluster as a learner, which leaves when the window closes. Give a member&apos;s client URL.</source>
         <translation>从内部观察一个正在运行的 etcd 集群：向它添加一个学习者，窗口关闭时离开。URL 是某个成员供客户端使用的 URL。</translation>
     </message>
     <message>
-        <source>For --join: CA of the members&apos; certificates.</source>
-        <translation>用于 --join：成员证书的 CA。</translation>
-    </message>
-    <message>
         <source>For --join: client certificate, if required.</source>
         <translation>用于 --join：客户端的证书（如果它们要求）。</translation>
-    </message>
-    <message>
-        <source>For --join: the certificate&apos;s key.</source>
-        <translation>用于 --join：它的私钥。</translation>
-    </message>
-    <message>
-        <source>For --join: user that adds the learner if authentication is enabled, as root:PASSWORD. Without a colon, the password is read from ETCDCTL_PASSWORD.</source>
-        <translation>用于 --join：如果集群会检查用户，由谁来添加学习者：root:PASSWORD。没有冒号时，密码取自 ETCDCTL_PASSWORD。</translation>
     </message>
     <message>
         <source>For --join: address at which the members can reach this machine.</source>
@@ -6426,7 +6386,7 @@
     </message>
     <message>
         <source>Lesson step to start at (default 1).</source>
-        <translation>从课程的哪一步开始（1）。</translation>
+        <translation>从课程的哪一步开始（默认 1）。</translation>
     </message>
     <message>
         <source>Show a Raftarium or etcd write-ahead log in a folder, without opening a cluster.</source>
@@ -6450,11 +6410,11 @@
     </message>
     <message>
         <source>Scale of text and controls, 0.7 to 2 (default 1).</source>
-        <translation>文字和控件的大小，0.7 到 2（1）。</translation>
+        <translation>文字和控件的缩放比例，0.7 到 2（默认 1）。</translation>
     </message>
     <message>
         <source>View to show: ring, logs or space-time.</source>
-        <translation>要显示的图：ring、logs 或 space-time。</translation>
+        <translation>要显示的视图：ring、logs 或 space-time。</translation>
     </message>
     <message>
         <source>Tab to open: node, log, keys, watches, leases, wal, storage, members, security, console or rules. Separate two with a comma to show them side by side.</source>
@@ -6470,19 +6430,19 @@
     </message>
     <message>
         <source>Save a screenshot, print the displayed state as JSON, and exit.</source>
-        <translation>保存窗口的图片，以 JSON 输出它显示的状态，然后退出。</translation>
+        <translation>保存截图，以 JSON 输出显示的状态，然后退出。</translation>
     </message>
     <message>
         <source>Export an animation (.webp), a video (.mp4 or .webm; needs ffmpeg) or a folder of images, and exit.</source>
-        <translation>将一段时间保存为动图（.webp）、影片（.mp4、.webm，需要 ffmpeg）或图片文件夹，然后退出。</translation>
+        <translation>导出动图（.webp）、视频（.mp4 或 .webm，需要 ffmpeg）或图片文件夹，然后退出。</translation>
     </message>
     <message>
         <source>Seconds of cluster time that the video covers (default 5).</source>
-        <translation>影片展示多长的集群时间（5）。</translation>
+        <translation>视频涵盖的集群时间秒数（默认 5）。</translation>
     </message>
     <message>
         <source>Playback speed of the video, 0.001 to 1 (default 1).</source>
-        <translation>以多快的速度展示，0.001 到 1（1）。</translation>
+        <translation>视频的播放速度，0.001 到 1（默认 1）。</translation>
     </message>
     <message>
         <source>Measure frame times and write them to a file on exit.</source>
@@ -6490,7 +6450,7 @@
     </message>
     <message>
         <source>When to take the screenshot, in seconds after the cluster opens (default 10, or 1 with --seek).</source>
-        <translation>何时拍下图片：集群打开后的秒数（10；使用 --seek 时为 1）。</translation>
+        <translation>何时截图：集群打开后的秒数（默认 10，使用 --seek 时为 1）。</translation>
     </message>
     <message>
         <source>--{0} {1}: expected {2}</source>
@@ -6502,7 +6462,7 @@
     </message>
     <message>
         <source>unknown option “{0}”; see --help</source>
-        <translation>“{0}”不是选项；见 --help</translation>
+        <translation>未知选项“{0}”；见 --help</translation>
     </message>
     <message>
         <source>a number, 1 or higher</source>
@@ -6511,6 +6471,30 @@
     <message>
         <source>Break Raft: play a schedule on nodes with one rule disabled. Give a name or a file (see raftariumctl schedule list).</source>
         <translation>破坏 Raft：让缺少一条规则的进程按剧本运行。给出名称或文件（raftariumctl schedule list）。</translation>
+    </message>
+    <message>
+        <source>For --join: CA that signed the members&apos; certificates.</source>
+        <translation>用于 --join：签发成员证书的 CA。</translation>
+    </message>
+    <message>
+        <source>For --join: private key of the client certificate.</source>
+        <translation>用于 --join：客户端证书的私钥。</translation>
+    </message>
+    <message>
+        <source>For --join: user who adds the learner if authentication is enabled, such as root:PASSWORD. Without a colon, the password is read from ETCDCTL_PASSWORD.</source>
+        <translation>用于 --join：启用认证时用来添加 learner 的用户，例如 root:PASSWORD。没有冒号时，密码取自 ETCDCTL_PASSWORD。</translation>
+    </message>
+    <message>
+        <source>a number of seconds, 0 or more</source>
+        <translation>秒数，不小于 0</translation>
+    </message>
+    <message>
+        <source>a number of seconds from 0 to 3600</source>
+        <translation>0 到 3600 之间的秒数</translation>
+    </message>
+    <message>
+        <source>a number of seconds up to 3600</source>
+        <translation>不超过 3600 的秒数</translation>
     </message>
 </context>
 <context>
@@ -6556,7 +6540,7 @@
     </message>
     <message>
         <source>One node requests votes before the others time out.</source>
-        <translation>总有一个成员先请求投票，其他成员还没醒来。</translation>
+        <translation>一个节点会在其他节点超时之前请求投票。</translation>
     </message>
     <message>
         <source>Timeouts are random, so the vote may split.</source>
@@ -6618,7 +6602,7 @@
         <translation>那段时间里没有录到任何内容</translation>
     </message>
     <message>
-        <source>more than {0} events, which is too many for a browser: choose a shorter time range</source>
+        <source>the page would have more than {0} events, which is too many for a browser: choose a shorter time range</source>
         <translation>超过 {0} 个事件，浏览器放不下：请选短一些的时间段</translation>
     </message>
 </context>
@@ -6658,7 +6642,7 @@
     </message>
     <message>
         <source>contains a WAL</source>
-        <translation>有日志</translation>
+        <translation>含有 WAL</translation>
     </message>
     <message>
         <source>Parent folder</source>
@@ -6666,7 +6650,7 @@
     </message>
     <message>
         <source>Folder contents</source>
-        <translation>这里的内容</translation>
+        <translation>文件夹内容</translation>
     </message>
 </context>
 <context>
@@ -6681,7 +6665,7 @@
     </message>
     <message>
         <source>Save as</source>
-        <translation>保存到哪里</translation>
+        <translation>另存为</translation>
     </message>
 </context>
 <context>
@@ -6805,7 +6789,7 @@
     </message>
     <message>
         <source>Next: a question</source>
-        <translation>接下来：一个问题</translation>
+        <translation>接下来：提问</translation>
     </message>
     <message>
         <source>Next</source>
@@ -6820,16 +6804,12 @@
         <translation>%1&#xa0;分钟</translation>
     </message>
     <message>
-        <source>Only you see this.</source>
-        <translation>只有你能看到。</translation>
-    </message>
-    <message>
         <source>Move the audience window to the other screen</source>
-        <translation>把给全班看的窗口放到另一个屏幕上</translation>
+        <translation>把观众窗口移到另一个屏幕</translation>
     </message>
     <message>
         <source>Close the audience window (F5)</source>
-        <translation>关闭给全班看的窗口（F5）</translation>
+        <translation>关闭观众窗口（F5）</translation>
     </message>
     <message>
         <source>Next: a class activity</source>
@@ -6837,18 +6817,22 @@
     </message>
     <message>
         <source>Common misconceptions</source>
-        <translation>全班可能认为</translation>
+        <translation>常见误解</translation>
     </message>
     <message>
         <source>Your notes</source>
         <translation>自己的笔记</translation>
+    </message>
+    <message>
+        <source>Only you can see this.</source>
+        <translation>只有你能看到。</translation>
     </message>
 </context>
 <context>
     <name>PresenterWindow</name>
     <message>
         <source>%1 – audience view</source>
-        <translation>%1 – 给全班看</translation>
+        <translation>%1 – 观众视图</translation>
     </message>
 </context>
 <context>
@@ -6887,11 +6871,11 @@
     </message>
     <message>
         <source>Current process</source>
-        <translation>它的进程现在的样子</translation>
+        <translation>当前进程</translation>
     </message>
     <message>
         <source>not running</source>
-        <translation>现在没有运行</translation>
+        <translation>未运行</translation>
     </message>
 </context>
 <context>
@@ -6942,11 +6926,11 @@
     </message>
     <message>
         <source>ID of the lease to attach, in hex</source>
-        <translation>写入后键所属的租约，十六进制</translation>
+        <translation>要关联的租约 ID（十六进制）</translation>
     </message>
     <message>
         <source>Saves only if the key is unchanged since revision %1. Shift+Enter for a new line.</source>
-        <translation>仅当键仍是修订版本 %1 时才写入。Shift+回车换行。</translation>
+        <translation>仅当键在修订版本 %1 之后没有变更时才保存。Shift+回车换行。</translation>
     </message>
     <message>
         <source>Enter to save, Shift+Enter for a new line.</source>
@@ -6954,7 +6938,7 @@
     </message>
     <message>
         <source>Saves only if the key is unchanged since revision %1. Ctrl+Enter to save.</source>
-        <translation>仅当键仍是修订版本 %1 时才写入。Ctrl+回车写入。</translation>
+        <translation>仅当键在修订版本 %1 之后没有变更时才保存。Ctrl+回车保存。</translation>
     </message>
     <message>
         <source>Ctrl+Enter to save.</source>
@@ -6962,7 +6946,7 @@
     </message>
     <message>
         <source>Expand the editor</source>
-        <translation>为值留出更多空间</translation>
+        <translation>放大编辑器</translation>
     </message>
 </context>
 <context>
@@ -6973,7 +6957,7 @@
     </message>
     <message>
         <source>Path of %1</source>
-        <translation>%1 去了哪里</translation>
+        <translation>%1 的路径</translation>
     </message>
     <message>
         <source>pinned</source>
@@ -7007,7 +6991,7 @@
     <name>Questions</name>
     <message>
         <source>Return to live first?</source>
-        <translation>这会在现在发生：回到实时？</translation>
+        <translation>先回到实时？</translation>
     </message>
     <message>
         <source>You are viewing the past, which cannot be changed. This action applies to the cluster as it is now.</source>
@@ -7016,6 +7000,29 @@
     <message>
         <source>Go live and continue</source>
         <translation>回到实时并执行</translation>
+    </message>
+</context>
+<context>
+    <name>RecentList</name>
+    <message>
+        <source>cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>recording</source>
+        <translation>录像</translation>
+    </message>
+    <message>
+        <source>remote</source>
+        <translation>远程</translation>
+    </message>
+    <message>
+        <source>Recently opened</source>
+        <translation>最近打开</translation>
+    </message>
+    <message>
+        <source>WAL</source>
+        <translation>WAL</translation>
     </message>
 </context>
 <context>
@@ -7057,12 +7064,12 @@
         <translation>提交 %1，任期&#xa0;%2，未投票</translation>
     </message>
     <message>
-        <source>Point at a byte to see its bits.</source>
-        <translation>指向一个字节，查看它的各个比特。</translation>
-    </message>
-    <message>
         <source>Commit index and term by record</source>
         <translation>各条记录处的提交索引与任期</translation>
+    </message>
+    <message>
+        <source>Hover over a byte to see its bits.</source>
+        <translation>指向一个字节，查看它的各个比特。</translation>
     </message>
 </context>
 <context>
@@ -7070,14 +7077,6 @@
     <message>
         <source>recording {0} is damaged at offset {1}: {2}</source>
         <translation>录像 {0} 在偏移 {1}&#xa0;处损坏：{2}</translation>
-    </message>
-    <message>
-        <source>recording {0} has format version {1}; this program reads versions {2} to {3}</source>
-        <translation>录像 {0} 的格式版本是 {1}；本程序能读取版本&#xa0;{2} 到 {3}</translation>
-    </message>
-    <message>
-        <source>a record of {0} bytes</source>
-        <translation>一条 {0}&#xa0;字节的记录</translation>
     </message>
     <message>
         <source>cannot read the recording {0}: {1}</source>
@@ -7096,28 +7095,36 @@
         <translation>不是 Raftarium 录像</translation>
     </message>
     <message>
-        <source>a record that cannot be parsed</source>
-        <translation>一条无法解析的记录</translation>
-    </message>
-    <message>
-        <source>no header</source>
-        <translation>没有文件头</translation>
-    </message>
-    <message>
         <source>cannot create the recording {0}: {1}</source>
         <translation>无法创建录像 {0}：{1}</translation>
     </message>
     <message>
-        <source>compressed records that cannot be read</source>
+        <source>checksum is {0}, expected {1}</source>
+        <translation>校验和是 {0}，而文件中写的是 {1}</translation>
+    </message>
+    <message>
+        <source>cannot decompress the records</source>
         <translation>压缩的记录无法读取</translation>
     </message>
     <message>
-        <source>the file ends before its header</source>
-        <translation>它在文件头之前就结束了</translation>
+        <source>the file ends before the end of its header</source>
+        <translation>文件头不完整</translation>
     </message>
     <message>
-        <source>checksum is {0}, expected {1}</source>
-        <translation>校验和是 {0}，而文件中写的是 {1}</translation>
+        <source>the header is missing</source>
+        <translation>没有文件头</translation>
+    </message>
+    <message>
+        <source>recording {0} has format version {1}, but this program supports only versions {2} to {3}</source>
+        <translation>录像 {0} 的格式版本是 {1}；本程序能读取版本&#xa0;{2} 到 {3}</translation>
+    </message>
+    <message>
+        <source>cannot parse a record</source>
+        <translation>无法解析某条记录</translation>
+    </message>
+    <message>
+        <source>invalid record length of {0} bytes</source>
+        <translation>记录长度无效（{0} 字节）</translation>
     </message>
 </context>
 <context>
@@ -7184,7 +7191,7 @@
     </message>
     <message>
         <source>Select a node to see which rule decided each of its actions.</source>
-        <translation>选择一个成员，看看哪条规则决定了它的行为。</translation>
+        <translation>选择一个节点，查看它的每个动作由哪条规则决定。</translation>
     </message>
     <message>
         <source>%1 has made no decisions yet</source>
@@ -7338,10 +7345,6 @@
         <translation>它在等待任期&#xa0;{2} 的条目</translation>
     </message>
     <message>
-        <source>voters heard</source>
-        <translation>有音讯的成员</translation>
-    </message>
-    <message>
         <source>it steps down: others may have elected a leader</source>
         <translation>它下台：其他成员可能已经选出领导者</translation>
     </message>
@@ -7354,16 +7357,8 @@
         <translation>{0}&#xa0;处的任期</translation>
     </message>
     <message>
-        <source>the read may begin at {0}</source>
-        <translation>可以从 {0} 开始读取</translation>
-    </message>
-    <message>
         <source>the read waits for the first commit of term {2}</source>
         <translation>读取要等待任期&#xa0;{2} 的第一次提交</translation>
-    </message>
-    <message>
-        <source>reads wait</source>
-        <translation>读取在等待</translation>
     </message>
     <message>
         <source>last change at</source>
@@ -7414,10 +7409,6 @@
         <translation>只统计成员的应答</translation>
     </message>
     <message>
-        <source>Leader heard recently: ignore the candidate</source>
-        <translation>刚收到过领导者的消息：忽略候选人</translation>
-    </message>
-    <message>
         <source>One vote per term</source>
         <translation>一个任期一张选票</translation>
     </message>
@@ -7462,20 +7453,12 @@
         <translation>迟到的拒绝不改变任何东西</translation>
     </message>
     <message>
-        <source>A response advances match and next</source>
-        <translation>应答会推进 match 和 next</translation>
-    </message>
-    <message>
         <source>Rejected: retry with earlier entries</source>
         <translation>被拒绝：尝试更早的条目</translation>
     </message>
     <message>
         <source>Entries compacted: send a snapshot</source>
         <translation>条目已不在：发送快照</translation>
-    </message>
-    <message>
-        <source>A learner replicates but is never counted</source>
-        <translation>学习者保存全部日志，但从不计入多数派</translation>
     </message>
     <message>
         <source>Only commit current-term entries by counting replicas</source>
@@ -7546,20 +7529,8 @@
         <translation>有效滴答数</translation>
     </message>
     <message>
-        <source>no leader heard recently: continue</source>
-        <translation>近来没有领导者的消息：继续</translation>
-    </message>
-    <message>
-        <source>ignored: {2} was heard recently, so {1} gets no response</source>
-        <translation>忽略：刚收到过 {2} 的消息，所以不应答 {1}</translation>
-    </message>
-    <message>
         <source>term {0}: free to vote for {2}</source>
         <translation>任期&#xa0;{0}：选票可以投给 {2}</translation>
-    </message>
-    <message>
-        <source>rejected: term {0} already has a vote or a leader</source>
-        <translation>拒绝：任期&#xa0;{0} 的选票或领导者已定</translation>
     </message>
     <message>
         <source>{4}&apos;s log ends</source>
@@ -7590,16 +7561,8 @@
         <translation>在多数派愿意投票之前，任期保持 {0}</translation>
     </message>
     <message>
-        <source>lost: {2} rejected</source>
-        <translation>落败：{2}&#xa0;票拒绝</translation>
-    </message>
-    <message>
         <source>{1} is the leader of term {0}</source>
         <translation>{1} 在任期&#xa0;{0} 领导</translation>
-    </message>
-    <message>
-        <source>responds with {1} without comparing</source>
-        <translation>以 {1} 应答，不做比较</translation>
     </message>
     <message>
         <source>{4}&apos;s term at {0}</source>
@@ -7638,16 +7601,8 @@
         <translation>下次尝试</translation>
     </message>
     <message>
-        <source>{0} is retried from {3}</source>
-        <translation>从 {3} 开始重新询问 {0}</translation>
-    </message>
-    <message>
         <source>{0} is sent a snapshot</source>
         <translation>{0} 会收到快照</translation>
-    </message>
-    <message>
-        <source>{0} has {1}, which does not count toward the quorum</source>
-        <translation>{0} 有&#xa0;{1}，但不计入多数派</translation>
     </message>
     <message>
         <source>it stays leader</source>
@@ -7660,10 +7615,6 @@
     <message>
         <source>reads up to {0} are served</source>
         <translation>到 {0} 为止的读取都已应答</translation>
-    </message>
-    <message>
-        <source>rejected: the last change is not applied yet</source>
-        <translation>拒绝：上次变更还没有应用</translation>
     </message>
     <message>
         <source>{0} will take over</source>
@@ -7682,10 +7633,6 @@
         <translation>放弃：{0} 没有及时接手</translation>
     </message>
     <message>
-        <source>term is compared before length</source>
-        <translation>先比任期，再比长度</translation>
-    </message>
-    <message>
         <source>a different entry is there</source>
         <translation>那里是另一个条目</translation>
     </message>
@@ -7700,6 +7647,66 @@
     <message>
         <source>too many entries are uncommitted</source>
         <translation>未提交的内容太多</translation>
+    </message>
+    <message>
+        <source>Heard from the leader recently: ignore the candidate</source>
+        <translation>刚收到过领导者的消息：忽略候选人</translation>
+    </message>
+    <message>
+        <source>A response advances matchIndex and nextIndex</source>
+        <translation>应答会推进 matchIndex 和 nextIndex</translation>
+    </message>
+    <message>
+        <source>A learner replicates the log but does not count</source>
+        <translation>学习者保存全部日志，但从不计入多数派</translation>
+    </message>
+    <message>
+        <source>no recent contact with a leader: continue</source>
+        <translation>近来没有领导者的消息：继续</translation>
+    </message>
+    <message>
+        <source>ignored: it heard from {2} recently, so {1} gets no response</source>
+        <translation>忽略：刚收到过 {2} 的消息，所以不应答 {1}</translation>
+    </message>
+    <message>
+        <source>rejected: it has already voted or knows the leader in term {0}</source>
+        <translation>拒绝：在任期 {0} 已投过票或已知领导者</translation>
+    </message>
+    <message>
+        <source>lost: {2} voted no</source>
+        <translation>落败：{2}&#xa0;票拒绝</translation>
+    </message>
+    <message>
+        <source>responds with index {1} without comparing entries</source>
+        <translation>以 {1} 应答，不做比较</translation>
+    </message>
+    <message>
+        <source>retries {0} from entry {3}</source>
+        <translation>从条目 {3} 开始向 {0} 重试</translation>
+    </message>
+    <message>
+        <source>{0} has entry {1}, but does not count toward the quorum</source>
+        <translation>{0} 有条目 {1}，但不计入多数派</translation>
+    </message>
+    <message>
+        <source>active voters</source>
+        <translation>活跃的投票成员</translation>
+    </message>
+    <message>
+        <source>the read can proceed at index {0}</source>
+        <translation>可以从 {0} 开始读取</translation>
+    </message>
+    <message>
+        <source>reads must wait</source>
+        <translation>读取在等待</translation>
+    </message>
+    <message>
+        <source>rejected: the previous change has not been applied yet</source>
+        <translation>拒绝：上次变更还没有应用</translation>
+    </message>
+    <message>
+        <source>its last term is older, and terms are compared before length</source>
+        <translation>它的最后任期更旧（先比任期，再比长度）</translation>
     </message>
 </context>
 <context>
@@ -7770,14 +7777,6 @@
     <message>
         <source>{0}, and rejects the append</source>
         <translation>{0}，并驳回这次追加</translation>
-    </message>
-    <message>
-        <source>{0} has not sent {2} any {1}</source>
-        <translation>{0} 没有向 {2} 发出 {1}</translation>
-    </message>
-    <message>
-        <source>{0} does not start: {1}</source>
-        <translation>{0} 无法启动：{1}</translation>
     </message>
     <message>
         <source>{0}’s timer runs out</source>
@@ -7900,10 +7899,6 @@
         <translation>{0} 的磁盘卡住</translation>
     </message>
     <message>
-        <source>{0} loses power, along with everything not yet on disk</source>
-        <translation>{0} 断电，丢掉了未落盘的内容</translation>
-    </message>
-    <message>
         <source>A client writes {1} = {2} to {0}</source>
         <translation>客户端在 {0} 写入 {1} = {2}</translation>
     </message>
@@ -7914,6 +7909,18 @@
     <message>
         <source>{0} is asked to change the voters to {1}</source>
         <translation>有人请 {0} 把投票成员改为 {1}</translation>
+    </message>
+    <message>
+        <source>{0} has not sent a {1} to {2}</source>
+        <translation>{0} 没有向 {2} 发出 {1}</translation>
+    </message>
+    <message>
+        <source>{0} failed to start: {1}</source>
+        <translation>{0} 无法启动：{1}</translation>
+    </message>
+    <message>
+        <source>{0} loses power and all data that is not yet on disk</source>
+        <translation>{0} 断电，丢掉了未落盘的内容</translation>
     </message>
 </context>
 <context>
@@ -7940,7 +7947,7 @@
     </message>
 </context>
 <context>
-    <name>SearchPlace</name>
+    <name>SearchScopeButton</name>
     <message>
         <source>Contains</source>
         <translation>包含</translation>
@@ -7978,7 +7985,7 @@
     </message>
     <message>
         <source>A recording contains no certificates. Open a cluster to see who can access it.</source>
-        <translation>它没有证书。打开一个集群，查看谁可以访问它。</translation>
+        <translation>录像不含证书。打开一个集群，查看谁可以访问它。</translation>
     </message>
     <message>
         <source>Open a cluster to see who can access it.</source>
@@ -7994,7 +8001,7 @@
     </message>
     <message>
         <source>Clients sign in with a user name and password. Without TLS, anyone who can capture the traffic can read both.</source>
-        <translation>它们用用户名和密码来说明。没有 TLS，能窃听的人两者都读得到。</translation>
+        <translation>客户端用用户名和密码登录。没有 TLS 时，能截获流量的人可以读到两者。</translation>
     </message>
     <message>
         <source>Certificate</source>
@@ -8006,7 +8013,7 @@
     </message>
     <message>
         <source>Node flags</source>
-        <translation>成员的命令行选项</translation>
+        <translation>节点的命令行选项</translation>
     </message>
     <message>
         <source>No TLS flags are set.</source>
@@ -8018,15 +8025,15 @@
     </message>
     <message>
         <source>Nodes connect to each other over TLS.</source>
-        <translation>它们之间使用 TLS。</translation>
+        <translation>节点之间通过 TLS 连接。</translation>
     </message>
     <message>
         <source>Nodes connect to each other without TLS, on this machine only.</source>
-        <translation>它们之间通信不使用 TLS，并且只在本机上进行。</translation>
+        <translation>节点之间不使用 TLS，且只在本机上连接。</translation>
     </message>
     <message>
         <source>New cluster with mutual TLS</source>
-        <translation>一个客户端必须出示证书的新集群</translation>
+        <translation>新建使用双向 TLS 的集群</translation>
     </message>
 </context>
 <context>
@@ -8041,7 +8048,7 @@
     </message>
 </context>
 <context>
-    <name>SheetFoot</name>
+    <name>SheetFooter</name>
     <message>
         <source>Try it yourself</source>
         <translation>自己动手</translation>
@@ -8060,7 +8067,7 @@
     </message>
     <message>
         <source>Start lesson 1: %1</source>
-        <translation>去上课：%1</translation>
+        <translation>开始第 1 课：%1</translation>
     </message>
     <message>
         <source>Experiment with a cluster of your own</source>
@@ -8068,7 +8075,7 @@
     </message>
 </context>
 <context>
-    <name>SheetHead</name>
+    <name>SheetHeader</name>
     <message>
         <source>Leave ✕</source>
         <translation>离开 ✕</translation>
@@ -8093,24 +8100,16 @@
         <translation>输出</translation>
     </message>
     <message>
-        <source>No terminal program was found, so the shell command is copied instead</source>
-        <translation>PATH 中没有终端程序：改为复制用于 shell 的那一行</translation>
-    </message>
-    <message>
-        <source>Copy the command that points a shell at this node</source>
-        <translation>让 shell 与这个成员对话的那一行</translation>
-    </message>
-    <message>
         <source>Show this node’s output since it started</source>
-        <translation>这个成员启动以来输出的内容</translation>
+        <translation>显示这个节点启动以来的输出</translation>
     </message>
     <message>
         <source>Output since the last start</source>
-        <translation>它上次启动以来输出的内容</translation>
+        <translation>上次启动以来的输出</translation>
     </message>
     <message>
         <source>No output since the last start.</source>
-        <translation>上次启动以来它没有输出任何内容。</translation>
+        <translation>上次启动以来没有输出。</translation>
     </message>
     <message>
         <source>The terminal opens with these settings</source>
@@ -8118,28 +8117,36 @@
     </message>
     <message>
         <source>Node output</source>
-        <translation>成员的输出</translation>
+        <translation>节点输出</translation>
+    </message>
+    <message>
+        <source>No terminal program was found, so this copies the shell command instead</source>
+        <translation>没有找到终端程序，因此改为复制 shell 命令</translation>
+    </message>
+    <message>
+        <source>Copy the command that connects a shell to this node</source>
+        <translation>复制让 shell 连接这个节点的命令</translation>
     </message>
 </context>
 <context>
     <name>Size</name>
-    <message>
-        <source>%1 kB</source>
-        <translation>%1 kB</translation>
-    </message>
-    <message>
-        <source>%1 MB</source>
-        <translation>%1 MB</translation>
-    </message>
-    <message>
-        <source>%1 GB</source>
-        <translation>%1 GB</translation>
-    </message>
     <message numerus="yes">
         <source>%n bytes</source>
         <translation>
             <numerusform>%n&#xa0;字节</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 KiB</source>
+        <translation>%1 KiB</translation>
+    </message>
+    <message>
+        <source>%1 MiB</source>
+        <translation>%1 MiB</translation>
+    </message>
+    <message>
+        <source>%1 GiB</source>
+        <translation>%1 GiB</translation>
     </message>
 </context>
 <context>
@@ -8150,7 +8157,7 @@
     </message>
     <message>
         <source>The snapshot from the node was incomplete. Try again.</source>
-        <translation>成员发来的内容不完整：请重试。</translation>
+        <translation>节点发来的快照不完整。请重试。</translation>
     </message>
 </context>
 <context>
@@ -8164,20 +8171,20 @@
         <translation>保存</translation>
     </message>
     <message>
-        <source>Saved, %1.</source>
-        <translation>已保存，%1。</translation>
-    </message>
-    <message>
         <source>file</source>
         <translation>文件</translation>
     </message>
     <message>
         <source>Saves one node’s keys to a file, with their history, leases and users. You can restore it to a new Raftarium or etcd cluster.</source>
-        <translation>把一个成员现在的所有键，连同它们的历史、租约和用户，保存到一个文件中。新集群可以从它开始，在这里或者用 etcd 都行。</translation>
+        <translation>把一个节点的键连同历史、租约和用户保存到文件。可以用它恢复出新的 Raftarium 或 etcd 集群。</translation>
     </message>
     <message>
         <source>Saving: %1%</source>
         <translation>正在保存：%1%</translation>
+    </message>
+    <message>
+        <source>Snapshot saved (%1).</source>
+        <translation>快照已保存（%1）。</translation>
     </message>
 </context>
 <context>
@@ -8232,11 +8239,11 @@
     </message>
     <message>
         <source>leader, term %1</source>
-        <translation>在任期&#xa0;%1 领导</translation>
+        <translation>领导者，任期 %1</translation>
     </message>
     <message>
         <source>stops</source>
-        <translation>结束</translation>
+        <translation>停止</translation>
     </message>
     <message>
         <source>starts</source>
@@ -8251,7 +8258,7 @@
     </message>
     <message>
         <source>Playback speed. This does not change the cluster’s pace.</source>
-        <translation>画面播放的快慢。集群的节奏不变。</translation>
+        <translation>播放速度。不会改变集群的节奏。</translation>
     </message>
 </context>
 <context>
@@ -8270,7 +8277,7 @@
     </message>
     <message>
         <source>Playback speed</source>
-        <translation>画面播放的快慢</translation>
+        <translation>播放速度</translation>
     </message>
     <message>
         <source>Real time</source>
@@ -8343,16 +8350,8 @@
         <translation>任期&#xa0;%1，%2&#xa0;字节</translation>
     </message>
     <message>
-        <source>Follows index %1 of term %2</source>
-        <translation>接在任期&#xa0;%2 的索引&#xa0;%1 之后</translation>
-    </message>
-    <message>
         <source>Committed up to %1</source>
         <translation>已提交到 %1</translation>
-    </message>
-    <message>
-        <source>Log ends at index %1 of term %2</source>
-        <translation>日志到任期&#xa0;%2 的索引&#xa0;%1 为止</translation>
     </message>
     <message>
         <source>%1 %2 → %3</source>
@@ -8360,7 +8359,7 @@
     </message>
     <message>
         <source>Held · %1</source>
-        <translation>已扣下 · %1</translation>
+        <translation>已暂扣 · %1</translation>
     </message>
     <message>
         <source>On disk: %1</source>
@@ -8372,15 +8371,7 @@
     </message>
     <message>
         <source>Matches up to index %1</source>
-        <translation>到索引&#xa0;%1 为止都有</translation>
-    </message>
-    <message>
-        <source>Rejected index %1, asks for %2</source>
-        <translation>拒绝索引&#xa0;%1，要求从 %2 开始</translation>
-    </message>
-    <message>
-        <source>Predates the telemetry</source>
-        <translation>比成员报告的更早</translation>
+        <translation>到索引 %1 为止一致</translation>
     </message>
     <message>
         <source>Known to be committed: %1</source>
@@ -8388,7 +8379,23 @@
     </message>
     <message>
         <source>Missing on: %1</source>
-        <translation>还没有的：%1</translation>
+        <translation>缺少它的节点：%1</translation>
+    </message>
+    <message>
+        <source>After index %1 (term %2)</source>
+        <translation>接在任期&#xa0;%2 的索引&#xa0;%1 之后</translation>
+    </message>
+    <message>
+        <source>Log ends at index %1 (term %2)</source>
+        <translation>日志到任期&#xa0;%2 的索引&#xa0;%1 为止</translation>
+    </message>
+    <message>
+        <source>Rejected index %1; retry from %2</source>
+        <translation>拒绝索引 %1，从 %2 重试</translation>
+    </message>
+    <message>
+        <source>Written before telemetry began</source>
+        <translation>写于遥测开始之前</translation>
     </message>
 </context>
 <context>
@@ -8398,20 +8405,20 @@
         <translation>%1 已切断</translation>
     </message>
     <message>
-        <source>%1 holds messages</source>
-        <translation>%1 扣下消息</translation>
+        <source>%1 holding messages</source>
+        <translation>%1 暂扣消息中</translation>
     </message>
     <message>
-        <source>%1 takes %2</source>
-        <translation>%1 需要&#xa0;%2</translation>
+        <source>%1 dropping %2%</source>
+        <translation>%1 丢弃 %2%</translation>
     </message>
     <message>
-        <source>%1 open</source>
-        <translation>%1 畅通</translation>
+        <source>%1 delayed by %2</source>
+        <translation>%1 延迟 %2</translation>
     </message>
     <message>
-        <source>%1 loses %2%</source>
-        <translation>%1 丢失 %2%</translation>
+        <source>%1 healthy</source>
+        <translation>%1 正常</translation>
     </message>
 </context>
 <context>
@@ -8465,14 +8472,6 @@
         <translation>从这里看不到日志</translation>
     </message>
     <message>
-        <source>✓ voted %1</source>
-        <translation>✓ 投给 %1</translation>
-    </message>
-    <message>
-        <source>not asked yet</source>
-        <translation>还没被问到</translation>
-    </message>
-    <message>
         <source>done</source>
         <translation>完成</translation>
     </message>
@@ -8498,11 +8497,11 @@
     </message>
     <message>
         <source>%1 of %2 votes</source>
-        <translation>%2 票里有 %1 票</translation>
+        <translation>已得 %1/%2 票</translation>
     </message>
     <message>
         <source>%1 of %2 disks</source>
-        <translation>%2 块磁盘里有 %1 块</translation>
+        <translation>已落盘 %1/%2</translation>
     </message>
     <message>
         <source>no %1</source>
@@ -8538,11 +8537,11 @@
     </message>
     <message>
         <source>Leader · no telemetry</source>
-        <translation>领导者 · 无报告</translation>
+        <translation>领导者 · 无遥测</translation>
     </message>
     <message>
         <source>No telemetry</source>
-        <translation>没有报告</translation>
+        <translation>无遥测</translation>
     </message>
     <message>
         <source>%1 · store corrupt</source>
@@ -8564,6 +8563,14 @@
         <source>%1 · non-voting</source>
         <translation>%1 · 无投票权</translation>
     </message>
+    <message>
+        <source>✓ voted for %1</source>
+        <translation>✓ 投给 %1</translation>
+    </message>
+    <message>
+        <source>no request yet</source>
+        <translation>尚未收到请求</translation>
+    </message>
 </context>
 <context>
     <name>StageNotes</name>
@@ -8580,7 +8587,7 @@
     <name>StagePointer</name>
     <message>
         <source>All nodes are on the same side of that line. Draw it between them.</source>
-        <translation>所有节点都在线的同一侧：请把线画在它们之间。</translation>
+        <translation>所有节点都在线的同一侧。请把线画在节点之间。</translation>
     </message>
 </context>
 <context>
@@ -8607,11 +8614,62 @@
     </message>
     <message>
         <source>The cluster could not be opened</source>
-        <translation>集群没有打开</translation>
+        <translation>无法打开集群</translation>
     </message>
     <message>
         <source>Open a cluster, a recording, a WAL or a running etcd (Ctrl+O)</source>
-        <translation>集群、录像、日志、运行中的 etcd（Ctrl+O）</translation>
+        <translation>打开集群、录像、WAL 或运行中的 etcd（Ctrl+O）</translation>
+    </message>
+</context>
+<context>
+    <name>StepButtons</name>
+    <message>
+        <source>← Back</source>
+        <translation>← 上一步</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Reveal</source>
+        <translation>揭晓</translation>
+    </message>
+    <message>
+        <source>Next →</source>
+        <translation>下一步 →</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Go back to the previous step and the cluster’s state at that time (← or Page Up)</source>
+        <translation>上一条字幕，以及当时的集群（←，Page ↑）</translation>
+    </message>
+    <message>
+        <source>Go back to the previous caption and the cluster’s state at that time (←)</source>
+        <translation>上一句，以及集群当时的样子（←）</translation>
+    </message>
+    <message>
+        <source>↻ Replay slowly</source>
+        <translation>↻ 慢放</translation>
+    </message>
+    <message>
+        <source>Replay slowly</source>
+        <translation>慢放</translation>
+    </message>
+    <message>
+        <source>Replay this step at 1/10 speed. The cluster keeps running. (S)</source>
+        <translation>以 1/10 速度重放这一步。集群照常运行。（S）</translation>
+    </message>
+    <message>
+        <source>→ or Page Down (works with clickers)</source>
+        <translation>→ 或 Page ↓，翻页笔也可以用</translation>
+    </message>
+    <message>
+        <source>Go to the next caption, or to live after the last one (→)</source>
+        <translation>接下来发生的事；最后一句之后回到实时（→）</translation>
     </message>
 </context>
 <context>
@@ -8645,11 +8703,11 @@
     </message>
     <message>
         <source>%1 does not report its storage usage.</source>
-        <translation>%1 没有说明它的存储中有什么。</translation>
+        <translation>%1 不报告存储用量。</translation>
     </message>
     <message>
         <source>No nodes yet</source>
-        <translation>还没有已知的成员</translation>
+        <translation>还没有节点</translation>
     </message>
     <message>
         <source>Open a cluster to see its storage usage.</source>
@@ -8671,32 +8729,8 @@
         <translation>使用中</translation>
     </message>
     <message>
-        <source>quota %1</source>
-        <translation>配额 %1</translation>
-    </message>
-    <message>
         <source>In use: %1 of %2</source>
         <translation>使用中：%1，共&#xa0;%2</translation>
-    </message>
-    <message>
-        <source>other %1</source>
-        <translation>其他 %1</translation>
-    </message>
-    <message>
-        <source>old %1</source>
-        <translation>旧版本&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>free %1</source>
-        <translation>空闲 %1</translation>
-    </message>
-    <message>
-        <source>quota %1, under 5% used</source>
-        <translation>配额 %1，用量不到 5%</translation>
-    </message>
-    <message>
-        <source>latest %1</source>
-        <translation>最新 %1</translation>
     </message>
     <message>
         <source>Almost all of the space holds the latest versions of keys. Delete unneeded keys and compact, or restart the nodes with a larger quota.</source>
@@ -8708,11 +8742,35 @@
     </message>
     <message>
         <source>%1 is not responding. Storage usage is available only while it is running.</source>
-        <translation>%1 没有应答。它运行时才能读取存储中有什么。</translation>
+        <translation>%1 没有响应。只有在它运行时才能读取存储用量。</translation>
     </message>
     <message>
-        <source>Storage usage is unavailable because %1 is a real etcd.</source>
-        <translation>从外部看不到其中有什么：%1 是真正的 etcd。</translation>
+        <source>quota: %1</source>
+        <translation>配额：%1</translation>
+    </message>
+    <message>
+        <source>quota: %1 (under 5% used)</source>
+        <translation>配额：%1（用量不到 5%）</translation>
+    </message>
+    <message>
+        <source>latest: %1</source>
+        <translation>最新：%1</translation>
+    </message>
+    <message>
+        <source>old: %1</source>
+        <translation>旧版本：%1</translation>
+    </message>
+    <message>
+        <source>other: %1</source>
+        <translation>其他：%1</translation>
+    </message>
+    <message>
+        <source>free: %1</source>
+        <translation>空闲：%1</translation>
+    </message>
+    <message>
+        <source>Storage usage is unavailable because %1 is a real etcd member.</source>
+        <translation>%1 是真正的 etcd 成员，因此无法获取存储用量。</translation>
     </message>
 </context>
 <context>
@@ -8882,7 +8940,7 @@
     </message>
     <message>
         <source>Collapse periods that contain only heartbeats</source>
-        <translation>只有心跳的时段只占很小的位置。</translation>
+        <translation>折叠只有心跳的时段</translation>
     </message>
     <message>
         <source>Give each committed entry the same width, however long it took</source>
@@ -8932,11 +8990,11 @@
     </message>
     <message>
         <source>Hide details</source>
-        <translation>只显示轨迹</translation>
+        <translation>隐藏详情</translation>
     </message>
     <message>
         <source>Describe each stage</source>
-        <translation>说明每一时刻发生了什么</translation>
+        <translation>说明每个阶段</translation>
     </message>
 </context>
 <context>
@@ -8964,10 +9022,6 @@
     <message>
         <source>Delete</source>
         <translation>删除</translation>
-    </message>
-    <message>
-        <source>Take it</source>
-        <translation>收回</translation>
     </message>
     <message>
         <source>Done.</source>
@@ -9019,7 +9073,7 @@
     </message>
     <message>
         <source>Grant %1 a permission</source>
-        <translation>%1 可以做什么</translation>
+        <translation>授予 %1 一项权限</translation>
     </message>
     <message>
         <source>Revoke this permission from %1?</source>
@@ -9034,24 +9088,16 @@
         <translation>关闭认证？</translation>
     </message>
     <message>
-        <source>Clients must then sign in and can do only what their roles allow. Raftarium continues as root.</source>
-        <translation>此后每个请求都必须说明身份，并且只能做其角色允许的事。Raftarium 会以 root 的身份继续。</translation>
-    </message>
-    <message>
-        <source>Clients must then sign in and can do only what their roles allow. This requires a user called root with full access. Choose its password.</source>
-        <translation>此后每个请求都必须说明身份，并且只能做其角色允许的事。这需要一个可以做任何事的用户 root：请为他设定密码。</translation>
-    </message>
-    <message>
         <source>Anyone who can connect will have full access. Users and roles are kept.</source>
         <translation>此后能连接的人可以做任何事。用户和角色会保留。</translation>
     </message>
     <message>
         <source>Users with this role lose its permissions.</source>
-        <translation>拥有它的人会失去它允许的权限。</translation>
+        <translation>拥有此角色的用户将失去它的权限。</translation>
     </message>
     <message>
         <source>A user without a password can sign in only with a certificate that has this common name.</source>
-        <translation>没有密码时，只有通用名与之相同的证书才能成为这个用户。</translation>
+        <translation>没有密码的用户只能用通用名与之相同的证书登录。</translation>
     </message>
     <message>
         <source>Change</source>
@@ -9079,7 +9125,7 @@
     </message>
     <message>
         <source>The cluster rejected the request.</source>
-        <translation>集群拒绝了它。</translation>
+        <translation>集群拒绝了请求。</translation>
     </message>
     <message>
         <source>root password</source>
@@ -9095,7 +9141,15 @@
     </message>
     <message>
         <source>key prefix</source>
-        <translation>以此开头的键</translation>
+        <translation>键前缀</translation>
+    </message>
+    <message>
+        <source>Clients will have to sign in and can do only what their roles allow. Raftarium stays signed in as root.</source>
+        <translation>此后客户端必须登录，且只能执行其角色允许的操作。Raftarium 会以 root 身份保持登录。</translation>
+    </message>
+    <message>
+        <source>Clients will have to sign in and can do only what their roles allow. This requires a root user with full access, so choose a password for it.</source>
+        <translation>此后客户端必须登录，且只能执行其角色允许的操作。这需要一个拥有全部权限的 root 用户，请为它设置密码。</translation>
     </message>
 </context>
 <context>
@@ -9119,10 +9173,6 @@
     <message>
         <source>Sign out</source>
         <translation>退出登录</translation>
-    </message>
-    <message>
-        <source>The users cannot be read.</source>
-        <translation>无法读取用户。</translation>
     </message>
     <message>
         <source>User</source>
@@ -9149,16 +9199,8 @@
         <translation>添加角色…</translation>
     </message>
     <message>
-        <source>Change the password…</source>
-        <translation>更改密码…</translation>
-    </message>
-    <message>
         <source>Delete…</source>
         <translation>删除…</translation>
-    </message>
-    <message>
-        <source>Delete the role…</source>
-        <translation>删除角色…</translation>
     </message>
     <message>
         <source>Loading…</source>
@@ -9166,7 +9208,7 @@
     </message>
     <message>
         <source>Refresh</source>
-        <translation>重新读取</translation>
+        <translation>刷新</translation>
     </message>
     <message>
         <source>Authentication is disabled, so anyone who can connect has full access.</source>
@@ -9174,7 +9216,7 @@
     </message>
     <message>
         <source>No users yet. Anyone who can connect has full access.</source>
-        <translation>还没有：能连接的人什么都可以做。</translation>
+        <translation>还没有用户。任何能连接的人都拥有全部权限。</translation>
     </message>
     <message>
         <source>Authentication is enabled on this cluster. Sign in so that the other tabs can read its keys.</source>
@@ -9190,11 +9232,11 @@
     </message>
     <message>
         <source>The password is kept in memory until Raftarium exits and is never written to disk.</source>
-        <translation>密码只留在内存中，直到 Raftarium 结束，不会写入任何文件。</translation>
+        <translation>密码只保存在内存中，直到 Raftarium 退出，不会写入磁盘。</translation>
     </message>
     <message>
         <source>Signed in as %1.</source>
-        <translation>Raftarium 以 %1 的身份发出请求。</translation>
+        <translation>已以 %1 的身份登录。</translation>
     </message>
     <message>
         <source>Only root can list other users.</source>
@@ -9210,7 +9252,7 @@
     </message>
     <message>
         <source>Actions for user %1</source>
-        <translation>可以对用户 %1 做什么</translation>
+        <translation>用户 %1 的操作</translation>
     </message>
     <message>
         <source>Grant a role…</source>
@@ -9222,7 +9264,7 @@
     </message>
     <message>
         <source>This user has no roles.</source>
-        <translation>它没有角色。</translation>
+        <translation>这个用户没有角色。</translation>
     </message>
     <message>
         <source>Permission</source>
@@ -9230,15 +9272,15 @@
     </message>
     <message>
         <source>Actions for role %1</source>
-        <translation>可以对角色 %1 做什么</translation>
+        <translation>角色 %1 的操作</translation>
     </message>
     <message>
         <source>Grant a permission…</source>
-        <translation>增加权限…</translation>
+        <translation>授予权限…</translation>
     </message>
     <message>
         <source>This role has full access.</source>
-        <translation>它可以做任何事。</translation>
+        <translation>这个角色拥有全部权限。</translation>
     </message>
     <message>
         <source>Revoke this permission…</source>
@@ -9246,7 +9288,19 @@
     </message>
     <message>
         <source>This role has no permissions.</source>
-        <translation>没有可以收回的权限。</translation>
+        <translation>这个角色没有权限。</translation>
+    </message>
+    <message>
+        <source>The list of users could not be read.</source>
+        <translation>无法读取用户列表。</translation>
+    </message>
+    <message>
+        <source>Change password…</source>
+        <translation>更改密码…</translation>
+    </message>
+    <message>
+        <source>Delete role…</source>
+        <translation>删除角色…</translation>
     </message>
 </context>
 <context>
@@ -9352,7 +9406,7 @@
     </message>
     <message>
         <source>Invalid JSON at line %1, column %2</source>
-        <translation>从第 %1 行第 %2 列起不是 JSON</translation>
+        <translation>JSON 无效：第 %1 行第 %2 列</translation>
     </message>
     <message>
         <source>Changes only whitespace. Numbers and strings stay exactly as written.</source>
@@ -9368,12 +9422,6 @@
     <message>
         <source>From %1 to %2</source>
         <translation>从 %1 到 %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Value at %1 · %Ln bytes</source>
-        <translation>
-            <numerusform>修订版本 %1 时的值 · %Ln 字节</numerusform>
-        </translation>
     </message>
     <message>
         <source>Text</source>
@@ -9404,12 +9452,6 @@
         <translation>这个值是空的。</translation>
     </message>
     <message numerus="yes">
-        <source>By path: %Ln changes</source>
-        <translation>
-            <numerusform>按路径：%Ln&#xa0;处变更</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %Ln bytes are in the recording</source>
         <translation>
             <numerusform>录像中有&#xa0;%Ln&#xa0;字节中的 %1&#xa0;字节</numerusform>
@@ -9423,20 +9465,32 @@
         <source>Loading the value…</source>
         <translation>正在读取值…</translation>
     </message>
+    <message numerus="yes">
+        <source>Value at revision %1 · %Ln bytes</source>
+        <translation>
+            <numerusform>修订版本 %1 时的值 · %Ln 字节</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln JSON fields changed</source>
+        <translation>
+            <numerusform>%Ln 个 JSON 字段有变更</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>No changes by path. Only whitespace or order differs.</source>
-        <translation>按路径相同：只有空格或顺序不同。</translation>
+        <source>No JSON fields changed. Only whitespace or order differs.</source>
+        <translation>没有 JSON 字段变更，只有空白或顺序不同。</translation>
     </message>
 </context>
 <context>
     <name>VoterDisc</name>
     <message>
-        <source>Entry %1 is on its disk</source>
-        <translation>它的磁盘上有条目&#xa0;%1</translation>
+        <source>Entry %1 is on this node’s disk</source>
+        <translation>条目 %1 已在这个节点的磁盘上</translation>
     </message>
     <message>
-        <source>Entry %1 is in flight to it</source>
-        <translation>条目&#xa0;%1 正在发往它的路上</translation>
+        <source>Entry %1 is in flight to this node</source>
+        <translation>条目 %1 正在发往这个节点</translation>
     </message>
 </context>
 <context>
@@ -9473,16 +9527,8 @@
         <translation>索引&#xa0;{0}，任期&#xa0;{1}，{2}&#xa0;个投票成员，{3}&#xa0;个学习者</translation>
     </message>
     <message>
-        <source>not decodable</source>
-        <translation>无法解码</translation>
-    </message>
-    <message>
         <source>{0} {1}</source>
         <translation>{0} {1}</translation>
-    </message>
-    <message>
-        <source>{0} bytes, not decodable</source>
-        <translation>{0}&#xa0;字节，无法解码</translation>
     </message>
     <message>
         <source>bits {0} to {1} of the record&apos;s length</source>
@@ -9499,26 +9545,6 @@
     <message>
         <source>the character {0}</source>
         <translation>字符 {0}</translation>
-    </message>
-    <message>
-        <source>the length word is zero</source>
-        <translation>长度字为零</translation>
-    </message>
-    <message>
-        <source>CRC mismatch: the crc record does not continue the records before it</source>
-        <translation>CRC 不符：这条 crc 记录没有接续它前面的记录</translation>
-    </message>
-    <message>
-        <source>the length word is zero, but data follows</source>
-        <translation>长度字为零，但后面还有数据</translation>
-    </message>
-    <message>
-        <source>the file ends within a length word</source>
-        <translation>文件在一个长度字中间结束</translation>
-    </message>
-    <message>
-        <source>the record of {0} bytes cannot be decoded</source>
-        <translation>这条 {0}&#xa0;字节的记录无法解码</translation>
     </message>
     <message>
         <source>{0}: {1} bytes</source>
@@ -9577,14 +9603,6 @@
         <translation>字段 {0}；最后三个比特说明它的种类：{1}</translation>
     </message>
     <message>
-        <source>the log changed while it was being read: read it again</source>
-        <translation>日志在读取期间被改动：请重新读取</translation>
-    </message>
-    <message>
-        <source>{0}, but {1}. If the store has applied these, a sector was lost and the node rejects the log; otherwise a power cut tore the last write</source>
-        <translation>{0}，但是：{1}。如果存储已经应用了这些，就是丢失了一个扇区（节点会拒绝这份日志）；否则是断电时只写下了最后一次写入的一部分</translation>
-    </message>
-    <message>
         <source>{0} contains no write-ahead log (no *.wal files there, in member/wal or in wal)</source>
         <translation>{0} 中没有预写日志（那里、member/wal 和 wal 中都没有 *.wal 文件）</translation>
     </message>
@@ -9597,22 +9615,6 @@
         <translation>{0} 和 {1} 之间的段不见了</translation>
     </message>
     <message>
-        <source>{0}, but a complete one of {1} bytes is present</source>
-        <translation>{0}，但是那里有一个完整的段，共&#xa0;{1}&#xa0;字节</translation>
-    </message>
-    <message>
-        <source>the length word is zero, but a complete record follows in the next sector</source>
-        <translation>长度字为零，但下一个扇区中有一条完整的记录</translation>
-    </message>
-    <message>
-        <source>the length word {0} is invalid</source>
-        <translation>长度字 {0} 不是有效的长度</translation>
-    </message>
-    <message>
-        <source>the record of {0} bytes extends past the end of the file</source>
-        <translation>这条 {0}&#xa0;字节的记录超出了文件末尾</translation>
-    </message>
-    <message>
         <source>CRC mismatch: stored {0}, computed {1}</source>
         <translation>CRC 不符：记录写的是 {0}，它的数据得出 {1}</translation>
     </message>
@@ -9621,12 +9623,64 @@
         <translation>偏移 {0}&#xa0;处还有完整的记录</translation>
     </message>
     <message>
-        <source>complete records follow at offset {0}, with entry {1}</source>
-        <translation>偏移 {0}&#xa0;处还有完整的记录，含条目&#xa0;{1}</translation>
+        <source>{0} bytes, cannot be decoded</source>
+        <translation>{0} 字节，无法解码</translation>
     </message>
     <message>
-        <source>complete records follow at offset {0}, with entries {1} to {2}</source>
-        <translation>偏移 {0}&#xa0;处还有完整的记录，含条目&#xa0;{1} 到 {2}</translation>
+        <source>the log changed while it was being read; try again</source>
+        <translation>日志在读取期间被改动，请重试</translation>
+    </message>
+    <message>
+        <source>the length field is zero</source>
+        <translation>长度字段为零</translation>
+    </message>
+    <message>
+        <source>{0}, but {1}. If the store has already applied these entries, a sector was lost and the node will reject the log. Otherwise, a power failure interrupted the last write</source>
+        <translation>{0}，但是{1}。如果存储已经应用了这些条目，说明丢失了一个扇区，节点会拒绝这份日志；否则是断电中断了最后一次写入</translation>
+    </message>
+    <message>
+        <source>cannot be decoded</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>CRC mismatch: the crc record does not match the checksum of the preceding records</source>
+        <translation>CRC 不符：这条 crc 记录与前面记录的校验和不一致</translation>
+    </message>
+    <message>
+        <source>{0}, but a complete record of {1} bytes is present</source>
+        <translation>{0}，但那里有一条 {1} 字节的完整记录</translation>
+    </message>
+    <message>
+        <source>the length field is zero, but data follows</source>
+        <translation>长度字段为零，但后面还有数据</translation>
+    </message>
+    <message>
+        <source>the length field is zero, but a complete record follows in the next sector</source>
+        <translation>长度字段为零，但下一个扇区中有一条完整的记录</translation>
+    </message>
+    <message>
+        <source>the file ends in the middle of a length field</source>
+        <translation>文件在长度字段中间结束</translation>
+    </message>
+    <message>
+        <source>the length field {0} is invalid</source>
+        <translation>长度字段 {0} 无效</translation>
+    </message>
+    <message>
+        <source>the {0}-byte record extends past the end of the file</source>
+        <translation>这条 {0} 字节的记录超出了文件末尾</translation>
+    </message>
+    <message>
+        <source>the {0}-byte record cannot be decoded</source>
+        <translation>这条 {0} 字节的记录无法解码</translation>
+    </message>
+    <message>
+        <source>complete records follow at offset {0}, including entry {1}</source>
+        <translation>偏移 {0} 处还有完整的记录，含条目 {1}</translation>
+    </message>
+    <message>
+        <source>complete records follow at offset {0}, including entries {1} to {2}</source>
+        <translation>偏移 {0} 处还有完整的记录，含条目 {1} 到 {2}</translation>
     </message>
 </context>
 <context>
@@ -9653,7 +9707,7 @@
     </message>
     <message>
         <source>Damage a copy…</source>
-        <translation>弄坏一份副本…</translation>
+        <translation>损坏一份副本…</translation>
     </message>
     <message>
         <source>Click a node to read its write-ahead log, or open a folder.</source>
@@ -9677,7 +9731,7 @@
     </message>
     <message>
         <source>Read any Raftarium or etcd WAL, even without a cluster</source>
-        <translation>读取任何成员的日志（Raftarium 或 etcd 的），没有集群也可以</translation>
+        <translation>读取任何 Raftarium 或 etcd 的 WAL，不需要集群</translation>
     </message>
     <message>
         <source>Flip a bit in a copy of these files and start a node on it</source>
@@ -9699,10 +9753,6 @@
 <context>
     <name>WalSegments</name>
     <message>
-        <source>entry, by term</source>
-        <translation>条目，按任期着色</translation>
-    </message>
-    <message>
         <source>state</source>
         <translation>状态</translation>
     </message>
@@ -9711,16 +9761,20 @@
         <translation>已用 %2&#xa0;字节中的 %1</translation>
     </message>
     <message>
-        <source>%1, preallocated</source>
-        <translation>%1，预留</translation>
-    </message>
-    <message>
         <source>%1, first index %2</source>
-        <translation>%1，从 %2 起</translation>
+        <translation>%1，起始索引 %2</translation>
     </message>
     <message>
         <source>Records in the segment, with width proportional to size</source>
         <translation>段中的记录，宽度按字节数</translation>
+    </message>
+    <message>
+        <source>%1 (preallocated)</source>
+        <translation>%1（预分配）</translation>
+    </message>
+    <message>
+        <source>entry (colored by term)</source>
+        <translation>条目（按任期着色）</translation>
     </message>
 </context>
 <context>
@@ -9759,11 +9813,11 @@
     </message>
     <message>
         <source>Type</source>
-        <translation>种类</translation>
+        <translation>类型</translation>
     </message>
     <message>
         <source>Summary</source>
-        <translation>内容</translation>
+        <translation>摘要</translation>
     </message>
 </context>
 <context>
@@ -9849,11 +9903,11 @@
     </message>
     <message>
         <source>%1 is not reading</source>
-        <translation>%1：什么也没有读取</translation>
+        <translation>%1 没有读取</translation>
     </message>
     <message>
         <source>Circles show the time until the event was queued. Client read time isn’t measured.</source>
-        <translation>圆环：计到成员把它放进流的队列为止。客户端何时读到，这里不知道。</translation>
+        <translation>圆圈表示事件进入队列之前的耗时，不含客户端读取的时间。</translation>
     </message>
 </context>
 <context>
@@ -9914,7 +9968,7 @@
     </message>
     <message>
         <source>Watcher</source>
-        <translation>接收者</translation>
+        <translation>监听者</translation>
     </message>
     <message>
         <source>Latency</source>
@@ -9925,75 +9979,24 @@
         <translation>监听池</translation>
     </message>
     <message>
-        <source>%1 is a real etcd, so its watcher groups are not visible.</source>
-        <translation>%1 是真正的 etcd：从外部看不到它如何服务监听。</translation>
-    </message>
-    <message>
         <source>No events are dropped: a watcher that falls behind receives them later, in order.</source>
-        <translation>什么都不会丢：落后的监听稍后会按顺序收到所有事件。</translation>
+        <translation>事件不会丢失：落后的 watcher 稍后会按顺序收到它们。</translation>
     </message>
     <message>
         <source>No events yet</source>
-        <translation>还没有监听收到事件</translation>
+        <translation>还没有事件</translation>
     </message>
     <message>
         <source>Enter a key prefix and press Watch. Start at revision 1 to replay history.</source>
-        <translation>输入键的开头，再按“监听”。从修订版本 1 开始时，先收到过去的变更。</translation>
+        <translation>输入键前缀，再按“监听”。从修订版本 1 开始可回放历史。</translation>
     </message>
     <message>
         <source>Events delivered in the last 60 s appear here.</source>
         <translation>这里显示各成员最近 60 秒送出的事件。</translation>
     </message>
-</context>
-<context>
-    <name>Ways</name>
     <message>
-        <source>← Back</source>
-        <translation>← 上一步</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>上一步</translation>
-    </message>
-    <message>
-        <source>Reveal</source>
-        <translation>揭晓</translation>
-    </message>
-    <message>
-        <source>Next →</source>
-        <translation>下一步 →</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>下一步</translation>
-    </message>
-    <message>
-        <source>Go back to the previous step and the cluster’s state at that time (← or Page Up)</source>
-        <translation>上一条字幕，以及当时的集群（←，Page ↑）</translation>
-    </message>
-    <message>
-        <source>Go back to the previous caption and the cluster’s state at that time (←)</source>
-        <translation>上一句，以及集群当时的样子（←）</translation>
-    </message>
-    <message>
-        <source>↻ Replay slowly</source>
-        <translation>↻ 慢放</translation>
-    </message>
-    <message>
-        <source>Replay slowly</source>
-        <translation>慢放</translation>
-    </message>
-    <message>
-        <source>Replay this step at 1/10 speed. The cluster keeps running. (S)</source>
-        <translation>把这句话讲的事按十分之一的速度再放一遍；集群照常运行（S）</translation>
-    </message>
-    <message>
-        <source>→ or Page Down (works with clickers)</source>
-        <translation>→ 或 Page ↓，翻页笔也可以用</translation>
-    </message>
-    <message>
-        <source>Go to the next caption, or to live after the last one (→)</source>
-        <translation>接下来发生的事；最后一句之后回到实时（→）</translation>
+        <source>%1 is a real etcd member, so its watcher groups are not visible.</source>
+        <translation>%1 是真正的 etcd 成员，因此看不到它的 watcher 分组。</translation>
     </message>
 </context>
 <context>
@@ -10021,10 +10024,6 @@
     <message>
         <source>{0} has not reported this message from {1}</source>
         <translation>{0} 没有报告过来自 {1} 的这条消息</translation>
-    </message>
-    <message>
-        <source>{0} hears from no leader for {1} ms and requests votes in term {2}</source>
-        <translation>{0} 在 {1}&#xa0;毫秒内没有收到领导者的消息，于是在任期&#xa0;{2} 请求投票</translation>
     </message>
     <message>
         <source>{0} appends entry {1} to its log and sends it to the others</source>
@@ -10070,6 +10069,10 @@
         <source>{0} has not acknowledged entry {1} yet</source>
         <translation>{0} 还没有确认条目&#xa0;{1}</translation>
     </message>
+    <message>
+        <source>{0} does not hear from a leader for {1} ms and requests votes in term {2}</source>
+        <translation>{0} 在 {1}&#xa0;毫秒内没有收到领导者的消息，于是在任期&#xa0;{2} 请求投票</translation>
+    </message>
 </context>
 <context>
     <name>WhyButton</name>
@@ -10097,11 +10100,11 @@
     <name>WhySteps</name>
     <message>
         <source>No earlier cause was recorded.</source>
-        <translation>所保留的事件中没有更早的原因。</translation>
+        <translation>没有记录到更早的原因。</translation>
     </message>
     <message>
         <source>Some causes were not recorded.</source>
-        <translation>有些原因不在所保留的事件中。</translation>
+        <translation>有些原因没有记录。</translation>
     </message>
 </context>
 <context>
@@ -10112,11 +10115,11 @@
     </message>
     <message>
         <source>The window could not be drawn. Is a display available?</source>
-        <translation>无法绘制窗口：有显示器吗？</translation>
+        <translation>无法绘制窗口。是否有可用的显示器？</translation>
     </message>
     <message>
         <source>Cannot write {0}. Check that the folder exists and the name ends in .png.</source>
-        <translation>无法写入 {0}：这个文件夹存在吗？名称以 .png 结尾吗？</translation>
+        <translation>无法写入 {0}。请检查文件夹是否存在，以及名称是否以 .png 结尾。</translation>
     </message>
 </context>
 <context>
@@ -10196,7 +10199,7 @@
     </message>
     <message>
         <source>Cluster %1 was forked from this cluster’s current state.</source>
-        <translation>集群 %1 从当前集群此刻的状态开始。</translation>
+        <translation>集群 %1 已从这个集群的当前状态克隆。</translation>
     </message>
     <message numerus="yes">
         <source>%n messages were not duplicated, because duplicating a client&apos;s write would apply it twice.</source>
@@ -10206,7 +10209,7 @@
     </message>
     <message>
         <source>%1 was not deleted because another client changed or deleted it.</source>
-        <translation>%1 没有删除：其间它变更过，或者已经不在。</translation>
+        <translation>%1 没有被删除，因为其他客户端已修改或删除了它。</translation>
     </message>
     <message>
         <source>Nothing has changed since revision %1, so nothing was written.</source>
@@ -10273,7 +10276,7 @@
     </message>
     <message>
         <source>Hold messages %1 → %2</source>
-        <translation>扣下消息 %1 → %2</translation>
+        <translation>暂扣消息 %1 → %2</translation>
     </message>
     <message>
         <source>Cut %1 → %2</source>
@@ -10313,7 +10316,7 @@
     </message>
     <message>
         <source>Promote %1 to voter</source>
-        <translation>给 %1 投票权</translation>
+        <translation>把 %1 提升为投票成员</translation>
     </message>
     <message>
         <source>Start an election on %1</source>
@@ -10345,11 +10348,11 @@
     </message>
     <message>
         <source>Resume election timers</source>
-        <translation>让计时器继续走</translation>
+        <translation>恢复选举计时器</translation>
     </message>
     <message>
         <source>Hold election timers</source>
-        <translation>停住计时器：不会开始选举</translation>
+        <translation>暂停选举计时器</translation>
     </message>
     <message>
         <source>Turn PreVote off</source>
@@ -10372,7 +10375,7 @@
     <name>raftarium::gui::ClusterLink</name>
     <message>
         <source>Looking for the cluster’s files</source>
-        <translation>正在查找它的文件</translation>
+        <translation>正在查找集群的文件</translation>
     </message>
     <message>
         <source>Creating a cluster: %1 data directories and ports</source>
@@ -10380,11 +10383,11 @@
     </message>
     <message>
         <source>Starting the nodes</source>
-        <translation>正在启动它的节点</translation>
+        <translation>正在启动节点</translation>
     </message>
     <message>
         <source>Recording stopped: %1</source>
-        <translation>录制结束：%1</translation>
+        <translation>录制已停止：%1</translation>
     </message>
     <message>
         <source>The cluster was stopped externally. Start a node to resume.</source>
@@ -10409,11 +10412,11 @@
     </message>
     <message>
         <source>%1 contains no WAL or cluster. Choose a subfolder or a file.</source>
-        <translation>%1 中没有日志，也没有集群。请选择其中的文件夹或文件。</translation>
+        <translation>%1 中没有 WAL 或集群。请选择子文件夹或文件。</translation>
     </message>
     <message>
         <source>%1 is not a recording, WAL or snapshot.</source>
-        <translation>%1 不是录像、日志或快照。</translation>
+        <translation>%1 不是录像、WAL 或快照。</translation>
     </message>
 </context>
 <context>
@@ -10440,15 +10443,11 @@
     </message>
     <message>
         <source>A learner is still in a remote cluster</source>
-        <translation>上次的加入没有结束</translation>
-    </message>
-    <message>
-        <source>Raftarium exited without leaving: %1. That cluster’s leader is still trying to reach the learner.</source>
-        <translation>Raftarium 没有离开就结束了：%1。它的领导者仍在尝试联系它。</translation>
+        <translation>远程集群中还留有一个 learner</translation>
     </message>
     <message>
         <source>Remove learner</source>
-        <translation>移除它</translation>
+        <translation>移除 learner</translation>
     </message>
     <message>
         <source>Resume</source>
@@ -10456,22 +10455,26 @@
     </message>
     <message>
         <source>Fetching members</source>
-        <translation>正在询问集群中有谁</translation>
+        <translation>正在获取成员</translation>
+    </message>
+    <message>
+        <source>Raftarium exited without removing its learner: %1. That cluster’s leader is still trying to reach it.</source>
+        <translation>Raftarium 退出时没有移除它的 learner：%1。该集群的领导者仍在尝试联系它。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::ConsoleModel</name>
     <message>
         <source>Canceled.</source>
-        <translation>已手动结束。</translation>
+        <translation>已取消。</translation>
     </message>
     <message>
         <source>Terminated by a signal.</source>
-        <translation>它因信号结束。</translation>
+        <translation>被信号终止。</translation>
     </message>
     <message>
         <source>The command could not be started: %1</source>
-        <translation>无法启动它：%1</translation>
+        <translation>无法启动命令：%1</translation>
     </message>
 </context>
 <context>
@@ -10521,10 +10524,6 @@
         <translation>监听事件</translation>
     </message>
     <message>
-        <source>%1 sent it to %2 at %3</source>
-        <translation>%1 在 %3 把它发给 %2</translation>
-    </message>
-    <message>
         <source>Entry %1 of term %2</source>
         <translation>任期&#xa0;%2 的条目&#xa0;%1</translation>
     </message>
@@ -10564,7 +10563,7 @@
     </message>
     <message>
         <source>The events at that time were not recorded.</source>
-        <translation>当时发生的事不在所保留的事件中。</translation>
+        <translation>当时的事件没有记录。</translation>
     </message>
     <message>
         <source>No message was needed because the cluster has one member.</source>
@@ -10572,11 +10571,11 @@
     </message>
     <message>
         <source>No message carrying this entry was recorded.</source>
-        <translation>所保留的事件中没有携带它的消息。</translation>
+        <translation>没有记录到携带这个条目的消息。</translation>
     </message>
     <message>
         <source>No node has this entry on disk yet.</source>
-        <translation>还没有成员把它存到磁盘。</translation>
+        <translation>还没有节点把这个条目落盘。</translation>
     </message>
     <message>
         <source>This entry changed no keys.</source>
@@ -10592,7 +10591,11 @@
     </message>
     <message>
         <source>No watcher has been notified.</source>
-        <translation>还没有监听者得知它。</translation>
+        <translation>还没有通知任何监听者。</translation>
+    </message>
+    <message>
+        <source>Sent from %1 to %2 at %3</source>
+        <translation>%1 在 %3 把它发给 %2</translation>
     </message>
 </context>
 <context>
@@ -10617,32 +10620,32 @@
         <translation>在 %1&#xa0;时磁盘上的内容</translation>
     </message>
     <message>
-        <source>on disk when killed, last sync %1</source>
-        <translation>被杀死时磁盘上的内容，上次同步 %1</translation>
-    </message>
-    <message>
-        <source>which was not reported</source>
-        <translation>这一点没有报告</translation>
-    </message>
-    <message>
-        <source>on disk at exit, last sync %1</source>
-        <translation>结束时磁盘上的内容，上次同步 %1</translation>
-    </message>
-    <message>
         <source>and everything up to entry %1</source>
         <translation>以及到条目&#xa0;%1 为止的全部条目</translation>
     </message>
     <message>
-        <source>entry %1, %2: only in memory; the others have it</source>
-        <translation>条目&#xa0;%1（%2）：只在它的内存中；其他成员有它</translation>
+        <source>on disk when killed (last fsync: %1)</source>
+        <translation>被杀死时磁盘上的内容（上次 fsync：%1）</translation>
     </message>
     <message>
-        <source>entry %1, %2: only in memory</source>
-        <translation>条目&#xa0;%1（%2）：只在它的内存中</translation>
+        <source>on disk at exit (last fsync: %1)</source>
+        <translation>退出时磁盘上的内容（上次 fsync：%1）</translation>
     </message>
     <message>
-        <source>commit %1: only in memory; the leader will resend it</source>
-        <translation>提交 %1：只在它的内存中；领导者会再次告诉它</translation>
+        <source>contents not reported</source>
+        <translation>内容未报告</translation>
+    </message>
+    <message>
+        <source>entry %1 (%2): in memory only, but other nodes have it</source>
+        <translation>条目 %1（%2）：仅在内存中，但其他节点有它</translation>
+    </message>
+    <message>
+        <source>entry %1 (%2): in memory only</source>
+        <translation>条目 %1（%2）：仅在内存中</translation>
+    </message>
+    <message>
+        <source>commit index %1: in memory only; the leader will resend it</source>
+        <translation>提交索引 %1：仅在内存中；领导者会重新发送</translation>
     </message>
 </context>
 <context>
@@ -10668,11 +10671,11 @@
     <name>raftarium::gui::Explanation</name>
     <message>
         <source>Nothing about this was recorded.</source>
-        <translation>所保留的事件中没有关于它的内容。</translation>
+        <translation>没有关于它的记录。</translation>
     </message>
 </context>
 <context>
-    <name>raftarium::gui::HandOut</name>
+    <name>raftarium::gui::Handout</name>
     <message>
         <source>answers</source>
         <translation>答案</translation>
@@ -10730,7 +10733,7 @@
     </message>
     <message>
         <source>To clients, the cluster behaves like a single store: each response reflects all earlier responses.</source>
-        <translation>对客户端来说，集群就是一个存储：应答反映此前已经应答过的一切。</translation>
+        <translation>对客户端来说，集群就像单个存储：每个响应都反映此前的所有响应。</translation>
     </message>
 </context>
 <context>
@@ -10749,7 +10752,7 @@
     </message>
     <message>
         <source>Enter a user name for this password.</source>
-        <translation>这是谁的密码？请同时输入名称。</translation>
+        <translation>请输入这个密码对应的用户名。</translation>
     </message>
 </context>
 <context>
@@ -10766,7 +10769,7 @@
     </message>
     <message>
         <source>No node is reachable.</source>
-        <translation>现在没有成员为客户端服务。</translation>
+        <translation>没有可连接的节点。</translation>
     </message>
     <message numerus="yes">
         <source>%n keys were written to cluster %1.</source>
@@ -10840,7 +10843,7 @@
     </message>
     <message>
         <source>Nodes cannot be controlled while a schedule is playing.</source>
-        <translation>正在按剧本运行：不能对这些成员做别的操作。</translation>
+        <translation>剧本播放期间不能控制节点。</translation>
     </message>
     <message>
         <source>Starting new processes with the rule enabled.</source>
@@ -10852,7 +10855,7 @@
     </message>
     <message>
         <source>The rule is enabled again. The same steps now run on new processes.</source>
-        <translation>规则回来了。换一批新进程，步骤不变。</translation>
+        <translation>规则已重新启用。现在在新进程上运行相同的步骤。</translation>
     </message>
     <message>
         <source>These nodes are missing a rule. %1</source>
@@ -10877,11 +10880,7 @@
     </message>
     <message>
         <source>A client renewed it, resetting its TTL to %1 s.</source>
-        <translation>客户端续了约：它又有了 %1&#xa0;秒。</translation>
-    </message>
-    <message>
-        <source>Extended so that not too many leases expire at once.</source>
-        <translation>已错开，以免太多租约同时结束。</translation>
+        <translation>客户端续约，TTL 重置为 %1 秒。</translation>
     </message>
     <message>
         <source>%1 is the new leader. It does not know how much time has passed, so it restarts the TTL, or resumes from the last checkpoint.</source>
@@ -10893,14 +10892,18 @@
     </message>
     <message>
         <source>Expired.</source>
-        <translation>它的时间已到。</translation>
+        <translation>已到期。</translation>
+    </message>
+    <message>
+        <source>Extended to keep too many leases from expiring at once.</source>
+        <translation>已延长，以免太多租约同时到期。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::LessonCluster</name>
     <message>
         <source>Shutting down the lesson&apos;s cluster</source>
-        <translation>正在撤走课程的集群</translation>
+        <translation>正在关闭课程的集群</translation>
     </message>
 </context>
 <context>
@@ -10911,7 +10914,7 @@
     </message>
     <message>
         <source>Nodes cannot be controlled while a schedule is playing.</source>
-        <translation>正在按剧本运行：不能对这些成员做别的操作。</translation>
+        <translation>剧本播放期间不能控制节点。</translation>
     </message>
     <message>
         <source>Answer the question first. You can control the cluster after the reveal.</source>
@@ -10922,18 +10925,18 @@
     <name>raftarium::gui::LoadControl</name>
     <message>
         <source>This remote cluster is open read-only.</source>
-        <translation>这个集群属于别人：不会从这里向它写入任何东西。</translation>
+        <translation>这个远程集群以只读方式打开。</translation>
     </message>
     <message>
         <source>median %1, p99 %2</source>
-        <translation>中位数 %1，99% 低于 %2</translation>
+        <translation>中位数 %1，p99 为 %2</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::Marks</name>
     <message>
         <source>Bookmark %1</source>
-        <translation>标记 %1</translation>
+        <translation>书签 %1</translation>
     </message>
 </context>
 <context>
@@ -10987,20 +10990,8 @@
         <translation>已压缩</translation>
     </message>
     <message>
-        <source>not here yet</source>
-        <translation>这里还没有</translation>
-    </message>
-    <message>
         <source>not reported</source>
         <translation>没有报告</translation>
-    </message>
-    <message>
-        <source>entry %1 conflicts: it will be overwritten</source>
-        <translation>条目&#xa0;%1 冲突：它将被覆盖</translation>
-    </message>
-    <message>
-        <source>entries %1–%2 conflict: they will be overwritten</source>
-        <translation>条目&#xa0;%1–%2 冲突：它们将被覆盖</translation>
     </message>
     <message>
         <source>its own log</source>
@@ -11030,6 +11021,18 @@
         <source>receiving snapshot</source>
         <translation>正在接收快照</translation>
     </message>
+    <message>
+        <source>not replicated yet</source>
+        <translation>尚未复制</translation>
+    </message>
+    <message>
+        <source>entry %1 conflicts and will be overwritten</source>
+        <translation>条目&#xa0;%1 冲突：它将被覆盖</translation>
+    </message>
+    <message>
+        <source>entries %1–%2 conflict and will be overwritten</source>
+        <translation>条目&#xa0;%1–%2 冲突：它们将被覆盖</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::MembersView</name>
@@ -11040,10 +11043,6 @@
     <message>
         <source>paused</source>
         <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>silent</source>
-        <translation>无音讯</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -11063,53 +11062,57 @@
     </message>
     <message>
         <source>Only one learner is allowed at a time. Promote %1 first, or add a voter.</source>
-        <translation>同一时间只能有一个学习者，现在是：%1。请先授予它投票权，或者添加投票成员。</translation>
+        <translation>同一时间只能有一个 learner。请先提升 %1，或者添加投票成员。</translation>
+    </message>
+    <message>
+        <source>no contact</source>
+        <translation>无联系</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::NewClusterForm</name>
     <message>
         <source>Enter a name.</source>
-        <translation>请为它命名。</translation>
+        <translation>请输入名称。</translation>
     </message>
     <message>
         <source>A cluster named %1 already exists. Choose another name, or open it under “Saved cluster”.</source>
         <translation>已经有集群 %1：请换一个名称，或者在“已保存的集群”中打开它。</translation>
     </message>
     <message>
-        <source>“%1” is not a valid size. Enter a size such as 64 MB or 2 GB.</source>
-        <translation>“%1”不是大小：请写成 64&#xa0;MB 或 2&#xa0;GB。</translation>
-    </message>
-    <message>
-        <source>The quota must be at least 1 MB.</source>
-        <translation>小于 1&#xa0;MB 的存储放不下键。</translation>
-    </message>
-    <message>
         <source>“%1” is not a valid number of entries. Enter a number such as 1000.</source>
-        <translation>“%1”不是条目数：请写成 1000。</translation>
+        <translation>“%1”不是有效的条目数。请输入 1000 这样的数字。</translation>
     </message>
     <message>
         <source>The file %1 does not exist.</source>
         <translation>没有文件 %1。</translation>
     </message>
+    <message>
+        <source>“%1” is not a valid size. Enter a size such as 64 MiB or 2 GiB.</source>
+        <translation>“%1”不是有效的大小。请输入 64 MiB 或 2 GiB 这样的大小。</translation>
+    </message>
+    <message>
+        <source>The quota must be at least 1 MiB.</source>
+        <translation>配额不能小于 1 MiB。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::NodeView</name>
     <message>
-        <source>in %1 of %2</source>
-        <translation>还有&#xa0;%1，共&#xa0;%2</translation>
-    </message>
-    <message>
-        <source>held, %1 of %2 left</source>
-        <translation>停住了，还剩 %1（共 %2）</translation>
-    </message>
-    <message>
-        <source>none for %1</source>
-        <translation>已中断 %1</translation>
-    </message>
-    <message>
         <source>none: a learner cannot vote or start an election</source>
         <translation>无：学习者没有投票权，也不发起选举</translation>
+    </message>
+    <message>
+        <source>none in the last %1</source>
+        <translation>最近 %1 内没有</translation>
+    </message>
+    <message>
+        <source>on hold, %1 of %2 left</source>
+        <translation>已暂停，还剩 %1（共 %2）</translation>
+    </message>
+    <message>
+        <source>in %1 (timeout %2)</source>
+        <translation>%1 后（超时 %2）</translation>
     </message>
 </context>
 <context>
@@ -11189,15 +11192,15 @@
     </message>
     <message>
         <source>etcdctl and raftariumctl connect to %1 in this shell. Try: raftariumctl member list -w table</source>
-        <translation>etcdctl 和 raftariumctl 在这里与 %1 对话。试试：raftariumctl member list -w table</translation>
+        <translation>在这个 shell 中，etcdctl 和 raftariumctl 会连接 %1。试试：raftariumctl member list -w table</translation>
     </message>
     <message>
         <source>%1 did not start. The command to connect to %2 was copied instead; paste it into a shell.</source>
-        <translation>%1 没有启动。让 shell 与 %2 对话的那一行已复制：请粘贴到 shell 中。</translation>
+        <translation>%1 没有启动。已改为复制连接 %2 的命令，请粘贴到 shell 中。</translation>
     </message>
     <message>
         <source>No terminal program was found. The command to connect to %1 was copied instead; paste it into a shell.</source>
-        <translation>没有找到终端程序。让 shell 与 %1 对话的那一行已复制：请粘贴到 shell 中。</translation>
+        <translation>没有找到终端程序。已改为复制连接 %1 的命令，请粘贴到 shell 中。</translation>
     </message>
 </context>
 <context>
@@ -11208,15 +11211,15 @@
     </message>
     <message>
         <source>The learner is ready and will be promoted when you return to live.</source>
-        <translation>它已就绪，回到现在时就会获得投票权。</translation>
+        <translation>learner 已就绪，回到实时后就会提升。</translation>
     </message>
     <message>
         <source>The learner is ready. Requesting promotion.</source>
-        <translation>它已就绪：正在请求集群。</translation>
+        <translation>learner 已就绪，正在请求提升。</translation>
     </message>
     <message>
         <source>Waiting for the learner to catch up.</source>
-        <translation>它在等待日志。</translation>
+        <translation>正在等待 learner 追上日志。</translation>
     </message>
 </context>
 <context>
@@ -11251,24 +11254,12 @@
         </translation>
     </message>
     <message>
-        <source>need no certificate</source>
-        <translation>无需证书</translation>
-    </message>
-    <message>
         <source>members</source>
         <translation>成员</translation>
     </message>
     <message>
-        <source>from %1, %2</source>
-        <translation>来自 %1，%2</translation>
-    </message>
-    <message>
         <source>peers</source>
         <translation>对端</translation>
-    </message>
-    <message>
-        <source>itself</source>
-        <translation>自己</translation>
     </message>
     <message numerus="yes">
         <source>%n year(s) left</source>
@@ -11277,12 +11268,8 @@
         </translation>
     </message>
     <message>
-        <source>%1 to peers</source>
-        <translation>%1（对其他成员）</translation>
-    </message>
-    <message>
         <source>No authentication</source>
-        <translation>客户端无需凭据</translation>
+        <translation>无认证</translation>
     </message>
     <message>
         <source>Clients must present a certificate</source>
@@ -11321,16 +11308,32 @@
         <translation>已过期</translation>
     </message>
     <message>
-        <source>must present a certificate</source>
-        <translation>必须出示证书</translation>
+        <source>%1’s certificate cannot be read</source>
+        <translation>无法读取 %1 的证书</translation>
     </message>
     <message>
-        <source>use TLS without a certificate</source>
+        <source>%1 (peer)</source>
+        <translation>%1（peer 证书）</translation>
+    </message>
+    <message>
+        <source>self-signed</source>
+        <translation>自签名</translation>
+    </message>
+    <message>
+        <source>no certificate required</source>
+        <translation>无需证书</translation>
+    </message>
+    <message>
+        <source>certificate required</source>
+        <translation>需要证书</translation>
+    </message>
+    <message>
+        <source>TLS, no certificate required</source>
         <translation>使用 TLS，无需证书</translation>
     </message>
     <message>
-        <source>%1’s certificate cannot be read</source>
-        <translation>无法读取 %1 的证书</translation>
+        <source>issued by %1, %2</source>
+        <translation>由 %1 签发，%2</translation>
     </message>
 </context>
 <context>
@@ -11342,7 +11345,7 @@
     <message numerus="yes">
         <source>%n causes</source>
         <translation>
-            <numerusform>%n&#xa0;个原因</numerusform>
+            <numerusform>%n 个原因</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11387,10 +11390,6 @@
 <context>
     <name>raftarium::gui::StageItem</name>
     <message>
-        <source>index %1: %2 does not have it yet</source>
-        <translation>索引&#xa0;%1：%2 还没有它</translation>
-    </message>
-    <message>
         <source>index %1</source>
         <translation>索引&#xa0;%1</translation>
     </message>
@@ -11432,6 +11431,10 @@
         <source>%1 rejects writes because %2 raised an alarm. See the Storage tab.</source>
         <translation>%1 拒绝写入：%2 触发了告警。见“存储”标签页。</translation>
     </message>
+    <message>
+        <source>index %1: not on %2 yet</source>
+        <translation>索引 %1：%2 上还没有</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::StageModel</name>
@@ -11453,7 +11456,7 @@
     </message>
     <message>
         <source>terminated by signal %1</source>
-        <translation>因信号 %1 结束</translation>
+        <translation>被信号 %1 终止</translation>
     </message>
 </context>
 <context>
@@ -11480,7 +11483,7 @@
     </message>
     <message>
         <source>This node’s data differs from the others’, so it has stopped serving requests.</source>
-        <translation>它的数据与其他成员不同：这个成员不再应答。</translation>
+        <translation>这个节点的数据与其他节点不同，因此已停止处理请求。</translation>
     </message>
     <message>
         <source>Estimated from an even sample of %1 of %2 keys.</source>
@@ -11526,19 +11529,19 @@
     </message>
     <message>
         <source>no client requests</source>
-        <translation>没有客户端调用</translation>
+        <translation>没有客户端请求</translation>
     </message>
     <message>
         <source>client requests: %1 failed, %2 completed</source>
-        <translation>客户端调用：%1&#xa0;次失败，%2&#xa0;次已应答</translation>
-    </message>
-    <message>
-        <source>client requests: %1 completed, the slowest in %2</source>
-        <translation>客户端调用：%1&#xa0;次已应答，最慢的用了 %2</translation>
+        <translation>客户端请求：%1 个失败，%2 个完成</translation>
     </message>
     <message>
         <source>client requests: %1 pending</source>
-        <translation>客户端调用：%1&#xa0;次在等待</translation>
+        <translation>客户端请求：%1 个等待中</translation>
+    </message>
+    <message>
+        <source>client requests: %1 completed (slowest: %2)</source>
+        <translation>客户端请求：%1 个完成（最慢：%2）</translation>
     </message>
 </context>
 <context>
@@ -11591,10 +11594,6 @@
         <translation>第一票</translation>
     </message>
     <message>
-        <source>followed</source>
-        <translation>得到跟随</translation>
-    </message>
-    <message>
         <source>first commit</source>
         <translation>首次提交</translation>
     </message>
@@ -11603,16 +11602,8 @@
         <translation>还没有监听者看到它</translation>
     </message>
     <message>
-        <source>%1 has synced it</source>
-        <translation>%1 已同步它</translation>
-    </message>
-    <message>
         <source>on the disks of %1</source>
         <translation>在 %1 的磁盘上</translation>
-    </message>
-    <message>
-        <source>in the store</source>
-        <translation>已在存储中</translation>
     </message>
     <message>
         <source>%1 sends it to a watcher</source>
@@ -11668,21 +11659,15 @@
     </message>
     <message>
         <source>One election in six stages</source>
-        <translation>一次选举，六个时刻</translation>
+        <translation>一次选举的六个阶段</translation>
     </message>
     <message>
         <source>One write in six stages</source>
-        <translation>一次写入，六个时刻</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n candidacies since the previous leader</source>
-        <translation>
-            <numerusform>上一个领导者之后有&#xa0;%n&#xa0;次竞选</numerusform>
-        </translation>
+        <translation>一次写入的六个阶段</translation>
     </message>
     <message>
         <source>last contact</source>
-        <translation>最后音讯</translation>
+        <translation>最后联系</translation>
     </message>
     <message>
         <source>votes requested</source>
@@ -11690,7 +11675,7 @@
     </message>
     <message>
         <source>elected</source>
-        <translation>领导</translation>
+        <translation>当选</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -11705,32 +11690,50 @@
         <translation>条目&#xa0;%1 加入 %2 的日志</translation>
     </message>
     <message>
-        <source>in the store; the client has its response</source>
-        <translation>已在存储中；客户端得到应答</translation>
-    </message>
-    <message>
         <source>its election timeout elapses</source>
         <translation>它的选举超时已过</translation>
     </message>
     <message>
         <source>the first vote is granted</source>
-        <translation>第一个同意的应答</translation>
+        <translation>获得第一张选票</translation>
     </message>
     <message>
         <source>client requests can complete again</source>
         <translation>从现在起客户端能得到应答</translation>
     </message>
     <message>
-        <source>request</source>
-        <translation>询问</translation>
-    </message>
-    <message>
         <source>announcement</source>
         <translation>通告</translation>
     </message>
+    <message numerus="yes">
+        <source>%n election attempts since the previous leader</source>
+        <translation>
+            <numerusform>上一个领导者之后有&#xa0;%n&#xa0;次竞选</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>%1 completed the majority: %2 out, %3 for fsync, %4 back</source>
-        <translation>%1 凑成多数派：去程 %2，磁盘 %3，回程 %4</translation>
+        <source>recognized</source>
+        <translation>得到承认</translation>
+    </message>
+    <message>
+        <source>%1 has written it to disk</source>
+        <translation>%1 已将它落盘</translation>
+    </message>
+    <message>
+        <source>applied to the store, and the client gets its response</source>
+        <translation>已应用到存储，客户端收到响应</translation>
+    </message>
+    <message>
+        <source>applied to the store</source>
+        <translation>已应用到存储</translation>
+    </message>
+    <message>
+        <source>vote request</source>
+        <translation>投票请求</translation>
+    </message>
+    <message>
+        <source>%1 completed the majority: %2 to send, %3 to fsync, %4 to respond</source>
+        <translation>%1 凑成多数派：发送 %2，fsync 用时 %3，响应 %4</translation>
     </message>
 </context>
 <context>
@@ -11741,27 +11744,27 @@
     </message>
     <message>
         <source>This remote cluster is open read-only. Allow writes in the menu first.</source>
-        <translation>这个集群属于别人：请先在菜单中允许写入。</translation>
+        <translation>这个远程集群以只读方式打开。请先在菜单中允许写入。</translation>
     </message>
     <message>
         <source>Enter a name.</source>
-        <translation>这是谁的名称？</translation>
+        <translation>请输入名称。</translation>
     </message>
     <message>
         <source>Choose a role.</source>
-        <translation>哪个角色？</translation>
+        <translation>请选择角色。</translation>
     </message>
     <message>
         <source>Enter the new password.</source>
         <translation>请输入新密码。</translation>
     </message>
     <message>
-        <source>Enter the root password. Raftarium continues as root.</source>
-        <translation>请输入 root 的密码：Raftarium 会以 root 的身份继续。</translation>
+        <source>Enter a key or prefix.</source>
+        <translation>请输入键或前缀。</translation>
     </message>
     <message>
-        <source>Enter a key or prefix.</source>
-        <translation>哪些键？</translation>
+        <source>Enter the root password so that Raftarium can sign in as root.</source>
+        <translation>请输入 root 的密码，以便 Raftarium 以 root 身份登录。</translation>
     </message>
 </context>
 <context>
@@ -11773,18 +11776,6 @@
     <message>
         <source>all keys</source>
         <translation>所有键</translation>
-    </message>
-    <message>
-        <source>all keys from %1 on</source>
-        <translation>从 %1 起的所有键</translation>
-    </message>
-    <message>
-        <source>keys from %1 to before %2</source>
-        <translation>从 %1 到 %2 的键，不含后者</translation>
-    </message>
-    <message>
-        <source>everything</source>
-        <translation>一切</translation>
     </message>
     <message>
         <source>read</source>
@@ -11799,12 +11790,32 @@
         <translation>读和写</translation>
     </message>
     <message>
-        <source>nothing yet</source>
-        <translation>暂无</translation>
-    </message>
-    <message>
         <source>keys that start with %1</source>
         <translation>以 %1 开头的键</translation>
+    </message>
+    <message>
+        <source>all keys from %1 onward</source>
+        <translation>从 %1 起的所有键</translation>
+    </message>
+    <message>
+        <source>keys from %1 up to but not including %2</source>
+        <translation>从 %1 到 %2 的键，不含后者</translation>
+    </message>
+    <message>
+        <source>Showing the first %1 of %2 users.</source>
+        <translation>共 %2 个用户，显示前 %1 个。</translation>
+    </message>
+    <message>
+        <source>Showing the first %1 of %2 roles.</source>
+        <translation>共 %2 个角色，显示前 %1 个。</translation>
+    </message>
+    <message>
+        <source>full access</source>
+        <translation>全部权限</translation>
+    </message>
+    <message>
+        <source>no permissions</source>
+        <translation>没有权限</translation>
     </message>
 </context>
 <context>
@@ -11873,10 +11884,6 @@
         <translation>所有键</translation>
     </message>
     <message>
-        <source>from %1 on</source>
-        <translation>从 %1 起</translation>
-    </message>
-    <message>
         <source>%1 up to %2</source>
         <translation>%1 到 %2</translation>
     </message>
@@ -11886,15 +11893,19 @@
     </message>
     <message>
         <source>Invalid range %1: the end must come after the start.</source>
-        <translation>范围的末尾必须在开头之后：%1 不是。</translation>
-    </message>
-    <message>
-        <source>The watch on %1 cannot start there because the revision has been compacted.</source>
-        <translation>监听无法从那里开始，该修订版本已被压缩：%1。</translation>
+        <translation>范围 %1 无效：终点必须在起点之后。</translation>
     </message>
     <message>
         <source>The watch on %1 was closed.</source>
-        <translation>监听已结束：%1。</translation>
+        <translation>对 %1 的监听已关闭。</translation>
+    </message>
+    <message>
+        <source>%1 onward</source>
+        <translation>从 %1 起</translation>
+    </message>
+    <message>
+        <source>The watch on %1 cannot start because its start revision has been compacted.</source>
+        <translation>对 %1 的监听无法开始，因为起始修订版本已被压缩。</translation>
     </message>
 </context>
 <context>
@@ -11926,8 +11937,8 @@
         </translation>
     </message>
     <message>
-        <source>%1 is not reading. Its responses back up in the network, then in a queue of %2 on %3.</source>
-        <translation>%1：什么也没有读取。它的应答先积在网络中，再积在 %3 上可容纳 %2&#xa0;个的队列中。</translation>
+        <source>%1 is not reading. Its responses back up in the network, then in a %2-response queue on %3.</source>
+        <translation>%1 没有读取。它的响应先积压在网络中，再积压在 %3 上容量为 %2 的队列中。</translation>
     </message>
 </context>
 </TS>
