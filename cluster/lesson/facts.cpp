@@ -63,11 +63,24 @@ std::vector<const NodeState*> followersOf(const ClusterState& state) {
     return out;
 }
 
+// A new cluster logs its version after the first election, sometimes half a second later.
+bool awaitsClusterVersion(const observe::LogView& log) {
+    const auto isKind = [&log](std::uint64_t index, observe::OperationKind kind) {
+        const observe::LogEntry* const entry = log.find(index);
+        return entry != nullptr && entry->operation->kind == kind;
+    };
+    if (!isKind(1, observe::OperationKind::addMember)) return false;
+    for (std::uint64_t index = 2; index <= log.lastIndex; ++index)
+        if (isKind(index, observe::OperationKind::clusterVersion)) return false;
+    return true;
+}
+
 // All that run follow one leader, and have applied all that it has.
 bool isCalm(const ClusterState& state) {
     const NodeState* const leader = leaderOf(state);
     if (leader == nullptr || leader->log.lastIndex == 0 || leader->log.commitIndex < leader->log.lastIndex)
         return false;
+    if (awaitsClusterVersion(leader->log)) return false;
     for (const NodeState* node : members(state)) {
         if (node->process == ProcessState::starting) return false;
         if (!runs(*node)) continue;

@@ -7,8 +7,7 @@ about:
 minutes: 6
 cluster: {nodes: 5, pre-vote: off, check-quorum: off}
 steps:
-  # A new five-node cluster writes 12 entries of its own. The last, the cluster version, can come after a pause.
-  - wait: "calm and commit >= 12"
+  - wait: "calm"
     say:
       en: "In a five-node cluster, it takes three votes to win an election. {leader} got them."
       zh_CN: "五个节点，三票才能当选。{leader} 得到了这三票。"

@@ -86,6 +86,22 @@ private slots:
         QVERIFY2(QString::fromStdString(read.error().text).contains(says), read.error().text.c_str());
     }
 
+    void aNewClusterIsCalmOnlyWithItsVersion() {
+        observe::ClusterState state = modelCluster();
+        observe::LogView& log = nodeOf(state, 1).log;
+        const auto calmWithLastEntry = [&](observe::OperationKind last) {
+            log.entries.clear();
+            for (std::uint64_t index = 1; index <= log.lastIndex; ++index) {
+                observe::Operation operation;
+                operation.kind = index == log.lastIndex ? last : observe::OperationKind::addMember;
+                log.entries.pushBack({.index = index, .term = 1, .operation = operation});
+            }
+            return Expression::parse("calm")->holds(state, {});
+        };
+        QVERIFY(!calmWithLastEntry(observe::OperationKind::publish));
+        QVERIFY(calmWithLastEntry(observe::OperationKind::clusterVersion));
+    }
+
     // One that died, stands still or lives in an older term leads nobody.
     void theLeaderIsOneThatRuns() {
         const auto leader = Expression::parse("leader");
