@@ -11,8 +11,8 @@ steps:
   - first: {en: "A client writes 200 keys, three times each.", zh_CN: "一个客户端写入 200 个键，每个写三次。"}
     do: ["at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000", "at n1 size as full"]
     say:
-      en: "The 600 versions of these 200 keys take up {full / 1000} kB on disk."
-      zh_CN: "这 200 个键的 600 个版本，在磁盘上占 {full / 1000} kB。"
+      en: "The 600 versions of these 200 keys take up {full / 1024} KiB on disk."
+      zh_CN: "这 200 个键的 600 个版本，在磁盘上占 {full / 1024} KiB。"
     show: {tab: "storage"}
   - ask: {en: "Compaction removes all the old versions. How big is the file afterward?", zh_CN: "压缩会删掉所有旧版本。删完之后，文件有多大？"}
     choices:
@@ -21,8 +21,8 @@ steps:
     do: ["compact", "at n1 size as size_now", "at n1 used as used_now"]
     wait: "compacted(n1) > 1"
     say:
-      en: "The file didn’t shrink. It is {size_now / 1000} kB, but only {used_now / 1000} kB of that is in use."
-      zh_CN: "文件没有变小：有 {size_now / 1000} kB，其中只有 {used_now / 1000} kB 在使用。"
+      en: "The file didn’t shrink. It is {size_now / 1024} KiB, but only {used_now / 1024} KiB of that is in use."
+      zh_CN: "文件没有变小：有 {size_now / 1024} KiB，其中只有 {used_now / 1024} KiB 在使用。"
     term: {en: "in use", zh_CN: "在使用"}
   - first: {en: "A client tries to read a key at revision 2.", zh_CN: "一个客户端要读修订版本 2 的值。"}
     do: [{refused: "at n1 get data/1 --revision 2 as never"}]
@@ -36,8 +36,8 @@ steps:
       - {en: "They are reused, so the file doesn’t have to grow.", zh_CN: "放新数据：文件不必变大。", right: "size_more * 4 <= size_now * 5"}
     do: ["at n1 fill more/ 100 10000", "at n1 size as size_more"]
     say:
-      en: "After 100 more keys, the file is {size_more / 1000} kB. The new data went into free pages."
-      zh_CN: "又写了 100 个键，文件是 {size_more / 1000} kB：它们用了空闲页。"
+      en: "After 100 more keys, the file is {size_more / 1024} KiB. The new data went into free pages."
+      zh_CN: "又写了 100 个键，文件是 {size_more / 1024} KiB：它们用了空闲页。"
     term: {en: "free pages", zh_CN: "空闲页"}
   - task:
       en: "Compact up to the current revision, then release the free space to the file system."
@@ -48,8 +48,8 @@ steps:
     wait: "compacted(n1) > 601"
   - do: ["defragment n1", "at n1 size as small"]
     say:
-      en: "Defragmentation copied the live data into a new file, which is only {small / 1000} kB."
-      zh_CN: "碎片整理把在用的内容写进一个新文件：{small / 1000} kB。"
+      en: "Defragmentation copied the live data into a new file, which is only {small / 1024} KiB."
+      zh_CN: "碎片整理把在用的内容写进一个新文件：{small / 1024} KiB。"
     term: {en: "Defragmentation", zh_CN: "碎片整理"}
 review:
   - ask: {en: "Does compaction remove the latest version of a key?", zh_CN: "压缩会删除键的最新版本吗？"}

@@ -11,8 +11,8 @@ steps:
   - first: {en: "We write two keys and save a copy of the store to a file.", zh_CN: "写入两个键，并把存储保存到文件。"}
     do: ["put course/room H-104", "put course/students 40", "at {leader} save as bytes"]
     say:
-      en: "The snapshot is {bytes / 1000} kB. This is what etcdctl snapshot save does, and it doesn’t block writes."
-      zh_CN: "存储的快照共 {bytes / 1000} kB，做法与 etcdctl snapshot save 相同。其间写入照常进行。"
+      en: "The snapshot is {bytes / 1024} KiB. This is what etcdctl snapshot save does, and it doesn’t block writes."
+      zh_CN: "存储的快照共 {bytes / 1024} KiB，做法与 etcdctl snapshot save 相同。其间写入照常进行。"
     term: {en: "snapshot", zh_CN: "快照"}
   - remember: {good: "revision"}
     ask: {en: "Someone deletes every key under course/. Do the other nodes still have them?", zh_CN: "有人删除了 course/ 下的所有键。其他节点那里还有吗？"}

@@ -5,17 +5,17 @@ about:
   en: "The store is full and rejects writes. Recovery takes four steps: delete keys, compact, defragment and disarm the alarm."
   zh_CN: "存储满了，拒绝写入。四步让它恢复：腾出空间、压缩、整理碎片、解除告警。"
 minutes: 7
-cluster: {nodes: 1, quota: 8000000}
+cluster: {nodes: 1, quota: 8388608}
 steps:
   - wait: "calm"
   - first: {en: "A client writes 50 large keys.", zh_CN: "一个客户端写入 50 个很大的键。"}
     do: ["at n1 fill data/ 50 20000", "at n1 size as bytes"]
     say:
-      en: "The store uses {bytes / 1000} kB. In this cluster it is limited to 8000 kB, and that limit is called the quota."
-      zh_CN: "存储占了 {bytes / 1000} kB。这里最多允许占 8000 kB：这就是配额。"
+      en: "The store uses {bytes / 1024} KiB. In this cluster it is limited to 8 MiB, and that limit is called the quota."
+      zh_CN: "存储占了 {bytes / 1024} KiB。这里最多允许占 8 MiB：这就是配额。"
     term: {en: "quota", zh_CN: "配额"}
     show: {tab: "storage"}
-  - ask: {en: "A client tries to write another 12000 kB. What does the node do?", zh_CN: "有人还要写入 12000 kB。节点会怎么做？"}
+  - ask: {en: "A client tries to write another 11 MiB. What does the node do?", zh_CN: "有人还要写入 11 MiB。节点会怎么做？"}
     choices:
       - {en: "It deletes the oldest keys.", zh_CN: "删除最旧的键。"}
       - {en: "It rejects writes once it hits the quota.", zh_CN: "到达上限后拒绝写入。", right: "alarms == 1"}
@@ -40,8 +40,8 @@ steps:
     wait: "compacted(n1) > 51"
   - do: ["defragment n1", "at n1 size as small"]
     say:
-      en: "The file is back down to {small / 1000} kB."
-      zh_CN: "文件又只占 {small / 1000} kB 了。"
+      en: "The file is back down to {small / 1024} KiB."
+      zh_CN: "文件又只占 {small / 1024} KiB 了。"
   - ask: {en: "There is free space now. Will a write be accepted?", zh_CN: "现在有空间了。写入会被接受吗？"}
     choices:
       - {en: "Yes.", zh_CN: "会", right: "alarms == 0"}

@@ -9640,7 +9640,7 @@
     </message>
     <message>
         <source>cannot be decoded</source>
-        <translation type="unfinished"></translation>
+        <translation>无法解码</translation>
     </message>
     <message>
         <source>CRC mismatch: the crc record does not match the checksum of the preceding records</source>
