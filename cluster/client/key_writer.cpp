@@ -21,6 +21,17 @@ void addWrite(etcdserverpb::TxnRequest& txn, const KeyWrite& write) {
         compare.set_key(write.key);
         compare.set_mod_revision(*write.modRevision);
     }
+    if (write.skipIfExists) {
+        etcdserverpb::Compare& compare = *txn.add_compare();
+        compare.set_target(etcdserverpb::Compare::CREATE);
+        compare.set_result(etcdserverpb::Compare::EQUAL);
+        compare.set_key(write.key);
+        compare.set_create_revision(0);
+        // If the transaction fails, its response says which keys exist.
+        etcdserverpb::RangeRequest& range = *txn.add_failure()->mutable_request_range();
+        range.set_key(write.key);
+        range.set_keys_only(true);
+    }
     etcdserverpb::RequestOp& operation = *txn.add_success();
     if (!write.value) {
         operation.mutable_request_delete_range()->set_key(write.key);
@@ -60,15 +71,24 @@ base::Status KeyWriter::add(KeyWrite write) {
 base::Status KeyWriter::finish() { return m_waiting.empty() ? base::Status() : send(); }
 
 base::Status KeyWriter::send() {
-    etcdserverpb::TxnRequest txn;
-    for (const KeyWrite& write : m_waiting) addWrite(txn, write);
-    const auto answer = callEtcd<etcdserverpb::KV>(m_connection->endpoints, m_connection->options, Retry::writes,
-                                                   &etcdserverpb::KV::Stub::Txn, txn);
-    if (!answer.ok()) return answer.error();
-    m_revision = answer->header().revision();
-    if (!answer->succeeded())
-        return base::sayError(base::Errc::aborted,
-                              {RAFTARIUM_TEXT("Client", "a key was changed by another client"), {}});
+    while (!m_waiting.empty()) {
+        etcdserverpb::TxnRequest txn;
+        for (const KeyWrite& write : m_waiting) addWrite(txn, write);
+        const auto answer = callEtcd<etcdserverpb::KV>(m_connection->endpoints, m_connection->options, Retry::writes,
+                                                       &etcdserverpb::KV::Stub::Txn, txn);
+        if (!answer.ok()) return answer.error();
+        m_revision = answer->header().revision();
+        if (answer->succeeded()) break;
+        // Retry without the keys that exist. Each round removes at least one key.
+        for (const auto& response : answer->responses())
+            for (const auto& existing : response.response_range().kvs()) m_skipped.insert(existing.key());
+        const auto isSkipped = [this](const KeyWrite& write) {
+            return write.skipIfExists && m_skipped.contains(write.key);
+        };
+        if (std::erase_if(m_waiting, isSkipped) == 0)
+            return base::sayError(base::Errc::aborted,
+                                  {RAFTARIUM_TEXT("Client", "a key was changed by another client"), {}});
+    }
     m_written += m_waiting.size();
     m_waiting.clear();
     m_waitingBytes = 0;

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,8 +23,9 @@ struct KeyWrite {
     std::optional<std::string> value;  // nullopt: the key is deleted
     // Only if the key was last changed at this revision; 0: only if it does not exist.
     std::optional<std::int64_t> modRevision;
-    bool keepsLease = false;  // the lease of a key that exists stays attached
-    std::int64_t lease = 0;   // else it gets this one; 0: none
+    bool keepsLease = false;    // the lease of a key that exists stays attached
+    std::int64_t lease = 0;     // else it gets this one; 0: none
+    bool skipIfExists = false;  // an existing key is left as it is, and the other writes still happen
 };
 
 class KeyWriter {
@@ -41,7 +43,8 @@ public:
     base::Status finish();  // sends the rest
 
     std::size_t written() const { return m_written; }
-    std::int64_t revision() const { return m_revision; }  // of the store after the last transaction
+    const std::set<std::string>& skipped() const { return m_skipped; }  // see KeyWrite::skipIfExists
+    std::int64_t revision() const { return m_revision; }                // of the store after the last transaction
 
 private:
     struct Connection;
@@ -51,6 +54,7 @@ private:
     std::vector<KeyWrite> m_waiting;
     std::size_t m_waitingBytes = 0;
     std::size_t m_written = 0;
+    std::set<std::string> m_skipped;
     std::int64_t m_revision = 0;
 };
 

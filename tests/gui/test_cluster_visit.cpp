@@ -180,6 +180,10 @@ private:
         QVERIFY(session.api()->writable());
         QVERIFY(succeeds("put k x"));
         QVERIFY(session.actions()->cluster()->apply(control::Put{"k", "y"}).ok());
+        QSignalSpy toasts(session.actions(), &Actions::toast);
+        session.actions()->put(QStringLiteral("k"), QStringLiteral("demo"));  // Put in the controls
+        QTRY_COMPARE_WITH_TIMEOUT(toasts.size(), 1, gui::kWithinMs);
+        QVERIFY(toasts.front().front().toString().contains(QStringLiteral("already exists")));
         rights.setWrites(false);
         QVERIFY(!succeeds("put k z"));
         QCOMPARE(revision(), before + 2);

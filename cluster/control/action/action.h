@@ -247,6 +247,7 @@ struct DeleteKeys {  // up to 100 sets in one transaction
 // it.
 struct ImportKeys {
     std::string file;
+    bool skipExisting = false;  // if false, existing keys are overwritten and detached from their leases
     friend bool operator==(const ImportKeys&, const ImportKeys&) = default;
 };
 struct KeepVersions {  // bounds how many versions of a key are kept (0: all), by a put of the value that it has
@@ -325,6 +326,7 @@ struct ActionOutcome {
     // ResolveHeld, to duplicate: so many messages went once, because they carry clients' writes. A second copy would
     // write them again.
     std::int64_t sentOnce = 0;
+    std::int64_t keysSkipped = 0;  // ImportKeys: the number of keys that already existed and were not written
     friend bool operator==(const ActionOutcome&, const ActionOutcome&) = default;
 };
 

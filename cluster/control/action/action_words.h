@@ -342,6 +342,8 @@ void describe(ImportKeys& a, V& v) {
            "File exported by the app, output of 'etcdctl get --prefix -w json', or an object such as "
            "{\"app/theme\":\"dark\"}",
            a.file);
+    v.flag("skipExisting", "--skip-existing", "Skip keys that already exist instead of overwriting them",
+           a.skipExisting, true);
 }
 template <typename V>
 void describe(KeepVersions& a, V& v) {

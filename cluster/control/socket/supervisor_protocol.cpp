@@ -195,15 +195,21 @@ base::Result<std::vector<observe::Message>> messagesFromJson(const json& array) 
 }
 
 json outcomeToJson(const ActionOutcome& outcome) {
-    return {{"node", outcome.node}, {"revision", outcome.revision},     {"keyDeleted", outcome.keyDeleted},
-            {"keys", outcome.keys}, {"leasesLost", outcome.leasesLost}, {"sentOnce", outcome.sentOnce}};
+    return {{"node", outcome.node},
+            {"revision", outcome.revision},
+            {"keyDeleted", outcome.keyDeleted},
+            {"keys", outcome.keys},
+            {"leasesLost", outcome.leasesLost},
+            {"sentOnce", outcome.sentOnce},
+            {"keysSkipped", outcome.keysSkipped}};
 }
 
 base::Result<ActionOutcome> outcomeFromJson(const json& object) {
     try {
         return ActionOutcome{object.at("node").get<std::string>(),        object.at("revision").get<std::int64_t>(),
                              object.at("keyDeleted").get<bool>(),         object.value("keys", std::int64_t{0}),
-                             object.value("leasesLost", std::int64_t{0}), object.value("sentOnce", std::int64_t{0})};
+                             object.value("leasesLost", std::int64_t{0}), object.value("sentOnce", std::int64_t{0}),
+                             object.value("keysSkipped", std::int64_t{0})};
     } catch (const json::exception& error) {
         return base::sayError(
             Errc::internal, {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response: {0}"), {error.what()}});

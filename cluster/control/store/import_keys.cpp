@@ -53,9 +53,9 @@ std::vector<ImportBatch> planImport(std::span<StoredKey> keys) {
     return batches;
 }
 
-base::Status writeBatch(client::KeyWriter& writer, const ImportBatch& batch) {
+base::Status writeBatch(client::KeyWriter& writer, const ImportBatch& batch, bool skipExisting) {
     for (const StoredKey& one : batch.keys)
-        if (auto added = writer.add({one.key, one.value, std::nullopt, false}); !added) return added;
+        if (auto added = writer.add({one.key, one.value, std::nullopt, false, 0, skipExisting}); !added) return added;
     return writer.finish();
 }
 
@@ -78,6 +78,10 @@ base::Error explainFirstFailure(const ImportBatch& batch, const base::Error& err
 
 }  // namespace
 
+base::Text keysSkippedText(std::int64_t keys) {
+    return {RAFTARIUM_TEXT("Control", "Keys skipped because they already exist: {0}."), {keys}};
+}
+
 base::Text leasesLostText(std::int64_t keys) {
     return {RAFTARIUM_TEXT(
                 "Control",
@@ -97,20 +101,25 @@ base::Error stoppedByHand(const client::KeyWriter& writer, std::size_t all) {
                            {writer.written(), all}});
 }
 
-base::Result<ActionOutcome> importKeys(const std::string& file, const client::ClientOptions& servers) {
+base::Result<ActionOutcome> importKeys(const std::string& file, const client::ClientOptions& servers,
+                                       bool skipExisting) {
     auto keys = readKeyFile(file);
     if (!keys) return keys.error();
     keepLast(*keys);
     client::KeyWriter writer(servers);
-    ActionOutcome outcome;
-    outcome.leasesLost = std::count_if(keys->begin(), keys->end(), [](const StoredKey& one) { return one.hadLease; });
     for (const ImportBatch& batch : planImport(*keys)) {
-        if (!tellProgress(static_cast<std::int64_t>(writer.written()), static_cast<std::int64_t>(keys->size())))
+        const std::size_t done = writer.written() + writer.skipped().size();
+        if (!tellProgress(static_cast<std::int64_t>(done), static_cast<std::int64_t>(keys->size())))
             return stoppedByHand(writer, keys->size());
-        if (const auto written = writeBatch(writer, batch); !written)
+        if (const auto written = writeBatch(writer, batch, skipExisting); !written)
             return writer.written() == 0 ? explainFirstFailure(batch, written.error())
                                          : stoppedAt(writer, keys->size(), written.error());
     }
+    ActionOutcome outcome;
+    outcome.leasesLost = std::count_if(keys->begin(), keys->end(), [&writer](const StoredKey& one) {
+        return one.hadLease && !writer.skipped().contains(one.key);
+    });
+    outcome.keysSkipped = static_cast<std::int64_t>(writer.skipped().size());
     outcome.revision = writer.revision();
     outcome.keys = static_cast<std::int64_t>(writer.written());
     return outcome;

@@ -16,7 +16,10 @@
 
 namespace raftarium::control {
 
-base::Result<ActionOutcome> importKeys(const std::string& file, const client::ClientOptions& servers);
+base::Result<ActionOutcome> importKeys(const std::string& file, const client::ClientOptions& servers,
+                                       bool skipExisting = false);
+// Describes ActionOutcome::keysSkipped.
+base::Text keysSkippedText(std::int64_t keys);
 // What people are to know of ActionOutcome::leasesLost.
 base::Text leasesLostText(std::int64_t keys);
 

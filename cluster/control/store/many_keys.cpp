@@ -134,7 +134,7 @@ StoreActions::Outcome StoreActions::perform(const DeleteKeys& action) const {
 
 StoreActions::Outcome StoreActions::perform(const ImportKeys& action) const {
     const auto servers = storeServers(m_status, m_access);
-    return servers ? importKeys(action.file, *servers) : Outcome(servers.error());
+    return servers ? importKeys(action.file, *servers, action.skipExisting) : Outcome(servers.error());
 }
 
 }  // namespace raftarium::control

@@ -132,7 +132,13 @@ void Actions::finish(const control::Action& action, const QString& command, cons
 
 void Actions::tell(const control::Action& action, const QString& command, const Outcome& outcome) {
     if (!outcome.ok()) {
-        emit toast(gui::say(outcome.error()), command, true);
+        const auto* edit = std::get_if<control::EditKey>(&action);
+        if (edit && edit->modRevision == 0 && outcome.error().code == base::Errc::aborted)
+            emit toast(tr("%1 was not written because it already exists. To change it, use Edit in the Keys tab.")
+                           .arg(textOfBytes(edit->key)),
+                       command, true);
+        else
+            emit toast(gui::say(outcome.error()), command, true);
         return;
     }
     if (const auto* made = std::get_if<control::Checkpoint>(&action)) {
@@ -172,9 +178,12 @@ QString Actions::keysText(const control::Action& action, const control::ActionOu
     if (std::holds_alternative<control::DeleteKeys>(action))
         return tr("%n keys were deleted at revision %1.", nullptr, count).arg(revision);
     if (std::holds_alternative<control::ImportKeys>(action)) {
-        const QString written = tr("%n keys were written, up to revision %1.", nullptr, count).arg(revision);
-        if (outcome.leasesLost == 0) return written;
-        return written + u'\n' + gui::say(control::leasesLostText(outcome.leasesLost));
+        QStringList lines;
+        if (count > 0 || outcome.keysSkipped == 0)
+            lines << tr("%n keys were written, up to revision %1.", nullptr, count).arg(revision);
+        if (outcome.keysSkipped > 0) lines << gui::say(control::keysSkippedText(outcome.keysSkipped));
+        if (outcome.leasesLost > 0) lines << gui::say(control::leasesLostText(outcome.leasesLost));
+        return lines.join(u'\n');
     }
     if (valueSize(action) > kValueTyped) return tr("The value was written at revision %1.").arg(revision);
     return {};
@@ -287,10 +296,13 @@ void Actions::setBoth(bool both) {
 void Actions::setProtocol(bool preVote, bool checkQuorum) { act(control::SetProtocol{preVote, checkQuorum}); }
 
 void Actions::put(const QString& key, const QString& value) {
-    if (m_api.reachable())
-        act(control::Put{key.toStdString(), value.toStdString()});
-    else
+    const auto isRemote = [](const Roster::Endpoint& one) { return one.engine == control::EngineKind::foreign; };
+    if (!m_api.reachable())
         emit toast(tr("There is no running cluster to write to."), {}, true);
+    else if (std::ranges::any_of(m_roster.endpoints(), isRemote))  // a demo write must not replace real data
+        act(control::EditKey{"none", key.toStdString(), value.toStdString(), 0});
+    else
+        act(control::Put{key.toStdString(), value.toStdString()});
 }
 
 void Actions::deleteKey(const QByteArray& key, qint64 modRevision) {

@@ -119,16 +119,16 @@ Rectangle {
         id: copyDialog
         property string chosen
         title: qsTr("Copy %Ln keys to another cluster", "", root.count)
-        body: root.acts.clusters.length === 0 ? qsTr("No other cluster is running. Start one and try again.")
-            : qsTr("Existing keys with the same names are overwritten and detached from their leases.")
+        body: root.acts.clusters.length === 0 ? qsTr("No other cluster is running. Start one and try again.") : ""
         yes: root.acts.clusters.length === 0 ? "" : qsTr("Copy")
         ready: chosen.length > 0
         onAccepted: {
-            root.acts.copyChosen(root.tree, root.asOf, chosen)
+            root.acts.copyChosen(root.tree, root.asOf, chosen, overwrite.checked)
             progress.open()
         }
         function ask() {
             chosen = ""
+            overwrite.checked = false
             open()
             root.acts.findClusters()
         }
@@ -146,6 +146,11 @@ Rectangle {
                 checked: copyDialog.chosen === modelData
                 onClicked: copyDialog.chosen = modelData
             }
+        }
+        OverwriteSwitch {
+            id: overwrite
+            width: parent.width
+            visible: root.acts.clusters.length > 0
         }
     }
     Dialog {

@@ -140,17 +140,16 @@ Item {
         body: qsTr("Choose a file exported from Raftarium, or the output of etcdctl with “-w json”. If any line is invalid, nothing is written.")
         yes: qsTr("Import")
         ready: file.text.length > 0
+        onAboutToShow: overwrite.checked = false
         onOpened: file.forceActiveFocus()
         onAccepted: {
-            acts.importFrom(file.text)
+            acts.importFrom(file.text, overwrite.checked)
             acts.act()
         }
         PathField { id: file; width: parent.width; placeholderText: qsTr("file"); onAccepted: importDialog.accept() }
-        TextLabel {
+        OverwriteSwitch {
+            id: overwrite
             width: parent.width
-            text: qsTr("Existing keys with the same names are overwritten and detached from their leases.")
-            color: Theme.color.warning
-            wrapMode: Text.Wrap
         }
     }
 

@@ -41,8 +41,8 @@ QString KeyActs::keepVersions(const QByteArray& key, int versions) {
     return prepare(control::KeepVersions{key.toStdString(), versions});
 }
 
-QString KeyActs::importFrom(const QString& file) {
-    return prepare(control::ImportKeys{pathOfTyped(file).toStdString()});
+QString KeyActs::importFrom(const QString& file, bool overwrite) {
+    return prepare(control::ImportKeys{pathOfTyped(file).toStdString(), !overwrite});
 }
 
 void KeyActs::act() {

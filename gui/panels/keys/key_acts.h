@@ -46,14 +46,14 @@ public:
     Q_INVOKABLE QString deleteChosen(raftarium::gui::KeyTree* tree, double unchangedSince);
     Q_INVOKABLE QString restore(const QByteArray& key, double revision, double unchangedSince);
     Q_INVOKABLE QString keepVersions(const QByteArray& key, int versions);  // 0: all
-    Q_INVOKABLE QString importFrom(const QString& file);
+    Q_INVOKABLE QString importFrom(const QString& file, bool overwrite);
     Q_INVOKABLE void act();  // does what was prepared last
 
     Q_INVOKABLE QString suggestFile() const;
     // Writes what is chosen, as it was at `revision` (0: now), into a file.
     Q_INVOKABLE void exportChosen(raftarium::gui::KeyTree* tree, double revision, const QString& file);
-    // The same into another cluster, which replaces what it has of these keys.
-    Q_INVOKABLE void copyChosen(raftarium::gui::KeyTree* tree, double revision, const QString& cluster);
+    // Copies the same keys to another cluster. Keys that exist there are skipped unless `overwrite` is set.
+    Q_INVOKABLE void copyChosen(raftarium::gui::KeyTree* tree, double revision, const QString& cluster, bool overwrite);
     Q_INVOKABLE void cancelExport();
     Q_INVOKABLE void findClusters();
 
@@ -68,7 +68,7 @@ private:
     void beginExport(KeyTree* tree, double revision, const QString& file, const QString& cluster);
     void exportOn();
     void finishExport(const base::Status& status);
-    void importInto(const QString& cluster, const std::shared_ptr<PassingFile>& file);
+    void importInto(const QString& cluster, const std::shared_ptr<PassingFile>& file, bool overwrite);
     void say(const QString& text, const QString& command, bool bad) const;
 
     QPointer<KeySource> m_source;

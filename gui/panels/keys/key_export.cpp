@@ -44,6 +44,7 @@ struct KeyActs::Export {
     QSaveFile file;
     QString cluster;  // where the file goes afterwards; empty: it stays
     std::shared_ptr<PassingFile> passing;
+    bool overwrite = false;  // the keys that exist in `cluster`
     std::vector<client::KeySpan> spans;
     std::size_t span = 0;
     std::string from;  // in the span; empty: its beginning
@@ -91,7 +92,7 @@ void KeyActs::exportChosen(KeyTree* tree, double revision, const QString& file) 
     beginExport(tree, revision, path, {});
 }
 
-void KeyActs::copyChosen(KeyTree* tree, double revision, const QString& cluster) {
+void KeyActs::copyChosen(KeyTree* tree, double revision, const QString& cluster, bool overwrite) {
     if (m_export) return;
     QTemporaryFile place(QDir::temp().filePath(QStringLiteral("raftarium-keys-XXXXXX")));
     place.setAutoRemove(false);
@@ -101,7 +102,9 @@ void KeyActs::copyChosen(KeyTree* tree, double revision, const QString& cluster)
     }
     const auto passing = std::make_shared<PassingFile>(place.fileName());
     beginExport(tree, revision, passing->path(), cluster);
-    if (m_export) m_export->passing = passing;
+    if (!m_export) return;
+    m_export->passing = passing;
+    m_export->overwrite = overwrite;
 }
 
 void KeyActs::beginExport(KeyTree* tree, double revision, const QString& file, const QString& cluster) {
@@ -147,20 +150,20 @@ void KeyActs::finishExport(const base::Status& status) {
     } else if (!job->file.commit()) {
         say(tr("Cannot write %1: %2").arg(path, job->file.errorString()), {}, true);
     } else if (!job->cluster.isEmpty()) {
-        importInto(job->cluster, job->passing);
+        importInto(job->cluster, job->passing, job->overwrite);
     } else {
         say(tr("%n keys were saved.", nullptr, static_cast<int>(job->keys)), path, false);
     }
 }
 
-void KeyActs::importInto(const QString& cluster, const std::shared_ptr<PassingFile>& file) {
+void KeyActs::importInto(const QString& cluster, const std::shared_ptr<PassingFile>& file, bool overwrite) {
     using Outcome = base::Result<control::ActionOutcome>;
     LongWork* work = m_source && m_source->session() ? m_source->session()->actions()->work() : nullptr;
     const control::Progress progress = work && !work->active() ? work->begin() : control::Progress();
-    QThreadPool::globalInstance()->start([guard = QPointer<KeyActs>(this), cluster, file, progress,
+    QThreadPool::globalInstance()->start([guard = QPointer<KeyActs>(this), cluster, file, overwrite, progress,
                                           told = QPointer<LongWork>(progress ? work : nullptr)] {
         const control::ProgressTold during(progress);
-        const control::ImportKeys action{file->path().toStdString()};
+        const control::ImportKeys action{file->path().toStdString(), !overwrite};
         auto other = control::joinCluster(cluster.toStdString());
         const Outcome outcome = other ? (*other)->apply(action) : Outcome(other.error());
         QMetaObject::invokeMethod(
@@ -174,6 +177,8 @@ void KeyActs::importInto(const QString& cluster, const std::shared_ptr<PassingFi
                 }
                 QString written =
                     tr("%n keys were written to cluster %1.", nullptr, static_cast<int>(outcome->keys)).arg(cluster);
+                if (outcome->keysSkipped > 0)
+                    written += u'\n' + gui::say(control::keysSkippedText(outcome->keysSkipped));
                 if (outcome->leasesLost > 0) written += u'\n' + gui::say(control::leasesLostText(outcome->leasesLost));
                 guard->say(written, {}, false);
             },

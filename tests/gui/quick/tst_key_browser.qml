@@ -388,6 +388,36 @@ Item {
             tryVerify(() => row("room/") !== null && row("room/").keys === 4, patience)
         }
 
+        // Uses the file that the previous test exported.
+        function importAgain(overwrites) {
+            press("Import…")
+            tryVerify(() => Find.field(Find.top(panel), "file") !== null, patience)
+            Find.field(Find.top(panel), "file").text = bench.file("keys.jsonl")
+            const toggle = Find.button(Find.top(panel), "Overwrite existing keys")
+            verify(!toggle.checked, "the switch is off each time the dialog opens")
+            toggle.checked = overwrites
+            root.said = ""
+            answer("Import keys", "Import")
+        }
+        function test_6_importOverwritesOnlyIfAsked() {
+            openBranch("room/")
+            bench.session.actions.put("room/1", "mine")
+            tryVerify(() => valueOf("room/1") === "mine", patience)
+            click("room/2")
+            tryVerify(() => Find.beginning(panel, "Now: version 1") !== null, patience)
+            press("Delete")
+            answer("Delete room/2?", "Delete")
+            tryVerify(() => row("room/2") === null && root.said.startsWith("room/2 was deleted"), patience)
+            importAgain(false)
+            tryVerify(() => root.said.endsWith("already exist: 3."), patience)
+            tryVerify(() => valueOf("room/2") === "free", patience)
+            compare(valueOf("room/1"), "mine")
+            importAgain(true)
+            tryVerify(() => valueOf("room/1") === "free" && root.said.startsWith("4 keys were written"), patience)
+            importAgain(false)
+            tryCompare(root, "said", "Keys skipped because they already exist: 4.", patience)
+        }
+
         function test_7_aKeyChosenElsewhere() {
             if (row("app/").open)
                 click("app/")
