@@ -190,7 +190,7 @@ private slots:
         QCOMPARE(m_text->length(), 0);
     }
 
-    void automaticHexEndsWithItsValue() {
+    void hexModeLastsUntilTheEditEnds() {
         const auto replaceAll = [this](const QString& typed) {
             QTextCursor all(m_text->document()->textDocument());
             all.select(QTextCursor::Document);
@@ -202,10 +202,17 @@ private slots:
         QTextCursor(m_text->document()->textDocument()).insertText(QStringLiteral("41"));
         QCOMPARE(m_text->read(), QByteArray("Amixed\r\nlines\n"));
         replaceAll(QStringLiteral("2379"));
-        QCOMPARE(m_text->read(), QByteArray("2379"));
-        m_text->setForm(TypedBytes::Hex);  // the user's choice stays
-        replaceAll(QStringLiteral("41"));
+        QCOMPARE(m_text->read(), QByteArray("#y"));
+        m_text->show("\xFF\xFE");
+        QGuiApplication::clipboard()->setText(QStringLiteral("41"));
+        m_text->paste(0, m_edit->property("length").toInt(), false);
         QCOMPARE(m_text->read(), QByteArray("A"));
+        m_text->show("\xFF\xFE");
+        m_text->removeAll();  // what typing does after Select All in a paged value
+        QCOMPARE(m_text->form(), int(TypedBytes::Hex));
+        m_text->clear();  // the next edit
+        replaceAll(QStringLiteral("2379"));
+        QCOMPARE(m_text->read(), QByteArray("2379"));
     }
 
 private:

@@ -83,11 +83,6 @@ void ValueText::onEdited(int position, int removed, int added) {
     const bool replaced = position == 0 && removed >= before && removed != added && !paged();
     if (m_loading || !m_automaticHex || !replaced) return;
     m_automaticHex = false;
-    m_form = TypedBytes::Text;
-    // Undo would bring the hex digits back as text.
-    QTimer::singleShot(0, this, [this] {
-        if (text()) text()->clearUndoRedoStacks();
-    });
 }
 
 int ValueText::lines() const { return text() ? text()->blockCount() : 1; }
@@ -120,7 +115,7 @@ void ValueText::show(const QByteArray& bytes) {
 }
 
 void ValueText::removeAll() {
-    if (std::exchange(m_automaticHex, false)) m_form = TypedBytes::Text;
+    m_automaticHex = false;
     write({}, false);
 }
 
@@ -169,10 +164,7 @@ void ValueText::insert(const QString& typed, int from, int to) {
     if (head.isEmpty() && tail.isEmpty()) {
         // A value that is shown in hex, pasted over itself as the text that it is.
         if (!TypedBytes::read(typed, m_form) && typed.toUtf8() == read()) return;
-        if (m_automaticHex) {
-            removeAll();
-            from = to = 0;
-        }
+        m_automaticHex = false;
     }
     const LineEnds ends = lineEndsOf(typed);
     if (m_form == TypedBytes::Text && ends == LineEnds::other) {

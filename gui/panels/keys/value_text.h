@@ -25,7 +25,7 @@ class ValueText : public QObject {
     QML_ELEMENT
     Q_PROPERTY(QQuickTextDocument* document READ document WRITE setDocument NOTIFY documentChanged)
     Q_PROPERTY(int form READ form WRITE setForm NOTIFY changed)
-    // The hex mode was not chosen by the user, so it ends when the whole value is replaced.
+    // Hex mode is on because the value cannot be edited as text. Replacing the value clears this but keeps the mode.
     Q_PROPERTY(bool automaticHex READ automaticHex NOTIFY changed)
     Q_PROPERTY(bool paged READ paged NOTIFY changed)
     // These four refer to the whole text.
@@ -72,7 +72,7 @@ public:
 
     Q_INVOKABLE void show(const QByteArray& bytes);  // nothing can be undone then
     Q_INVOKABLE void clear();                        // also returns the memory of a long value to the system
-    Q_INVOKABLE void removeAll();                    // like clear(), but keeps a mode that the user chose
+    Q_INVOKABLE void removeAll();                    // like clear(), but keeps the mode
     Q_INVOKABLE void copyAll() const;
     // These take a position in the whole text. Turning the page clears the undo history.
     Q_INVOKABLE void showPageFrom(int start);
