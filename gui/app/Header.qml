@@ -40,6 +40,11 @@ Item {
 
     implicitHeight: 56 * Theme.u
 
+    RemoteAccess {
+        id: remote
+        session: root.session
+    }
+
     Row {
         id: names
         anchors { left: parent.left; verticalCenter: parent.verticalCenter }
@@ -75,14 +80,21 @@ Item {
         }
         PushButton {
             id: access
-            objectName: "readOnlyBadge"
+            objectName: "accessBadge"
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.session.api.readOnly
+            visible: root.session.api.readOnly || remote.writes
             small: true
             outlined: true
-            text: qsTr("Read-only")
-            hint: qsTr("Raftarium does not write to this remote cluster. Click to allow writes.")
-            onClicked: root.writesRequested()
+            danger: remote.writes
+            text: remote.writes ? qsTr("Writes allowed") : qsTr("Read-only")
+            hint: remote.writes ? qsTr("Raftarium can write to this remote cluster. Click to return to read-only.")
+                                : qsTr("Raftarium does not write to this remote cluster. Click to allow writes.")
+            onClicked: {
+                if (remote.writes)
+                    remote.writes = false
+                else
+                    root.writesRequested()
+            }
         }
         TextLabel {
             id: tls
