@@ -33,7 +33,7 @@ inline std::optional<std::int64_t> parseLeaseId(std::string_view text) {
     return id;
 }
 
-// Also accepts a negative ID in two's complement, as the dumps and the event feed show it.
+// Also accepts a negative ID in two's complement, as JSON dumps show it.
 inline std::optional<std::int64_t> parseAnyLeaseId(std::string_view text) {
     if (const auto bits = parseHexId(text)) return static_cast<std::int64_t>(*bits);
     return parseLeaseId(text);

@@ -6,6 +6,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/base/json_limits.h"
+#include "cluster/base/lease_id.h"
 #include "cluster/inspect/database.h"
 #include "proto/etcd/kv.pb.h"
 #include "proto/etcd/lease.pb.h"
@@ -32,10 +33,16 @@ std::string jsonText(const Json& value, int indent) {
 
 // --- Rows ----------------------------------------------------------------------------------------------------------
 
+// Text shows a negative lease ID as etcdctl does. JSON keeps two's complement, which scripts may depend on.
+using LeaseIdFormat = std::string (*)(std::int64_t id);
+std::string signedLeaseId(std::int64_t id) { return base::leaseIdText(id); }
+std::string unsignedLeaseId(std::int64_t id) { return base::hexId(static_cast<std::uint64_t>(id)); }
+
+template <LeaseIdFormat formatId>
 Json leaseRow(std::string_view, std::string_view value) {
     leasepb::Lease lease;
     if (!lease.ParseFromArray(value.data(), static_cast<int>(value.size()))) return Json{{"problem", "not decodable"}};
-    Json row = {{"id", base::hexId(static_cast<std::uint64_t>(lease.id()))}, {"ttl", lease.ttl()}};
+    Json row = {{"id", formatId(lease.id())}, {"ttl", lease.ttl()}};
     if (lease.remainingttl() > 0) row["remainingTtl"] = lease.remainingttl();
     return row;
 }
@@ -61,6 +68,7 @@ Json counterValue(std::string_view key, std::string_view value) {
 }
 
 // One change of a key, in the order of revisions. Null if the row cannot be decoded.
+template <LeaseIdFormat formatId>
 Json changeRow(std::string_view key, std::string_view value) {
     const bool deleted = key.size() == 18;
     const bool shaped = (key.size() == 17 || (deleted && key[17] == 't')) && key[8] == '_';
@@ -73,7 +81,7 @@ Json changeRow(std::string_view key, std::string_view value) {
     row["value"] = text(pair.value());
     row["createRevision"] = pair.create_revision();
     row["version"] = pair.version();
-    if (pair.lease() != 0) row["lease"] = base::hexId(static_cast<std::uint64_t>(pair.lease()));
+    if (pair.lease() != 0) row["lease"] = formatId(pair.lease());
     return row;
 }
 
@@ -194,6 +202,7 @@ base::Status putRows(Database& database, const char* name, std::string_view buck
     return status ? output.status() : status;
 }
 
+template <LeaseIdFormat formatId>
 base::Status putAll(Database& database, Output& output) {
     output.value("path", database.path());
     output.value("format", database.format());
@@ -212,7 +221,7 @@ base::Status putAll(Database& database, Output& output) {
         Json (*row)(std::string_view key, std::string_view value);
     };
     for (const Section& section :
-         {Section{"keys", "key", changeRow}, Section{"leases", "lease", leaseRow},
+         {Section{"keys", "key", changeRow<formatId>}, Section{"leases", "lease", leaseRow<formatId>},
           Section{"members", "members", memberRow}, Section{"removedMembers", "members_removed", nameRow},
           Section{"alarms", "alarm", alarmRow}, Section{"users", "authUsers", nameRow},
           Section{"roles", "authRoles", nameRow}}) {
@@ -230,10 +239,10 @@ base::Status dumpDatabase(const std::string& path, const DatabaseDumpOptions& op
     if (!database) return database.error();
     if (options.json) {
         JsonOutput output(sink);
-        return putAll(**database, output);
+        return putAll<unsignedLeaseId>(**database, output);
     }
     TextOutput output(sink);
-    return putAll(**database, output);
+    return putAll<signedLeaseId>(**database, output);
 }
 
 base::Status dumpDatabase(const std::string& path, const DatabaseDumpOptions& options, std::string& out) {

@@ -5,6 +5,7 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
+#include "cluster/base/lease_id.h"
 #include "cluster/telemetry/operation_text.h"
 
 #include <charconv>
@@ -97,7 +98,7 @@ std::uint64_t hexIdOrZero(std::string_view text) { return base::parseHexId(text)
 void parseOldPut(std::string_view text, Operation& out) {
     constexpr std::string_view kLease = " lease ", kEquals = " = ";
     if (const std::size_t at = text.rfind(kLease); at != std::string_view::npos) {
-        out.lease = static_cast<std::int64_t>(hexIdOrZero(text.substr(at + kLease.size())));
+        out.lease = base::parseAnyLeaseId(text.substr(at + kLease.size())).value_or(0);
         // In "x = lease 1f", the words are the value.
         const std::size_t equals = text.find(kEquals);
         if (equals != std::string_view::npos && at < equals + kEquals.size()) out.lease = 0;
@@ -166,7 +167,7 @@ void parseOldArguments(std::string_view text, Operation& out) {
             out.revision = leadingNumber(text);
             return;
         case OperationKind::leaseRevoke:
-            out.lease = static_cast<std::int64_t>(hexIdOrZero(text));
+            out.lease = base::parseAnyLeaseId(text).value_or(0);
             return;
         case OperationKind::alarmGet:
         case OperationKind::alarmRaise:

@@ -5,6 +5,7 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
+#include "cluster/base/lease_id.h"
 
 #include <algorithm>
 #include <utility>
@@ -62,10 +63,8 @@ void appendAssignment(std::string& text, const BasicOperation& put, std::string_
         text += shortValueText(value, kSummaryBytesMax - text.size() - reserved);
 }
 
-std::string leaseIdText(std::int64_t lease) { return base::hexId(static_cast<std::uint64_t>(lease)); }
-
 std::string putSummary(const Operation& put) {
-    const std::string lease = put.lease != 0 ? " lease " + leaseIdText(put.lease) : std::string();
+    const std::string lease = put.lease != 0 ? " lease " + base::leaseIdText(put.lease) : std::string();
     std::string text = "put ";
     appendAssignment(text, put, put.value, lease.size());
     text += lease;
@@ -158,7 +157,7 @@ std::string summaryOf(const Operation& operation) {
         case OperationKind::leaseGrant:
             return "lease grant " + std::to_string(operation.number) + " s";
         case OperationKind::leaseRevoke:
-            return "lease revoke " + leaseIdText(operation.lease);
+            return "lease revoke " + base::leaseIdText(operation.lease);
         case OperationKind::leaseCheckpoint:
             return "lease checkpoint " + std::to_string(operation.number);
         case OperationKind::alarmGet:

@@ -299,6 +299,28 @@ private slots:
         QCOMPARE(view.notes()->rows()[0].jump, QString("50 s → 60 s"));
     }
 
+    void negativeLeaseIdHasASign() {
+        observe::FullState full;
+        full.name = "n1";
+        full.role = observe::Role::leader;
+        full.term = full.leader = 1;
+        full.configuration.voters = {1};
+        const observe::LeaseChanged granted{
+            observe::LeaseChange::granted, {-255, 60, 62 * base::kSecond, 0}, observe::LeaseCause::grant};
+        Session session([] { return observe::TimeNs(0); });
+        session.startReplay("lease", {{base::kSecond, 1, 1, full},
+                                      {2 * base::kSecond, 1, 2, granted},
+                                      {13 * base::kSecond, 1, 3, observe::Applied{1, 1, 1}}});
+        session.player()->pause();
+        LeaseView view;
+        view.setSession(&session);
+        session.player()->seek(12 * base::kSecond);
+        QCOMPARE(view.leases()->count(), 1);
+        QCOMPARE(view.leases()->rows()[0].name, QString("-ff"));
+        view.choose("-ff");
+        QCOMPARE(view.notes()->count(), 1);
+    }
+
     // n1 died with a lease that the next leader has revoked since.
     void leasesAreThoseOfTheLeader() {
         observe::FullState first, second;

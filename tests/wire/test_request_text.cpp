@@ -75,6 +75,7 @@ private slots:
         normal("txn 1 op", [](Request& r) { r.mutable_txn()->add_success(), r.mutable_txn()->add_compare(); });
         normal("compact 7", [](Request& r) { r.mutable_compaction()->set_revision(7); });
         normal("lease grant 60 s", [](Request& r) { r.mutable_lease_grant()->set_ttl(60); });
+        normal("lease revoke -1a2b", [](Request& r) { r.mutable_lease_revoke()->set_id(-0x1a2b); });
         normal("lease revoke 1a2b", [](Request& r) { r.mutable_lease_revoke()->set_id(0x1a2b); });
         normal("lease checkpoint 1", [](Request& r) { r.mutable_lease_checkpoint()->add_checkpoints()->set_id(1); });
         normal("alarm raise NOSPACE on 1a2b", [](Request& r) {
@@ -131,7 +132,7 @@ private slots:
             const std::string text = ::describe(0, data);
             QVERIFY(text.size() <= wire::kRequestTextMax);
             QCOMPARE(QString::fromStdString(text).toUtf8().toStdString(), text);  // still valid UTF-8
-            QVERIFY(text.ends_with(" lease ffffffffffffffff"));
+            QVERIFY(text.ends_with(" lease -1"));
         }
     }
     void previewsGiveTheSameSummaryAsWholeKeys() {

@@ -4,7 +4,7 @@
 #include "cluster/control/store/store_actions.h"
 
 #include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/base/lease_id.h"
 #include "cluster/client/key_writer.h"
 #include "cluster/control/store/servers.h"
 
@@ -23,8 +23,8 @@ base::Result<ActionOutcome> outcomeAt(const base::Result<client::Header>& header
 }
 
 base::Result<std::int64_t> leaseOf(const std::string& text) {
-    const auto id = base::parseHexId(text);
-    if (id && *id != 0 && *id <= INT64_MAX) return static_cast<std::int64_t>(*id);
+    const auto id = base::parseAnyLeaseId(text);
+    if (id && *id != 0) return *id;
     return base::sayError(
         base::Errc::invalidArgument,
         {RAFTARIUM_TEXT("Control", "\"{0}\" is not a lease ID: use a hexadecimal number"), {text.substr(0, 60)}});

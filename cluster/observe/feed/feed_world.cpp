@@ -4,6 +4,7 @@
 // Processes, links, lost messages, leases, watchers and clients.
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
+#include "cluster/base/lease_id.h"
 #include "cluster/observe/feed/feed_links.h"
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"
@@ -193,7 +194,7 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const MessageD
 
 MaybeLine sayPart(const Event& event, const ClusterState& before, const LeaseChanged& change) {
     if (!speaksForAll(event, before)) return std::nullopt;
-    const std::string lease = base::hexId(static_cast<std::uint64_t>(change.lease.id));
+    const std::string lease = base::leaseIdText(change.lease.id);
     if (change.kind == LeaseChange::granted)
         return feedLine(event, Say::leaseGranted, {lease, text(change.lease.ttlSeconds)});
     if (change.kind == LeaseChange::revoked) return feedLine(event, Say::leaseRevoked, {lease});

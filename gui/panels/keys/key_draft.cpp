@@ -3,6 +3,7 @@
 
 #include "gui/panels/keys/key_draft.h"
 
+#include "cluster/base/lease_id.h"
 #include "gui/models/text/say.h"
 
 #include <utility>
@@ -80,7 +81,7 @@ void KeyDraft::readKey(const Write& write, std::function<void(const client::KeyV
 }
 
 void KeyDraft::commit(const Write& write, std::int64_t currentLease) {
-    const QString kept = currentLease == 0 ? QString() : QString::number(static_cast<qulonglong>(currentLease), 16);
+    const QString kept = currentLease == 0 ? QString() : QString::fromStdString(base::leaseIdText(currentLease));
     const std::string lease = write.lease.value_or(kept).toStdString();
     control::EditKey action{lease.empty() ? "none" : lease, write.expected.key.toStdString(), write.value.toStdString(),
                             write.expected.modRevision};

@@ -3,6 +3,7 @@
 
 #include "gui/panels/keys/key_history.h"
 
+#include "cluster/base/lease_id.h"
 #include "cluster/client/store_reader.h"
 #include "cluster/observe/store_events.h"
 #include "gui/models/text/byte_text.h"
@@ -110,7 +111,7 @@ double KeyHistory::newest() const {
 
 QString KeyHistory::lease() const {
     const std::int64_t id = m_past.changes.empty() ? 0 : m_past.changes.front().lease;
-    return id == 0 ? QString() : QString::number(id, 16);
+    return id == 0 ? QString() : QString::fromStdString(base::leaseIdText(id));
 }
 
 KeyHistory::Answer KeyHistory::ask(const KeySource::Store& store, const std::string& key, const client::KeyPast* known,

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The axis of a key's history, for QML.
+#include "cluster/base/lease_id.h"
 #include "gui/panels/keys/key_history.h"
 
 #include <algorithm>
@@ -73,7 +74,7 @@ QVariantList KeyHistory::leases() const {
     for (const KeyAxis::Lease& lease : m_axis.leases) {
         out.append(QVariantMap{{QStringLiteral("from"), lease.from},
                                {QStringLiteral("to"), lease.to},
-                               {QStringLiteral("id"), QString::number(lease.id, 16)},
+                               {QStringLiteral("id"), QString::fromStdString(base::leaseIdText(lease.id))},
                                {QStringLiteral("goesOn"), lease.goesOn}});
     }
     return out;

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What the rows of the tree of keys say.
+#include "cluster/base/lease_id.h"
 #include "gui/models/text/byte_text.h"
 #include "gui/models/text/typed_bytes.h"
 #include "gui/panels/keys/key_rows.h"
@@ -70,7 +71,7 @@ QVariant KeyRows::data(const QModelIndex& index, int role) const {
         case ModifiedRole:
             return static_cast<double>(row.item.modified);
         case LeaseRole:
-            return row.item.lease == 0 ? QString() : QString::number(row.item.lease, 16);
+            return row.item.lease == 0 ? QString() : QString::fromStdString(base::leaseIdText(row.item.lease));
         case LaterRole:
             return row.later;
         case ChosenRole:

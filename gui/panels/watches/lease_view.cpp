@@ -3,7 +3,7 @@
 
 #include "gui/panels/watches/lease_view.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/base/lease_id.h"
 #include "cluster/observe/store_events.h"
 #include "gui/models/text/byte_text.h"
 #include "gui/models/text/time_text.h"
@@ -22,7 +22,7 @@ constexpr std::size_t kKeysShown = 100, kNotesShown = 50;
 constexpr qint64 kKeysEachMs = 1000;  // a question to the cluster for each lease
 
 double secondsOf(TimeNs ns) { return static_cast<double>(ns) / 1e9; }
-QString hexOf(std::int64_t lease) { return QString::fromStdString(base::hexId(static_cast<std::uint64_t>(lease))); }
+QString hexOf(std::int64_t lease) { return QString::fromStdString(base::leaseIdText(lease)); }
 
 }  // namespace
 
@@ -141,8 +141,8 @@ void LeaseView::fillChosen() {
     std::vector<LeaseKeyRow> keyRows;
     std::vector<LeaseNoteRow> noteRows;
     m_keyCount = 0;
-    if (const auto id = base::parseHexId(m_chosen.toStdString())) {
-        const auto lease = static_cast<std::int64_t>(*id);
+    if (const auto id = base::parseAnyLeaseId(m_chosen.toStdString())) {
+        const std::int64_t lease = *id;
         const TimeNs at = session()->player()->atNs();
         const auto known = m_known.find(lease);
         const std::vector<std::string> keys = showsNow() && known != m_known.end()
