@@ -125,6 +125,37 @@ private slots:
         QCOMPARE(view.next(), 0);
     }
 
+    // On the scale of a 2 GiB quota, the bar of a 4 MiB store would look empty.
+    void smallStoreKeepsItsScaleAfterCompaction() {
+        observe::FullState full;
+        full.name = "n1";
+        full.configuration.voters = {1};
+        Session session([] { return observe::TimeNs(0); });
+        session.startReplay("small",
+                            {{base::kSecond, 1, 1, full}, {5 * base::kSecond, 1, 2, observe::Applied{8, 8, 11}}});
+        session.player()->pause();
+        StorageView view;
+        view.setSession(&session);
+        session.player()->seek(3 * base::kSecond);
+        QCOMPARE(view.member(), QString("n1"));
+
+        const auto poll = [](std::uint64_t size, std::uint64_t used, std::int64_t compacted) {
+            StorePoll out;
+            out.member = "n1";
+            out.whole = true;
+            out.figures = {size * kMib, used * kMib, 2048 * kMib, 100, compacted, 1, 1, {}};
+            return out;
+        };
+        view.take(poll(4, 4, 0));
+        view.take(poll(4, 1, 100));
+        QVERIFY(!view.compactionBrought().isEmpty());
+        QVERIFY(!view.toQuota());
+        QCOMPARE(view.scale(), 4.0 * kMib);
+        view.take(poll(1, 1, 100));  // defragmented
+        QVERIFY(!view.toQuota());
+        QCOMPARE(view.scale(), 1.0 * kMib);
+    }
+
     // One member, three watches of two streams; the second stream is slow from 3 s to 4 s.
     void watchesAtThePlayhead() {
         using observe::WatcherGroup;
