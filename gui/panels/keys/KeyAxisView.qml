@@ -48,11 +48,13 @@ Item {
         border.color: Theme.color.accent
     }
     KeyAxisItem {
+        id: axis
         anchors.fill: parent
         clip: true
         history: root.history
         line: root.middle
         size: 22 * Theme.u
+        digitWidth: Theme.smallSize * 0.62
     }
 
     Item {
@@ -120,7 +122,7 @@ Item {
                 isData: true
                 fixed: true
                 color: mark.side === "B" ? Theme.color.onAccent : mark.kind === "gone" ? Theme.color.dim : Theme.color.text
-                font.pixelSize: Theme.smallSize
+                font.pixelSize: Math.floor(Theme.smallSize * Math.min(1, axis.maxDigits / text.length))
                 font.weight: Font.DemiBold
             }
             TextLabel {

@@ -41,11 +41,17 @@ void KeyAxisItem::setHistory(KeyHistory* history) {
     emit changed();
 }
 
+double KeyAxisItem::boxWidth(double version) const {
+    const int digits = std::min(static_cast<int>(QString::number(version, 'f', 0).size()), maxDigits());
+    return std::max(m_size, digits * m_digitWidth + m_size / 4);
+}
+
 void KeyAxisItem::drawMark(ShapeList& shapes, const KeyAxis::Mark& mark) const {
     const Palette& palette = Theme::instance()->color();
     const qreal half = m_size / 2;
     const QPointF middle(mark.x, m_line);
-    const QRectF square(middle.x() - half, middle.y() - half, m_size, m_size);
+    const qreal box = boxWidth(static_cast<double>(mark.version));
+    const QRectF square(middle.x() - box / 2, middle.y() - half, box, m_size);
     switch (mark.kind) {
         case KeyAxis::Mark::Kind::put: {
             const auto revision = static_cast<double>(mark.revision);

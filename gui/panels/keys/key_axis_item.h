@@ -19,11 +19,15 @@ class KeyAxisItem : public raftarium::gui::ShapeItem {
     Q_PROPERTY(raftarium::gui::KeyHistory* history READ history WRITE setHistory NOTIFY changed)
     Q_PROPERTY(double line MEMBER m_line NOTIFY changed)  // y of the marks' middle
     Q_PROPERTY(double size MEMBER m_size NOTIFY changed)  // of a mark
+    Q_PROPERTY(double digitWidth MEMBER m_digitWidth NOTIFY changed)
+    Q_PROPERTY(int maxDigits READ maxDigits CONSTANT)  // a box grows up to this; longer numbers need a smaller font
 
 public:
     explicit KeyAxisItem(QQuickItem* parent = nullptr);
     KeyHistory* history() const { return m_history; }
     void setHistory(KeyHistory* history);
+    int maxDigits() const { return 4; }
+    Q_INVOKABLE double boxWidth(double version) const;
 
 signals:
     void changed();
@@ -35,7 +39,7 @@ private:
     void drawMark(ShapeList& shapes, const KeyAxis::Mark& mark) const;
 
     QPointer<KeyHistory> m_history;
-    double m_line = 40, m_size = 22;
+    double m_line = 40, m_size = 22, m_digitWidth = 8;
 };
 
 // What is left of a lease, as a ring.

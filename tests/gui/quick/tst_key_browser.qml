@@ -461,6 +461,18 @@ Item {
             tryVerify(() => Find.label(panel, "The newest 3 versions are kept.") !== null, patience)
         }
 
+        function test_7_longVersionFitsItsBox() {
+            for (let i = 0; i < 100; ++i)
+                bench.session.actions.put("counter", "1")
+            tryVerify(() => !bench.session.actions.busy, patience)
+            click("counter")
+            const newest = () => Find.first(panel, item => item.side === "B" && item.modelData?.version === 100)
+            tryVerify(() => newest() !== null, patience)
+            const axis = Find.first(panel, item => item.digitWidth !== undefined)
+            verify(Find.label(newest(), "100").implicitWidth < axis.boxWidth(100))
+            compare(axis.boxWidth(9), axis.size)
+        }
+
         function test_7_lowWindowLaysNothingOverTheForm() {
             bench.session.actions.put("low", "1\n2\n3\n4\n5\n6")
             click("low")
