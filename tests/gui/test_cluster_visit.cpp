@@ -13,6 +13,8 @@
 #include "tests/runner/test_class.h"
 
 #include <QFileInfo>
+#include <QQmlComponent>
+#include <QQmlEngine>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -80,6 +82,8 @@ private slots:
         session.load()->start();
         QVERIFY(!session.load()->running());
         checkReadOnly(session);
+        if (QTest::currentTestFailed()) return;
+        checkAccessBadge(session);
         if (QTest::currentTestFailed()) return;
 
         link.close();
@@ -187,6 +191,26 @@ private:
         rights.setWrites(false);
         QVERIFY(!succeeds("put k z"));
         QCOMPARE(revision(), before + 2);
+    }
+
+    static void checkAccessBadge(Session& session) {
+        QQmlEngine engine;
+        engine.addImportPath(QStringLiteral("qrc:/qt/qml"));
+        QQmlComponent component(&engine);
+        component.setData("import Raftarium.App\nHeader { width: 1600; caption: Caption {} }", {});
+        const std::unique_ptr<QObject> header(
+            component.createWithInitialProperties({{QStringLiteral("session"), QVariant::fromValue(&session)}}));
+        QVERIFY2(header, qPrintable(component.errorString()));
+        auto* badge = header->findChild<QObject*>(QStringLiteral("accessBadge"));
+        QVERIFY(badge);
+        QCOMPARE(badge->property("text").toString(), QStringLiteral("Read-only"));
+        gui::RemoteAccess access;
+        access.setSession(&session);
+        access.setWrites(true);
+        QVERIFY(badge->property("visible").toBool());
+        QCOMPARE(badge->property("text").toString(), QStringLiteral("Writes allowed"));
+        QVERIFY(QMetaObject::invokeMethod(badge, "clicked"));
+        QVERIFY(session.api()->readOnly());
     }
 
     std::size_t members() const {
