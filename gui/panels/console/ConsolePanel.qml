@@ -35,8 +35,8 @@ Item {
         anchors.centerIn: output
         visible: shell.empty
         title: root.recorded ? qsTr("This is a recording") : shell.available ? qsTr("No commands yet") : qsTr("Cannot find raftariumctl")
-        text: root.recorded ? qsTr("Commands need a running cluster. Open one to use the console.")
-            : shell.available ? qsTr("Try one of these. Press Tab to complete a word and ↑ for earlier commands.")
+        text: root.recorded ? qsTr("The console needs a running cluster. Open a cluster to run commands.")
+            : shell.available ? qsTr("Try one of these commands. Press Tab to complete a word, or ↑ to recall earlier commands.")
                                 : qsTr("The raftariumctl program is installed with the app and must be in the same folder or on your PATH.")
         Flow {
             width: parent.width

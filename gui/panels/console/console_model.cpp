@@ -192,7 +192,7 @@ void ConsoleModel::start(const QStringList& words) {
         if (m_cancelled)  // a watch ends in no other way
             finish(false, tr("Canceled."));
         else
-            finish(code != 0 || crashed, crashed ? tr("Terminated by a signal.") : QString());
+            finish(code != 0 || crashed, crashed ? tr("The command was terminated by a signal.") : QString());
     });
     connect(m_process.get(), &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart)

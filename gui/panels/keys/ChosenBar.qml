@@ -77,7 +77,7 @@ Rectangle {
             root.tree.chooseNone()
         }
         function ask() {
-            body = qsTr("The keys are deleted atomically, and only if none has changed since revision %1. Their history remains readable until the store is compacted.").arg(String(root.newest))
+            body = qsTr("The keys are deleted atomically, and only if none of them has changed since revision %1. Their history remains readable until the store is compacted.").arg(String(root.newest))
             command = root.acts.deleteChosen(root.tree, root.newest)
             open()
         }
@@ -85,7 +85,7 @@ Rectangle {
     Dialog {
         id: backDialog
         title: qsTr("Restore these keys to revision %1?").arg(String(root.asOf))
-        body: qsTr("Changed keys get their old values back, deleted keys are recreated, and newer keys are deleted. Unchanged keys are not rewritten.")
+        body: qsTr("Keys changed since then get their old values back, deleted keys are recreated, and keys created since then are deleted. Unchanged keys are left as they are.")
         yes: qsTr("Restore")
         danger: true
         concerned: root.count
@@ -119,7 +119,7 @@ Rectangle {
         id: copyDialog
         property string chosen
         title: qsTr("Copy %Ln keys to another cluster", "", root.count)
-        body: root.acts.clusters.length === 0 ? qsTr("No other cluster is running. Start one and try again.") : ""
+        body: root.acts.clusters.length === 0 ? qsTr("No other cluster is running. Start another cluster and try again.") : ""
         yes: root.acts.clusters.length === 0 ? "" : qsTr("Copy")
         ready: chosen.length > 0
         onAccepted: {
@@ -156,7 +156,7 @@ Rectangle {
     Dialog {
         id: progress
         readonly property bool going: root.acts.exporting
-        title: qsTr("Reading: %Ln keys so far", "", root.acts.exported)
+        title: qsTr("Reading… %Ln keys so far", "", root.acts.exported)
         onGoingChanged: if (!going) {
             answered = true
             close()

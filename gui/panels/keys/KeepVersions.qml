@@ -21,10 +21,10 @@ Row {
         const kept = history.keptWith(versions)
         const gone = stored - kept.length
         if (history.truncated && gone > 0)
-            return qsTr("At least %1 versions will be removed. Revisions before %2 can no longer be read.")
+            return qsTr("At least %1 versions will be discarded. History before revision %2 will no longer be readable.")
                 .arg(gone).arg(String(kept.length > 0 ? kept[kept.length - 1] : history.newest))
-        return gone <= 0 ? qsTr("%Ln versions are stored, so nothing is discarded yet.", "", stored)
-                         : qsTr("Discards %Ln versions. History before revision %1 will no longer be readable.", "", gone).arg(kept.length > 0 ? kept[kept.length - 1] : history.newest)
+        return gone <= 0 ? qsTr("Only %Ln versions are stored, so nothing will be discarded yet.", "", stored)
+                         : qsTr("%Ln versions will be discarded. History before revision %1 will no longer be readable.", "", gone).arg(kept.length > 0 ? kept[kept.length - 1] : history.newest)
     }
 
     spacing: Theme.gap
@@ -60,7 +60,7 @@ Row {
             dialog.versions = versions
             danger = versions > 0
             title = versions === 0 ? qsTr("Keep all versions of %1?").arg(root.history.shortText) : qsTr("Keep %1 versions of %2?").arg(versions).arg(root.history.shortText)
-            body = qsTr("Rewrites the key with this limit. %1").arg(root.effect(versions))
+            body = qsTr("The key will be rewritten with this version limit. %1").arg(root.effect(versions))
             command = root.acts.keepVersions(root.history.key, versions)
             open()
         }

@@ -137,10 +137,10 @@ Item {
             }
             HoverHandler { id: hover; cursorShape: mark.kind === "put" ? Qt.PointingHandCursor : Qt.ArrowCursor }
             Hint {
-                text: mark.kind === "gone" ? qsTr("Written at revision %1. This version was removed by compaction.").arg(String(mark.modelData.revision))
-                    : mark.modelData.kept ? qsTr("Compaction kept this version because it was the latest at revision %1.").arg(String(root.history.compactRevision))
+                text: mark.kind === "gone" ? qsTr("This version was written at revision %1 and later removed by compaction.").arg(String(mark.modelData.revision))
+                    : mark.modelData.kept ? qsTr("Compaction kept this version because it was the key’s current version at revision %1.").arg(String(root.history.compactRevision))
                     : mark.kind === "delete" ? qsTr("Deleted at revision %1").arg(String(mark.modelData.revision))
-                    : qsTr("Click to show this value. Shift+click to compare it with B.")
+                    : qsTr("Click to show this value. Shift+click to compare it with the version marked B.")
                 shown: hover.hovered
             }
             TapHandler { acceptedModifiers: Qt.NoModifier; onTapped: root.history.chooseB(mark.modelData.revision) }
@@ -177,7 +177,7 @@ Item {
             size: Theme.smallSize * 1.6
             text: "‹"
             enabled: root.history.older > 0
-            hint: root.history.truncated ? qsTr("Older changes. Only the most recent history is loaded.")
+            hint: root.history.truncated ? qsTr("Show older changes. Only the most recent history is loaded.")
                                          : qsTr("%Ln older changes", "", root.history.older)
             onClicked: root.history.scroll(5)
         }

@@ -50,7 +50,7 @@ Item {
                 session: root.session
                 text: qsTr("Edit")
                 available: root.source.ready && (value.editable || root.history.b === 0)
-                purpose: root.history.b > 0 && !value.editable && !value.reading ? qsTr("This value is too long to edit here. Import it from a file.") : ""
+                purpose: root.history.b > 0 && !value.editable && !value.reading ? qsTr("This value is too long to edit here. To replace it, import a file.") : ""
                 onClicked: root.edit()
             }
             WriteButton {
@@ -132,7 +132,7 @@ Item {
                 width: parent.width - restore.width - Theme.gap
                 anchors.verticalCenter: parent.verticalCenter
                 text: root.history.newest > 0 ? qsTr("Restores the value from revision %1, but only if the key is unchanged since revision %2.").arg(root.restorable).arg(root.history.lastChange)
-                                              : qsTr("Recreates the key with the value from revision %1, unless another client has already created it.").arg(root.restorable)
+                                              : qsTr("Recreates the key with the value from revision %1, unless another client has already recreated the key.").arg(root.restorable)
                 quiet: true
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.smallSize

@@ -143,7 +143,7 @@ Item {
         radius: Theme.radiusSmall
         TextLabel {
             anchors { fill: parent; leftMargin: Theme.gap; rightMargin: Theme.gap }
-            text: qsTr("No node is reachable. These keys were read at revision %1.").arg(String(root.tree.shownRevision))
+            text: qsTr("No node is reachable, so the keys are shown as of revision %1.").arg(String(root.tree.shownRevision))
             color: Theme.color.warning
             font.pixelSize: Theme.smallSize
             HoverHandler { id: whyHover }
@@ -153,7 +153,7 @@ Item {
     ErrorBox {
         anchors { left: list.left; right: list.right; top: list.top; topMargin: Theme.gap }
         visible: list.count === 0 && root.tree.error.length > 0 && root.tree.compactRevision === 0
-        text: root.tree.denied ? qsTr("You don’t have permission to read all keys. Enter a prefix that you can read.") : qsTr("The keys could not be read.")
+        text: root.tree.denied ? qsTr("You don’t have permission to read all keys. Enter a prefix that you are allowed to read.") : qsTr("The keys could not be read.")
         server: root.tree.error
         grave: !root.tree.denied
         onAgain: root.tree.reload()
@@ -183,7 +183,7 @@ Item {
              : root.tree.where === KeyTree.Deleted ? qsTr("No keys have been deleted")
              : root.session.phase === Session.Replay ? qsTr("No keys have changed yet") : qsTr("The store is empty")
         text: !root.ready ? (root.session.phase === Session.Replay ? "" : qsTr("Start a node or heal the partition."))
-            : root.session.phase === Session.Replay ? qsTr("A recording contains only the keys that changed while it was recorded.")
-            : root.tree.typed.length > 0 ? "" : qsTr("Put a key above, or from a terminal with etcdctl.")
+            : root.session.phase === Session.Replay ? qsTr("A recording contains only the keys that changed while it was being recorded.")
+            : root.tree.typed.length > 0 ? "" : qsTr("Add a key using the form above, or run etcdctl put in a terminal.")
     }
 }

@@ -137,7 +137,7 @@ Item {
     Dialog {
         id: importDialog
         title: qsTr("Import keys")
-        body: qsTr("Choose a file exported from Raftarium, or the output of etcdctl with “-w json”. If any line is invalid, nothing is written.")
+        body: qsTr("Choose a file exported from Raftarium, or a file containing the output of etcdctl with “-w json”. If any line is invalid, nothing is imported.")
         yes: qsTr("Import")
         ready: file.text.length > 0
         onAboutToShow: overwrite.checked = false

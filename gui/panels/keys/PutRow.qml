@@ -168,8 +168,8 @@ Item {
                 visible: area.value.form !== TypedBytes.Text
                 text: area.value.form === TypedBytes.Base64 ? qsTr("Base64 mode: the decoded bytes are stored.")
                     : area.value.automaticHex
-                      ? qsTr("Hex mode, because this value cannot be edited as text. Every two digits are one byte.")
-                      : qsTr("Hex mode: every two digits are stored as one byte.")
+                      ? qsTr("This value cannot be edited as text, so it is shown in hex. Each pair of digits is one byte.")
+                      : qsTr("Hex mode: each pair of digits is stored as one byte.")
                 color: Theme.color.warning
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.smallSize
@@ -213,9 +213,9 @@ Item {
                 TextLabel {
                     anchors { left: leaseRow.visible ? leaseRow.right : parent.left; leftMargin: leaseRow.visible ? Theme.gap : 0; right: others.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
                     readonly property bool looked: draft.modRevision > 0
-                    text: !root.large ? (looked ? qsTr("Saves only if the key is unchanged since revision %1. Shift+Enter for a new line.").arg(String(draft.modRevision))
-                                                : qsTr("Enter to save, Shift+Enter for a new line."))
-                        : looked ? qsTr("Saves only if the key is unchanged since revision %1. Ctrl+Enter to save.").arg(String(draft.modRevision)) : qsTr("Ctrl+Enter to save.")
+                    text: !root.large ? (looked ? qsTr("The value is saved only if the key is unchanged since revision %1. Press Shift+Enter for a new line.").arg(String(draft.modRevision))
+                                                : qsTr("Press Enter to save, or Shift+Enter for a new line."))
+                        : looked ? qsTr("The value is saved only if the key is unchanged since revision %1. Press Ctrl+Enter to save.").arg(String(draft.modRevision)) : qsTr("Press Ctrl+Enter to save.")
                     quiet: true
                     wrapMode: Text.Wrap
                     maximumLineCount: 2

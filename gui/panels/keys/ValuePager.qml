@@ -18,7 +18,7 @@ Item {
     TextLabel {
         width: parent.width - buttons.width - Theme.gap
         height: parent.height
-        text: qsTr("Showing characters %L1 to %L2 of %L3. The whole value is searched and saved.")
+        text: qsTr("Showing characters %L1 to %L2 of %L3. Searching and saving apply to the whole value.")
             .arg(root.value.pageStart + 1).arg(root.value.pageEnd).arg(root.value.length)
         wrapMode: Text.Wrap
         maximumLineCount: 2

@@ -49,7 +49,7 @@ Item {
         anchors { right: format.left; rightMargin: format.visible ? Theme.gap : 0; verticalCenter: parent.verticalCenter }
         text: root.value.jsonFaultLine > 0 ? qsTr("Invalid JSON at line %1, column %2").arg(root.value.jsonFaultLine).arg(root.value.jsonFaultColumn)
             : root.value.jsonFaultLine === 0 ? qsTr("JSON, %Ln bytes", "", root.value.bytes)
-            : root.value.windowsLines ? qsTr("%Ln bytes, lines end with CR LF", "", root.value.bytes) : qsTr("%Ln bytes", "", root.value.bytes)
+            : root.value.windowsLines ? qsTr("%Ln bytes, CRLF line endings", "", root.value.bytes) : qsTr("%Ln bytes", "", root.value.bytes)
         color: root.value.jsonFaultLine > 0 ? Theme.color.warning : Theme.color.dim
         font.pixelSize: Theme.smallSize
     }
@@ -60,7 +60,7 @@ Item {
         width: visible ? implicitWidth : 0
         enabled: root.value.jsonFaultLine === 0
         text: qsTr("Format JSON")
-        hint: qsTr("Changes only whitespace. Numbers and strings stay exactly as written.")
+        hint: qsTr("Only whitespace is changed. Numbers and strings stay exactly as written.")
         onClicked: root.value.formatJson()
     }
 }

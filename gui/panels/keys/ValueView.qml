@@ -40,9 +40,9 @@ Item {
         height: Theme.controlHeight
         text: lines.loading ? qsTr("Loading the value…")
             : root.history.b === 0 || lines.error.length > 0 ? ""
-            : lines.shownBytes < lines.bytes ? qsTr("%1 of %Ln bytes are in the recording", "", lines.bytes).arg(lines.shownBytes)
-            : lines.same ? qsTr("%1 and %2 have the same value").arg(root.history.a).arg(root.history.b)
-            : root.compares ? qsTr("From %1 to %2").arg(root.history.a).arg(root.history.b)
+            : lines.shownBytes < lines.bytes ? qsTr("The recording contains only %1 of %Ln bytes", "", lines.bytes).arg(lines.shownBytes)
+            : lines.same ? qsTr("Revisions %1 and %2 have the same value").arg(root.history.a).arg(root.history.b)
+            : root.compares ? qsTr("Changes from revision %1 to %2").arg(root.history.a).arg(root.history.b)
             : qsTr("Value at revision %1 · %Ln bytes", "", lines.bytes).arg(root.history.b)
         font.weight: Font.DemiBold
         font.pixelSize: Theme.smallSize
@@ -99,7 +99,7 @@ Item {
         height: root.wide ? paper.height : root.height * 0.34 - Theme.gapSmall
         radius: Theme.radiusSmall
         color: Theme.color.sunken
-        TextLabel { id: pathHead; x: Theme.gap; y: Theme.gapSmall; text: lines.pathCount > 0 ? qsTr("%Ln JSON fields changed", "", lines.pathCount) : qsTr("No JSON fields changed. Only whitespace or order differs."); width: parent.width - 2 * x; quiet: true; font.pixelSize: Theme.smallSize }
+        TextLabel { id: pathHead; x: Theme.gap; y: Theme.gapSmall; text: lines.pathCount > 0 ? qsTr("%Ln JSON fields changed", "", lines.pathCount) : qsTr("No JSON fields changed. The values differ only in whitespace or field order."); width: parent.width - 2 * x; quiet: true; font.pixelSize: Theme.smallSize }
         ListView {
             id: paths
             anchors { fill: parent; topMargin: pathHead.height + 2 * Theme.gapSmall; leftMargin: Theme.gap; rightMargin: Theme.gap }

@@ -143,7 +143,7 @@ base::Result<KeyChanges> readChanges(client::EtcdClient& client, std::int64_t fr
     out.first = first;
     if (out.changes.empty())
         return base::sayError(base::Errc::timeout,
-                              {RAFTARIUM_TEXT("Client", "the key changes did not arrive within {0} seconds"),
+                              {RAFTARIUM_TEXT("Client", "timed out after {0} seconds waiting for the key changes"),
                                {static_cast<std::int64_t>(kPartTakes.count())}});
     const bool all = !out.changes.empty() && out.changes.back().modRevision >= newest;
     if (out.next == 0 && !all && !out.changes.empty()) out.next = out.changes.back().modRevision + 1;

@@ -32,7 +32,7 @@ Rectangle {
             note: qsTr("%1 bytes").arg(String(root.entry.bytes))
             PushButton {
                 text: qsTr("Why?")
-                hint: qsTr("Show the chain of causes in the event feed")
+                hint: qsTr("Show what caused this entry in the event feed")
                 onClicked: root.session.why.askEntry(root.entry.index, root.entry.term)
             }
         }

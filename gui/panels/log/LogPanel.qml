@@ -25,7 +25,7 @@ Item {
         anchors.centerIn: parent
         visible: log.member.length === 0 || log.known === 0
         title: log.member.length === 0 ? qsTr("No node is selected") : qsTr("No entries yet")
-        text: log.member.length === 0 ? qsTr("Click a node to read its log.") : qsTr("Put a key to add an entry to every log.")
+        text: log.member.length === 0 ? qsTr("Click a node to view its log.") : qsTr("Write a key to add an entry to every node’s log.")
     }
     PanelHead {
         id: head
@@ -78,7 +78,7 @@ Item {
             height: visible ? 2 * Theme.smallSize : 0
             visible: log.olderFirst > 0
             leftPadding: Theme.gapSmall
-            text: qsTr("Entries %1 to %2 were written before telemetry began. See the WAL tab.").arg(log.olderFirst).arg(log.olderLast)
+            text: qsTr("Entries %1 to %2 were written before telemetry started. You can view them in the WAL tab.").arg(log.olderFirst).arg(log.olderLast)
             quiet: true
             font.pixelSize: Theme.smallSize
         }

@@ -28,7 +28,7 @@ QString progressText(const telemetry::Configuration& configuration, const std::v
     const auto& voters = configuration.voters;
     const auto& old = configuration.votersOutgoing;
     const QString has = held(voters), all = QString::number(voters.size());
-    if (committed) return EntryView::tr("committed: on the disks of %1 of %2 voters").arg(has, all);
+    if (committed) return EntryView::tr("committed and stored on disk by %1 of %2 voters").arg(has, all);
     const QString needs = QString::number(voters.size() / 2 + 1);
     if (old.empty()) return EntryView::tr("on the disks of %1 of %2 voters (quorum: %3)").arg(has, all, needs);
     return EntryView::tr("on the disks of %1 of %2 new voters (quorum: %3) and %4 of %5 old voters (quorum: %6)")

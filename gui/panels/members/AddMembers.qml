@@ -22,13 +22,13 @@ Column {
         PushButton {
             enabled: root.view.whyNoLearner.length === 0 && !root.session.actions.busy
             text: qsTr("Add a learner")
-            hint: qsTr("A learner receives the log but cannot vote until it is promoted")
+            hint: qsTr("A learner replicates the log but cannot vote until it is promoted to voter")
             onClicked: root.view.add(true)
         }
         PushButton {
             enabled: root.view.whyNoVoter.length === 0 && !root.session.actions.busy
             text: qsTr("Add a voter")
-            hint: qsTr("A voter counts toward the quorum at once, even before it has caught up")
+            hint: qsTr("A new voter counts toward the quorum immediately, even before it has caught up")
             onClicked: root.view.add(false)
         }
     }

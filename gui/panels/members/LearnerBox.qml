@@ -55,7 +55,7 @@ Rectangle {
             width: parent.width
             height: 22 * Theme.u + needs.height
             Accessible.role: Accessible.ProgressBar
-            Accessible.name: qsTr("%1 has %2 of %3 entries and needs %4").arg(root.learner.name).arg(root.learner.match).arg(root.learner.last).arg(root.learner.needed)
+            Accessible.name: qsTr("%1 has %2 of %3 entries and needs %4 to be promoted").arg(root.learner.name).arg(root.learner.match).arg(root.learner.last).arg(root.learner.needed)
             Rectangle {
                 y: 6 * Theme.u
                 width: parent.width
@@ -104,7 +104,7 @@ Rectangle {
                 visible: !root.waits && !root.learner.ready
                 primary: true
                 text: qsTr("Promote %1 when ready").arg(root.learner.name)
-                hint: qsTr("Wait until the learner has 90% of the log, then promote it to voter")
+                hint: qsTr("Wait until the learner has 90% of the log, then promote the learner to voter")
                 onClicked: root.view.promoteWhenReady(root.learner.name)
             }
             PushButton {

@@ -25,7 +25,7 @@ Item {
         property string node
         title: qsTr("Wipe %1?").arg(node)
         body: root.session.roster.names.length > 1
-              ? qsTr("This deletes the node’s data directory, including its log, vote and keys. It rejoins as a new, empty member and catches up from the others. This cannot be undone.")
+              ? qsTr("This deletes the node’s data directory, including its log, vote and keys. The node then rejoins as a new, empty member and catches up with the cluster. This cannot be undone.")
               : qsTr("This deletes the node’s data directory, including its log, vote and keys. This cannot be undone.")
         command: node.length > 0 ? root.session.actions.nodeCommand(Actions.Wipe, node) : ""
         yes: qsTr("Wipe")
@@ -36,7 +36,7 @@ Item {
         id: removeDialog
         property string node
         title: qsTr("Remove %1 from the cluster?").arg(node)
-        body: qsTr("The node is stopped and its data is deleted, and the other members continue without it. This cannot be undone, but you can add a new node.")
+        body: qsTr("The node will be stopped and its data deleted. The other members will keep running. This cannot be undone, but you can add a new node later.")
         command: node.length > 0 ? root.session.actions.nodeCommand(Actions.Remove, node) : ""
         yes: qsTr("Remove")
         danger: true

@@ -54,7 +54,7 @@ Item {
     PopupMenu {
         id: menu
         heading: qsTr("%1, member %2").arg(root.name).arg(root.row.id)
-        readonly property string asleep: root.session.controllable ? "" : qsTr("This is a recording: there is no cluster to act on.")
+        readonly property string asleep: root.session.controllable ? "" : qsTr("This action is not available in a recording.")
 
         MenuEntry {
             text: qsTr("Promote to voter")

@@ -19,7 +19,7 @@ Item {
         anchors.centerIn: parent
         visible: members.rows.count === 0
         title: qsTr("No members yet")
-        text: qsTr("Members are listed as soon as one of them reports.")
+        text: qsTr("Members appear here as soon as a node reports its status.")
     }
     PanelScroll {
         anchors.fill: parent

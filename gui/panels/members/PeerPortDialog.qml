@@ -21,7 +21,7 @@ Dialog {
     }
 
     title: qsTr("Change %1’s peer URL?").arg(node)
-    body: qsTr("The other members learn the new address first. Then %1 restarts and listens on it.").arg(node)
+    body: qsTr("The other members are notified of the new address first. Then %1 restarts and listens on that address.").arg(node)
     command: view.moveCommand(node, port)
     yes: qsTr("Change")
     ready: field.acceptableInput || field.text.length === 0
@@ -30,7 +30,7 @@ Dialog {
     Field {
         id: field
         width: parent.width
-        placeholderText: qsTr("Port (empty for any free port)")
+        placeholderText: qsTr("Port (leave empty to use any free port)")
         validator: IntValidator { bottom: 1024; top: 65535 }
         Keys.onReturnPressed: root.accept()  // accepted() does not come from an empty field
         Keys.onEnterPressed: root.accept()

@@ -22,8 +22,8 @@ Item {
         anchors.centerIn: parent
         visible: root.session.phase !== Session.Live
         title: root.session.phase === Session.Replay ? qsTr("This is a recording") : qsTr("No cluster is open")
-        text: root.session.phase === Session.Replay ? qsTr("A recording contains no certificates. Open a cluster to see who can access it.")
-                                                    : qsTr("Open a cluster to see who can access it.")
+        text: root.session.phase === Session.Replay ? qsTr("Recordings do not include certificates. Open a cluster to view its security settings.")
+                                                    : qsTr("Open a cluster to view its security settings.")
     }
     ErrorBox {
         width: parent.width
@@ -62,7 +62,7 @@ Item {
             }
             TextLabel {
                 width: parent.width
-                text: users.checked && !view.tls ? qsTr("Clients sign in with a user name and password. Without TLS, anyone who can capture the traffic can read both.") : view.text
+                text: users.checked && !view.tls ? qsTr("Clients sign in with a user name and password. Without TLS, anyone who captures the traffic can read these credentials.") : view.text
                 quiet: true
                 wrapMode: Text.Wrap
             }
@@ -115,7 +115,7 @@ Item {
             width: parent.width
             spacing: Theme.gapSmall
             SectionTitle { text: qsTr("Peer connections") }
-            TextLabel { width: parent.width; text: view.peerTls ? qsTr("Nodes connect to each other over TLS.") : qsTr("Nodes connect to each other without TLS, on this machine only."); wrapMode: Text.Wrap }
+            TextLabel { width: parent.width; text: view.peerTls ? qsTr("Nodes connect to each other over TLS.") : qsTr("Nodes connect to each other without TLS. Their traffic stays on this machine."); wrapMode: Text.Wrap }
         }
         Column {
             width: parent.width

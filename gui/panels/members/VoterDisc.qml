@@ -60,7 +60,7 @@ Item {
     }
     HoverHandler { id: hover }
     Hint {
-        text: root.waitsFor === 0 || root.down ? "" : root.shown.has ? qsTr("Entry %1 is on this node’s disk").arg(root.waitsFor) : qsTr("Entry %1 is in flight to this node").arg(root.waitsFor)
+        text: root.waitsFor === 0 || root.down ? "" : root.shown.has ? qsTr("Entry %1 is on this node’s disk").arg(root.waitsFor) : qsTr("Entry %1 is being sent to this node").arg(root.waitsFor)
         shown: hover.hovered && text.length > 0
     }
 }

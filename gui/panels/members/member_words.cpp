@@ -20,16 +20,17 @@ struct KnownRefusal {
 };
 constexpr KnownRefusal kRefusals[] = {
     {base::ApiError::learnerNotReady,
-     QT_TRANSLATE_NOOP("Members", "The learner has %1 of the leader's %2 entries and needs %3 (90%).")},
-    {base::ApiError::unhealthy,
-     QT_TRANSLATE_NOOP("Members",
-                       "All voters must have been connected for five seconds. Wait, or start the stopped nodes.")},
+     QT_TRANSLATE_NOOP("Members", "The learner has %1 of the leader's %2 entries and needs %3 (90%) to be promoted.")},
+    {base::ApiError::unhealthy, QT_TRANSLATE_NOOP("Members",
+                                                  "All voters must be connected for at least five seconds before this "
+                                                  "change. Wait a moment, or start any stopped nodes.")},
     {base::ApiError::memberNotEnoughStarted,
-     QT_TRANSLATE_NOOP("Members",
-                       "Too few voters are running to keep a quorum after this change. Start the others first.")},
+     QT_TRANSLATE_NOOP(
+         "Members", "Too few voters are running to keep a quorum after this change. Start the stopped voters first.")},
     {base::ApiError::tooManyLearners,
-     QT_TRANSLATE_NOOP("Members", "Only one learner is allowed at a time. Promote or remove it first.")},
-    {base::ApiError::peerUrlExists, QT_TRANSLATE_NOOP("Members", "Another member has this peer URL.")},
+     QT_TRANSLATE_NOOP("Members",
+                       "Only one learner is allowed at a time. Promote or remove the existing learner first.")},
+    {base::ApiError::peerUrlExists, QT_TRANSLATE_NOOP("Members", "Another member already uses this peer URL.")},
     {base::ApiError::memberNotLearner, QT_TRANSLATE_NOOP("Members", "This member is already a voter.")},
     {base::ApiError::memberNotFound, QT_TRANSLATE_NOOP("Members", "This member is no longer in the cluster.")},
 };

@@ -56,12 +56,12 @@ QString Promotion::text() const {
     if (m_learner.isEmpty() || !m_session) return {};
     const LearnerProgress progress = learnerProgress(m_session->history().live());
     if (progress.ready() && m_session->player()->past())
-        return tr("The learner is ready and will be promoted when you return to live.");
+        return tr("The learner is ready and will be promoted when you return to the live view.");
     if (progress.ready()) return tr("The learner is ready. Requesting promotion.");
     if (progress.match <= m_matchAtFirst) return tr("Waiting for the learner to catch up.");
     const auto perEntryMs = m_since.elapsed() / static_cast<qint64>(progress.match - m_matchAtFirst);
     const qint64 leftMs = perEntryMs * static_cast<qint64>(progress.needed - progress.match);
-    return tr("About %1 to go").arg(durationText(std::max<qint64>(1, leftMs / 1000) * 1000 * base::kMillisecond));
+    return tr("About %1 remaining").arg(durationText(std::max<qint64>(1, leftMs / 1000) * 1000 * base::kMillisecond));
 }
 
 }  // namespace raftarium::gui

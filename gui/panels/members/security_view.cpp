@@ -83,9 +83,11 @@ QString SecurityView::text() const {
         case control::ClientTls::off:
             return tr(
                 "Anyone who can reach a node’s port can read and write every key and change the membership. The ports "
-                "are open only on this machine.");
+                "are reachable only from this machine.");
         case control::ClientTls::server:
-            return tr("Clients verify a node by its certificate, and traffic is encrypted. Nodes accept any client.");
+            return tr(
+                "Clients verify each node’s certificate, and traffic is encrypted. Nodes accept connections from any "
+                "client.");
         case control::ClientTls::mutual:
             break;
     }

@@ -76,7 +76,7 @@ Grid {
     }
     Half {
         title: qsTr("apply")
-        hint: qsTr("Time from commit until the entry is applied to the store")
+        hint: qsTr("Time from when an entry is committed until it is applied to the store")
         nothing: qsTr("No entries applied in the last minute.")
         plot: root.latency.applies
     }

@@ -50,8 +50,8 @@ Item {
             width: parent.width
             visible: text.length > 0
             text: root.down || root.view.known ? root.view.since.length > 0 ? qsTr("since %1").arg(root.view.since) : ""
-                  : root.silent ? qsTr("its state is inferred from the other nodes")
-                                : qsTr("not reporting; this is its last known state")
+                  : root.silent ? qsTr("state inferred from the other nodes")
+                                : qsTr("not reporting; showing the last known state")
             quiet: true
             font.pixelSize: Theme.smallSize
         }

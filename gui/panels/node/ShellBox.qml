@@ -25,7 +25,7 @@ Column {
             session: root.session
             primary: root.process.canOpenTerminal
             text: qsTr("Open terminal")
-            purpose: root.process.canOpenTerminal ? "" : qsTr("No terminal program was found, so this copies the shell command instead")
+            purpose: root.process.canOpenTerminal ? "" : qsTr("No terminal program was found, so this button copies the shell command instead")
             onClicked: root.process.openTerminal()
         }
         PushButton {
@@ -35,7 +35,7 @@ Column {
         }
         PushButton {
             text: qsTr("Output")
-            hint: qsTr("Show this node’s output since it started")
+            hint: qsTr("Show this node’s output since it was last started")
             checkable: true
             checked: root.outputShown
             onToggled: root.outputShown = checked
@@ -54,7 +54,7 @@ Column {
             spacing: Theme.gapSmall
             TextLabel {
                 width: parent.width
-                text: root.outputShown ? root.process.output.length > 0 ? qsTr("Output since the last start") : qsTr("No output since the last start.")
+                text: root.outputShown ? root.process.output.length > 0 ? qsTr("Output since the node was last started") : qsTr("No output since the node was last started.")
                                        : qsTr("The terminal opens with these settings")
                 quiet: true
                 wrapMode: Text.Wrap

@@ -140,15 +140,17 @@ QString peersNote(const NodeState& leader, const LastHeard& heard, const MemberN
         if (peer.peer == leader.id || (peer.state == ProgressState::replicate && !silent)) continue;
         const QString name = names(peer.peer);
         if (peer.state == ProgressState::snapshot)
-            return nodeText(
-                       QT_TRANSLATE_NOOP("NodeFacts",
-                                         "%1 is receiving a snapshot because %2 no longer has the entries it needs."))
+            return nodeText(QT_TRANSLATE_NOOP(
+                                "NodeFacts",
+                                "%1 is receiving a snapshot because the entries it needs are no longer in %2’s log."))
                 .arg(name, names(leader.id));
         if (silent)
-            return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "%1 is not responding. %2 keeps retrying."))
+            return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "%1 is not responding, so %2 keeps retrying."))
                 .arg(name, names(leader.id));
-        return nodeText(QT_TRANSLATE_NOOP("NodeFacts",
-                                          "%1 gets one message at a time until a response shows where the logs match."))
+        return nodeText(
+                   QT_TRANSLATE_NOOP(
+                       "NodeFacts",
+                       "The leader sends %1 one message at a time until it finds the point where their logs match."))
             .arg(name);
     }
     return {};
@@ -163,7 +165,7 @@ QString agoText(observe::TimeNs ago) {
 
 QString votesText(const NodeState& node) {
     if (!node.tally || (node.role != Role::candidate && node.role != Role::preCandidate)) return {};
-    return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "It has %1 of the %2 votes it needs, with %3 against."))
+    return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "This node has %1 of the %2 votes it needs, with %3 against."))
         .arg(node.tally->granted.size())
         .arg(node.tally->needed)
         .arg(node.tally->refused.size());

@@ -108,17 +108,17 @@ void ProcessView::openTerminal() {
     QStringList variables = m_variables;
     variables << QStringLiteral("RAFTARIUM_CLUSTER=") + session()->clusterName();
     const QString greeting =
-        tr("etcdctl and raftariumctl connect to %1 in this shell. Try: raftariumctl member list -w table")
+        tr("In this shell, etcdctl and raftariumctl connect to %1. Try: raftariumctl member list -w table")
             .arg(m_member);
     if (terminal && gui::openTerminal(*terminal, variables, greeting)) return;
     session()->actions()->copy(m_setup);
-    session()->actions()->say(
-        terminal ? tr("%1 did not start. The command to connect to %2 was copied instead; paste it into a shell.")
-                       .arg(terminal->path, m_member)
-                 : tr("No terminal program was found. The command to connect to %1 was copied instead; paste it into a "
-                      "shell.")
-                       .arg(m_member),
-        m_setup, true);
+    session()->actions()->say(terminal ? tr("%1 failed to start, so the command to connect to %2 was copied to the "
+                                            "clipboard. Paste the command into a shell.")
+                                             .arg(terminal->path, m_member)
+                                       : tr("No terminal program was found, so the command to connect to %1 was copied "
+                                            "to the clipboard. Paste the command into a shell.")
+                                             .arg(m_member),
+                              m_setup, true);
 }
 
 }  // namespace raftarium::gui

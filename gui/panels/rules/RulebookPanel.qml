@@ -29,7 +29,7 @@ Item {
         anchors.centerIn: parent
         visible: rules.member.length === 0
         title: qsTr("Protocol rules")
-        text: qsTr("Select a node to see which rule decided each of its actions.")
+        text: qsTr("Select a node to see the rule behind each of its actions.")
     }
 
     TextLabel {

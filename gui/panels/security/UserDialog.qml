@@ -31,15 +31,15 @@ Dialog {
             (user.visible ? user : role.visible && act === UserForm.AddRole ? role : password.visible ? password : key.visible ? key : roles).forceActiveFocus()
     }
 
-    title: [qsTr("Add a user"), qsTr("Delete the user %1?").arg(form.user), qsTr("Change %1’s password").arg(form.user),
-            qsTr("Grant %1 a role").arg(form.user), qsTr("Revoke the role %1 from %2?").arg(form.role).arg(form.user),
-            qsTr("Add a role"), qsTr("Delete the role %1?").arg(form.role), qsTr("Grant %1 a permission").arg(form.role),
+    title: [qsTr("Add a user"), qsTr("Delete the user %1?").arg(form.user), qsTr("Change the password for %1").arg(form.user),
+            qsTr("Grant a role to %1").arg(form.user), qsTr("Revoke the role %1 from %2?").arg(form.role).arg(form.user),
+            qsTr("Add a role"), qsTr("Delete the role %1?").arg(form.role), qsTr("Grant a permission to %1").arg(form.role),
             qsTr("Revoke this permission from %1?").arg(form.role), qsTr("Enable authentication?"), qsTr("Disable authentication?")][act]
     body: act === UserForm.Enable ? (view.hasRoot ? qsTr("Clients will have to sign in and can do only what their roles allow. Raftarium stays signed in as root.")
-                                                  : qsTr("Clients will have to sign in and can do only what their roles allow. This requires a root user with full access, so choose a password for it."))
+                                                  : qsTr("Clients will have to sign in and can do only what their roles allow. Authentication requires a root user with full access, so choose a root password."))
         : act === UserForm.Disable ? qsTr("Anyone who can connect will have full access. Users and roles are kept.")
-        : act === UserForm.DeleteRole ? qsTr("Users with this role lose its permissions.")
-        : act === UserForm.AddUser ? qsTr("A user without a password can sign in only with a certificate that has this common name.") : ""
+        : act === UserForm.DeleteRole ? qsTr("Users with this role will lose the permissions it grants.")
+        : act === UserForm.AddUser ? qsTr("A user without a password can sign in only with a client certificate whose common name matches the user name.") : ""
     yes: [qsTr("Add"), qsTr("Delete"), qsTr("Change"), qsTr("Grant"), qsTr("Revoke"), qsTr("Add"), qsTr("Delete"), qsTr("Allow"), qsTr("Revoke"), qsTr("Enable"), qsTr("Disable")][act]
     readonly property var takesAway: [UserForm.DeleteUser, UserForm.RevokeRole, UserForm.DeleteRole, UserForm.RevokeKeys, UserForm.Disable]
     danger: takesAway.includes(act)

@@ -45,7 +45,7 @@ Column {
         visible: view.loaded && view.error.length === 0
         text: !view.checked ? view.users.count > 0 ? qsTr("Authentication is disabled, so anyone who can connect has full access.")
                                                     : qsTr("No users yet. Anyone who can connect has full access.")
-              : root.nobody ? qsTr("Authentication is enabled on this cluster. Sign in so that the other tabs can read its keys.")
+              : root.nobody ? qsTr("Authentication is enabled on this cluster. Sign in to view keys in the other tabs.")
                             : qsTr("Authentication is enabled on this cluster.")
         wrapMode: Text.Wrap
     }

@@ -45,7 +45,7 @@ UserCommand UserForm::value() const {
 
 QString UserForm::validationError() const {
     if (m_session && m_session->api()->readOnly())
-        return tr("This remote cluster is open read-only. Allow writes in the menu first.");
+        return tr("This remote cluster was opened in read-only mode. Allow writes from the menu first.");
     const bool namesUser = m_act <= RevokeRole, namesRole = m_act >= GrantRole && m_act <= RevokeKeys;
     if (namesUser && m_user.trimmed().isEmpty()) return tr("Enter a name.");
     if (namesRole && m_role.trimmed().isEmpty()) return tr("Choose a role.");

@@ -97,7 +97,7 @@ Flow {
         visible: root.session.links.isWrite
         small: true
         text: qsTr("Trace")
-        hint: qsTr("Follow this write from the client's request to the watch event")
+        hint: qsTr("Trace this write from the client's request to the watch event")
         checked: root.session.links.traced
         onClicked: root.session.links.traced = !root.session.links.traced
     }

@@ -10,7 +10,7 @@ TextLabel {
     required property Session session
 
     visible: session.player.past
-    text: qsTr("You are viewing the past. Actions here apply to the live cluster.")
+    text: qsTr("You are viewing an earlier point in time. Any action you take here applies to the live cluster.")
     color: Theme.color.warning
     wrapMode: Text.Wrap
     font.pixelSize: Theme.smallSize

@@ -12,5 +12,5 @@ PushButton {
     property string purpose  // use this instead of `hint`
 
     enabled: available && !session.api.readOnly
-    hint: session.api.readOnly ? qsTr("This connection is read-only. You can allow writes in the menu.") : purpose
+    hint: session.api.readOnly ? qsTr("This connection is read-only. You can allow writes from the menu.") : purpose
 }

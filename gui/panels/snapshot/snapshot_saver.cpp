@@ -49,7 +49,7 @@ public:
         if (m_end.size() != kHashBytes || m_hash.result() != m_end)
             return base::sayError(
                 base::Errc::corruption,
-                {RAFTARIUM_TEXT("Snapshot", "The snapshot from the node was incomplete. Try again."), {}});
+                {RAFTARIUM_TEXT("Snapshot", "The snapshot received from the node was incomplete. Try again."), {}});
         if (!m_file.commit()) return fileError(m_file);
         return m_size;
     }

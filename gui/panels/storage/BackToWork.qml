@@ -19,8 +19,8 @@ Column {
         id: compactQuestion
         property real revision
         title: qsTr("Compact to revision %1?").arg(String(revision))
-        body: !root.view.counted ? qsTr("Every node discards old versions of keys and keeps the latest version of each key. Reads and watches at earlier revisions will be rejected.")
-            : qsTr("Every node discards old versions of keys (about %1) and keeps the latest version of each key. Reads and watches at earlier revisions will be rejected.")
+        body: !root.view.counted ? qsTr("Every node will discard old versions and keep only the latest version of each key. Reads and watches at earlier revisions will be rejected.")
+            : qsTr("Every node will discard old versions (about %1) and keep only the latest version of each key. Reads and watches at earlier revisions will be rejected.")
             .arg(root.view.size(root.view.bar.old))
         yes: qsTr("Compact")
         danger: true
@@ -30,7 +30,7 @@ Column {
         id: defragmentQuestion
         property string member
         title: qsTr("Defragment %1?").arg(member)
-        body: qsTr("%1 rewrites its store into a new file without free pages. It applies no entries until it finishes. The other nodes keep running.").arg(member)
+        body: qsTr("%1 will rewrite its store to a new file, leaving out the free pages. The node cannot apply entries until the rewrite finishes. The other nodes keep running.").arg(member)
         yes: qsTr("Defragment")
         danger: true
         onAccepted: root.view.defragment(member)
@@ -89,7 +89,7 @@ Column {
         width: parent.width
         number: 3
         title: qsTr("Disarm the alarm")
-        effect: root.view.alarms.count > 0 ? qsTr("Writes are rejected until then.") : qsTr("No alarms are active.")
+        effect: root.view.alarms.count > 0 ? qsTr("Writes are rejected until the alarm is disarmed.") : qsTr("No alarms are active.")
         button: qsTr("Disarm")
         isNext: root.view.next === 3
         possible: root.view.alarms.count > 0

@@ -159,7 +159,7 @@ Column {
             }
             TextLabel {
                 visible: view.rowsKnown > view.rows.count
-                text: qsTr("%1 of the latest %2 rows").arg(view.rows.count).arg(view.rowsKnown)
+                text: qsTr("Showing %1 of the latest %2 rows").arg(view.rows.count).arg(view.rowsKnown)
                 quiet: true
                 topPadding: Theme.gapSmall
                 leftPadding: Theme.gapSmall

@@ -48,7 +48,7 @@ Item {
                 TextLabel {
                     width: parent.width
                     visible: !view.live || root.session.player.past
-                    text: view.live ? qsTr("Sizes are current. Alarms and revisions are as of the playhead.")
+                    text: view.live ? qsTr("Sizes show current values. Alarms and revisions are shown as of the playhead position.")
                                     : qsTr("A recording contains alarms, revisions and compactions, but no file sizes.")
                     quiet: true
                     wrapMode: Text.Wrap

@@ -79,8 +79,8 @@ Column {
     TextLabel {
         width: parent.width
         visible: text.length > 0
-        text: root.view.crowded ? qsTr("Almost all of the space holds the latest versions of keys. Delete unneeded keys and compact, or restart the nodes with a larger quota.")
-            : root.view.nearlyFull && root.view.alarms.count === 0 ? qsTr("The store is nearly full. Writes are rejected once it reaches the quota.") : ""
+        text: root.view.crowded ? qsTr("Almost all of the space is used by the latest versions of keys. Delete unneeded keys and then compact, or restart the nodes with a larger quota.")
+            : root.view.nearlyFull && root.view.alarms.count === 0 ? qsTr("The store is nearly full. Writes will be rejected once the store reaches its quota.") : ""
         color: Theme.color.warning
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize
@@ -88,7 +88,7 @@ Column {
     TextLabel {
         width: parent.width
         visible: !root.view.whole
-        text: root.view.silent ? qsTr("%1 is not responding. Storage usage is available only while it is running.").arg(root.view.member)
+        text: root.view.silent ? qsTr("%1 is not responding. Storage usage is available only for running nodes.").arg(root.view.member)
                                : qsTr("Storage usage is unavailable because %1 is a real etcd member.").arg(root.view.member)
         quiet: true
         wrapMode: Text.Wrap

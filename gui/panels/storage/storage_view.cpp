@@ -95,11 +95,13 @@ AlarmRow StorageView::alarmRow(const observe::Alarm& alarm) const {
     const observe::TimeNs since = observe::alarmSince(session()->history(), alarm, player.atNs());
     const QString raiser = session()->roster()->nameOf(alarm.member);
     const bool space = alarm.type == observe::AlarmType::noSpace;
-    return {space ? QStringLiteral("NOSPACE") : QStringLiteral("CORRUPT"),
-            since == 0 ? tr("raised by %1").arg(raiser)
-                       : tr("since %1, raised by %2").arg(timeText(since - player.beginNs(), 1), raiser),
-            space ? tr("Writes are rejected. Reads, deletes and compactions still work.")
-                  : tr("This node’s data differs from the others’, so it has stopped serving requests.")};
+    return {
+        space ? QStringLiteral("NOSPACE") : QStringLiteral("CORRUPT"),
+        since == 0 ? tr("raised by %1").arg(raiser)
+                   : tr("since %1, raised by %2").arg(timeText(since - player.beginNs(), 1), raiser),
+        space
+            ? tr("Writes are rejected. Reads, deletes and compactions still work.")
+            : tr("This node has stopped serving requests because its data differs from the data on the other nodes.")};
 }
 
 // While the node is still counting, the previous count stays on screen with its revision, unless a compaction has made
@@ -206,8 +208,10 @@ QString StorageView::partsNote() const {
     if (figures.parts.empty()) return {};
     // A node of an earlier release samples large stores.
     if (figures.examinedKeys < figures.keys)
-        return tr("Estimated from an even sample of %1 of %2 keys.").arg(figures.examinedKeys).arg(figures.keys);
-    return tr("Counted at revision %1. These sizes exclude page overhead.").arg(figures.revision);
+        return tr("Estimated by sampling %1 of %2 keys at regular intervals.")
+            .arg(figures.examinedKeys)
+            .arg(figures.keys);
+    return tr("Measured at revision %1. These sizes exclude page overhead.").arg(figures.revision);
 }
 
 int StorageView::next() const {

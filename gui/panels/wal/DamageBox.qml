@@ -27,7 +27,7 @@ Column {
         width: parent.width
         height: 0.82 * Theme.controlHeight
         visible: root.held < 0
-        text: qsTr("Click a byte to damage it in a copy, then see whether a node can start on that copy.")
+        text: qsTr("Click a byte to corrupt it in a copy of the WAL and see whether a node can still start.")
         quiet: true
         font.pixelSize: Theme.smallSize
     }
@@ -51,7 +51,7 @@ Column {
                     implicitWidth: 0.7 * Theme.controlHeight
                     text: modelData
                     enabled: trial.outcome !== DamageTrial.Running
-                    hint: qsTr("Flip bit %1 of this byte in a copy, and start the copy").arg(7 - index)
+                    hint: qsTr("Flip bit %1 of this byte in a copy of the WAL, then start a node from that copy").arg(7 - index)
                     onClicked: trial.flip(root.held, 7 - index)
                 }
             }
@@ -60,7 +60,7 @@ Column {
             small: true
             text: qsTr("Truncate the copy here")
             enabled: trial.outcome !== DamageTrial.Running
-            hint: qsTr("The copy ends before this byte, as it would after an interrupted write")
+            hint: qsTr("Cut off the copy just before this byte to simulate an interrupted write")
             onClicked: trial.cut(root.held)
         }
     }
@@ -92,10 +92,10 @@ Column {
                     id: title
                     width: parent.width - (cancel.visible ? cancel.width + Theme.gap : 0)
                     anchors.verticalCenter: parent.verticalCenter
-                    text: trial.outcome === DamageTrial.Running ? qsTr("Starting a node on the copy…")
-                        : trial.outcome === DamageTrial.Refused ? qsTr("The damaged copy fails to start")
-                        : trial.outcome === DamageTrial.Repaired ? qsTr("The copy starts after truncating the torn tail")
-                        : trial.outcome === DamageTrial.Unnoticed ? qsTr("The copy starts without detecting any damage")
+                    text: trial.outcome === DamageTrial.Running ? qsTr("Starting a node from the copy…")
+                        : trial.outcome === DamageTrial.Refused ? qsTr("The node fails to start from the damaged copy")
+                        : trial.outcome === DamageTrial.Repaired ? qsTr("The node starts after truncating the torn write at the end of the WAL")
+                        : trial.outcome === DamageTrial.Unnoticed ? qsTr("The node starts without detecting any damage")
                                                                   : qsTr("The copy could not be tested")
                     color: box.ink
                     font.weight: Font.DemiBold

@@ -104,7 +104,7 @@ Column {
                 log: root.log
                 moment: root.moment
                 Accessible.role: Accessible.Graphic
-                Accessible.name: qsTr("Commit index and term by record")
+                Accessible.name: qsTr("Plot of the commit index and term at each record")
                 readonly property var scale: last
                 MouseArea { anchors.fill: parent; onClicked: event => root.log.choose(plot.recordAt(event.x)) }
                 // The commit indexes at the ends of its scale.

@@ -71,7 +71,7 @@ Item {
         PushButton {
             visible: wal.total > 0
             text: qsTr("Damage a copy…")
-            hint: qsTr("Flip a bit in a copy of these files and start a node on it")
+            hint: qsTr("Flip a bit in a copy of these files and start a node from that copy")
             onClicked: {
                 root.damaging = !root.detailed
                 if (root.damaging)
@@ -85,9 +85,9 @@ Item {
         anchors.centerIn: parent
         visible: !wal.any || (wal.total === 0 && !wal.reading)
         title: wal.any ? qsTr("No segments") : wal.member.length === 0 ? qsTr("No node is selected") : qsTr("No files here")
-        text: wal.any ? wal.error : wal.member.length === 0 ? qsTr("Click a node to read its write-ahead log, or open a folder.")
-            : root.session.phase === Session.Replay ? qsTr("A recording contains no WAL files. Open the cluster or a folder to read them.")
-                                                    : qsTr("This node’s files are not on this machine. Open a folder to read another WAL.")
+        text: wal.any ? wal.error : wal.member.length === 0 ? qsTr("Click a node to view its write-ahead log, or open a WAL folder.")
+            : root.session.phase === Session.Replay ? qsTr("Recordings do not include WAL files. Open the cluster or a WAL folder to view them.")
+                                                    : qsTr("This node’s files are not on this machine. To view a different WAL, open its folder.")
     }
     LoadingRows {
         anchors { left: parent.left; right: parent.right; top: acts.bottom; topMargin: Theme.gapLarge }

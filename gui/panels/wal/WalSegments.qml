@@ -94,7 +94,7 @@ Column {
         moment: root.moment
         segment: root.current ? root.current.sequence : 0
         Accessible.role: Accessible.Graphic
-        Accessible.name: qsTr("Records in the segment, with width proportional to size")
+        Accessible.name: qsTr("Records in this segment. Each record’s width is proportional to its size.")
         MouseArea {
             anchors.fill: parent
             function go(x) { root.picked(strip.segment, strip.offsetAt(x)) }

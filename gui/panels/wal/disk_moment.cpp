@@ -97,8 +97,9 @@ void DiskMoment::addMemory(const observe::NodeState& node, Shown& shown) const {
         const QString text = entry
                                  ? withNames(QString::fromStdString(summaryOf(*entry->operation)), *m_session->roster())
                                  : tr("contents not reported");
-        shown.memory << (index <= committed ? tr("entry %1 (%2): in memory only, but other nodes have it")
-                                            : tr("entry %1 (%2): in memory only"))
+        shown.memory << (index <= committed
+                             ? tr("entry %1 (%2): in memory only on this node, but stored on other nodes")
+                             : tr("entry %1 (%2): in memory only"))
                             .arg(QString::number(index), text);
     }
     // The commit index is written with the next entries. A member that starts again learns it from the leader.

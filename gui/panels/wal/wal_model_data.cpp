@@ -160,7 +160,8 @@ QVariantList WalModel::problems() const {
         out << QVariantMap{
             {"text",
              problem.unfinished
-                 ? tr("%1 at offset %2: %3. This write is truncated at the next start.").arg(segment, place, text)
+                 ? tr("%1 at offset %2: %3. This incomplete write will be truncated the next time the node starts.")
+                       .arg(segment, place, text)
                  : tr("%1 at offset %2: %3").arg(segment, place, text)},
             {"record", static_cast<double>(m_log.recordAt(problem.sequence, problem.offset))},
             {"torn", problem.unfinished}};

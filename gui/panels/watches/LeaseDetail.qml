@@ -38,7 +38,7 @@ Column {
         id: question
         property string lease
         title: qsTr("Revoke the lease?")
-        body: root.view.keyCount > 0 ? qsTr("Its %n keys will be deleted immediately.", "", root.view.keyCount) : qsTr("This lease has no keys.")
+        body: root.view.keyCount > 0 ? qsTr("The %n keys attached to this lease will be deleted immediately.", "", root.view.keyCount) : qsTr("This lease has no keys.")
         yes: qsTr("Revoke")
         danger: true
         concerned: root.view.keyCount

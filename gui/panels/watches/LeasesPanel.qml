@@ -52,7 +52,7 @@ Item {
                 width: parent.width
                 visible: view.leases.count > 0
                 wrapMode: Text.Wrap
-                text: view.foreign ? qsTr("Polled from etcd’s lease API.")
+                text: view.foreign ? qsTr("Lease data is polled from etcd’s lease API.")
                     : view.counter.length > 0 ? qsTr("TTLs are tracked by the leader, %1").arg(view.counter) : qsTr("TTLs are not tracked while there is no leader")
                 quiet: true
                 font.pixelSize: Theme.smallSize
@@ -74,7 +74,7 @@ Item {
             TextLabel {
                 width: parent.width
                 visible: view.leases.count > 0 && view.chosen.length === 0
-                text: qsTr("Click a lease to see its keys and how its TTL was renewed.")
+                text: qsTr("Click a lease to see its keys and renewal history.")
                 quiet: true
                 wrapMode: Text.Wrap
             }
@@ -83,7 +83,7 @@ Item {
                 topPadding: Theme.gapLarge
                 visible: view.leases.count === 0
                 title: qsTr("No leases")
-                text: qsTr("A key attached to a lease is deleted when the lease expires. Clients renew their leases for as long as they are running.")
+                text: qsTr("A key attached to a lease is deleted when the lease expires. Clients keep their leases alive by renewing them periodically.")
             }
             LeaseDetail { width: parent.width; session: root.session; view: view }
         }

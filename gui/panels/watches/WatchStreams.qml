@@ -122,7 +122,7 @@ Column {
     Item {
         width: parent.width
         height: Theme.smallSize * 1.5
-        SectionTitle { text: qsTr("From commit to client") }
+        SectionTitle { text: qsTr("Commit-to-client latency") }
         TextLabel { anchors.right: parent.right; text: qsTr("last 60 s, bar = median"); quiet: true; font.pixelSize: Theme.smallSize }
     }
     Item {
@@ -149,7 +149,7 @@ Column {
             view: root.view
             rowHeight: 24 * Theme.u
             Accessible.role: Accessible.Graphic
-            Accessible.name: qsTr("Time from commit to client")
+            Accessible.name: qsTr("Latency from commit to client delivery")
             Accessible.description: root.view.medians
         }
         Repeater {
@@ -168,7 +168,7 @@ Column {
     TextLabel {
         width: parent.width
         visible: root.view.untilQueue
-        text: qsTr("Circles show the time until the event was queued. Client read time isn’t measured.")
+        text: qsTr("Circles show how long each event took to be queued. The time the client takes to read the event isn’t measured.")
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

@@ -62,7 +62,7 @@ Item {
                     width: parent.width
                     visible: text.length > 0
                     text: service.hidden ? qsTr("%1 is a real etcd member, so its watcher groups are not visible.").arg(service.member)
-                        : pools.behind ? qsTr("No events are dropped: a watcher that falls behind receives them later, in order.") : ""
+                        : pools.behind ? qsTr("Events are never dropped. If a watcher falls behind, it receives the events later, in order.") : ""
                     quiet: true
                     wrapMode: Text.Wrap
                     font.pixelSize: Theme.smallSize
@@ -138,7 +138,7 @@ Item {
         EmptyState {
             anchors.horizontalCenter: parent.horizontalCenter
             title: service.own.active ? qsTr("Waiting for a change") : qsTr("No events yet")
-            text: service.own.active ? qsTr("Put or delete a key that a watch covers.")
+            text: service.own.active ? qsTr("Put or delete a watched key to see an event.")
                 : root.live ? qsTr("Enter a key prefix and press Watch. Start at revision 1 to replay history.")
                             : qsTr("Events delivered in the last 60 s appear here.")
         }

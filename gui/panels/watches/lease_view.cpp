@@ -176,21 +176,21 @@ QString LeaseView::noteText(const observe::LeaseChanged& change, observe::NodeId
     const QString seconds = QString::number(change.lease.ttlSeconds), who = session()->roster()->nameOf(node);
     switch (change.kind) {
         case observe::LeaseChange::granted:
-            return tr("Granted for %1 s.").arg(seconds);
+            return tr("The lease was granted with a TTL of %1 s.").arg(seconds);
         case observe::LeaseChange::renewed:
-            return tr("A client renewed it, resetting its TTL to %1 s.").arg(seconds);
+            return tr("A client renewed the lease, resetting its TTL to %1 s.").arg(seconds);
         case observe::LeaseChange::deadlineMoved:
             return change.cause == observe::LeaseCause::expirySpread
-                       ? tr("Extended to keep too many leases from expiring at once.")
-                       : tr("%1 is the new leader. It does not know how much time has passed, so it restarts the TTL, "
-                            "or resumes from the last checkpoint.")
+                       ? tr("The lease was extended to prevent too many leases from expiring at once.")
+                       : tr("The new leader, %1, does not know how much time has passed, so it resets the TTL or "
+                            "resumes the countdown from the last checkpoint.")
                              .arg(who);
         case observe::LeaseChange::checkpoint:
-            return tr("The leader checkpointed the remaining %1 s in the log.").arg(seconds);
+            return tr("The leader checkpointed the remaining TTL (%1 s) in the log.").arg(seconds);
         case observe::LeaseChange::revoked:
-            return tr("Revoked, with %n keys.", "", static_cast<int>(change.lease.keys));
+            return tr("The lease was revoked, deleting %n keys.", "", static_cast<int>(change.lease.keys));
         case observe::LeaseChange::expired:
-            return tr("Expired.");
+            return tr("The lease expired.");
     }
     return {};
 }

@@ -203,7 +203,8 @@ std::vector<WatchStreamRow> WatchView::streamRows(const observe::NodeState& node
                "", waiting)
                 .arg(slow.join(comma));
     else if (!paused.isEmpty())
-        m_verdict = tr("%1 is not reading. Its responses back up in the network, then in a %2-response queue on %3.")
+        m_verdict = tr("%1 is not reading its responses, so they fill the network buffers and then a queue on %3 that "
+                       "holds up to %2 responses.")
                         .arg(paused.join(comma))
                         .arg(kQueuedMax)
                         .arg(m_member);

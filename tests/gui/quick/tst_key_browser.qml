@@ -453,7 +453,7 @@ Item {
             tryVerify(() => Find.beginning(panel, "Now: version 5") !== null, patience)
             const three = Find.first(panel, item => item.modelData === "3" && item.selected !== undefined)
             mouseMove(three)
-            tryVerify(() => Find.beginning(panel, "Discards 3 versions.") !== null, patience)
+            tryVerify(() => Find.beginning(panel, "3 versions will be discarded.") !== null, patience)
             mouseClick(three)
             answer("Keep 3 versions of often?", "Keep 3")
             tryVerify(() => three.selected, patience)

@@ -95,12 +95,12 @@ Item {
             Find.field(panel, "seconds (60)").text = "600"
             press(panel, "Grant a lease")
             tryVerify(() => begins(panel, "of 600 s"), patience)
-            tryVerify(() => Find.label(panel, "Granted for 600 s.") !== null, patience, "the new one is chosen")
+            tryVerify(() => Find.label(panel, "The lease was granted with a TTL of 600 s.") !== null, patience, "the new one is chosen")
             Find.field(panel, "key to attach").text = "session/1"
             press(panel, "Put")
             tryVerify(() => Find.label(panel, "session/1") !== null, patience)
             press(panel, "Renew")
-            tryVerify(() => begins(panel, "A client renewed it"), patience)
+            tryVerify(() => begins(panel, "A client renewed the lease"), patience)
             press(panel, "Revoke…")
             agree(panel, "Revoke the lease?", "Revoke")
             tryVerify(() => Find.label(panel, "No leases") !== null, patience)

@@ -54,7 +54,7 @@ Item {
             bench.session.selection.clear()
             tryVerify(() => Find.beginning(wal, "Record ") === null)
             mouseClick(Find.label(wal, text))
-            tryVerify(() => said(log, "committed: on the disks of 1 of 1") !== null, patience)
+            tryVerify(() => said(log, "committed and stored on disk by 1 of 1") !== null, patience)
             // By keyboard: to the record before and back, and through the bytes.
             const records = Find.first(wal, item => item.objectName === "records")
             const number = records.model.chosen
@@ -94,7 +94,7 @@ Item {
             mouseClick(bytes, bytes.placeWidth + 7.5 * bytes.cell, bytes.rowHeight * 3.5)
             tryVerify(() => Find.button(wal, "1") !== null || Find.button(wal, "0") !== null)
             mouseClick(flip())
-            tryVerify(() => Find.label(wal, "The damaged copy fails to start") !== null, patience)
+            tryVerify(() => Find.label(wal, "The node fails to start from the damaged copy") !== null, patience)
             verify(said(wal, "0000000000000000-0000000000000000.wal at offset ") !== null, "in its own words")
             mouseClick(Find.button(wal, "Truncate the copy here"))
             tryVerify(() => said(wal, "truncated at byte ") !== null, patience)
