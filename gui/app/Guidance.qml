@@ -92,11 +92,11 @@ Item {
         id: tour
         objectName: "tour"
         stops: [
-            {item: root.pictures, title: qsTr("The stage"), text: qsTr("Each disc is a real process, colored by its term. The leader has a double ring and a crown. Messages travel between the nodes. Click a node or link for actions.")},
-            {item: root.caption, title: qsTr("The caption"), text: qsTr("Each event is described here before it is animated. During a lesson, the lesson’s text appears here.")},
+            {item: root.pictures, title: qsTr("The stage"), text: qsTr("Each circle is a real process, colored by its term. The leader has a double ring and a crown. Messages travel between the nodes. Click a node or link for actions.")},
+            {item: root.caption, title: qsTr("The caption"), text: qsTr("Each event is described here before its animation plays. During a lesson, the lesson’s text appears here.")},
             {item: root.timeline, title: qsTr("The timeline"), text: qsTr("Everything is recorded. Drag here to go back in time while the cluster keeps running. Press L to return to live.")},
             {item: root.header, title: qsTr("The header"), text: qsTr("The safety checks show whether Raft’s guarantees hold. The buttons on the right open the controls, the inspector and the event feed. Lessons are in the ☰ menu.")},
-            {item: root.pictures, title: qsTr("Three views"), text: qsTr("Press V to switch between the ring, the logs side by side, and space-time, where each message is an arrow. Ctrl+K finds any command, and F1 explains the term under the pointer.")}
+            {item: root.pictures, title: qsTr("Three views"), text: qsTr("Press V to switch between three views: the ring, the logs side by side, and a space-time diagram that draws each message as an arrow. Ctrl+K finds any command, and F1 explains the term under the pointer.")}
         ]
     }
 

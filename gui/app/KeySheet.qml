@@ -58,7 +58,7 @@ T.Popup {
             ["T", qsTr("Switch theme"), "T"],
             ["R", qsTr("Reduce motion"), "R"],
             [qsTr("Ctrl + +  −  0"), qsTr("Zoom in, out or reset"), "Ctrl++", "Ctrl+=", "Ctrl+-", "Ctrl+0"],
-            [qsTr("Escape"), qsTr("Exit a field or tool, or deselect"), "Escape"]]},
+            [qsTr("Escape"), qsTr("Leave a field, cancel a tool or clear the selection"), "Escape"]]},
         {name: "Help", title: qsTr("Help"), keys: [
             ["Ctrl + K", qsTr("Search for a command"), "Ctrl+K"],
             ["Ctrl + O", qsTr("Open a cluster, file or folder"), "Ctrl+O"],

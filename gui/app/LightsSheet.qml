@@ -79,7 +79,7 @@ T.Popup {
             }
             TextLabel {
                 width: parent.width
-                text: qsTr("These two events cannot both happen in a cluster that follows the rule. Checking stopped here, because later violations may only be consequences of this one.")
+                text: qsTr("These two events cannot both happen in a cluster that follows the rule. The checks stopped here because later violations might just be consequences of this one.")
                 quiet: true
                 wrapMode: Text.Wrap
                 elide: Text.ElideNone
@@ -95,7 +95,7 @@ T.Popup {
                 PushButton {
                     objectName: "checkOn"
                     text: qsTr("Resume checking")
-                    hint: qsTr("Restart the checks from the nodes’ current state. The mark stays on the timeline.")
+                    hint: qsTr("Restart the checks from the nodes’ current state. The violation stays marked on the timeline.")
                     onClicked: { root.close(); root.invariants.checkOnAsked() }
                 }
                 PushButton {

@@ -27,7 +27,7 @@ Item {
     Dialog {
         id: pastDialog
         title: qsTr("Return to live first?")
-        body: qsTr("You are viewing the past, which cannot be changed. This action applies to the cluster as it is now.")
+        body: qsTr("You are viewing the past, which cannot be changed. This action will apply to the live cluster.")
         yes: qsTr("Go live and continue")
         onAccepted: root.session.actions.confirmPast(true)
         onRejected: root.session.actions.confirmPast(false)

@@ -60,7 +60,7 @@ Row {
         text: root.brief ? "←" : qsTr("← Back")
         isData: root.brief
         Accessible.name: qsTr("Back")
-        hint: root.teaching ? qsTr("Go back to the previous step and the cluster’s state at that time (← or Page Up)") : qsTr("Go back to the previous caption and the cluster’s state at that time (←)")
+        hint: root.teaching ? qsTr("Go back one step and rewind the cluster view to that moment (← or Page Up)") : qsTr("Go back one caption and rewind the cluster view to that moment (←)")
         enabled: root.teaching ? root.lessons.canGoBack : root.caption.canGoBack
         onClicked: root.goBack()
     }
@@ -87,7 +87,7 @@ Row {
         text: root.brief ? "→" : reveals ? qsTr("Reveal") : qsTr("Next →")
         isData: root.brief
         Accessible.name: reveals ? qsTr("Reveal") : qsTr("Next")
-        hint: root.teaching ? qsTr("→ or Page Down (works with clickers)") : qsTr("Go to the next caption, or to live after the last one (→)")
+        hint: root.teaching ? qsTr("→ or Page Down (works with clickers)") : qsTr("Go to the next caption, or return to live if this is the last caption (→)")
         primary: enabled
         enabled: reveals || (root.teaching ? root.lessons.canGoOn : root.caption.canGoOn)
         onClicked: root.goOn()

@@ -13,7 +13,7 @@ Dialog {
     readonly property bool going: work.active
 
     title: work.stopping ? qsTr("Stopping…") : work.all > 0 ? qsTr("Writing keys: %1 of %2").arg(String(work.done)).arg(String(work.all)) : qsTr("Reading keys…")
-    body: qsTr("Keys already written are kept if you cancel.")
+    body: qsTr("If you cancel, the keys written so far are kept.")
     onGoingChanged: {
         if (going) {
             soon.start()

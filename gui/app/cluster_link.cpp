@@ -140,7 +140,8 @@ base::Result<std::shared_ptr<control::Cluster>> ClusterLink::start(const OpenReq
         return base::sayError(base::Errc::notFound,
                               {RAFTARIUM_TEXT("Opening", "The cluster {0} no longer exists."), {request.name}});
     if (!known) {
-        say(request.name, tr("Creating a cluster: %1 data directories and ports").arg(request.create.nodes));
+        say(request.name,
+            tr("Creating data directories and reserving ports for a %1-node cluster").arg(request.create.nodes));
         control::CreateOptions create = request.create;
         create.name = request.name;
         const auto made =

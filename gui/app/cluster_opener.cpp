@@ -81,7 +81,7 @@ void ClusterOpener::show(const PathInfo& seen, const QString& path) {
             say({}, tr("%1 no longer exists.").arg(path));
             break;
         case PathKind::Folder:
-            say({}, tr("%1 contains no WAL or cluster. Choose a subfolder or a file.").arg(path));
+            say({}, tr("%1 does not contain a WAL or a cluster. Choose a subfolder or a file.").arg(path));
             break;
         default:
             say({}, tr("%1 is not a recording, WAL or snapshot.").arg(path));

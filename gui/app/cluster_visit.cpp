@@ -58,9 +58,10 @@ void ClusterVisit::lookBehind() {
 
 void ClusterVisit::askAbout(const control::ClusterSpec& abandoned) {
     m_abandoned = abandoned;
-    m_title = tr("A learner is still in a remote cluster");
-    m_body = tr("Raftarium exited without removing its learner: %1. That cluster’s leader is still trying to reach it.")
-                 .arg(gui::say(control::abandonedText(abandoned)));
+    m_title = tr("A learner was left behind in a remote cluster");
+    m_body =
+        tr("Raftarium exited without cleaning up, so %1. That cluster’s leader is still trying to reach the learner.")
+            .arg(gui::say(control::abandonedText(abandoned)));
     m_yes = tr("Remove learner");
     m_other = tr("Resume");
     emit asked();
@@ -138,7 +139,7 @@ void ClusterVisit::acceptOther() {
 
 void ClusterVisit::decline() {
     m_abandoned.reset();
-    if (std::exchange(m_plan, std::nullopt)) emit failed(tr("Nothing was changed in that cluster."));
+    if (std::exchange(m_plan, std::nullopt)) emit failed(tr("No changes were made to the remote cluster."));
 }
 
 }  // namespace raftarium::gui

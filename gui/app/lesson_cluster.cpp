@@ -63,7 +63,7 @@ void LessonCluster::takeAway() {
     m_link.close();
     if (const auto cluster = control::joinCluster(m_name)) control::killNodes(**cluster);
     // The session holds it, too. Its nodes end when nobody does any more.
-    m_session.opening({}, tr("Shutting down the lesson's cluster"));
+    m_session.opening({}, tr("Shutting down the lesson’s cluster"));
     destroy();
 }
 

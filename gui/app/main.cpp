@@ -86,7 +86,7 @@ int main(int argc, char** argv) {
             stderr, "raftarium: %s\n",
             qPrintable(QCoreApplication::translate(
                 "Main",
-                "No display is available. To run a cluster without one, use: raftariumctl cluster start demo")));
+                "No display is available. To run a cluster without a window, use: raftariumctl cluster start demo")));
         return 1;
     }
     gui::checkRenderer();

@@ -54,7 +54,7 @@ const QStringList& tabNames() {
 
 base::Result<Options> parseOptions(const QStringList& arguments) {
     QCommandLineParser parser;
-    parser.setApplicationDescription(say(QT_TRANSLATE_NOOP("Options", "Watch a real Raft cluster at work.")));
+    parser.setApplicationDescription(say(QT_TRANSLATE_NOOP("Options", "Watch a real Raft cluster in action.")));
     for (const KnownOption& known : knownOptions()) {
         QStringList names{QLatin1String(known.name)};
         if (names.first() == QLatin1String("help")) names.prepend(QStringLiteral("h"));
@@ -62,7 +62,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
         parser.addOption({names, say(known.text), QLatin1String(known.value)});
     }
     parser.addPositionalArgument(QStringLiteral("recording"),
-                                 say(QT_TRANSLATE_NOOP("Options", "A recording to replay, as with --replay.")),
+                                 say(QT_TRANSLATE_NOOP("Options", "Recording to replay (same as --replay).")),
                                  QStringLiteral("[recording]"));
 
     Options options;
@@ -126,7 +126,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
             return wrong("nodes", value, RAFTARIUM_TEXT("Options", "a number from 1 to 9"));
     }
     if (const QString value = parser.value(QStringLiteral("step")); !value.isEmpty()) {
-        const auto step = numberIn("step", value, 1, 999, RAFTARIUM_TEXT("Options", "a number, 1 or higher"));
+        const auto step = numberIn("step", value, 1, 999, RAFTARIUM_TEXT("Options", "a number of 1 or more"));
         if (!step.ok()) return step.error();
         options.lessonStep = static_cast<int>(*step);
     }
@@ -146,15 +146,15 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
         if (tab < 0 || tabs.size() > 2 || tab == options.tab)
             return wrong("tab", parser.value(QStringLiteral("tab")),
                          RAFTARIUM_TEXT("Options",
-                                        "one or two of node, log, keys, watches, leases, wal, storage, "
-                                        "members, security, console and rules"));
+                                        "one or two of these tabs: node, log, keys, watches, leases, wal, storage, "
+                                        "members, security, console, rules"));
         (options.tab < 0 ? options.tab : options.tabBeside) = tab;
     }
     options.inspect = parser.isSet(QStringLiteral("inspect")) || options.tabBeside >= 0;
     options.select = parser.value(QStringLiteral("select"));
     if (const QString value = parser.value(QStringLiteral("seek")); !value.isEmpty()) {
         const auto seconds =
-            numberIn("seek", value, 0, 1e6, RAFTARIUM_TEXT("Options", "a number of seconds, 0 or more"));
+            numberIn("seek", value, 0, 1e6, RAFTARIUM_TEXT("Options", "a non-negative number of seconds"));
         if (!seconds.ok()) return seconds.error();
         options.seek = *seconds;
     }

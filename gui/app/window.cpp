@@ -137,7 +137,8 @@ base::Status MainWindow::save(const QString& path) const {
     if (!image.save(path))
         return base::sayError(
             base::Errc::ioError,
-            {RAFTARIUM_TEXT("Window", "Cannot write {0}. Check that the folder exists and the name ends in .png."),
+            {RAFTARIUM_TEXT("Window",
+                            "Cannot write {0}. Check that the folder exists and that the file name ends in .png."),
              {path.toStdString()}});
     return {};
 }

@@ -41,11 +41,11 @@ Dialog {
          : kind === ExportDialog.Drawing ? qsTr("Save as a vector image")
          : kind === ExportDialog.Film ? qsTr("Export video")
          : kind === ExportDialog.Handout ? qsTr("Export handout") : qsTr("Save recording")
-    body: kind === ExportDialog.Drawing ? qsTr("An SVG file stays sharp at any size, and its text can be edited.")
+    body: kind === ExportDialog.Drawing ? qsTr("An SVG image stays sharp at any size, and you can edit its text.")
         : kind === ExportDialog.Film ? (exporter.canFilm ? qsTr("The video starts at the playhead. Use .mp4 or .webm for a video, .webp for an animation that plays in browsers and slides, or no extension for a folder of images.")
                                                          : qsTr("The video starts at the playhead. Use .webp for an animation that plays in browsers and slides, or no extension for a folder of images. Install ffmpeg to export .mp4."))
-        : kind === ExportDialog.Handout ? qsTr("Creates a folder with a page that replays the session in any browser, captioned screenshots of the key moments, the answers, and the recording.")
-        : kind === ExportDialog.Recording ? qsTr("Saves everything that happened in this session. Open it again with --replay.") : ""
+        : kind === ExportDialog.Handout ? qsTr("Creates a folder containing a web page that replays the session, captioned screenshots of the key moments, the answers, and the recording.")
+        : kind === ExportDialog.Recording ? qsTr("Saves everything that happened in this session. You can open the recording later with --replay.") : ""
     yes: qsTr("Save")
     ready: path.text.length > 0 && (kind !== ExportDialog.Film || Number(seconds.text) > 0)
     onAccepted: {
@@ -142,7 +142,7 @@ Dialog {
         visible: root.ofHistory
         width: parent.width
         text: values.checked ? qsTr("Anyone who has the file can read the values in the store.")
-                             : qsTr("The file contains keys and sizes, but no values.")
+                             : qsTr("The file contains key names and value sizes, but not the values themselves.")
         quiet: true
         wrapMode: Text.Wrap
         elide: Text.ElideNone

@@ -113,11 +113,12 @@ base::Result<std::unique_ptr<FilmWriter>> FilmWriter::create(const QString& path
     }
     if (ending == QLatin1String("webp")) return createMovingPicture(path, framesPerSecond);
     if (!canFilm())
-        return base::sayError(base::Errc::notFound,
-                              {RAFTARIUM_TEXT("Export",
-                                              "This video format needs ffmpeg, which is not installed. Use a name "
-                                              "ending in .webp for an animation that plays in browsers and slides."),
-                               {}});
+        return base::sayError(
+            base::Errc::notFound,
+            {RAFTARIUM_TEXT("Export",
+                            "This video format requires ffmpeg, which is not installed. Use a file name ending in "
+                            ".webp to export an animation that plays in browsers and slides."),
+             {}});
     return std::unique_ptr<FilmWriter>(std::make_unique<Film>(path, framesPerSecond));
 }
 

@@ -86,7 +86,7 @@ void Handout::make(QQuickItem* picture, const QString& folder, bool withValues, 
     if (QDir(m_folder).exists() && !QDir(m_folder).isEmpty())
         return end(base::sayError(
             base::Errc::exists,
-            {RAFTARIUM_TEXT("Export", "{0} is not empty. Choose another name."), {m_folder.toStdString()}}));
+            {RAFTARIUM_TEXT("Export", "The folder {0} is not empty. Choose another name."), {m_folder.toStdString()}}));
     if (!QDir().mkpath(m_folder)) return end(cannotWrite(m_folder));
     if (!answers.isEmpty())
         if (auto written = write(tr("answers") + QStringLiteral(".txt"), answers.toUtf8()); !written)

@@ -83,7 +83,7 @@ Column {
             anchors { fill: parent; margins: Theme.gap }
             visible: list.count === 0 && paths.known
             text: paths.kind === PathKind.Missing ? qsTr("There is no such file or folder.")
-                : paths.others > 0 ? qsTr("Nothing here can be opened.") : qsTr("This folder is empty.")
+                : paths.others > 0 ? qsTr("This folder contains nothing that Raftarium can open.") : qsTr("This folder is empty.")
             quiet: true
             wrapMode: Text.Wrap
             verticalAlignment: Text.AlignTop

@@ -62,7 +62,7 @@ T.Popup {
         visible: Boolean(lesson)
         text: lesson ? qsTr("Lesson %1: %2").arg(lesson.label).arg(lesson.title) : ""
         isData: true
-        hint: qsTr("Open the lesson that demonstrates this")
+        hint: qsTr("Open the lesson that demonstrates this concept")
         onClicked: { root.close(); root.lessonAsked(lesson.name) }
     }
 

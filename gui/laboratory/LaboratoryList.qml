@@ -37,7 +37,7 @@ T.Popup {
             id: note
             anchors { top: title.bottom; topMargin: Theme.gapSmall }
             width: parent.width
-            text: qsTr("Why does Raft need each rule? Turn one off and step through what happens on real processes. Your own cluster is restored afterward.")
+            text: qsTr("Why does Raft need each of its rules? Turn one off and step through the consequences on real processes. Your own cluster is restored afterward.")
             quiet: true
             wrapMode: Text.Wrap
             elide: Text.ElideNone
@@ -82,7 +82,7 @@ T.Popup {
             TextLabel { width: parent.width; text: choice.row.title; font.weight: Font.DemiBold }
             TextLabel {
                 width: parent.width
-                text: choice.row.safe ? qsTr("Without: %1. No data is lost, but the cluster loses time.").arg(choice.row.rule) : qsTr("Without: %1").arg(choice.row.rule)
+                text: choice.row.safe ? qsTr("Disabled rule: %1. No data is lost, but the cluster wastes time.").arg(choice.row.rule) : qsTr("Disabled rule: %1").arg(choice.row.rule)
                 quiet: true
             }
             TextLabel { width: parent.width; visible: text.length > 0; text: choice.row.about; wrapMode: Text.Wrap; elide: Text.ElideNone }

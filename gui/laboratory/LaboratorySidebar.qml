@@ -82,7 +82,7 @@ Flickable {
                             visible: fact.modelData.step > 0
                             width: visible ? implicitWidth : 0
                             text: qsTr("step %1").arg(fact.modelData.step)
-                            hint: qsTr("Show the cluster after this step")
+                            hint: qsTr("Show the cluster’s state after this step")
                             onClicked: root.laboratory.show(fact.modelData.step)
                         }
                     }
@@ -103,7 +103,7 @@ Flickable {
                 spacing: root.between
                 Paragraph {
                     width: book.width
-                    text: root.spoke ? qsTr("Disabled: %1 at step %2").arg(root.laboratory.objection.member).arg(root.laboratory.objection.step) : qsTr("This rule is disabled")
+                    text: root.spoke ? qsTr("%1 skipped this rule at step %2").arg(root.laboratory.objection.member).arg(root.laboratory.objection.step) : qsTr("This rule is disabled")
                     color: Theme.color.danger
                 }
                 Paragraph {
@@ -115,8 +115,8 @@ Flickable {
                     font.strikeout: true
                 }
                 Paragraph { width: book.width; visible: text.length > 0; text: root.spoke ? root.laboratory.objection.values : root.laboratory.without }
-                Paragraph { objectName: "laboratoryObjection"; width: book.width; visible: root.spoke; text: qsTr("With the rule: “%1”").arg(root.laboratory.objection.says) }
-                Paragraph { width: book.width; visible: root.spoke; text: qsTr("Instead: %1").arg(root.laboratory.objection.done); color: Theme.color.danger; font.weight: Font.DemiBold }
+                Paragraph { objectName: "laboratoryObjection"; width: book.width; visible: root.spoke; text: qsTr("The rule would say: “%1”").arg(root.laboratory.objection.says) }
+                Paragraph { width: book.width; visible: root.spoke; text: qsTr("What happened instead: %1").arg(root.laboratory.objection.done); color: Theme.color.danger; font.weight: Font.DemiBold }
             }
         }
     }

@@ -59,8 +59,8 @@ const laboratory::StepReport* Laboratory::shownReport() const {
 QString Laboratory::sentence() const {
     if (m_status == Failed) return m_error;
     if (m_status == Preparing)
-        return m_ruleEnabled ? tr("Starting new processes with the rule enabled.")
-                             : tr("Starting the processes with one rule disabled.");
+        return m_ruleEnabled ? tr("Starting new nodes with the rule enabled.")
+                             : tr("Starting the nodes with one rule disabled.");
     // Describe the running step before it is animated.
     if (m_status == Moving) {
         const schedule::Step& coming = m_schedule.steps[reports().size()];
@@ -69,8 +69,8 @@ QString Laboratory::sentence() const {
     }
     const laboratory::StepReport* report = shownReport();
     if (!report)
-        return m_ruleEnabled ? tr("The rule is enabled again. The same steps now run on new processes.")
-                             : tr("These nodes are missing a rule. %1").arg(without());
+        return m_ruleEnabled ? tr("The rule is enabled again. The same steps will now run on new nodes.")
+                             : tr("One rule is disabled on these nodes. %1").arg(without());
     const schedule::Words& ending = m_ruleEnabled ? m_schedule.with : m_schedule.about;
     const bool asWritten = report->broken.has_value() == (!m_ruleEnabled && m_schedule.breaks.has_value());
     if (report->step + 1 == m_schedule.steps.size() && asWritten && !ending.empty()) return inLanguage(ending);

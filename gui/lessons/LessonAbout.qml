@@ -57,7 +57,7 @@ Rectangle {
             objectName: "lessonGoOn"
             visible: (root.lesson.leftAt ?? 0) > 1
             text: qsTr("Resume at step %1").arg(root.lesson.leftAt ?? 0)
-            hint: qsTr("Replay the lesson up to that step, keeping your answers")
+            hint: qsTr("Replay the lesson up to the step where you left off, keeping your answers")
             onClicked: root.begun(root.lesson.leftAt)
         }
         PushButton { objectName: "lessonBegin"; text: qsTr("Start"); primary: true; onClicked: root.begun(1) }

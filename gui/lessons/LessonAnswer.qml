@@ -25,7 +25,7 @@ Row {
             width: parent.width
             text: root.mark.right ? root.mark.answer
                 : root.mark.chosen.length > 0 ? qsTr("You chose %1. The answer is %2: %3").arg(root.mark.chosen).arg(root.mark.actual).arg(root.mark.answer)
-                : qsTr("No prediction. The answer is %1: %2").arg(root.mark.actual).arg(root.mark.answer)
+                : qsTr("You made no prediction. The answer is %1: %2").arg(root.mark.actual).arg(root.mark.answer)
             quiet: true
             font.pixelSize: Theme.smallSize
             wrapMode: Text.Wrap

@@ -110,7 +110,7 @@ CaptionFrame {
         PushButton {
             visible: root.standing === LessonPlayer.Failed
             text: qsTr("Reset this step")
-            hint: qsTr("Start a new cluster and replay it up to this step")
+            hint: qsTr("Start a new cluster and replay the lesson up to this step")
             onClicked: root.lessons.restore()
         }
         PushButton {
@@ -125,7 +125,7 @@ CaptionFrame {
             visible: root.asking && root.standing === LessonPlayer.Asking
             text: qsTr("Count hands")
             checked: choices.counting
-            hint: qsTr("Vote, discuss, then vote again, and enter the number of hands raised")
+            hint: qsTr("Have the class vote, discuss and vote again, and enter the number of raised hands each time")
             onClicked: choices.counting = !choices.counting
         }
     }

@@ -31,7 +31,7 @@ Card {
             width: room.width
             spacing: Theme.gap
             TextLabel { objectName: "lessonEnd"; width: parent.width; text: qsTr("%1 of %2 correct").arg(root.correct).arg(root.marks.length); font.pixelSize: Theme.headingSize; font.weight: Font.DemiBold }
-            TextLabel { width: parent.width; text: root.correct < root.marks.length ? qsTr("The ones you missed are worth a second look. Press ← to go back to them.") : qsTr("You predicted every outcome."); quiet: true; wrapMode: Text.Wrap; elide: Text.ElideNone }
+            TextLabel { width: parent.width; text: root.correct < root.marks.length ? qsTr("The questions you missed are worth a second look. Press ← to go back to them.") : qsTr("You predicted every outcome correctly."); quiet: true; wrapMode: Text.Wrap; elide: Text.ElideNone }
             Repeater {
                 model: root.marks.filter(mark => !mark.review)
                 LessonAnswer { required property var modelData; width: page.width; mark: modelData }

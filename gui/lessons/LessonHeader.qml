@@ -40,7 +40,7 @@ Item {
             objectName: "lessonStanding"
             width: Math.max(0, Math.min(implicitWidth, root.width - x))
             visible: text.length > 0 && root.width > 420 * Theme.u
-            text: root.standing === LessonPlayer.Returning ? qsTr("Replaying the cluster up to this step…")
+            text: root.standing === LessonPlayer.Returning ? qsTr("Replaying the lesson up to this step…")
                 : root.standing === LessonPlayer.Working ? (root.lessons.lasting ? qsTr("Waiting for the cluster…") : "")
                 : root.standing === LessonPlayer.Doing ? qsTr("Your turn")
                 : root.standing === LessonPlayer.Earlier ? qsTr("Viewing the past")

@@ -55,7 +55,7 @@ T.Popup {
             id: note
             anchors { top: title.bottom; topMargin: Theme.gapSmall }
             width: parent.width
-            text: qsTr("Each lesson runs on its own real processes. Your cluster is restored afterward.")
+            text: qsTr("Each lesson runs a separate cluster of real processes. Your own cluster is restored afterward.")
             quiet: true
         }
         ListView {

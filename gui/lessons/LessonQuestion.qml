@@ -83,7 +83,7 @@ Card {
             objectName: "lessonCount"
             text: qsTr("Count hands")
             checked: choices.counting
-            hint: qsTr("Vote, discuss, then vote again, and enter the number of hands raised")
+            hint: qsTr("Have the class vote, discuss and vote again, and enter the number of raised hands each time")
             onClicked: choices.counting = !choices.counting
         }
         PushButton { objectName: "lessonReveal"; text: qsTr("Reveal"); primary: true; hint: qsTr("→ or Page Down"); onClicked: root.lessons.reveal() }

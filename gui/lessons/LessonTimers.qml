@@ -60,7 +60,7 @@ Card {
         TextLabel { objectName: "lessonTimersLead"; width: page.width; text: race.lead; font.pixelSize: Theme.titleSize; wrapMode: Text.Wrap }
         TextLabel {
             width: page.width
-            text: qsTr("If the gap were shorter than the network delay, the vote could split. At classroom pace, the timeouts are spread further apart than that.")
+            text: qsTr("If the gap between timeouts were shorter than the network delay, the vote could split. At classroom pace, the timeouts are staggered by more than that delay.")
             quiet: true
             wrapMode: Text.Wrap
         }

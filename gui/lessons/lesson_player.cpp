@@ -280,7 +280,7 @@ QString LessonPlayer::whyNoAction() const {
     if (m_hurryTo > 0) return tr("The lesson is still replaying up to the step where you left off.");
     if (!m_run->lesson().played.empty()) return tr("Nodes cannot be controlled while a schedule is playing.");
     if (m_run->phase() == Phase::asking)
-        return tr("Answer the question first. You can control the cluster after the reveal.");
+        return tr("Answer the question first. You can control the cluster once the answer is revealed.");
     return {};
 }
 

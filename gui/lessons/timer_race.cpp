@@ -53,7 +53,7 @@ void TimerRace::look(Session* session) {
 QString TimerRace::lead() const {
     const std::vector<TimerRow>& rows = m_rows.rows();
     if (rows.size() < 2) return {};
-    return tr("%1 was %2 s ahead of %3.")
+    return tr("%1 timed out %2 s before %3 would have.")
         .arg(rows[0].name, QString::number(rows[1].timeoutS - rows[0].timeoutS, 'f', 1), rows[1].name);
 }
 

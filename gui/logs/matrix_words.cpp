@@ -118,7 +118,7 @@ void Writer::member(std::size_t place) {
     name.align = Qt::AlignHCenter;
     name.strong = true;
     name.spoken =
-        row.node ? MatrixItem::tr("%1: %2, %3, log up to %4, committed up to %5")
+        row.node ? MatrixItem::tr("%1: %2, %3, last index %4, commit index %5")
                        .arg(row.name, role, state, number(row.node->log.lastIndex), number(row.node->log.commitIndex))
                  : MatrixItem::tr("%1: %2").arg(row.name, state);
     if (!layout.rolesShown) return;

@@ -125,7 +125,7 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
             return tr("The selected revision");
         case WatchEvent: {
             const auto& place = std::get<observe::WatchEventRef>(subject);
-            return tr("%1 sent revision %2 to watch %3 of stream %4")
+            return tr("%1 sent revision %2 to watch %3 on stream %4")
                 .arg(m_roster.nameOf(place.node))
                 .arg(place.revision.main)
                 .arg(place.watcher)
@@ -138,12 +138,12 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
 QString CrossLinks::whyNone(Chip chip) {
     if (!m_write) {
         const bool message = std::holds_alternative<telemetry::MessageKey>(m_selection.subject());
-        return message ? tr("This message is not part of a write.") : tr("The events at that time were not recorded.");
+        return message ? tr("This message is not part of a write.") : tr("No events were recorded at that time.");
     }
     const bool applied = m_write->at(observe::PutStep::applied) != nullptr;
     switch (chip) {
         case Message:
-            return m_roster.nodes().size() == 1 ? tr("No message was needed because the cluster has one member.")
+            return m_roster.nodes().size() == 1 ? tr("No message was needed because the cluster has only one member.")
                                                 : tr("No message carrying this entry was recorded.");
         case Record:
             return tr("No node has this entry on disk yet.");

@@ -64,7 +64,7 @@ void Explanation::go(int step) {
 
 QString Explanation::answer() const {
     if (!m_open) return {};
-    if (m_why.answer.pattern.source[0] == '\0') return tr("Nothing about this was recorded.");
+    if (m_why.answer.pattern.source[0] == '\0') return tr("Nothing was recorded about this item.");
     return say(m_why.answer);
 }
 

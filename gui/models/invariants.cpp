@@ -104,8 +104,8 @@ QVariant Invariants::data(const QModelIndex& index, int role) const {
         case Property::stateMachineSafety:
             return text(tr("State machine safety"), tr("All nodes apply the same entry at each index."));
         case Property::linearizability:
-            return text(tr("Linearizability"), tr("To clients, the cluster behaves like a single store: each response "
-                                                  "reflects all earlier responses."));
+            return text(tr("Linearizability"), tr("To clients, the cluster behaves like a single store: each request "
+                                                  "sees the effects of all requests that completed before it began."));
     }
     return {};
 }

@@ -55,12 +55,12 @@ Item {
         PushButton {
             visible: root.width > 640 * Theme.u
             text: qsTr("Fit")
-            hint: qsTr("Fit the selected write or the latest activity (scroll to zoom, drag to pan)")
+            hint: qsTr("Zoom to fit the selected write or the latest activity (scroll to zoom, drag to pan)")
             onClicked: picture.fit()
         }
         PushButton {
             text: root.comparing ? qsTr("End comparison") : qsTr("Compare")
-            hint: qsTr("Pin this diagram and show the next selection beside it")
+            hint: qsTr("Pin this diagram to compare it with the next item you select")
             enabled: root.comparing || picture.summary.length > 0
             checked: root.comparing
             onClicked: root.compare()

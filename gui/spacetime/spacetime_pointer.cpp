@@ -128,7 +128,7 @@ QString SpaceTimeItem::textAt(qreal x, qreal y) const {
         if (flight.end == observe::FlightEnd::dropped)
             return tr("%1  %2 from %3 to %4, lost").arg(clock, name, from, to);
         if (flight.end != observe::FlightEnd::received) return tr("%1  %2 from %3 to %4").arg(clock, name, from, to);
-        return tr("%1  %2 from %3 to %4, %5 in flight")
+        return tr("%1  %2 from %3 to %4, delivered in %5")
             .arg(clock, name, from, to, durationText(flight.endNs - flight.sentNs));
     }
     return clock;

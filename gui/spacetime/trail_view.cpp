@@ -95,28 +95,29 @@ QString TrailView::nameOfStep(int row) const {
 QString TrailView::textOf(const TrailInstant* instant, int row) const {
     if (instant) return m_election ? electionText(*instant) : writeText(*instant);
     const bool unseen = m_write && row == static_cast<int>(PutStep::eventSeen);
-    return unseen ? tr("no watcher has seen it") : tr("unknown");
+    return unseen ? tr("no watcher has received the event") : tr("unknown");
 }
 
 QString TrailView::writeText(const TrailInstant& instant) const {
     const QString node = nameOf(instant.node);
     switch (static_cast<PutStep>(instant.step)) {
         case PutStep::received:
-            return tr("%1 receives it from the client").arg(node);
+            return tr("%1 receives the request from the client").arg(node);
         case PutStep::proposed:
             return tr("entry %1 is appended to %2’s log").arg(m_write->index).arg(node);
         case PutStep::onDisk:
-            return tr("%1 has written it to disk").arg(node);
+            return tr("%1 has written the entry to disk").arg(node);
         case PutStep::committed: {
             QStringList stored;
             for (const observe::NodeId id : m_write->stored) stored.append(nameOf(id));
-            return tr("on the disks of %1").arg(stored.join(QStringLiteral(", ")));
+            return tr("the entry is on disk on %1").arg(stored.join(QStringLiteral(", ")));
         }
         case PutStep::applied:
-            return m_write->answeredNs != 0 ? tr("applied to the store, and the client gets its response")
-                                            : tr("applied to the store");
+            return m_write->answeredNs != 0
+                       ? tr("the entry is applied to the store, and the client receives a response")
+                       : tr("the entry is applied to the store");
         case PutStep::eventSeen:
-            return tr("%1 sends it to a watcher").arg(node);
+            return tr("%1 sends the event to a watcher").arg(node);
     }
     return {};
 }
@@ -127,15 +128,15 @@ QString TrailView::electionText(const TrailInstant& instant) const {
         case ElectionStep::lastSign:
             return tr("%1 hears from its leader for the last time").arg(node);
         case ElectionStep::campaign:
-            return tr("its election timeout elapses");
+            return tr("the node’s election timeout elapses");
         case ElectionStep::firstVote:
             return tr("the first vote is granted");
         case ElectionStep::won:
             return tr("%1 has a majority of the votes").arg(node);
         case ElectionStep::followed:
-            return tr("%1 is the last to learn of it").arg(node);
+            return tr("%1 is the last node to learn about the new leader").arg(node);
         case ElectionStep::firstCommit:
-            return tr("client requests can complete again");
+            return tr("the cluster can serve client requests again");
     }
     return {};
 }
@@ -185,7 +186,7 @@ QString TrailView::whole() const { return durationText(wholeNs()); }
 QString TrailView::way() const {
     if (!m_write || !m_write->decisive) return {};
     const observe::PutTrail::Way& way = *m_write->decisive;
-    return tr("%1 completed the majority: %2 to send, %3 to fsync, %4 to respond")
+    return tr("%1’s acknowledgment completed the majority (send: %2, fsync: %3, response: %4)")
         .arg(nameOf(way.node), durationText(way.outNs), durationText(way.diskNs), durationText(way.backNs));
 }
 

@@ -121,12 +121,12 @@ Rectangle {
         spacing: Theme.gap
         StageSwitch {
             text: [qsTr("Messages: focus"), qsTr("Messages: dimmed"), qsTr("Messages: all")][stage.messageFocus]
-            hint: qsTr("Focus: only votes, entries and rejections. Dimmed: other messages are faded. All: every message is shown. (G)")
+            hint: qsTr("Focus shows only votes, entries and rejections. Dimmed also shows the other messages, faded. All shows every message in full. (G)")
             onClicked: stage.messageFocus = (stage.messageFocus + 1) % 3
         }
         StageSwitch {
             text: root.valuesShown ? qsTr("Cells: values") : qsTr("Cells: terms")
-            hint: qsTr("Values: cells, nodes and messages show what clients wrote. Terms: each entry’s cell shows its term.")
+            hint: qsTr("“Values” labels cells, nodes and messages with the data that clients wrote. “Terms” labels each cell with its entry’s term.")
             onClicked: root.valuesAsked(!root.valuesShown)
         }
     }

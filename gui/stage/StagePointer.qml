@@ -76,7 +76,7 @@ MouseArea {
             if (groups.length > 1)
                 session.actions.partition(groups)
             else
-                session.actions.say(qsTr("All nodes are on the same side of that line. Draw it between them."), "", false)
+                session.actions.say(qsTr("All nodes are on the same side of that line. Draw the line between nodes."), "", false)
         } else {
             click(mouse.x, mouse.y)
         }

@@ -108,18 +108,20 @@ QString messageTitle(MessageKind kind) {
 }
 
 QString endText(const Flight& flight, const QString& receiver) {
-    if (flight.held) return QCoreApplication::translate("Message", "Held until you release it.");
+    if (flight.held) return QCoreApplication::translate("Message", "This message is held until you release it.");
     switch (flight.end) {
         case FlightEnd::received:
             if (flight.untold == observe::UntoldEnd::arrival)
-                return QCoreApplication::translate("Message", "%1 does not report when it received it.").arg(receiver);
+                return QCoreApplication::translate("Message", "%1 does not report when the message arrived.")
+                    .arg(receiver);
             if (flight.untold == observe::UntoldEnd::sending)
                 return QCoreApplication::translate("Message",
-                                                   "%1 received it. The sender does not report when it was sent.")
+                                                   "%1 received the message. The sender does not report the send time.")
                     .arg(receiver);
-            return flight.duplicated ? QCoreApplication::translate("Message", "%1 received it twice.").arg(receiver)
-                                     : QCoreApplication::translate("Message", "%1 received it after %2.")
-                                           .arg(receiver, durationText(flight.endNs - flight.sentNs));
+            return flight.duplicated
+                       ? QCoreApplication::translate("Message", "%1 received the message twice.").arg(receiver)
+                       : QCoreApplication::translate("Message", "%1 received the message after %2.")
+                             .arg(receiver, durationText(flight.endNs - flight.sentNs));
         case FlightEnd::flying:
             return QCoreApplication::translate("Message", "In flight.");
         case FlightEnd::unknown:
@@ -129,17 +131,17 @@ QString endText(const Flight& flight, const QString& receiver) {
     }
     switch (flight.dropReason) {
         case DropReason::linkCut:
-            return QCoreApplication::translate("Message", "Lost: the link is cut.");
+            return QCoreApplication::translate("Message", "Lost because the link is cut.");
         case DropReason::loss:
-            return QCoreApplication::translate("Message", "Lost: the link drops messages.");
+            return QCoreApplication::translate("Message", "Lost because the link is dropping messages.");
         case DropReason::unreachable:
-            return QCoreApplication::translate("Message", "Lost: %1 is unreachable.").arg(receiver);
+            return QCoreApplication::translate("Message", "Lost because %1 is unreachable.").arg(receiver);
         case DropReason::queueFull:
-            return QCoreApplication::translate("Message", "Lost: the queue was full.");
+            return QCoreApplication::translate("Message", "Lost because the queue was full.");
         case DropReason::byHand:
             return QCoreApplication::translate("Message", "Dropped manually.");
         case DropReason::stepRefused:
-            return QCoreApplication::translate("Message", "%1 rejected it.").arg(receiver);
+            return QCoreApplication::translate("Message", "%1 rejected the message.").arg(receiver);
         case DropReason::unknown:
             break;
     }

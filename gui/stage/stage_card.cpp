@@ -60,21 +60,22 @@ QStringList insideLines(const observe::Message& message) {
     QStringList lines{text(QT_TRANSLATE_NOOP("StageCard", "Term %1, %2 bytes")).arg(message.term).arg(message.bytes)};
     using Kind = observe::MessageKind;
     if (message.kind == Kind::append) {
-        lines
-            << text(QT_TRANSLATE_NOOP("StageCard", "After index %1 (term %2)")).arg(message.index).arg(message.logTerm)
-            << text(QT_TRANSLATE_NOOP("StageCard", "Committed up to %1")).arg(message.commit);
+        lines << text(QT_TRANSLATE_NOOP("StageCard", "Previous entry: index %1 (term %2)"))
+                     .arg(message.index)
+                     .arg(message.logTerm)
+              << text(QT_TRANSLATE_NOOP("StageCard", "Committed up to index %1")).arg(message.commit);
     } else if (message.kind == Kind::voteRequest || message.kind == Kind::preVoteRequest) {
         lines << text(QT_TRANSLATE_NOOP("StageCard", "Log ends at index %1 (term %2)"))
                      .arg(message.index)
                      .arg(message.logTerm);
     } else if (message.kind == Kind::appendAck) {
-        lines << text(QT_TRANSLATE_NOOP("StageCard", "Matches up to index %1")).arg(message.index);
+        lines << text(QT_TRANSLATE_NOOP("StageCard", "Log matches up to index %1")).arg(message.index);
     } else if (message.kind == Kind::appendReject) {
         lines << text(QT_TRANSLATE_NOOP("StageCard", "Rejected index %1; retry from %2"))
                      .arg(message.index)
                      .arg(message.rejectHint);
     } else if (message.commit > 0) {
-        lines << text(QT_TRANSLATE_NOOP("StageCard", "Committed up to %1")).arg(message.commit);
+        lines << text(QT_TRANSLATE_NOOP("StageCard", "Committed up to index %1")).arg(message.commit);
     }
     return lines;
 }
@@ -118,12 +119,12 @@ QVariantMap StageCard::ofEntry(const StageFrame& frame, const observe::EntryRef&
         if (node->log.commitIndex >= ref.index) committed.append(member.name);
     }
     const bool known = !what.isEmpty();
-    QStringList lines{known ? what : text(QT_TRANSLATE_NOOP("StageCard", "Written before telemetry began"))};
+    QStringList lines{known ? what : text(QT_TRANSLATE_NOOP("StageCard", "Written before recording started"))};
     const auto add = [&lines](const char* pattern, const QStringList& names) {
         if (!names.isEmpty()) lines.append(text(pattern).arg(names.join(QLatin1Char(' '))));
     };
     add(QT_TRANSLATE_NOOP("StageCard", "On disk: %1"), disk);
-    add(QT_TRANSLATE_NOOP("StageCard", "Known to be committed: %1"), committed);
+    add(QT_TRANSLATE_NOOP("StageCard", "Known to be committed on: %1"), committed);
     add(QT_TRANSLATE_NOOP("StageCard", "Missing on: %1"), without);
     return {{QStringLiteral("heading"),
              text(QT_TRANSLATE_NOOP("StageCard", "Entry %1 of term %2")).arg(ref.index).arg(ref.term)},

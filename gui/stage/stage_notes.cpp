@@ -62,7 +62,7 @@ std::vector<StageNotes::Note> StageNotes::collect(const StageFrame& frame,
         }
         notes.push_back(
             {QCoreApplication::translate("StageNotes", "Partition: %1").arg(sides.join(QStringLiteral(" ┃ "))),
-             frame.canAct ? QCoreApplication::translate("StageNotes", "Drag it away to heal") : QString(),
+             frame.canAct ? QCoreApplication::translate("StageNotes", "Drag the line away to heal") : QString(),
              frame.walls.front().front(), true});
     }
     std::size_t links = 0;

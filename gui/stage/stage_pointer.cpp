@@ -48,7 +48,7 @@ QVariantMap StageItem::cellAt(QPointF point) const {
             if (cell == m_frame.cells.end()) return {};
             if (cell->folded)
                 return {{QStringLiteral("kind"), QStringLiteral("cell")},
-                        {QStringLiteral("text"), tr("%n entries: internal entries and older writes", "",
+                        {QStringLiteral("text"), tr("%n internal entries and older writes", "",
                                                     static_cast<int>(cell->last - cell->first + 1))}};
             index = cell->last;
         }

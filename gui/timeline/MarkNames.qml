@@ -52,7 +52,7 @@ Item {
                 hoverEnabled: true
                 onClicked: flag.press()
             }
-            Hint { text: qsTr("Go to this bookmark. Click again to rename or remove it"); shown: area.containsMouse }
+            Hint { text: qsTr("Go to this bookmark. Click again to rename or remove it."); shown: area.containsMouse }
         }
     }
 }

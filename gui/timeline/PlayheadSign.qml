@@ -41,5 +41,5 @@ Rectangle {
         hoverEnabled: true
         onClicked: sign.tape.showPlayhead()
     }
-    Hint { text: qsTr("The playhead is here. Click to show it"); shown: area.containsMouse }
+    Hint { text: qsTr("The playhead is out of view. Click to scroll to it."); shown: area.containsMouse }
 }

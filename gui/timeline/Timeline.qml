@@ -47,8 +47,8 @@ Card {
         anchors { left: clock.right; leftMargin: Theme.gap; verticalCenter: play.verticalCenter }
         visible: !root.flat
         spacing: Theme.gapSmall
-        IconButton { text: "◂"; hint: qsTr("Previous event. Shift + ←: previous message"); onClicked: root.session.player.step(-1, false) }
-        IconButton { text: "▸"; hint: qsTr("Next event. Shift + →: next message"); onClicked: root.session.player.step(1, false) }
+        IconButton { text: "◂"; hint: qsTr("Previous event (Shift + ← for the previous message)"); onClicked: root.session.player.step(-1, false) }
+        IconButton { text: "▸"; hint: qsTr("Next event (Shift + → for the next message)"); onClicked: root.session.player.step(1, false) }
         SpeedDial { visible: root.free > 640 * Theme.u; session: root.session }
     }
     Row {
@@ -65,7 +65,7 @@ Card {
         }
         PushButton {
             text: qsTr("By index")
-            hint: qsTr("Give each committed entry the same width, however long it took")
+            hint: qsTr("Give each committed entry the same width, regardless of how long it took to commit")
             checkable: true
             checked: tape.axis === TimelineItem.Index
             onClicked: tape.axis = checked ? TimelineItem.Index : TimelineItem.Time

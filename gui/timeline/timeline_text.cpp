@@ -148,7 +148,7 @@ QString TimelineItem::memberText(const Roster::Lane& member, qreal x) const {
         if (ticks != m_session->timeline().ticks().end())
             for (const observe::Tick& tick : ticks->second)
                 if (tick.kind == observe::TickKind::lost && std::abs(xOf(tick.atNs) - x) < 3)
-                    return tr("%1: telemetry was lost here").arg(member.name);
+                    return tr("%1: some telemetry was lost at this point").arg(member.name);
         const auto lane = m_session->timeline().lanes().find(id);
         if (lane == m_session->timeline().lanes().end() || lane->second.empty()) continue;
         const auto span = firstVisible(lane->second, time);

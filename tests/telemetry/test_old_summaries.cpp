@@ -33,7 +33,7 @@ private slots:
                                                           {"txn 12 ops", Kind::txn},
                                                           {"compact 7", Kind::compact},
                                                           {"lease grant 60 s", Kind::leaseGrant},
-                                                          {"lease revoke ffffffffffffffff", Kind::leaseRevoke},
+                                                          {"lease revoke -1", Kind::leaseRevoke},
                                                           {"lease checkpoint 2", Kind::leaseCheckpoint},
                                                           {"alarm raise NOSPACE on 1a2b", Kind::alarmRaise},
                                                           {"alarm clear CORRUPT on 0", Kind::alarmClear},

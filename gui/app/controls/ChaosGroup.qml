@@ -47,7 +47,7 @@ ControlGroup {
     }
     TextLabel {
         width: parent.width
-        text: qsTr("The same seed repeats the same faults. Turning chaos off heals all faults.")
+        text: qsTr("The same seed produces the same sequence of faults. Turning chaos off heals all faults.")
         quiet: true
         wrapMode: Text.WordWrap
         elide: Text.ElideNone

@@ -26,7 +26,7 @@ ControlGroup {
         width: parent.width
         enabled: !root.session.actions.busy
         text: qsTr("Fork this cluster")
-        hint: qsTr("Copy the current data into a second cluster and open it next to this one")
+        hint: qsTr("Copy the current data into a second cluster and show both clusters side by side")
         onClicked: root.session.actions.fork()
     }
     Toggle {

@@ -32,7 +32,7 @@ ControlGroup {
         width: parent.width
         enabled: root.node.length > 0 && !root.faults.diskFails
         text: qsTr("Fail next fsync")
-        hint: qsTr("The node exits because it can no longer guarantee durability")
+        hint: qsTr("The node will exit because it can no longer guarantee durability")
         danger: true
         onClicked: root.faults.failDisk()
     }

@@ -87,7 +87,7 @@ ControlGroup {
         PushButton {
             width: (parent.width - parent.spacing) / 2
             text: root.faults.held < 0 ? qsTr("Hold (some)") : root.faults.held > 0 ? qsTr("Release") : qsTr("Hold")
-            hint: qsTr("Each message waits at its sender until you release it")
+            hint: qsTr("Hold each message at the sender until you release it")
             onClicked: root.faults.setHeld(root.faults.held <= 0)
         }
         PushButton {

@@ -25,7 +25,7 @@ Column {
 
     TextLabel {
         width: parent.width
-        text: qsTr("A non-voting learner joins the cluster and leaves when you close it. No keys are written unless you allow it.")
+        text: qsTr("Raftarium joins the cluster as a non-voting learner and removes the learner when you disconnect. No keys are written unless you allow writes.")
         quiet: true
         wrapMode: Text.Wrap
         elide: Text.ElideNone
@@ -75,7 +75,7 @@ Column {
         visible: root.more
         label: qsTr("Peer URL")
         option: "--peer-url"
-        Field { width: parent.width; text: root.form.peerUrl; placeholderText: qsTr("address members use to reach this machine"); onTextEdited: root.form.peerUrl = text; onAccepted: root.accepted() }
+        Field { width: parent.width; text: root.form.peerUrl; placeholderText: qsTr("address where members can reach this machine"); onTextEdited: root.form.peerUrl = text; onAccepted: root.accepted() }
     }
     FormRow {
         width: parent.width

@@ -144,7 +144,7 @@ T.Popup {
                     TextLabel {
                         id: about
                         width: parent.width
-                        text: qsTr("Open a recording, a WAL or data directory from Raftarium or etcd, a snapshot, or a cluster folder. You can also drop it on the window. The original is never modified.")
+                        text: qsTr("Open a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. You can also drag a file or folder onto the window. The original is never modified.")
                         quiet: true
                         wrapMode: Text.Wrap
                         elide: Text.ElideNone

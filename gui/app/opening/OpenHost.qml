@@ -28,7 +28,7 @@ Item {
         id: writing
         objectName: "writingDialog"
         title: qsTr("Allow writes to this remote cluster?")
-        body: qsTr("This cluster is open read-only. If you allow writes, your puts, deletes and compactions affect everyone who uses it. Writes stay enabled until you close the cluster or turn them off in the menu.")
+        body: qsTr("This cluster is open in read-only mode. If you allow writes, your puts, deletes and compactions will affect all of its users. Writes stay enabled until you turn them off in the menu or close the cluster.")
         yes: qsTr("Allow writes")
         danger: true
         onAccepted: remoteAccess.writes = true

@@ -42,7 +42,7 @@ Item {
     TextLabel {
         anchors { left: parent.left; right: parent.right }
         visible: list.count === 0
-        text: qsTr("No saved clusters yet. Every new cluster is saved until you delete it.")
+        text: qsTr("No saved clusters yet. New clusters are saved automatically and kept until you delete them.")
         quiet: true
         wrapMode: Text.Wrap
     }

@@ -28,7 +28,8 @@ QString JoinForm::validationError() const {
             return tr("The file %1 does not exist.").arg(pathOfTyped(file));
     if (m_certificate.trimmed().isEmpty() != m_key.trimmed().isEmpty())
         return tr("Provide both the certificate and its key.");
-    if (m_user.trimmed().isEmpty() && !m_password.isEmpty()) return tr("Enter a user name for this password.");
+    if (m_user.trimmed().isEmpty() && !m_password.isEmpty())
+        return tr("Enter the user name that goes with this password.");
     return {};
 }
 

@@ -73,7 +73,8 @@ QString NewClusterForm::validationError() const {
     if (chosen.name.empty()) return tr("Enter a name.");
     if (const base::Status name = control::checkClusterName(chosen.name); !name) return gui::say(name.error());
     if (QFileInfo::exists(QString::fromStdString(control::clusterDirectory(chosen.name))))
-        return tr("A cluster named %1 already exists. Choose another name, or open it under “Saved cluster”.")
+        return tr("A cluster named %1 already exists. Choose another name, or open the existing cluster under “Saved "
+                  "cluster”.")
             .arg(m_name.trimmed());
     const auto quota = parseSizeInput(m_quota);
     if (!quota) return tr("“%1” is not a valid size. Enter a size such as 64 MiB or 2 GiB.").arg(m_quota);

@@ -28,7 +28,8 @@ base::Result<std::string> copyOf(const QString& folder) {
     if (control::ClusterLock::holder(spec->directory).held)
         return base::sayError(
             base::Errc::unavailable,
-            {RAFTARIUM_TEXT("Opening", "The cluster in {0} is running. Stop it first so that it can be copied."),
+            {RAFTARIUM_TEXT("Opening",
+                            "The cluster in {0} cannot be copied while it is running. Stop the cluster first."),
              {spec->directory}});
     const auto name = freeClusterName(spec->name);
     if (!name) return name.error();
@@ -64,8 +65,8 @@ void Opening::checkHistoryStart() {
     m_toldOfBeginning = true;
     const QString why = history.fileStatus() ? QString() : say(history.fileStatus().error());
     m_parts.session.actions()->say(
-        why.isEmpty() ? tr("This session is too long to keep in full, so its beginning is no longer available.")
-                      : tr("The beginning is no longer available: %1").arg(why),
+        why.isEmpty() ? tr("This session is too long to keep in full, so the earliest events are no longer available.")
+                      : tr("The earliest events are no longer available: %1").arg(why),
         {}, true);
 }
 

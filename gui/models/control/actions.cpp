@@ -76,7 +76,7 @@ void Actions::setCluster(const QString& name, std::shared_ptr<control::Cluster> 
 
 void Actions::act(control::Action action, Done done) {
     if (!m_cluster) {
-        emit toast(tr("This is a recording: there is no cluster to act on."), {}, true);
+        emit toast(tr("This is a recording, so there is no cluster to control."), {}, true);
         return;
     }
     for (const auto& [owner, objects] : m_objections) {
@@ -151,7 +151,7 @@ void Actions::tell(const control::Action& action, const QString& command, const 
     const auto* deleted = std::get_if<control::DeleteKey>(&action);
     if (outcome->sentOnce > 0) {
         const int count = static_cast<int>(outcome->sentOnce);
-        emit toast(tr("%n messages were not duplicated, because duplicating a client's write would apply it twice.",
+        emit toast(tr("%n messages were not duplicated, because a duplicated client write would be applied twice.",
                       nullptr, count),
                    command, false);
         return;
@@ -173,14 +173,14 @@ QString Actions::keysText(const control::Action& action, const control::ActionOu
     const QString revision = QString::number(outcome.revision);
     if (const auto* back = std::get_if<control::PutBackKeys>(&action)) {
         if (count == 0) return tr("Nothing has changed since revision %1, so nothing was written.").arg(back->revision);
-        return tr("%n keys were restored to revision %1.", nullptr, count).arg(back->revision);
+        return tr("%n keys were restored to their state at revision %1.", nullptr, count).arg(back->revision);
     }
     if (std::holds_alternative<control::DeleteKeys>(action))
         return tr("%n keys were deleted at revision %1.", nullptr, count).arg(revision);
     if (std::holds_alternative<control::ImportKeys>(action)) {
         QStringList lines;
         if (count > 0 || outcome.keysSkipped == 0)
-            lines << tr("%n keys were written, up to revision %1.", nullptr, count).arg(revision);
+            lines << tr("%n keys were written. The last write was at revision %1.", nullptr, count).arg(revision);
         if (outcome.keysSkipped > 0) lines << gui::say(control::keysSkippedText(outcome.keysSkipped));
         if (outcome.leasesLost > 0) lines << gui::say(control::leasesLostText(outcome.leasesLost));
         return lines.join(u'\n');

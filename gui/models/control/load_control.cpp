@@ -54,7 +54,7 @@ QString LoadControl::line() const {
 void LoadControl::start() {
     if (m_load || !m_api.reachable()) return;
     if (m_cluster.isEmpty()) {
-        m_problem = tr("This remote cluster is open read-only.");
+        m_problem = tr("This remote cluster is open in read-only mode.");
         emit changed();
         return;
     }

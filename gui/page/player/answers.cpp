@@ -67,16 +67,17 @@ std::vector<Stage> stagesOf(const observe::PutTrail& trail, const observe::Clust
             stages.push_back({instant->atNs(), {text, {name(instant->node), trail.index}}});
     };
     add(PutStep::received, RAFTARIUM_TEXT("Page", "a client sends a request to {0}"));
-    add(PutStep::proposed, RAFTARIUM_TEXT("Page", "{0} appends it to its log as entry {1}"));
-    add(PutStep::onDisk, RAFTARIUM_TEXT("Page", "it is on {0}’s disk"));
+    add(PutStep::proposed, RAFTARIUM_TEXT("Page", "{0} appends the request to its log as entry {1}"));
+    add(PutStep::onDisk, RAFTARIUM_TEXT("Page", "the entry is written to {0}’s disk"));
     for (const observe::PutTrail::Carrier& one : trail.carriers) {
-        stages.push_back({one.sentNs, {RAFTARIUM_TEXT("Page", "it is sent to {0}"), {name(one.to)}}});
+        stages.push_back({one.sentNs, {RAFTARIUM_TEXT("Page", "the entry is sent to {0}"), {name(one.to)}}});
         if (const auto& way = trail.decisive; way && way->node == one.to)
             stages.push_back({one.sentNs + way->outNs + way->diskNs,
-                              {RAFTARIUM_TEXT("Page", "it is on {0}’s disk"), {name(one.to)}}});
+                              {RAFTARIUM_TEXT("Page", "the entry is written to {0}’s disk"), {name(one.to)}}});
     }
-    add(PutStep::committed, RAFTARIUM_TEXT("Page", "{0} learns that a majority has it, so it is committed"));
-    add(PutStep::applied, RAFTARIUM_TEXT("Page", "{0} applies it to its store"));
+    add(PutStep::committed,
+        RAFTARIUM_TEXT("Page", "{0} commits the entry after learning that a majority has stored it"));
+    add(PutStep::applied, RAFTARIUM_TEXT("Page", "{0} applies the entry to its store"));
     if (trail.answeredNs > 0)
         stages.push_back({trail.answeredNs, {RAFTARIUM_TEXT("Page", "the client receives the response"), {}}});
     add(PutStep::eventSeen, RAFTARIUM_TEXT("Page", "a watcher on {0} is notified"));

@@ -10,10 +10,10 @@ const WORDS = {
   en: {
     language: "中文", madeWith: "made with", origin: "recorded from real processes", of: "of", play: "Play", pause: "Pause",
     back: "Back one event", next: "Forward one event", link: "Copy link to this moment", copied: "Copied", save: "Save recording",
-    scrub: "Time", speed: "Speed", keys: "All keys", why: "Why?", way: "Trace", you: "you chose", right: "correct",
+    scrub: "Time", speed: "Speed", keys: "All keys", why: "Why?", way: "Trace", you: "your answer", right: "correct",
     skip: "Skip", from: "leader", none: "No keys are stored yet.", noValues: "Values were omitted from this page.",
-    hint: "Click a node to see why it has its role, or a log entry to trace its path.",
-    unknown: "Nothing about this was recorded.", reading: "Loading the recording…",
+    hint: "Click a node to see why it has its current role, or click a log entry to trace its path.",
+    unknown: "Nothing was recorded about this item.", reading: "Loading the recording…",
     old: "This browser is too old to play the recording. Use a browser from 2023 or later.", broken: "The recording cannot be read: ",
     rest: "Skipped an idle period.", start: "The recording begins.",
   },
