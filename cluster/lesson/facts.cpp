@@ -280,8 +280,10 @@ constexpr std::array kFacts{
              const NodeState* leader = leaderOf(s);
              return leader == nullptr ? std::string() : leader->name;
          }},
-    Fact{"follower", 0, 1, "follower or follower(2)", "the first (or second, ...) follower, in name order", followerAt},
-    Fact{"candidate", 0, 0, "candidate", "the first candidate in the latest term, in name order",
+    Fact{"follower", 0, 1, "follower or follower(2)",
+         "the first follower in name order, or the nth follower if a number is given", followerAt},
+    Fact{"candidate", 0, 0, "candidate",
+         "the candidate with the highest term (the first in name order if there is a tie)",
          [](S s, A) -> Value {
              const NodeState* found = nullptr;
              for (const NodeState* node : members(s))
@@ -291,7 +293,8 @@ constexpr std::array kFacts{
              return found == nullptr ? std::string() : found->name;
          }},
     Fact{"newest", 0, 0, "newest", "the member that joined most recently", newestMember},
-    Fact{"calm", 0, 0, "calm", "true if all running nodes follow one leader and have applied its whole log",
+    Fact{"calm", 0, 0, "calm",
+         "true if all running nodes follow the same leader and have applied that leader's entire log",
          [](S s, A) -> Value { return std::int64_t{isCalm(s)}; }},
     Fact{"members", 0, 0, "members", "number of members, including learners",
          [](S s, A) { return count(members(s).size()); }},
@@ -304,7 +307,7 @@ constexpr std::array kFacts{
          [](S s, A) { return processesIn(s, ProcessState::paused); }},
     Fact{"stopped", 0, 0, "stopped", "number of stopped nodes",
          [](S s, A) { return processesIn(s, ProcessState::stopped); }},
-    Fact{"hanging", 0, 0, "hanging", "number of disks that are frozen or take at least a second to fsync",
+    Fact{"hanging", 0, 0, "hanging", "number of disks that are frozen or take at least one second to complete an fsync",
          [](S s, A) {
              const auto all = members(s);
              return count(static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const NodeState* node) {
@@ -320,12 +323,12 @@ constexpr std::array kFacts{
              return most;
          }},
     Fact{"roles", 1, 1, "roles('candidate')", "number of running nodes with this role", rolesHeld},
-    Fact{"role", 1, 1, "role(NODE)", "'follower', 'pre-candidate', 'candidate', 'leader' or 'learner'",
+    Fact{"role", 1, 1, "role(NODE)", "the node's role: 'follower', 'pre-candidate', 'candidate', 'leader' or 'learner'",
          [](S s, A a) -> Value {
              const NodeState* node = member(s, a[0]);
              return std::string(node == nullptr ? "" : roleName(node->role));
          }},
-    Fact{"process", 1, 1, "process(NODE)", "'starting', 'running', 'paused' or 'stopped'",
+    Fact{"process", 1, 1, "process(NODE)", "the node's process state: 'starting', 'running', 'paused' or 'stopped'",
          [](S s, A a) -> Value {
              const NodeState* node = member(s, a[0]);
              return std::string(node == nullptr ? "" : processName(node->process));
@@ -334,12 +337,12 @@ constexpr std::array kFacts{
          [](S s, A a) {
              return a.empty() ? number(s.term) : ofMember(s, a[0], [](auto& n) { return number(n.term); });
          }},
-    Fact{"vote", 1, 1, "vote(NODE)", "the candidate that the node voted for in its term",
+    Fact{"vote", 1, 1, "vote(NODE)", "the candidate that the node voted for in its current term",
          [](S s, A a) -> Value {
              const NodeState* node = member(s, a[0]);
              return node == nullptr ? Value(std::string()) : nameOfMember(s, node->votedFor);
          }},
-    Fact{"votes", 1, 1, "votes(NODE)", "number of votes that a candidate has, including its own",
+    Fact{"votes", 1, 1, "votes(NODE)", "number of votes that a candidate has received, including its vote for itself",
          [](S s, A a) {
              return ofMember(s, a[0], [](auto& n) { return count(n.tally ? n.tally->granted.size() : 0); });
          }},
@@ -360,11 +363,11 @@ constexpr std::array kFacts{
     Fact{"entry", 2, 2, "entry(NODE, 'put x = 5')", "the index of the latest entry with this text in the node's log",
          entryAt},
     Fact{"logs_with", 1, 1, "logs_with('put x = 5')",
-         "number of nodes, including stopped ones, with such an entry in their log",
+         "number of nodes, including stopped ones, whose log contains an entry with this text",
          [](S s, A a) { return copiesOf(s, a[0], &observe::LogView::lastIndex); }},
-    Fact{"disks_with", 1, 1, "disks_with('put x = 5')", "number of nodes with such an entry on disk",
+    Fact{"disks_with", 1, 1, "disks_with('put x = 5')", "number of nodes whose disk contains an entry with this text",
          [](S s, A a) { return copiesOf(s, a[0], &observe::LogView::durableIndex); }},
-    Fact{"termat", 2, 2, "termat(NODE, INDEX)", "the term of this entry in the node's log", termAt},
+    Fact{"termat", 2, 2, "termat(NODE, INDEX)", "the term of the entry at INDEX in the node's log", termAt},
     Fact{"progress", 1, 1, "progress(NODE)",
          "the leader's progress state for the node: 'probe', 'replicate' or 'snapshot'", progressState},
     Fact{"match", 1, 1, "match(NODE)", "the leader's match index for the node",
@@ -379,7 +382,8 @@ constexpr std::array kFacts{
     Fact{"compacted", 1, 1, "compacted(NODE)", "the node's compaction revision",
          [](S s, A a) { return ofMember(s, a[0], [](auto& n) { return number(n.compactRevision); }); }},
     Fact{"watchers", 1, 2, "watchers(NODE, 'unsynced')",
-         "number of watchers on the node: all, or only 'synced', 'unsynced' or 'victim'", watchersIn},
+         "number of watchers on the node, optionally counting only 'synced', 'unsynced' or 'victim' watchers",
+         watchersIn},
     Fact{"leases", 1, 1, "leases(NODE)", "number of leases on the node",
          [](S s, A a) { return ofMember(s, a[0], [](auto& n) { return count(n.leases.size()); }); }},
     Fact{"left", 1, 1, "left(LEASE)", "seconds until the lease expires, as tracked by the leader", leaseLeft},
@@ -388,7 +392,7 @@ constexpr std::array kFacts{
              const NodeState* leader = leaderOf(s);
              return count(leader == nullptr ? 0 : leader->alarms.size());
          }},
-    Fact{"waiting", 0, 0, "waiting", "number of client requests that have no response yet",
+    Fact{"waiting", 0, 0, "waiting", "number of client requests that are still waiting for a response",
          [](S s, A) {
              return count(static_cast<std::size_t>(std::count_if(
                  s.calls.begin(), s.calls.end(), [](const auto& call) { return call.second.answeredNs == 0; })));

@@ -54,7 +54,7 @@ struct NoFields {
 
 inline constexpr const char* kNodeHelp = "Node name, such as n2";
 inline constexpr const char* kFromHelp = "Sending node ('*' for all)";
-inline constexpr const char* kBothWaysHelp = "Also apply to the opposite direction";
+inline constexpr const char* kBothWaysHelp = "Also apply this to the opposite direction";
 inline constexpr const char* kLeaseHelp = "Lease ID in hex, as printed by 'lease list'";
 inline constexpr const char* kToHelp = "Receiving node ('*' for all)";
 
@@ -74,7 +74,7 @@ void describe(StartNode& a, V& v) {
 template <typename V>
 void describe(StopNode& a, V& v) {
     v.command("stopNode", "stop",
-              "Stops a node gracefully (SIGTERM); without a name, stops all nodes and the supervisor");
+              "Stops a node gracefully (SIGTERM), or stops all nodes and the supervisor if no node is named");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
@@ -99,9 +99,10 @@ void describe(RestartNode& a, V& v) {
 }
 template <typename V>
 void describe(WipeNode& a, V& v) {
-    v.command("wipeNode", "wipe",
-              "Deletes a node's data and re-adds it as a new member ('*' wipes all nodes; stop them first)");
-    v.node("node", "Node name, or '*'", a.node);
+    v.command(
+        "wipeNode", "wipe",
+        "Deletes a node's data and re-adds the node as a new member ('*' wipes all nodes, which must be stopped)");
+    v.node("node", "Node name, or '*' for all nodes", a.node);
 }
 template <typename V>
 void describe(RestoreCluster& a, V& v) {
@@ -111,7 +112,7 @@ void describe(RestoreCluster& a, V& v) {
 template <typename V>
 void describe(ForceNewCluster& a, V& v) {
     v.command("forceNewCluster", "force-new",
-              "Forces a new cluster from the last surviving node and removes the stopped ones");
+              "Forces a new cluster from the last surviving node and removes the stopped nodes from the membership");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
@@ -128,7 +129,8 @@ void describe(Checkpoint& a, V& v) {
 template <typename V>
 void describe(AddNode& a, V& v) {
     v.command("addNode", "add", "Adds an empty node and starts it");
-    v.flag("learner", "--learner", "Add it as a learner, which cannot vote until it is promoted", a.learner, true);
+    v.flag("learner", "--learner", "Add the node as a learner, which cannot vote until it is promoted", a.learner,
+           true);
 }
 template <typename V>
 void describe(PromoteNode& a, V& v) {
@@ -148,7 +150,7 @@ void describe(UpdateNode& a, V& v) {
 }
 template <typename V>
 void describe(Campaign& a, V& v) {
-    v.command("campaign", "campaign", "Makes a node start an election now");
+    v.command("campaign", "campaign", "Makes a node start an election immediately");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
@@ -161,7 +163,7 @@ void describe(CutLink& a, V& v) {
     v.command("cutLink", "cut", "Cuts the link between two nodes");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
-    v.flag("bothWays", "--one-way", "Cut only messages from the first node to the second", a.bothWays, false);
+    v.flag("bothWays", "--one-way", "Block only the messages from the first node to the second", a.bothWays, false);
     v.flag("cut", "--off", "Reconnect the link but keep its other faults", a.cut, false);
 }
 template <typename V>
@@ -177,12 +179,12 @@ void describe(HealAll&, V& v) {
 }
 template <typename V>
 void describe(Partition& a, V& v) {
-    v.command("partition", "partition", "Partitions the cluster: partition n1,n2 n3,n4,n5");
+    v.command("partition", "partition", "Partitions the cluster (example: partition n1,n2 n3,n4,n5)");
     v.groups("groups", "Groups of nodes; any nodes not listed form one more group", a.groups);
 }
 template <typename V>
 void describe(DelayLink& a, V& v) {
-    v.command("delayLink", "delay", "Delays messages: delay n1 n2 200ms --jitter 50ms");
+    v.command("delayLink", "delay", "Delays messages (example: delay n1 n2 200ms --jitter 50ms)");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
     v.time("delayMs", "Delay, such as 200ms", a.delayMs);
@@ -191,7 +193,7 @@ void describe(DelayLink& a, V& v) {
 }
 template <typename V>
 void describe(DropOnLink& a, V& v) {
-    v.command("dropOnLink", "drop", "Drops a percentage of messages: drop n1 n2 30%");
+    v.command("dropOnLink", "drop", "Drops a percentage of messages (example: drop n1 n2 30%)");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
     v.share("share", "Percentage, such as 30%", a.share);
@@ -199,7 +201,7 @@ void describe(DropOnLink& a, V& v) {
 }
 template <typename V>
 void describe(RepeatOnLink& a, V& v) {
-    v.command("repeatOnLink", "repeat", "Duplicates a percentage of messages: repeat n1 n2 30%");
+    v.command("repeatOnLink", "repeat", "Duplicates a percentage of messages (example: repeat n1 n2 30%)");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
     v.share("share", "Percentage, such as 30%", a.share);
@@ -211,7 +213,7 @@ void describe(HoldLink& a, V& v) {
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
     v.flag("bothWays", "--both-ways", kBothWaysHelp, a.bothWays, true);
-    v.flag("hold", "--off", "Stop holding and release the waiting messages", a.hold, false);
+    v.flag("hold", "--off", "Stop holding messages and release those that are waiting", a.hold, false);
 }
 template <typename V>
 void describe(ResolveHeld& a, V& v) {
@@ -221,7 +223,7 @@ void describe(ResolveHeld& a, V& v) {
         v.command("resolveHeld", "duplicate", "Delivers a held message twice");
     else
         v.command("resolveHeld", "deliver", "Delivers a held message");
-    v.held("message", "Message ID from 'held', such as n1:42, or all", a.message);
+    v.held("message", "Message ID as listed by 'cluster held' (such as n1:42), or 'all'", a.message);
     v.how("how", a.action);
 }
 template <typename V>
@@ -238,7 +240,8 @@ void describe(FailDisk& a, V& v) {
 }
 template <typename V>
 void describe(SlowDisk& a, V& v) {
-    v.command("slowDisk", "disk", "Injects disk faults: disk slow n2 200ms, disk fail n2, disk heal n2");
+    v.command("slowDisk", "disk",
+              "Injects or removes disk faults (examples: disk slow n2 200ms, disk fail n2, disk heal n2)");
     v.keyword("slow");
     v.node("node", kNodeHelp, a.node);
     v.time("delayMs", "Extra time for each fsync, such as 200ms", a.delayMs);
@@ -246,18 +249,19 @@ void describe(SlowDisk& a, V& v) {
 template <typename V>
 void describe(SetPace& a, V& v) {
     v.command("setPace", "pace", "Sets the cluster's pace to a preset or to custom timings");
-    v.pace("pace", "classroom, paper or etcd", a.pace);
+    v.pace("pace", "Pace preset: classroom, paper or etcd", a.pace);
 }
 template <typename V>
 void describe(SetProtocol& a, V& v) {
     v.command("setProtocol", "protocol", "Turns PreVote and CheckQuorum on or off on the running nodes");
-    v.onOff("preVote", "--pre-vote", "on or off", a.preVote);
-    v.onOff("checkQuorum", "--check-quorum", "on or off", a.checkQuorum);
+    v.onOff("preVote", "--pre-vote", "Turn PreVote on or off", a.preVote);
+    v.onOff("checkQuorum", "--check-quorum", "Turn CheckQuorum on or off", a.checkQuorum);
 }
 template <typename V>
 void describe(SwitchRule& a, V& v) {
     v.command("switchRule", "rule",
-              "Enables the rule that the nodes were created without, and deletes their data (stop them first)");
+              "Enables the Raft rule that was disabled when the cluster was created, and deletes all data (the nodes "
+              "must be stopped)");
     v.flag("on", "--off", "Disable the rule again", a.on, false);
 }
 template <typename V>
@@ -270,12 +274,12 @@ template <typename V>
 void describe(DeleteKey& a, V& v) {
     v.command("deleteKey", "del", "Deletes a key");
     v.bytes("key", "Key", a.key);
-    v.numberOption("modRevision", "--mod-revision", "Only if the key was last modified at this revision",
+    v.numberOption("modRevision", "--mod-revision", "Delete the key only if it was last modified at this revision",
                    a.modRevision);
 }
 template <typename V>
 void describe(Compact& a, V& v) {
-    v.command("compact", "compact", "Discards old versions of keys and keeps the latest of each");
+    v.command("compact", "compact", "Discards old versions of keys and keeps the latest version of each key");
     v.numberOption("revision", "--revision", "Compact up to this revision (default: the current one)", a.revision);
 }
 template <typename V>
@@ -299,7 +303,8 @@ void describe(RenewLease& a, V& v) {
 }
 template <typename V>
 void describe(PutWithLease& a, V& v) {
-    v.command("putWithLease", "attach", "Writes a key that is deleted when its lease expires");
+    v.command("putWithLease", "attach",
+              "Writes a key attached to a lease, so that the key is deleted when the lease expires");
     v.name("lease", kLeaseHelp, a.lease);
     v.bytes("key", "Key", a.key);
     v.bytes("value", "Value", a.value);
@@ -307,9 +312,9 @@ void describe(PutWithLease& a, V& v) {
 template <typename V>
 void describe(EditKey& a, V& v) {
     v.command("editKey", "edit", "Writes a key only if its mod revision is unchanged (compare-and-swap)");
-    v.numberOption("modRevision", "--mod-revision",
-                   "Expected mod revision; omit it to require that the key does not exist", a.modRevision);
-    v.name("lease", "Lease to attach: an ID in hex, or none", a.lease);
+    v.numberOption("modRevision", "--mod-revision", "Expected mod revision; if omitted, the key must not exist yet",
+                   a.modRevision);
+    v.name("lease", "ID in hex of the lease to attach, or 'none'", a.lease);
     v.bytes("key", "Key", a.key);
     v.bytes("value", "Value", a.value);
 }
@@ -319,19 +324,21 @@ void describe(RevokeLease& a, V& v) {
     v.name("lease", kLeaseHelp, a.lease);
 }
 
-inline constexpr const char* kKeysHelp = "Keys; 'app/*' matches the prefix app/, and '!app/theme' excludes that key";
-inline constexpr const char* kUnchangedHelp = "Only if none of the keys has changed since this revision";
+inline constexpr const char* kKeysHelp =
+    "Keys to change; 'app/*' matches the prefix app/, and '!app/theme' excludes that key";
+inline constexpr const char* kUnchangedHelp = "Proceed only if none of the keys has changed since this revision";
 
 template <typename V>
 void describe(PutBackKeys& a, V& v) {
-    v.command("putBackKeys", "put-back", "Restores keys to an earlier revision: put-back --revision 33 'app/*'");
+    v.command("putBackKeys", "put-back",
+              "Restores keys to an earlier revision (example: put-back --revision 33 'app/*')");
     v.numberOption("revision", "--revision", "Revision to restore the keys to", a.revision);
     v.numberOption("unchangedSince", "--unchanged-since", kUnchangedHelp, a.unchangedSince);
     v.keys("keys", kKeysHelp, a.keys);
 }
 template <typename V>
 void describe(DeleteKeys& a, V& v) {
-    v.command("deleteKeys", "delete-keys", "Deletes keys atomically: delete-keys 'app/session/*' app/theme");
+    v.command("deleteKeys", "delete-keys", "Deletes keys atomically (example: delete-keys 'app/session/*' app/theme)");
     v.numberOption("unchangedSince", "--unchanged-since", kUnchangedHelp, a.unchangedSince);
     v.keys("keys", kKeysHelp, a.keys);
 }
@@ -339,7 +346,7 @@ template <typename V>
 void describe(ImportKeys& a, V& v) {
     v.command("importKeys", "import-keys", "Imports keys and values from a JSON file");
     v.name("file",
-           "File exported by the app, output of 'etcdctl get --prefix -w json', or an object such as "
+           "JSON file: an export from the app, the output of 'etcdctl get --prefix -w json', or an object such as "
            "{\"app/theme\":\"dark\"}",
            a.file);
     v.flag("skipExisting", "--skip-existing", "Skip keys that already exist instead of overwriting them",

@@ -83,7 +83,8 @@ std::vector<Flag> tlsFlags() {
          [](C& c, S& v) { return setPath(c.clientTls.trustedCaFile, v); }},
         {"ca-file", group, "deprecated: use --trusted-ca-file and --client-cert-auth", false,
          [](C& c, S& v) { return setOlderCa(c.clientTls, v); }},
-        {"client-cert-auth", group, "require a client certificate and use its CN as the user name (false)", true,
+        {"client-cert-auth", group,
+         "require a client certificate and use its Common Name (CN) as the user name (default: false)", true,
          [](C& c, S& v) { return setBoolean(c.clientTls.clientCertAuth, v); }},
         {"client-crl-file", group, "revocation list for client certificates", false,
          [](C& c, S& v) { return setPath(c.clientTls.crlFile, v); }},
@@ -91,28 +92,28 @@ std::vector<Flag> tlsFlags() {
          [](C& c, S& v) { return setNames(c.clientTls.allowedCommonNames, v); }},
         {"client-cert-allowed-hostname", group, "allowed host names for client certificates", false,
          [](C& c, S& v) { return setNames(c.clientTls.allowedHostnames, v); }},
-        {"client-cert-file", group, "ignored; accepted for etcd compatibility together with --client-key-file", false,
-         [](C&, S&) { return base::Status(); }},
-        {"client-key-file", group, "ignored; accepted for etcd compatibility together with --client-cert-file", false,
-         [](C&, S&) { return base::Status(); }},
-        {"auto-tls", group, "generate a self-signed server certificate if none is given (false)", true,
+        {"client-cert-file", group, "ignored; accepted for etcd compatibility if --client-key-file is also given",
+         false, [](C&, S&) { return base::Status(); }},
+        {"client-key-file", group, "ignored; accepted for etcd compatibility if --client-cert-file is also given",
+         false, [](C&, S&) { return base::Status(); }},
+        {"auto-tls", group, "generate a self-signed server certificate if none is given (default: false)", true,
          [](C& c, S& v) { return setBoolean(c.clientTls.autoTls, v); }},
-        {"self-signed-cert-validity", group, "validity period of self-signed certificates, in years (1)", false,
-         [](C& c, S& v) { return setNumber(c.clientTls.selfSignedValidityYears, v, 0, kMaxValidityYears); }},
-        {"cipher-suites", group, "allowed TLS 1.2 cipher suites, named as in Go (standard suites)", false,
-         setCipherSuites},
-        {"tls-min-version", group, "minimum TLS version: TLS1.2 or TLS1.3 (TLS1.2)", false,
+        {"self-signed-cert-validity", group, "validity period of self-signed certificates, in years (default: 1)",
+         false, [](C& c, S& v) { return setNumber(c.clientTls.selfSignedValidityYears, v, 0, kMaxValidityYears); }},
+        {"cipher-suites", group, "allowed TLS 1.2 cipher suites, using Go's names (default: the standard suites)",
+         false, setCipherSuites},
+        {"tls-min-version", group, "minimum TLS version: TLS1.2 or TLS1.3 (default: TLS1.2)", false,
          [](C& c, S& v) { return setVersion(c.clientTls.minVersion, v); }},
-        {"tls-max-version", group, "maximum TLS version: TLS1.2 or TLS1.3 (TLS1.3)", false,
+        {"tls-max-version", group, "maximum TLS version: TLS1.2 or TLS1.3 (default: TLS1.3)", false,
          [](C& c, S& v) { return setVersion(c.clientTls.maxVersion, v); }},
-        {"auth-token-ttl", group, "seconds until an unused token expires (300)", false,
+        {"auth-token-ttl", group, "seconds until an unused token expires (default: 300)", false,
          [](C& c, S& v) -> base::Status {
              if (auto status = setNumber(c.authTokenTtlSeconds, v, 0, kMaxTokenTtlSeconds); !status) return status;
              if (c.authTokenTtlSeconds == 0) c.authTokenTtlSeconds = 300;
              return {};
          }},
-        {"auth-token", group, "token type: simple, or jwt,sign-method=RS256,priv-key=FILE,pub-key=FILE,ttl=5m (simple)",
-         false,
+        {"auth-token", group,
+         "token type: simple, or jwt,sign-method=RS256,priv-key=FILE,pub-key=FILE,ttl=5m (default: simple)", false,
          [](C& c, S& v) -> base::Status {
              const std::string kind = v.substr(0, v.find(','));
              if (!kind.empty() && kind != "simple" && kind != "jwt")
@@ -120,15 +121,18 @@ std::vector<Flag> tlsFlags() {
              c.authToken = v;
              return {};
          }},
-        {"bcrypt-cost", group, "bcrypt cost for password hashes, 4 to 31; each step doubles the time (10)", false,
+        {"bcrypt-cost", group,
+         "bcrypt cost for password hashes, from 4 to 31; adding 1 doubles the hashing time (default: 10)", false,
          [](C& c, S& v) -> base::Status {
              if (auto status = setNumber(c.bcryptCost, v, 0, std::numeric_limits<int>::max()); !status) return status;
              // As in etcd; checkClientPort() warns of it.
              if (c.bcryptCost < auth::kBcryptCostMin || c.bcryptCost > auth::kBcryptCostMax) c.bcryptCost = 10;
              return {};
          }},
-        {"cors", group, "origins allowed to make cross-origin HTTP requests; * = all (*)", false, setOrigins},
-        {"host-whitelist", group, "host names accepted in HTTP requests without TLS; * = all (*)", false, setHosts},
+        {"cors", group, "origins allowed to make cross-origin HTTP requests; * allows all origins (default: *)", false,
+         setOrigins},
+        {"host-whitelist", group,
+         "host names accepted in HTTP requests that do not use TLS; * accepts all names (default: *)", false, setHosts},
     };
 }
 
@@ -138,29 +142,33 @@ std::vector<Flag> clientPortFlags() {
     const char* group = "Client port";
     std::vector<Flag> flags = {
         {"listen-client-http-urls", group,
-         "URLs that serve HTTP but not gRPC; --listen-client-urls then serve only gRPC", false,
+         "URLs that serve HTTP but not gRPC; if set, the --listen-client-urls serve only gRPC", false,
          [](C& c, S& v) { return setUrlsOrNone(c.listenClientHttpUrls, v); }},
         {"listen-metrics-urls", group, "URLs that serve only /metrics, /health, /livez and /readyz", false,
          [](C& c, S& v) { return setUrlsOrNone(c.listenMetricsUrls, v); }},
-        {"enable-grpc-gateway", group, "serve the JSON API under /v3, over HTTP and WebSocket (true)", true,
+        {"enable-grpc-gateway", group, "serve the JSON API under /v3, over HTTP and WebSocket (default: true)", true,
          [](C& c, S& v) { return setBoolean(c.grpcGateway, v); }},
-        {"max-concurrent-streams", group, "maximum concurrent requests per connection (4294967295)", false,
+        {"max-concurrent-streams", group, "maximum concurrent requests per connection (default: 4294967295)", false,
          [](C& c, S& v) -> base::Status {
              if (auto status = setNumber(c.maxConcurrentStreams, v, 0, kUnlimitedStreams); !status) return status;
              if (c.maxConcurrentStreams == 0) c.maxConcurrentStreams = kUnlimitedStreams;
              return {};
          }},
-        {"grpc-keepalive-min-time", group, "minimum interval between a client's pings; 0 = 5m, gRPC's default (5s)",
-         false, [](C& c, S& v) { return setDuration(c.keepaliveMinTimeNs, v); }},
-        {"grpc-keepalive-interval", group, "idle time before the server pings a client; 0 = 2h, gRPC's default (2h)",
-         false, [](C& c, S& v) { return setDuration(c.keepaliveIntervalNs, v); }},
-        {"grpc-keepalive-timeout", group, "time to wait for the ping response; 0 = 2h and 20s, gRPC's defaults (20s)",
-         false, [](C& c, S& v) { return setDuration(c.keepaliveTimeoutNs, v); }},
-        {"socket-reuse-port", group, "let several processes listen on the same port (false)", true,
+        {"grpc-keepalive-min-time", group,
+         "minimum interval allowed between a client's pings; 0 selects gRPC's value of 5m (default: 5s)", false,
+         [](C& c, S& v) { return setDuration(c.keepaliveMinTimeNs, v); }},
+        {"grpc-keepalive-interval", group,
+         "idle time before the server pings a client; 0 selects gRPC's value of 2h (default: 2h)", false,
+         [](C& c, S& v) { return setDuration(c.keepaliveIntervalNs, v); }},
+        {"grpc-keepalive-timeout", group,
+         "time to wait for a ping response; 0 selects gRPC's 2h interval and 20s timeout (default: 20s)", false,
+         [](C& c, S& v) { return setDuration(c.keepaliveTimeoutNs, v); }},
+        {"socket-reuse-port", group, "let several processes listen on the same port (default: false)", true,
          [](C& c, S& v) { return setBoolean(c.socketReusePort, v); }},
-        {"socket-reuse-address", group, "allow listening on a port that has connections in TIME_WAIT (false)", true,
-         [](C& c, S& v) { return setBoolean(c.socketReuseAddress, v); }},
-        {"metrics", group, "metrics level: basic, or extensive to add request latency histograms (basic)", false,
+        {"socket-reuse-address", group, "allow listening on a port that has connections in TIME_WAIT (default: false)",
+         true, [](C& c, S& v) { return setBoolean(c.socketReuseAddress, v); }},
+        {"metrics", group, "metrics level: basic, or extensive, which adds request latency histograms (default: basic)",
+         false,
          [](C& c, S& v) -> base::Status {
              // Another word is "basic" for etcd, and would be a surprise.
              std::string level;

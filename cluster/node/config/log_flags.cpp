@@ -79,17 +79,18 @@ bool isFile(const std::string& output) { return output != "default" && output !=
 std::vector<Flag> logFlags() {
     const char* group = "Logging";
     return {
-        {"log-level", group, "log level: debug, info, warn, error, panic or fatal (info)", false, setLevel},
+        {"log-level", group, "log level: debug, info, warn, error, panic or fatal (default: info)", false, setLevel},
         {"debug", group, "deprecated: use --log-level=debug", true, setDebug},
-        {"log-outputs", group, "log destinations: default, stderr, stdout or file names", false, setOutputs,
-         FlagNames{.older = "log-output"}},
-        {"log-format", group, "log format: console for readable lines, or json for one object per line (console)",
-         false, setFormat},
-        {"enable-log-rotation", group, "rotate the log file when it is full (false)", true,
+        {"log-outputs", group, "log destinations: a list of 'default', 'stderr', 'stdout' or file names", false,
+         setOutputs, FlagNames{.older = "log-output"}},
+        {"log-format", group,
+         "log format: console for readable lines, or json for one object per line (default: console)", false,
+         setFormat},
+        {"enable-log-rotation", group, "rotate the log file when it reaches its maximum size (default: false)", true,
          [](Config& c, const std::string& v) { return setBoolean(c.logRotates, v); }},
         {"log-rotation-config-json", group,
-         "maximum file size in megabytes, and how many files and days to keep; 0 = all "
-         R"(({"maxsize": 100, "maxbackups": 0, "maxage": 0}))",
+         "maximum file size in megabytes, number of old files to keep, and days to keep them; 0 keeps all files "
+         R"((default: {"maxsize": 100, "maxbackups": 0, "maxage": 0}))",
          false, setRotation},
     };
 }

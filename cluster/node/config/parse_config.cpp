@@ -57,8 +57,8 @@ base::Status applyValue(ParsedConfig& out, Given& given, const Flag& flag, const
 
 std::string helpText() {
     std::string out =
-        "Usage: raftarium-node [flags]\n\nRun one member of a cluster. It accepts etcd's flags, which can also be set "
-        "as ETCD_* environment variables.\n";
+        "Usage: raftarium-node [flags]\n\nRun one member of a cluster. This program accepts etcd's flags, which can "
+        "also be set as ETCD_* environment variables.\n";
     std::string group;
     for (const Flag& flag : flagTable()) {
         if (group != flag.group) {

@@ -23,9 +23,9 @@ std::vector<Flag> peerPortFlags() {
          [](Config& c, const std::string& v) { return setPath(c.peerTls.trustedCaFile, v); }},
         {"peer-ca-file", group, "deprecated: use --peer-trusted-ca-file and --peer-client-cert-auth", false,
          [](Config& c, const std::string& v) { return setOlderCa(c.peerTls, v); }},
-        {"peer-client-cert-auth", group, "require a certificate on incoming peer connections (false)", true,
+        {"peer-client-cert-auth", group, "require a certificate on incoming peer connections (default: false)", true,
          [](Config& c, const std::string& v) { return setBoolean(c.peerTls.clientCertAuth, v); }},
-        {"peer-client-cert-file", group, "separate certificate for outgoing peer connections", false,
+        {"peer-client-cert-file", group, "separate certificate to use for outgoing peer connections", false,
          [](Config& c, const std::string& v) { return setPath(c.peerClientCertFile, v); }},
         {"peer-client-key-file", group, "private key for --peer-client-cert-file", false,
          [](Config& c, const std::string& v) { return setPath(c.peerClientKeyFile, v); }},
@@ -36,7 +36,7 @@ std::vector<Flag> peerPortFlags() {
         {"peer-cert-allowed-hostname", group, "allowed host names for peer certificates", false,
          [](Config& c, const std::string& v) { return setNames(c.peerTls.allowedHostnames, v); }},
         {"peer-skip-client-san-verification", group,
-         "accept peers whose certificates do not match their address (false)", true,
+         "accept peers whose certificates do not match their address (default: false)", true,
          [](Config& c, const std::string& v) {
              bool skip = false;
              const base::Status read = setBoolean(skip, v);
@@ -44,7 +44,7 @@ std::vector<Flag> peerPortFlags() {
              return read;
          },
          FlagNames{.experimental = true}},
-        {"peer-auto-tls", group, "generate a self-signed peer certificate if none is given (false)", true,
+        {"peer-auto-tls", group, "generate a self-signed peer certificate if none is given (default: false)", true,
          [](Config& c, const std::string& v) { return setBoolean(c.peerTls.autoTls, v); }},
     };
 }

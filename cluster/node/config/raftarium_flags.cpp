@@ -55,19 +55,20 @@ base::Status setApiLevel(C& config, S& value) {
 std::vector<Flag> raftariumFlags() {
     const char* group = "Raftarium";
     return {
-        {"admin-socket", group, "Unix socket for telemetry and control; only its owner can open it", false,
+        {"admin-socket", group, "Unix socket for telemetry and control, accessible only to the user who owns it", false,
          setAdminSocket},
-        {"api-level", group, "behave like etcd 3.4 or 3.5 where the two differ (3.5)", false, setApiLevel},
-        {"wal-segment-bytes", group, "size of a WAL segment in bytes (64000000)", false,
+        {"api-level", group, "etcd version to imitate where 3.4 and 3.5 behave differently (default: 3.5)", false,
+         setApiLevel},
+        {"wal-segment-bytes", group, "size of a WAL segment in bytes (default: 64000000)", false,
          [](C& c, S& v) { return setNumber(c.walSegmentBytes, v, 4096, std::int64_t{1} << 40); }},
-        {"check-quorum", group, "make a leader step down when it cannot reach a majority (true)", true,
+        {"check-quorum", group, "make a leader step down when it cannot reach a majority (default: true)", true,
          [](C& c, S& v) { return setBoolean(c.checkQuorum, v); }},
         {"peer-addresses", group,
-         "for a copied cluster: actual member addresses as KNOWN-URL=REAL-URL,... (default: the advertised URLs); * "
-         "matches all others",
+         "actual addresses of the members of a copied cluster, as KNOWN-URL=REAL-URL,...; * matches all other URLs "
+         "(default: the advertised URLs)",
          false, setPeerAddresses},
         {"instance-token", group,
-         "for a copied cluster: a token shared by its members and different from the original cluster's", false,
+         "token that the members of a copied cluster share; must differ from the original cluster's token", false,
          setInstanceToken},
         {"exit-with-parent", group, "exit when the parent process exits", true,
          [](C& c, S& v) { return setBoolean(c.exitWithParent, v); }},

@@ -56,61 +56,69 @@ base::Status setCompactHashTime(C& config, S& value) {
 std::vector<Flag> sizeFlags() {
     const char* group = "Store";
     return {
-        {"quota-backend-bytes", group, "maximum size of the store in bytes; 0 = 2 GiB, negative = no quota", false,
+        {"quota-backend-bytes", group,
+         "maximum size of the store in bytes; 0 means 2 GiB, and a negative value disables the quota", false,
          [](C& c, S& v) { return setNumber(c.quotaBackendBytes, v, -kMax, kMax); }},
-        {"max-txn-ops", group, "maximum operations in each list of a transaction (128)", false,
-         [](C& c, S& v) { return setNumber(c.maxTxnOps, v, 0, kMaxInt); }},
-        {"max-request-bytes", group, "maximum size of a request in bytes (1572864)", false,
+        {"max-txn-ops", group,
+         "maximum number of operations in each of a transaction's compare, success and failure lists (default: 128)",
+         false, [](C& c, S& v) { return setNumber(c.maxTxnOps, v, 0, kMaxInt); }},
+        {"max-request-bytes", group, "maximum size of a request in bytes (default: 1572864)", false,
          [](C& c, S& v) { return setNumber(c.maxRequestBytes, v, 0, kMaxInt); }},
-        {"backend-batch-interval", group, "maximum time between backend commits (100ms)", false, setBatchInterval},
-        {"backend-batch-limit", group, "maximum changes between backend commits (10000)", false,
+        {"backend-batch-interval", group, "maximum time between backend commits (default: 100ms)", false,
+         setBatchInterval},
+        {"backend-batch-limit", group, "maximum number of changes between backend commits (default: 10000)", false,
          [](C& c, S& v) { return setNumberOrDefault(c.backendBatchLimit, v, kMaxInt, 10'000); }},
-        {"snapshot-count", group, "number of applied entries between snapshots (100000)", false,
+        {"snapshot-count", group, "number of applied entries between snapshots (default: 100000)", false,
          [](C& c, S& v) { return setNumberOrDefault<std::uint64_t>(c.snapshotCount, v, kMax, 100'000); }},
-        {"snapshot-catchup-entries", group, "entries kept after a snapshot so that slow members can catch up (5000)",
-         false, [](C& c, S& v) { return setNumberOrDefault<std::uint64_t>(c.snapshotCatchupEntries, v, kMax, 5000); },
+        {"snapshot-catchup-entries", group,
+         "number of entries to keep after a snapshot so that slow members can catch up (default: 5000)", false,
+         [](C& c, S& v) { return setNumberOrDefault<std::uint64_t>(c.snapshotCatchupEntries, v, kMax, 5000); },
          FlagNames{.experimental = true, .older = "experimental-snapshot-catch-up-entries"}},
-        {"max-snapshots", group, "number of snapshot files to keep; 0 = all (5)", false,
+        {"max-snapshots", group, "number of snapshot files to keep; 0 keeps all files (default: 5)", false,
          [](C& c, S& v) { return setNumber(c.maxSnapshots, v, 0, kMaxInt); }},
-        {"max-wals", group, "number of WAL segments to keep; 0 = all (5)", false,
+        {"max-wals", group, "number of WAL segments to keep; 0 keeps all segments (default: 5)", false,
          [](C& c, S& v) { return setNumber(c.maxWals, v, 0, kMaxInt); }},
-        {"memory-mlock", group, "lock the store's pages in memory; needs 'ulimit -l unlimited' (false)", true,
-         [](C& c, S& v) { return setBoolean(c.lockMemory, v); }, FlagNames{.experimental = true}},
+        {"memory-mlock", group, "lock the store's pages in memory; requires 'ulimit -l unlimited' (default: false)",
+         true, [](C& c, S& v) { return setBoolean(c.lockMemory, v); }, FlagNames{.experimental = true}},
     };
 }
 
 std::vector<Flag> upkeepFlags() {
     const char* group = "Store maintenance";
     return {
-        {"auto-compaction-mode", group, "automatic compaction mode: periodic or revision (periodic)", false,
+        {"auto-compaction-mode", group, "automatic compaction mode: periodic or revision (default: periodic)", false,
          [](C& c, S& v) {
              return setOneOf(c.autoCompactionMode, v.empty() ? "periodic" : v, {"periodic", "revision"});
          }},
-        {"auto-compaction-retention", group, "history to keep: hours, a duration, or a number of revisions; 0 = off",
+        {"auto-compaction-retention", group,
+         "how much history to keep: a number of hours, a duration, or a number of revisions; 0 disables automatic "
+         "compaction",
          false, [](C& c, S& v) { return setPath(c.autoCompactionRetention, v.empty() ? "0" : v); }},
-        {"compaction-batch-limit", group, "revisions per compaction batch (1000)", false,
+        {"compaction-batch-limit", group, "number of revisions per compaction batch (default: 1000)", false,
          [](C& c, S& v) { return setNumberOrDefault<std::size_t>(c.compactionBatchLimit, v, kMaxInt, 1000); },
          FlagNames{.experimental = true}},
-        {"compaction-sleep-interval", group, "pause between compaction batches (1ms)", false,
+        {"compaction-sleep-interval", group, "pause between compaction batches (default: 1ms)", false,
          [](C& c, S& v) { return setDuration(c.compactionPauseNs, v); }, FlagNames{.experimental = true}},
         {"bootstrap-defrag-threshold-megabytes", group,
-         "defragment at startup if it would free at least this many megabytes; 0 = never (0)", false,
-         setDefragmentThreshold, FlagNames{.experimental = true}},
-        {"watch-progress-notify-interval", group, "interval between watch progress notifications; at least 100ms (10m)",
-         false, setProgressInterval, FlagNames{.experimental = true}},
-        {"warning-apply-duration", group, "log requests that take longer than this to apply (100ms)", false,
+         "defragment at startup if doing so would free at least this many megabytes; 0 disables this (default: 0)",
+         false, setDefragmentThreshold, FlagNames{.experimental = true}},
+        {"watch-progress-notify-interval", group,
+         "interval between watch progress notifications; at least 100ms (default: 10m)", false, setProgressInterval,
+         FlagNames{.experimental = true}},
+        {"warning-apply-duration", group, "log requests that take longer than this to apply (default: 100ms)", false,
          [](C& c, S& v) { return setDuration(c.slowApplyNs, v); }, FlagNames{.experimental = true}},
         {"experimental-enable-lease-checkpoint", group,
-         "checkpoint the remaining TTL of long leases so that a new leader resumes from it (true unless a member runs "
-         "etcd)",
+         "checkpoint the remaining TTL of long leases so that a leader change does not reset their TTL (default: true "
+         "unless a member runs etcd)",
          true, [](C& c, S& v) { return setBoolean(c.leaseCheckpoint, v); },
          FlagNames{.experimental = true, .gate = "LeaseCheckpoint"}},
         {"experimental-enable-lease-checkpoint-persist", group,
-         "also persist lease checkpoints across restarts (true if checkpoints are enabled)", true,
+         "also persist lease checkpoints across restarts (default: true if checkpoints are enabled)", true,
          [](C& c, S& v) { return setBoolean(c.leaseCheckpointPersist, v); },
          FlagNames{.experimental = true, .gate = "LeaseCheckpointPersist"}},
         {"force-new-cluster", "Unsafe",
-         "force a new single-member cluster from this member's data, after the quorum is permanently lost (false)",
+         "force a new single-member cluster from this member's data; use this when quorum is permanently lost "
+         "(default: false)",
          true, [](C& c, S& v) { return setBoolean(c.forceNewCluster, v); }},
         {"unsafe-no-fsync", "Unsafe", "never fsync the WAL; data can be lost if the machine crashes", true,
          [](C& c, S& v) { return setBoolean(c.unsafeNoFsync, v); }},
@@ -121,18 +129,20 @@ std::vector<Flag> checkFlags() {
     const char* group = "Corruption checks";
     return {
         {"experimental-initial-corrupt-check", group,
-         "refuse to start if the store differs from the other members' (false)", true,
+         "refuse to start if this member's store differs from the stores of the other members (default: false)", true,
          [](C& c, S& v) { return setBoolean(c.initialCorruptCheck, v); },
          FlagNames{.experimental = true, .gate = "InitialCorruptCheck"}},
         {"corrupt-check-time", group,
-         "interval at which the leader compares store hashes and raises CORRUPT on a mismatch; 0 = never (0s)", false,
-         [](C& c, S& v) { return setDuration(c.corruptCheckNs, v); }, FlagNames{.experimental = true}},
+         "how often the leader compares store hashes; a mismatch raises the CORRUPT alarm, and 0 disables the check "
+         "(default: 0s)",
+         false, [](C& c, S& v) { return setDuration(c.corruptCheckNs, v); }, FlagNames{.experimental = true}},
         {"experimental-compact-hash-check-enabled", group,
-         "have the leader compare the hashes computed during compaction, which is cheaper than a full check (false)",
+         "have the leader compare the hashes computed during compaction, which is cheaper than a full check (default: "
+         "false)",
          true, [](C& c, S& v) { return setBoolean(c.compactHashCheck, v); },
          FlagNames{.experimental = true, .gate = "CompactHashCheck"}},
-        {"compact-hash-check-time", group, "interval between compaction hash checks (1m)", false, setCompactHashTime,
-         FlagNames{.experimental = true}},
+        {"compact-hash-check-time", group, "interval between compaction hash checks (default: 1m)", false,
+         setCompactHashTime, FlagNames{.experimental = true}},
     };
 }
 

@@ -35,15 +35,15 @@ void addServer(MetricFamilies& out, const MetricsSources& from) {
     out.gauge("etcd_server_is_leader", "Whether this member is the leader: 1 if it is, otherwise 0.",
               status.role == raft::Role::leader);
     out.gauge("etcd_server_is_learner", "Whether this member is a learner: 1 if it is, otherwise 0.", status.learner);
-    out.gauge("etcd_server_id", "Always 1; the label is this member's ID in hex.", 1,
+    out.gauge("etcd_server_id", "Always 1; the label contains this member's ID in hex.", 1,
               {{"server_id", base::hexId(status.nodeId)}});
-    out.gauge("etcd_server_version", "Always 1; the label is the etcd version that this member implements.", 1,
+    out.gauge("etcd_server_version", "Always 1; the label contains the etcd version that this member implements.", 1,
               {{"server_version", base::etcdRelease(from.config.apiLevel)}});
     if (!cluster.empty()) {
-        out.gauge("etcd_cluster_version", "Always 1; the label is the cluster version.", 1,
+        out.gauge("etcd_cluster_version", "Always 1; the label contains the cluster version.", 1,
                   {{"cluster_version", majorMinor(cluster)}});
     }
-    out.counter("etcd_server_leader_changes_seen_total", "Number of leader changes seen.",
+    out.counter("etcd_server_leader_changes_seen_total", "Number of leader changes that this member has seen.",
                 number(figures.leaderChanges.value()));
     out.gauge("etcd_server_proposals_committed_total", "Number of committed log entries.", number(status.commit));
     out.gauge("etcd_server_proposals_applied_total", "Number of log entries applied by this member.",
@@ -53,10 +53,12 @@ void addServer(MetricFamilies& out, const MetricsSources& from) {
     out.counter("etcd_server_proposals_failed_total",
                 "Number of this member's proposals that were dropped or timed out.",
                 number(figures.proposalsFailed.value()));
-    out.counter("etcd_server_heartbeat_send_failures_total",
-                "Number of heartbeats sent more than two intervals late, which indicates overload.",
-                number(figures.heartbeatsLate.value()));
-    out.counter("etcd_server_slow_apply_total", "Number of requests that took longer than 100 ms to apply.",
+    out.counter(
+        "etcd_server_heartbeat_send_failures_total",
+        "Number of heartbeats that were sent more than two intervals after the previous one, a sign of overload.",
+        number(figures.heartbeatsLate.value()));
+    out.counter("etcd_server_slow_apply_total",
+                "Number of requests that took longer than --warning-apply-duration (100 ms by default) to apply.",
                 number(figures.slowApplies.value()));
     out.counter("etcd_server_slow_read_indexes_total",
                 "Number of linearizable read batches that were retried after a timeout.",
@@ -91,7 +93,7 @@ void addHealth(MetricFamilies& out, const HealthFigures& health) {
             const HealthFigures::Check& check = (ready ? health.readyz : health.livez)[i];
             if (!check.ran()) continue;
             const std::string name(healthCheckName(static_cast<HealthCheck>(i)));
-            out.gauge("etcd_server_healthcheck", "1 if the last check succeeded, otherwise 0.",
+            out.gauge("etcd_server_healthcheck", "1 if the last health check succeeded, otherwise 0.",
                       number(check.healthy.value()), {{"name", name}, {"type", type}});
             const auto total = [&](const char* status, const node::Counter& count) {
                 if (count.value() == 0) return;
@@ -125,10 +127,11 @@ void addRequests(MetricFamilies& out, const char* family, const char* help, cons
 }
 
 void addApplies(MetricFamilies& out, const node::Figures& figures) {
-    addRequests(out, "etcd_server_apply_duration_seconds", "Latency of applying a request.", "op", figures.applies,
+    addRequests(out, "etcd_server_apply_duration_seconds", "Time taken to apply a request.", "op", figures.applies,
                 {{"version", "v3"}});
     addRequests(out, "etcd_server_request_duration_seconds",
-                "Time from proposing a request until this member applied it.", "type", figures.requests, {});
+                "Time from when this member proposes a request until the request is applied.", "type", figures.requests,
+                {});
     for (const bool success : {false, true})
         out.histogram("etcd_server_range_duration_seconds", "Latency of range requests.",
                       success ? figures.ranges : figures.rangesFailed, {{"success", success ? "true" : "false"}});
@@ -157,10 +160,10 @@ void addDisk(MetricFamilies& out, const node::Figures& figures) {
                   figures.backendSnapshot);
     out.gauge("etcd_disk_defrag_inflight", "1 while the backend is being defragmented, otherwise 0.",
               number(figures.defragmenting.value()));
-    out.histogram("etcd_snap_fsync_duration_seconds", "Latency of .snap file fsync.", figures.snapshotSync);
-    out.histogram("etcd_debugging_snap_save_total_duration_seconds", "Latency of writing a .snap file.",
+    out.histogram("etcd_snap_fsync_duration_seconds", "Time taken to fsync a .snap file.", figures.snapshotSync);
+    out.histogram("etcd_debugging_snap_save_total_duration_seconds", "Time taken to write a .snap file.",
                   figures.snapshotSave);
-    out.histogram("etcd_snap_db_fsync_duration_seconds", "Latency of fsync for a received snapshot.",
+    out.histogram("etcd_snap_db_fsync_duration_seconds", "Time taken to fsync a received snapshot.",
                   figures.receivedStoreSync);
     out.histogram("etcd_snap_db_save_total_duration_seconds", "Time taken to receive and save a snapshot.",
                   figures.receivedStoreSave);
@@ -208,8 +211,8 @@ void addStore(MetricFamilies& out, const node::Node& node, const node::Figures& 
 
     out.gauge("etcd_debugging_mvcc_keys_total", "Number of keys in the store, excluding deleted keys.",
               number(store.liveKeys));
-    out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Total size of the keys and values in applied puts.",
-              number(store.putBytes));
+    out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes",
+              "Total size in bytes of the keys and values written by puts.", number(store.putBytes));
     out.gauge("etcd_debugging_auth_revision", "Current revision of the auth store.", number(authRevision));
     out.gauge("etcd_debugging_mvcc_current_revision", "Current revision of the store.", number(revision));
     out.gauge("etcd_debugging_mvcc_compact_revision", "Revision of the last compaction, or -1 if there has been none.",
@@ -222,7 +225,8 @@ void addStore(MetricFamilies& out, const node::Node& node, const node::Figures& 
     out.histogram("etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
                   "Duration of the pause caused by each compaction batch.", figures.compactionPause, {}, kMilliseconds);
     out.histogram("etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
-                  "Total time taken to remove the rows of a compaction.", figures.compactionTotal, {}, kMilliseconds);
+                  "Total time taken to remove the rows that a compaction discards.", figures.compactionTotal, {},
+                  kMilliseconds);
     out.histogram("etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
                   "Time taken to apply a compaction, excluding row removal.", figures.compactionSchedule, {},
                   kMilliseconds);
@@ -293,8 +297,9 @@ void addCalls(MetricFamilies& out, const CallFigures& calls) {
 
 void addProcess(MetricFamilies& out) {
     const ProcessFigures process = readProcessFigures();
-    out.counter("process_cpu_seconds_total", "CPU time used by the process.", process.cpuSeconds);
-    out.gauge("process_start_time_seconds", "Start time of the process, in Unix time.", process.startUnixSeconds);
+    out.counter("process_cpu_seconds_total", "CPU time used by the process, in seconds.", process.cpuSeconds);
+    out.gauge("process_start_time_seconds", "Start time of the process, in seconds since the Unix epoch.",
+              process.startUnixSeconds);
     out.gauge("process_resident_memory_bytes", "Resident memory size in bytes.", number(process.residentBytes));
     out.gauge("process_virtual_memory_bytes", "Virtual memory size in bytes.", number(process.virtualBytes));
     out.gauge("process_virtual_memory_max_bytes", "Maximum virtual memory size in bytes.",

@@ -44,8 +44,9 @@ void addMessages(MetricFamilies& out, const node::PeerFigures& peer, const std::
     out.counter("etcd_network_peer_sent_bytes_total", "Total bytes sent to the peer.", count(peer.bytesSent), to);
     out.counter("etcd_network_peer_received_bytes_total", "Total bytes received from the peer.",
                 count(peer.bytesReceived), from);
-    out.counter("etcd_network_peer_sent_failures_total", "Number of messages to the peer that were dropped.",
-                count(peer.sendFailures), to);
+    out.counter("etcd_network_peer_sent_failures_total",
+                "Number of messages that were dropped instead of being sent to the peer.", count(peer.sendFailures),
+                to);
     out.counter("etcd_network_peer_received_failures_total", "Number of messages from the peer that could not be read.",
                 count(peer.receiveFailures), from);
     out.histogram("etcd_network_peer_round_trip_time_seconds", "Round-trip time of heartbeats to the peer.",

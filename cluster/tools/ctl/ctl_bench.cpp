@@ -25,8 +25,8 @@ void showProgress(std::uint64_t done, std::uint64_t total) {
 constexpr const char* kTimes =
     "Latency is the time from sending an operation to receiving its response (service time). With --rate, "
     "operations\nfollow an evenly spaced schedule, and an operation is sent late if a slow server keeps every client "
-    "busy. That delay\nis reported as \"lateness\", and the time from the scheduled start to the response as \"from "
-    "schedule\", which is how\nlong a user would have waited. Latency alone hides a stalled server (coordinated "
+    "busy. That delay\nis reported as \"lateness\". The time from the scheduled start to the response is reported as "
+    "\"from schedule\" and\nshows how long a user would have waited. Latency alone hides a stalled server (coordinated "
     "omission).";
 
 std::string percentiles(const load::Histogram& histogram) {
@@ -104,12 +104,13 @@ base::Status bench(const Commands& commands, load::LoadSpec& spec) {
 }  // namespace
 
 void addBenchCommands(Commands& commands) {
-    auto* app = commands.app().add_subcommand("bench", "Benchmarks a Raftarium or etcd cluster (text, or -w json)");
+    auto* app =
+        commands.app().add_subcommand("bench", "Benchmarks a Raftarium or etcd cluster (use -w json for JSON output)");
     app->require_subcommand(1);
     for (const auto kind : {load::LoadKind::put, load::LoadKind::range, load::LoadKind::txn, load::LoadKind::watch,
                             load::LoadKind::lease}) {
-        auto* command =
-            app->add_subcommand(load::loadKindName(kind), std::string("Workload: ") + load::loadKindName(kind));
+        auto* command = app->add_subcommand(load::loadKindName(kind),
+                                            std::string("Benchmarks ") + load::loadKindName(kind) + " requests");
         command->footer(kTimes);
         auto spec = std::make_shared<load::LoadSpec>();
         spec->kind = kind;
@@ -125,7 +126,7 @@ void addBenchCommands(Commands& commands) {
         command->add_option("--val-size", spec->valueBytes, "Value size in bytes")
             ->capture_default_str()
             ->check(CLI::Range(0, 100'000'000));
-        command->add_option("--total", spec->total, "Operations")
+        command->add_option("--total", spec->total, "Total number of operations")
             ->capture_default_str()
             ->check(CLI::Range(1, 2'000'000'000));
         command->add_option("--rate", spec->ratePerSecond, "Operations per second, evenly spaced (0 for no limit)")
@@ -137,9 +138,9 @@ void addBenchCommands(Commands& commands) {
             command->add_flag("--sequential-keys", spec->sequentialKeys, "Use sequential keys instead of random ones");
         if (kind == load::LoadKind::range)
             command->add_flag("--serializable", spec->serializable,
-                              "Use serializable reads, served locally by each server");
+                              "Use serializable reads, which each node serves from its own store");
         if (kind == load::LoadKind::txn)
-            command->add_option("--txn-ops", spec->txnOps, "Puts per transaction")
+            command->add_option("--txn-ops", spec->txnOps, "Number of puts per transaction")
                 ->capture_default_str()
                 ->check(CLI::Range(1, 128));
         if (kind == load::LoadKind::watch)

@@ -92,8 +92,8 @@ void addChaosCommand(Commands& commands, CLI::App* cluster) {
         cluster->add_subcommand("chaos", "Randomly kills, pauses, isolates and slows nodes, then heals the cluster");
     auto arguments = std::make_shared<ChaosArguments>();
     command->add_option("--seed", arguments->seed,
-                        "Random seed; the same seed repeats the same faults (default: a new one)");
-    command->add_option("--for", arguments->forTime, "Duration, such as 60s")->capture_default_str();
+                        "Random seed; the same seed produces the same faults (default: a new seed)");
+    command->add_option("--for", arguments->forTime, "How long to inject faults, such as 60s")->capture_default_str();
     command->add_option("--every", arguments->every, "Average time between faults (default: depends on the pace)");
     command->add_option("--lasts", arguments->lasts, "Average duration of a fault (default: depends on the pace)");
     command->add_flag("--any-number", arguments->anyNumber, "Allow faults that cause a loss of quorum");

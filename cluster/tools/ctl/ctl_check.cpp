@@ -38,11 +38,12 @@ struct CheckArguments {
 
     void add(CLI::App* command, const char* defaultPrefix) {
         prefix = defaultPrefix;
-        command->add_option("--load", load, "s(mall), m(edium), l(arge) or xl(arge)")->capture_default_str();
+        command->add_option("--load", load, "Workload size: s (small), m (medium), l (large) or xl (extra large)")
+            ->capture_default_str();
         command->add_option("--prefix", prefix, "Prefix for the test keys, which are deleted afterward")
             ->capture_default_str();
-        command->add_flag("--auto-compact", compact, "Compact at the end");
-        command->add_flag("--auto-defrag", defragment, "Defragment the endpoints at the end");
+        command->add_flag("--auto-compact", compact, "Compact the store after the test");
+        command->add_flag("--auto-defrag", defragment, "Defragment the endpoints after the test");
     }
     base::Result<Workload> workload() const {
         for (const Workload& each : kWorkloads)

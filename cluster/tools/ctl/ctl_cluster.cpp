@@ -189,21 +189,24 @@ base::Status act(const Commands& commands, const std::function<base::Status(Clus
 }  // namespace
 
 void addCreateOptions(CLI::App* command, CreateArguments& arguments) {
-    command->add_option("--nodes", arguments.create.nodes, "Number of nodes, 1 to 9")->capture_default_str();
-    command->add_option("--pace", arguments.pace, "classroom (slow enough to watch), paper or etcd")
+    command->add_option("--nodes", arguments.create.nodes, "Number of nodes, from 1 to 9")->capture_default_str();
+    command->add_option("--pace", arguments.pace, "Pace preset: classroom (slow enough to watch), paper or etcd")
         ->check(CLI::IsMember({"classroom", "paper", "etcd"}))
         ->capture_default_str();
-    command->add_option("--quota-backend-bytes", arguments.create.quotaBytes, "Storage quota of each node; 0 for 2 GiB")
+    command
+        ->add_option("--quota-backend-bytes", arguments.create.quotaBytes,
+                     "Storage quota of each node in bytes; 0 means 2 GiB")
         ->check(CLI::NonNegativeNumber);
     command
-        ->add_option("--snapshot-count", arguments.create.snapshotCount,
-                     "Number of entries between snapshots, which are also kept for lagging followers; 0 for 100000")
+        ->add_option(
+            "--snapshot-count", arguments.create.snapshotCount,
+            "Number of log entries between snapshots, and number of entries kept for lagging followers; 0 means 100000")
         ->check(CLI::Range(std::int64_t{0}, control::kSnapshotCountMax));
     command->add_flag(
         "--tls", arguments.tls,
         "Serve clients over HTTPS, with a CA and localhost certificates generated in the cluster's directory");
     command->add_flag("--client-cert-auth", arguments.clientCertAuth,
-                      "Also require a client certificate from that CA; implies --tls");
+                      "Require a client certificate signed by the cluster's CA; implies --tls");
 }
 
 control::CreateOptions createOptions(const CreateArguments& arguments) {
@@ -216,7 +219,7 @@ control::CreateOptions createOptions(const CreateArguments& arguments) {
 }
 
 void addClusterCommands(Commands& commands) {
-    auto* cluster = commands.app().add_subcommand("cluster", "Starts local clusters, injects faults and heals them");
+    auto* cluster = commands.app().add_subcommand("cluster", "Starts local clusters, and injects and removes faults");
     cluster->require_subcommand(1);
 
     auto* create = cluster->add_subcommand("create", "Creates a cluster without starting it");
@@ -241,7 +244,7 @@ void addClusterCommands(Commands& commands) {
                    [&] { return showStatus(commands); });
     commands.onRun(cluster->add_subcommand("list", "Lists your clusters"), [&] { return list(commands); });
 
-    auto* log = cluster->add_subcommand("log", "Prints the end of a node's output");
+    auto* log = cluster->add_subcommand("log", "Prints the end of a node's log output");
     auto logNode = std::make_shared<std::string>();
     auto bytes = std::make_shared<std::size_t>(8192);
     log->add_option("node", *logNode, "Name of the node")->required();

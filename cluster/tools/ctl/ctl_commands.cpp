@@ -56,7 +56,7 @@ void addCompletionCommand(Commands& commands) {
     auto bare = std::make_shared<bool>(false);
     completion->add_flag("--no-descriptions", *bare, "Omit the descriptions of commands and options");
     commands.needs(completion, "completion needs a shell name: bash, zsh or fish");
-    completion->add_option("shell", *shell, "bash, zsh or fish")->required();
+    completion->add_option("shell", *shell, "Shell name: bash, zsh or fish")->required();
     commands.onRun(completion, [&commands, shell, bare]() -> base::Status {
         Tree tree = treeOf(commands.app());
         if (*bare) removeTexts(tree);

@@ -200,9 +200,9 @@ void addExerciseCommands(Commands& commands) {
     };
     add("list", "Lists the built-in exercises", listExercises);
     auto* run = add("run", "Starts a cluster for an exercise and records your attempt", runExercise);
-    auto* grade = add("grade", "Grades submissions; exits with status 1 if any did not pass", gradeExercise);
+    auto* grade = add("grade", "Grades submissions and exits with status 1 if any submission fails", gradeExercise);
     auto* check = add("check", "Checks an exercise file and reports errors with line numbers", checkExercise);
-    auto* trying = add("try", "Plays and grades an exercise's sample solutions and mistakes", tryExercise);
+    auto* trying = add("try", "Runs and grades an exercise's sample solutions and sample mistakes", tryExercise);
     for (CLI::App* command : {run, check, trying})
         command->add_option("exercise", arguments->name, "Name of a built-in exercise, or path to a file")->required();
     for (CLI::App* command : {run, grade, trying})
@@ -215,19 +215,21 @@ void addExerciseCommands(Commands& commands) {
                     "Your name, student ID or email, as your course requires (default: $USER)");
     run->add_option("-o,--output", arguments->output, "Recording file to write (default: EXERCISE.raftrace)");
     run->add_flag("--hints", arguments->hints, "Show hints along with the task");
-    trying->add_option("--times", arguments->times, "Number of times to play each solution and mistake")
+    trying->add_option("--times", arguments->times, "Number of times to run each sample solution and mistake")
         ->check(CLI::Range(1, 1000))
         ->capture_default_str();
-    grade->add_option("recording", arguments->files, "Recordings, folders or zip archives")->required();
+    grade
+        ->add_option("recording", arguments->files, "Recordings to grade, or folders or zip archives that contain them")
+        ->required();
     grade->add_option("--exercise", arguments->name,
-                      "Name or file of the assigned exercise; recordings of other exercises score 0");
+                      "Name or file of the assigned exercise; recordings of other exercises get a score of 0");
     auto* student = grade->add_option("--student", arguments->student, "Accept only recordings made by this student");
     grade
         ->add_option("--gradescope-metadata", arguments->metadata,
                      "Accept only recordings made by a submitter listed in this submission_metadata.json")
         ->excludes(student);
     grade->add_option("--gradescope", arguments->gradescope,
-                      "Write Gradescope's results.json for the best recording to this file");
+                      "Write the best recording's grade to this file, in Gradescope's results.json format");
     grade->add_option("--junit", arguments->junit, "Write JUnit XML to this file");
     grade->add_option("--csv", arguments->csv, "Write a CSV table of grades to this file");
 }

@@ -105,19 +105,21 @@ base::Status stayInJoined(const control::ClusterSpec& spec, const std::string& n
 
 void addJoinCommands(Commands& commands, CLI::App* cluster) {
     auto* join = cluster->add_subcommand(
-        "join", "Joins a running etcd cluster as a learner to observe it; Ctrl-C removes the learner");
+        "join", "Joins a running etcd cluster as a learner to observe the cluster; Ctrl-C removes the learner");
     auto arguments = std::make_shared<JoinArguments>();
     control::JoinRequest& request = arguments->request;
     join->add_option("url", request.url, "A member's client URL, such as https://10.0.0.5:2379")->required();
     join->add_option("--peer-url", request.peerUrl,
-                     "Address at which the members reach this machine: a host, host:port or URL (default: detected)");
+                     "Address that the members use to reach this machine: a host, host:port or URL (default: detected "
+                     "automatically)");
     join->add_option("--peer-cert", request.peerFiles.certFile,
                      "Peer certificate, if the members use peer TLS (default: same as --cert)");
-    join->add_option("--peer-key", request.peerFiles.keyFile, "Key for --peer-cert (default: same as --key)");
-    join->add_option("--peer-cacert", request.peerCaFile, "CA of the peer certificates (default: same as --cacert)");
+    join->add_option("--peer-key", request.peerFiles.keyFile, "Private key for --peer-cert (default: same as --key)");
+    join->add_option("--peer-cacert", request.peerCaFile,
+                     "CA bundle for verifying peer certificates (default: same as --cacert)");
     join->add_flag("--yes", arguments->yes, "Do not ask for confirmation");
     join->add_option("--node-program", arguments->nodeProgram,
-                     "Path of raftarium-node (default: next to this program)");
+                     "Path to raftarium-node (default: next to this program)");
     commands.onRun(join, [&commands, arguments] { return joinCluster(commands, *arguments); });
 
     auto* leave = cluster->add_subcommand("leave", "Removes a learner that was left behind in a remote cluster");

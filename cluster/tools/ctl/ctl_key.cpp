@@ -62,15 +62,19 @@ void KeyRange::add(CLI::App* command) {
 
 void GetArguments::add(CLI::App* command) {
     range.add(command);
-    command->add_option("--consistency", consistency, "Linearizable (l) or serializable (s)");
-    command->add_option("--order", order, "ASCEND or DESCEND");
-    command->add_option("--sort-by", sortBy, "CREATE, KEY, MODIFY, VALUE or VERSION");
+    command->add_option("--consistency", consistency, "Read consistency: l (linearizable) or s (serializable)");
+    command->add_option("--order", order, "Sort order: ASCEND or DESCEND");
+    command->add_option("--sort-by", sortBy, "Field to sort by: CREATE, KEY, MODIFY, VALUE or VERSION");
     command->add_option("--limit", options.limit, "Maximum number of results");
     command->add_option("--rev", options.revision, "Read at this revision");
-    command->add_option("--min-mod-rev", options.minModRevision, "Modified at or after this revision");
-    command->add_option("--max-mod-rev", options.maxModRevision, "Modified at or before this revision");
-    command->add_option("--min-create-rev", options.minCreateRevision, "Created at or after this revision");
-    command->add_option("--max-create-rev", options.maxCreateRevision, "Created at or before this revision");
+    command->add_option("--min-mod-rev", options.minModRevision,
+                        "Return only keys last modified at or after this revision");
+    command->add_option("--max-mod-rev", options.maxModRevision,
+                        "Return only keys last modified at or before this revision");
+    command->add_option("--min-create-rev", options.minCreateRevision,
+                        "Return only keys created at or after this revision");
+    command->add_option("--max-create-rev", options.maxCreateRevision,
+                        "Return only keys created at or before this revision");
     command->add_flag("--keys-only", options.keysOnly, "Print only the keys");
     command->add_flag("--count-only", options.countOnly, "Print only the number of keys");
     command->add_flag("--print-value-only", valuesOnly, "Print only the values");
@@ -104,7 +108,7 @@ void PutArguments::add(CLI::App* command) {
     command->add_flag("--ignore-value", options.ignoreValue, "Keep the current value");
     command->add_flag("--ignore-lease", options.ignoreLease, "Keep the current lease");
     command->add_option("--keep-versions", options.keepVersions,
-                        "Maximum number of versions to keep for this key (-1 for all; Raftarium only)");
+                        "Maximum number of versions to keep for this key, or -1 to keep all (Raftarium only)");
 }
 
 base::Result<client::TxnPut> PutArguments::request() const {
@@ -149,7 +153,7 @@ base::Status get(const Commands& commands, const GetArguments& arguments) {
 }
 
 void addGet(Commands& commands) {
-    auto* command = commands.app().add_subcommand("get", "Gets the key or a range of keys");
+    auto* command = commands.app().add_subcommand("get", "Gets a key or a range of keys");
     commands.needs(command, "get command needs one argument as key and an optional argument as range_end");
     auto arguments = std::make_shared<GetArguments>();
     arguments->add(command);
@@ -177,7 +181,7 @@ base::Status put(const Commands& commands, const PutArguments& arguments) {
 
 void addPut(Commands& commands) {
     auto* command = commands.app().add_subcommand(
-        "put", "Puts the given key into the store (value from standard input if not given)");
+        "put", "Puts a key into the store; if no value is given, reads the value from standard input");
     commands.needs(command, kPutNeeds);
     auto arguments = std::make_shared<PutArguments>();
     arguments->add(command);

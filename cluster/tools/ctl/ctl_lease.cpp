@@ -99,7 +99,7 @@ void addGrantAndRevoke(Commands& commands, CLI::App* lease) {
 }  // namespace
 
 void addLeaseCommands(Commands& commands) {
-    auto* lease = commands.app().add_subcommand("lease", "Leases");
+    auto* lease = commands.app().add_subcommand("lease", "Manages leases");
     lease->require_subcommand(1);
     addGrantAndRevoke(commands, lease);
 
@@ -131,7 +131,7 @@ void addLeaseCommands(Commands& commands) {
         });
     });
 
-    auto* alive = lease->add_subcommand("keep-alive", "Keeps a lease alive until Ctrl-C");
+    auto* alive = lease->add_subcommand("keep-alive", "Keeps a lease alive until you press Ctrl-C");
     auto aliveId = std::make_shared<std::string>();
     auto once = std::make_shared<bool>(false);
     commands.needs(alive, "lease keep-alive command needs lease ID as argument");

@@ -156,42 +156,44 @@ base::Status listFacts() {
 void addTalk(CLI::App* command, LessonArguments& arguments) {
     command
         ->add_option("--talk", arguments.talkSeconds,
-                     "Seconds to pause at each caption, question and task to check that the captions stay true")
+                     "Seconds to pause at each caption, question and task, to check that captions remain accurate "
+                     "while a class waits")
         ->check(CLI::Range(0, 3600));
 }
 
 void addNodeProgram(CLI::App* command, LessonArguments& arguments) {
     command->add_option("--node-program", arguments.nodeProgram,
-                        "Path of raftarium-node (default: next to this program)");
+                        "Path to raftarium-node (default: next to this program)");
 }
 
 }  // namespace
 
 void addLessonCommands(Commands& commands) {
-    auto* lessons = commands.app().add_subcommand("lesson", "Runs lessons on a live cluster without a display");
+    auto* lessons = commands.app().add_subcommand("lesson", "Runs lessons on a live cluster without opening a window");
     lessons->require_subcommand(1);
     auto* list = lessons->add_subcommand("list", "Lists the lessons (-w json includes titles in both languages)");
     commands.onRun(list, [&commands] { return listLessons(commands); });
 
     auto* check = lessons->add_subcommand("check", "Checks lesson files and reports errors with line numbers");
     auto checked = std::make_shared<LessonArguments>();
-    check->add_option("lesson", checked->names, "Names or files (default: all built-in lessons)");
+    check->add_option("lesson", checked->names, "Lesson names or files (default: all built-in lessons)");
     commands.onRun(check, [checked] { return checkLessons(checked->names); });
 
-    auto* run = lessons->add_subcommand("run", "Runs a lesson to the end on its own cluster");
+    auto* run = lessons->add_subcommand("run", "Runs a lesson from start to finish on a separate cluster");
     auto running = std::make_shared<LessonArguments>();
-    run->add_option("lesson", running->names, "Name, position in the course (2.3), number or file")
+    run->add_option("lesson", running->names, "Lesson name, number, position in the course (such as 2.3) or file")
         ->required()
         ->expected(1);
-    run->add_flag("--wrong-answers", running->wrongAnswers, "Choose wrong answers");
-    run->add_option("--lang", running->language, "en or zh_CN")->check(CLI::IsMember({"en", "zh_CN"}));
+    run->add_flag("--wrong-answers", running->wrongAnswers, "Answer the lesson's questions incorrectly");
+    run->add_option("--lang", running->language, "Output language: en or zh_CN")->check(CLI::IsMember({"en", "zh_CN"}));
     addTalk(run, *running);
     addNodeProgram(run, *running);
     commands.onRun(run, [running] { return runLesson(*running); });
 
-    auto* soaking = lessons->add_subcommand("soak", "Runs lessons repeatedly, resuming after an interruption");
+    auto* soaking =
+        lessons->add_subcommand("soak", "Runs lessons repeatedly; an interrupted series of runs can be resumed");
     auto soaked = std::make_shared<LessonArguments>();
-    soaking->add_option("lesson", soaked->names, "Names or files (default: all)");
+    soaking->add_option("lesson", soaked->names, "Lesson names or files (default: all lessons)");
     soaking->add_option("--times", soaked->times, "Number of runs per lesson")
         ->check(CLI::Range(1, 10'000))
         ->capture_default_str();

@@ -66,10 +66,10 @@ void addLockCommand(Commands& commands) {
         std::int64_t ttlSeconds = 10;
     };
     auto* command = commands.app().add_subcommand(
-        "lock", "Acquires a named lock and holds it until Ctrl-C or until a command exits");
+        "lock", "Acquires a named lock and holds it until you press Ctrl-C or the given command exits");
     auto arguments = std::make_shared<Arguments>();
     command->add_option("lockname", arguments->words, "Lock name, optionally followed by a command and its arguments");
-    command->add_option("--ttl", arguments->ttlSeconds, "Seconds until the lock is released if this program is killed")
+    command->add_option("--ttl", arguments->ttlSeconds, "Seconds before the lock is released if this program is killed")
         ->capture_default_str();
     commands.onRun(command, [&commands, arguments]() -> base::Status {
         auto& words = arguments->words;
@@ -93,9 +93,11 @@ void addElectCommand(Commands& commands) {
         bool listen = false;
     };
     constexpr std::int64_t kSessionSeconds = 60;
-    auto* command = commands.app().add_subcommand("elect", "Observes or takes part in a leader election until Ctrl-C");
+    auto* command =
+        commands.app().add_subcommand("elect", "Observes or takes part in a leader election until you press Ctrl-C");
     auto arguments = std::make_shared<Arguments>();
-    command->add_option("election-name", arguments->words, "Election name and proposal");
+    command->add_option("election-name", arguments->words,
+                        "Election name, followed by a proposal unless --listen is given");
     command->add_flag("-l,--listen", arguments->listen, "Only observe the election");
     commands.onRun(command, [&commands, arguments]() -> base::Status {
         const auto& words = arguments->words;

@@ -76,7 +76,8 @@ void addMaintenanceCommands(Commands& commands) {
     auto revision = std::make_shared<std::string>();
     auto physical = std::make_shared<bool>(false);
     commands.needs(compaction, "compaction command needs 1 argument");
-    compaction->add_option("revision", *revision, "Versions before this revision are discarded")->required();
+    compaction->add_option("revision", *revision, "Revision to compact up to; older versions are discarded")
+        ->required();
     compaction->add_flag("--physical", *physical, "Wait until the old versions are removed from the backend");
     commands.onRun(compaction, [&commands, revision, physical]() -> base::Status {
         const auto number = base::parseNumber<std::int64_t>(*revision);
@@ -116,7 +117,7 @@ void addDowngradeCommands(Commands& commands) {
     downgrade->require_subcommand(1);
     static constexpr std::pair<const char*, const char*> kSteps[] = {
         {"validate", "Checks whether a downgrade is possible"},
-        {"enable", "Starts a downgrade, so that members of the older version can join"},
+        {"enable", "Starts a downgrade so that members running the older version can join"},
         {"cancel", "Cancels a downgrade"}};
     for (std::size_t i = 0; i < std::size(kSteps); ++i) {
         const auto step = static_cast<client::DowngradeStep>(i);

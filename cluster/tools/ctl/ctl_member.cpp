@@ -77,7 +77,7 @@ void addAddCommand(Commands& commands, CLI::App* member) {
     add->add_option("name", wanted->name, "Member name")->required();
     add->add_option("--peer-urls", wanted->peerUrls, "Comma-separated peer URLs");
     add->add_flag("--learner", wanted->learner,
-                  "Add it as a learner, which receives the log but cannot vote until it is promoted");
+                  "Add the member as a learner, which receives the log but cannot vote until it is promoted");
     commands.onRun(add, [&commands, wanted]() -> base::Status {
         if (wanted->peerUrls.empty()) return usage("member peer urls not provided");
         return change(
@@ -103,7 +103,7 @@ void addChangeCommand(Commands& commands, CLI::App* member, MemberVerb verb, con
 }
 
 void addUpdateCommand(Commands& commands, CLI::App* member) {
-    auto* update = member->add_subcommand("update", "Updates a member in the cluster");
+    auto* update = member->add_subcommand("update", "Updates a member's peer URLs");
     auto id = std::make_shared<std::string>(), peerUrls = std::make_shared<std::string>();
     commands.needs(update, "member ID is not provided");
     update->add_option("member", *id, "Member ID in hex")->required();
@@ -120,17 +120,17 @@ void addUpdateCommand(Commands& commands, CLI::App* member) {
 }  // namespace
 
 void addMemberCommands(Commands& commands) {
-    auto* member = commands.app().add_subcommand("member", "Membership");
+    auto* member = commands.app().add_subcommand("member", "Manages cluster membership");
     member->require_subcommand(1);
     auto* list = member->add_subcommand("list", "Lists all members in the cluster");
     auto consistency = std::make_shared<std::string>("l");
-    list->add_option("--consistency", *consistency, "Linearizable (l) or serializable (s)");
+    list->add_option("--consistency", *consistency, "Read consistency: l (linearizable) or s (serializable)");
     commands.onRun(list, [&commands, consistency] { return listMembers(commands, *consistency); });
     addAddCommand(commands, member);
     addChangeCommand(commands, member, MemberVerb::remove, "remove", "Removes a member from the cluster",
                      &client::EtcdClient::memberRemove);
     addUpdateCommand(commands, member);
-    addChangeCommand(commands, member, MemberVerb::promote, "promote", "Promotes a non-voting member in the cluster",
+    addChangeCommand(commands, member, MemberVerb::promote, "promote", "Promotes a learner to a voting member",
                      &client::EtcdClient::memberPromote);
 }
 

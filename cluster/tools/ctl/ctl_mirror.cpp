@@ -32,15 +32,20 @@ struct MirrorArguments {
     void add(CLI::App* command) {
         command->add_option("destination", destination, "Endpoint of the destination cluster")->required();
         command->add_option("--prefix", prefix, "Mirror only keys with this prefix");
-        command->add_option("--dest-prefix", destinationPrefix, "Replacement prefix for keys in the destination");
-        command->add_flag("--no-dest-prefix", noDestinationPrefix, "Remove the prefix in the destination");
-        command->add_option("--dest-cacert", credentials.caFile, "CA bundle (PEM) for the destination's certificates");
+        command->add_option("--dest-prefix", destinationPrefix,
+                            "Prefix that replaces --prefix in the destination cluster");
+        command->add_flag("--no-dest-prefix", noDestinationPrefix,
+                          "Remove the prefix from keys written to the destination cluster");
+        command->add_option("--dest-cacert", credentials.caFile,
+                            "CA bundle (PEM) for verifying the destination's certificates");
         command->add_option("--dest-cert", credentials.certFile, "Client certificate for the destination (PEM)");
-        command->add_option("--dest-key", credentials.keyFile, "Key for --dest-cert (PEM)");
-        command->add_flag("--dest-insecure-transport", insecureTransport,
-                          "Skip TLS if the destination has no scheme and no TLS file is given (default: true)");
-        command->add_option("--dest-user", credentials.user, "NAME[:PASSWORD] of a user in the destination");
-        command->add_option("--dest-password", credentials.password, "The user's password");
+        command->add_option("--dest-key", credentials.keyFile, "Private key for --dest-cert (PEM)");
+        command->add_flag(
+            "--dest-insecure-transport", insecureTransport,
+            "Connect without TLS if the destination has no URL scheme and no TLS files are given (default: true)");
+        command->add_option("--dest-user", credentials.user,
+                            "NAME[:PASSWORD] for authenticating with the destination cluster");
+        command->add_option("--dest-password", credentials.password, "Password for --dest-user");
     }
     base::Status identify() {
         credentials.tls = !insecureTransport;
@@ -177,7 +182,7 @@ base::Status mirror(const Commands& commands, MirrorArguments& arguments) {
 
 void addMirrorCommand(Commands& commands) {
     auto* command = commands.app().add_subcommand(
-        "make-mirror", "Copies keys to another cluster and mirrors every change until Ctrl-C");
+        "make-mirror", "Copies keys to another cluster and mirrors every change until you press Ctrl-C");
     commands.needs(command, "make-mirror takes one destination argument");
     auto arguments = std::make_shared<MirrorArguments>();
     arguments->add(command);

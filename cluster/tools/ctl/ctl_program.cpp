@@ -16,13 +16,16 @@ void addServerFlags(Commands& commands) {
                        (ours ? "the local cluster)" : "127.0.0.1:2379)"))
         ->multi_option_policy(CLI::MultiOptionPolicy::Join)  // joined with newlines
         ->envname("ETCDCTL_ENDPOINTS");
-    app.add_option("--dial-timeout", global.dialTimeout, "Connection timeout")->envname("ETCDCTL_DIAL_TIMEOUT");
-    app.add_option("--command-timeout", global.commandTimeout, "Command timeout")->envname("ETCDCTL_COMMAND_TIMEOUT");
+    app.add_option("--dial-timeout", global.dialTimeout, "Timeout for connecting to an endpoint")
+        ->envname("ETCDCTL_DIAL_TIMEOUT");
+    app.add_option("--command-timeout", global.commandTimeout, "Timeout for a command to complete")
+        ->envname("ETCDCTL_COMMAND_TIMEOUT");
     app.add_option("--keepalive-time", global.keepAliveTime, "Keepalive ping interval (default and minimum: 6s)")
         ->envname("ETCDCTL_KEEPALIVE_TIME");
     app.add_option("--keepalive-timeout", global.keepAliveTimeout, "Keepalive ping timeout (default: 5s)")
         ->envname("ETCDCTL_KEEPALIVE_TIMEOUT");
-    app.add_option("-d,--discovery-srv", global.discoveryDomain, "Not supported (no DNS discovery)")
+    app.add_option("-d,--discovery-srv", global.discoveryDomain,
+                   "Not supported, because Raftarium has no DNS discovery")
         ->envname("ETCDCTL_DISCOVERY_SRV");
     app.add_option("--discovery-srv-name", global.discoveryName,
                    "Accepted for compatibility with etcdctl; only applies to --discovery-srv")
@@ -33,19 +36,21 @@ void addServerFlags(Commands& commands) {
 }
 
 void addCredentialFlags(CLI::App& app, Global& global) {
-    app.add_option("--cacert", global.credentials.caFile,
-                   "CA bundle (PEM) for verifying servers (default: the cluster's own, or the system's)")
+    app.add_option(
+           "--cacert", global.credentials.caFile,
+           "CA bundle (PEM) for verifying server certificates (default: the cluster's own CA, or the system's CAs)")
         ->envname("ETCDCTL_CACERT");
     app.add_option("--cert", global.credentials.certFile, "Client certificate (PEM), for servers that require one")
         ->envname("ETCDCTL_CERT");
-    app.add_option("--key", global.credentials.keyFile, "Key for --cert (PEM)")->envname("ETCDCTL_KEY");
+    app.add_option("--key", global.credentials.keyFile, "Private key for --cert (PEM)")->envname("ETCDCTL_KEY");
     app.add_option("--user", global.credentials.user,
                    "NAME[:PASSWORD] for authentication (prompts if the password is missing)")
         ->envname("ETCDCTL_USER");
-    app.add_option("--password", global.credentials.password, "Password; if set, --user is taken as the name only")
+    app.add_option("--password", global.credentials.password,
+                   "Password for authentication; if set, the whole value of --user is treated as the user name")
         ->envname("ETCDCTL_PASSWORD");
     app.add_flag("--insecure-transport", global.insecureTransport,
-                 "Skip TLS if an endpoint has no scheme and no TLS file is given (default: true)")
+                 "Connect without TLS if an endpoint has no URL scheme and no TLS files are given (default: true)")
         ->envname("ETCDCTL_INSECURE_TRANSPORT");
     app.add_flag("--insecure-skip-tls-verify", global.credentials.skipVerify,
                  "Skip server certificate verification (insecure; for testing only)")
@@ -105,12 +110,16 @@ void addProgram(Commands& commands) {
     app.set_version_flag("--version", versionText(program));
     if (program == Program::raftariumctl) {
         app.description(
-            "Raftarium's command line: runs local clusters, injects faults, and talks to any etcd v3 cluster.");
-        app.add_option("--cluster", commands.global().cluster, "Local cluster to use (default: the only running one)")
+            "Raftarium's command-line tool. Runs local clusters, injects faults, and acts as a client for any etcd v3 "
+            "cluster.");
+        app.add_option("--cluster", commands.global().cluster,
+                       "Local cluster to use (default: the running cluster, if there is only one)")
             ->envname("RAFTARIUM_CLUSTER");
     } else {
-        app.description(program == Program::etcdctl ? "Raftarium's etcdctl: talks to any etcd v3 cluster."
-                                                    : "Raftarium's etcdutl: works on members' data files.");
+        app.description(
+            program == Program::etcdctl
+                ? "Raftarium's version of etcdctl, a command-line client for any etcd v3 cluster."
+                : "Raftarium's version of etcdutl, a tool that operates directly on a member's data files.");
     }
     if (program == Program::etcdutl)
         addFormatFlag(app, commands.global());

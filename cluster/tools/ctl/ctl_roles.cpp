@@ -22,7 +22,8 @@ struct KeyArguments {
     void add(CLI::App* command, const char* verb) {
         command->add_option("key", key, "Key")->required();
         endOption = command->add_option("endkey", end, "End of the range (exclusive)");
-        command->add_flag("--prefix", prefix, std::string(verb) + " a prefix permission");
+        command->add_flag("--prefix", prefix,
+                          std::string(verb) + " a permission on all keys that have the given prefix");
         command->add_flag("--from-key", fromKey,
                           std::string(verb) + " a permission on all keys greater than or equal to the given key");
     }
@@ -86,7 +87,7 @@ void addRoleGrantCommand(Commands& commands, CLI::App* role) {
     auto grant = std::make_shared<Grant>();
     commands.needs(command, "role grant command requires role name, permission type, and key [endkey] as its argument");
     command->add_option("role", grant->role, "Name of the role")->required();
-    command->add_option("type", grant->type, "read, write or readwrite")->required();
+    command->add_option("type", grant->type, "Permission type: read, write or readwrite")->required();
     grant->keys.add(command, "Grant");
     commands.onRun(command, [&commands, grant]() -> base::Status {
         const auto access = accessOf(grant->type);

@@ -175,7 +175,7 @@ base::Status runFinder(const ScheduleArguments& arguments, std::vector<std::stri
 void addScheduleProgram(CLI::App* command, ScheduleArguments& arguments) {
     command->add_option(
         "--node-program", arguments.nodeProgram,
-        "Path of raftarium-node, with raftarium-node-mutant next to it (default: next to this program)");
+        "Path to raftarium-node; raftarium-node-mutant must be in the same directory (default: next to this program)");
 }
 
 }  // namespace
@@ -185,29 +185,34 @@ void addScheduleCommands(Commands& commands) {
     schedules->require_subcommand(1);
     auto* list = schedules->add_subcommand("list", "Lists the built-in schedules");
     commands.onRun(list, [&commands] { return listSchedules(commands); });
-    auto* rules = schedules->add_subcommand("rules", "Lists the rules that can be disabled and what each one protects");
+    auto* rules = schedules->add_subcommand(
+        "rules", "Lists the rules that can be disabled and the property that each rule protects");
     commands.onRun(rules, [] { return listRules(); });
 
     auto* check = schedules->add_subcommand("check", "Checks schedule files and reports errors with line numbers");
     auto checked = std::make_shared<ScheduleArguments>();
-    check->add_option("schedule", checked->names, "Names or files (default: all built-in schedules)");
+    check->add_option("schedule", checked->names, "Schedule names or files (default: all built-in schedules)");
     commands.onRun(check, [checked] { return checkSchedules(checked->names); });
 
-    auto* play = schedules->add_subcommand("play", "Plays a schedule on real processes with its rule disabled");
+    auto* play =
+        schedules->add_subcommand("play", "Plays a schedule on real nodes, with the schedule's Raft rule disabled");
     auto played = std::make_shared<ScheduleArguments>();
-    play->add_option("schedule", played->name, "Name or file")->required();
-    play->add_flag("--with-rule", played->withRule, "Also replay it with the rule and show the first difference");
-    play->add_option("--message-ms", played->messageMs, "Time each message takes to arrive, to make it easier to watch")
+    play->add_option("schedule", played->name, "Schedule name or file")->required();
+    play->add_flag("--with-rule", played->withRule,
+                   "Also replay the schedule with the rule enabled, and show where the two runs first differ");
+    play->add_option(
+            "--message-ms", played->messageMs,
+            "Milliseconds that each message takes to arrive; a higher value makes the schedule easier to watch")
         ->check(CLI::Range(0, 60'000));
     addScheduleProgram(play, *played);
     commands.onRun(play, [&commands, played] { return playSchedule(commands, *played); });
 
     addScheduleRecordCommand(commands, schedules);
 
-    auto* find =
-        schedules->add_subcommand("find", "Searches for the shortest schedule that violates safety without a rule");
+    auto* find = schedules->add_subcommand(
+        "find", "Searches for the shortest schedule that violates safety when a rule is disabled");
     auto sought = std::make_shared<ScheduleArguments>();
-    find->add_option("rule", sought->name, "Rule name from 'schedule rules'")->required();
+    find->add_option("rule", sought->name, "Rule name, as listed by 'schedule rules'")->required();
     find->add_option("--seed", sought->seed, "Random seed; the same seed gives the same result")->capture_default_str();
     find->add_option("--tries", sought->tries, "Number of attempts")->capture_default_str();
     addScheduleProgram(find, *sought);
@@ -216,7 +221,8 @@ void addScheduleCommands(Commands& commands) {
             *sought, {sought->name, "--seed", std::to_string(sought->seed), "--tries", std::to_string(sought->tries)});
     });
 
-    auto* shorten = schedules->add_subcommand("shorten", "Writes a schedule with its unnecessary steps removed");
+    auto* shorten =
+        schedules->add_subcommand("shorten", "Removes unnecessary steps from a schedule and prints the result");
     auto shortened = std::make_shared<ScheduleArguments>();
     shorten->add_option("file", shortened->name, "Schedule file")->required();
     addScheduleProgram(shorten, *shortened);

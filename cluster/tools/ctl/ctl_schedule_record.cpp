@@ -125,8 +125,7 @@ base::Status recordSchedule(const RecordArguments& arguments) {
 }  // namespace
 
 void addScheduleRecordCommand(Commands& commands, CLI::App* schedules) {
-    auto* command =
-        schedules->add_subcommand("record", "Records a schedule from steps that you choose on real processes");
+    auto* command = schedules->add_subcommand("record", "Records a schedule as you choose each step on real nodes");
     auto arguments = std::make_shared<RecordArguments>();
     command->add_option("file", arguments->file, "File to write")->required();
     command->add_option("--without", arguments->without, "Rule to disable");
@@ -135,7 +134,7 @@ void addScheduleRecordCommand(Commands& commands, CLI::App* schedules) {
         ->check(CLI::Range(1, schedule::kMembersMax))
         ->capture_default_str();
     command->add_option("--node-program", arguments->nodeProgram,
-                        "Path of raftarium-node (default: next to this program)");
+                        "Path to raftarium-node (default: next to this program)");
     commands.onRun(command, [arguments] { return recordSchedule(*arguments); });
 }
 

@@ -97,26 +97,28 @@ base::Status restore(const node::RestoreOptions& options) {
 }
 
 // Exactly one file name.
-void takeFile(CLI::App* command, std::vector<std::string>& names) { command->add_option("filename", names, "File"); }
+void takeFile(CLI::App* command, std::vector<std::string>& names) {
+    command->add_option("filename", names, "Snapshot file");
+}
 base::Result<std::string> onlyFile(const std::vector<std::string>& names, const char* complaint) {
     if (names.size() != 1) return usage(complaint);
     return names.front();
 }
 
 void addRestore(Commands& commands, CLI::App* snapshot) {
-    auto* command = snapshot->add_subcommand("restore", "Restores an etcd member snapshot to an etcd directory");
+    auto* command = snapshot->add_subcommand("restore", "Restores a snapshot into a member's data directory");
     auto options = std::make_shared<node::RestoreOptions>();
     auto names = std::make_shared<std::vector<std::string>>();
     takeFile(command, *names);
-    command->add_option("--data-dir", options->dataDir, "Path to the data directory (default NAME.etcd)");
-    command->add_option("--wal-dir", options->walDir, "Path to the WAL directory (use --data-dir if none given)");
+    command->add_option("--data-dir", options->dataDir, "Path to the data directory (default: NAME.etcd)");
+    command->add_option("--wal-dir", options->walDir, "Path to the WAL directory (default: inside the data directory)");
     command
         ->add_option("--initial-cluster", options->initialCluster,
-                     "Initial cluster configuration for restore bootstrap")
+                     "Initial members of the restored cluster, as NAME=URL,...")
         ->capture_default_str();
     command
         ->add_option("--initial-cluster-token", options->initialClusterToken,
-                     "Initial cluster token for the etcd cluster during restore bootstrap")
+                     "Initial cluster token of the restored cluster")
         ->capture_default_str();
     command
         ->add_option("--initial-advertise-peer-urls", options->initialAdvertisePeerUrls,
@@ -124,13 +126,13 @@ void addRestore(Commands& commands, CLI::App* snapshot) {
         ->capture_default_str();
     command->add_option("--name", options->name, "Human-readable name for this member")->capture_default_str();
     command->add_flag("--skip-hash-check", options->skipHashCheck,
-                      "Ignore snapshot integrity hash value (required if copied from data directory)");
+                      "Skip the snapshot's integrity check (required if the file was copied from a data directory)");
     auto markCompacted = std::make_shared<bool>(false);
-    command->add_option("--bump-revision", options->bumpRevision, "How much to increase the latest revision");
+    command->add_option("--bump-revision", options->bumpRevision, "Amount by which to increase the latest revision");
     command->add_flag("--mark-compacted", *markCompacted,
                       "Mark all earlier revisions as compacted (use together with --bump-revision)");
     command->add_option("--initial-memory-map-size", commands.global().ignored,
-                        "Accepted for compatibility with etcdctl; the size is determined by the snapshot");
+                        "Ignored, because the snapshot determines the size; accepted for compatibility with etcdctl");
     if (commands.program() == Program::etcdutl) {
         commands.needs(command, "required flag(s) \"data-dir\" not set");
         command->get_option("--data-dir")->required();
@@ -161,7 +163,7 @@ void addSave(Commands& commands, CLI::App* snapshot) {
 }  // namespace
 
 void addSnapshotCommands(Commands& commands) {
-    auto* snapshot = commands.app().add_subcommand("snapshot", "Manages etcd node snapshots");
+    auto* snapshot = commands.app().add_subcommand("snapshot", "Manages snapshots of a member's store");
     snapshot->require_subcommand(1);
     addSave(commands, snapshot);
     auto shown = std::make_shared<std::vector<std::string>>();

@@ -202,23 +202,26 @@ base::Status dump(const Commands& commands, const std::string& path) {
 }  // namespace
 
 void addFeedCommand(Commands& commands, CLI::App* cluster) {
-    auto* command = cluster->add_subcommand("feed", "Describes the cluster's events as they happen, until Ctrl-C");
+    auto* command =
+        cluster->add_subcommand("feed", "Describes the cluster's events as they happen, until you press Ctrl-C");
     commands.onRun(command, [&commands] { return feed(commands); });
 }
 
 void addTraceCommands(Commands& commands) {
     auto* trace = commands.app().add_subcommand("trace", "Records cluster events and reads recordings");
     trace->require_subcommand(1);
-    auto* recorder = trace->add_subcommand("record", "Records the running cluster to a file until Ctrl-C");
+    auto* recorder =
+        trace->add_subcommand("record", "Records the running cluster's events to a file until you press Ctrl-C");
     auto path = std::make_shared<std::string>();
     auto duration = std::make_shared<std::string>();
     recorder->add_option("file", *path, "File to write")->required();
-    recorder->add_option("--for", *duration, "Duration, such as 30s");
+    recorder->add_option("--for", *duration, "How long to record, such as 30s");
     commands.onRun(recorder, [&commands, path, duration] { return record(commands, *path, *duration); });
 
-    auto* dumper = trace->add_subcommand("dump", "Prints a recording as text, or every record with -w json");
+    auto* dumper =
+        trace->add_subcommand("dump", "Prints a recording as text, or prints every record as JSON if -w json is given");
     auto input = std::make_shared<std::string>();
-    dumper->add_option("file", *input, "Recording")->required();
+    dumper->add_option("file", *input, "Recording to print")->required();
     commands.onRun(dumper, [&commands, input] { return dump(commands, *input); });
     addPageCommand(commands, trace);
 }

@@ -93,11 +93,12 @@ void addNewUserCommand(Commands& commands, CLI::App* user) {
     auto wanted = std::make_shared<NewUser>();
     commands.needs(add, "user add command requires user name as its argument");
     add->add_option("user", wanted->argument, "User name, or name:password")->required();
-    add->add_flag("--interactive", wanted->interactive,
-                  "Prompt for the password; --interactive=false reads it from standard input (default: true)");
+    add->add_flag(
+        "--interactive", wanted->interactive,
+        "Prompt for the password; use --interactive=false to read the password from standard input (default: true)");
     add->add_option("--new-user-password", wanted->password, "Password of the new user");
     add->add_flag("--no-password", wanted->noPassword,
-                  "Create a user without a password, who authenticates by certificate common name");
+                  "Create a user who has no password and authenticates with a certificate's Common Name (CN)");
     commands.onRun(add, [&commands, wanted]() -> base::Status {
         if (const auto format = commands.format(); !format) return format.error();
         const auto added = userToAdd(*wanted);
@@ -114,8 +115,9 @@ void addUserPasswordCommand(Commands& commands, CLI::App* user) {
     auto interactive = std::make_shared<bool>(true);
     commands.needs(command, "user passwd command requires user name as its argument");
     command->add_option("user", *who, "Name of the user")->required();
-    command->add_flag("--interactive", *interactive,
-                      "Prompt for the password; --interactive=false reads it from standard input (default: true)");
+    command->add_flag(
+        "--interactive", *interactive,
+        "Prompt for the password; use --interactive=false to read the password from standard input (default: true)");
     commands.onRun(command, [&commands, who, interactive]() -> base::Status {
         if (const auto format = commands.format(); !format) return format.error();
         const auto password = *interactive ? askNewPassword(*who) : base::Result<std::string>(readPassword());

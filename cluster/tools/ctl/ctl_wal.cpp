@@ -17,7 +17,7 @@ void addDamage(Commands& commands, CLI::App& database) {
         "damage", "Flips one bit of a value in a stopped member's store, to demonstrate corruption detection");
     auto directory = std::make_shared<std::string>(), key = std::make_shared<std::string>();
     damage->add_option("directory", *directory, "Data directory of the member")->required();
-    damage->add_option("key", *key, "Key whose latest value is to be corrupted")->required();
+    damage->add_option("key", *key, "Key whose latest value will be corrupted")->required();
     commands.onRun(damage, [directory, key]() -> base::Status {
         const auto revision = node::damageStore(storage::posixFileSystem(), *directory, *key);
         if (!revision) return revision.error();
@@ -27,9 +27,10 @@ void addDamage(Commands& commands, CLI::App& database) {
 }
 
 void addDatabaseCommands(Commands& commands) {
-    auto* database = commands.app().add_subcommand("db", "Reads Raftarium and etcd stores on disk");
+    auto* database = commands.app().add_subcommand("db", "Reads the store files of Raftarium and etcd members");
     database->require_subcommand(1);
-    auto* dump = database->add_subcommand("dump", "Prints keys by revision, leases and members (text, or -w json)");
+    auto* dump = database->add_subcommand(
+        "dump", "Prints a store's keys in revision order, then its leases and members (use -w json for JSON output)");
     addDamage(commands, *database);
     auto path = std::make_shared<std::string>();
     dump->add_option("directory", *path, "Data directory, or the database file")->required();
@@ -48,18 +49,18 @@ void addDatabaseCommands(Commands& commands) {
 void addWalCommands(Commands& commands) {
     auto* wal = commands.app().add_subcommand("wal", "Reads Raftarium and etcd write-ahead logs");
     wal->require_subcommand(1);
-    auto* dump =
-        wal->add_subcommand("dump", "Prints the records of a WAL, even while its node is running (text, or -w json)");
+    auto* dump = wal->add_subcommand(
+        "dump", "Prints the records of a WAL, even while the node is running (use -w json for JSON output)");
     auto path = std::make_shared<std::string>();
     auto options = std::make_shared<inspect::WalDumpOptions>();
     auto types = std::make_shared<std::string>();
     commands.needs(dump, "wal dump needs a data directory, a WAL directory, a .wal file or --wal-dir");
     dump->add_option("path", *path, "Data directory, WAL directory or .wal file");
     dump->add_option("--wal-dir", options->walDir, "WAL directory, if it is outside the data directory");
-    dump->add_flag("--raw", options->raw, "Print every record with its offset and CRC instead of the entries");
-    dump->add_option("--start-index", options->startIndex, "First entry index to print");
-    dump->add_option("--end-index", options->endIndex, "Stop before this entry index");
-    dump->add_option("--entry-type", *types, "Only entries of these types, such as IRRPut,ConfigChange");
+    dump->add_flag("--raw", options->raw, "Instead of the log entries, print every WAL record with its offset and CRC");
+    dump->add_option("--start-index", options->startIndex, "Index of the first entry to print");
+    dump->add_option("--end-index", options->endIndex, "Stop before the entry with this index");
+    dump->add_option("--entry-type", *types, "Print only entries of these types, such as IRRPut,ConfigChange");
     commands.onRun(dump, [&commands, dump, path, options, types]() -> base::Status {
         const auto format = commands.format();
         if (!format) return format.error();

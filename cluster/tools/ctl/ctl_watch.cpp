@@ -78,7 +78,7 @@ base::Status watch(client::EtcdClient& client, const Formatter& formatter, const
 
 void WatchArguments::add(CLI::App* command) {
     command->add_option("key", words,
-                        "Key and optional range end, then optionally -- and a command to run for each event");
+                        "Key and optional range end; to run a command for each event, add -- followed by the command");
     command->add_flag("--prefix", prefix, "Watch all keys with this prefix");
     command->add_option("--rev", options.startRevision, "Revision to start watching from");
     command->add_flag("--prev-kv", options.prevKv, "Print the previous key-value pair with each event");
@@ -117,12 +117,13 @@ base::Status WatchPrinter::show(const client::WatchUpdate& update, const std::ve
 }
 
 void addWatchCommand(Commands& commands) {
-    auto* command = commands.app().add_subcommand("watch", "Watches a key or prefix for events until Ctrl-C");
+    auto* command = commands.app().add_subcommand("watch", "Watches a key or prefix for events until you press Ctrl-C");
     commands.needs(command, "bad number of arguments");
     auto arguments = std::make_shared<WatchArguments>();
     auto interactive = std::make_shared<bool>(false);
     arguments->add(command);
-    command->add_flag("-i,--interactive", *interactive, "Read commands from standard input: watch KEY …, progress");
+    command->add_flag("-i,--interactive", *interactive,
+                      "Read commands ('watch KEY …' or 'progress') from standard input");
     commands.onRun(command, [&commands, arguments, interactive]() -> base::Status {
         const auto formatter = commands.formatter();
         if (!formatter) return formatter.error();

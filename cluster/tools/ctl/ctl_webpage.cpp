@@ -97,12 +97,15 @@ base::Status traceLesson(const TraceLessonArguments& arguments) {
 }
 
 void addTraceLessonCommand(Commands& commands, CLI::App* trace) {
-    auto* command = trace->add_subcommand("lesson", "Runs a lesson automatically and records it with its captions");
+    auto* command =
+        trace->add_subcommand("lesson", "Runs a lesson automatically and saves a recording that includes the captions");
     auto arguments = std::make_shared<TraceLessonArguments>();
-    command->add_option("lesson", arguments->lesson, "Name, position in the course (2.3), number or file")->required();
+    command
+        ->add_option("lesson", arguments->lesson, "Lesson name, number, position in the course (such as 2.3) or file")
+        ->required();
     command->add_option("file", arguments->file, "File to write")->required();
     command->add_option("--node-program", arguments->nodeProgram,
-                        "Path of raftarium-node (default: next to this program)");
+                        "Path to raftarium-node (default: next to this program)");
     commands.onRun(command, [arguments] { return traceLesson(*arguments); });
 }
 
@@ -111,14 +114,15 @@ void addTraceLessonCommand(Commands& commands, CLI::App* trace) {
 void addPageCommand(Commands& commands, CLI::App* trace) {
     auto* command = trace->add_subcommand("page", "Exports a recording as an HTML page that plays in any browser");
     auto arguments = std::make_shared<PageArguments>();
-    command->add_option("file", arguments->recording, "Recording")->required();
+    command->add_option("file", arguments->recording, "Recording to export")->required();
     command->add_option("-o,--output", arguments->output,
-                        "Page to write (default: next to the recording; - for standard output)");
-    command->add_option("--from", arguments->from, "Start time within the recording: 90s or 1:30");
+                        "HTML file to write, or - for standard output (default: a file next to the recording)");
+    command->add_option("--from", arguments->from, "Start time within the recording, such as 90s or 1:30");
     command->add_option("--to", arguments->to, "End time within the recording");
-    command->add_option("--lesson", arguments->lesson, "Export only this lesson's part of the recording");
-    auto* values = command->add_flag("--values", arguments->values,
-                                     "Include values (default: only the values written by a lesson)");
+    command->add_option("--lesson", arguments->lesson, "Export only the part of the recording that covers this lesson");
+    auto* values =
+        command->add_flag("--values", arguments->values,
+                          "Include all values (by default, only the values written by a lesson are included)");
     command->add_flag("--redact-values", arguments->redactValues, "Omit all values")->excludes(values);
     commands.onRun(command, [arguments] { return makePage(*arguments); });
     addTraceLessonCommand(commands, trace);
