@@ -197,8 +197,8 @@ base::Error errorOf(const grpc::Status& status, const std::string& where) {
     if (status.error_message() == kReadOnlyMessage)
         return base::sayError(base::Errc::unimplemented,
                               {RAFTARIUM_TEXT("Client",
-                                              "the connection to {0} is read-only, so the request was not sent: allow "
-                                              "writes in the app's menu first"),
+                                              "the request was not sent because the connection to {0} is read-only: "
+                                              "allow writes in the app's menu first"),
                                {where}});
     base::Error error{codeOf(status.error_code()), status.error_message()};
     if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED) error.text = "timed out waiting for a response";

@@ -21,9 +21,10 @@ base::Result<ActionOutcome> applyToBoth(Cluster& first, Cluster& second, const A
     auto outcome = first.apply(action);
     const auto theirs = other.get();
     if (!outcome || theirs) return outcome;
-    return base::sayError(theirs.error().code,
-                          {RAFTARIUM_TEXT("Control", "the action succeeded here but failed in cluster {0}: {1}"),
-                           {second.status().spec.name, textOf(theirs.error())}});
+    return base::sayError(
+        theirs.error().code,
+        {RAFTARIUM_TEXT("Control", "the action succeeded in this cluster but failed in cluster {0}: {1}"),
+         {second.status().spec.name, textOf(theirs.error())}});
 }
 
 }  // namespace raftarium::control

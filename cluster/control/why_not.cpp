@@ -212,12 +212,12 @@ struct ActionChecker {
         if (!status.spec.missingRule.empty())
             return base::sayError(
                 Errc::invalidArgument,
-                {RAFTARIUM_TEXT("Control", "{0} was created with a Raft rule disabled, so no member can join it"),
+                {RAFTARIUM_TEXT("Control", "{0} was created with a Raft rule disabled, so no members can be added"),
                  {status.spec.name}});
         if (status.nodes.size() < kNodesMax) return {};
         return base::sayError(
             Errc::outOfRange,
-            {RAFTARIUM_TEXT("Control", "cluster {0} already has the maximum of {1} nodes: remove one first"),
+            {RAFTARIUM_TEXT("Control", "cluster {0} already has the maximum of {1} nodes: remove a node first"),
              {status.spec.name, status.nodes.size()}});
     }
     Reason operator()(const RemoveNode&) const {

@@ -177,10 +177,11 @@ std::string bitsOf(std::uint8_t byte) {
 }
 
 base::Text lengthWordBits(std::uint8_t byte, std::uint32_t at) {
-    if (at < 7) return {RAFTARIUM_TEXT("Wal", "bits {0} to {1} of the record's length"), {8 * at, 8 * at + 7}};
+    if (at < 7) return {RAFTARIUM_TEXT("Wal", "bits {0} to {1} of the record length"), {8 * at, 8 * at + 7}};
     if ((byte & 0x80) == 0) return {RAFTARIUM_TEXT("Wal", "high bit clear: no padding follows the record"), {}};
-    return {RAFTARIUM_TEXT("Wal", "high bit set: padding follows, and the low three bits give its length: {0}"),
-            {byte & 7}};
+    return {
+        RAFTARIUM_TEXT("Wal", "high bit set: padding follows, and the low three bits hold the padding length ({0})"),
+        {byte & 7}};
 }
 
 base::Text numberBits(std::uint8_t byte) {
@@ -238,7 +239,7 @@ WalByte walByte(const WalRecordInfo& record, const WalField& field, std::uint32_
     } else if (at < field.tagBytes) {
         out.text = field.tagBytes > 1
                        ? numberBits(byte)
-                       : base::Text{RAFTARIUM_TEXT("Wal", "field {0}; the low three bits give its wire type: {1}"),
+                       : base::Text{RAFTARIUM_TEXT("Wal", "field {0}; the low three bits hold the wire type ({1})"),
                                     {byte >> 3, byte & 7}};
     } else if (at < field.tagBytes + field.lengthBytes || !field.characters) {
         out.text = numberBits(byte);

@@ -102,8 +102,8 @@ base::Result<std::optional<WalProblem>> findLostPart(base::FileSystem& fs, const
         end.sequence,
         end.offset,
         {RAFTARIUM_TEXT("Wal",
-                        "{0}, but {1}. If the store has already applied these entries, a sector was lost and the node "
-                        "will reject the log. Otherwise, a power failure interrupted the last write"),
+                        "{0}, but {1}. If the store has already applied these entries, a disk sector was lost and the "
+                        "node will refuse to load the log. Otherwise, a power failure interrupted the last write"),
          {reason.text, storage::textOf(**beyond)}},
         false,
         reason.crcDiffers,

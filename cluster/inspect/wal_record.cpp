@@ -45,7 +45,7 @@ void describe(const WalFrame& frame, WalRecordInfo& record) {
                 record.vote = state->vote;
                 record.index = state->commit;
                 if (state->vote == 0)
-                    record.text = {RAFTARIUM_TEXT("Wal", "term {0}, vote none, commit {1}"),
+                    record.text = {RAFTARIUM_TEXT("Wal", "term {0}, no vote, commit {1}"),
                                    {state->term, state->commit}};
                 else
                     record.text = {RAFTARIUM_TEXT("Wal", "term {0}, vote {1}, commit {2}"),

@@ -47,7 +47,7 @@ Said describe(const observe::RoleChanged& change, const std::string& self, const
         case observe::Role::candidate:
             return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} votes for itself in term {1}"), {self, change.term}}}};
         case observe::Role::preCandidate:
-            return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} first checks whether it could win"), {self}}}};
+            return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} first checks whether it could win an election"), {self}}}};
         default:
             break;
     }
@@ -70,14 +70,15 @@ Said describe(const observe::VoteCast& cast, const std::string& self, const Clus
             return {{kVote, {RAFTARIUM_TEXT("Schedule", "{0} votes for {1}"), {self, candidate}}}};
         case observe::VoteResult::alreadyVoted:
             return {{kRejection,
-                     {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}: it voted for {2} in this term"),
+                     {RAFTARIUM_TEXT("Schedule", "{0} rejects {1} because it already voted for {2} in this term"),
                       {self, candidate, before.nameOf(cast.votedFor)}}}};
         case observe::VoteResult::logBehind:
             return {
                 {kRejection, {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}, whose log is behind"), {self, candidate}}}};
         case observe::VoteResult::leaderKnown:
         case observe::VoteResult::leaderLease:
-            return {{kRejection, {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}: it has a leader"), {self, candidate}}}};
+            return {{kRejection,
+                     {RAFTARIUM_TEXT("Schedule", "{0} already has a leader, so it rejects {1}"), {self, candidate}}}};
         case observe::VoteResult::oldTerm:
             return {{kRejection,
                      {RAFTARIUM_TEXT("Schedule", "{0} rejects {1}, whose term is out of date"), {self, candidate}}}};
@@ -90,9 +91,10 @@ Said describe(const observe::LogAppended& appended, const std::string& self, con
     const observe::LogEntry& last = appended.entries.back();
     for (auto one = appended.entries.rbegin(); one != appended.entries.rend(); ++one)
         if (isOfClient(*one))
-            return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} has {1} in its log"), {self, entryText(*one)}}}};
-    return {{kMinor,
-             {RAFTARIUM_TEXT("Schedule", "{0} has entry {1} of term {2} in its log"), {self, last.index, last.term}}}};
+            return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} now has {1} in its log"), {self, entryText(*one)}}}};
+    return {
+        {kMinor,
+         {RAFTARIUM_TEXT("Schedule", "{0} now has entry {1} of term {2} in its log"), {self, last.index, last.term}}}};
 }
 
 Said describe(const observe::LogTruncated& cut, const std::string& self, const ClusterState& before,
@@ -124,19 +126,19 @@ Said describe(const observe::ConfigurationChanged& change, const std::string& se
         return std::nullopt;
     const std::string voters = observe::namesOf(before, now.voters);
     if (now.votersOutgoing.empty())
-        return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} now counts only {1}"), {self, voters}}}};
+        return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} now counts only {1} as voters"), {self, voters}}}};
     return {{kCommit,
-             {RAFTARIUM_TEXT("Schedule", "{0} has two sets of voters: old {1}, new {2}"),
+             {RAFTARIUM_TEXT("Schedule", "{0} now has two sets of voters: the old set ({1}) and the new set ({2})"),
               {self, observe::namesOf(before, now.votersOutgoing), voters}}}};
 }
 
 Said describe(const observe::ProcessChanged& change, const std::string& self, const ClusterState&, const Event&) {
     if (change.state == observe::ProcessState::running)
-        return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} has only what is on its disk"), {self}}}};
+        return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} starts with only the data on its disk"), {self}}}};
     if (change.state != observe::ProcessState::stopped || change.text.empty()) return std::nullopt;
     if (change.signal == SIGKILL)
-        return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} loses everything in memory"), {self}}}};
-    return {{kDeath, {RAFTARIUM_TEXT("Schedule", "{0} finds its own log inconsistent and exits"), {self}}}};
+        return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} loses everything it held in memory"), {self}}}};
+    return {{kDeath, {RAFTARIUM_TEXT("Schedule", "{0} finds an inconsistency in its own log and exits"), {self}}}};
 }
 
 Said describe(const observe::DiskChanged& change, const std::string& self, const ClusterState&, const Event&) {
@@ -160,7 +162,8 @@ void StepSummary::add(const Event& event, const ClusterState& before) {
     const observe::MessageKind kind = sent->message.kind;
     if (kind == observe::MessageKind::appendAck || kind == observe::MessageKind::appendReject) {
         m_confirms = kind == observe::MessageKind::appendAck;
-        if (m_acts.empty()) m_acts.push_back({0, self, {RAFTARIUM_TEXT("Schedule", "{0} keeps its log"), {self}}});
+        if (m_acts.empty())
+            m_acts.push_back({0, self, {RAFTARIUM_TEXT("Schedule", "{0} leaves its log unchanged"), {self}}});
     } else if (kind == observe::MessageKind::append || kind == observe::MessageKind::heartbeat) {
         m_acts.push_back(
             {0, self, {RAFTARIUM_TEXT("Schedule", "{0} sends the next {1}"), {self, observe::nameOf(kind)}}});
@@ -170,7 +173,7 @@ void StepSummary::add(const Event& event, const ClusterState& before) {
 void StepSummary::add(Text answered) { m_acts.push_back({kAnswer, {}, std::move(answered)}); }
 
 void StepSummary::addWaiting(const std::string& member) {
-    m_acts.push_back({kMinor, member, {RAFTARIUM_TEXT("Schedule", "{0} does not respond yet"), {member}}});
+    m_acts.push_back({kMinor, member, {RAFTARIUM_TEXT("Schedule", "{0} has not responded yet"), {member}}});
 }
 
 void StepSummary::addObjection(const std::string& member, Text said) {

@@ -84,7 +84,8 @@ base::Result<std::string> pageOf(const PageContent& content) {
     if (const std::size_t size = page.size() + recording.size(); size > kMaxPageBytes)
         return base::sayError(
             base::Errc::outOfRange,
-            {RAFTARIUM_TEXT("Page", "the page would be {0}, over the limit of {1}: choose a shorter time range"),
+            {RAFTARIUM_TEXT("Page",
+                            "the page would be {0}, which exceeds the limit of {1}: choose a shorter time range"),
              {inMebibytes(size), inMebibytes(kMaxPageBytes)}});
     auto captions = ordered_json::array();
     for (const observe::Caption& caption : content.captions) captions.push_back(captionJson(caption, content.beginNs));

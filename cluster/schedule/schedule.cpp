@@ -117,9 +117,11 @@ base::Text textOf(const Step& step) {
         case Act::hangs:
             return {RAFTARIUM_TEXT("Schedule", "{0}’s disk freezes"), {step.node}};
         case Act::forgets:
-            return {RAFTARIUM_TEXT("Schedule", "{0} loses power and all data that is not yet on disk"), {step.node}};
+            return {RAFTARIUM_TEXT("Schedule", "{0} loses power, so all data that is not yet on disk is lost"),
+                    {step.node}};
         case Act::writes:
-            return {RAFTARIUM_TEXT("Schedule", "A client writes {1} = {2} to {0}"), {step.node, step.key, step.value}};
+            return {RAFTARIUM_TEXT("Schedule", "A client sends the write {1} = {2} to {0}"),
+                    {step.node, step.key, step.value}};
         case Act::reads:
             return {RAFTARIUM_TEXT("Schedule", "A client reads {1} from {0}"), {step.node, step.key}};
         case Act::voters:

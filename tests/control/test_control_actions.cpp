@@ -266,7 +266,7 @@ private slots:
         row("pace --heartbeat 10ms", "needs --heartbeat and --election");
         row("protocol", "specify --pre-vote on|off");
         row("protocol --pre-vote maybe", "--pre-vote maybe: must be on or off");
-        row("raftariumctl put a b", "only \"raftariumctl cluster\" commands can be actions");
+        row("raftariumctl put a b", "only \"raftariumctl cluster\" commands can be used as actions");
         row("kill 'n1", "this line has an unclosed quote");
         row("kill $NODE", "put it in single quotes");
         row("kill n1; rm x", "put it in single quotes");

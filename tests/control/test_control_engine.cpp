@@ -98,7 +98,7 @@ private slots:
         ClusterStatus status = fourNodes();
         while (status.nodes.size() < kNodesMax) status.nodes.push_back(status.nodes.front());
         QCOMPARE(reason(AddNode{}, status),
-                 QString("cluster demo already has the maximum of 9 nodes: remove one first"));
+                 QString("cluster demo already has the maximum of 9 nodes: remove a node first"));
         status.nodes.resize(1);
         QCOMPARE(reason(RemoveNode{"n1"}, status),
                  QString("n1 is the only node in the cluster: stop and destroy the cluster instead"));

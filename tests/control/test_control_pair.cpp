@@ -37,7 +37,7 @@ private slots:
         second.refuses = true;
         const auto outcome = applyToBoth(first, second, KillNode{"n1"});
         QCOMPARE(outcome.error().code, base::Errc::unavailable);
-        QVERIFY(outcome.error().text.find("the action succeeded here but failed in cluster") == 0);
+        QVERIFY(outcome.error().text.find("the action succeeded in this cluster but failed in cluster") == 0);
     }
 };
 

@@ -192,10 +192,10 @@ private slots:
         row("null", "{\"a\":null}", "\"a\" is null; write an empty value as \"\"");
         row("twice", "{\"a\":1,\"a\":2}", "\"a\" appears twice");
         row("two values", "{\"key\":\"a\",\"value\":\"1\",\"value\":\"2\"}", "\"value\" appears twice");
-        row("bad Base64", "{\"key64\":\"*\",\"value\":\"\"}", "\"key64\" is not Base64");
-        row("bad list", "{\"kvs\":[{\"key\":7}]}", "\"key\" is not Base64");
+        row("bad Base64", "{\"key64\":\"*\",\"value\":\"\"}", "\"key64\" field is not valid Base64");
+        row("bad list", "{\"kvs\":[{\"key\":7}]}", "\"key\" field is not valid Base64");
         row("text or Base64", "{\"key\":\"app/size\",\"mod_revision\":3,\"value\":\"dark\"}",
-            "could be text or Base64");
+            "is plain text or Base64");
         row("bytes", QByteArray("\x01\xff\x01", 3), "line 1: \"\\x01\" is not allowed here");
     }
     void badFiles() {

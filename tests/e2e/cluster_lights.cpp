@@ -47,15 +47,16 @@ private slots:
         row("leads on in a higher term", Mutant::keepLeadingOnHigherTerm, Property::electionSafety,
             "A term has at most one leader.", 1);
         row("votes for an older log", Mutant::skipVoteLogCheck, Property::leaderCompleteness,
-            "A node votes only for a candidate whose log is at least as up to date as its own.", 2);
+            "A node votes for a candidate only if the candidate’s log is at least as up to date as the node’s own log.",
+            2);
         row("counts copies of an old term", Mutant::commitOldTermByCount, Property::leaderCompleteness,
             "A leader commits entries from earlier terms only by committing an entry from its own term.", 3);
         row("takes any entry before an append", Mutant::skipPrevTermCheck, Property::logMatching,
-            "If two logs have an entry with the same index and term, they are identical up to that entry.", 4);
+            "If two logs have an entry with the same index and term, the logs are identical up to that entry.", 4);
         row("applies before the commit", Mutant::applyBeforeCommit, Property::stateMachineSafety,
             "A node applies only committed entries.", 5);
         row("reads without a quorum", Mutant::readWithoutQuorum, Property::linearizability,
-            "A response reflects every request that completed before its own request began.", 6);
+            "Each response reflects every request that completed before the corresponding request was sent.", 6);
     }
     void eachBugTurnsItsLightRed() {
         QFETCH(int, mutant);

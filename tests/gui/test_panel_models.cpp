@@ -155,7 +155,10 @@ private slots:
         QCOMPARE(state(Rule::electionTimeout), QString("never"));
         const RuleModel::Row& decides = model.rows()[static_cast<std::size_t>(model.decided())];
         QCOMPARE(decides.comparison, QString("2 < 3"));
-        QCOMPARE(decides.said, QString("rejected: its last term is older, and terms are compared before length"));
+        QCOMPARE(
+            decides.said,
+            QString(
+                "rejected: the candidate's last entry has an older term, and terms are compared before log lengths"));
         QCOMPARE(decides.sides.size(), 2);
 
         session.player()->seek(5 * second);
@@ -170,8 +173,8 @@ private slots:
     // Keys in sentences: whole values in their places, whatever they look like, and the end of long ones.
     void keysInTheFeed() {
         const observe::FeedLine line{
-            0, 1, {{"Feed", "{0} responds: {1}, revision {2}"}, {"n1", "put {2} = %1 {0}", "7"}}, 0};
-        QCOMPARE(FeedModel::translated(line), QString("n1 responds: put {2} = %1 {0}, revision 7"));
+            0, 1, {{"Feed", "{0} responds to {1} at revision {2}"}, {"n1", "put {2} = %1 {0}", "7"}}, 0};
+        QCOMPARE(FeedModel::translated(line), QString("n1 responds to put {2} = %1 {0} at revision 7"));
         const std::string prefix(60, 'p');
         const observe::FeedLine one{0, 1, {{"Feed", "{0}"}, {prefix + "1"}}, 0},
             two{0, 1, {{"Feed", "{0}"}, {prefix + "2"}}, 0};

@@ -203,7 +203,7 @@ private slots:
             QVERIFY2(*places == 1 &&
                          out.find("damage: 0000000000000000-0000000000000000.wal at offset ") != std::string::npos,
                      out.c_str());
-            QVERIFY2(out.find(" to 60. If the store has already applied these entries, a sector was lost") !=
+            QVERIFY2(out.find(" to 60. If the store has already applied these entries, a disk sector was lost") !=
                          std::string::npos,
                      out.c_str());
         }

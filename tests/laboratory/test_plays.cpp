@@ -133,22 +133,22 @@ private:
     QTemporaryDir m_directory;
     // The first step that differs with the rule, and the start of its description.
     const std::map<std::string, std::pair<std::size_t, QString>> m_differences{
-        {"applied-too-early", {1, "n1 has x = 1 in its log"}},
+        {"applied-too-early", {1, "n1 now has x = 1 in its log"}},
         {"check-quorum", {2, "n1 steps down"}},
         {"counted-learners", {3, "n1 follows the rule"}},
         {"figure-8", {12, "n1 follows the rule"}},
         {"first-entry", {7, "n2 wins a majority"}},
         {"forgotten-vote", {7, "n3 rejects n2"}},
-        {"late-append", {7, "n2 keeps its log"}},
+        {"late-append", {7, "n2 leaves its log unchanged"}},
         {"leads-on", {4, "n1 steps down"}},
-        {"lost-write", {3, "n2 has x = 1 in its log"}},
+        {"lost-write", {3, "n2 now has x = 1 in its log"}},
         {"mixed-logs", {9, "n1 steps down, and rejects the append"}},
-        {"new-leader-reads", {7, "n2 does not respond yet"}},
+        {"new-leader-reads", {7, "n2 has not responded yet"}},
         {"older-log", {5, "n2 rejects n3"}},
         {"pre-vote", {3, "n3 first checks"}},
-        {"read-from-yesterday", {9, "n1 does not respond yet"}},
+        {"read-from-yesterday", {9, "n1 has not responded yet"}},
         {"two-leaders", {5, "n3 rejects n2"}},
-        {"two-majorities", {3, "n1 has two sets of voters"}}};
+        {"two-majorities", {3, "n1 now has two sets of voters"}}};
 };
 
 RAFTARIUM_TEST_CLASS(TestPlays)

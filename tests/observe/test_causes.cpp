@@ -218,8 +218,8 @@ void TestCauses::whyALeaderLeads() {
     const Why why = whyNode(m_history, state.leader, after);
     const std::string text = textOf(why);
     for (const std::string& part :
-         {winner + " becomes leader of term ", winner + " has the votes of ", std::string("3 of 5 (need 3)"),
-          winner + " does not hear from a leader for ", std::string(" is killed")})
+         {winner + " becomes leader of term ", winner + " gets votes from ", std::string("3 of 5 (need 3)"),
+          winner + " has not heard from a leader for ", std::string(" is killed")})
         QVERIFY2(text.find(part) != std::string::npos, (part + " is not in\n" + text).c_str());
     for (std::size_t i = 1; i < why.steps.size(); ++i) QVERIFY(why.steps[i].line.atNs <= why.steps[i - 1].line.atNs);
     QVERIFY(whyNode(m_history, 12345, after).empty());
@@ -232,7 +232,8 @@ void TestCauses::whyAnEntryIsNotCommitted() {
     const NodeState* leader = state.node(state.leader);
     QVERIFY(leader && leader->log.lastIndex > state.commitIndex);
     const std::string text = textOf(whySubject(m_history, EntryRef{state.commitIndex + 1, 0}, during));
-    for (const char* part : {"is not committed: 2 of 5 voters have it (quorum: 3)", "cannot reach each other"})
+    for (const char* part :
+         {"is not committed because only 2 of 5 voters have it (quorum: 3)", "cannot reach each other"})
         QVERIFY2(text.find(part) != std::string::npos, (part + (" is not in\n" + text)).c_str());
 }
 
@@ -258,7 +259,7 @@ void TestCauses::whyAMessageWasLost() {
     QVERIFY(dropped);
     const std::string text =
         textOf(whySubject(m_history, std::get<MessageDropped>(dropped->kind).message.key, dropped->atNs));
-    for (const char* part : {"is lost: the link is cut", "Network partitioned: "})
+    for (const char* part : {"is lost because the link is cut", "Network partitioned: "})
         QVERIFY2(text.find(part) != std::string::npos, (part + (" is not in\n" + text)).c_str());
 }
 

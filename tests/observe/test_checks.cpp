@@ -155,7 +155,7 @@ private slots:
 
     void logMatching() {
         const char* rule =
-            "If two logs have an entry with the same index and term, they are identical up to that entry.";
+            "If two logs have an entry with the same index and term, the logs are identical up to that entry.";
         Telling before;
         before.append(1, 1, 1);
         before.append(1, 2, 2);
@@ -181,7 +181,8 @@ private slots:
         QVERIFY(!missing.checker.violation());
         missing.append(3, 1, 1);
         missing.lead(3, 4);
-        BREAKS(missing, leaderCompleteness, "A committed entry is in the log of every later leader.");
+        BREAKS(missing, leaderCompleteness,
+               "Once an entry is committed, every later leader has that entry in its log.");
 
         // The commit is heard of only after the election.
         Telling late;
@@ -191,12 +192,13 @@ private slots:
         late.lead(3, 2);
         QVERIFY(!late.checker.violation());
         late.commit(1, 1, 1);
-        BREAKS(late, leaderCompleteness, "A committed entry is in the log of every later leader.");
+        BREAKS(late, leaderCompleteness, "Once an entry is committed, every later leader has that entry in its log.");
 
         Telling older;
         older.tell(1, VoteCast{2, 5, false, VoteResult::granted, 3, 9, 4, 1, 2});
         BREAKS(older, leaderCompleteness,
-               "A node votes only for a candidate whose log is at least as up to date as its own.");
+               "A node votes for a candidate only if the candidate’s log is at least as up to date as the node’s own "
+               "log.");
 
         Telling counting;
         counting.append(1, 1, 1);
@@ -223,7 +225,7 @@ private slots:
         other.append(3, 1, 2);
         other.commit(3, 1, 2);
         BREAKS(other, stateMachineSafety,
-               "Only one entry is ever committed at an index, and every node applies that entry.");
+               "Only one entry is ever committed at a given index, and every node applies that entry.");
 
         Telling early;
         early.lead(1, 1);
@@ -270,7 +272,7 @@ private slots:
         QVERIFY(telling.checker.light(Property::linearizability).state == LightState::kept);
         telling.tell(3, ReadServed{telling.now(), base::Bytes("x"), 2, 2});
         BREAKS(telling, linearizability,
-               "A response reflects every request that completed before its own request began.");
+               "Each response reflects every request that completed before the corresponding request was sent.");
     }
 
     // The store is new enough, but it has lost the last change of the key.
@@ -286,7 +288,8 @@ private slots:
         telling.tell(2, ReadServed{telling.now(), base::Bytes("x"), 2, 9});
         telling.pass(3'000 * kMs);
         telling.tell(1, Compacted{});
-        BREAKS(telling, linearizability, "The requests on a key can be put in an order that explains every response.");
+        BREAKS(telling, linearizability,
+               "The requests for a key can be put in a single order that is consistent with every response.");
     }
 
     void whatIsMissingIsSaid() {

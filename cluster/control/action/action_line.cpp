@@ -415,8 +415,9 @@ base::Result<ActionLine> parseAction(std::string_view line) {
     if (!words->empty() && words->front() == "raftariumctl") {
         if (words->size() < 2 || (*words)[1] != "cluster") {
             return refuse(
-                {RAFTARIUM_TEXT("Control",
-                                "only \"raftariumctl cluster\" commands can be actions, but this line starts with {0}"),
+                {RAFTARIUM_TEXT(
+                     "Control",
+                     "only \"raftariumctl cluster\" commands can be used as actions, but this line starts with {0}"),
                  {absl::StrJoin(std::span(*words).first(std::min<std::size_t>(words->size(), 2)), " ")}});
         }
         words->erase(words->begin(), words->begin() + 2);

@@ -144,7 +144,7 @@ std::optional<std::string> takeGoString(std::string_view& rest) {
 base::Error otherCall() {
     return refuseCommand({RAFTARIUM_TEXT("Control",
                                          "the only etcdctl commands supported as actions are put, del of a single key, "
-                                         "and a transaction containing one of them"),
+                                         "and a transaction that contains one of these two commands"),
                           {}});
 }
 

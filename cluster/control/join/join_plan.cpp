@@ -30,11 +30,12 @@ constexpr base::MinorVersion kOldest{3, 4}, kNewest{3, 7};
 base::Status checkVersion(const std::string& url, const std::string& version) {
     const auto theirs = base::parseMinorVersion(version);
     if (theirs && *theirs >= kOldest && *theirs <= kNewest) return {};
-    return base::sayError(Errc::unimplemented,
-                          {RAFTARIUM_TEXT("Join",
-                                          "{0} runs etcd {1}, but a Raftarium member can only join etcd 3.4 to 3.7: "
-                                          "other versions may write log entries that it cannot apply"),
-                           {url, version}});
+    return base::sayError(
+        Errc::unimplemented,
+        {RAFTARIUM_TEXT("Join",
+                        "{0} runs etcd {1}, but a Raftarium member can only join clusters that run etcd 3.4 to 3.7, "
+                        "because other versions may write log entries that Raftarium cannot apply"),
+         {url, version}});
 }
 
 base::Error nobody(const std::string& url) {
@@ -57,7 +58,7 @@ base::Status checkUser(const client::ClientOptions& options, client::EtcdClient&
     if (!read && !isApiError(read.error(), ApiError::permissionDenied))
         return base::sayError(
             read.error().code,
-            {RAFTARIUM_TEXT("Join", "{0} is reachable, but reading from it failed: {1}"), {url, textOf(read.error())}});
+            {RAFTARIUM_TEXT("Join", "{0} is reachable, but a read request failed: {1}"), {url, textOf(read.error())}});
     if (user.empty() && read) return {};
     const auto listed = client::UsersClient::create(options)->users();
     if (listed || !isApiError(listed.error(), ApiError::permissionDenied)) return {};
@@ -77,7 +78,7 @@ base::Status checkMembers(const std::vector<client::MemberInfo>& members) {
             Errc::exists,
             {RAFTARIUM_TEXT("Join",
                             "this cluster already has a learner, {0} ({1}), and etcd allows only one: promote or "
-                            "remove it first (etcdctl member promote {1}, etcdctl member remove {1})"),
+                            "remove that learner first (etcdctl member promote {1}, etcdctl member remove {1})"),
              {member.name.empty() ? std::string("not started yet") : member.name, id}});
     }
     if (members.size() < kNodesMax) return {};
@@ -104,9 +105,10 @@ base::Status choosePeerFiles(JoinRequest& request, const std::string& peerUrl) {
     if (request.peerFiles.certFile.empty() || request.peerFiles.keyFile.empty())
         return base::sayError(
             Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Join",
-                            "this cluster's members use peer TLS ({0}), so a new member must too: give its certificate "
-                            "with --peer-cert and --peer-key, and their CA with --peer-cacert"),
+            {RAFTARIUM_TEXT(
+                 "Join",
+                 "this cluster's members use peer TLS ({0}), so the new member must use TLS too: specify its "
+                 "certificate and key with --peer-cert and --peer-key, and the cluster's CA with --peer-cacert"),
              {peerUrl}});
     if (auto checked = checkFile("--peer-cert", request.peerFiles.certFile); !checked) return checked;
     if (auto checked = checkFile("--peer-key", request.peerFiles.keyFile); !checked) return checked;
@@ -162,10 +164,10 @@ std::string JoinPlan::leaderName() const {
 }
 
 base::Text JoinPlan::whatItMeans() const {
-    return {RAFTARIUM_TEXT(
-                "Join",
-                "This adds a learner called {1} to the cluster at {0}. The leader replicates every entry to it, but it "
-                "cannot vote and does not count toward the quorum. It leaves the cluster when you close it here."),
+    return {RAFTARIUM_TEXT("Join",
+                           "This adds a learner called {1} to the cluster at {0}. The learner receives every entry "
+                           "from the leader, but cannot vote and does not count toward the quorum. When you close the "
+                           "cluster in Raftarium, the learner is removed."),
             {request.url, learner}};
 }
 
@@ -178,7 +180,7 @@ base::Result<JoinPlan> planJoin(const JoinRequest& request) {
     if (url->isUnix())
         return base::sayError(
             Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Join", "{0} is a local socket: give an http:// or https:// URL"), {request.url}});
+            {RAFTARIUM_TEXT("Join", "{0} is a local socket: use an http:// or https:// URL"), {request.url}});
     if (request.url.find("://") == std::string::npos && request.credentials.given())
         chosen.url = "https://" + request.url;
     else

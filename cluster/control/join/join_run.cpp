@@ -74,10 +74,11 @@ ClusterSpec specOfPlan(const JoinPlan& plan, const PeerAddress& address, std::ui
 
 base::Error staysBehind(const ClusterSpec& spec, const base::Error& why) {
     return base::sayError(
-        why.code, {RAFTARIUM_TEXT("Join",
-                                  "{0}; no other member could be reached to remove it ({1}). Retry with 'raftariumctl "
-                                  "cluster leave {2}', and add --forget if that cluster no longer exists"),
-                   {abandonedText(spec), textOf(why), spec.name}});
+        why.code,
+        {RAFTARIUM_TEXT("Join",
+                        "{0}; the learner could not be removed because no other member was reachable ({1}). Retry with "
+                        "'raftariumctl cluster leave {2}', and add --forget if that cluster no longer exists"),
+         {abandonedText(spec), textOf(why), spec.name}});
 }
 
 }  // namespace
@@ -118,12 +119,12 @@ base::Result<ClusterSpec> join(const JoinPlan& plan, std::chrono::seconds foundW
     spec.nodes.front().id = *id;
     if (auto written = writeSpec(spec); !written) return takeBack(written.error());
     if (doorstep->isFound(foundWithin)) return spec;
-    return takeBack(
-        base::sayError(Errc::unavailable,
-                       {RAFTARIUM_TEXT("Join",
-                                       "no member can reach this machine at {0}, so the learner was removed: use "
-                                       "--peer-url to give an address that they can reach, and check your firewall"),
-                        {address->url}}));
+    return takeBack(base::sayError(
+        Errc::unavailable,
+        {RAFTARIUM_TEXT("Join",
+                        "no member can reach this machine at {0}, so the learner was removed: use --peer-url to "
+                        "specify an address that the members can reach, and check your firewall"),
+         {address->url}}));
 }
 
 base::Status leave(const std::string& cluster, bool forget) {
@@ -135,16 +136,16 @@ base::Status leave(const std::string& cluster, bool forget) {
     if (!spec->joined)
         return base::sayError(
             Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Join", "{0} is a local cluster, so there is nothing to leave: destroy it instead"),
+            {RAFTARIUM_TEXT("Join", "{0} is a local cluster, so you cannot leave it: destroy the cluster instead"),
              {cluster}});
     const auto lock = ClusterLock::acquire(directory);
     if (!lock) {
         if (lock.error().code != Errc::unavailable) return lock.error();
-        return base::sayError(
-            Errc::unavailable,
-            {RAFTARIUM_TEXT(
-                 "Join", "{0} is still open in process {1}: close it there, and the learner will leave automatically"),
-             {cluster, ClusterLock::holder(directory).pid}});
+        return base::sayError(Errc::unavailable,
+                              {RAFTARIUM_TEXT("Join",
+                                              "cluster {0} is still open in process {1}: close the cluster in that "
+                                              "process, and the learner will be removed automatically"),
+                               {cluster, ClusterLock::holder(directory).pid}});
     }
     if (!forget) {
         if (auto removed = removeLearner(*spec); !removed) return staysBehind(*spec, removed.error());

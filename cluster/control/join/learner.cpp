@@ -63,8 +63,9 @@ base::Error whyNotAdded(const base::Error& error) {
     if (isApiError(error, ApiError::tooManyLearners))
         return base::sayError(
             Errc::exists,
-            {RAFTARIUM_TEXT("Join",
-                            "this cluster already has a learner, and etcd allows only one: promote or remove it first"),
+            {RAFTARIUM_TEXT(
+                 "Join",
+                 "this cluster already has a learner, and etcd allows only one: promote or remove that learner first"),
              {}});
     if (isApiError(error, ApiError::unhealthy) || isApiError(error, ApiError::memberNotEnoughStarted))
         return base::sayError(
@@ -123,7 +124,7 @@ base::Status removeLearner(const ClusterSpec& spec) {
     for (const std::string& url : urlsOfOthers(spec)) clients.push_back(clientOf(spec, {url}));
     const auto deadline = Clock::now() + kLeaveWithin;
     base::Error last = base::sayError(
-        Errc::unavailable, {RAFTARIUM_TEXT("Join", "their addresses now belong to a different cluster"), {}});
+        Errc::unavailable, {RAFTARIUM_TEXT("Join", "the members' addresses now belong to a different cluster"), {}});
     do {
         for (const auto& client : clients) {
             const auto gone = removeBy(*client, spec);

@@ -50,11 +50,11 @@ base::Result<base::Url> urlOfPerson(const std::string& given, bool tls, std::uin
     }
     auto url = base::Url::parse(given);
     if (!url || (url->isTls() == tls && !url->isUnix())) return url;
-    return base::sayError(
-        base::Errc::invalidArgument,
-        {RAFTARIUM_TEXT("Control",
-                        "{0}: this cluster's members connect to each other over {1}, so a new member must too"),
-         {given, scheme}});
+    return base::sayError(base::Errc::invalidArgument,
+                          {RAFTARIUM_TEXT("Control",
+                                          "{0}: this cluster's members connect to each other over {1}, so the new "
+                                          "member must use the same protocol"),
+                           {given, scheme}});
 }
 
 }  // namespace
@@ -74,7 +74,7 @@ base::Result<PeerAddress> choosePeerAddress(const std::string& given, const std:
             return base::sayError(base::Errc::unavailable,
                                   {RAFTARIUM_TEXT("Control",
                                                   "there is no route to the members' address {0}: use --peer-url to "
-                                                  "give an address at which they can reach this machine"),
+                                                  "specify an address at which the members can reach this machine"),
                                    {peerUrls.empty() ? "" : peerUrls.front()}});
         url.scheme = tls ? "https" : "http";
         url.host = *here;

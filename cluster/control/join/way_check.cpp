@@ -58,17 +58,19 @@ base::Status checkMember(const JoinPlan& plan, const client::MemberInfo& member,
     const std::string clients = asked ? std::string() : whyNoClients(plan, member);
     if (!peers.why.empty() && !peers.nameUnknown && !clients.empty() && member.id != plan.leader) return {};  // down
     if (!peers.why.empty())
-        return base::sayError(Errc::unavailable,
-                              {RAFTARIUM_TEXT("Join",
-                                              "the other members reach {0} at {1}, which is unreachable from here "
-                                              "({2}). A new member needs that address too, so nothing was changed"),
-                               {nameOf(member), joined(member.peerUrls), peers.why}});
+        return base::sayError(
+            Errc::unavailable,
+            {RAFTARIUM_TEXT("Join",
+                            "the other members connect to {0} at {1}, but this machine cannot reach that address "
+                            "({2}). The new member would need to reach it too, so the cluster was not changed"),
+             {nameOf(member), joined(member.peerUrls), peers.why}});
     if (!clients.empty())
-        return base::sayError(Errc::unavailable,
-                              {RAFTARIUM_TEXT("Join",
-                                              "{0} advertises {1} to clients, which is unreachable from here ({2}). It "
-                                              "may be needed to remove the new member later, so nothing was changed"),
-                               {nameOf(member), joined(member.clientUrls), clients}});
+        return base::sayError(
+            Errc::unavailable,
+            {RAFTARIUM_TEXT("Join",
+                            "{0} advertises the client URL {1}, but this machine cannot reach that URL ({2}). Removing "
+                            "the new member later may require that URL, so the cluster was not changed"),
+             {nameOf(member), joined(member.clientUrls), clients}});
     return {};
 }
 
@@ -99,7 +101,7 @@ base::Status checkWayBack(const std::string& own, const std::vector<client::Memb
     if (kind == AddressKind::any)
         return base::sayError(Errc::invalidArgument,
                               {RAFTARIUM_TEXT("Join",
-                                              "{0} is not a reachable address: use --peer-url to give an address at "
+                                              "{0} is not a reachable address: use --peer-url to specify an address at "
                                               "which the members can reach this machine"),
                                {own}});
     if (kind != AddressKind::loopback) return {};
@@ -109,7 +111,7 @@ base::Status checkWayBack(const std::string& own, const std::vector<client::Memb
                 Errc::invalidArgument,
                 {RAFTARIUM_TEXT("Join",
                                 "{0} is a loopback address, but {1} runs on another machine ({2}): use --peer-url to "
-                                "give an address at which the members can reach this machine"),
+                                "specify an address at which the members can reach this machine"),
                  {own, nameOf(member), joined(member.peerUrls)}});
     return {};
 }

@@ -327,14 +327,15 @@ base::Status checkGreeting(const std::string& line, const std::string& cluster) 
     if (!object.is_object() || !object.contains("supervisor") || object.value("cluster", json("")) != cluster) {
         return base::sayError(
             Errc::unavailable,
-            {RAFTARIUM_TEXT("Control", "the process listening on the socket of cluster {0} is not its supervisor"),
+            {RAFTARIUM_TEXT("Control",
+                            "the process listening on the socket of cluster {0} is not that cluster's supervisor"),
              {cluster}});
     }
     if (object["supervisor"] == kSupervisorProtocol) return {};
     return base::sayError(Errc::unimplemented,
                           {RAFTARIUM_TEXT("Control",
                                           "cluster {0} is supervised by another version of Raftarium: stop the cluster "
-                                          "with that version, then open it again"),
+                                          "with that version, then reopen the cluster"),
                            {cluster}});
 }
 

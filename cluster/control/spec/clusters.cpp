@@ -208,7 +208,7 @@ base::Status destroyCluster(const std::string& name) {
             base::Errc::invalidArgument,
             {RAFTARIUM_TEXT("Control",
                             "your learner is still a member of the remote cluster {0}: run 'raftariumctl cluster leave "
-                            "{0}' to remove it and delete its local data"),
+                            "{0}' to remove the learner and delete its local data"),
              {name}});
     // Held until all is gone, so that nobody opens what is being deleted.
     const auto lock = ClusterLock::acquire(directory);

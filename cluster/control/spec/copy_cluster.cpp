@@ -32,8 +32,8 @@ base::Status checkCopy(const ClusterSpec& from, const std::string& name) {
         if (engineOf(node.engine).control) continue;
         return base::sayError(base::Errc::unimplemented,
                               {RAFTARIUM_TEXT("Control",
-                                              "cannot copy {0} because it is running {1}, and the copy would connect "
-                                              "to the original cluster. Only Raftarium nodes can be copied"),
+                                              "cannot copy {0} because it is running {1}, so the copy would connect to "
+                                              "the original cluster. Only Raftarium nodes can be copied"),
                                {node.name, engineOf(node.engine).name}});
     }
     std::error_code error;

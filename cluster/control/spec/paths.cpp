@@ -39,8 +39,8 @@ base::Status makePrivateDirectory(const std::string& path) {
         return base::sayError(
             base::Errc::ioError,
             {RAFTARIUM_TEXT("Control",
-                            "{0} is not owned by the current user, so the nodes' sockets would not be safe there; "
-                            "remove it, or set XDG_RUNTIME_DIR to a directory that you own"),
+                            "{0} is not owned by the current user, so it is not a safe place for the nodes' sockets: "
+                            "remove that directory, or set XDG_RUNTIME_DIR to a directory that you own"),
              {path}});
     }
     if ((status.st_mode & 077) == 0) return {};

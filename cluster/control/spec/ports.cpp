@@ -46,7 +46,7 @@ base::Result<PortRange> usablePorts() {
     return base::sayError(
         base::Errc::invalidArgument,
         {RAFTARIUM_TEXT("Control",
-                        "RAFTARIUM_PORTS={0}: give the first and last port (1024 or higher), as in 21000-21199"),
+                        "RAFTARIUM_PORTS={0}: specify the first and last port (1024 or higher), as in 21000-21199"),
          {text}});
 }
 
@@ -87,7 +87,7 @@ base::Result<std::vector<std::uint16_t>> choosePorts(std::size_t count, const st
     return base::sayError(base::Errc::unavailable,
                           {RAFTARIUM_TEXT("Control",
                                           "cannot find {0} consecutive free ports between {1} and {2} on 127.0.0.1: "
-                                          "stop the programs that are using them"),
+                                          "stop the programs that are using ports in that range"),
                            {count, range->first, range->last}});
 }
 

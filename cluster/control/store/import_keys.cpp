@@ -70,9 +70,10 @@ base::Error explainFirstFailure(const ImportBatch& batch, const base::Error& err
                           [&](const StoredKey& a, const StoredKey& b) { return size(a) < size(b); });
     return base::sayError(
         error.code,
-        {RAFTARIUM_TEXT("Control",
-                        "nothing was imported, because the request with the key \"{0}\" ({1} bytes with its value) is "
-                        "too large. Remove the key, or raise --max-request-bytes. The cluster reported: {2}"),
+        {RAFTARIUM_TEXT(
+             "Control",
+             "nothing was imported because the request containing the key \"{0}\" is too large (the key and its value "
+             "take {1} bytes). Remove the key, or raise --max-request-bytes. The cluster reported: {2}"),
          {base::byteTextBegin(largest.key, 60), size(largest), textOf(error)}});
 }
 
@@ -83,10 +84,11 @@ base::Text keysSkippedText(std::int64_t keys) {
 }
 
 base::Text leasesLostText(std::int64_t keys) {
-    return {RAFTARIUM_TEXT(
-                "Control",
-                "{0} of the keys had a lease in the file. They were imported without a lease and will not expire."),
-            {keys}};
+    return {
+        RAFTARIUM_TEXT(
+            "Control",
+            "{0} of the keys in the file had a lease. These keys were imported without a lease and will not expire."),
+        {keys}};
 }
 
 base::Error stoppedAt(const client::KeyWriter& writer, std::size_t all, const base::Error& error) {
@@ -96,9 +98,10 @@ base::Error stoppedAt(const client::KeyWriter& writer, std::size_t all, const ba
 }
 
 base::Error stoppedByHand(const client::KeyWriter& writer, std::size_t all) {
-    return base::sayError(base::Errc::aborted,
-                          {RAFTARIUM_TEXT("Control", "stopped after writing {0} of {1} keys; the others are unchanged"),
-                           {writer.written(), all}});
+    return base::sayError(
+        base::Errc::aborted,
+        {RAFTARIUM_TEXT("Control", "stopped after writing {0} of {1} keys; the remaining keys are unchanged"),
+         {writer.written(), all}});
 }
 
 base::Result<ActionOutcome> importKeys(const std::string& file, const client::ClientOptions& servers,

@@ -215,11 +215,10 @@ bool RowReader::end_object() {
 
 bool RowReader::checkText(std::size_t line, const Field& field) {
     if (field.kind == Field::Kind::nested)
-        return refuse(
-            line, {RAFTARIUM_TEXT(
-                       "Control",
-                       "\"{0}\" contains an object or a list; to store it as the value, write it as a quoted string"),
-                   {base::byteTextBegin(field.name, 60)}});
+        return refuse(line, {RAFTARIUM_TEXT("Control",
+                                            "\"{0}\" contains an object or a list; to store that JSON as the key's "
+                                            "value, write it as a quoted string"),
+                             {base::byteTextBegin(field.name, 60)}});
     if (field.kind == Field::Kind::null)
         return refuse(line, {RAFTARIUM_TEXT("Control", "\"{0}\" is null; write an empty value as {1}"),
                              {base::byteTextBegin(field.name, 60), "\"\""}});
@@ -246,7 +245,8 @@ bool RowReader::bytesOf(const Row& row, std::string_view name, bool coded, std::
     if (!coded)
         *out = field->text;
     else if (!absl::Base64Unescape(field->text, &*out))
-        return refuse(row.line, {RAFTARIUM_TEXT("Control", "its \"{0}\" is not Base64"), {field->name}});
+        return refuse(row.line,
+                      {RAFTARIUM_TEXT("Control", "the row's \"{0}\" field is not valid Base64"), {field->name}});
     return true;
 }
 
@@ -257,7 +257,7 @@ bool RowReader::take(const Row& row) {
     const bool ofEtcd = row.hasOneOf({"create_revision", "mod_revision", "createRevision", "modRevision"});
     const bool mayLackValue = row.inAnswer || ofEtcd;  // etcd leaves out an empty one
     for (const auto& [found, name] : {std::pair(key && !key->empty(), "key"), {value || mayLackValue, "value"}})
-        if (!found) return refuse(row.line, {RAFTARIUM_TEXT("Control", "it has no string field \"{0}\""), {name}});
+        if (!found) return refuse(row.line, {RAFTARIUM_TEXT("Control", "the row has no string field \"{0}\""), {name}});
     if (ofEtcd && !row.inAnswer) m_fromEtcd.push_back(m_out.size());
     const Field* const lease = row.find("lease");
     m_out.push_back({std::move(*key), std::move(value).value_or(""), lease != nullptr && lease->text != "0"});
@@ -272,12 +272,10 @@ bool RowReader::finish() {
         StoredKey& one = m_out[at];
         std::string key = *strictBase64(one.key);
         if (!isUtf8(key))
-            return refuse(
-                m_text.line(),
-                {RAFTARIUM_TEXT(
-                     "Control",
-                     "the key \"{0}\" could be text or Base64; import etcdctl's complete output, including \"kvs\""),
-                 {base::byteTextBegin(one.key, 60)}});
+            return refuse(m_text.line(), {RAFTARIUM_TEXT("Control",
+                                                         "cannot tell whether the key \"{0}\" is plain text or Base64; "
+                                                         "import etcdctl's complete output, including \"kvs\""),
+                                          {base::byteTextBegin(one.key, 60)}});
         one.key = std::move(key);
         one.value = *strictBase64(one.value);
     }

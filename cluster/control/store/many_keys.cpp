@@ -44,12 +44,11 @@ base::Result<ChangedAt> readKeys(client::EtcdClient& client, const std::vector<K
 }
 
 base::Error changedSince(const std::string& key, std::int64_t changed, std::int64_t since) {
-    return base::sayError(
-        base::Errc::aborted,
-        {RAFTARIUM_TEXT(
-             "Control",
-             "nothing was written: {0} changed at revision {1}, after revision {2}. Review it and try again"),
-         {key, changed, since}});
+    return base::sayError(base::Errc::aborted,
+                          {RAFTARIUM_TEXT("Control",
+                                          "nothing was written because {0} has changed since revision {2} (at revision "
+                                          "{1}). Review the key and try again"),
+                           {key, changed, since}});
 }
 
 }  // namespace
@@ -58,7 +57,7 @@ StoreActions::Outcome StoreActions::perform(const PutBackKeys& action) const {
     if (action.revision <= 0)
         return base::sayError(
             base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Control", "specify the revision to restore the keys to: {0}"), {"--revision 33"}});
+            {RAFTARIUM_TEXT("Control", "specify which revision to restore, as in {0}"), {"--revision 33"}});
     const auto servers = storeServers(m_status, m_access);
     if (!servers) return servers.error();
     const auto client = m_access.etcd(*servers);
@@ -108,7 +107,7 @@ StoreActions::Outcome StoreActions::perform(const DeleteKeys& action) const {
     const std::vector<client::KeySpan> spans = spansOf(action.keys);
     if (spans.empty())
         return base::sayError(base::Errc::invalidArgument,
-                              {RAFTARIUM_TEXT("Control", "no key was given: specify the keys to delete"), {}});
+                              {RAFTARIUM_TEXT("Control", "no keys were specified: list the keys to delete"), {}});
     if (spans.size() > kSpansATransaction)
         return base::sayError(base::Errc::invalidArgument,
                               {RAFTARIUM_TEXT("Control",
@@ -120,12 +119,11 @@ StoreActions::Outcome StoreActions::perform(const DeleteKeys& action) const {
     const auto deleted = client::deleteSpans(*servers, spans, action.unchangedSince);
     if (!deleted) return deleted.error();
     if (deleted->refused)
-        return base::sayError(
-            base::Errc::aborted,
-            {RAFTARIUM_TEXT(
-                 "Control",
-                 "nothing was deleted: some of the keys changed after revision {0}. Review them and try again"),
-             {action.unchangedSince}});
+        return base::sayError(base::Errc::aborted,
+                              {RAFTARIUM_TEXT("Control",
+                                              "nothing was deleted because some of the keys have changed since "
+                                              "revision {0}. Review the keys and try again"),
+                               {action.unchangedSince}});
     ActionOutcome outcome;
     outcome.revision = deleted->revision;
     outcome.keys = deleted->keys;

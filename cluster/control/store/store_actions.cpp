@@ -93,7 +93,9 @@ StoreActions::Outcome StoreActions::perform(const EditKey& action) const {
     if (written.error().code != base::Errc::aborted) return written.error();
     return base::sayError(
         base::Errc::aborted,
-        {RAFTARIUM_TEXT("Control", "{0} was not written because another client changed it. Review it and try again"),
+        {RAFTARIUM_TEXT(
+             "Control",
+             "{0} was not written because another client changed the key. Review the new value and try again"),
          {base::byteTextEnds(action.key, kKeyTextBytes)}});
 }
 

@@ -34,7 +34,7 @@ base::Result<ClusterLock> ClusterLock::acquire(const std::string& clusterDirecto
             return base::sayError(
                 base::Errc::unavailable,
                 {RAFTARIUM_TEXT("Control",
-                                "another process is already supervising this cluster (it holds the lock {0})"),
+                                "another process is already supervising this cluster and holds the lock {0}"),
                  {path}});
         }
         return ioError("cannot lock " + path, errno);

@@ -130,8 +130,9 @@ base::Status FaultTable::partition(const std::vector<std::vector<std::string>>& 
                 if (!groupOf.emplace(id, group).second) {
                     return base::sayError(
                         base::Errc::invalidArgument,
-                        {RAFTARIUM_TEXT("Control",
-                                        "node {0} is in two groups of the partition; each node can be in only one"),
+                        {RAFTARIUM_TEXT(
+                             "Control",
+                             "node {0} is listed in two groups of the partition; each node can be in only one group"),
                          {name}});
                 }
             }

@@ -138,7 +138,9 @@ base::Status Members::forceNew(const std::string& name) {
     if (!hasData(m_table.at(*index).spec))
         return base::sayError(
             base::Errc::notFound,
-            {RAFTARIUM_TEXT("Control", "{0} has no data to recover from: choose another node"), {name}});
+            {RAFTARIUM_TEXT("Control",
+                            "cannot recover the cluster from {0} because that node has no data: choose another node"),
+             {name}});
     if (auto started = m_processes.restart(name, {"--force-new-cluster"}); !started) return started;
     return m_table.changeSpec([&](ClusterSpec& spec) {
         spec.nextNode = nextNumber(spec);
@@ -201,9 +203,9 @@ base::Status Members::rejoin(std::size_t index) {
         return base::sayError(
             members.error().code,
             {RAFTARIUM_TEXT("Control",
-                            "wiping only {0} is not safe: a member that forgets its vote and its log could vote twice "
-                            "in a term and lose acknowledged writes. It must be removed from the cluster and added "
-                            "again, which requires the other nodes to be running: {1}"),
+                            "wiping only {0} is not safe, because a member that forgets its vote and its log could "
+                            "vote twice in a term and lose acknowledged writes. The member must be removed from the "
+                            "cluster and added again, which requires the other nodes to be running: {1}"),
              {spec.name, textOf(members.error())}});
     }
     const bool learner = std::any_of(members->begin(), members->end(), [&](const client::MemberInfo& member) {
@@ -216,7 +218,7 @@ base::Status Members::rejoin(std::size_t index) {
         return base::sayError(added.error().code,
                               {RAFTARIUM_TEXT("Control",
                                               "{0} was removed from the cluster and wiped, but could not be added "
-                                              "back: {1}; wipe it again to retry"),
+                                              "back: {1}; wipe the node again to retry"),
                                {spec.name, textOf(added.error())}});
     }
     const auto written = m_table.changeSpec([&](ClusterSpec& changed) {

@@ -66,8 +66,9 @@ base::Status NodeCalls::transferLeadership(const std::string& to) const {
     }
     return base::sayError(
         base::Errc::unavailable,
-        {RAFTARIUM_TEXT("Control",
-                        "there is no running leader to transfer from: wait for an election, or run campaign {0}"),
+        {RAFTARIUM_TEXT(
+             "Control",
+             "cannot transfer leadership because no leader is running: wait for an election, or run campaign {0}"),
          {to}});
 }
 
@@ -124,7 +125,8 @@ base::Result<ActionOutcome> NodeCalls::resolveHeld(const HeldName& message, Held
     }
     return base::sayError(
         base::Errc::notFound,
-        {RAFTARIUM_TEXT("Control", "there is no held message {0}: list them with 'raftariumctl cluster held'"),
+        {RAFTARIUM_TEXT("Control",
+                        "there is no held message {0}: list the held messages with 'raftariumctl cluster held'"),
          {heldText(message)}});
 }
 

@@ -69,11 +69,12 @@ base::Result<std::string> findNodeProgram(const std::string& given) {
         if (isProgram(path)) return path;
         sought += (sought.empty() ? "" : " or ") + path;
     }
-    return base::sayError(base::Errc::notFound,
-                          {RAFTARIUM_TEXT("Control",
-                                          "raftarium-node not found: {0} is not an executable; install it next to this "
-                                          "program, or set RAFTARIUM_BIN to its directory"),
-                           {sought}});
+    return base::sayError(
+        base::Errc::notFound,
+        {RAFTARIUM_TEXT("Control",
+                        "raftarium-node not found: {0} is not an executable; install raftarium-node next to this "
+                        "program, or set RAFTARIUM_BIN to the directory that contains raftarium-node"),
+         {sought}});
 }
 
 base::Result<std::string> findMutantProgram(const std::string& nodeProgram) {
@@ -81,7 +82,8 @@ base::Result<std::string> findMutantProgram(const std::string& nodeProgram) {
     if (isProgram(path)) return path;
     return base::sayError(
         base::Errc::notFound,
-        {RAFTARIUM_TEXT("Control", "nodes with a rule disabled need the program {0}, which was not found: install it"),
+        {RAFTARIUM_TEXT("Control",
+                        "cannot find {0}, the program that runs nodes with a Raft rule disabled: install that program"),
          {path}});
 }
 

@@ -33,12 +33,11 @@ base::Result<ClusterSpec> specOf(const std::string& name) {
              {name, clustersDirectory(), name}});
     }
     if (spec && spec->name != name) {
-        return base::sayError(
-            base::Errc::corruption,
-            {RAFTARIUM_TEXT(
-                 "Control",
-                 "{0} describes a cluster called \"{1}\": rename its directory, or correct the name in the file"),
-             {specFile(clusterDirectory(name)), spec->name}});
+        return base::sayError(base::Errc::corruption,
+                              {RAFTARIUM_TEXT("Control",
+                                              "{0} describes a cluster called \"{1}\": rename the cluster's directory, "
+                                              "or correct the name in the file"),
+                               {specFile(clusterDirectory(name)), spec->name}});
     }
     return spec;
 }
@@ -46,8 +45,8 @@ base::Result<ClusterSpec> specOf(const std::string& name) {
 base::Error unreachable(const std::string& name, const LockHolder& holder) {
     return base::sayError(base::Errc::timeout,
                           {RAFTARIUM_TEXT("Control",
-                                          "process {0} supervises cluster {1} but is not responding: stop it with "
-                                          "'kill {0}', then start the cluster again"),
+                                          "process {0} supervises cluster {1} but is not responding: stop the process "
+                                          "with 'kill {0}', then start the cluster again"),
                            {holder.pid, name}});
 }
 

@@ -25,12 +25,11 @@ base::Status awaitPorts(const NodeSpec& node, std::chrono::milliseconds within) 
     for (const std::uint16_t port : {node.clientPort, node.peerPort}) {
         while (!portIsFree(port)) {
             if (std::chrono::steady_clock::now() > deadline)
-                return base::sayError(
-                    base::Errc::unavailable,
-                    {RAFTARIUM_TEXT(
-                         "Control",
-                         "port {0} of {1} is in use by another program: stop that program, then start the node again"),
-                     {port, node.name}});
+                return base::sayError(base::Errc::unavailable,
+                                      {RAFTARIUM_TEXT("Control",
+                                                      "{1} needs port {0}, but another program is using that port: "
+                                                      "stop that program, then start the node again"),
+                                       {port, node.name}});
             std::this_thread::sleep_for(std::chrono::milliseconds(10));
         }
     }
@@ -106,8 +105,9 @@ base::Status Processes::awaitEnd(const Running& nodes, bool killAfterGrace) {
         for (const auto& [index, node] : nodes) m_host.signal(node.pid, SIGKILL);
     }
     if (m_table.awaitEnd(nodes, m_timeouts.killedWithin)) return {};
-    return base::sayError(base::Errc::timeout,
-                          {RAFTARIUM_TEXT("Control", "a killed node has not exited yet; its disk may be stuck"), {}});
+    return base::sayError(
+        base::Errc::timeout,
+        {RAFTARIUM_TEXT("Control", "a node was killed but has not exited yet; it may be blocked on disk I/O"), {}});
 }
 
 base::Result<Processes::Running> Processes::runningOne(const std::string& name) {

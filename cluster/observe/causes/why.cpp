@@ -48,7 +48,7 @@ public:
         const Event& last = graph.event(ends.back());
         const auto* sent = std::get_if<MessageSent>(&last.kind);
         if (sent)
-            why.answer = {RAFTARIUM_TEXT("Why", "{0} has not reported this message from {1}"),
+            why.answer = {RAFTARIUM_TEXT("Why", "{0} has not reported receiving this message from {1}"),
                           {m_state.nameOf(sent->message.to), m_state.nameOf(sent->message.from)}};
         return why;
     }

@@ -49,7 +49,7 @@ public:
         const NodeState* node = state.node(m_event->node);
         if (!node || node->deadline.timeoutNs <= 0) return add();
         const std::uint64_t term = change.role == Role::preCandidate ? change.term + 1 : change.term;
-        add({RAFTARIUM_TEXT("Why", "{0} does not hear from a leader for {1} ms and requests votes in term {2}"),
+        add({RAFTARIUM_TEXT("Why", "{0} has not heard from a leader for {1} ms, so it requests votes in term {2}"),
              {state.nameOf(node->id), milliseconds(node->deadline.timeoutNs), term}},
             nextInLine(state, node->id));
     }
@@ -74,7 +74,7 @@ public:
         const ClusterState state = before(m_place);
         if (state.leader != m_event->node) return;
         closeGroups();
-        add({RAFTARIUM_TEXT("Why", "{0} appends entry {1} to its log and sends it to the others"),
+        add({RAFTARIUM_TEXT("Why", "{0} appends entry {1} to its log and sends the entry to the other nodes"),
              {state.nameOf(m_event->node), appended.lastIndex}});
     }
     void operator()(const ClientRequest& request) {
@@ -136,7 +136,8 @@ private:
             WhyStep& step = m_steps[m_votes.step];
             step.line.text = {
                 RAFTARIUM_TEXT(
-                    "Why", "{0} has the votes of {1} in term {2} because its log is at least as up to date as theirs"),
+                    "Why",
+                    "{0} gets votes from {1} in term {2} because its log is at least as up to date as their logs"),
                 {state.nameOf(m_candidate), namesOf(state, m_votes.nodes), m_term}};
             step.fact = count(m_votes.nodes.size() + 1);  // and its own
         }
@@ -158,7 +159,7 @@ private:
             if (waits && (!next || other.deadline.deadlineNs < next->deadline.deadlineNs)) next = &other;
         }
         if (!next) return {};
-        return {RAFTARIUM_TEXT("Why", "{0} had {1} ms left"),
+        return {RAFTARIUM_TEXT("Why", "{0}’s election timer had {1} ms left"),
                 {state.nameOf(next->id), milliseconds(next->deadline.deadlineNs - state.nowNs)}};
     }
 

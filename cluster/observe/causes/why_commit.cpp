@@ -40,15 +40,20 @@ public:
         }
         if (m_state.leader == 0) {
             why.answer = {
-                RAFTARIUM_TEXT("Why", "Entry {0} is not committed because there is no leader to count its replicas"),
+                RAFTARIUM_TEXT(
+                    "Why",
+                    "Entry {0} is not committed because there is no leader to confirm that a majority has stored it"),
                 {m_entry.index}};
         } else if (stored.size() >= needed && m_entry.term != 0 && m_entry.term < m_state.term) {
-            why.answer = {RAFTARIUM_TEXT("Why",
-                                         "Entry {0} is on a majority of disks, but it is from term {1}, so the leader "
-                                         "of term {2} commits it together with the first entry of its own term"),
-                          {m_entry.index, m_entry.term, m_state.term}};
+            why.answer = {
+                RAFTARIUM_TEXT(
+                    "Why",
+                    "Entry {0} is stored on a majority of the voters, but it is from the earlier term {1}. The leader "
+                    "of term {2} can only commit this entry along with the first entry of the new term"),
+                {m_entry.index, m_entry.term, m_state.term}};
         } else {
-            why.answer = {RAFTARIUM_TEXT("Why", "Entry {0} is not committed: {1} of {2} voters have it (quorum: {3})"),
+            why.answer = {RAFTARIUM_TEXT(
+                              "Why", "Entry {0} is not committed because only {1} of {2} voters have it (quorum: {3})"),
                           {m_entry.index, stored.size(), voters.size(), needed}};
         }
         for (const NodeId id : lacking) why.steps.push_back(reason(id));

@@ -50,14 +50,15 @@ MaybeViolation CallChecks::answered(TimeNs startNs, Answer answer, const NameOf&
         if (before.revision > answer.revision) {
             return violationOf(
                 Property::linearizability,
-                {RAFTARIUM_TEXT("Checks",
-                                "A response reflects every request that completed before its own request began."),
+                {RAFTARIUM_TEXT(
+                     "Checks",
+                     "Each response reflects every request that completed before the corresponding request was sent."),
                  {}},
                 {before.by,
                  {RAFTARIUM_TEXT("Checks", "{0} responds to “{1}” at revision {2}."),
                   {nameOf(before.by.node), before.text, before.revision}}},
                 {answer.by,
-                 {RAFTARIUM_TEXT("Checks", "{0} responds to the later request “{1}” at the older revision {2}."),
+                 {RAFTARIUM_TEXT("Checks", "{0} responds to a later request, “{1}”, with an older revision, {2}."),
                   {nameOf(answer.by.node), answer.text, answer.revision}}});
         }
     }
@@ -180,7 +181,7 @@ Fact CallChecks::factOf(const std::string& name, const KeyCall& one, const NameO
     if (one.call.value == 0)
         return {one.by, {RAFTARIUM_TEXT("Checks", "{0} responds that key {1} does not exist."), {member, key}}};
     return {one.by,
-            {RAFTARIUM_TEXT("Checks", "{0} returns {1} as it was written at revision {2}."),
+            {RAFTARIUM_TEXT("Checks", "{0} returns the value that was written to {1} at revision {2}."),
              {member, key, one.call.value}}};
 }
 
@@ -189,7 +190,9 @@ Fact CallChecks::factOf(const std::string& name, const KeyCall& one, const NameO
 MaybeViolation CallChecks::broken(const std::string& name, Key& key, std::size_t count, std::size_t stuck,
                                   const NameOf& nameOf) {
     const base::Text rule{
-        RAFTARIUM_TEXT("Checks", "The requests on a key can be put in an order that explains every response."), {}};
+        RAFTARIUM_TEXT("Checks",
+                       "The requests for a key can be put in a single order that is consistent with every response."),
+        {}};
     const auto shows = [](const KeyCall& one) { return one.call.writes ? one.revision : one.call.value; };
     const KeyCall* newest = key.before ? &*key.before : nullptr;
     for (std::size_t i = 0; i < count; ++i) {

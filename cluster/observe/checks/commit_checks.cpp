@@ -13,9 +13,9 @@ namespace {
 constexpr TimeNs kGroupNs = 50'000'000;
 
 base::Text oneEntryRule() {
-    return {
-        RAFTARIUM_TEXT("Checks", "Only one entry is ever committed at an index, and every node applies that entry."),
-        {}};
+    return {RAFTARIUM_TEXT("Checks",
+                           "Only one entry is ever committed at a given index, and every node applies that entry."),
+            {}};
 }
 
 // Members of this half that have the entry, and how many are needed.
@@ -118,10 +118,10 @@ MaybeViolation CommitChecks::leaderHas(const Leader& leader, std::uint64_t term,
         lacks.text = {
             RAFTARIUM_TEXT("Checks", "{0} is the leader in term {1} and has an entry from term {2} at index {3}."),
             {name, term, has, missing}};
-    return violationOf(Property::leaderCompleteness,
-                       {RAFTARIUM_TEXT("Checks", "A committed entry is in the log of every later leader."), {}},
-                       committedFact(missing, m_committed.termAt(missing), reporterOf(missing, leader.by), nameOf),
-                       std::move(lacks));
+    return violationOf(
+        Property::leaderCompleteness,
+        {RAFTARIUM_TEXT("Checks", "Once an entry is committed, every later leader has that entry in its log."), {}},
+        committedFact(missing, m_committed.termAt(missing), reporterOf(missing, leader.by), nameOf), std::move(lacks));
 }
 
 MaybeViolation CommitChecks::leads(const CheckedMember& member, const EventRef& by, const NameOf& nameOf) {
@@ -154,7 +154,7 @@ MaybeViolation CommitChecks::countMajority(CheckedMember& member, TimeNs now, co
         {RAFTARIUM_TEXT("Checks", "An entry is committed once a majority of the voters has stored it."), {}},
         {counted.by, {RAFTARIUM_TEXT("Checks", "{0} commits entry {1}."), {name, counted.index}}},
         {counted.by,
-         {RAFTARIUM_TEXT("Checks", "Only {0} of {1} voters have acknowledged it."), {have, lacking->size()}}});
+         {RAFTARIUM_TEXT("Checks", "Only {0} of {1} voters have acknowledged the entry."), {have, lacking->size()}}});
 }
 
 }  // namespace raftarium::observe

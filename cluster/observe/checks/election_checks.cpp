@@ -63,13 +63,15 @@ MaybeViolation ElectionChecks::logIsNewEnough(const Event& event, const VoteCast
     const std::string voter = nameOf(event.node), candidate = nameOf(vote.candidate);
     return violationOf(
         Property::leaderCompleteness,
-        {RAFTARIUM_TEXT("Checks", "A node votes only for a candidate whose log is at least as up to date as its own."),
+        {RAFTARIUM_TEXT("Checks",
+                        "A node votes for a candidate only if the candidate’s log is at least as up to date as the "
+                        "node’s own log."),
          {}},
         {by,
          {RAFTARIUM_TEXT("Checks", "{0}’s log ends at term {1}, index {2}."),
           {voter, vote.ownLastTerm, vote.ownLastIndex}}},
         {by,
-         {RAFTARIUM_TEXT("Checks", "{0} votes in term {1} for {2}, whose log ends at term {3}, index {4}."),
+         {RAFTARIUM_TEXT("Checks", "In term {1}, {0} votes for {2}, whose log ends at term {3}, index {4}."),
           {voter, vote.term, candidate, vote.candidateLastTerm, vote.candidateLastIndex}}});
 }
 

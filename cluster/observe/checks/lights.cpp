@@ -21,8 +21,8 @@ std::optional<base::Text> Checker::whyUnknown(Property property) const {
             return base::Text{RAFTARIUM_TEXT("Checks", "No client request has completed yet."), {}};
         if (m_calls.lostNs() != 0 && m_nowNs - m_calls.lostNs() < kCalmNs)
             return base::Text{RAFTARIUM_TEXT("Checks",
-                                             "There are too many requests to report each one. The check resumes when "
-                                             "the load drops. Checked so far: {0}."),
+                                             "There are too many requests to report each one, so this check is paused "
+                                             "until the load drops. Requests checked so far: {0}."),
                               {m_calls.calls()}};
         return std::nullopt;
     }
@@ -39,7 +39,7 @@ std::optional<base::Text> Checker::whyUnknown(Property property) const {
     if (property == Property::leaderAppendOnly && m_logs.byLeaders() == 0)
         return base::Text{RAFTARIUM_TEXT("Checks", "No leader has appended an entry yet."), {}};
     if (property == Property::logMatching && m_logs.compared() == 0)
-        return base::Text{RAFTARIUM_TEXT("Checks", "No entry has been seen in two logs yet."), {}};
+        return base::Text{RAFTARIUM_TEXT("Checks", "No entry has appeared in more than one log yet."), {}};
     if (property == Property::stateMachineSafety && m_stores.entries() == 0)
         return base::Text{RAFTARIUM_TEXT("Checks", "No entry has been applied yet."), {}};
     return std::nullopt;

@@ -35,16 +35,17 @@ std::uint64_t contentOf(const LogEntry& entry) {
 }
 
 base::Text matchingRule() {
-    return {
-        RAFTARIUM_TEXT("Checks",
-                       "If two logs have an entry with the same index and term, they are identical up to that entry."),
-        {}};
+    return {RAFTARIUM_TEXT(
+                "Checks",
+                "If two logs have an entry with the same index and term, the logs are identical up to that entry."),
+            {}};
 }
 
 Fact beginFact(const EventRef& by, const std::string& name, const TermRun& run, std::uint64_t termBefore) {
     if (!run.begins)
         return {by, {RAFTARIUM_TEXT("Checks", "{0} has entry {1} of term {2}."), {name, run.first, run.term}}};
-    if (run.first == 1) return {by, {RAFTARIUM_TEXT("Checks", "{0}’s log begins with term {1}."), {name, run.term}}};
+    if (run.first == 1)
+        return {by, {RAFTARIUM_TEXT("Checks", "{0}’s log begins with an entry of term {1}."), {name, run.term}}};
     return {by,
             {RAFTARIUM_TEXT("Checks", "On {0}, entry {1} of term {2} follows an entry of term {3}."),
              {name, run.first, run.term, termBefore}}};
@@ -124,10 +125,10 @@ MaybeViolation LogChecks::replaced(CheckedMember& member, const EventRef& by, co
         {RAFTARIUM_TEXT("Checks", "A node removes entries only if they conflict with the leader’s log."), {}},
         {cut.by,
          {RAFTARIUM_TEXT("Checks",
-                         "{0} removes its entries starting at index {1}, the first of which is from term {2}."),
+                         "{0} removes its entries from index {1} onward. The first removed entry is from term {2}."),
           {name, cut.from, cut.term}}},
         {by,
-         {RAFTARIUM_TEXT("Checks", "The entry that replaces them on {0} at index {1} is also from term {2}."),
+         {RAFTARIUM_TEXT("Checks", "The new entry that {0} stores at index {1} is also from term {2}."),
           {name, cut.from, cut.term}}});
 }
 
@@ -156,7 +157,8 @@ MaybeViolation LogChecks::truncated(CheckedMember& member, const Event& event, c
             {RAFTARIUM_TEXT("Checks", "A leader only appends to its log. It never removes or replaces an entry."), {}},
             {member.leadsBy, {RAFTARIUM_TEXT("Checks", "{0} is the leader in term {1}."), {name, member.term}}},
             {by,
-             {RAFTARIUM_TEXT("Checks", "{0} removes its entries {1} to {2}."), {name, cut.fromIndex, cut.toIndex}}});
+             {RAFTARIUM_TEXT("Checks", "{0} removes entries {1} to {2} from its log."),
+              {name, cut.fromIndex, cut.toIndex}}});
     }
     // Two cuts before the next entries come: what stood there in between is not told.
     const bool again = member.cut.has_value();

@@ -35,7 +35,7 @@ void StoreChecks::storeBegins(CheckedMember& member, std::int64_t revision) {
 MaybeViolation StoreChecks::revisionFits(std::uint64_t index, const Revision& mine, const NameOf& nameOf) {
     const auto fact = [&](std::uint64_t at, const Revision& one) {
         return Fact{one.by,
-                    {RAFTARIUM_TEXT("Checks", "After entry {1}, {0}’s store is at revision {2}."),
+                    {RAFTARIUM_TEXT("Checks", "After applying entry {1}, {0}’s store is at revision {2}."),
                      {nameOf(one.by.node), at, one.revision}}};
     };
     const auto next = m_revisions.lower_bound(index);

@@ -81,10 +81,10 @@ base::Text textOf(const RoleChanged& change, const ClusterState& state) {
         case RoleCause::removed:
             return {RAFTARIUM_TEXT("Cause", "it was removed from the cluster"), {}};
         case RoleCause::transfer:
-            if (!by) return {RAFTARIUM_TEXT("Cause", "the leader is transferring leadership to it"), {}};
-            return {RAFTARIUM_TEXT("Cause", "{0} is transferring leadership to it"), {other}};
+            if (!by) return {RAFTARIUM_TEXT("Cause", "the leader is handing over leadership"), {}};
+            return {RAFTARIUM_TEXT("Cause", "{0} is handing over leadership"), {other}};
         case RoleCause::campaignAsked:
-            return {RAFTARIUM_TEXT("Cause", "it was told to campaign"), {}};
+            return {RAFTARIUM_TEXT("Cause", "it was told to start an election"), {}};
         case RoleCause::forgotLeader:
             return {RAFTARIUM_TEXT("Cause", "it was told to forget its leader"), {}};
         case RoleCause::unknown:
@@ -97,17 +97,17 @@ base::Text textOf(const RoleChanged& change, const ClusterState& state) {
 base::Text textOf(WatcherCause cause) {
     switch (cause) {
         case WatcherCause::created:
-            return {RAFTARIUM_TEXT("Cause", "it is new"), {}};
+            return {RAFTARIUM_TEXT("Cause", "the watcher was just created"), {}};
         case WatcherCause::caughtUp:
-            return {RAFTARIUM_TEXT("Cause", "it caught up"), {}};
+            return {RAFTARIUM_TEXT("Cause", "the watcher caught up"), {}};
         case WatcherCause::queueFull:
-            return {RAFTARIUM_TEXT("Cause", "its queue is full"), {}};
+            return {RAFTARIUM_TEXT("Cause", "the watcher's queue is full"), {}};
         case WatcherCause::queueHasRoom:
-            return {RAFTARIUM_TEXT("Cause", "its queue has room again"), {}};
+            return {RAFTARIUM_TEXT("Cause", "the watcher's queue has room again"), {}};
         case WatcherCause::cancelledByClient:
-            return {RAFTARIUM_TEXT("Cause", "its client canceled it"), {}};
+            return {RAFTARIUM_TEXT("Cause", "the client canceled the watch"), {}};
         case WatcherCause::revisionCompacted:
-            return {RAFTARIUM_TEXT("Cause", "the revision it needs has been compacted"), {}};
+            return {RAFTARIUM_TEXT("Cause", "the revision that the watcher needs has been compacted"), {}};
         case WatcherCause::storeReplaced:
             return {RAFTARIUM_TEXT("Cause", "a snapshot replaced the store"), {}};
         case WatcherCause::unknown:

@@ -26,7 +26,7 @@ template <typename T>
 std::string text(T value) requires std::is_integral_v<T> {
     return std::to_string(value);
 }
-// Why: "it won the pre-vote", "its queue is full".
+// Why: "it won the pre-vote", "the watcher's queue is full".
 base::Text textOf(const RoleChanged& change, const ClusterState& state);
 base::Text textOf(WatcherCause cause);
 base::Text noReason();

@@ -13,22 +13,22 @@ namespace {
 
 constexpr std::array kBook = {
     RuleEntry{Rule::oldTermIgnored, RuleGroup::everyMessage, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Older term: reject")},
+              RAFTARIUM_TEXT("Rules", "Reject messages from an older term")},
     RuleEntry{Rule::higherTermStepsDown, RuleGroup::everyMessage, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Higher term: adopt it")},
+              RAFTARIUM_TEXT("Rules", "Adopt any higher term")},
     RuleEntry{Rule::unknownSenderIgnored, RuleGroup::everyMessage, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "Only count responses from members")},
     RuleEntry{Rule::leaderLease, RuleGroup::votes, RuleSwitch::checkQuorum,
-              RAFTARIUM_TEXT("Rules", "Heard from the leader recently: ignore the candidate")},
+              RAFTARIUM_TEXT("Rules", "Ignore candidates while the leader is active")},
     RuleEntry{Rule::oneVotePerTerm, RuleGroup::votes, RuleSwitch::always, RAFTARIUM_TEXT("Rules", "One vote per term")},
     RuleEntry{Rule::logUpToDate, RuleGroup::votes, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "The candidate's log must be up to date")},
     RuleEntry{Rule::learnerWaits, RuleGroup::elections, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "A learner never campaigns")},
     RuleEntry{Rule::electionTimeout, RuleGroup::elections, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Election timeout elapsed: campaign")},
+              RAFTARIUM_TEXT("Rules", "Campaign when the election timeout elapses")},
     RuleEntry{Rule::preVoteFirst, RuleGroup::elections, RuleSwitch::preVote,
-              RAFTARIUM_TEXT("Rules", "PreVote: ask before raising the term")},
+              RAFTARIUM_TEXT("Rules", "PreVote: poll the voters before raising the term")},
     RuleEntry{Rule::majorityElects, RuleGroup::elections, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "A majority of votes elects a leader")},
     RuleEntry{Rule::leaderOfTerm, RuleGroup::elections, RuleSwitch::always,
@@ -36,29 +36,29 @@ constexpr std::array kBook = {
     RuleEntry{Rule::committedStays, RuleGroup::appends, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "Committed entries are never compared again")},
     RuleEntry{Rule::logMatching, RuleGroup::appends, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "The previous entry must match")},
+              RAFTARIUM_TEXT("Rules", "The logs must match just before the new entries")},
     RuleEntry{Rule::conflictTruncated, RuleGroup::appends, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Conflict: truncate from that entry")},
+              RAFTARIUM_TEXT("Rules", "Truncate the log at the first conflict")},
     RuleEntry{Rule::followLeadersCommit, RuleGroup::appends, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "Commit up to the leader's commit index")},
     RuleEntry{Rule::snapshotIfNewer, RuleGroup::appends, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Accept a snapshot only if it is newer")},
+              RAFTARIUM_TEXT("Rules", "Accept a snapshot only if it is ahead of the commit index")},
     RuleEntry{Rule::staleAnswerIgnored, RuleGroup::leader, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "Ignore a stale rejection")},
     RuleEntry{Rule::answerMovesMatch, RuleGroup::leader, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "A response advances matchIndex and nextIndex")},
     RuleEntry{Rule::refusalMovesNext, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Rejected: retry with earlier entries")},
+              RAFTARIUM_TEXT("Rules", "After a rejection, retry with earlier entries")},
     RuleEntry{Rule::snapshotInstead, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Entries compacted: send a snapshot")},
+              RAFTARIUM_TEXT("Rules", "Send a snapshot if the entries were compacted")},
     RuleEntry{Rule::learnerNotCounted, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "A learner replicates the log but does not count")},
+              RAFTARIUM_TEXT("Rules", "A learner does not count toward the quorum")},
     RuleEntry{Rule::majorityCommits, RuleGroup::leader, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "A majority has the entry")},
+              RAFTARIUM_TEXT("Rules", "Commit once a majority has the entry")},
     RuleEntry{Rule::commitOwnTermOnly, RuleGroup::leader, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "Only commit current-term entries by counting replicas")},
     RuleEntry{Rule::checkQuorum, RuleGroup::leader, RuleSwitch::checkQuorum,
-              RAFTARIUM_TEXT("Rules", "CheckQuorum: must hear from a majority")},
+              RAFTARIUM_TEXT("Rules", "CheckQuorum: the leader must hear from a majority")},
     RuleEntry{Rule::proposalDropped, RuleGroup::leader, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "Drop a proposal that cannot be accepted")},
     RuleEntry{Rule::readNeedsOwnTerm, RuleGroup::reads, RuleSwitch::always,
@@ -70,9 +70,9 @@ constexpr std::array kBook = {
     RuleEntry{Rule::transferStarted, RuleGroup::members, RuleSwitch::always,
               RAFTARIUM_TEXT("Rules", "Transfer leadership on request")},
     RuleEntry{Rule::successorHasAll, RuleGroup::members, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "The successor must have the whole log")},
+              RAFTARIUM_TEXT("Rules", "The next leader must have the whole log")},
     RuleEntry{Rule::transferAborted, RuleGroup::members, RuleSwitch::always,
-              RAFTARIUM_TEXT("Rules", "Abort a transfer that takes too long")},
+              RAFTARIUM_TEXT("Rules", "Abort a leadership transfer that takes too long")},
 };
 
 // Rules without a common message were tested one after the other if so little time lies between them.
@@ -97,7 +97,7 @@ base::TextTemplate titleOf(RuleGroup group) {
         case RuleGroup::members:
             break;
     }
-    return RAFTARIUM_TEXT("Rules", "Membership and transfer");
+    return RAFTARIUM_TEXT("Rules", "Membership and leadership transfer");
 }
 
 std::span<const RuleEntry> ruleBook() { return kBook; }

@@ -39,7 +39,7 @@ public:
         const auto first = m_records->next(bytes);
         if (!first) return first.error();
         if (!*first)
-            return m_records->damaged({RAFTARIUM_TEXT("Recording", "the file ends before the end of its header"), {}});
+            return m_records->damaged({RAFTARIUM_TEXT("Recording", "the file ends in the middle of its header"), {}});
         pb::TraceRecord record;
         if (!parse(bytes, record) || !record.has_header())
             return m_records->damaged({RAFTARIUM_TEXT("Recording", "the header is missing"), {}});
