@@ -98,9 +98,10 @@ QVariant Invariants::data(const QModelIndex& index, int role) const {
         case Property::logMatching:
             return text(
                 tr("Log matching"),
-                tr("If two logs have an entry with the same index and term, they are identical up to that entry."));
+                tr("If two logs have an entry with the same index and term, the logs are identical up to that entry."));
         case Property::leaderCompleteness:
-            return text(tr("Leader completeness"), tr("A committed entry is in the log of every later leader."));
+            return text(tr("Leader completeness"),
+                        tr("Once an entry is committed, every later leader has that entry in its log."));
         case Property::stateMachineSafety:
             return text(tr("State machine safety"), tr("All nodes apply the same entry at each index."));
         case Property::linearizability:

@@ -4,10 +4,10 @@
 <context>
     <name>AsOfBar</name>
     <message numerus="yes">
-        <source>◆ %Ln changed since</source>
+        <source>◆ %Ln changed since then</source>
         <translation>
-            <numerusform>◆ %Ln changed since</numerusform>
-            <numerusform>◆ %Ln changed since</numerusform>
+            <numerusform>◆ %Ln changed since then</numerusform>
+            <numerusform>◆ %Ln changed since then</numerusform>
         </translation>
     </message>
 </context>
@@ -59,10 +59,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Reading: %Ln keys so far</source>
+        <source>Reading… %Ln keys so far</source>
         <translation>
-            <numerusform>Reading: %Ln key so far</numerusform>
-            <numerusform>Reading: %Ln keys so far</numerusform>
+            <numerusform>Reading… %Ln key so far</numerusform>
+            <numerusform>Reading… %Ln keys so far</numerusform>
         </translation>
     </message>
 </context>
@@ -137,17 +137,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Discards %Ln versions. History before revision %1 will no longer be readable.</source>
+        <source>Only %Ln versions are stored, so nothing will be discarded yet.</source>
         <translation>
-            <numerusform>Discards %Ln version. History before revision %1 will no longer be readable.</numerusform>
-            <numerusform>Discards %Ln versions. History before revision %1 will no longer be readable.</numerusform>
+            <numerusform>Only %Ln version is stored, so nothing will be discarded yet.</numerusform>
+            <numerusform>Only %Ln versions are stored, so nothing will be discarded yet.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln versions are stored, so nothing is discarded yet.</source>
+        <source>%Ln versions will be discarded. History before revision %1 will no longer be readable.</source>
         <translation>
-            <numerusform>%Ln version is stored, so nothing is discarded yet.</numerusform>
-            <numerusform>%Ln versions are stored, so nothing is discarded yet.</numerusform>
+            <numerusform>%Ln version will be discarded. History before revision %1 will no longer be readable.</numerusform>
+            <numerusform>%Ln versions will be discarded. History before revision %1 will no longer be readable.</numerusform>
         </translation>
     </message>
 </context>
@@ -239,10 +239,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Its %n keys will be deleted immediately.</source>
+        <source>The %n keys attached to this lease will be deleted immediately.</source>
         <translation>
-            <numerusform>Its %n key will be deleted immediately.</numerusform>
-            <numerusform>Its %n keys will be deleted immediately.</numerusform>
+            <numerusform>The %n key attached to this lease will be deleted immediately.</numerusform>
+            <numerusform>The %n keys attached to this lease will be deleted immediately.</numerusform>
         </translation>
     </message>
 </context>
@@ -296,29 +296,22 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln bytes, lines end with CR LF</source>
-        <translation>
-            <numerusform>%Ln byte, lines end with CR LF</numerusform>
-            <numerusform>%Ln bytes, lines end with CR LF</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln bytes</source>
         <translation>
             <numerusform>%Ln byte</numerusform>
             <numerusform>%Ln bytes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln bytes, CRLF line endings</source>
+        <translation>
+            <numerusform>%Ln byte, CRLF line endings</numerusform>
+            <numerusform>%Ln bytes, CRLF line endings</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ValueView</name>
-    <message numerus="yes">
-        <source>%1 of %Ln bytes are in the recording</source>
-        <translation>
-            <numerusform>%1 of %Ln byte is in the recording</numerusform>
-            <numerusform>%1 of %Ln bytes are in the recording</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>Value at revision %1 · %Ln bytes</source>
         <translation>
@@ -331,6 +324,13 @@
         <translation>
             <numerusform>%Ln JSON field changed</numerusform>
             <numerusform>%Ln JSON fields changed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The recording contains only %1 of %Ln bytes</source>
+        <translation>
+            <numerusform>The recording contains only %1 of %Ln byte</numerusform>
+            <numerusform>The recording contains only %1 of %Ln bytes</numerusform>
         </translation>
     </message>
 </context>
@@ -374,24 +374,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n keys were written, up to revision %1.</source>
+        <source>%n messages were not duplicated, because a duplicated client write would be applied twice.</source>
         <translation>
-            <numerusform>%n key was written, at revision %1.</numerusform>
-            <numerusform>%n keys were written, up to revision %1.</numerusform>
+            <numerusform>%n message was not duplicated, because a duplicated client write would be applied twice.</numerusform>
+            <numerusform>%n messages were not duplicated, because a duplicated client write would be applied twice.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n messages were not duplicated, because duplicating a client&apos;s write would apply it twice.</source>
+        <source>%n keys were restored to their state at revision %1.</source>
         <translation>
-            <numerusform>%n message was not duplicated, because duplicating a client&apos;s write would apply it twice.</numerusform>
-            <numerusform>%n messages were not duplicated, because duplicating a client&apos;s write would apply it twice.</numerusform>
+            <numerusform>%n key was restored to its state at revision %1.</numerusform>
+            <numerusform>%n keys were restored to their state at revision %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n keys were restored to revision %1.</source>
+        <source>%n keys were written. The last write was at revision %1.</source>
         <translation>
-            <numerusform>%n key was restored to revision %1.</numerusform>
-            <numerusform>%n keys were restored to revision %1.</numerusform>
+            <numerusform>%n key was written. The last write was at revision %1.</numerusform>
+            <numerusform>%n keys were written. The last write was at revision %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -452,10 +452,10 @@
 <context>
     <name>raftarium::gui::LeaseView</name>
     <message numerus="yes">
-        <source>Revoked, with %n keys.</source>
+        <source>The lease was revoked, deleting %n keys.</source>
         <translation>
-            <numerusform>Revoked, with %n key.</numerusform>
-            <numerusform>Revoked, with %n keys.</numerusform>
+            <numerusform>The lease was revoked, deleting %n key.</numerusform>
+            <numerusform>The lease was revoked, deleting %n keys.</numerusform>
         </translation>
     </message>
 </context>
@@ -496,10 +496,10 @@
 <context>
     <name>raftarium::gui::StageItem</name>
     <message numerus="yes">
-        <source>%n entries: internal entries and older writes</source>
+        <source>%n internal entries and older writes</source>
         <translation>
-            <numerusform>%n entry: internal entries and older writes</numerusform>
-            <numerusform>%n entries: internal entries and older writes</numerusform>
+            <numerusform>%n internal entry or older write</numerusform>
+            <numerusform>%n internal entries and older writes</numerusform>
         </translation>
     </message>
 </context>

@@ -47,16 +47,16 @@
         <translation>添加投票成员</translation>
     </message>
     <message>
-        <source>A learner receives the log but cannot vote until it is promoted</source>
+        <source>A membership change is in progress.</source>
+        <translation>成员变更正在进行。</translation>
+    </message>
+    <message>
+        <source>A learner replicates the log but cannot vote until it is promoted to voter</source>
         <translation>learner 会接收日志，但提升之前没有投票权</translation>
     </message>
     <message>
-        <source>A voter counts toward the quorum at once, even before it has caught up</source>
+        <source>A new voter counts toward the quorum immediately, even before it has caught up</source>
         <translation>投票成员即使还没有追上日志，也会立即计入多数派</translation>
-    </message>
-    <message>
-        <source>A membership change is in progress.</source>
-        <translation>成员变更正在进行。</translation>
     </message>
 </context>
 <context>
@@ -85,7 +85,7 @@
         <translation>拖动可查看历史</translation>
     </message>
     <message numerus="yes">
-        <source>◆ %Ln changed since</source>
+        <source>◆ %Ln changed since then</source>
         <translation>
             <numerusform>◆ 已改 %Ln&#xa0;个</numerusform>
         </translation>
@@ -134,18 +134,6 @@
         <translation>大小：%1 → %2。</translation>
     </message>
     <message>
-        <source>Every node discards old versions of keys and keeps the latest version of each key. Reads and watches at earlier revisions will be rejected.</source>
-        <translation>每个节点都会丢弃键的旧版本，并保留每个键的最新版本。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
-    </message>
-    <message>
-        <source>Every node discards old versions of keys (about %1) and keeps the latest version of each key. Reads and watches at earlier revisions will be rejected.</source>
-        <translation>每个节点都会丢弃键的旧版本（约 %1），并保留每个键的最新版本。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
-    </message>
-    <message>
-        <source>%1 rewrites its store into a new file without free pages. It applies no entries until it finishes. The other nodes keep running.</source>
-        <translation>%1 会把存储重写到一个没有空闲页的新文件。完成之前它不应用任何条目，其他节点照常运行。</translation>
-    </message>
-    <message>
         <source>Recover</source>
         <translation>恢复写入</translation>
     </message>
@@ -182,12 +170,24 @@
         <translation>%1 没有应答</translation>
     </message>
     <message>
-        <source>Writes are rejected until then.</source>
-        <translation>在此之前，写入仍会被拒绝。</translation>
-    </message>
-    <message>
         <source>No alarms are active.</source>
         <translation>没有告警。</translation>
+    </message>
+    <message>
+        <source>Every node will discard old versions and keep only the latest version of each key. Reads and watches at earlier revisions will be rejected.</source>
+        <translation>每个节点都会丢弃键的旧版本，并保留每个键的最新版本。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
+    </message>
+    <message>
+        <source>Every node will discard old versions (about %1) and keep only the latest version of each key. Reads and watches at earlier revisions will be rejected.</source>
+        <translation>每个节点都会丢弃键的旧版本（约 %1），并保留每个键的最新版本。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 will rewrite its store to a new file, leaving out the free pages. The node cannot apply entries until the rewrite finishes. The other nodes keep running.</source>
+        <translation>%1 会把存储重写到一个没有空闲页的新文件。完成之前它不应用任何条目，其他节点照常运行。</translation>
+    </message>
+    <message>
+        <source>Writes are rejected until the alarm is disarmed.</source>
+        <translation>在此之前，写入仍会被拒绝。</translation>
     </message>
 </context>
 <context>
@@ -269,22 +269,6 @@
         <translation>它被要求忘记自己的领导者</translation>
     </message>
     <message>
-        <source>it is new</source>
-        <translation>它是新来的</translation>
-    </message>
-    <message>
-        <source>it caught up</source>
-        <translation>它追上了进度</translation>
-    </message>
-    <message>
-        <source>its queue is full</source>
-        <translation>它的队列已满</translation>
-    </message>
-    <message>
-        <source>its queue has room again</source>
-        <translation>它的队列又有空位了</translation>
-    </message>
-    <message>
         <source>a snapshot replaced the store</source>
         <translation>存储已被快照替换</translation>
     </message>
@@ -297,23 +281,39 @@
         <translation>{0} 是本任期的领导者</translation>
     </message>
     <message>
-        <source>the leader is transferring leadership to it</source>
+        <source>the leader is handing over leadership</source>
         <translation>领导者把领导权移交给它</translation>
     </message>
     <message>
-        <source>{0} is transferring leadership to it</source>
+        <source>{0} is handing over leadership</source>
         <translation>{0} 把领导权移交给它</translation>
     </message>
     <message>
-        <source>it was told to campaign</source>
+        <source>it was told to start an election</source>
         <translation>它收到了竞选的要求</translation>
     </message>
     <message>
-        <source>its client canceled it</source>
+        <source>the watcher was just created</source>
+        <translation>它是新来的</translation>
+    </message>
+    <message>
+        <source>the watcher caught up</source>
+        <translation>它追上了进度</translation>
+    </message>
+    <message>
+        <source>the watcher&apos;s queue is full</source>
+        <translation>它的队列已满</translation>
+    </message>
+    <message>
+        <source>the watcher&apos;s queue has room again</source>
+        <translation>它的队列又有空位了</translation>
+    </message>
+    <message>
+        <source>the client canceled the watch</source>
         <translation>客户端取消了它</translation>
     </message>
     <message>
-        <source>the revision it needs has been compacted</source>
+        <source>the revision that the watcher needs has been compacted</source>
         <translation>它需要的修订版本已被压缩</translation>
     </message>
 </context>
@@ -404,7 +404,7 @@
         <translation>只影响少数派</translation>
     </message>
     <message>
-        <source>The same seed repeats the same faults. Turning chaos off heals all faults.</source>
+        <source>The same seed produces the same sequence of faults. Turning chaos off heals all faults.</source>
         <translation>相同的种子会重现相同的故障。关闭混沌测试会修复所有故障。</translation>
     </message>
 </context>
@@ -427,10 +427,6 @@
         <translation>{0} 提交条目&#xa0;{1}。</translation>
     </message>
     <message>
-        <source>Only {0} of {1} voters have acknowledged it.</source>
-        <translation>{1}&#xa0;个投票成员中只有&#xa0;{0}&#xa0;个确认了它。</translation>
-    </message>
-    <message>
         <source>{0} sends messages as the leader of term {1}.</source>
         <translation>{0} 以任期&#xa0;{1} 领导者的身份发送消息。</translation>
     </message>
@@ -447,16 +443,8 @@
         <translation>一个任期最多有一个领导者。</translation>
     </message>
     <message>
-        <source>{0} votes in term {1} for {2}, whose log ends at term {3}, index {4}.</source>
-        <translation>{0} 在任期&#xa0;{1} 投票给 {2}，后者的日志到任期&#xa0;{3}、索引&#xa0;{4} 为止。</translation>
-    </message>
-    <message>
         <source>No leader has been seen yet.</source>
         <translation>还没有出现过领导者。</translation>
-    </message>
-    <message>
-        <source>No entry has been seen in two logs yet.</source>
-        <translation>还没有条目出现在两份日志中。</translation>
     </message>
     <message>
         <source>No entry has been applied yet.</source>
@@ -479,40 +467,16 @@
         <translation>{0} 存下了任期&#xa0;{2} 的条目&#xa0;{1}：{3}</translation>
     </message>
     <message>
-        <source>{0} removes its entries {1} to {2}.</source>
-        <translation>{0} 删除自己的条目&#xa0;{1} 到 {2}。</translation>
-    </message>
-    <message>
         <source>{0} applies entry {1}.</source>
         <translation>{0} 应用条目&#xa0;{1}。</translation>
-    </message>
-    <message>
-        <source>A response reflects every request that completed before its own request began.</source>
-        <translation>应答要反映提问之前已经应答过的一切。</translation>
     </message>
     <message>
         <source>{0} responds to “{1}” at revision {2}.</source>
         <translation>{0} 应答“{1}”，修订版本为 {2}。</translation>
     </message>
     <message>
-        <source>{0} responds to the later request “{1}” at the older revision {2}.</source>
-        <translation>{0} 应答了后来才提出的“{1}”，修订版本却是更旧的 {2}。</translation>
-    </message>
-    <message>
         <source>{0} responds that key {1} does not exist.</source>
         <translation>{0} 应答说没有键 {1}。</translation>
-    </message>
-    <message>
-        <source>{0} returns {1} as it was written at revision {2}.</source>
-        <translation>{0} 应答的 {1} 是修订版本&#xa0;{2} 写下的值。</translation>
-    </message>
-    <message>
-        <source>The requests on a key can be put in an order that explains every response.</source>
-        <translation>对同一个键的所有调用，都能排出一个顺序来解释每一个应答。</translation>
-    </message>
-    <message>
-        <source>Only one entry is ever committed at an index, and every node applies that entry.</source>
-        <translation>同一个索引上只会提交一个条目，所有成员都应用这个条目。</translation>
     </message>
     <message>
         <source>A leader commits entries from earlier terms only by committing an entry from its own term.</source>
@@ -535,16 +499,8 @@
         <translation>{0} 在任期&#xa0;{1} 领导，它在索引&#xa0;{3}&#xa0;处有任期&#xa0;{2} 的条目。</translation>
     </message>
     <message>
-        <source>A committed entry is in the log of every later leader.</source>
-        <translation>已提交的条目存在于此后所有领导者的日志中。</translation>
-    </message>
-    <message>
         <source>A node votes for at most one candidate per term.</source>
         <translation>一个成员在一个任期内只投票给一个候选人。</translation>
-    </message>
-    <message>
-        <source>A node votes only for a candidate whose log is at least as up to date as its own.</source>
-        <translation>成员只投票给日志至少和自己一样新的候选人。</translation>
     </message>
     <message>
         <source>{0}’s log ends at term {1}, index {2}.</source>
@@ -553,10 +509,6 @@
     <message>
         <source>No client request has completed yet.</source>
         <translation>还没有应答过任何客户端。</translation>
-    </message>
-    <message>
-        <source>There are too many requests to report each one. The check resumes when the load drops. Checked so far: {0}.</source>
-        <translation>调用太多，无法逐一报告。调用减少后，检查会恢复。目前已检查：{0}。</translation>
     </message>
     <message>
         <source>Some telemetry from {0} is missing. The check resumes when {0} reports its log again.</source>
@@ -583,14 +535,6 @@
         <translation>检查过的调用：{0}。</translation>
     </message>
     <message>
-        <source>If two logs have an entry with the same index and term, they are identical up to that entry.</source>
-        <translation>两份日志中若有索引和任期都相同的条目，那么到该条目为止的所有条目都相同。</translation>
-    </message>
-    <message>
-        <source>{0}’s log begins with term {1}.</source>
-        <translation>{0} 的日志从任期&#xa0;{1} 开始。</translation>
-    </message>
-    <message>
         <source>On {0}, entry {1} of term {2} follows an entry of term {3}.</source>
         <translation>在 {0} 上，任期&#xa0;{2} 的条目&#xa0;{1} 排在任期&#xa0;{3} 的条目之后。</translation>
     </message>
@@ -603,24 +547,12 @@
         <translation>成员只在条目与领导者的日志冲突时才删除它们。</translation>
     </message>
     <message>
-        <source>{0} removes its entries starting at index {1}, the first of which is from term {2}.</source>
-        <translation>{0} 删除从索引&#xa0;{1} 开始的条目，其中第一个属于任期&#xa0;{2}。</translation>
-    </message>
-    <message>
-        <source>The entry that replaces them on {0} at index {1} is also from term {2}.</source>
-        <translation>在 {0} 的索引&#xa0;{1}&#xa0;处取而代之的条目也属于任期&#xa0;{2}。</translation>
-    </message>
-    <message>
         <source>A leader only appends to its log. It never removes or replaces an entry.</source>
         <translation>领导者只向日志中追加：从不删除或替换条目。</translation>
     </message>
     <message>
         <source>Nodes that have applied the same entries have identical stores.</source>
         <translation>应用了相同条目的成员，存储也相同。</translation>
-    </message>
-    <message>
-        <source>After entry {1}, {0}’s store is at revision {2}.</source>
-        <translation>应用条目&#xa0;{1} 之后，{0} 的存储处于修订版本&#xa0;{2}。</translation>
     </message>
     <message>
         <source>A node applies only committed entries.</source>
@@ -633,6 +565,74 @@
     <message>
         <source>{0} applies the change at revision {1}.</source>
         <translation>{0} 做出修订版本&#xa0;{1} 的更改。</translation>
+    </message>
+    <message>
+        <source>Each response reflects every request that completed before the corresponding request was sent.</source>
+        <translation>应答要反映提问之前已经应答过的一切。</translation>
+    </message>
+    <message>
+        <source>{0} responds to a later request, “{1}”, with an older revision, {2}.</source>
+        <translation>{0} 应答了后来才提出的“{1}”，修订版本却是更旧的 {2}。</translation>
+    </message>
+    <message>
+        <source>{0} returns the value that was written to {1} at revision {2}.</source>
+        <translation>{0} 应答的 {1} 是修订版本&#xa0;{2} 写下的值。</translation>
+    </message>
+    <message>
+        <source>The requests for a key can be put in a single order that is consistent with every response.</source>
+        <translation>对同一个键的所有调用，都能排出一个顺序来解释每一个应答。</translation>
+    </message>
+    <message>
+        <source>Only one entry is ever committed at a given index, and every node applies that entry.</source>
+        <translation>同一个索引上只会提交一个条目，所有成员都应用这个条目。</translation>
+    </message>
+    <message>
+        <source>Once an entry is committed, every later leader has that entry in its log.</source>
+        <translation>已提交的条目存在于此后所有领导者的日志中。</translation>
+    </message>
+    <message>
+        <source>Only {0} of {1} voters have acknowledged the entry.</source>
+        <translation>{1}&#xa0;个投票成员中只有&#xa0;{0}&#xa0;个确认了它。</translation>
+    </message>
+    <message>
+        <source>A node votes for a candidate only if the candidate’s log is at least as up to date as the node’s own log.</source>
+        <translation>成员只投票给日志至少和自己一样新的候选人。</translation>
+    </message>
+    <message>
+        <source>In term {1}, {0} votes for {2}, whose log ends at term {3}, index {4}.</source>
+        <translation>{0} 在任期&#xa0;{1} 投票给 {2}，后者的日志到任期&#xa0;{3}、索引&#xa0;{4} 为止。</translation>
+    </message>
+    <message>
+        <source>There are too many requests to report each one, so this check is paused until the load drops. Requests checked so far: {0}.</source>
+        <translation>调用太多，无法逐一报告。调用减少后，检查会恢复。目前已检查：{0}。</translation>
+    </message>
+    <message>
+        <source>No entry has appeared in more than one log yet.</source>
+        <translation>还没有条目出现在两份日志中。</translation>
+    </message>
+    <message>
+        <source>If two logs have an entry with the same index and term, the logs are identical up to that entry.</source>
+        <translation>两份日志若有索引和任期都相同的条目，则到该条目为止完全相同。</translation>
+    </message>
+    <message>
+        <source>{0}’s log begins with an entry of term {1}.</source>
+        <translation>{0} 的日志从任期&#xa0;{1} 开始。</translation>
+    </message>
+    <message>
+        <source>{0} removes its entries from index {1} onward. The first removed entry is from term {2}.</source>
+        <translation>{0} 删除从索引&#xa0;{1} 开始的条目，其中第一个属于任期&#xa0;{2}。</translation>
+    </message>
+    <message>
+        <source>The new entry that {0} stores at index {1} is also from term {2}.</source>
+        <translation>在 {0} 的索引&#xa0;{1}&#xa0;处取而代之的条目也属于任期&#xa0;{2}。</translation>
+    </message>
+    <message>
+        <source>{0} removes entries {1} to {2} from its log.</source>
+        <translation>{0} 删除自己的条目&#xa0;{1} 到 {2}。</translation>
+    </message>
+    <message>
+        <source>After applying entry {1}, {0}’s store is at revision {2}.</source>
+        <translation>应用条目&#xa0;{1} 之后，{0} 的存储处于修订版本&#xa0;{2}。</translation>
     </message>
 </context>
 <context>
@@ -698,12 +698,6 @@
         <source>Copy</source>
         <translation>复制</translation>
     </message>
-    <message numerus="yes">
-        <source>Reading: %Ln keys so far</source>
-        <translation>
-            <numerusform>正在读取：已读 %Ln&#xa0;个键</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Restore to revision %1…</source>
         <translation>恢复到 %1&#xa0;时…</translation>
@@ -713,16 +707,8 @@
         <translation>取消选择</translation>
     </message>
     <message>
-        <source>The keys are deleted atomically, and only if none has changed since revision %1. Their history remains readable until the store is compacted.</source>
-        <translation>这些键会被原子地删除，前提是它们在修订版本 %1 之后都没有变更。存储压缩之前，仍可查看它们的历史。</translation>
-    </message>
-    <message>
         <source>Restore these keys to revision %1?</source>
         <translation>把这些键恢复到修订版本&#xa0;%1&#xa0;时的样子？</translation>
-    </message>
-    <message>
-        <source>Changed keys get their old values back, deleted keys are recreated, and newer keys are deleted. Unchanged keys are not rewritten.</source>
-        <translation>变更过的键恢复当时的值，删除的键重新出现，之后新增的键会被删除。此后没有变更的键不会重写。</translation>
     </message>
     <message>
         <source>Restore</source>
@@ -737,12 +723,22 @@
         <translation>每行一个键，格式为 JSON。</translation>
     </message>
     <message>
-        <source>No other cluster is running. Start one and try again.</source>
-        <translation>这里没有运行其他集群。请启动一个，然后重试。</translation>
+        <source>The keys are deleted atomically, and only if none of them has changed since revision %1. Their history remains readable until the store is compacted.</source>
+        <translation>这些键会被原子地删除，前提是它们在修订版本 %1 之后都没有变更。存储压缩之前，仍可查看它们的历史。</translation>
     </message>
     <message>
-        <source>Existing keys with the same names are overwritten and detached from their leases.</source>
-        <translation>同名的现有键会被覆盖，并与其租约解除关联。</translation>
+        <source>Keys changed since then get their old values back, deleted keys are recreated, and keys created since then are deleted. Unchanged keys are left as they are.</source>
+        <translation>变更过的键恢复当时的值，删除的键重新出现，之后新增的键会被删除。此后没有变更的键不会重写。</translation>
+    </message>
+    <message>
+        <source>No other cluster is running. Start another cluster and try again.</source>
+        <translation>这里没有运行其他集群。请启动一个，然后重试。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reading… %Ln keys so far</source>
+        <translation>
+            <numerusform>正在读取：已读 %Ln&#xa0;个键</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -750,14 +746,6 @@
     <message>
         <source>cannot connect to {0}: {1}</source>
         <translation>无法连接 {0}：{1}</translation>
-    </message>
-    <message>
-        <source>the key changes did not arrive within {0} seconds</source>
-        <translation>键的变更没有在 {0} 秒内到达</translation>
-    </message>
-    <message>
-        <source>the connection to {0} is read-only, so the request was not sent: allow writes in the app&apos;s menu first</source>
-        <translation>到 {0} 的连接是只读的，因此请求没有发送：请先在应用的菜单中允许写入</translation>
     </message>
     <message>
         <source>no endpoint is reachable ({0}): is the cluster running?</source>
@@ -790,6 +778,14 @@
     <message>
         <source>permission denied: the Security tab lists each role&apos;s permissions</source>
         <translation>提出请求的用户无权这样做：“安全”标签页列出了每个角色的权限</translation>
+    </message>
+    <message>
+        <source>timed out after {0} seconds waiting for the key changes</source>
+        <translation>键的变更没有在 {0} 秒内到达</translation>
+    </message>
+    <message>
+        <source>the request was not sent because the connection to {0} is read-only: allow writes in the app&apos;s menu first</source>
+        <translation>到 {0} 的连接是只读的，因此请求没有发送：请先在应用的菜单中允许写入</translation>
     </message>
 </context>
 <context>
@@ -848,12 +844,12 @@
         <translation>克隆这个集群</translation>
     </message>
     <message>
-        <source>Copy the current data into a second cluster and open it next to this one</source>
-        <translation>把此刻的全部数据复制到第二个集群，并在旁边打开</translation>
-    </message>
-    <message>
         <source>Mirror actions to %1</source>
         <translation>把操作同步到 %1</translation>
+    </message>
+    <message>
+        <source>Copy the current data into a second cluster and show both clusters side by side</source>
+        <translation>把此刻的全部数据复制到第二个集群，并在旁边打开</translation>
     </message>
 </context>
 <context>
@@ -921,14 +917,6 @@
         <translation>还没有输入过命令</translation>
     </message>
     <message>
-        <source>Commands need a running cluster. Open one to use the console.</source>
-        <translation>命令会发给正在运行的集群。请打开一个集群，再在这里输入。</translation>
-    </message>
-    <message>
-        <source>Try one of these. Press Tab to complete a word and ↑ for earlier commands.</source>
-        <translation>试试下面的命令。Tab 补全单词，↑ 找回以前输入过的命令。</translation>
-    </message>
-    <message>
         <source>Copy the full command for use in a terminal</source>
         <translation>复制完整命令，以便在终端中使用</translation>
     </message>
@@ -947,6 +935,14 @@
     <message>
         <source>Input for the command (Ctrl+D to finish)</source>
         <translation>命令的输入（按 Ctrl+D 结束）</translation>
+    </message>
+    <message>
+        <source>The console needs a running cluster. Open a cluster to run commands.</source>
+        <translation>命令会发给正在运行的集群。请打开一个集群，再在这里输入。</translation>
+    </message>
+    <message>
+        <source>Try one of these commands. Press Tab to complete a word, or ↑ to recall earlier commands.</source>
+        <translation>试试下面的命令。Tab 补全单词，↑ 找回以前输入过的命令。</translation>
     </message>
 </context>
 <context>
@@ -1108,10 +1104,6 @@
         <translation>尚未启动</translation>
     </message>
     <message>
-        <source>its &quot;{0}&quot; is not Base64</source>
-        <translation>其中的“{0}”不是 Base64</translation>
-    </message>
-    <message>
         <source>a key is empty</source>
         <translation>有一个键是空的</translation>
     </message>
@@ -1208,20 +1200,8 @@
         <translation>“{0}”对 shell 有特殊含义：请放在单引号中</translation>
     </message>
     <message>
-        <source>the only etcdctl commands supported as actions are put, del of a single key, and a transaction containing one of them</source>
-        <translation>etcdctl 的命令中，这里能当作动作的只有 put、删除单个键的 del，以及由其中一个构成的事务</translation>
-    </message>
-    <message>
         <source>chaos duration {0} ms: must be between 100 ms and one day</source>
         <translation>混沌测试的时间 {0}&#xa0;毫秒：必须是 100 毫秒到一天</translation>
-    </message>
-    <message>
-        <source>{0}: this cluster&apos;s members connect to each other over {1}, so a new member must too</source>
-        <translation>{0}：这个集群的成员之间通过 {1} 通信，新成员也必须如此</translation>
-    </message>
-    <message>
-        <source>there is no route to the members&apos; address {0}: use --peer-url to give an address at which they can reach this machine</source>
-        <translation>从这里没有通往成员地址 {0} 的路：请用 --peer-url 说明它们通过哪个地址访问这台机器</translation>
     </message>
     <message>
         <source>the supervisor of cluster {0} has not responded for {1} seconds; the request may still complete</source>
@@ -1234,14 +1214,6 @@
     <message>
         <source>the supervisor&apos;s response is inconsistent</source>
         <translation>管理进程的应答前后矛盾</translation>
-    </message>
-    <message>
-        <source>the process listening on the socket of cluster {0} is not its supervisor</source>
-        <translation>在集群 {0} 的套接字上监听的不是它的管理进程</translation>
-    </message>
-    <message>
-        <source>cluster {0} is supervised by another version of Raftarium: stop the cluster with that version, then open it again</source>
-        <translation>集群 {0} 由另一版本的 Raftarium 管理：请用那个版本停止集群，再重新打开</translation>
     </message>
     <message>
         <source>cannot read the supervisor&apos;s response</source>
@@ -1260,10 +1232,6 @@
         <translation>{0} 特意少了 Raft 的一条规则：它的数据不能用在别处</translation>
     </message>
     <message>
-        <source>{0} is not owned by the current user, so the nodes&apos; sockets would not be safe there; remove it, or set XDG_RUNTIME_DIR to a directory that you own</source>
-        <translation>{0} 不是当前用户的目录，把节点的套接字放在那里不安全；请删除它，或者把 XDG_RUNTIME_DIR 设为自己的目录</translation>
-    </message>
-    <message>
         <source>cannot locate the cluster directory because HOME is not set: set HOME or XDG_DATA_HOME to the absolute path of a writable directory</source>
         <translation>未设置 HOME，无法确定集群目录：请将 HOME 或 XDG_DATA_HOME 设为一个可写目录的绝对路径</translation>
     </message>
@@ -1272,24 +1240,12 @@
         <translation>集群名称“{0}”：请使用 1 到 40 个 a-z、0-9 和“-”，且不以“-”开头</translation>
     </message>
     <message>
-        <source>RAFTARIUM_PORTS={0}: give the first and last port (1024 or higher), as in 21000-21199</source>
-        <translation>RAFTARIUM_PORTS={0}：请给出第一个和最后一个端口（不小于 1024），例如 21000-21199</translation>
-    </message>
-    <message>
         <source>{0}: {1}; delete the file, and it will be recreated at the next start</source>
         <translation>{0}：{1}；请删除该文件，下次启动时会生成新的</translation>
     </message>
     <message>
-        <source>nothing was imported, because the request with the key &quot;{0}&quot; ({1} bytes with its value) is too large. Remove the key, or raise --max-request-bytes. The cluster reported: {2}</source>
-        <translation>未导入任何键，因为包含键“{0}”（连同值共 {1} 字节）的请求过大。请删除该键，或调高 --max-request-bytes。集群返回：{2}</translation>
-    </message>
-    <message>
         <source>{0} of {1} keys were written before this error: {2}</source>
         <translation>{1}&#xa0;个键中有&#xa0;{0}&#xa0;个已经写入，并会保留。然后：{2}</translation>
-    </message>
-    <message>
-        <source>stopped after writing {0} of {1} keys; the others are unchanged</source>
-        <translation>已停止：{1} 个键中有 {0} 个已经写入并会保留，其余保持原样</translation>
     </message>
     <message>
         <source>found a value without a key</source>
@@ -1308,24 +1264,12 @@
         <translation>列表中还有列表</translation>
     </message>
     <message>
-        <source>&quot;{0}&quot; contains an object or a list; to store it as the value, write it as a quoted string</source>
-        <translation>“{0}”的内容是对象或列表；如果它就是值，请写成引号中的文本</translation>
-    </message>
-    <message>
         <source>&quot;{0}&quot; is null; write an empty value as {1}</source>
         <translation>“{0}”是 null；空值请写成 {1}</translation>
     </message>
     <message>
         <source>&quot;{0}&quot; appears twice in one object, with different values</source>
         <translation>“{0}”在同一个对象中出现两次，值不相同</translation>
-    </message>
-    <message>
-        <source>it has no string field &quot;{0}&quot;</source>
-        <translation>它没有文本字段“{0}”</translation>
-    </message>
-    <message>
-        <source>the key &quot;{0}&quot; could be text or Base64; import etcdctl&apos;s complete output, including &quot;kvs&quot;</source>
-        <translation>键“{0}”可能是文本，也可能是 Base64；请保留 etcdctl 的完整输出，包括其中的“kvs”</translation>
     </message>
     <message>
         <source>the object that starts here is not closed</source>
@@ -1372,32 +1316,12 @@
         <translation>{0} 中没有键</translation>
     </message>
     <message>
-        <source>nothing was written: {0} changed at revision {1}, after revision {2}. Review it and try again</source>
-        <translation>没有写入任何内容：{0} 在修订版本&#xa0;{2} 之后，又在修订版本&#xa0;{1} 变更过。请查看后重试</translation>
-    </message>
-    <message>
-        <source>specify the revision to restore the keys to: {0}</source>
-        <translation>请写明要把键恢复到哪个修订版本：{0}</translation>
-    </message>
-    <message>
-        <source>no key was given: specify the keys to delete</source>
-        <translation>这些词没有指明任何键：请说明删除哪些键</translation>
-    </message>
-    <message>
-        <source>nothing was deleted: some of the keys changed after revision {0}. Review them and try again</source>
-        <translation>没有删除任何内容：其中一些键在修订版本&#xa0;{0} 之后变更过。请查看后重试</translation>
-    </message>
-    <message>
         <source>no node is running: start one first</source>
         <translation>没有正在运行、可以询问的节点：请先启动一个</translation>
     </message>
     <message>
         <source>&quot;{0}&quot; is not a lease ID: use a hexadecimal number</source>
         <translation>“{0}”不是租约的 id：它应当是一个十六进制数</translation>
-    </message>
-    <message>
-        <source>{0} was not written because another client changed it. Review it and try again</source>
-        <translation>{0} 没有写入：它在此期间已经改变。请查看后重试</translation>
     </message>
     <message>
         <source>{0} changed while the data was being copied: take the checkpoint again</source>
@@ -1410,10 +1334,6 @@
     <message>
         <source>timers can only be held, delayed or healed</source>
         <translation>计时器只能停住、延迟和恢复</translation>
-    </message>
-    <message>
-        <source>node {0} is in two groups of the partition; each node can be in only one</source>
-        <translation>节点 {0} 出现在分区的两个组中；每个节点只能属于一个组</translation>
     </message>
     <message>
         <source>the message loss rate must be 0 to 1 (0% to 100%)</source>
@@ -1432,48 +1352,8 @@
         <translation>{0} 已经是成员，但没有启动：{1}</translation>
     </message>
     <message>
-        <source>{0} has no data to recover from: choose another node</source>
-        <translation>{0} 没有数据，无法继续：请选择另一个节点</translation>
-    </message>
-    <message>
-        <source>wiping only {0} is not safe: a member that forgets its vote and its log could vote twice in a term and lose acknowledged writes. It must be removed from the cluster and added again, which requires the other nodes to be running: {1}</source>
-        <translation>只清空 {0} 的数据并不安全：忘记了投票和日志的成员，可能在同一任期投两次票，并丢掉已确认的写入。必须先把它移出集群再重新添加，为此其他成员必须在运行：{1}</translation>
-    </message>
-    <message>
-        <source>there is no running leader to transfer from: wait for an election, or run campaign {0}</source>
-        <translation>没有正在运行的领导者可以移交：请等待选举，或者让 {0} 竞选</translation>
-    </message>
-    <message>
-        <source>there is no held message {0}: list them with &apos;raftariumctl cluster held&apos;</source>
-        <translation>没有名为 {0} 的被扣消息：“raftariumctl cluster held”会列出所有被扣下的消息</translation>
-    </message>
-    <message>
-        <source>raftarium-node not found: {0} is not an executable; install it next to this program, or set RAFTARIUM_BIN to its directory</source>
-        <translation>找不到 raftarium-node：没有可执行文件 {0}；它必须与本程序放在一起（或者把 RAFTARIUM_BIN 设为它所在的目录）</translation>
-    </message>
-    <message>
-        <source>nodes with a rule disabled need the program {0}, which was not found: install it</source>
-        <translation>缺少规则的成员需要程序 {0}，但找不到它：请先安装</translation>
-    </message>
-    <message>
         <source>{0} was not found on the PATH: install it</source>
         <translation>PATH 中没有程序 {0}：请安装它</translation>
-    </message>
-    <message>
-        <source>{0} describes a cluster called &quot;{1}&quot;: rename its directory, or correct the name in the file</source>
-        <translation>{0} 描述的是名为“{1}”的集群：请重命名它的目录，或者改正其中的名称</translation>
-    </message>
-    <message>
-        <source>process {0} supervises cluster {1} but is not responding: stop it with &apos;kill {0}&apos;, then start the cluster again</source>
-        <translation>进程 {0} 正在管理集群 {1}，但没有应答：请用“kill {0}”结束它，再重新启动集群</translation>
-    </message>
-    <message>
-        <source>port {0} of {1} is in use by another program: stop that program, then start the node again</source>
-        <translation>{1} 的端口 {0} 被另一个程序占用：请结束那个程序，再启动节点</translation>
-    </message>
-    <message>
-        <source>a killed node has not exited yet; its disk may be stuck</source>
-        <translation>有一个被杀死的节点还没有结束；它的磁盘可能卡住了</translation>
     </message>
     <message>
         <source>{0} exited while it was being paused</source>
@@ -1504,14 +1384,6 @@
         <translation>只有所有节点都停止后，才能删除它们的全部数据，而 {0} 还没有停止：请先停止这些节点</translation>
     </message>
     <message>
-        <source>{0} was created with a Raft rule disabled, so no member can join it</source>
-        <translation>{0} 特意少了 Raft 的一条规则：不能加入新成员</translation>
-    </message>
-    <message>
-        <source>cluster {0} already has the maximum of {1} nodes: remove one first</source>
-        <translation>集群 {0} 有&#xa0;{1}&#xa0;个节点，已达上限：请先移除一个</translation>
-    </message>
-    <message>
         <source>{0} is not a valid node port: it must be from {1} to {2}</source>
         <translation>{0} 不能作为节点的端口：必须是 {1} 到 {2}</translation>
     </message>
@@ -1532,16 +1404,8 @@
         <translation>多余的“{0}”</translation>
     </message>
     <message>
-        <source>only &quot;raftariumctl cluster&quot; commands can be actions, but this line starts with {0}</source>
-        <translation>只有“raftariumctl cluster”能对集群执行动作；这一行却以 {0} 开头</translation>
-    </message>
-    <message>
         <source>a cluster of {0} nodes loses its quorum if any node fails: use three or more nodes, or allow faults on any number of nodes</source>
         <translation>{0} 个节点的集群只要有一个节点故障就会失去多数派：请使用至少三个节点，或允许任意数量的节点发生故障</translation>
-    </message>
-    <message>
-        <source>the action succeeded here but failed in cluster {0}: {1}</source>
-        <translation>这里已完成，但集群 {0} 中没有完成：{1}</translation>
     </message>
     <message>
         <source>the supervisor of cluster {0} has exited: open the cluster again</source>
@@ -1552,44 +1416,20 @@
         <translation>{0}&#xa0;个节点的集群：节点数必须是 1 到 9</translation>
     </message>
     <message>
-        <source>your learner is still a member of the remote cluster {0}: run &apos;raftariumctl cluster leave {0}&apos; to remove it and delete its local data</source>
-        <translation>你的学习者仍是远程集群 {0} 的成员：运行“raftariumctl cluster leave {0}”可移除它并删除本地数据</translation>
-    </message>
-    <message>
         <source>cluster {0} is running (supervised by process {1}): stop it first</source>
         <translation>集群 {0} 正在运行（由进程 {1} 管理）：请先停止它</translation>
-    </message>
-    <message>
-        <source>cannot copy {0} because it is running {1}, and the copy would connect to the original cluster. Only Raftarium nodes can be copied</source>
-        <translation>无法复制 {0}：它运行的是 {1}，副本会连接到原集群。只有 Raftarium 节点可以复制</translation>
-    </message>
-    <message>
-        <source>cannot find {0} consecutive free ports between {1} and {2} on 127.0.0.1: stop the programs that are using them</source>
-        <translation>127.0.0.1 上 {1} 到 {2} 之间没有&#xa0;{0}&#xa0;个连续的空闲端口：请停止在那里监听的程序</translation>
     </message>
     <message>
         <source>{0} was written by a newer version of Raftarium (format {1}; this version supports up to {2}): update Raftarium</source>
         <translation>{0}：由更新版本的 Raftarium 写成（格式 {1}，当前程序最多读到 {2}）：请更新 Raftarium</translation>
     </message>
     <message>
-        <source>{0} of the keys had a lease in the file. They were imported without a lease and will not expire.</source>
-        <translation>文件中带有租约的键：{0}&#xa0;个。它们现在没有租约，会一直保留到被删除。</translation>
-    </message>
-    <message>
         <source>cannot delete {0} keys and prefixes at once (the limit is {1} per transaction): select a prefix or fewer keys</source>
         <translation>键和前缀共有&#xa0;{0}&#xa0;个，超过了一个事务能删除的 {1}&#xa0;个：请选择一个前缀，或者少选一些</translation>
     </message>
     <message>
-        <source>another process is already supervising this cluster (it holds the lock {0})</source>
-        <translation>另一个进程正在管理这个集群（它占用着 {0}）</translation>
-    </message>
-    <message>
         <source>not responding at {0}</source>
         <translation>在 {0} 没有应答</translation>
-    </message>
-    <message>
-        <source>{0} was removed from the cluster and wiped, but could not be added back: {1}; wipe it again to retry</source>
-        <translation>{0} 已移出集群并清空数据，但没有重新添加：{1}；再次清空数据即可重试</translation>
     </message>
     <message>
         <source>exited with code {0}</source>
@@ -1626,6 +1466,166 @@
     <message>
         <source>{0} is paused: resume it instead</source>
         <translation>{0} 已暂停：请让它继续</translation>
+    </message>
+    <message>
+        <source>only &quot;raftariumctl cluster&quot; commands can be used as actions, but this line starts with {0}</source>
+        <translation>只有“raftariumctl cluster”能对集群执行动作；这一行却以 {0} 开头</translation>
+    </message>
+    <message>
+        <source>the only etcdctl commands supported as actions are put, del of a single key, and a transaction that contains one of these two commands</source>
+        <translation>etcdctl 的命令中，这里能当作动作的只有 put、删除单个键的 del，以及由其中一个构成的事务</translation>
+    </message>
+    <message>
+        <source>{0}: this cluster&apos;s members connect to each other over {1}, so the new member must use the same protocol</source>
+        <translation>{0}：这个集群的成员之间通过 {1} 通信，新成员也必须如此</translation>
+    </message>
+    <message>
+        <source>there is no route to the members&apos; address {0}: use --peer-url to specify an address at which the members can reach this machine</source>
+        <translation>从这里没有通往成员地址 {0} 的路：请用 --peer-url 说明它们通过哪个地址访问这台机器</translation>
+    </message>
+    <message>
+        <source>the action succeeded in this cluster but failed in cluster {0}: {1}</source>
+        <translation>这里已完成，但集群 {0} 中没有完成：{1}</translation>
+    </message>
+    <message>
+        <source>the process listening on the socket of cluster {0} is not that cluster&apos;s supervisor</source>
+        <translation>在集群 {0} 的套接字上监听的不是它的管理进程</translation>
+    </message>
+    <message>
+        <source>cluster {0} is supervised by another version of Raftarium: stop the cluster with that version, then reopen the cluster</source>
+        <translation>集群 {0} 由另一版本的 Raftarium 管理：请用那个版本停止集群，再重新打开</translation>
+    </message>
+    <message>
+        <source>your learner is still a member of the remote cluster {0}: run &apos;raftariumctl cluster leave {0}&apos; to remove the learner and delete its local data</source>
+        <translation>你的学习者仍是远程集群 {0} 的成员：运行“raftariumctl cluster leave {0}”可移除它并删除本地数据</translation>
+    </message>
+    <message>
+        <source>cannot copy {0} because it is running {1}, so the copy would connect to the original cluster. Only Raftarium nodes can be copied</source>
+        <translation>无法复制 {0}：它运行的是 {1}，副本会连接到原集群。只有 Raftarium 节点可以复制</translation>
+    </message>
+    <message>
+        <source>{0} is not owned by the current user, so it is not a safe place for the nodes&apos; sockets: remove that directory, or set XDG_RUNTIME_DIR to a directory that you own</source>
+        <translation>{0} 不是当前用户的目录，把节点的套接字放在那里不安全；请删除它，或者把 XDG_RUNTIME_DIR 设为自己的目录</translation>
+    </message>
+    <message>
+        <source>RAFTARIUM_PORTS={0}: specify the first and last port (1024 or higher), as in 21000-21199</source>
+        <translation>RAFTARIUM_PORTS={0}：请给出第一个和最后一个端口（不小于 1024），例如 21000-21199</translation>
+    </message>
+    <message>
+        <source>cannot find {0} consecutive free ports between {1} and {2} on 127.0.0.1: stop the programs that are using ports in that range</source>
+        <translation>127.0.0.1 上 {1} 到 {2} 之间没有&#xa0;{0}&#xa0;个连续的空闲端口：请停止在那里监听的程序</translation>
+    </message>
+    <message>
+        <source>nothing was imported because the request containing the key &quot;{0}&quot; is too large (the key and its value take {1} bytes). Remove the key, or raise --max-request-bytes. The cluster reported: {2}</source>
+        <translation>未导入任何键，因为包含键“{0}”（连同值共 {1} 字节）的请求过大。请删除该键，或调高 --max-request-bytes。集群返回：{2}</translation>
+    </message>
+    <message>
+        <source>Keys skipped because they already exist: {0}.</source>
+        <translation>因已存在而跳过的键：{0}&#xa0;个。</translation>
+    </message>
+    <message>
+        <source>{0} of the keys in the file had a lease. These keys were imported without a lease and will not expire.</source>
+        <translation>文件中带有租约的键：{0}&#xa0;个。它们现在没有租约，会一直保留到被删除。</translation>
+    </message>
+    <message>
+        <source>stopped after writing {0} of {1} keys; the remaining keys are unchanged</source>
+        <translation>已停止：{1} 个键中有 {0} 个已经写入并会保留，其余保持原样</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; contains an object or a list; to store that JSON as the key&apos;s value, write it as a quoted string</source>
+        <translation>“{0}”的内容是对象或列表；如果它就是值，请写成引号中的文本</translation>
+    </message>
+    <message>
+        <source>the row&apos;s &quot;{0}&quot; field is not valid Base64</source>
+        <translation>其中的“{0}”不是 Base64</translation>
+    </message>
+    <message>
+        <source>the row has no string field &quot;{0}&quot;</source>
+        <translation>它没有文本字段“{0}”</translation>
+    </message>
+    <message>
+        <source>cannot tell whether the key &quot;{0}&quot; is plain text or Base64; import etcdctl&apos;s complete output, including &quot;kvs&quot;</source>
+        <translation>键“{0}”可能是文本，也可能是 Base64；请保留 etcdctl 的完整输出，包括其中的“kvs”</translation>
+    </message>
+    <message>
+        <source>nothing was written because {0} has changed since revision {2} (at revision {1}). Review the key and try again</source>
+        <translation>没有写入任何内容：{0} 在修订版本&#xa0;{2} 之后，又在修订版本&#xa0;{1} 变更过。请查看后重试</translation>
+    </message>
+    <message>
+        <source>specify which revision to restore, as in {0}</source>
+        <translation>请写明要把键恢复到哪个修订版本：{0}</translation>
+    </message>
+    <message>
+        <source>no keys were specified: list the keys to delete</source>
+        <translation>这些词没有指明任何键：请说明删除哪些键</translation>
+    </message>
+    <message>
+        <source>nothing was deleted because some of the keys have changed since revision {0}. Review the keys and try again</source>
+        <translation>没有删除任何内容：其中一些键在修订版本&#xa0;{0} 之后变更过。请查看后重试</translation>
+    </message>
+    <message>
+        <source>{0} was not written because another client changed the key. Review the new value and try again</source>
+        <translation>{0} 没有写入：它在此期间已经改变。请查看后重试</translation>
+    </message>
+    <message>
+        <source>another process is already supervising this cluster and holds the lock {0}</source>
+        <translation>另一个进程正在管理这个集群（它占用着 {0}）</translation>
+    </message>
+    <message>
+        <source>node {0} is listed in two groups of the partition; each node can be in only one group</source>
+        <translation>节点 {0} 出现在分区的两个组中；每个节点只能属于一个组</translation>
+    </message>
+    <message>
+        <source>cannot recover the cluster from {0} because that node has no data: choose another node</source>
+        <translation>{0} 没有数据，无法继续：请选择另一个节点</translation>
+    </message>
+    <message>
+        <source>wiping only {0} is not safe, because a member that forgets its vote and its log could vote twice in a term and lose acknowledged writes. The member must be removed from the cluster and added again, which requires the other nodes to be running: {1}</source>
+        <translation>只清空 {0} 的数据并不安全：忘记了投票和日志的成员，可能在同一任期投两次票，并丢掉已确认的写入。必须先把它移出集群再重新添加，为此其他成员必须在运行：{1}</translation>
+    </message>
+    <message>
+        <source>{0} was removed from the cluster and wiped, but could not be added back: {1}; wipe the node again to retry</source>
+        <translation>{0} 已移出集群并清空数据，但没有重新添加：{1}；再次清空数据即可重试</translation>
+    </message>
+    <message>
+        <source>cannot transfer leadership because no leader is running: wait for an election, or run campaign {0}</source>
+        <translation>没有正在运行的领导者可以移交：请等待选举，或者让 {0} 竞选</translation>
+    </message>
+    <message>
+        <source>there is no held message {0}: list the held messages with &apos;raftariumctl cluster held&apos;</source>
+        <translation>没有名为 {0} 的被扣消息：“raftariumctl cluster held”会列出所有被扣下的消息</translation>
+    </message>
+    <message>
+        <source>raftarium-node not found: {0} is not an executable; install raftarium-node next to this program, or set RAFTARIUM_BIN to the directory that contains raftarium-node</source>
+        <translation>找不到 raftarium-node：没有可执行文件 {0}；它必须与本程序放在一起（或者把 RAFTARIUM_BIN 设为它所在的目录）</translation>
+    </message>
+    <message>
+        <source>cannot find {0}, the program that runs nodes with a Raft rule disabled: install that program</source>
+        <translation>缺少规则的成员需要程序 {0}，但找不到它：请先安装</translation>
+    </message>
+    <message>
+        <source>{0} describes a cluster called &quot;{1}&quot;: rename the cluster&apos;s directory, or correct the name in the file</source>
+        <translation>{0} 描述的是名为“{1}”的集群：请重命名它的目录，或者改正其中的名称</translation>
+    </message>
+    <message>
+        <source>process {0} supervises cluster {1} but is not responding: stop the process with &apos;kill {0}&apos;, then start the cluster again</source>
+        <translation>进程 {0} 正在管理集群 {1}，但没有应答：请用“kill {0}”结束它，再重新启动集群</translation>
+    </message>
+    <message>
+        <source>{1} needs port {0}, but another program is using that port: stop that program, then start the node again</source>
+        <translation>{1} 的端口 {0} 被另一个程序占用：请结束那个程序，再启动节点</translation>
+    </message>
+    <message>
+        <source>a node was killed but has not exited yet; it may be blocked on disk I/O</source>
+        <translation>有一个被杀死的节点还没有结束；它的磁盘可能卡住了</translation>
+    </message>
+    <message>
+        <source>{0} was created with a Raft rule disabled, so no members can be added</source>
+        <translation>{0} 特意少了 Raft 的一条规则：不能加入新成员</translation>
+    </message>
+    <message>
+        <source>cluster {0} already has the maximum of {1} nodes: remove a node first</source>
+        <translation>集群 {0} 有&#xa0;{1}&#xa0;个节点，已达上限：请先移除一个</translation>
     </message>
 </context>
 <context>
@@ -1698,7 +1698,7 @@
         <translation>与所选内容关联的项目</translation>
     </message>
     <message>
-        <source>Follow this write from the client&apos;s request to the watch event</source>
+        <source>Trace this write from the client&apos;s request to the watch event</source>
         <translation>追踪这次写入，从客户端请求直到监听事件</translation>
     </message>
 </context>
@@ -1709,44 +1709,44 @@
         <translation>翻转副本中的一个比特：</translation>
     </message>
     <message>
-        <source>Flip bit %1 of this byte in a copy, and start the copy</source>
-        <translation>翻转副本中该字节的比特 %1，并启动副本</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Click a byte to damage it in a copy, then see whether a node can start on that copy.</source>
-        <translation>点击一个字节，在副本中改动它，看看节点能否用它启动。</translation>
     </message>
     <message>
         <source>Truncate the copy here</source>
         <translation>从这里截断副本</translation>
     </message>
     <message>
-        <source>The copy ends before this byte, as it would after an interrupted write</source>
+        <source>The copy could not be tested</source>
+        <translation>无法试验这份副本</translation>
+    </message>
+    <message>
+        <source>Click a byte to corrupt it in a copy of the WAL and see whether a node can still start.</source>
+        <translation>点击一个字节，在副本中改动它，看看节点能否用它启动。</translation>
+    </message>
+    <message>
+        <source>Flip bit %1 of this byte in a copy of the WAL, then start a node from that copy</source>
+        <translation>翻转副本中该字节的比特 %1，并启动副本</translation>
+    </message>
+    <message>
+        <source>Cut off the copy just before this byte to simulate an interrupted write</source>
         <translation>副本在该字节之前结束，就像写入被中断一样</translation>
     </message>
     <message>
-        <source>Starting a node on the copy…</source>
+        <source>Starting a node from the copy…</source>
         <translation>正在用这份副本启动一个节点…</translation>
     </message>
     <message>
-        <source>The damaged copy fails to start</source>
+        <source>The node fails to start from the damaged copy</source>
         <translation>损坏的副本无法启动</translation>
     </message>
     <message>
-        <source>The copy starts after truncating the torn tail</source>
+        <source>The node starts after truncating the torn write at the end of the WAL</source>
         <translation>副本截断不完整的末尾后启动了</translation>
     </message>
     <message>
-        <source>The copy starts without detecting any damage</source>
+        <source>The node starts without detecting any damage</source>
         <translation>副本启动了，没有检测到损坏</translation>
-    </message>
-    <message>
-        <source>The copy could not be tested</source>
-        <translation>无法试验这份副本</translation>
     </message>
 </context>
 <context>
@@ -1803,12 +1803,12 @@
         <translation>让下一次 fsync 失败</translation>
     </message>
     <message>
-        <source>The node exits because it can no longer guarantee durability</source>
-        <translation>节点会退出，因为它无法再保证持久性</translation>
-    </message>
-    <message>
         <source>next fsync fails</source>
         <translation>下次 fsync 失败</translation>
+    </message>
+    <message>
+        <source>The node will exit because it can no longer guarantee durability</source>
+        <translation>节点会退出，因为它无法再保证持久性</translation>
     </message>
 </context>
 <context>
@@ -1826,7 +1826,7 @@
         <translation>为什么？</translation>
     </message>
     <message>
-        <source>Show the chain of causes in the event feed</source>
+        <source>Show what caused this entry in the event feed</source>
         <translation>在“发生了什么”中逐层列出它的原因</translation>
     </message>
 </context>
@@ -1844,10 +1844,6 @@
         <translation>ffmpeg 无法生成 {0}：{1}</translation>
     </message>
     <message>
-        <source>This video format needs ffmpeg, which is not installed. Use a name ending in .webp for an animation that plays in browsers and slides.</source>
-        <translation>这种视频格式需要 ffmpeg，但它没有安装。使用以 .webp 结尾的名称可生成动图，能在浏览器和幻灯片中播放。</translation>
-    </message>
-    <message>
         <source>could not create {0}: {1}</source>
         <translation>无法生成 {0}：{1}</translation>
     </message>
@@ -1856,7 +1852,11 @@
         <translation>无法写入 {0}。请检查文件夹是否存在。</translation>
     </message>
     <message>
-        <source>{0} is not empty. Choose another name.</source>
+        <source>This video format requires ffmpeg, which is not installed. Use a file name ending in .webp to export an animation that plays in browsers and slides.</source>
+        <translation>这种视频格式需要 ffmpeg，但它没有安装。使用以 .webp 结尾的名称可生成动图，能在浏览器和幻灯片中播放。</translation>
+    </message>
+    <message>
+        <source>The folder {0} is not empty. Choose another name.</source>
         <translation>{0} 不是空的。请换一个名称。</translation>
     </message>
 </context>
@@ -1903,18 +1903,6 @@
         <translation>保存录像</translation>
     </message>
     <message>
-        <source>An SVG file stays sharp at any size, and its text can be edited.</source>
-        <translation>SVG 文件放大后依然清晰，其中的文字也可以修改。</translation>
-    </message>
-    <message>
-        <source>Creates a folder with a page that replays the session in any browser, captioned screenshots of the key moments, the answers, and the recording.</source>
-        <translation>创建一个文件夹，其中有可在任何浏览器中回放本次会话的网页、关键时刻带字幕的截图、答案和录像。</translation>
-    </message>
-    <message>
-        <source>Saves everything that happened in this session. Open it again with --replay.</source>
-        <translation>本次会话中发生的一切，以后可以用 --replay 重新打开。</translation>
-    </message>
-    <message>
         <source>Saving: %1%</source>
         <translation>正在写入：%1%</translation>
     </message>
@@ -1935,10 +1923,6 @@
         <translation>拿到文件的人可以读到写入存储的内容。</translation>
     </message>
     <message>
-        <source>The file contains keys and sizes, but no values.</source>
-        <translation>文件中有键和大小，没有值。</translation>
-    </message>
-    <message>
         <source>The video starts at the playhead. Use .mp4 or .webm for a video, .webp for an animation that plays in browsers and slides, or no extension for a folder of images.</source>
         <translation>视频从播放头处开始。.mp4 或 .webm 生成视频，.webp 生成可在浏览器和幻灯片中播放的动图，没有扩展名则生成图片文件夹。</translation>
     </message>
@@ -1949,6 +1933,22 @@
     <message>
         <source>Duration, in seconds of cluster time</source>
         <translation>时长（集群时间的秒数）</translation>
+    </message>
+    <message>
+        <source>An SVG image stays sharp at any size, and you can edit its text.</source>
+        <translation>SVG 文件放大后依然清晰，其中的文字也可以修改。</translation>
+    </message>
+    <message>
+        <source>Creates a folder containing a web page that replays the session, captioned screenshots of the key moments, the answers, and the recording.</source>
+        <translation>创建一个文件夹，其中有可在任何浏览器中回放本次会话的网页、关键时刻带字幕的截图、答案和录像。</translation>
+    </message>
+    <message>
+        <source>Saves everything that happened in this session. You can open the recording later with --replay.</source>
+        <translation>本次会话中发生的一切，以后可以用 --replay 重新打开。</translation>
+    </message>
+    <message>
+        <source>The file contains key names and value sizes, but not the values themselves.</source>
+        <translation>文件中有键和大小，没有值。</translation>
     </message>
 </context>
 <context>
@@ -2000,28 +2000,12 @@
         <translation>{0} 愿意在任期&#xa0;{2} 投票给 {1}</translation>
     </message>
     <message>
-        <source>{0} drops entries {1} to {2} of term {3}: they conflict with the leader&apos;s log</source>
-        <translation>{0} 丢弃任期&#xa0;{3} 的条目&#xa0;{1} 到 {2}：它们与领导者的日志冲突</translation>
-    </message>
-    <message>
-        <source>{0} commits up to entry {1}: a majority has it</source>
-        <translation>{0} 提交到条目&#xa0;{1}：多数派已经有了它</translation>
-    </message>
-    <message>
-        <source>{0} commits entry {1}, {2}: a majority has it</source>
-        <translation>{0} 提交条目&#xa0;{1}（{2}）：多数派已经有了它</translation>
-    </message>
-    <message>
         <source>{0} waited {1} ms for its disk</source>
         <translation>{0} 等待磁盘 {1}&#xa0;毫秒</translation>
     </message>
     <message>
         <source>{0} took a snapshot at entry {1}</source>
         <translation>{0} 在条目&#xa0;{1}&#xa0;处制作了快照</translation>
-    </message>
-    <message>
-        <source>The snapshot from {0} to {1} failed at {2} of {3} bytes</source>
-        <translation>{0} 发给 {1} 的快照没有传完：共 {3} 字节，传到第 {2} 字节时失败</translation>
     </message>
     <message>
         <source>The voters are now {0}</source>
@@ -2044,18 +2028,6 @@
         <translation>从 {0} 到 {1} 的消息会被扣下</translation>
     </message>
     <message>
-        <source>{0}&apos;s {2} to {1} is lost: the link is cut</source>
-        <translation>{0} 发给 {1} 的“{2}”丢失：链路已切断</translation>
-    </message>
-    <message>
-        <source>{0}&apos;s {2} to {1} is lost: the queue is full</source>
-        <translation>{0} 发给 {1} 的“{2}”丢失：队列已满</translation>
-    </message>
-    <message>
-        <source>{1} ignored a {2} from {0}</source>
-        <translation>{1} 忽略了 {0} 的“{2}”</translation>
-    </message>
-    <message>
         <source>{0}&apos;s {2} to {1} is held</source>
         <translation>{0} 发给 {1} 的“{2}”被扣下</translation>
     </message>
@@ -2072,28 +2044,12 @@
         <translation>压缩：修订版本&#xa0;{0} 之前的内容将被删除</translation>
     </message>
     <message>
-        <source>Compaction up to revision {0} is done: {1} rows were removed</source>
-        <translation>到修订版本&#xa0;{0} 的压缩已完成：删除了 {1}&#xa0;行</translation>
-    </message>
-    <message>
-        <source>Alarm {0} on {1}</source>
-        <translation>{1} 发出告警 {0}</translation>
-    </message>
-    <message>
-        <source>Alarm {0} on {1} is cleared</source>
-        <translation>{1} 的告警 {0} 已解除</translation>
-    </message>
-    <message>
         <source>on</source>
         <translation>开启</translation>
     </message>
     <message>
         <source>off</source>
         <translation>关闭</translation>
-    </message>
-    <message>
-        <source>{0} drops entry {1} of term {2}: it conflicts with the leader&apos;s log</source>
-        <translation>{0} 丢弃任期&#xa0;{2} 的条目&#xa0;{1}：它与领导者的日志冲突</translation>
     </message>
     <message>
         <source>{0} joins; the voters are now {1}</source>
@@ -2114,10 +2070,6 @@
     <message>
         <source>All messages are held</source>
         <translation>所有消息都会被扣下</translation>
-    </message>
-    <message>
-        <source>The network between {0} has changed</source>
-        <translation>{0} 之间的网络变了</translation>
     </message>
     <message numerus="yes">
         <source>hide %n routine events</source>
@@ -2146,10 +2098,6 @@
         <translation>{0} 发起任期 {1} 的选举：{2} 毫秒没有收到领导者的消息</translation>
     </message>
     <message>
-        <source>{0} checks whether it could win term {1} before raising its term</source>
-        <translation>{0} 先不提高任期，而是问其他成员：会不会在任期 {1} 投票给它</translation>
-    </message>
-    <message>
         <source>{0} becomes leader of term {1} with {2} of {3} votes</source>
         <translation>{0} 成为任期&#xa0;{1} 的领导者：{3}&#xa0;票中获得 {2}&#xa0;票</translation>
     </message>
@@ -2160,62 +2108,6 @@
     <message>
         <source>{0} no longer has a leader in term {1}: {2}</source>
         <translation>{0} 在任期&#xa0;{1} 已不知道谁是领导者：{2}</translation>
-    </message>
-    <message>
-        <source>{0} loses the election for term {1}: {2} granted, {3} rejected</source>
-        <translation>{0} 输掉任期&#xa0;{1} 的选举：{2}&#xa0;票同意，{3}&#xa0;票拒绝</translation>
-    </message>
-    <message>
-        <source>{0} would not win term {1} ({2} granted, {3} rejected), so it keeps its term</source>
-        <translation>{0} 赢不了任期&#xa0;{1}：{2}&#xa0;票同意，{3}&#xa0;票拒绝；它留在自己的任期</translation>
-    </message>
-    <message>
-        <source>{0} votes for {1} in term {2}: {1}&apos;s log ends at term {3}, index {4}, and its own at term {5}, index {6}</source>
-        <translation>{0} 在任期&#xa0;{2} 投票给 {1}：{1} 的日志到任期&#xa0;{3}、索引&#xa0;{4} 为止，自己的到任期&#xa0;{5}、索引&#xa0;{6} 为止</translation>
-    </message>
-    <message>
-        <source>{0} rejects {1} in term {2}: it has already voted for {3}</source>
-        <translation>{0} 在任期&#xa0;{2} 拒绝 {1}：它已经投票给 {3}</translation>
-    </message>
-    <message>
-        <source>{0} rejects {1}: {1}&apos;s log ends at term {2}, index {3}, and its own at term {4}, index {5}</source>
-        <translation>{0} 拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，自己的到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
-    </message>
-    <message>
-        <source>{0} would reject {1}: {1}&apos;s log ends at term {2}, index {3}, and its own at term {4}, index {5}</source>
-        <translation>{0} 会拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，自己的到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
-    </message>
-    <message>
-        <source>{0} rejects {1}: term {2} already has a leader</source>
-        <translation>{0} 拒绝 {1}：任期&#xa0;{2} 已经有领导者</translation>
-    </message>
-    <message>
-        <source>{0} rejects {1}: term {2} is out of date</source>
-        <translation>{0} 拒绝 {1}：它请求的任期&#xa0;{2} 已经过去</translation>
-    </message>
-    <message>
-        <source>{0} has caught up with {1}: both logs end at entry {2}</source>
-        <translation>{0} 已追上 {1}：两者都到条目&#xa0;{2} 为止</translation>
-    </message>
-    <message>
-        <source>{0} no longer knows which entries {1} has, so it probes from entry {2}</source>
-        <translation>{0} 不再知道 {1} 有哪些条目：从条目&#xa0;{2} 开始探测</translation>
-    </message>
-    <message>
-        <source>{0} compacts its log before entry {1}</source>
-        <translation>{0} 从日志中删除 {1} 之前的条目</translation>
-    </message>
-    <message>
-        <source>{0} sends {1} a snapshot at entry {2} because the entries {1} needs have been compacted</source>
-        <translation>{0} 向 {1} 发送条目&#xa0;{2} 的快照：{1} 缺少的条目已不在它的日志中</translation>
-    </message>
-    <message>
-        <source>{0} installed the snapshot at entry {1}</source>
-        <translation>{0} 安装了条目&#xa0;{1} 的快照</translation>
-    </message>
-    <message>
-        <source>{0} joins as a learner: it receives the log but cannot vote</source>
-        <translation>{0} 作为学习者加入：它接收日志，但没有投票权</translation>
     </message>
     <message>
         <source>{0} is promoted; the voters are now {1}</source>
@@ -2236,10 +2128,6 @@
     <message>
         <source>{0} exited with code {1}: {2}</source>
         <translation>{0} 结束，退出码 {1}：{2}</translation>
-    </message>
-    <message>
-        <source>{0} is paused: its process is frozen</source>
-        <translation>{0} 已暂停：它的进程停住不动</translation>
     </message>
     <message>
         <source>{0} resumes after a pause</source>
@@ -2298,20 +2186,8 @@
         <translation>{0} 的磁盘变慢：每次同步多花 {1}&#xa0;毫秒</translation>
     </message>
     <message>
-        <source>{0}&apos;s disk will fail the next fsync</source>
-        <translation>{0} 的磁盘会拒绝下一次同步</translation>
-    </message>
-    <message>
         <source>{0}&apos;s disk is healthy again</source>
         <translation>{0} 的磁盘恢复正常</translation>
-    </message>
-    <message>
-        <source>{0}&apos;s {2} to {1} is lost at random</source>
-        <translation>{0} 发给 {1} 的“{2}”随机丢失</translation>
-    </message>
-    <message>
-        <source>{0}&apos;s {2} is lost: {1} is unreachable</source>
-        <translation>{0} 的“{2}”丢失：无法到达 {1}</translation>
     </message>
     <message>
         <source>{0}&apos;s {2} to {1} was dropped manually</source>
@@ -2322,68 +2198,16 @@
         <translation>{1} 要求 {0} 立即发起选举</translation>
     </message>
     <message>
-        <source>Lease {0} expired without being renewed; its {1} keys are deleted</source>
-        <translation>租约 {0} 已到期：没有人续约；它的 {1}&#xa0;个键已删除</translation>
-    </message>
-    <message>
-        <source>{0} has a new watcher on {1}, starting at revision {2}</source>
-        <translation>{0} 上新增了一个监听：{1}，从修订版本 {2} 开始</translation>
-    </message>
-    <message>
-        <source>The watcher of {1} on {0} was closed: {2}</source>
-        <translation>{0} 上对 {1} 的监听已结束：{2}</translation>
-    </message>
-    <message>
-        <source>The watcher of {1} on {0} is unsynced, from revision {2}: {3}</source>
-        <translation>{0} 上对 {1} 的监听落后了，从修订版本 {2} 开始：{3}</translation>
-    </message>
-    <message>
-        <source>The watcher of {1} on {0} is a victim, blocked by a slow client: {2}</source>
-        <translation>{0} 上对 {1} 的监听在等待缓慢的客户端：{2}</translation>
-    </message>
-    <message>
-        <source>The watcher of {1} on {0} is synced at revision {2}</source>
-        <translation>{0} 上对 {1} 的监听已追到修订版本 {2}</translation>
-    </message>
-    <message>
         <source>{0} receives a request: {1}</source>
         <translation>客户端请求 {0}：{1}</translation>
-    </message>
-    <message>
-        <source>{0} responds: {1}, revision {2}</source>
-        <translation>{0} 应答：{1}，修订版本&#xa0;{2}</translation>
-    </message>
-    <message>
-        <source>{1} events from {0} were lost because they arrived faster than they could be read</source>
-        <translation>{0} 的 {1}&#xa0;个事件缺失：产生得比读取快</translation>
-    </message>
-    <message>
-        <source>{1} events from {0} were skipped under load</source>
-        <translation>{0} 的 {1}&#xa0;个事件因负载过高而被省略</translation>
     </message>
     <message>
         <source>Manual action: {0}</source>
         <translation>手动操作：{0}</translation>
     </message>
     <message>
-        <source>Manual action failed: {0}: {1}</source>
-        <translation>尝试手动操作：{0}；失败了：{1}</translation>
-    </message>
-    <message>
-        <source>{0} ignores {1}: it heard from its leader within the election timeout</source>
-        <translation>{0} 忽略了 {1}：它在选举超时之内收到过领导者的消息</translation>
-    </message>
-    <message>
-        <source>{0} commits internal entry {1}, {2}</source>
-        <translation>{0} 提交内部条目 {1}（{2}）</translation>
-    </message>
-    <message>
         <source>{0} is in term {1}, and its log ends at entry {2}</source>
         <translation>{0} 处于任期 {1}，日志到条目 {2}</translation>
-    </message>
-    <message>
-        <source>{0} is sending telemetry again: it is in term {1}, and its log ends at entry {2}</source>
-        <translation>{0} 恢复发送遥测数据：任期 {1}，日志到条目 {2}</translation>
     </message>
     <message>
         <source>{0} stopped sending telemetry, so its current state is unknown</source>
@@ -2398,8 +2222,184 @@
         <translation>{0} 转发给 {1}：{2}</translation>
     </message>
     <message>
-        <source>Request to {0} failed: {1}: {2}</source>
+        <source>Before raising its term, {0} checks whether it could win an election for term {1}</source>
+        <translation>{0} 先不提高任期，而是问其他成员：会不会在任期 {1} 投票给它</translation>
+    </message>
+    <message>
+        <source>{0} loses the election for term {1}, with {2} in favor and {3} against</source>
+        <translation>{0} 输掉任期&#xa0;{1} 的选举：{2}&#xa0;票同意，{3}&#xa0;票拒绝</translation>
+    </message>
+    <message>
+        <source>{0} would not win the election for term {1} ({2} in favor, {3} against), so it stays in its current term</source>
+        <translation>{0} 赢不了任期&#xa0;{1}：{2}&#xa0;票同意，{3}&#xa0;票拒绝；它留在自己的任期</translation>
+    </message>
+    <message>
+        <source>{0} votes for {1} in term {2}. {1}&apos;s log ends at term {3}, index {4}, and {0}&apos;s log ends at term {5}, index {6}</source>
+        <translation>{0} 在任期&#xa0;{2} 投票给 {1}：{1} 的日志到任期&#xa0;{3}、索引&#xa0;{4} 为止，自己的到任期&#xa0;{5}、索引&#xa0;{6} 为止</translation>
+    </message>
+    <message>
+        <source>{0} has already voted for {3} in term {2}, so it rejects {1}</source>
+        <translation>{0} 在任期&#xa0;{2} 拒绝 {1}：它已经投票给 {3}</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1} because {1}&apos;s log ends at term {2}, index {3}, while {0}&apos;s log ends at term {4}, index {5}</source>
+        <translation>{0} 拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，自己的到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
+    </message>
+    <message>
+        <source>{0} would reject {1} because {1}&apos;s log ends at term {2}, index {3}, while {0}&apos;s log ends at term {4}, index {5}</source>
+        <translation>{0} 会拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，自己的到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1} because term {2} already has a leader</source>
+        <translation>{0} 拒绝 {1}：任期&#xa0;{2} 已经有领导者</translation>
+    </message>
+    <message>
+        <source>{0} heard from its leader within the election timeout, so it ignores {1}</source>
+        <translation>{0} 忽略了 {1}：它在选举超时之内收到过领导者的消息</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1} because term {2} is out of date</source>
+        <translation>{0} 拒绝 {1}：它请求的任期&#xa0;{2} 已经过去</translation>
+    </message>
+    <message>
+        <source>{0} drops entries {1} to {2} of term {3} because they conflict with the leader&apos;s log</source>
+        <translation>{0} 丢弃任期&#xa0;{3} 的条目&#xa0;{1} 到 {2}：它们与领导者的日志冲突</translation>
+    </message>
+    <message>
+        <source>{0} drops entry {1} of term {2}, which conflicts with the leader&apos;s log</source>
+        <translation>{0} 丢弃任期&#xa0;{2} 的条目&#xa0;{1}：它与领导者的日志冲突</translation>
+    </message>
+    <message>
+        <source>{0} has caught up with {1}, and both logs end at entry {2}</source>
+        <translation>{0} 已追上 {1}：两者都到条目&#xa0;{2} 为止</translation>
+    </message>
+    <message>
+        <source>{0} no longer knows which entries {1} has, so it probes {1}&apos;s log, starting at entry {2}</source>
+        <translation>{0} 不再知道 {1} 有哪些条目：从条目&#xa0;{2} 开始探测</translation>
+    </message>
+    <message>
+        <source>{0} commits up to entry {1}, which a majority has stored</source>
+        <translation>{0} 提交到条目&#xa0;{1}：多数派已经有了它</translation>
+    </message>
+    <message>
+        <source>{0} commits entry {1} ({2}), which a majority has stored</source>
+        <translation>{0} 提交条目&#xa0;{1}（{2}）：多数派已经有了它</translation>
+    </message>
+    <message>
+        <source>{0} commits internal entry {1} ({2})</source>
+        <translation>{0} 提交内部条目 {1}（{2}）</translation>
+    </message>
+    <message>
+        <source>{0} compacts its log, which now starts at entry {1}</source>
+        <translation>{0} 压缩了日志，日志现在从条目 {1} 开始</translation>
+    </message>
+    <message>
+        <source>{0} sends {1} a snapshot taken at entry {2} because the entries that {1} needs have been compacted</source>
+        <translation>{0} 向 {1} 发送条目&#xa0;{2} 的快照：{1} 缺少的条目已不在它的日志中</translation>
+    </message>
+    <message>
+        <source>The snapshot transfer from {0} to {1} failed after {2} of {3} bytes</source>
+        <translation>{0} 发给 {1} 的快照没有传完：共 {3} 字节，传到第 {2} 字节时失败</translation>
+    </message>
+    <message>
+        <source>{0} installed a snapshot taken at entry {1}</source>
+        <translation>{0} 安装了条目&#xa0;{1} 的快照</translation>
+    </message>
+    <message>
+        <source>{0} joins as a learner, so it receives the log but cannot vote</source>
+        <translation>{0} 作为学习者加入：它接收日志，但没有投票权</translation>
+    </message>
+    <message>
+        <source>{0} is paused, so its process is frozen</source>
+        <translation>{0} 已暂停：它的进程停住不动</translation>
+    </message>
+    <message>
+        <source>{0} is sending telemetry again. It is in term {1}, and its log ends at entry {2}</source>
+        <translation>{0} 恢复发送遥测数据：任期 {1}，日志到条目 {2}</translation>
+    </message>
+    <message>
+        <source>Network conditions between {0} have changed</source>
+        <translation>{0} 之间的网络变了</translation>
+    </message>
+    <message>
+        <source>The next fsync on {0}&apos;s disk will fail</source>
+        <translation>{0} 的磁盘会拒绝下一次同步</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s {2} to {1} is lost because the link is cut</source>
+        <translation>{0} 发给 {1} 的“{2}”丢失：链路已切断</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s {2} to {1} is dropped by random message loss</source>
+        <translation>{0} 发给 {1} 的“{2}”随机丢失</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s {2} is lost because {1} is unreachable</source>
+        <translation>{0} 的“{2}”丢失：无法到达 {1}</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s {2} to {1} is lost because the queue is full</source>
+        <translation>{0} 发给 {1} 的“{2}”丢失：队列已满</translation>
+    </message>
+    <message>
+        <source>{1} ignored {0}&apos;s {2}</source>
+        <translation>{1} 忽略了 {0} 的“{2}”</translation>
+    </message>
+    <message>
+        <source>Lease {0} expired without being renewed, so its {1} keys are deleted</source>
+        <translation>租约 {0} 已到期：没有人续约；它的 {1}&#xa0;个键已删除</translation>
+    </message>
+    <message>
+        <source>Compaction up to revision {0} removed {1} rows</source>
+        <translation>到修订版本&#xa0;{0} 的压缩已完成：删除了 {1}&#xa0;行</translation>
+    </message>
+    <message>
+        <source>The {0} alarm is raised on {1}</source>
+        <translation>{1} 发出告警 {0}</translation>
+    </message>
+    <message>
+        <source>The {0} alarm on {1} is cleared</source>
+        <translation>{1} 的告警 {0} 已解除</translation>
+    </message>
+    <message>
+        <source>{0} has a new watcher for {1}, starting at revision {2}</source>
+        <translation>{0} 上新增了一个监听：{1}，从修订版本 {2} 开始</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s watcher for {1} was closed: {2}</source>
+        <translation>{0} 上对 {1} 的监听已结束：{2}</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s watcher for {1} is unsynced and must catch up from revision {2}: {3}</source>
+        <translation>{0} 上对 {1} 的监听落后了，从修订版本 {2} 开始：{3}</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s watcher for {1} is blocked by a slow client and moves to the victim group: {2}</source>
+        <translation>{0} 上对 {1} 的监听在等待缓慢的客户端：{2}</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s watcher for {1} is synced at revision {2}</source>
+        <translation>{0} 上对 {1} 的监听已追到修订版本 {2}</translation>
+    </message>
+    <message>
+        <source>{0} responds to {1} at revision {2}</source>
+        <translation>{0} 应答：{1}，修订版本&#xa0;{2}</translation>
+    </message>
+    <message>
+        <source>Request to {0} failed ({1}): {2}</source>
         <translation>发给 {0} 的请求失败：{1}：{2}</translation>
+    </message>
+    <message>
+        <source>{1} events from {0} were lost because they arrived faster than Raftarium could read them</source>
+        <translation>{0} 的 {1}&#xa0;个事件缺失：产生得比读取快</translation>
+    </message>
+    <message>
+        <source>{1} events from {0} were skipped because the load was too high</source>
+        <translation>{0} 的 {1}&#xa0;个事件因负载过高而被省略</translation>
+    </message>
+    <message>
+        <source>Manual action failed ({0}): {1}</source>
+        <translation>尝试手动操作：{0}；失败了：{1}</translation>
     </message>
 </context>
 <context>
@@ -2407,10 +2407,6 @@
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Find an index or text</source>
-        <translation>查找：索引或文本</translation>
     </message>
     <message>
         <source>Previous match</source>
@@ -2423,6 +2419,10 @@
     <message>
         <source>%1% searched</source>
         <translation>已搜索 %1%</translation>
+    </message>
+    <message>
+        <source>Find by index or text</source>
+        <translation>查找：索引或文本</translation>
     </message>
 </context>
 <context>
@@ -2478,10 +2478,6 @@
         <translation>另见</translation>
     </message>
     <message>
-        <source>Open the lesson that demonstrates this</source>
-        <translation>打开演示这一概念的课程</translation>
-    </message>
-    <message>
         <source>Misconceptions</source>
         <translation>常见误解</translation>
     </message>
@@ -2504,6 +2500,10 @@
     <message>
         <source>Common misconceptions, corrected</source>
         <translation>常见误解及更正</translation>
+    </message>
+    <message>
+        <source>Open the lesson that demonstrates this concept</source>
+        <translation>打开演示这一概念的课程</translation>
     </message>
 </context>
 <context>
@@ -2536,14 +2536,6 @@
         <translation>时间轴</translation>
     </message>
     <message>
-        <source>Each disc is a real process, colored by its term. The leader has a double ring and a crown. Messages travel between the nodes. Click a node or link for actions.</source>
-        <translation>每个圆盘都是一个真实的进程。颜色表示任期；带皇冠的双环是领导者。消息在它们之间飞行。点击节点或链路，看看可以对它做什么。</translation>
-    </message>
-    <message>
-        <source>Each event is described here before it is animated. During a lesson, the lesson’s text appears here.</source>
-        <translation>每个事件都会先在这里说明，再播放动画。上课时，课程的文字显示在这里。</translation>
-    </message>
-    <message>
         <source>Everything is recorded. Drag here to go back in time while the cluster keeps running. Press L to return to live.</source>
         <translation>发生过的一切都会保留。在这里拖动可以回到过去；集群同时继续运行。按 L 回到现在。</translation>
     </message>
@@ -2560,7 +2552,15 @@
         <translation>三种视图</translation>
     </message>
     <message>
-        <source>Press V to switch between the ring, the logs side by side, and space-time, where each message is an arrow. Ctrl+K finds any command, and F1 explains the term under the pointer.</source>
+        <source>Each circle is a real process, colored by its term. The leader has a double ring and a crown. Messages travel between the nodes. Click a node or link for actions.</source>
+        <translation>每个圆盘都是一个真实的进程。颜色表示任期；带皇冠的双环是领导者。消息在它们之间飞行。点击节点或链路，看看可以对它做什么。</translation>
+    </message>
+    <message>
+        <source>Each event is described here before its animation plays. During a lesson, the lesson’s text appears here.</source>
+        <translation>每个事件都会先在这里说明，再播放动画。上课时，课程的文字显示在这里。</translation>
+    </message>
+    <message>
+        <source>Press V to switch between three views: the ring, the logs side by side, and a space-time diagram that draws each message as an arrow. Ctrl+K finds any command, and F1 explains the term under the pointer.</source>
         <translation>按 V 切换画面：环形、并排的日志、时空。在时空中，每条消息是一个箭头。按 Ctrl+K 查找其他一切，按 F1 解释指针下的词语。</translation>
     </message>
 </context>
@@ -2663,6 +2663,14 @@
         <source>Leave the lesson and return to your cluster. Your progress is saved.</source>
         <translation>离开课程，回到你的集群。进度会保存。</translation>
     </message>
+    <message>
+        <source>Writes allowed</source>
+        <translation>已允许写入</translation>
+    </message>
+    <message>
+        <source>Raftarium can write to this remote cluster. Click to return to read-only.</source>
+        <translation>Raftarium 可以写入这个远程集群。点击可恢复为只读。</translation>
+    </message>
 </context>
 <context>
     <name>Inspector</name>
@@ -2725,10 +2733,6 @@
 <context>
     <name>Join</name>
     <message>
-        <source>{0} runs etcd {1}, but a Raftarium member can only join etcd 3.4 to 3.7: other versions may write log entries that it cannot apply</source>
-        <translation>{0} 运行的是 etcd {1}，而 Raftarium 的成员只能与 3.4 到 3.7 并肩工作：其他版本写入日志的内容它可能不认识</translation>
-    </message>
-    <message>
         <source>authentication is enabled on the cluster at {0}: use --user NAME:PASSWORD. Only root and users with the root role can add a member</source>
         <translation>{0} 的集群会检查用户：请用 --user NAME:PASSWORD 说明你是谁。只有 root 以及拥有 root 角色的用户才能添加成员</translation>
     </message>
@@ -2737,16 +2741,8 @@
         <translation>{0} 的集群只允许 root 以及拥有 root 角色的用户添加成员，{1} 不行：请用 --user 换一个用户</translation>
     </message>
     <message>
-        <source>this cluster already has a learner, {0} ({1}), and etcd allows only one: promote or remove it first (etcdctl member promote {1}, etcdctl member remove {1})</source>
-        <translation>这个集群里已经有一个学习者 {0}（{1}），而 etcd 只允许一个：请先提升或移除它（etcdctl member promote {1}，etcdctl member remove {1}）</translation>
-    </message>
-    <message>
         <source>{0} {1}: not a readable PEM file</source>
         <translation>{0} {1}：没有可读的 PEM 文件</translation>
-    </message>
-    <message>
-        <source>this cluster&apos;s members use peer TLS ({0}), so a new member must too: give its certificate with --peer-cert and --peer-key, and their CA with --peer-cacert</source>
-        <translation>这个集群的成员之间通过 TLS 通信（{0}），新成员也必须如此：请用 --peer-cert 和 --peer-key 给出它的证书，用 --peer-cacert 给出它们的 CA</translation>
     </message>
     <message>
         <source>this cluster&apos;s members use peer TLS, and {0} did not accept the new member&apos;s certificate files: {1}</source>
@@ -2757,52 +2753,12 @@
         <translation>{0} 的集群中没有用户名与密码都相符的用户</translation>
     </message>
     <message>
-        <source>This adds a learner called {1} to the cluster at {0}. The leader replicates every entry to it, but it cannot vote and does not count toward the quorum. It leaves the cluster when you close it here.</source>
-        <translation>这会向 {0} 的集群添加一个成员：名为 {1} 的学习者。领导者会像对其他成员一样把每个条目发给它；它没有投票权，也不计入多数派。关闭这里时它会离开。</translation>
-    </message>
-    <message>
-        <source>{0} is a local socket: give an http:// or https:// URL</source>
-        <translation>{0} 是本机的套接字：请给出 http:// 或 https:// 的 URL</translation>
-    </message>
-    <message>
         <source>the cluster at {0} has no leader, so no member can join</source>
         <translation>{0} 的集群现在没有领导者，没有领导者就无法加入</translation>
     </message>
     <message>
-        <source>{0}; no other member could be reached to remove it ({1}). Retry with &apos;raftariumctl cluster leave {2}&apos;, and add --forget if that cluster no longer exists</source>
-        <translation>{0}；无法请其他任何成员移除它（{1}）。请用“raftariumctl cluster leave {2}”再试；如果那个集群已永久消失，请加上 --forget</translation>
-    </message>
-    <message>
-        <source>no member can reach this machine at {0}, so the learner was removed: use --peer-url to give an address that they can reach, and check your firewall</source>
-        <translation>集群中没有成员能在 {0} 访问到这台机器：请用 --peer-url 说明它们能访问的本机地址，并让防火墙放行；学习者已被移除</translation>
-    </message>
-    <message>
         <source>the learner {0} ({1}) is still a member of the cluster at {2}</source>
         <translation>学习者 {0}（{1}）仍是 {2} 的集群的成员</translation>
-    </message>
-    <message>
-        <source>this cluster already has a learner, and etcd allows only one: promote or remove it first</source>
-        <translation>这个集群里已经有一个学习者，而 etcd 只允许一个：请先提升或移除它</translation>
-    </message>
-    <message>
-        <source>the other members reach {0} at {1}, which is unreachable from here ({2}). A new member needs that address too, so nothing was changed</source>
-        <translation>其他成员通过 {1} 访问 {0}，而从这里无法到达该地址（{2}）。新成员也必须能从那里访问它：没有做任何改动</translation>
-    </message>
-    <message>
-        <source>{0} advertises {1} to clients, which is unreachable from here ({2}). It may be needed to remove the new member later, so nothing was changed</source>
-        <translation>{0} 让客户端通过 {1} 访问它，而从这里无法到达该地址（{2}）。没有它，新成员之后可能无法移除：没有做任何改动</translation>
-    </message>
-    <message>
-        <source>{0} is not a reachable address: use --peer-url to give an address at which the members can reach this machine</source>
-        <translation>通过 {0} 访问不到任何人：请用 --peer-url 说明成员通过哪个地址访问本机</translation>
-    </message>
-    <message>
-        <source>{0} is a loopback address, but {1} runs on another machine ({2}): use --peer-url to give an address at which the members can reach this machine</source>
-        <translation>每个成员通过 {0} 访问到的都是它自己，而 {1} 运行在另一台机器上（{2}）：请用 --peer-url 说明成员通过哪个地址访问本机</translation>
-    </message>
-    <message>
-        <source>{0} is reachable, but reading from it failed: {1}</source>
-        <translation>{0} 有应答，但无法从中读取：{1}</translation>
     </message>
     <message>
         <source>this cluster already has {0} members, the most that Raftarium can show</source>
@@ -2813,20 +2769,72 @@
         <translation>在 {0} 没有成员应答（{1}）。它必须是供客户端使用的 URL，端口通常是 2379</translation>
     </message>
     <message>
-        <source>{0} is a local cluster, so there is nothing to leave: destroy it instead</source>
-        <translation>{0} 是你自己的集群，不是加入的集群：请改为销毁它</translation>
-    </message>
-    <message>
-        <source>{0} is still open in process {1}: close it there, and the learner will leave automatically</source>
-        <translation>{0} 正打开着（由进程 {1} 管理）：请在那里关闭它，它会自行离开</translation>
-    </message>
-    <message>
         <source>the cluster cannot add a member while another member is down or has just started: {0}</source>
         <translation>这个集群有成员停机或刚刚启动，此时不接受新成员：{0}</translation>
     </message>
     <message>
-        <source>their addresses now belong to a different cluster</source>
+        <source>{0} runs etcd {1}, but a Raftarium member can only join clusters that run etcd 3.4 to 3.7, because other versions may write log entries that Raftarium cannot apply</source>
+        <translation>{0} 运行的是 etcd {1}，而 Raftarium 的成员只能与 3.4 到 3.7 并肩工作：其他版本写入日志的内容它可能不认识</translation>
+    </message>
+    <message>
+        <source>{0} is reachable, but a read request failed: {1}</source>
+        <translation>{0} 有应答，但无法从中读取：{1}</translation>
+    </message>
+    <message>
+        <source>this cluster already has a learner, {0} ({1}), and etcd allows only one: promote or remove that learner first (etcdctl member promote {1}, etcdctl member remove {1})</source>
+        <translation>这个集群里已经有一个学习者 {0}（{1}），而 etcd 只允许一个：请先提升或移除它（etcdctl member promote {1}，etcdctl member remove {1}）</translation>
+    </message>
+    <message>
+        <source>this cluster&apos;s members use peer TLS ({0}), so the new member must use TLS too: specify its certificate and key with --peer-cert and --peer-key, and the cluster&apos;s CA with --peer-cacert</source>
+        <translation>这个集群的成员之间通过 TLS 通信（{0}），新成员也必须如此：请用 --peer-cert 和 --peer-key 给出它的证书，用 --peer-cacert 给出它们的 CA</translation>
+    </message>
+    <message>
+        <source>This adds a learner called {1} to the cluster at {0}. The learner receives every entry from the leader, but cannot vote and does not count toward the quorum. When you close the cluster in Raftarium, the learner is removed.</source>
+        <translation>这会向 {0} 的集群添加一个名为 {1} 的学习者（learner）。学习者会收到领导者的每个条目，但没有投票权，也不计入多数派。在 Raftarium 中关闭该集群时，学习者会被移除。</translation>
+    </message>
+    <message>
+        <source>{0} is a local socket: use an http:// or https:// URL</source>
+        <translation>{0} 是本机的套接字：请给出 http:// 或 https:// 的 URL</translation>
+    </message>
+    <message>
+        <source>{0}; the learner could not be removed because no other member was reachable ({1}). Retry with &apos;raftariumctl cluster leave {2}&apos;, and add --forget if that cluster no longer exists</source>
+        <translation>{0}；无法请其他任何成员移除它（{1}）。请用“raftariumctl cluster leave {2}”再试；如果那个集群已永久消失，请加上 --forget</translation>
+    </message>
+    <message>
+        <source>no member can reach this machine at {0}, so the learner was removed: use --peer-url to specify an address that the members can reach, and check your firewall</source>
+        <translation>集群中没有成员能在 {0} 访问到这台机器：请用 --peer-url 说明它们能访问的本机地址，并让防火墙放行；学习者已被移除</translation>
+    </message>
+    <message>
+        <source>{0} is a local cluster, so you cannot leave it: destroy the cluster instead</source>
+        <translation>{0} 是你自己的集群，不是加入的集群：请改为销毁它</translation>
+    </message>
+    <message>
+        <source>cluster {0} is still open in process {1}: close the cluster in that process, and the learner will be removed automatically</source>
+        <translation>{0} 正打开着（由进程 {1} 管理）：请在那里关闭它，它会自行离开</translation>
+    </message>
+    <message>
+        <source>this cluster already has a learner, and etcd allows only one: promote or remove that learner first</source>
+        <translation>这个集群里已经有一个学习者，而 etcd 只允许一个：请先提升或移除它</translation>
+    </message>
+    <message>
+        <source>the members&apos; addresses now belong to a different cluster</source>
         <translation>在这些地址上应答的是另一个集群</translation>
+    </message>
+    <message>
+        <source>the other members connect to {0} at {1}, but this machine cannot reach that address ({2}). The new member would need to reach it too, so the cluster was not changed</source>
+        <translation>其他成员通过 {1} 访问 {0}，而从这里无法到达该地址（{2}）。新成员也必须能从那里访问它：没有做任何改动</translation>
+    </message>
+    <message>
+        <source>{0} advertises the client URL {1}, but this machine cannot reach that URL ({2}). Removing the new member later may require that URL, so the cluster was not changed</source>
+        <translation>{0} 让客户端通过 {1} 访问它，而从这里无法到达该地址（{2}）。没有它，新成员之后可能无法移除：没有做任何改动</translation>
+    </message>
+    <message>
+        <source>{0} is not a reachable address: use --peer-url to specify an address at which the members can reach this machine</source>
+        <translation>通过 {0} 访问不到任何人：请用 --peer-url 说明成员通过哪个地址访问本机</translation>
+    </message>
+    <message>
+        <source>{0} is a loopback address, but {1} runs on another machine ({2}): use --peer-url to specify an address at which the members can reach this machine</source>
+        <translation>每个成员通过 {0} 访问到的都是它自己，而 {1} 运行在另一台机器上（{2}）：请用 --peer-url 说明成员通过哪个地址访问本机</translation>
     </message>
 </context>
 <context>
@@ -2854,10 +2862,6 @@
     <message>
         <source>key</source>
         <translation>密钥</translation>
-    </message>
-    <message>
-        <source>A non-voting learner joins the cluster and leaves when you close it. No keys are written unless you allow it.</source>
-        <translation>一个没有投票权的 learner 会加入集群，并在你关闭时离开。除非你允许，否则不会写入任何键。</translation>
     </message>
     <message>
         <source>User</source>
@@ -2892,12 +2896,16 @@
         <translation>CA 文件（使用 TLS 时）</translation>
     </message>
     <message>
-        <source>address members use to reach this machine</source>
-        <translation>成员访问本机所用的地址</translation>
-    </message>
-    <message>
         <source>Certificate and key</source>
         <translation>证书和私钥</translation>
+    </message>
+    <message>
+        <source>Raftarium joins the cluster as a non-voting learner and removes the learner when you disconnect. No keys are written unless you allow writes.</source>
+        <translation>一个没有投票权的 learner 会加入集群，并在你关闭时离开。除非你允许，否则不会写入任何键。</translation>
+    </message>
+    <message>
+        <source>address where members can reach this machine</source>
+        <translation>成员访问本机所用的地址</translation>
     </message>
 </context>
 <context>
@@ -2933,28 +2941,28 @@
         <translation>存储压缩之前，所有版本都会保留。</translation>
     </message>
     <message>
-        <source>At least %1 versions will be removed. Revisions before %2 can no longer be read.</source>
+        <source>Versions to keep</source>
+        <translation>保留的版本数</translation>
+    </message>
+    <message>
+        <source>At least %1 versions will be discarded. History before revision %2 will no longer be readable.</source>
         <translation>至少将删除 %1 个版本。%2 之前的修订版本将无法再读取。</translation>
     </message>
     <message numerus="yes">
-        <source>Discards %Ln versions. History before revision %1 will no longer be readable.</source>
+        <source>Only %Ln versions are stored, so nothing will be discarded yet.</source>
+        <translation>
+            <numerusform>现在不会删除：存有&#xa0;%Ln&#xa0;个版本。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln versions will be discarded. History before revision %1 will no longer be readable.</source>
         <translation>
             <numerusform>会删除 %Ln&#xa0;个版本。修订版本&#xa0;%1 之前的内容将无法再读取。</numerusform>
         </translation>
     </message>
     <message>
-        <source>Rewrites the key with this limit. %1</source>
+        <source>The key will be rewritten with this version limit. %1</source>
         <translation>按此上限重写这个键。%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln versions are stored, so nothing is discarded yet.</source>
-        <translation>
-            <numerusform>现在不会删除：存有&#xa0;%Ln&#xa0;个版本。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Versions to keep</source>
-        <translation>保留的版本数</translation>
     </message>
 </context>
 <context>
@@ -3012,19 +3020,19 @@
         <translation>修订版本 %1 至 %2</translation>
     </message>
     <message>
-        <source>Written at revision %1. This version was removed by compaction.</source>
+        <source>This version was written at revision %1 and later removed by compaction.</source>
         <translation>它产生于修订版本&#xa0;%1。压缩已经删除了这个版本。</translation>
     </message>
     <message>
-        <source>Compaction kept this version because it was the latest at revision %1.</source>
+        <source>Compaction kept this version because it was the key’s current version at revision %1.</source>
         <translation>压缩保留了这个版本，因为它在修订版本&#xa0;%1&#xa0;时是最新的。</translation>
     </message>
     <message>
-        <source>Click to show this value. Shift+click to compare it with B.</source>
+        <source>Click to show this value. Shift+click to compare it with the version marked B.</source>
         <translation>点击显示这个值。Shift+点击与 B 比较。</translation>
     </message>
     <message>
-        <source>Older changes. Only the most recent history is loaded.</source>
+        <source>Show older changes. Only the most recent history is loaded.</source>
         <translation>更早的变更。仅加载了最近的历史。</translation>
     </message>
 </context>
@@ -3075,10 +3083,6 @@
         <translation>删除 %1？</translation>
     </message>
     <message>
-        <source>This value is too long to edit here. Import it from a file.</source>
-        <translation>值太长，无法手动输入。请从文件导入。</translation>
-    </message>
-    <message>
         <source>Loading history…</source>
         <translation>正在加载历史…</translation>
     </message>
@@ -3095,10 +3099,6 @@
         <translation>恢复修订版本 %1 的值，前提是这个键在修订版本 %2 之后没有变更。</translation>
     </message>
     <message>
-        <source>Recreates the key with the value from revision %1, unless another client has already created it.</source>
-        <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
-    </message>
-    <message>
         <source>The key’s history could not be read.</source>
         <translation>无法读取这个键的历史。</translation>
     </message>
@@ -3109,6 +3109,14 @@
     <message>
         <source>At revision %4: version %1 · created %2 · modified %3</source>
         <translation>修订版本 %4 时：版本 %1 · 创建于 %2 · 修改于 %3</translation>
+    </message>
+    <message>
+        <source>This value is too long to edit here. To replace it, import a file.</source>
+        <translation>值太长，无法手动输入。请从文件导入。</translation>
+    </message>
+    <message>
+        <source>Recreates the key with the value from revision %1, unless another client has already recreated the key.</source>
+        <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
     </message>
 </context>
 <context>
@@ -3150,24 +3158,12 @@
         <translation>存储是空的</translation>
     </message>
     <message>
-        <source>Put a key above, or from a terminal with etcdctl.</source>
-        <translation>在上方写入一个键，或者在终端中使用 etcdctl。</translation>
-    </message>
-    <message>
         <source>No value contains “%1”</source>
         <translation>没有值包含“%1”</translation>
     </message>
     <message>
         <source>No deleted key contains “%1”</source>
         <translation>没有已删除的键包含“%1”</translation>
-    </message>
-    <message>
-        <source>No node is reachable. These keys were read at revision %1.</source>
-        <translation>没有可连接的节点。这些键是在修订版本 %1 读取的。</translation>
-    </message>
-    <message>
-        <source>You don’t have permission to read all keys. Enter a prefix that you can read.</source>
-        <translation>你没有读取全部键的权限。请输入你有权读取的前缀。</translation>
     </message>
     <message>
         <source>Revision %1 has been compacted</source>
@@ -3202,8 +3198,20 @@
         <translation>请启动一个节点，或修复网络分区。</translation>
     </message>
     <message>
-        <source>A recording contains only the keys that changed while it was recorded.</source>
+        <source>No node is reachable, so the keys are shown as of revision %1.</source>
+        <translation>没有可连接的节点。这些键是在修订版本 %1 读取的。</translation>
+    </message>
+    <message>
+        <source>You don’t have permission to read all keys. Enter a prefix that you are allowed to read.</source>
+        <translation>你没有读取全部键的权限。请输入你有权读取的前缀。</translation>
+    </message>
+    <message>
+        <source>A recording contains only the keys that changed while it was being recorded.</source>
         <translation>录像只包含录制期间变更过的键。</translation>
+    </message>
+    <message>
+        <source>Add a key using the form above, or run etcdctl put in a terminal.</source>
+        <translation>在上方写入一个键，或者在终端中使用 etcdctl。</translation>
     </message>
 </context>
 <context>
@@ -3254,10 +3262,6 @@
         <translation>仅显示最新的 %1 个修订版本。</translation>
     </message>
     <message>
-        <source>%1 of the latest %2 rows</source>
-        <translation>最新 %2&#xa0;行中的 %1&#xa0;行</translation>
-    </message>
-    <message>
         <source>enter a key</source>
         <translation>输入键</translation>
     </message>
@@ -3270,6 +3274,10 @@
         <translation>
             <numerusform>保留最新的 %n 个版本。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Showing %1 of the latest %2 rows</source>
+        <translation>最新 %2&#xa0;行中的 %1&#xa0;行</translation>
     </message>
 </context>
 <context>
@@ -3451,7 +3459,7 @@
         <translation>筛选环形视图中的消息</translation>
     </message>
     <message>
-        <source>Exit a field or tool, or deselect</source>
+        <source>Leave a field, cancel a tool or clear the selection</source>
         <translation>退出输入框或工具，或取消选择</translation>
     </message>
 </context>
@@ -3522,16 +3530,12 @@
         <translation>上次压缩之后删除的键</translation>
     </message>
     <message>
-        <source>Choose a file exported from Raftarium, or the output of etcdctl with “-w json”. If any line is invalid, nothing is written.</source>
-        <translation>请选择从 Raftarium 导出的文件，或 etcdctl 加“-w json”的输出。只要有一行无效，就不会写入任何内容。</translation>
-    </message>
-    <message>
-        <source>Existing keys with the same names are overwritten and detached from their leases.</source>
-        <translation>同名的现有键会被覆盖，并与其租约解除关联。</translation>
-    </message>
-    <message>
         <source>Search complete. Results update live.</source>
         <translation>搜索完成，结果会实时更新。</translation>
+    </message>
+    <message>
+        <source>Choose a file exported from Raftarium, or a file containing the output of etcdctl with “-w json”. If any line is invalid, nothing is imported.</source>
+        <translation>请选择从 Raftarium 导出的文件，或 etcdctl 加“-w json”的输出。只要有一行无效，就不会写入任何内容。</translation>
     </message>
 </context>
 <context>
@@ -3556,16 +3560,16 @@
         <translation>破坏 Raft</translation>
     </message>
     <message>
-        <source>Without: %1</source>
-        <translation>去掉：%1</translation>
-    </message>
-    <message>
-        <source>Why does Raft need each rule? Turn one off and step through what happens on real processes. Your own cluster is restored afterward.</source>
+        <source>Why does Raft need each of its rules? Turn one off and step through the consequences on real processes. Your own cluster is restored afterward.</source>
         <translation>Raft 为什么需要每一条规则？关掉一条，在真实进程上逐步查看后果。结束后会恢复你自己的集群。</translation>
     </message>
     <message>
-        <source>Without: %1. No data is lost, but the cluster loses time.</source>
+        <source>Disabled rule: %1. No data is lost, but the cluster wastes time.</source>
         <translation>去掉：%1。不丢数据，但会耽误时间。</translation>
+    </message>
+    <message>
+        <source>Disabled rule: %1</source>
+        <translation>去掉：%1</translation>
     </message>
 </context>
 <context>
@@ -3594,10 +3598,6 @@
         <translation>第 %1 步</translation>
     </message>
     <message>
-        <source>Instead: %1</source>
-        <translation>实际却是：%1</translation>
-    </message>
-    <message>
         <source>%1 is violated</source>
         <translation>已被破坏：%1</translation>
     </message>
@@ -3606,20 +3606,24 @@
         <translation>安全检查全部通过</translation>
     </message>
     <message>
-        <source>Show the cluster after this step</source>
-        <translation>显示这一步之后的集群</translation>
-    </message>
-    <message>
-        <source>Disabled: %1 at step %2</source>
-        <translation>已关掉：%1，第 %2 步</translation>
-    </message>
-    <message>
         <source>This rule is disabled</source>
         <translation>这条规则已关掉</translation>
     </message>
     <message>
-        <source>With the rule: “%1”</source>
+        <source>Show the cluster’s state after this step</source>
+        <translation>显示这一步之后的集群</translation>
+    </message>
+    <message>
+        <source>%1 skipped this rule at step %2</source>
+        <translation>%1 在第 %2 步跳过了这条规则</translation>
+    </message>
+    <message>
+        <source>The rule would say: “%1”</source>
         <translation>按规则应当是“%1”</translation>
+    </message>
+    <message>
+        <source>What happened instead: %1</source>
+        <translation>实际却是：%1</translation>
     </message>
 </context>
 <context>
@@ -3692,12 +3696,12 @@
         <translation>最近一分钟没有写入。</translation>
     </message>
     <message>
-        <source>Time from commit until the entry is applied to the store</source>
-        <translation>从提交到条目应用到存储的耗时</translation>
-    </message>
-    <message>
         <source>No entries applied in the last minute.</source>
         <translation>最近一分钟没有应用条目。</translation>
+    </message>
+    <message>
+        <source>Time from when an entry is committed until it is applied to the store</source>
+        <translation>从提交到条目应用到存储的耗时</translation>
     </message>
 </context>
 <context>
@@ -3705,10 +3709,6 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1，共&#xa0;%2</translation>
-    </message>
-    <message>
-        <source>%1 has %2 of %3 entries and needs %4</source>
-        <translation>%1 有&#xa0;%3&#xa0;个条目中的 %2&#xa0;个，需要&#xa0;%4&#xa0;个</translation>
     </message>
     <message>
         <source>Promote %1 when ready</source>
@@ -3735,7 +3735,11 @@
         <translation>需要&#xa0;%1，即 90%</translation>
     </message>
     <message>
-        <source>Wait until the learner has 90% of the log, then promote it to voter</source>
+        <source>%1 has %2 of %3 entries and needs %4 to be promoted</source>
+        <translation>%1 有&#xa0;%3&#xa0;个条目中的 %2&#xa0;个，需要&#xa0;%4&#xa0;个</translation>
+    </message>
+    <message>
+        <source>Wait until the learner has 90% of the log, then promote the learner to voter</source>
         <translation>等 learner 收到 90% 的日志后，再把它提升为投票成员</translation>
     </message>
 </context>
@@ -3812,15 +3816,15 @@
         <source>TTL history</source>
         <translation>TTL 历史</translation>
     </message>
-    <message numerus="yes">
-        <source>Its %n keys will be deleted immediately.</source>
-        <translation>
-            <numerusform>它关联的 %n 个键会被立即删除。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>This lease has no keys.</source>
         <translation>这个租约没有关联的键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The %n keys attached to this lease will be deleted immediately.</source>
+        <translation>
+            <numerusform>它关联的 %n 个键会被立即删除。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3834,10 +3838,6 @@
         <translation>授予租约</translation>
     </message>
     <message>
-        <source>Polled from etcd’s lease API.</source>
-        <translation>通过 etcd 的租约 API 轮询得到。</translation>
-    </message>
-    <message>
         <source>TTLs are tracked by the leader, %1</source>
         <translation>TTL 由领导者 %1 计时</translation>
     </message>
@@ -3846,15 +3846,19 @@
         <translation>没有领导者时，TTL 不计时</translation>
     </message>
     <message>
-        <source>Click a lease to see its keys and how its TTL was renewed.</source>
-        <translation>点击一个租约，查看它的键和 TTL 的续约记录。</translation>
-    </message>
-    <message>
         <source>No leases</source>
         <translation>没有租约</translation>
     </message>
     <message>
-        <source>A key attached to a lease is deleted when the lease expires. Clients renew their leases for as long as they are running.</source>
+        <source>Lease data is polled from etcd’s lease API.</source>
+        <translation>通过 etcd 的租约 API 轮询得到。</translation>
+    </message>
+    <message>
+        <source>Click a lease to see its keys and renewal history.</source>
+        <translation>点击一个租约，查看它的键和 TTL 的续约记录。</translation>
+    </message>
+    <message>
+        <source>A key attached to a lease is deleted when the lease expires. Clients keep their leases alive by renewing them periodically.</source>
         <translation>租约到期时，与它关联的键会被删除。客户端在运行期间会不断续约。</translation>
     </message>
 </context>
@@ -4044,12 +4048,12 @@
         <translation>从第&#xa0;%1&#xa0;步继续</translation>
     </message>
     <message>
-        <source>Replay the lesson up to that step, keeping your answers</source>
-        <translation>先把集群带到那一步，并保留你的回答</translation>
-    </message>
-    <message>
         <source>Start</source>
         <translation>开始</translation>
+    </message>
+    <message>
+        <source>Replay the lesson up to the step where you left off, keeping your answers</source>
+        <translation>先把集群带到那一步，并保留你的回答</translation>
     </message>
 </context>
 <context>
@@ -4059,7 +4063,7 @@
         <translation>你选择了 %1。答案是 %2：%3</translation>
     </message>
     <message>
-        <source>No prediction. The answer is %1: %2</source>
+        <source>You made no prediction. The answer is %1: %2</source>
         <translation>没有预测。结果是 %1：%2</translation>
     </message>
 </context>
@@ -4086,15 +4090,15 @@
         <translation>重置这一步</translation>
     </message>
     <message>
-        <source>Start a new cluster and replay it up to this step</source>
-        <translation>启动新集群并回放到这一步</translation>
-    </message>
-    <message>
         <source>Keep waiting</source>
         <translation>继续等待</translation>
     </message>
     <message>
-        <source>Vote, discuss, then vote again, and enter the number of hands raised</source>
+        <source>Start a new cluster and replay the lesson up to this step</source>
+        <translation>启动新集群并回放到这一步</translation>
+    </message>
+    <message>
+        <source>Have the class vote, discuss and vote again, and enter the number of raised hands each time</source>
         <translation>投票，讨论，再投票：输入举手的人数</translation>
     </message>
 </context>
@@ -4148,10 +4152,6 @@
         <translation>共 %2 题，答对 %1 题</translation>
     </message>
     <message>
-        <source>You predicted every outcome.</source>
-        <translation>你全都预料到了。</translation>
-    </message>
-    <message>
         <source>Review questions</source>
         <translation>复习题</translation>
     </message>
@@ -4180,8 +4180,12 @@
         <translation>你自己的集群会回来。</translation>
     </message>
     <message>
-        <source>The ones you missed are worth a second look. Press ← to go back to them.</source>
+        <source>The questions you missed are worth a second look. Press ← to go back to them.</source>
         <translation>答错的题值得再看一遍。按 ← 返回。</translation>
+    </message>
+    <message>
+        <source>You predicted every outcome correctly.</source>
+        <translation>你全都预料到了。</translation>
     </message>
 </context>
 <context>
@@ -4203,16 +4207,16 @@
         <translation>还没有</translation>
     </message>
     <message>
-        <source>Replaying the cluster up to this step…</source>
-        <translation>正在把集群回放到这一步…</translation>
-    </message>
-    <message>
         <source>Waiting for the cluster…</source>
         <translation>正在等待集群…</translation>
     </message>
     <message>
         <source>Viewing the past</source>
         <translation>你正在回看过去</translation>
+    </message>
+    <message>
+        <source>Replaying the lesson up to this step…</source>
+        <translation>正在把集群回放到这一步…</translation>
     </message>
 </context>
 <context>
@@ -4230,12 +4234,12 @@
         <translation>快速浏览：停顿更少</translation>
     </message>
     <message>
-        <source>Each lesson runs on its own real processes. Your cluster is restored afterward.</source>
-        <translation>每一课都在自己的真实进程上运行。现有的集群会保留，课后恢复。</translation>
-    </message>
-    <message>
         <source>completed</source>
         <translation>已学</translation>
+    </message>
+    <message>
+        <source>Each lesson runs a separate cluster of real processes. Your own cluster is restored afterward.</source>
+        <translation>每一课都在自己的真实进程上运行。现有的集群会保留，课后恢复。</translation>
     </message>
 </context>
 <context>
@@ -4312,12 +4316,12 @@
         <translation>点击“揭晓”后才会执行。</translation>
     </message>
     <message>
-        <source>Vote, discuss, then vote again, and enter the number of hands raised</source>
-        <translation>投票，讨论，再投票：输入举手的人数</translation>
-    </message>
-    <message>
         <source>→ or Page Down</source>
         <translation>→ 或 Page ↓</translation>
+    </message>
+    <message>
+        <source>Have the class vote, discuss and vote again, and enter the number of raised hands each time</source>
+        <translation>投票，讨论，再投票：输入举手的人数</translation>
     </message>
 </context>
 <context>
@@ -4346,16 +4350,16 @@
         <translation>%1&#xa0;秒</translation>
     </message>
     <message>
-        <source>If the gap were shorter than the network delay, the vote could split. At classroom pace, the timeouts are spread further apart than that.</source>
-        <translation>如果间隔小于网络延迟，就可能出现选票瓜分（split vote）。课堂节奏下，各个超时特意拉得比这更开。</translation>
-    </message>
-    <message>
         <source>Seconds since the last message from the leader</source>
         <translation>距上次收到领导者消息的秒数</translation>
     </message>
     <message>
         <source>timed out</source>
         <translation>已超时</translation>
+    </message>
+    <message>
+        <source>If the gap between timeouts were shorter than the network delay, the vote could split. At classroom pace, the timeouts are staggered by more than that delay.</source>
+        <translation>如果间隔小于网络延迟，就可能出现选票瓜分（split vote）。课堂节奏下，各个超时特意拉得比这更开。</translation>
     </message>
 </context>
 <context>
@@ -4411,16 +4415,16 @@
         <translation>从这里继续检查</translation>
     </message>
     <message>
-        <source>Restart the checks from the nodes’ current state. The mark stays on the timeline.</source>
-        <translation>检查从各节点现在的状态重新开始。时间轴上的标记会保留。</translation>
-    </message>
-    <message>
         <source>All safety checks</source>
         <translation>所有安全检查</translation>
     </message>
     <message>
-        <source>These two events cannot both happen in a cluster that follows the rule. Checking stopped here, because later violations may only be consequences of this one.</source>
+        <source>These two events cannot both happen in a cluster that follows the rule. The checks stopped here because later violations might just be consequences of this one.</source>
         <translation>遵守规则的集群不可能两者同时出现。检查到此为止：之后的现象可能只是它的后果。</translation>
+    </message>
+    <message>
+        <source>Restart the checks from the nodes’ current state. The violation stays marked on the timeline.</source>
+        <translation>检查从各节点现在的状态重新开始。时间轴上的标记会保留。</translation>
     </message>
 </context>
 <context>
@@ -4549,10 +4553,6 @@
         <translation>放行</translation>
     </message>
     <message>
-        <source>Each message waits at its sender until you release it</source>
-        <translation>每条消息都在发送方等待，直到你放行</translation>
-    </message>
-    <message>
         <source>Reconnect</source>
         <translation>重新连通</translation>
     </message>
@@ -4563,6 +4563,10 @@
     <message>
         <source>Duplicates</source>
         <translation>重复发送</translation>
+    </message>
+    <message>
+        <source>Hold each message at the sender until you release it</source>
+        <translation>每条消息都在发送方等待，直到你放行</translation>
     </message>
 </context>
 <context>
@@ -4641,10 +4645,6 @@
         <translation>没有选择节点</translation>
     </message>
     <message>
-        <source>Click a node to read its log.</source>
-        <translation>点击一个节点，查看它的日志。</translation>
-    </message>
-    <message>
         <source>%1 of %2 entries</source>
         <translation>%2&#xa0;个条目中的 %1&#xa0;个</translation>
     </message>
@@ -4689,10 +4689,6 @@
         <translation>还没有条目</translation>
     </message>
     <message>
-        <source>Put a key to add an entry to every log.</source>
-        <translation>写入一个键：这次变更会成为每份日志中的一个条目。</translation>
-    </message>
-    <message>
         <source>Request</source>
         <translation>请求</translation>
     </message>
@@ -4701,7 +4697,15 @@
         <translation>在本节点</translation>
     </message>
     <message>
-        <source>Entries %1 to %2 were written before telemetry began. See the WAL tab.</source>
+        <source>Click a node to view its log.</source>
+        <translation>点击一个节点，查看它的日志。</translation>
+    </message>
+    <message>
+        <source>Write a key to add an entry to every node’s log.</source>
+        <translation>写入一个键：这次变更会成为每份日志中的一个条目。</translation>
+    </message>
+    <message>
+        <source>Entries %1 to %2 were written before telemetry started. You can view them in the WAL tab.</source>
         <translation>条目 %1 到 %2 写于遥测开始之前。请查看 WAL 标签页。</translation>
     </message>
 </context>
@@ -4727,7 +4731,7 @@
         <translation>应用在截图之前就退出了。</translation>
     </message>
     <message>
-        <source>No display is available. To run a cluster without one, use: raftariumctl cluster start demo</source>
+        <source>No display is available. To run a cluster without a window, use: raftariumctl cluster start demo</source>
         <translation>这里没有显示器。不带显示器也能运行集群：raftariumctl cluster start demo</translation>
     </message>
 </context>
@@ -4860,7 +4864,7 @@
 <context>
     <name>MarkNames</name>
     <message>
-        <source>Go to this bookmark. Click again to rename or remove it</source>
+        <source>Go to this bookmark. Click again to rename or remove it.</source>
         <translation>转到这个书签。再次点击可重命名或删除</translation>
     </message>
 </context>
@@ -4914,15 +4918,15 @@
         <translation>移除</translation>
     </message>
     <message>
-        <source>This deletes the node’s data directory, including its log, vote and keys. It rejoins as a new, empty member and catches up from the others. This cannot be undone.</source>
-        <translation>这会删除节点的数据目录，包括日志、投票和键。它会作为空的新成员重新加入，再从其他成员同步数据。此操作无法撤消。</translation>
-    </message>
-    <message>
         <source>This deletes the node’s data directory, including its log, vote and keys. This cannot be undone.</source>
         <translation>它的数据目录会被删除：日志、投票和键。此操作无法撤消。</translation>
     </message>
     <message>
-        <source>The node is stopped and its data is deleted, and the other members continue without it. This cannot be undone, but you can add a new node.</source>
+        <source>This deletes the node’s data directory, including its log, vote and keys. The node then rejoins as a new, empty member and catches up with the cluster. This cannot be undone.</source>
+        <translation>这会删除节点的数据目录，包括日志、投票和键。它会作为空的新成员重新加入，再从其他成员同步数据。此操作无法撤消。</translation>
+    </message>
+    <message>
+        <source>The node will be stopped and its data deleted. The other members will keep running. This cannot be undone, but you can add a new node later.</source>
         <translation>节点会被停止，其数据会被删除，其他成员继续运行。此操作无法撤消，但可以添加新节点。</translation>
     </message>
 </context>
@@ -4935,10 +4939,6 @@
     <message>
         <source>%1, member %2</source>
         <translation>%1，成员 %2</translation>
-    </message>
-    <message>
-        <source>This is a recording: there is no cluster to act on.</source>
-        <translation>这是录像：没有可以操作的集群。</translation>
     </message>
     <message>
         <source>Remove from the cluster…</source>
@@ -4984,13 +4984,13 @@
         <source>This member has not published a client URL yet.</source>
         <translation>这个成员还没有发布 client URL。</translation>
     </message>
+    <message>
+        <source>This action is not available in a recording.</source>
+        <translation>这是录像：没有可以操作的集群。</translation>
+    </message>
 </context>
 <context>
     <name>Members</name>
-    <message>
-        <source>Another member has this peer URL.</source>
-        <translation>另一个成员使用了这个 peer URL。</translation>
-    </message>
     <message>
         <source>%1 joins as a voter</source>
         <translation>%1 作为投票成员加入</translation>
@@ -5046,18 +5046,6 @@
     <message>
         <source>%1 was not removed</source>
         <translation>%1 没有被移除</translation>
-    </message>
-    <message>
-        <source>All voters must have been connected for five seconds. Wait, or start the stopped nodes.</source>
-        <translation>所有投票成员都必须已连接满五秒。请等待，或者启动已停止的成员。</translation>
-    </message>
-    <message>
-        <source>Too few voters are running to keep a quorum after this change. Start the others first.</source>
-        <translation>运行中的投票成员太少：变更之后它们将不足多数。请先启动其他成员。</translation>
-    </message>
-    <message>
-        <source>Only one learner is allowed at a time. Promote or remove it first.</source>
-        <translation>同一时间只能有一个 learner。请先提升或移除它。</translation>
     </message>
     <message>
         <source>This member is no longer in the cluster.</source>
@@ -5126,16 +5114,32 @@
         <translation>%1 还不能提升</translation>
     </message>
     <message>
-        <source>The learner has %1 of the leader&apos;s %2 entries and needs %3 (90%).</source>
-        <translation>learner 已有领导者 %2 个条目中的 %1 个，需要 %3 个（90%）。</translation>
-    </message>
-    <message>
         <source>This member is already a voter.</source>
         <translation>这个成员已经是投票成员。</translation>
     </message>
     <message>
         <source>%1’s address was not changed</source>
         <translation>%1 的地址没有更改</translation>
+    </message>
+    <message>
+        <source>The learner has %1 of the leader&apos;s %2 entries and needs %3 (90%) to be promoted.</source>
+        <translation>learner 已有领导者 %2 个条目中的 %1 个，需要 %3 个（90%）。</translation>
+    </message>
+    <message>
+        <source>All voters must be connected for at least five seconds before this change. Wait a moment, or start any stopped nodes.</source>
+        <translation>所有投票成员都必须已连接满五秒。请等待，或者启动已停止的成员。</translation>
+    </message>
+    <message>
+        <source>Too few voters are running to keep a quorum after this change. Start the stopped voters first.</source>
+        <translation>运行中的投票成员太少：变更之后它们将不足多数。请先启动其他成员。</translation>
+    </message>
+    <message>
+        <source>Only one learner is allowed at a time. Promote or remove the existing learner first.</source>
+        <translation>同一时间只能有一个 learner。请先提升或移除它。</translation>
+    </message>
+    <message>
+        <source>Another member already uses this peer URL.</source>
+        <translation>另一个成员使用了这个 peer URL。</translation>
     </message>
 </context>
 <context>
@@ -5165,16 +5169,16 @@
         <translation>Raft 索引</translation>
     </message>
     <message>
-        <source>Members are listed as soon as one of them reports.</source>
-        <translation>只要有一个成员开始报告，就会列出它们。</translation>
-    </message>
-    <message>
         <source>ID</source>
         <translation>成员 ID</translation>
     </message>
     <message>
         <source>No members yet</source>
         <translation>还没有成员</translation>
+    </message>
+    <message>
+        <source>Members appear here as soon as a node reports its status.</source>
+        <translation>只要有一个成员开始报告，就会列出它们。</translation>
     </message>
 </context>
 <context>
@@ -5244,14 +5248,6 @@
         <translation>转发的请求</translation>
     </message>
     <message>
-        <source>Lost: the link is cut.</source>
-        <translation>丢失：链路已切断。</translation>
-    </message>
-    <message>
-        <source>Lost: the queue was full.</source>
-        <translation>丢失：队列已满。</translation>
-    </message>
-    <message>
         <source>Lost.</source>
         <translation>已丢失。</translation>
     </message>
@@ -5276,26 +5272,6 @@
         <translation>移交领导权的请求</translation>
     </message>
     <message>
-        <source>Held until you release it.</source>
-        <translation>它在等待放行。</translation>
-    </message>
-    <message>
-        <source>%1 does not report when it received it.</source>
-        <translation>%1 不报告它何时收到。</translation>
-    </message>
-    <message>
-        <source>%1 received it. The sender does not report when it was sent.</source>
-        <translation>%1 收到了它。发送方不报告它何时发出。</translation>
-    </message>
-    <message>
-        <source>%1 received it twice.</source>
-        <translation>%1 收到了两次。</translation>
-    </message>
-    <message>
-        <source>%1 received it after %2.</source>
-        <translation>%1 收到了它，用时 %2。</translation>
-    </message>
-    <message>
         <source>In flight.</source>
         <translation>它还在路上。</translation>
     </message>
@@ -5304,20 +5280,8 @@
         <translation>没有成员报告它的去向。</translation>
     </message>
     <message>
-        <source>Lost: the link drops messages.</source>
-        <translation>丢失：链路会丢失消息。</translation>
-    </message>
-    <message>
-        <source>Lost: %1 is unreachable.</source>
-        <translation>丢失：无法到达 %1。</translation>
-    </message>
-    <message>
         <source>Dropped manually.</source>
         <translation>已手动丢弃。</translation>
-    </message>
-    <message>
-        <source>%1 rejected it.</source>
-        <translation>%1 拒绝了它。</translation>
     </message>
     <message>
         <source>vote rejection</source>
@@ -5338,6 +5302,46 @@
     <message>
         <source>read response</source>
         <translation>读应答</translation>
+    </message>
+    <message>
+        <source>This message is held until you release it.</source>
+        <translation>它在等待放行。</translation>
+    </message>
+    <message>
+        <source>%1 does not report when the message arrived.</source>
+        <translation>%1 不报告它何时收到。</translation>
+    </message>
+    <message>
+        <source>%1 received the message. The sender does not report the send time.</source>
+        <translation>%1 收到了它。发送方不报告它何时发出。</translation>
+    </message>
+    <message>
+        <source>%1 received the message twice.</source>
+        <translation>%1 收到了两次。</translation>
+    </message>
+    <message>
+        <source>%1 received the message after %2.</source>
+        <translation>%1 收到了它，用时 %2。</translation>
+    </message>
+    <message>
+        <source>Lost because the link is cut.</source>
+        <translation>丢失：链路已切断。</translation>
+    </message>
+    <message>
+        <source>Lost because the link is dropping messages.</source>
+        <translation>丢失：链路会丢失消息。</translation>
+    </message>
+    <message>
+        <source>Lost because %1 is unreachable.</source>
+        <translation>丢失：无法到达 %1。</translation>
+    </message>
+    <message>
+        <source>Lost because the queue was full.</source>
+        <translation>丢失：队列已满。</translation>
+    </message>
+    <message>
+        <source>%1 rejected the message.</source>
+        <translation>%1 拒绝了它。</translation>
     </message>
 </context>
 <context>
@@ -5366,24 +5370,8 @@
 <context>
     <name>MissingRule</name>
     <message>
-        <source>Learners do not count</source>
-        <translation>学习者不算在内</translation>
-    </message>
-    <message>
-        <source>A majority of both configurations</source>
-        <translation>新旧配置都要有多数派</translation>
-    </message>
-    <message>
-        <source>The entry before an append must match</source>
-        <translation>追加位置的前一个条目必须一致</translation>
-    </message>
-    <message>
         <source>A new leader writes an empty entry</source>
         <translation>新领导者先写一个空条目</translation>
-    </message>
-    <message>
-        <source>PreVote: ask first, then raise the term</source>
-        <translation>PreVote：先询问，再提高任期</translation>
     </message>
     <message>
         <source>CheckQuorum: a leader without a majority steps down</source>
@@ -5394,36 +5382,16 @@
         <translation>一个任期一张选票</translation>
     </message>
     <message>
-        <source>A node votes for every candidate that asks in a term.</source>
-        <translation>同一个任期里，谁来请求，成员就投给谁。</translation>
-    </message>
-    <message>
         <source>The candidate’s log must be up to date</source>
         <translation>候选人的日志不能比自己的旧</translation>
-    </message>
-    <message>
-        <source>A node votes for candidates that are missing entries it has.</source>
-        <translation>候选人缺少自己已有的条目，成员也照样投票。</translation>
     </message>
     <message>
         <source>Only count replicas of current-term entries</source>
         <translation>只统计自己任期的条目</translation>
     </message>
     <message>
-        <source>A leader commits an entry from an older term as soon as a majority has it.</source>
-        <translation>旧任期的条目只要多数派有了，领导者就提交。</translation>
-    </message>
-    <message>
         <source>Only truncate conflicting entries</source>
         <translation>只截掉不一致的条目</translation>
-    </message>
-    <message>
-        <source>An append removes everything after its last entry.</source>
-        <translation>每次追加都会删掉它后面的所有条目。</translation>
-    </message>
-    <message>
-        <source>A learner’s replica counts toward the majority.</source>
-        <translation>学习者的副本也计入多数派。</translation>
     </message>
     <message>
         <source>Commit before applying</source>
@@ -5462,44 +5430,16 @@
         <translation>遇到更高的任期就下台</translation>
     </message>
     <message>
-        <source>A leader that sees a higher term stays leader in that term.</source>
-        <translation>领导者得知有更高的任期，就接着当那个任期的领导者。</translation>
-    </message>
-    <message>
         <source>A new leader commits an entry before serving reads</source>
         <translation>新领导者先提交一个条目，再应答读请求</translation>
-    </message>
-    <message>
-        <source>A new leader serves reads before it knows what is committed.</source>
-        <translation>新领导者还不知道提交到了哪里，就应答读请求。</translation>
     </message>
     <message>
         <source>Only commit entries that match the leader’s log</source>
         <translation>只提交与领导者日志一致的部分</translation>
     </message>
     <message>
-        <source>A follower commits up to the leader’s commit index, whichever entries it has there.</source>
-        <translation>不管那里是什么条目，跟随者都提交到领导者给的索引。</translation>
-    </message>
-    <message>
-        <source>During a membership change, a majority of the new configuration decides alone.</source>
-        <translation>成员变更期间，新配置的多数派独自决定。</translation>
-    </message>
-    <message>
-        <source>A follower accepts an append after any entry.</source>
-        <translation>不管前一个条目是什么，跟随者都接受追加。</translation>
-    </message>
-    <message>
         <source>Each read has a unique ID</source>
         <translation>每次读都有自己的 ID</translation>
-    </message>
-    <message>
-        <source>The response to an older request confirms a newer read.</source>
-        <translation>旧询问的应答也能确认新的读请求。</translation>
-    </message>
-    <message>
-        <source>Entries left uncommitted by an earlier leader wait for the next write.</source>
-        <translation>前任领导者没提交的条目，要等下一次写入。</translation>
     </message>
     <message>
         <source>A node returns from a partition and deposes a healthy leader.</source>
@@ -5508,6 +5448,70 @@
     <message>
         <source>An isolated leader keeps believing that it is the leader.</source>
         <translation>被隔开的领导者一直以为自己还是领导者。</translation>
+    </message>
+    <message>
+        <source>A node votes for every candidate that requests its vote, even in the same term.</source>
+        <translation>同一个任期里，谁来请求，成员就投给谁。</translation>
+    </message>
+    <message>
+        <source>A node votes for a candidate even if the candidate is missing entries that the node has.</source>
+        <translation>候选人缺少自己已有的条目，成员也照样投票。</translation>
+    </message>
+    <message>
+        <source>A leader commits an entry from an older term as soon as a majority has stored that entry.</source>
+        <translation>旧任期的条目只要多数派有了，领导者就提交。</translation>
+    </message>
+    <message>
+        <source>A follower deletes everything after the entries it just received, even if nothing conflicts.</source>
+        <translation>跟随者会删除刚收到的条目之后的所有条目，即使并无冲突。</translation>
+    </message>
+    <message>
+        <source>Learners do not count toward the quorum</source>
+        <translation>学习者不计入多数派</translation>
+    </message>
+    <message>
+        <source>A learner’s copy of an entry counts toward the majority.</source>
+        <translation>学习者的副本也计入多数派。</translation>
+    </message>
+    <message>
+        <source>A leader that sees a higher term adopts that term but stays leader.</source>
+        <translation>领导者得知有更高的任期，就接着当那个任期的领导者。</translation>
+    </message>
+    <message>
+        <source>A new leader serves reads before it knows which entries are committed.</source>
+        <translation>新领导者还不知道提交到了哪里，就应答读请求。</translation>
+    </message>
+    <message>
+        <source>A follower commits up to the leader’s commit index, even if its entries differ from the leader’s entries.</source>
+        <translation>不管那里是什么条目，跟随者都提交到领导者给的索引。</translation>
+    </message>
+    <message>
+        <source>Require a majority in both configurations</source>
+        <translation>新旧配置都要有多数派</translation>
+    </message>
+    <message>
+        <source>During a membership change, a majority of the new configuration is enough to make decisions.</source>
+        <translation>成员变更期间，新配置的多数派独自决定。</translation>
+    </message>
+    <message>
+        <source>The logs must match just before the new entries</source>
+        <translation>追加位置的前一个条目必须一致</translation>
+    </message>
+    <message>
+        <source>A follower accepts new entries without checking that the preceding entry matches the leader’s log.</source>
+        <translation>跟随者接受新条目时，不检查前一个条目是否与领导者的日志一致。</translation>
+    </message>
+    <message>
+        <source>A late response to an older request is mistaken for confirmation of a newer read.</source>
+        <translation>旧询问的应答也能确认新的读请求。</translation>
+    </message>
+    <message>
+        <source>Entries that an earlier leader left uncommitted stay uncommitted until the next write.</source>
+        <translation>前任领导者没提交的条目，要等下一次写入。</translation>
+    </message>
+    <message>
+        <source>PreVote: poll the voters before raising the term</source>
+        <translation>PreVote：先询问，再提高任期</translation>
     </message>
 </context>
 <context>
@@ -5751,23 +5755,23 @@
         <translation>等待中</translation>
     </message>
     <message>
-        <source>%1 is receiving a snapshot because %2 no longer has the entries it needs.</source>
-        <translation>%1 正在接收快照，因为 %2 已没有它需要的条目。</translation>
-    </message>
-    <message>
-        <source>%1 is not responding. %2 keeps retrying.</source>
-        <translation>%1 没有响应。%2 在不断重试。</translation>
-    </message>
-    <message>
         <source>no contact</source>
         <translation>无联系</translation>
     </message>
     <message>
-        <source>%1 gets one message at a time until a response shows where the logs match.</source>
+        <source>%1 is receiving a snapshot because the entries it needs are no longer in %2’s log.</source>
+        <translation>%1 正在接收快照，因为 %2 已没有它需要的条目。</translation>
+    </message>
+    <message>
+        <source>%1 is not responding, so %2 keeps retrying.</source>
+        <translation>%1 没有响应。%2 在不断重试。</translation>
+    </message>
+    <message>
+        <source>The leader sends %1 one message at a time until it finds the point where their logs match.</source>
         <translation>%1 每次只收到一条消息，直到它的应答说明两份日志到哪里为止一致。</translation>
     </message>
     <message>
-        <source>It has %1 of the %2 votes it needs, with %3 against.</source>
+        <source>This node has %1 of the %2 votes it needs, with %3 against.</source>
         <translation>需要 %2 票，已得 %1 票，反对 %3 票。</translation>
     </message>
 </context>
@@ -5782,20 +5786,20 @@
         <translation>无遥测</translation>
     </message>
     <message>
-        <source>its state is inferred from the other nodes</source>
-        <translation>其状态根据其他节点推断</translation>
-    </message>
-    <message>
-        <source>not reporting; this is its last known state</source>
-        <translation>它现在没有报告；这是它最后已知的状态</translation>
-    </message>
-    <message>
         <source>Actions ▾</source>
         <translation>操作 ▾</translation>
     </message>
     <message>
         <source>Actions for %1</source>
         <translation>%1 的操作</translation>
+    </message>
+    <message>
+        <source>state inferred from the other nodes</source>
+        <translation>其状态根据其他节点推断</translation>
+    </message>
+    <message>
+        <source>not reporting; showing the last known state</source>
+        <translation>它现在没有报告；这是它最后已知的状态</translation>
     </message>
 </context>
 <context>
@@ -5918,7 +5922,7 @@
 <context>
     <name>NowNote</name>
     <message>
-        <source>You are viewing the past. Actions here apply to the live cluster.</source>
+        <source>You are viewing an earlier point in time. Any action you take here applies to the live cluster.</source>
         <translation>你正在查看过去。这里的操作作用于实时集群。</translation>
     </message>
 </context>
@@ -6220,10 +6224,6 @@
         <translation>请选择录像、WAL、快照或集群文件夹。</translation>
     </message>
     <message>
-        <source>Open a recording, a WAL or data directory from Raftarium or etcd, a snapshot, or a cluster folder. You can also drop it on the window. The original is never modified.</source>
-        <translation>打开录像、Raftarium 或 etcd 的 WAL 或数据目录、快照，或集群文件夹。也可以把它拖到窗口上。原始文件不会被修改。</translation>
-    </message>
-    <message>
         <source>Create</source>
         <translation>创建</translation>
     </message>
@@ -6231,16 +6231,16 @@
         <source>Join…</source>
         <translation>请求加入</translation>
     </message>
+    <message>
+        <source>Open a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. You can also drag a file or folder onto the window. The original is never modified.</source>
+        <translation>打开录像、Raftarium 或 etcd 的 WAL 或数据目录、快照，或集群文件夹。也可以把它拖到窗口上。原始文件不会被修改。</translation>
+    </message>
 </context>
 <context>
     <name>OpenHost</name>
     <message>
         <source>Allow writes to this remote cluster?</source>
         <translation>允许写入这个远程集群？</translation>
-    </message>
-    <message>
-        <source>This cluster is open read-only. If you allow writes, your puts, deletes and compactions affect everyone who uses it. Writes stay enabled until you close the cluster or turn them off in the menu.</source>
-        <translation>这个集群以只读方式打开。允许写入后，你的写入、删除和压缩会影响所有使用它的人。在关闭集群或在菜单中关闭写入之前，写入一直有效。</translation>
     </message>
     <message>
         <source>Allow writes</source>
@@ -6254,16 +6254,16 @@
         <source>A recording, a WAL, a snapshot or a cluster folder</source>
         <translation>录像、WAL、快照或集群文件夹</translation>
     </message>
+    <message>
+        <source>This cluster is open in read-only mode. If you allow writes, your puts, deletes and compactions will affect all of its users. Writes stay enabled until you turn them off in the menu or close the cluster.</source>
+        <translation>这个集群以只读方式打开。允许写入后，你的写入、删除和压缩会影响所有使用它的人。在关闭集群或在菜单中关闭写入之前，写入一直有效。</translation>
+    </message>
 </context>
 <context>
     <name>Opening</name>
     <message>
         <source>The cluster {0} no longer exists.</source>
         <translation>集群 {0} 已经不存在。</translation>
-    </message>
-    <message>
-        <source>The cluster in {0} is running. Stop it first so that it can be copied.</source>
-        <translation>{0} 中的集群正在运行：请先停止它，才能复制。</translation>
     </message>
     <message>
         <source>Enter the address of a member, such as 10.0.0.5:2379.</source>
@@ -6273,16 +6273,16 @@
         <source>Cannot create a cluster from {0}: {1}</source>
         <translation>无法用 {0} 创建集群：{1}</translation>
     </message>
+    <message>
+        <source>The cluster in {0} cannot be copied while it is running. Stop the cluster first.</source>
+        <translation>{0} 中的集群正在运行：请先停止它，才能复制。</translation>
+    </message>
 </context>
 <context>
     <name>Options</name>
     <message>
         <source>Pace of a new cluster: classroom, paper or etcd.</source>
         <translation>新集群的节奏：classroom、paper 或 etcd。</translation>
-    </message>
-    <message>
-        <source>Watch a real Raft cluster at work.</source>
-        <translation>观看一个真实的 Raft 集群如何工作。</translation>
     </message>
     <message>
         <source>Print this help and exit.</source>
@@ -6325,28 +6325,12 @@
         <translation>以像素计的宽 x 高，至少 900x600，例如 1600x1000</translation>
     </message>
     <message>
-        <source>one or two of node, log, keys, watches, leases, wal, storage, members, security, console and rules</source>
-        <translation>node、log、keys、watches、leases、wal、storage、members、security、console 和 rules 中的一个或两个</translation>
-    </message>
-    <message>
-        <source>For --join: do not ask for confirmation.</source>
-        <translation>用于 --join：不再要求确认。</translation>
-    </message>
-    <message>
         <source>Omit values from the file written by --record.</source>
         <translation>--record 不记录键的值。</translation>
     </message>
     <message>
         <source>Expand the inspector to fill most of the window.</source>
         <translation>检查器占据窗口的大部分。</translation>
-    </message>
-    <message>
-        <source>Use TLS for a new cluster&apos;s clients.</source>
-        <translation>新集群的客户端使用 TLS。</translation>
-    </message>
-    <message>
-        <source>Also require a client certificate signed by the cluster&apos;s CA.</source>
-        <translation>同时要求由集群的 CA 签发的客户端证书。</translation>
     </message>
     <message>
         <source>Open the cluster with this name, creating it if needed.</source>
@@ -6361,36 +6345,8 @@
         <translation>回放一段录像。</translation>
     </message>
     <message>
-        <source>Join a running etcd cluster as a learner, which leaves when the window closes. Give a member&apos;s client URL.</source>
-        <translation>从内部观察一个正在运行的 etcd 集群：向它添加一个学习者，窗口关闭时离开。URL 是某个成员供客户端使用的 URL。</translation>
-    </message>
-    <message>
-        <source>For --join: client certificate, if required.</source>
-        <translation>用于 --join：客户端的证书（如果它们要求）。</translation>
-    </message>
-    <message>
-        <source>For --join: address at which the members can reach this machine.</source>
-        <translation>用于 --join：成员访问这台机器所用的地址。</translation>
-    </message>
-    <message>
-        <source>For --join: CA for peer connections (default: same as --cacert).</source>
-        <translation>用于 --join：成员之间使用的 CA（默认为 --cacert 的）。</translation>
-    </message>
-    <message>
-        <source>For --join: peer certificate (default: same as --cert).</source>
-        <translation>用于 --join：成员的证书（默认为 --cert 的）。</translation>
-    </message>
-    <message>
-        <source>Start a lesson, given by name, number or file.</source>
-        <translation>开始一课：名称、编号或文件。</translation>
-    </message>
-    <message>
         <source>Lesson step to start at (default 1).</source>
         <translation>从课程的哪一步开始（默认 1）。</translation>
-    </message>
-    <message>
-        <source>Show a Raftarium or etcd write-ahead log in a folder, without opening a cluster.</source>
-        <translation>显示文件夹中的预写日志（Raftarium 或 etcd 的）；不打开集群。</translation>
     </message>
     <message>
         <source>Record this session to a file.</source>
@@ -6417,10 +6373,6 @@
         <translation>要显示的视图：ring、logs 或 space-time。</translation>
     </message>
     <message>
-        <source>Tab to open: node, log, keys, watches, leases, wal, storage, members, security, console or rules. Separate two with a comma to show them side by side.</source>
-        <translation>要打开的标签页：node、log、keys、watches、leases、wal、storage、members、security、console 或 rules。用逗号隔开的两个会并排显示。</translation>
-    </message>
-    <message>
         <source>Node to select.</source>
         <translation>要选择的节点。</translation>
     </message>
@@ -6431,14 +6383,6 @@
     <message>
         <source>Save a screenshot, print the displayed state as JSON, and exit.</source>
         <translation>保存截图，以 JSON 输出显示的状态，然后退出。</translation>
-    </message>
-    <message>
-        <source>Export an animation (.webp), a video (.mp4 or .webm; needs ffmpeg) or a folder of images, and exit.</source>
-        <translation>导出动图（.webp）、视频（.mp4 或 .webm，需要 ffmpeg）或图片文件夹，然后退出。</translation>
-    </message>
-    <message>
-        <source>Seconds of cluster time that the video covers (default 5).</source>
-        <translation>视频涵盖的集群时间秒数（默认 5）。</translation>
     </message>
     <message>
         <source>Playback speed of the video, 0.001 to 1 (default 1).</source>
@@ -6457,36 +6401,8 @@
         <translation>--{0} {1}：请给出 {2}</translation>
     </message>
     <message>
-        <source>A recording to replay, as with --replay.</source>
-        <translation>要显示的录像，同 --replay。</translation>
-    </message>
-    <message>
         <source>unknown option “{0}”; see --help</source>
         <translation>未知选项“{0}”；见 --help</translation>
-    </message>
-    <message>
-        <source>a number, 1 or higher</source>
-        <translation>从 1 开始的数字</translation>
-    </message>
-    <message>
-        <source>Break Raft: play a schedule on nodes with one rule disabled. Give a name or a file (see raftariumctl schedule list).</source>
-        <translation>破坏 Raft：让缺少一条规则的进程按剧本运行。给出名称或文件（raftariumctl schedule list）。</translation>
-    </message>
-    <message>
-        <source>For --join: CA that signed the members&apos; certificates.</source>
-        <translation>用于 --join：签发成员证书的 CA。</translation>
-    </message>
-    <message>
-        <source>For --join: private key of the client certificate.</source>
-        <translation>用于 --join：客户端证书的私钥。</translation>
-    </message>
-    <message>
-        <source>For --join: user who adds the learner if authentication is enabled, such as root:PASSWORD. Without a colon, the password is read from ETCDCTL_PASSWORD.</source>
-        <translation>用于 --join：启用认证时用来添加 learner 的用户，例如 root:PASSWORD。没有冒号时，密码取自 ETCDCTL_PASSWORD。</translation>
-    </message>
-    <message>
-        <source>a number of seconds, 0 or more</source>
-        <translation>秒数，不小于 0</translation>
     </message>
     <message>
         <source>a number of seconds from 0 to 3600</source>
@@ -6495,6 +6411,94 @@
     <message>
         <source>a number of seconds up to 3600</source>
         <translation>不超过 3600 的秒数</translation>
+    </message>
+    <message>
+        <source>With --join, do not ask for confirmation.</source>
+        <translation>用于 --join：不再要求确认。</translation>
+    </message>
+    <message>
+        <source>Use TLS for client connections to a new cluster.</source>
+        <translation>新集群的客户端使用 TLS。</translation>
+    </message>
+    <message>
+        <source>Like --tls, but also require a client certificate signed by the cluster&apos;s CA.</source>
+        <translation>与 --tls 相同，但还要求由集群 CA 签发的客户端证书。</translation>
+    </message>
+    <message>
+        <source>Join a running etcd cluster as a learner, using a member&apos;s client URL. The learner is removed when the window closes.</source>
+        <translation>从内部观察一个正在运行的 etcd 集群：向它添加一个学习者，窗口关闭时离开。URL 是某个成员供客户端使用的 URL。</translation>
+    </message>
+    <message>
+        <source>CA certificate used to verify the members (with --join).</source>
+        <translation>用于 --join：签发成员证书的 CA。</translation>
+    </message>
+    <message>
+        <source>Client certificate, if the cluster requires one (with --join).</source>
+        <translation>用于 --join：客户端的证书（如果它们要求）。</translation>
+    </message>
+    <message>
+        <source>Private key for the client certificate (with --join).</source>
+        <translation>用于 --join：客户端证书的私钥。</translation>
+    </message>
+    <message>
+        <source>Credentials for adding the learner when authentication is enabled, such as root:PASSWORD (with --join). If you give only a user name, the password is read from ETCDCTL_PASSWORD.</source>
+        <translation>用于 --join：启用认证时用来添加 learner 的用户，例如 root:PASSWORD。没有冒号时，密码取自 ETCDCTL_PASSWORD。</translation>
+    </message>
+    <message>
+        <source>Address where the members can reach this machine (with --join).</source>
+        <translation>用于 --join：成员访问这台机器所用的地址。</translation>
+    </message>
+    <message>
+        <source>CA certificate for peer connections (with --join; default: same as --cacert).</source>
+        <translation>用于 --join：成员之间使用的 CA（默认为 --cacert 的）。</translation>
+    </message>
+    <message>
+        <source>Certificate for peer connections (with --join; default: same as --cert).</source>
+        <translation>用于 --join：成员的证书（默认为 --cert 的）。</translation>
+    </message>
+    <message>
+        <source>Start the lesson with this name or number, or load a lesson from a file.</source>
+        <translation>开始一课：名称、编号或文件。</translation>
+    </message>
+    <message>
+        <source>Open Break Raft and play a schedule with one Raft rule disabled. Specify a schedule name or file (see raftariumctl schedule list).</source>
+        <translation>破坏 Raft：让缺少一条规则的进程按剧本运行。给出名称或文件（raftariumctl schedule list）。</translation>
+    </message>
+    <message>
+        <source>Inspect the Raftarium or etcd write-ahead log stored in this folder, without opening a cluster.</source>
+        <translation>显示文件夹中的预写日志（Raftarium 或 etcd 的）；不打开集群。</translation>
+    </message>
+    <message>
+        <source>Tab to open: node, log, keys, watches, leases, wal, storage, members, security, console or rules. To show two tabs side by side, separate their names with a comma.</source>
+        <translation>要打开的标签页：node、log、keys、watches、leases、wal、storage、members、security、console 或 rules。用逗号隔开的两个会并排显示。</translation>
+    </message>
+    <message>
+        <source>Export an animation (.webp), a video (.mp4 or .webm; requires ffmpeg) or a folder of images, then exit.</source>
+        <translation>导出动图（.webp）、视频（.mp4 或 .webm，需要 ffmpeg）或图片文件夹，然后退出。</translation>
+    </message>
+    <message>
+        <source>Duration of the video, in seconds of cluster time (default 5).</source>
+        <translation>视频涵盖的集群时间秒数（默认 5）。</translation>
+    </message>
+    <message>
+        <source>Watch a real Raft cluster in action.</source>
+        <translation>观看一个真实的 Raft 集群如何工作。</translation>
+    </message>
+    <message>
+        <source>Recording to replay (same as --replay).</source>
+        <translation>要显示的录像，同 --replay。</translation>
+    </message>
+    <message>
+        <source>a number of 1 or more</source>
+        <translation>从 1 开始的数字</translation>
+    </message>
+    <message>
+        <source>one or two of these tabs: node, log, keys, watches, leases, wal, storage, members, security, console, rules</source>
+        <translation>node、log、keys、watches、leases、wal、storage、members、security、console 和 rules 中的一个或两个</translation>
+    </message>
+    <message>
+        <source>a non-negative number of seconds</source>
+        <translation>秒数，不小于 0</translation>
     </message>
 </context>
 <context>
@@ -6506,6 +6510,21 @@
     <message>
         <source>Create it again</source>
         <translation>重新创建</translation>
+    </message>
+</context>
+<context>
+    <name>OverwriteSwitch</name>
+    <message>
+        <source>Overwrite existing keys</source>
+        <translation>覆盖现有键</translation>
+    </message>
+    <message>
+        <source>Existing keys with the same names are overwritten and detached from their leases.</source>
+        <translation>同名的现有键会被覆盖，并与其租约解除关联。</translation>
+    </message>
+    <message>
+        <source>Keys that already exist are skipped.</source>
+        <translation>已存在的键会被跳过。</translation>
     </message>
 </context>
 <context>
@@ -6550,14 +6569,6 @@
 <context>
     <name>Page</name>
     <message>
-        <source>it is sent to {0}</source>
-        <translation>它被发给 {0}</translation>
-    </message>
-    <message>
-        <source>{0} applies it to its store</source>
-        <translation>{0} 把它应用到自己的存储</translation>
-    </message>
-    <message>
         <source>the recording {0} is empty</source>
         <translation>录像 {0} 是空的</translation>
     </message>
@@ -6566,28 +6577,12 @@
         <translation>客户端向 {0} 发出请求</translation>
     </message>
     <message>
-        <source>{0} appends it to its log as entry {1}</source>
-        <translation>{0} 把它写进日志，成为条目 {1}</translation>
-    </message>
-    <message>
-        <source>it is on {0}’s disk</source>
-        <translation>它已存到 {0} 的磁盘上</translation>
-    </message>
-    <message>
-        <source>{0} learns that a majority has it, so it is committed</source>
-        <translation>{0} 知道多数派已经有了它：它已提交</translation>
-    </message>
-    <message>
         <source>the client receives the response</source>
         <translation>客户端收到了应答</translation>
     </message>
     <message>
         <source>a watcher on {0} is notified</source>
         <translation>{0} 上的一个监听者收到通知</translation>
-    </message>
-    <message>
-        <source>the page would be {0}, over the limit of {1}: choose a shorter time range</source>
-        <translation>网页将有 {0}，最多只能有 {1}：请选短一些的时间段</translation>
     </message>
     <message>
         <source>this recording contains no lesson</source>
@@ -6604,6 +6599,30 @@
     <message>
         <source>the page would have more than {0} events, which is too many for a browser: choose a shorter time range</source>
         <translation>超过 {0} 个事件，浏览器放不下：请选短一些的时间段</translation>
+    </message>
+    <message>
+        <source>{0} appends the request to its log as entry {1}</source>
+        <translation>{0} 把它写进日志，成为条目 {1}</translation>
+    </message>
+    <message>
+        <source>the entry is written to {0}’s disk</source>
+        <translation>它已存到 {0} 的磁盘上</translation>
+    </message>
+    <message>
+        <source>the entry is sent to {0}</source>
+        <translation>它被发给 {0}</translation>
+    </message>
+    <message>
+        <source>{0} commits the entry after learning that a majority has stored it</source>
+        <translation>{0} 得知多数派已存储该条目，于是提交它</translation>
+    </message>
+    <message>
+        <source>{0} applies the entry to its store</source>
+        <translation>{0} 把它应用到自己的存储</translation>
+    </message>
+    <message>
+        <source>the page would be {0}, which exceeds the limit of {1}: choose a shorter time range</source>
+        <translation>网页将有 {0}，最多只能有 {1}：请选短一些的时间段</translation>
     </message>
 </context>
 <context>
@@ -6633,10 +6652,6 @@
         <translation>没有这样的文件或文件夹。</translation>
     </message>
     <message>
-        <source>Nothing here can be opened.</source>
-        <translation>这里没有可以打开的内容。</translation>
-    </message>
-    <message>
         <source>This folder is empty.</source>
         <translation>这个文件夹是空的。</translation>
     </message>
@@ -6651,6 +6666,10 @@
     <message>
         <source>Folder contents</source>
         <translation>文件夹内容</translation>
+    </message>
+    <message>
+        <source>This folder contains nothing that Raftarium can open.</source>
+        <translation>这里没有可以打开的内容。</translation>
     </message>
 </context>
 <context>
@@ -6682,15 +6701,15 @@
         <translation>为 %1 换一个 peer URL？</translation>
     </message>
     <message>
-        <source>The other members learn the new address first. Then %1 restarts and listens on it.</source>
-        <translation>其他成员先得知新地址。然后 %1 的进程重新启动，在那里监听。</translation>
-    </message>
-    <message>
         <source>Change</source>
         <translation>更改</translation>
     </message>
     <message>
-        <source>Port (empty for any free port)</source>
+        <source>The other members are notified of the new address first. Then %1 restarts and listens on that address.</source>
+        <translation>其他成员先得知新地址。然后 %1 的进程重新启动，在那里监听。</translation>
+    </message>
+    <message>
+        <source>Port (leave empty to use any free port)</source>
         <translation>端口；留空：选一个空闲的</translation>
     </message>
 </context>
@@ -6758,8 +6777,8 @@
         <translation>显示播放头</translation>
     </message>
     <message>
-        <source>The playhead is here. Click to show it</source>
-        <translation>播放头在这里：显示它</translation>
+        <source>The playhead is out of view. Click to scroll to it.</source>
+        <translation>播放头不在可见范围内。点击即可滚动到它。</translation>
     </message>
 </context>
 <context>
@@ -6917,36 +6936,36 @@
         <translation>Base64 模式：存储的是解码后的字节。</translation>
     </message>
     <message>
-        <source>Hex mode, because this value cannot be edited as text. Every two digits are one byte.</source>
-        <translation>此值无法作为文本编辑，因此使用十六进制模式。每两位数字是一个字节。</translation>
-    </message>
-    <message>
-        <source>Hex mode: every two digits are stored as one byte.</source>
-        <translation>十六进制模式：每两位数字存储为一个字节。</translation>
-    </message>
-    <message>
         <source>ID of the lease to attach, in hex</source>
         <translation>要关联的租约 ID（十六进制）</translation>
     </message>
     <message>
-        <source>Saves only if the key is unchanged since revision %1. Shift+Enter for a new line.</source>
+        <source>Expand the editor</source>
+        <translation>放大编辑器</translation>
+    </message>
+    <message>
+        <source>This value cannot be edited as text, so it is shown in hex. Each pair of digits is one byte.</source>
+        <translation>此值无法作为文本编辑，因此使用十六进制模式。每两位数字是一个字节。</translation>
+    </message>
+    <message>
+        <source>Hex mode: each pair of digits is stored as one byte.</source>
+        <translation>十六进制模式：每两位数字存储为一个字节。</translation>
+    </message>
+    <message>
+        <source>The value is saved only if the key is unchanged since revision %1. Press Shift+Enter for a new line.</source>
         <translation>仅当键在修订版本 %1 之后没有变更时才保存。Shift+回车换行。</translation>
     </message>
     <message>
-        <source>Enter to save, Shift+Enter for a new line.</source>
+        <source>Press Enter to save, or Shift+Enter for a new line.</source>
         <translation>回车写入，Shift+回车换行。</translation>
     </message>
     <message>
-        <source>Saves only if the key is unchanged since revision %1. Ctrl+Enter to save.</source>
+        <source>The value is saved only if the key is unchanged since revision %1. Press Ctrl+Enter to save.</source>
         <translation>仅当键在修订版本 %1 之后没有变更时才保存。Ctrl+回车保存。</translation>
     </message>
     <message>
-        <source>Ctrl+Enter to save.</source>
+        <source>Press Ctrl+Enter to save.</source>
         <translation>Ctrl+回车写入。</translation>
-    </message>
-    <message>
-        <source>Expand the editor</source>
-        <translation>放大编辑器</translation>
     </message>
 </context>
 <context>
@@ -6994,12 +7013,12 @@
         <translation>先回到实时？</translation>
     </message>
     <message>
-        <source>You are viewing the past, which cannot be changed. This action applies to the cluster as it is now.</source>
-        <translation>画面显示的是过去，过去无法改变。集群此后仍在运行；这个操作针对它现在的状态。</translation>
-    </message>
-    <message>
         <source>Go live and continue</source>
         <translation>回到实时并执行</translation>
+    </message>
+    <message>
+        <source>You are viewing the past, which cannot be changed. This action will apply to the live cluster.</source>
+        <translation>画面显示的是过去，过去无法改变。集群此后仍在运行；这个操作针对它现在的状态。</translation>
     </message>
 </context>
 <context>
@@ -7064,12 +7083,12 @@
         <translation>提交 %1，任期&#xa0;%2，未投票</translation>
     </message>
     <message>
-        <source>Commit index and term by record</source>
-        <translation>各条记录处的提交索引与任期</translation>
-    </message>
-    <message>
         <source>Hover over a byte to see its bits.</source>
         <translation>指向一个字节，查看它的各个比特。</translation>
+    </message>
+    <message>
+        <source>Plot of the commit index and term at each record</source>
+        <translation>各条记录处的提交索引与任期</translation>
     </message>
 </context>
 <context>
@@ -7107,10 +7126,6 @@
         <translation>压缩的记录无法读取</translation>
     </message>
     <message>
-        <source>the file ends before the end of its header</source>
-        <translation>文件头不完整</translation>
-    </message>
-    <message>
         <source>the header is missing</source>
         <translation>没有文件头</translation>
     </message>
@@ -7125,6 +7140,10 @@
     <message>
         <source>invalid record length of {0} bytes</source>
         <translation>记录长度无效（{0} 字节）</translation>
+    </message>
+    <message>
+        <source>the file ends in the middle of its header</source>
+        <translation>文件头不完整</translation>
     </message>
 </context>
 <context>
@@ -7190,12 +7209,12 @@
         <translation>协议的规则</translation>
     </message>
     <message>
-        <source>Select a node to see which rule decided each of its actions.</source>
-        <translation>选择一个节点，查看它的每个动作由哪条规则决定。</translation>
-    </message>
-    <message>
         <source>%1 has made no decisions yet</source>
         <translation>%1 还没有做过决定</translation>
+    </message>
+    <message>
+        <source>Select a node to see the rule behind each of its actions.</source>
+        <translation>选择一个节点，查看它的每个动作由哪条规则决定。</translation>
     </message>
 </context>
 <context>
@@ -7203,18 +7222,6 @@
     <message>
         <source>A learner never campaigns</source>
         <translation>学习者从不竞选</translation>
-    </message>
-    <message>
-        <source>PreVote: ask before raising the term</source>
-        <translation>PreVote：先询问，再提高任期</translation>
-    </message>
-    <message>
-        <source>A majority has the entry</source>
-        <translation>多数派有了这个条目</translation>
-    </message>
-    <message>
-        <source>The successor must have the whole log</source>
-        <translation>继任者必须有完整的日志</translation>
     </message>
     <message>
         <source>To become leader</source>
@@ -7237,20 +7244,8 @@
         <translation>忽略：{0} 不是成员</translation>
     </message>
     <message>
-        <source>ticks since {2}</source>
-        <translation>距 {2} 的滴答数</translation>
-    </message>
-    <message>
         <source>own log ends</source>
         <translation>自己的日志末尾</translation>
-    </message>
-    <message>
-        <source>ticks without leader</source>
-        <translation>已等滴答数</translation>
-    </message>
-    <message>
-        <source>it waits for a leader</source>
-        <translation>它等待领导者</translation>
     </message>
     <message>
         <source>votes</source>
@@ -7259,10 +7254,6 @@
     <message>
         <source>needed</source>
         <translation>需要</translation>
-    </message>
-    <message>
-        <source>won: it has {1} of {4} votes</source>
-        <translation>获胜：{4}&#xa0;票中得到 {1}&#xa0;票</translation>
     </message>
     <message>
         <source>{1} of {4} votes, {3} needed</source>
@@ -7301,10 +7292,6 @@
         <translation>自己提交到</translation>
     </message>
     <message>
-        <source>committed up to {3}</source>
-        <translation>已提交到 {3}</translation>
-    </message>
-    <message>
         <source>snapshot up to</source>
         <translation>快照到</translation>
     </message>
@@ -7321,10 +7308,6 @@
         <translation>日志开始于</translation>
     </message>
     <message>
-        <source>have entry {0}</source>
-        <translation>有条目&#xa0;{0}</translation>
-    </message>
-    <message>
         <source>a majority has entry {0}</source>
         <translation>多数派有条目&#xa0;{0}</translation>
     </message>
@@ -7335,18 +7318,6 @@
     <message>
         <source>term of entry {0}</source>
         <translation>条目&#xa0;{0} 的任期</translation>
-    </message>
-    <message>
-        <source>committed up to {0}</source>
-        <translation>已提交到 {0}</translation>
-    </message>
-    <message>
-        <source>it waits for an entry of term {2}</source>
-        <translation>它在等待任期&#xa0;{2} 的条目</translation>
-    </message>
-    <message>
-        <source>it steps down: others may have elected a leader</source>
-        <translation>它下台：其他成员可能已经选出领导者</translation>
     </message>
     <message>
         <source>dropped: {1}</source>
@@ -7377,32 +7348,12 @@
         <translation>日志结束于</translation>
     </message>
     <message>
-        <source>its log is shorter</source>
-        <translation>它的日志更短</translation>
-    </message>
-    <message>
-        <source>the log ends at {0}</source>
-        <translation>日志到 {0} 为止</translation>
-    </message>
-    <message>
         <source>no leader is known</source>
         <translation>没有已知的领导者</translation>
     </message>
     <message>
         <source>this leader was removed</source>
         <translation>这个领导者已被移除</translation>
-    </message>
-    <message>
-        <source>old voters that have entry {0}</source>
-        <translation>存有条目&#xa0;{0}&#xa0;的旧投票成员</translation>
-    </message>
-    <message>
-        <source>Older term: reject</source>
-        <translation>任期更旧：拒绝</translation>
-    </message>
-    <message>
-        <source>Higher term: adopt it</source>
-        <translation>任期更高：采用它</translation>
     </message>
     <message>
         <source>Only count responses from members</source>
@@ -7417,10 +7368,6 @@
         <translation>候选人的日志不落后于自己</translation>
     </message>
     <message>
-        <source>Election timeout elapsed: campaign</source>
-        <translation>超时没有领导者的消息：竞选</translation>
-    </message>
-    <message>
         <source>A majority of votes elects a leader</source>
         <translation>获得多数选票才成为领导者</translation>
     </message>
@@ -7433,40 +7380,16 @@
         <translation>已提交的条目不再比较</translation>
     </message>
     <message>
-        <source>The previous entry must match</source>
-        <translation>前一个条目必须与自己的一致</translation>
-    </message>
-    <message>
-        <source>Conflict: truncate from that entry</source>
-        <translation>冲突：从那里开始删除</translation>
-    </message>
-    <message>
         <source>Commit up to the leader&apos;s commit index</source>
         <translation>提交到领导者的提交索引</translation>
-    </message>
-    <message>
-        <source>Accept a snapshot only if it is newer</source>
-        <translation>快照包含更多才算数</translation>
     </message>
     <message>
         <source>Ignore a stale rejection</source>
         <translation>迟到的拒绝不改变任何东西</translation>
     </message>
     <message>
-        <source>Rejected: retry with earlier entries</source>
-        <translation>被拒绝：尝试更早的条目</translation>
-    </message>
-    <message>
-        <source>Entries compacted: send a snapshot</source>
-        <translation>条目已不在：发送快照</translation>
-    </message>
-    <message>
         <source>Only commit current-term entries by counting replicas</source>
         <translation>只有自己任期的条目，才能靠统计份数来提交</translation>
-    </message>
-    <message>
-        <source>CheckQuorum: must hear from a majority</source>
-        <translation>CheckQuorum：必须收到多数派的消息</translation>
     </message>
     <message>
         <source>Drop a proposal that cannot be accepted</source>
@@ -7489,10 +7412,6 @@
         <translation>领导权应要求移交</translation>
     </message>
     <message>
-        <source>Abort a transfer that takes too long</source>
-        <translation>移交耗时过长就放弃</translation>
-    </message>
-    <message>
         <source>On any message</source>
         <translation>收到任何消息时</translation>
     </message>
@@ -7503,10 +7422,6 @@
     <message>
         <source>On AppendEntries</source>
         <translation>收到 AppendEntries 时</translation>
-    </message>
-    <message>
-        <source>Membership and transfer</source>
-        <translation>成员与移交</translation>
     </message>
     <message>
         <source>{0}&apos;s term</source>
@@ -7521,24 +7436,12 @@
         <translation>{2} 所说的任期</translation>
     </message>
     <message>
-        <source>adopts term {1}; a leader or candidate becomes a follower</source>
-        <translation>采用任期&#xa0;{1}；领导者和候选人都转为跟随者</translation>
-    </message>
-    <message>
         <source>lease in ticks</source>
         <translation>有效滴答数</translation>
     </message>
     <message>
-        <source>term {0}: free to vote for {2}</source>
-        <translation>任期&#xa0;{0}：选票可以投给 {2}</translation>
-    </message>
-    <message>
         <source>{4}&apos;s log ends</source>
         <translation>{4} 请求时带着</translation>
-    </message>
-    <message>
-        <source>its log is up to date, so {4} gets the vote</source>
-        <translation>它的日志足够新：{4} 得到选票</translation>
     </message>
     <message>
         <source>rejected: {5}</source>
@@ -7549,16 +7452,8 @@
         <translation>抽到的超时</translation>
     </message>
     <message>
-        <source>it requests votes</source>
-        <translation>它请求投票</translation>
-    </message>
-    <message>
         <source>proposed term</source>
         <translation>所问的任期</translation>
-    </message>
-    <message>
-        <source>the term stays {0} until a majority would grant a vote</source>
-        <translation>在多数派愿意投票之前，任期保持 {0}</translation>
     </message>
     <message>
         <source>{1} is the leader of term {0}</source>
@@ -7567,18 +7462,6 @@
     <message>
         <source>{4}&apos;s term at {0}</source>
         <translation>{4} 在 {0}&#xa0;处有</translation>
-    </message>
-    <message>
-        <source>the logs match up to {0}</source>
-        <translation>两份日志到 {0} 为止一致</translation>
-    </message>
-    <message>
-        <source>accepted: it replaces the log up to {0}</source>
-        <translation>采用：它替换 {0} 为止的日志</translation>
-    </message>
-    <message>
-        <source>ignored: all of it is already committed here</source>
-        <translation>忽略：其中的全部内容在这里都已提交</translation>
     </message>
     <message>
         <source>ignored: {0} has already responded to a newer append</source>
@@ -7601,20 +7484,8 @@
         <translation>下次尝试</translation>
     </message>
     <message>
-        <source>{0} is sent a snapshot</source>
-        <translation>{0} 会收到快照</translation>
-    </message>
-    <message>
-        <source>it stays leader</source>
-        <translation>它继续领导</translation>
-    </message>
-    <message>
         <source>confirmations</source>
         <translation>确认的成员</translation>
-    </message>
-    <message>
-        <source>reads up to {0} are served</source>
-        <translation>到 {0} 为止的读取都已应答</translation>
     </message>
     <message>
         <source>{0} will take over</source>
@@ -7633,10 +7504,6 @@
         <translation>放弃：{0} 没有及时接手</translation>
     </message>
     <message>
-        <source>a different entry is there</source>
-        <translation>那里是另一个条目</translation>
-    </message>
-    <message>
         <source>leadership is being transferred</source>
         <translation>领导权正在移交</translation>
     </message>
@@ -7649,40 +7516,8 @@
         <translation>未提交的内容太多</translation>
     </message>
     <message>
-        <source>Heard from the leader recently: ignore the candidate</source>
-        <translation>刚收到过领导者的消息：忽略候选人</translation>
-    </message>
-    <message>
         <source>A response advances matchIndex and nextIndex</source>
         <translation>应答会推进 matchIndex 和 nextIndex</translation>
-    </message>
-    <message>
-        <source>A learner replicates the log but does not count</source>
-        <translation>学习者保存全部日志，但从不计入多数派</translation>
-    </message>
-    <message>
-        <source>no recent contact with a leader: continue</source>
-        <translation>近来没有领导者的消息：继续</translation>
-    </message>
-    <message>
-        <source>ignored: it heard from {2} recently, so {1} gets no response</source>
-        <translation>忽略：刚收到过 {2} 的消息，所以不应答 {1}</translation>
-    </message>
-    <message>
-        <source>rejected: it has already voted or knows the leader in term {0}</source>
-        <translation>拒绝：在任期 {0} 已投过票或已知领导者</translation>
-    </message>
-    <message>
-        <source>lost: {2} voted no</source>
-        <translation>落败：{2}&#xa0;票拒绝</translation>
-    </message>
-    <message>
-        <source>responds with index {1} without comparing entries</source>
-        <translation>以 {1} 应答，不做比较</translation>
-    </message>
-    <message>
-        <source>retries {0} from entry {3}</source>
-        <translation>从条目 {3} 开始向 {0} 重试</translation>
     </message>
     <message>
         <source>{0} has entry {1}, but does not count toward the quorum</source>
@@ -7705,8 +7540,192 @@
         <translation>拒绝：上次变更还没有应用</translation>
     </message>
     <message>
-        <source>its last term is older, and terms are compared before length</source>
+        <source>Reject messages from an older term</source>
+        <translation>任期更旧：拒绝</translation>
+    </message>
+    <message>
+        <source>Adopt any higher term</source>
+        <translation>任期更高：采用它</translation>
+    </message>
+    <message>
+        <source>Ignore candidates while the leader is active</source>
+        <translation>刚收到过领导者的消息：忽略候选人</translation>
+    </message>
+    <message>
+        <source>Campaign when the election timeout elapses</source>
+        <translation>超时没有领导者的消息：竞选</translation>
+    </message>
+    <message>
+        <source>PreVote: poll the voters before raising the term</source>
+        <translation>PreVote：先询问，再提高任期</translation>
+    </message>
+    <message>
+        <source>The logs must match just before the new entries</source>
+        <translation>追加位置的前一个条目必须一致</translation>
+    </message>
+    <message>
+        <source>Truncate the log at the first conflict</source>
+        <translation>冲突：从那里开始删除</translation>
+    </message>
+    <message>
+        <source>Accept a snapshot only if it is ahead of the commit index</source>
+        <translation>快照包含更多才算数</translation>
+    </message>
+    <message>
+        <source>After a rejection, retry with earlier entries</source>
+        <translation>被拒绝：尝试更早的条目</translation>
+    </message>
+    <message>
+        <source>Send a snapshot if the entries were compacted</source>
+        <translation>条目已不在：发送快照</translation>
+    </message>
+    <message>
+        <source>A learner does not count toward the quorum</source>
+        <translation>学习者保存全部日志，但从不计入多数派</translation>
+    </message>
+    <message>
+        <source>Commit once a majority has the entry</source>
+        <translation>多数派有了这个条目</translation>
+    </message>
+    <message>
+        <source>CheckQuorum: the leader must hear from a majority</source>
+        <translation>CheckQuorum：必须收到多数派的消息</translation>
+    </message>
+    <message>
+        <source>The next leader must have the whole log</source>
+        <translation>继任者必须有完整的日志</translation>
+    </message>
+    <message>
+        <source>Abort a leadership transfer that takes too long</source>
+        <translation>移交耗时过长就放弃</translation>
+    </message>
+    <message>
+        <source>Membership and leadership transfer</source>
+        <translation>成员与移交</translation>
+    </message>
+    <message>
+        <source>the node adopts term {1}; a leader or candidate becomes a follower</source>
+        <translation>采用任期&#xa0;{1}；领导者和候选人都转为跟随者</translation>
+    </message>
+    <message>
+        <source>ticks since {2} was heard</source>
+        <translation>距 {2} 的滴答数</translation>
+    </message>
+    <message>
+        <source>no recent contact with a leader, so the request is considered</source>
+        <translation>近来没有领导者的消息：继续</translation>
+    </message>
+    <message>
+        <source>ignored: the node heard from {2} recently, so {1} gets no response</source>
+        <translation>忽略：刚收到过 {2} 的消息，所以不应答 {1}</translation>
+    </message>
+    <message>
+        <source>the node is free to vote for {2} in term {0}</source>
+        <translation>任期&#xa0;{0}：选票可以投给 {2}</translation>
+    </message>
+    <message>
+        <source>rejected: the node has already voted in term {0} or knows that term&apos;s leader</source>
+        <translation>拒绝：在任期 {0} 已投过票或已知领导者</translation>
+    </message>
+    <message>
+        <source>{4}&apos;s log is up to date, so {4} gets the vote</source>
+        <translation>它的日志足够新：{4} 得到选票</translation>
+    </message>
+    <message>
+        <source>ticks without a leader</source>
+        <translation>已等滴答数</translation>
+    </message>
+    <message>
+        <source>the learner waits for a leader</source>
+        <translation>它等待领导者</translation>
+    </message>
+    <message>
+        <source>the node requests votes</source>
+        <translation>它请求投票</translation>
+    </message>
+    <message>
+        <source>the term stays at {0} until a majority is willing to vote for this node</source>
+        <translation>在多数派愿意投票之前，任期保持 {0}</translation>
+    </message>
+    <message>
+        <source>won with {1} of {4} votes</source>
+        <translation>获胜：{4}&#xa0;票中得到 {1}&#xa0;票</translation>
+    </message>
+    <message>
+        <source>lost with {2} against</source>
+        <translation>落败：{2}&#xa0;票拒绝</translation>
+    </message>
+    <message>
+        <source>the node responds with index {1} without comparing entries</source>
+        <translation>以 {1} 应答，不做比较</translation>
+    </message>
+    <message>
+        <source>the logs match up to entry {0}</source>
+        <translation>两份日志到 {0} 为止一致</translation>
+    </message>
+    <message>
+        <source>committed up to entry {3}</source>
+        <translation>已提交到 {3}</translation>
+    </message>
+    <message>
+        <source>accepted: the snapshot replaces the log up to entry {0}</source>
+        <translation>采用：它替换 {0} 为止的日志</translation>
+    </message>
+    <message>
+        <source>ignored: everything in the snapshot is already committed on this node</source>
+        <translation>忽略：其中的全部内容在这里都已提交</translation>
+    </message>
+    <message>
+        <source>the leader resends to {0}, starting at entry {3}</source>
+        <translation>从条目 {3} 开始向 {0} 重试</translation>
+    </message>
+    <message>
+        <source>the leader sends {0} a snapshot</source>
+        <translation>{0} 会收到快照</translation>
+    </message>
+    <message>
+        <source>voters with entry {0}</source>
+        <translation>有条目&#xa0;{0}</translation>
+    </message>
+    <message>
+        <source>committed up to entry {0}</source>
+        <translation>已提交到 {0}</translation>
+    </message>
+    <message>
+        <source>the leader waits for an entry of term {2}</source>
+        <translation>它在等待任期&#xa0;{2} 的条目</translation>
+    </message>
+    <message>
+        <source>the node stays leader</source>
+        <translation>它继续领导</translation>
+    </message>
+    <message>
+        <source>the leader steps down because the other nodes may have elected a new leader</source>
+        <translation>它下台：其他成员可能已经选出领导者</translation>
+    </message>
+    <message>
+        <source>reads up to index {0} are served</source>
+        <translation>到 {0} 为止的读取都已应答</translation>
+    </message>
+    <message>
+        <source>the candidate&apos;s last entry has an older term, and terms are compared before log lengths</source>
         <translation>它的最后任期更旧（先比任期，再比长度）</translation>
+    </message>
+    <message>
+        <source>the candidate&apos;s log is shorter</source>
+        <translation>它的日志更短</translation>
+    </message>
+    <message>
+        <source>the follower&apos;s log ends at entry {0}</source>
+        <translation>日志到 {0} 为止</translation>
+    </message>
+    <message>
+        <source>the follower has a different entry at that index</source>
+        <translation>那里是另一个条目</translation>
+    </message>
+    <message>
+        <source>old voters with entry {0}</source>
+        <translation>存有条目&#xa0;{0}&#xa0;的旧投票成员</translation>
     </message>
 </context>
 <context>
@@ -7716,7 +7735,7 @@
         <translation>已保存的集群</translation>
     </message>
     <message>
-        <source>No saved clusters yet. Every new cluster is saved until you delete it.</source>
+        <source>No saved clusters yet. New clusters are saved automatically and kept until you delete them.</source>
         <translation>还没有保存的集群。每个新集群都会保存，直到被删除。</translation>
     </message>
 </context>
@@ -7739,14 +7758,6 @@
         <translation>{0} 投给 {1}</translation>
     </message>
     <message>
-        <source>{0} has {1} in its log</source>
-        <translation>{0} 的日志里有了 {1}</translation>
-    </message>
-    <message>
-        <source>{0} has entry {1} of term {2} in its log</source>
-        <translation>{0} 的日志里有了任期 {2} 的条目 {1}</translation>
-    </message>
-    <message>
         <source>{0} removes {1} from its log</source>
         <translation>{0} 从日志里删掉 {1}</translation>
     </message>
@@ -7761,10 +7772,6 @@
     <message>
         <source>{0} commits entry {1}</source>
         <translation>{0} 提交条目 {1}</translation>
-    </message>
-    <message>
-        <source>{0} keeps its log</source>
-        <translation>{0} 保持日志不变</translation>
     </message>
     <message>
         <source>{0} sends the next {1}</source>
@@ -7795,24 +7802,12 @@
         <translation>{0} 被杀死</translation>
     </message>
     <message>
-        <source>{0} now counts only {1}</source>
-        <translation>{0} 现在只把 {1} 算作投票成员</translation>
-    </message>
-    <message>
-        <source>{0} has two sets of voters: old {1}, new {2}</source>
-        <translation>{0} 有两组投票成员：旧的是 {1}，新的是 {2}</translation>
-    </message>
-    <message>
         <source>{0} stays leader in term {1}</source>
         <translation>{0} 接着当任期 {1} 的领导者</translation>
     </message>
     <message>
         <source>{0} wins a majority and becomes leader of term {1}</source>
         <translation>{0} 得到多数票，成了任期 {1} 的领导者</translation>
-    </message>
-    <message>
-        <source>{0} first checks whether it could win</source>
-        <translation>{0} 先询问自己能否当选</translation>
     </message>
     <message>
         <source>{0} steps down</source>
@@ -7823,40 +7818,16 @@
         <translation>{0} 放弃竞选</translation>
     </message>
     <message>
-        <source>{0} rejects {1}: it voted for {2} in this term</source>
-        <translation>{0} 拒绝 {1}：本任期已投给 {2}</translation>
-    </message>
-    <message>
         <source>{0} rejects {1}, whose log is behind</source>
         <translation>{0} 拒绝 {1}：对方的日志比较旧</translation>
-    </message>
-    <message>
-        <source>{0} rejects {1}: it has a leader</source>
-        <translation>{0} 拒绝 {1}：已有领导者</translation>
     </message>
     <message>
         <source>{0} rejects {1}, whose term is out of date</source>
         <translation>{0} 拒绝 {1}：对方的任期已过</translation>
     </message>
     <message>
-        <source>{0} has only what is on its disk</source>
-        <translation>{0} 只有磁盘上的内容</translation>
-    </message>
-    <message>
-        <source>{0} loses everything in memory</source>
-        <translation>{0} 的内存没有了</translation>
-    </message>
-    <message>
-        <source>{0} finds its own log inconsistent and exits</source>
-        <translation>{0} 发现自己的日志自相矛盾，于是退出</translation>
-    </message>
-    <message>
         <source>{0} can no longer write to disk</source>
         <translation>{0} 从此存不下任何内容</translation>
-    </message>
-    <message>
-        <source>{0} does not respond yet</source>
-        <translation>{0} 暂不应答</translation>
     </message>
     <message>
         <source>{0} follows the rule ({1})</source>
@@ -7899,10 +7870,6 @@
         <translation>{0} 的磁盘卡住</translation>
     </message>
     <message>
-        <source>A client writes {1} = {2} to {0}</source>
-        <translation>客户端在 {0} 写入 {1} = {2}</translation>
-    </message>
-    <message>
         <source>A client reads {1} from {0}</source>
         <translation>客户端向 {0} 读 {1}</translation>
     </message>
@@ -7919,8 +7886,60 @@
         <translation>{0} 无法启动：{1}</translation>
     </message>
     <message>
-        <source>{0} loses power and all data that is not yet on disk</source>
+        <source>{0} first checks whether it could win an election</source>
+        <translation>{0} 先试探自己能否赢得选举</translation>
+    </message>
+    <message>
+        <source>{0} rejects {1} because it already voted for {2} in this term</source>
+        <translation>{0} 拒绝 {1}：本任期已投给 {2}</translation>
+    </message>
+    <message>
+        <source>{0} already has a leader, so it rejects {1}</source>
+        <translation>{0} 拒绝 {1}：已有领导者</translation>
+    </message>
+    <message>
+        <source>{0} now has {1} in its log</source>
+        <translation>{0} 的日志里有了 {1}</translation>
+    </message>
+    <message>
+        <source>{0} now has entry {1} of term {2} in its log</source>
+        <translation>{0} 的日志里有了任期 {2} 的条目 {1}</translation>
+    </message>
+    <message>
+        <source>{0} now counts only {1} as voters</source>
+        <translation>{0} 现在只把 {1} 算作投票成员</translation>
+    </message>
+    <message>
+        <source>{0} now has two sets of voters: the old set ({1}) and the new set ({2})</source>
+        <translation>{0} 有两组投票成员：旧的是 {1}，新的是 {2}</translation>
+    </message>
+    <message>
+        <source>{0} starts with only the data on its disk</source>
+        <translation>{0} 只有磁盘上的内容</translation>
+    </message>
+    <message>
+        <source>{0} loses everything it held in memory</source>
+        <translation>{0} 的内存没有了</translation>
+    </message>
+    <message>
+        <source>{0} finds an inconsistency in its own log and exits</source>
+        <translation>{0} 发现自己的日志自相矛盾，于是退出</translation>
+    </message>
+    <message>
+        <source>{0} leaves its log unchanged</source>
+        <translation>{0} 保持日志不变</translation>
+    </message>
+    <message>
+        <source>{0} has not responded yet</source>
+        <translation>{0} 暂不应答</translation>
+    </message>
+    <message>
+        <source>{0} loses power, so all data that is not yet on disk is lost</source>
         <translation>{0} 断电，丢掉了未落盘的内容</translation>
+    </message>
+    <message>
+        <source>A client sends the write {1} = {2} to {0}</source>
+        <translation>客户端在 {0} 写入 {1} = {2}</translation>
     </message>
 </context>
 <context>
@@ -7984,24 +8003,12 @@
         <translation>这是一段录像</translation>
     </message>
     <message>
-        <source>A recording contains no certificates. Open a cluster to see who can access it.</source>
-        <translation>录像不含证书。打开一个集群，查看谁可以访问它。</translation>
-    </message>
-    <message>
-        <source>Open a cluster to see who can access it.</source>
-        <translation>打开一个集群，查看谁可以访问它。</translation>
-    </message>
-    <message>
         <source>The cluster’s files cannot be read.</source>
         <translation>无法读取集群的文件。</translation>
     </message>
     <message>
         <source>Authentication is enabled</source>
         <translation>已启用认证</translation>
-    </message>
-    <message>
-        <source>Clients sign in with a user name and password. Without TLS, anyone who can capture the traffic can read both.</source>
-        <translation>客户端用用户名和密码登录。没有 TLS 时，能截获流量的人可以读到两者。</translation>
     </message>
     <message>
         <source>Certificate</source>
@@ -8028,12 +8035,24 @@
         <translation>节点之间通过 TLS 连接。</translation>
     </message>
     <message>
-        <source>Nodes connect to each other without TLS, on this machine only.</source>
-        <translation>节点之间不使用 TLS，且只在本机上连接。</translation>
-    </message>
-    <message>
         <source>New cluster with mutual TLS</source>
         <translation>新建使用双向 TLS 的集群</translation>
+    </message>
+    <message>
+        <source>Recordings do not include certificates. Open a cluster to view its security settings.</source>
+        <translation>录像不含证书。打开一个集群，查看谁可以访问它。</translation>
+    </message>
+    <message>
+        <source>Open a cluster to view its security settings.</source>
+        <translation>打开一个集群，查看谁可以访问它。</translation>
+    </message>
+    <message>
+        <source>Clients sign in with a user name and password. Without TLS, anyone who captures the traffic can read these credentials.</source>
+        <translation>客户端用用户名和密码登录。没有 TLS 时，能截获流量的人可以读到两者。</translation>
+    </message>
+    <message>
+        <source>Nodes connect to each other without TLS. Their traffic stays on this machine.</source>
+        <translation>节点之间不使用 TLS，且只在本机上连接。</translation>
     </message>
 </context>
 <context>
@@ -8100,18 +8119,6 @@
         <translation>输出</translation>
     </message>
     <message>
-        <source>Show this node’s output since it started</source>
-        <translation>显示这个节点启动以来的输出</translation>
-    </message>
-    <message>
-        <source>Output since the last start</source>
-        <translation>上次启动以来的输出</translation>
-    </message>
-    <message>
-        <source>No output since the last start.</source>
-        <translation>上次启动以来没有输出。</translation>
-    </message>
-    <message>
         <source>The terminal opens with these settings</source>
         <translation>终端打开时已设置好这些</translation>
     </message>
@@ -8120,12 +8127,24 @@
         <translation>节点输出</translation>
     </message>
     <message>
-        <source>No terminal program was found, so this copies the shell command instead</source>
+        <source>Copy the command that connects a shell to this node</source>
+        <translation>复制让 shell 连接这个节点的命令</translation>
+    </message>
+    <message>
+        <source>No terminal program was found, so this button copies the shell command instead</source>
         <translation>没有找到终端程序，因此改为复制 shell 命令</translation>
     </message>
     <message>
-        <source>Copy the command that connects a shell to this node</source>
-        <translation>复制让 shell 连接这个节点的命令</translation>
+        <source>Show this node’s output since it was last started</source>
+        <translation>显示这个节点启动以来的输出</translation>
+    </message>
+    <message>
+        <source>Output since the node was last started</source>
+        <translation>上次启动以来的输出</translation>
+    </message>
+    <message>
+        <source>No output since the node was last started.</source>
+        <translation>上次启动以来没有输出。</translation>
     </message>
 </context>
 <context>
@@ -8156,7 +8175,7 @@
         <translation>{0} 无法写入：{1}</translation>
     </message>
     <message>
-        <source>The snapshot from the node was incomplete. Try again.</source>
+        <source>The snapshot received from the node was incomplete. Try again.</source>
         <translation>节点发来的快照不完整。请重试。</translation>
     </message>
 </context>
@@ -8175,16 +8194,16 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>Saves one node’s keys to a file, with their history, leases and users. You can restore it to a new Raftarium or etcd cluster.</source>
-        <translation>把一个节点的键连同历史、租约和用户保存到文件。可以用它恢复出新的 Raftarium 或 etcd 集群。</translation>
-    </message>
-    <message>
         <source>Saving: %1%</source>
         <translation>正在保存：%1%</translation>
     </message>
     <message>
         <source>Snapshot saved (%1).</source>
         <translation>快照已保存（%1）。</translation>
+    </message>
+    <message>
+        <source>Saves one node’s keys, history, leases and users to a file. You can restore the snapshot to a new Raftarium or etcd cluster.</source>
+        <translation>把一个节点的键连同历史、租约和用户保存到文件。可以用它恢复出新的 Raftarium 或 etcd 集群。</translation>
     </message>
 </context>
 <context>
@@ -8214,14 +8233,6 @@
         <translation>提交 %1</translation>
     </message>
     <message>
-        <source>Fit the selected write or the latest activity (scroll to zoom, drag to pan)</source>
-        <translation>显示所选的写入，或者最近有事发生的一段（滚轮：缩放，拖动：移动）</translation>
-    </message>
-    <message>
-        <source>Pin this diagram and show the next selection beside it</source>
-        <translation>保留这幅图，把接下来选择的内容放在旁边</translation>
-    </message>
-    <message>
         <source>completed</source>
         <translation>已应答</translation>
     </message>
@@ -8248,6 +8259,14 @@
     <message>
         <source>starts</source>
         <translation>启动</translation>
+    </message>
+    <message>
+        <source>Zoom to fit the selected write or the latest activity (scroll to zoom, drag to pan)</source>
+        <translation>显示所选的写入，或者最近有事发生的一段（滚轮：缩放，拖动：移动）</translation>
+    </message>
+    <message>
+        <source>Pin this diagram to compare it with the next item you select</source>
+        <translation>保留这幅图，把接下来选择的内容放在旁边</translation>
     </message>
 </context>
 <context>
@@ -8327,16 +8346,16 @@
         <translation>消息：突出重点</translation>
     </message>
     <message>
-        <source>Focus: only votes, entries and rejections. Dimmed: other messages are faded. All: every message is shown. (G)</source>
+        <source>Messages are too fast to see at this pace. Replay them slowly while the cluster keeps running.</source>
+        <translation>这里的消息快得看不清。慢慢重放刚才发生的事；集群照常运行。</translation>
+    </message>
+    <message>
+        <source>Focus shows only votes, entries and rejections. Dimmed also shows the other messages, faded. All shows every message in full. (G)</source>
         <translation>仅重点：只有投票、条目和拒绝。突出重点：其他消息变淡。全部：一视同仁。（G）</translation>
     </message>
     <message>
-        <source>Values: cells, nodes and messages show what clients wrote. Terms: each entry’s cell shows its term.</source>
+        <source>“Values” labels cells, nodes and messages with the data that clients wrote. “Terms” labels each cell with its entry’s term.</source>
         <translation>值：格子、圆盘和消息上写着客户端写入的内容。任期：每个条目一格，写着它的任期。</translation>
-    </message>
-    <message>
-        <source>Messages are too fast to see at this pace. Replay them slowly while the cluster keeps running.</source>
-        <translation>这里的消息快得看不清。慢慢重放刚才发生的事；集群照常运行。</translation>
     </message>
 </context>
 <context>
@@ -8348,10 +8367,6 @@
     <message>
         <source>Term %1, %2 bytes</source>
         <translation>任期&#xa0;%1，%2&#xa0;字节</translation>
-    </message>
-    <message>
-        <source>Committed up to %1</source>
-        <translation>已提交到 %1</translation>
     </message>
     <message>
         <source>%1 %2 → %3</source>
@@ -8370,20 +8385,8 @@
         <translation>任期&#xa0;%2 的条目&#xa0;%1</translation>
     </message>
     <message>
-        <source>Matches up to index %1</source>
-        <translation>到索引 %1 为止一致</translation>
-    </message>
-    <message>
-        <source>Known to be committed: %1</source>
-        <translation>知道已提交：%1</translation>
-    </message>
-    <message>
         <source>Missing on: %1</source>
         <translation>缺少它的节点：%1</translation>
-    </message>
-    <message>
-        <source>After index %1 (term %2)</source>
-        <translation>接在任期&#xa0;%2 的索引&#xa0;%1 之后</translation>
     </message>
     <message>
         <source>Log ends at index %1 (term %2)</source>
@@ -8394,8 +8397,24 @@
         <translation>拒绝索引 %1，从 %2 重试</translation>
     </message>
     <message>
-        <source>Written before telemetry began</source>
-        <translation>写于遥测开始之前</translation>
+        <source>Previous entry: index %1 (term %2)</source>
+        <translation>接在任期&#xa0;%2 的索引&#xa0;%1 之后</translation>
+    </message>
+    <message>
+        <source>Committed up to index %1</source>
+        <translation>已提交到 %1</translation>
+    </message>
+    <message>
+        <source>Log matches up to index %1</source>
+        <translation>到索引 %1 为止一致</translation>
+    </message>
+    <message>
+        <source>Written before recording started</source>
+        <translation>写于录制开始之前</translation>
+    </message>
+    <message>
+        <source>Known to be committed on: %1</source>
+        <translation>知道已提交：%1</translation>
     </message>
 </context>
 <context>
@@ -8579,14 +8598,14 @@
         <translation>网络分区：%1</translation>
     </message>
     <message>
-        <source>Drag it away to heal</source>
+        <source>Drag the line away to heal</source>
         <translation>拖开即可修复</translation>
     </message>
 </context>
 <context>
     <name>StagePointer</name>
     <message>
-        <source>All nodes are on the same side of that line. Draw it between them.</source>
+        <source>All nodes are on the same side of that line. Draw the line between nodes.</source>
         <translation>所有节点都在线的同一侧。请把线画在节点之间。</translation>
     </message>
 </context>
@@ -8644,14 +8663,6 @@
         <translation>下一步</translation>
     </message>
     <message>
-        <source>Go back to the previous step and the cluster’s state at that time (← or Page Up)</source>
-        <translation>上一条字幕，以及当时的集群（←，Page ↑）</translation>
-    </message>
-    <message>
-        <source>Go back to the previous caption and the cluster’s state at that time (←)</source>
-        <translation>上一句，以及集群当时的样子（←）</translation>
-    </message>
-    <message>
         <source>↻ Replay slowly</source>
         <translation>↻ 慢放</translation>
     </message>
@@ -8668,7 +8679,15 @@
         <translation>→ 或 Page ↓，翻页笔也可以用</translation>
     </message>
     <message>
-        <source>Go to the next caption, or to live after the last one (→)</source>
+        <source>Go back one step and rewind the cluster view to that moment (← or Page Up)</source>
+        <translation>上一条字幕，以及当时的集群（←，Page ↑）</translation>
+    </message>
+    <message>
+        <source>Go back one caption and rewind the cluster view to that moment (←)</source>
+        <translation>上一句，以及集群当时的样子（←）</translation>
+    </message>
+    <message>
+        <source>Go to the next caption, or return to live if this is the last caption (→)</source>
         <translation>接下来发生的事；最后一句之后回到实时（→）</translation>
     </message>
 </context>
@@ -8694,10 +8713,6 @@
         <translation>%1 在修订版本&#xa0;%2，从未压缩过</translation>
     </message>
     <message>
-        <source>Sizes are current. Alarms and revisions are as of the playhead.</source>
-        <translation>大小是现在的；告警和修订版本是画面所示时刻的。</translation>
-    </message>
-    <message>
         <source>A recording contains alarms, revisions and compactions, but no file sizes.</source>
         <translation>录像中没有文件大小。它记录了告警、修订版本和压缩。</translation>
     </message>
@@ -8712,6 +8727,10 @@
     <message>
         <source>Open a cluster to see its storage usage.</source>
         <translation>打开一个集群，看看它的存储被什么占用。</translation>
+    </message>
+    <message>
+        <source>Sizes show current values. Alarms and revisions are shown as of the playhead position.</source>
+        <translation>大小是现在的；告警和修订版本是画面所示时刻的。</translation>
     </message>
 </context>
 <context>
@@ -8731,18 +8750,6 @@
     <message>
         <source>In use: %1 of %2</source>
         <translation>使用中：%1，共&#xa0;%2</translation>
-    </message>
-    <message>
-        <source>Almost all of the space holds the latest versions of keys. Delete unneeded keys and compact, or restart the nodes with a larger quota.</source>
-        <translation>几乎全部都是键的最新版本。请删除不再需要的键并压缩，或者用更大的配额启动成员。</translation>
-    </message>
-    <message>
-        <source>The store is nearly full. Writes are rejected once it reaches the quota.</source>
-        <translation>存储快要满了：达到配额后，写入会被拒绝。</translation>
-    </message>
-    <message>
-        <source>%1 is not responding. Storage usage is available only while it is running.</source>
-        <translation>%1 没有响应。只有在它运行时才能读取存储用量。</translation>
     </message>
     <message>
         <source>quota: %1</source>
@@ -8771,6 +8778,18 @@
     <message>
         <source>Storage usage is unavailable because %1 is a real etcd member.</source>
         <translation>%1 是真正的 etcd 成员，因此无法获取存储用量。</translation>
+    </message>
+    <message>
+        <source>Almost all of the space is used by the latest versions of keys. Delete unneeded keys and then compact, or restart the nodes with a larger quota.</source>
+        <translation>几乎全部都是键的最新版本。请删除不再需要的键并压缩，或者用更大的配额启动成员。</translation>
+    </message>
+    <message>
+        <source>The store is nearly full. Writes will be rejected once the store reaches its quota.</source>
+        <translation>存储快要满了：达到配额后，写入会被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 is not responding. Storage usage is available only for running nodes.</source>
+        <translation>%1 没有响应。只有在它运行时才能读取存储用量。</translation>
     </message>
 </context>
 <context>
@@ -8923,14 +8942,6 @@
         <translation>按索引</translation>
     </message>
     <message>
-        <source>Previous event. Shift + ←: previous message</source>
-        <translation>到上一个事件。Shift + ←：上一条消息</translation>
-    </message>
-    <message>
-        <source>Next event. Shift + →: next message</source>
-        <translation>到下一个事件。Shift + →：下一条消息</translation>
-    </message>
-    <message>
         <source>%1 of idle time hidden</source>
         <translation>已略去空闲 %1</translation>
     </message>
@@ -8943,16 +8954,24 @@
         <translation>折叠只有心跳的时段</translation>
     </message>
     <message>
-        <source>Give each committed entry the same width, however long it took</source>
-        <translation>每个已提交的条目占同样的宽度，无论花了多长时间。</translation>
-    </message>
-    <message>
         <source>Fit all</source>
         <translation>全部</translation>
     </message>
     <message>
         <source>Show the whole recording (scroll to zoom, Shift+scroll to pan)</source>
         <translation>显示整段录像（滚轮：缩放，Shift+滚轮：移动）</translation>
+    </message>
+    <message>
+        <source>Previous event (Shift + ← for the previous message)</source>
+        <translation>到上一个事件。Shift + ←：上一条消息</translation>
+    </message>
+    <message>
+        <source>Next event (Shift + → for the next message)</source>
+        <translation>到下一个事件。Shift + →：下一条消息</translation>
+    </message>
+    <message>
+        <source>Give each committed entry the same width, regardless of how long it took to commit</source>
+        <translation>每个已提交的条目占同样的宽度，无论花了多长时间。</translation>
     </message>
 </context>
 <context>
@@ -9060,20 +9079,8 @@
         <translation>键</translation>
     </message>
     <message>
-        <source>Change %1’s password</source>
-        <translation>更改 %1 的密码</translation>
-    </message>
-    <message>
-        <source>Grant %1 a role</source>
-        <translation>授予 %1 一个角色</translation>
-    </message>
-    <message>
         <source>Revoke the role %1 from %2?</source>
         <translation>收回 %2 的角色 %1？</translation>
-    </message>
-    <message>
-        <source>Grant %1 a permission</source>
-        <translation>授予 %1 一项权限</translation>
     </message>
     <message>
         <source>Revoke this permission from %1?</source>
@@ -9090,14 +9097,6 @@
     <message>
         <source>Anyone who can connect will have full access. Users and roles are kept.</source>
         <translation>此后能连接的人可以做任何事。用户和角色会保留。</translation>
-    </message>
-    <message>
-        <source>Users with this role lose its permissions.</source>
-        <translation>拥有此角色的用户将失去它的权限。</translation>
-    </message>
-    <message>
-        <source>A user without a password can sign in only with a certificate that has this common name.</source>
-        <translation>没有密码的用户只能用通用名与之相同的证书登录。</translation>
     </message>
     <message>
         <source>Change</source>
@@ -9148,8 +9147,28 @@
         <translation>此后客户端必须登录，且只能执行其角色允许的操作。Raftarium 会以 root 身份保持登录。</translation>
     </message>
     <message>
-        <source>Clients will have to sign in and can do only what their roles allow. This requires a root user with full access, so choose a password for it.</source>
+        <source>Change the password for %1</source>
+        <translation>更改 %1 的密码</translation>
+    </message>
+    <message>
+        <source>Grant a role to %1</source>
+        <translation>授予 %1 一个角色</translation>
+    </message>
+    <message>
+        <source>Grant a permission to %1</source>
+        <translation>授予 %1 一项权限</translation>
+    </message>
+    <message>
+        <source>Clients will have to sign in and can do only what their roles allow. Authentication requires a root user with full access, so choose a root password.</source>
         <translation>此后客户端必须登录，且只能执行其角色允许的操作。这需要一个拥有全部权限的 root 用户，请为它设置密码。</translation>
+    </message>
+    <message>
+        <source>Users with this role will lose the permissions it grants.</source>
+        <translation>拥有此角色的用户将失去它的权限。</translation>
+    </message>
+    <message>
+        <source>A user without a password can sign in only with a client certificate whose common name matches the user name.</source>
+        <translation>没有密码的用户只能用通用名与之相同的证书登录。</translation>
     </message>
 </context>
 <context>
@@ -9217,10 +9236,6 @@
     <message>
         <source>No users yet. Anyone who can connect has full access.</source>
         <translation>还没有用户。任何能连接的人都拥有全部权限。</translation>
-    </message>
-    <message>
-        <source>Authentication is enabled on this cluster. Sign in so that the other tabs can read its keys.</source>
-        <translation>这个集群已启用认证。请登录，其他标签页才能读取它的键。</translation>
     </message>
     <message>
         <source>Authentication is enabled on this cluster.</source>
@@ -9302,6 +9317,10 @@
         <source>Delete role…</source>
         <translation>删除角色…</translation>
     </message>
+    <message>
+        <source>Authentication is enabled on this cluster. Sign in to view keys in the other tabs.</source>
+        <translation>这个集群已启用认证。请登录，其他标签页才能读取它的键。</translation>
+    </message>
 </context>
 <context>
     <name>ValueArea</name>
@@ -9329,10 +9348,6 @@
 <context>
     <name>ValuePager</name>
     <message>
-        <source>Showing characters %L1 to %L2 of %L3. The whole value is searched and saved.</source>
-        <translation>正在显示第 %L1 至 %L2 个字符，共 %L3 个。搜索和保存针对整个值。</translation>
-    </message>
-    <message>
         <source>First page</source>
         <translation>第一页</translation>
     </message>
@@ -9347,6 +9362,10 @@
     <message>
         <source>Last page</source>
         <translation>最后一页</translation>
+    </message>
+    <message>
+        <source>Showing characters %L1 to %L2 of %L3. Searching and saving apply to the whole value.</source>
+        <translation>正在显示第 %L1 至 %L2 个字符，共 %L3 个。搜索和保存针对整个值。</translation>
     </message>
 </context>
 <context>
@@ -9381,12 +9400,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln bytes, lines end with CR LF</source>
-        <translation>
-            <numerusform>%Ln&#xa0;字节，行尾是 CR LF</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln bytes</source>
         <translation>
             <numerusform>%Ln&#xa0;字节</numerusform>
@@ -9408,21 +9421,19 @@
         <source>Invalid JSON at line %1, column %2</source>
         <translation>JSON 无效：第 %1 行第 %2 列</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln bytes, CRLF line endings</source>
+        <translation>
+            <numerusform>%Ln&#xa0;字节，行尾是 CR LF</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Changes only whitespace. Numbers and strings stay exactly as written.</source>
+        <source>Only whitespace is changed. Numbers and strings stay exactly as written.</source>
         <translation>只改变换行和空格：数字和文本保持原样。</translation>
     </message>
 </context>
 <context>
     <name>ValueView</name>
-    <message>
-        <source>%1 and %2 have the same value</source>
-        <translation>%1 和 %2 的值相同</translation>
-    </message>
-    <message>
-        <source>From %1 to %2</source>
-        <translation>从 %1 到 %2</translation>
-    </message>
     <message>
         <source>Text</source>
         <translation>文本</translation>
@@ -9451,12 +9462,6 @@
         <source>The value is empty.</source>
         <translation>这个值是空的。</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 of %Ln bytes are in the recording</source>
-        <translation>
-            <numerusform>录像中有&#xa0;%Ln&#xa0;字节中的 %1&#xa0;字节</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Copy</source>
         <translation>复制</translation>
@@ -9477,8 +9482,22 @@
             <numerusform>%Ln 个 JSON 字段有变更</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The recording contains only %1 of %Ln bytes</source>
+        <translation>
+            <numerusform>录像中有&#xa0;%Ln&#xa0;字节中的 %1&#xa0;字节</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>No JSON fields changed. Only whitespace or order differs.</source>
+        <source>Revisions %1 and %2 have the same value</source>
+        <translation>%1 和 %2 的值相同</translation>
+    </message>
+    <message>
+        <source>Changes from revision %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>No JSON fields changed. The values differ only in whitespace or field order.</source>
         <translation>没有 JSON 字段变更，只有空白或顺序不同。</translation>
     </message>
 </context>
@@ -9489,7 +9508,7 @@
         <translation>条目 %1 已在这个节点的磁盘上</translation>
     </message>
     <message>
-        <source>Entry %1 is in flight to this node</source>
+        <source>Entry %1 is being sent to this node</source>
         <translation>条目 %1 正在发往这个节点</translation>
     </message>
 </context>
@@ -9515,10 +9534,6 @@
         <translation>{0}</translation>
     </message>
     <message>
-        <source>term {0}, vote none, commit {1}</source>
-        <translation>任期&#xa0;{0}，未投票，提交 {1}</translation>
-    </message>
-    <message>
         <source>term {0}, vote {1}, commit {2}</source>
         <translation>任期&#xa0;{0}，投票 {1}，提交 {2}</translation>
     </message>
@@ -9529,10 +9544,6 @@
     <message>
         <source>{0} {1}</source>
         <translation>{0} {1}</translation>
-    </message>
-    <message>
-        <source>bits {0} to {1} of the record&apos;s length</source>
-        <translation>记录长度的第&#xa0;{0} 到 {1} 位</translation>
     </message>
     <message>
         <source>length {0}, padding {1}</source>
@@ -9583,10 +9594,6 @@
         <translation>第一个比特是 0：记录后面没有填充</translation>
     </message>
     <message>
-        <source>high bit set: padding follows, and the low three bits give its length: {0}</source>
-        <translation>第一个比特说明后面有填充，最后三个比特说明有多少：{0}</translation>
-    </message>
-    <message>
         <source>varint: 7 data bits, continuation bit set</source>
         <translation>一个数的七个比特；第一个比特说明后面还有</translation>
     </message>
@@ -9597,10 +9604,6 @@
     <message>
         <source>pads the frame to a multiple of eight bytes</source>
         <translation>把帧补足到八字节的倍数</translation>
-    </message>
-    <message>
-        <source>field {0}; the low three bits give its wire type: {1}</source>
-        <translation>字段 {0}；最后三个比特说明它的种类：{1}</translation>
     </message>
     <message>
         <source>{0} contains no write-ahead log (no *.wal files there, in member/wal or in wal)</source>
@@ -9633,10 +9636,6 @@
     <message>
         <source>the length field is zero</source>
         <translation>长度字段为零</translation>
-    </message>
-    <message>
-        <source>{0}, but {1}. If the store has already applied these entries, a sector was lost and the node will reject the log. Otherwise, a power failure interrupted the last write</source>
-        <translation>{0}，但是{1}。如果存储已经应用了这些条目，说明丢失了一个扇区，节点会拒绝这份日志；否则是断电中断了最后一次写入</translation>
     </message>
     <message>
         <source>cannot be decoded</source>
@@ -9682,6 +9681,26 @@
         <source>complete records follow at offset {0}, including entries {1} to {2}</source>
         <translation>偏移 {0} 处还有完整的记录，含条目 {1} 到 {2}</translation>
     </message>
+    <message>
+        <source>bits {0} to {1} of the record length</source>
+        <translation>记录长度的第&#xa0;{0} 到 {1} 位</translation>
+    </message>
+    <message>
+        <source>high bit set: padding follows, and the low three bits hold the padding length ({0})</source>
+        <translation>第一个比特说明后面有填充，最后三个比特说明有多少：{0}</translation>
+    </message>
+    <message>
+        <source>field {0}; the low three bits hold the wire type ({1})</source>
+        <translation>字段 {0}；最后三个比特说明它的种类：{1}</translation>
+    </message>
+    <message>
+        <source>{0}, but {1}. If the store has already applied these entries, a disk sector was lost and the node will refuse to load the log. Otherwise, a power failure interrupted the last write</source>
+        <translation>{0}，但是{1}。如果存储已经应用了这些条目，说明丢失了一个扇区，节点会拒绝这份日志；否则是断电中断了最后一次写入</translation>
+    </message>
+    <message>
+        <source>term {0}, no vote, commit {1}</source>
+        <translation>任期&#xa0;{0}，未投票，提交 {1}</translation>
+    </message>
 </context>
 <context>
     <name>WalPanel</name>
@@ -9710,10 +9729,6 @@
         <translation>损坏一份副本…</translation>
     </message>
     <message>
-        <source>Click a node to read its write-ahead log, or open a folder.</source>
-        <translation>点击一个节点，查看它的预写日志，或者打开文件夹。</translation>
-    </message>
-    <message>
         <source>stopped, %1</source>
         <translation>已停止，%1</translation>
     </message>
@@ -9734,19 +9749,23 @@
         <translation>读取任何 Raftarium 或 etcd 的 WAL，不需要集群</translation>
     </message>
     <message>
-        <source>Flip a bit in a copy of these files and start a node on it</source>
-        <translation>改动这些文件副本中的一个比特，再用它启动节点</translation>
-    </message>
-    <message>
         <source>No segments</source>
         <translation>这里没有段文件</translation>
     </message>
     <message>
-        <source>A recording contains no WAL files. Open the cluster or a folder to read them.</source>
+        <source>Flip a bit in a copy of these files and start a node from that copy</source>
+        <translation>改动这些文件副本中的一个比特，再用它启动节点</translation>
+    </message>
+    <message>
+        <source>Click a node to view its write-ahead log, or open a WAL folder.</source>
+        <translation>点击一个节点，查看它的预写日志，或者打开文件夹。</translation>
+    </message>
+    <message>
+        <source>Recordings do not include WAL files. Open the cluster or a WAL folder to view them.</source>
         <translation>录像中没有日志文件；要查看它们，请打开集群本身或文件夹。</translation>
     </message>
     <message>
-        <source>This node’s files are not on this machine. Open a folder to read another WAL.</source>
+        <source>This node’s files are not on this machine. To view a different WAL, open its folder.</source>
         <translation>这个节点的文件不在本机。要读取别的日志，请打开文件夹。</translation>
     </message>
 </context>
@@ -9765,16 +9784,16 @@
         <translation>%1，起始索引 %2</translation>
     </message>
     <message>
-        <source>Records in the segment, with width proportional to size</source>
-        <translation>段中的记录，宽度按字节数</translation>
-    </message>
-    <message>
         <source>%1 (preallocated)</source>
         <translation>%1（预分配）</translation>
     </message>
     <message>
         <source>entry (colored by term)</source>
         <translation>条目（按任期着色）</translation>
+    </message>
+    <message>
+        <source>Records in this segment. Each record’s width is proportional to its size.</source>
+        <translation>段中的记录，宽度按字节数</translation>
     </message>
 </context>
 <context>
@@ -9886,16 +9905,8 @@
         <translation>停止这个监听</translation>
     </message>
     <message>
-        <source>From commit to client</source>
-        <translation>从提交到客户端</translation>
-    </message>
-    <message>
         <source>last 60 s, bar = median</source>
         <translation>最近 60 秒，竖线 = 中位数</translation>
-    </message>
-    <message>
-        <source>Time from commit to client</source>
-        <translation>从提交到客户端的时间</translation>
     </message>
     <message>
         <source>unread responses</source>
@@ -9906,7 +9917,15 @@
         <translation>%1 没有读取</translation>
     </message>
     <message>
-        <source>Circles show the time until the event was queued. Client read time isn’t measured.</source>
+        <source>Commit-to-client latency</source>
+        <translation>从提交到客户端</translation>
+    </message>
+    <message>
+        <source>Latency from commit to client delivery</source>
+        <translation>从提交到客户端的时间</translation>
+    </message>
+    <message>
+        <source>Circles show how long each event took to be queued. The time the client takes to read the event isn’t measured.</source>
         <translation>圆圈表示事件进入队列之前的耗时，不含客户端读取的时间。</translation>
     </message>
 </context>
@@ -9963,10 +9982,6 @@
         <translation>监听：%1</translation>
     </message>
     <message>
-        <source>Put or delete a key that a watch covers.</source>
-        <translation>写入或删除一个被监听的键。</translation>
-    </message>
-    <message>
         <source>Watcher</source>
         <translation>监听者</translation>
     </message>
@@ -9977,10 +9992,6 @@
     <message>
         <source>Watchers on</source>
         <translation>监听池</translation>
-    </message>
-    <message>
-        <source>No events are dropped: a watcher that falls behind receives them later, in order.</source>
-        <translation>事件不会丢失：落后的 watcher 稍后会按顺序收到它们。</translation>
     </message>
     <message>
         <source>No events yet</source>
@@ -9998,16 +10009,20 @@
         <source>%1 is a real etcd member, so its watcher groups are not visible.</source>
         <translation>%1 是真正的 etcd 成员，因此看不到它的 watcher 分组。</translation>
     </message>
+    <message>
+        <source>Events are never dropped. If a watcher falls behind, it receives the events later, in order.</source>
+        <translation>事件不会丢失：落后的 watcher 稍后会按顺序收到它们。</translation>
+    </message>
+    <message>
+        <source>Put or delete a watched key to see an event.</source>
+        <translation>写入或删除一个被监听的键。</translation>
+    </message>
 </context>
 <context>
     <name>Why</name>
     <message>
         <source>Entry {0} is on the disks of {1}</source>
         <translation>条目&#xa0;{0} 在这些成员的磁盘上：{1}</translation>
-    </message>
-    <message>
-        <source>{0} had {1} ms left</source>
-        <translation>{0} 还剩 {1}&#xa0;毫秒</translation>
     </message>
     <message>
         <source>by {0}</source>
@@ -10022,20 +10037,8 @@
         <translation>早在所保留的第一个事件之前，{0} 就已经是这样</translation>
     </message>
     <message>
-        <source>{0} has not reported this message from {1}</source>
-        <translation>{0} 没有报告过来自 {1} 的这条消息</translation>
-    </message>
-    <message>
-        <source>{0} appends entry {1} to its log and sends it to the others</source>
-        <translation>{0} 把条目&#xa0;{1} 写入自己的日志，并发给其他成员</translation>
-    </message>
-    <message>
         <source>{0} of {1} (need {2})</source>
         <translation>已有 {0}/{1}（需 {2}）</translation>
-    </message>
-    <message>
-        <source>{0} has the votes of {1} in term {2} because its log is at least as up to date as theirs</source>
-        <translation>{0} 在任期&#xa0;{2} 得到 {1} 的选票：它的日志不落后于它们</translation>
     </message>
     <message>
         <source>manually</source>
@@ -10044,18 +10047,6 @@
     <message>
         <source>Entry {0} of term {1} will never be committed because an entry of term {2} was committed in its place</source>
         <translation>任期&#xa0;{1} 的条目&#xa0;{0} 永远不会提交：取代它提交的是任期&#xa0;{2} 的条目</translation>
-    </message>
-    <message>
-        <source>Entry {0} is not committed because there is no leader to count its replicas</source>
-        <translation>条目 {0} 没有提交：没有领导者，也就没有人统计它存了几份</translation>
-    </message>
-    <message>
-        <source>Entry {0} is on a majority of disks, but it is from term {1}, so the leader of term {2} commits it together with the first entry of its own term</source>
-        <translation>条目&#xa0;{0} 已在多数派的磁盘上，但它属于任期&#xa0;{1}：任期&#xa0;{2} 的领导者会连同自己任期的第一个条目一起提交它</translation>
-    </message>
-    <message>
-        <source>Entry {0} is not committed: {1} of {2} voters have it (quorum: {3})</source>
-        <translation>条目&#xa0;{0} 没有提交：{2}&#xa0;个投票成员中有&#xa0;{1}&#xa0;个拥有它，需要&#xa0;{3}&#xa0;个</translation>
     </message>
     <message>
         <source>{0} is down</source>
@@ -10070,8 +10061,36 @@
         <translation>{0} 还没有确认条目&#xa0;{1}</translation>
     </message>
     <message>
-        <source>{0} does not hear from a leader for {1} ms and requests votes in term {2}</source>
+        <source>{0} has not reported receiving this message from {1}</source>
+        <translation>{0} 没有报告过来自 {1} 的这条消息</translation>
+    </message>
+    <message>
+        <source>{0} has not heard from a leader for {1} ms, so it requests votes in term {2}</source>
         <translation>{0} 在 {1}&#xa0;毫秒内没有收到领导者的消息，于是在任期&#xa0;{2} 请求投票</translation>
+    </message>
+    <message>
+        <source>{0} appends entry {1} to its log and sends the entry to the other nodes</source>
+        <translation>{0} 把条目&#xa0;{1} 写入自己的日志，并发给其他成员</translation>
+    </message>
+    <message>
+        <source>{0} gets votes from {1} in term {2} because its log is at least as up to date as their logs</source>
+        <translation>{0} 在任期&#xa0;{2} 得到 {1} 的选票：它的日志不落后于它们</translation>
+    </message>
+    <message>
+        <source>{0}’s election timer had {1} ms left</source>
+        <translation>{0} 的选举计时器还剩 {1} 毫秒</translation>
+    </message>
+    <message>
+        <source>Entry {0} is not committed because there is no leader to confirm that a majority has stored it</source>
+        <translation>条目 {0} 没有提交：没有领导者，也就没有人统计它存了几份</translation>
+    </message>
+    <message>
+        <source>Entry {0} is stored on a majority of the voters, but it is from the earlier term {1}. The leader of term {2} can only commit this entry along with the first entry of the new term</source>
+        <translation>条目&#xa0;{0} 已在多数派的磁盘上，但它属于任期&#xa0;{1}：任期&#xa0;{2} 的领导者会连同自己任期的第一个条目一起提交它</translation>
+    </message>
+    <message>
+        <source>Entry {0} is not committed because only {1} of {2} voters have it (quorum: {3})</source>
+        <translation>条目&#xa0;{0} 没有提交：{2}&#xa0;个投票成员中有&#xa0;{1}&#xa0;个拥有它，需要&#xa0;{3}&#xa0;个</translation>
     </message>
 </context>
 <context>
@@ -10118,7 +10137,7 @@
         <translation>无法绘制窗口。是否有可用的显示器？</translation>
     </message>
     <message>
-        <source>Cannot write {0}. Check that the folder exists and the name ends in .png.</source>
+        <source>Cannot write {0}. Check that the folder exists and that the file name ends in .png.</source>
         <translation>无法写入 {0}。请检查文件夹是否存在，以及名称是否以 .png 结尾。</translation>
     </message>
 </context>
@@ -10137,14 +10156,14 @@
         <translation>正在读取键……</translation>
     </message>
     <message>
-        <source>Keys already written are kept if you cancel.</source>
+        <source>If you cancel, the keys written so far are kept.</source>
         <translation>取消时已经写入的会保留。</translation>
     </message>
 </context>
 <context>
     <name>WriteButton</name>
     <message>
-        <source>This connection is read-only. You can allow writes in the menu.</source>
+        <source>This connection is read-only. You can allow writes from the menu.</source>
         <translation>此连接是只读的。可以在菜单中允许写入。</translation>
     </message>
 </context>
@@ -10170,10 +10189,6 @@
 <context>
     <name>raftarium::gui::Actions</name>
     <message>
-        <source>This is a recording: there is no cluster to act on.</source>
-        <translation>这是录像：没有可以操作的集群。</translation>
-    </message>
-    <message>
         <source>%1 was deleted at revision %2.</source>
         <translation>%1 已在修订版本&#xa0;%2 删除。</translation>
     </message>
@@ -10187,12 +10202,6 @@
             <numerusform>%n&#xa0;个键已在修订版本&#xa0;%1 删除。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n keys were written, up to revision %1.</source>
-        <translation>
-            <numerusform>已写入 %n&#xa0;个键，直到修订版本&#xa0;%1。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The value was written at revision %1.</source>
         <translation>值已写入，修订版本 %1。</translation>
@@ -10200,12 +10209,6 @@
     <message>
         <source>Cluster %1 was forked from this cluster’s current state.</source>
         <translation>集群 %1 已从这个集群的当前状态克隆。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n messages were not duplicated, because duplicating a client&apos;s write would apply it twice.</source>
-        <translation>
-            <numerusform>有 %n&#xa0;条消息只发送了一次：客户端的写入若再来一份，就会被再写一次。</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 was not deleted because another client changed or deleted it.</source>
@@ -10215,10 +10218,30 @@
         <source>Nothing has changed since revision %1, so nothing was written.</source>
         <translation>与修订版本&#xa0;%1 没有差别，所以什么也没有写。</translation>
     </message>
+    <message>
+        <source>This is a recording, so there is no cluster to control.</source>
+        <translation>这是录像：没有可以操作的集群。</translation>
+    </message>
+    <message>
+        <source>%1 was not written because it already exists. To change it, use Edit in the Keys tab.</source>
+        <translation>%1 已存在，因此没有写入。如需修改，请使用“键”标签页中的“编辑”。</translation>
+    </message>
     <message numerus="yes">
-        <source>%n keys were restored to revision %1.</source>
+        <source>%n messages were not duplicated, because a duplicated client write would be applied twice.</source>
+        <translation>
+            <numerusform>有 %n&#xa0;条消息只发送了一次：客户端的写入若再来一份，就会被再写一次。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were restored to their state at revision %1.</source>
         <translation>
             <numerusform>%n&#xa0;个键已恢复到修订版本&#xa0;%1&#xa0;时的样子。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n keys were written. The last write was at revision %1.</source>
+        <translation>
+            <numerusform>已写入 %n&#xa0;个键，直到修订版本&#xa0;%1。</numerusform>
         </translation>
     </message>
 </context>
@@ -10378,10 +10401,6 @@
         <translation>正在查找集群的文件</translation>
     </message>
     <message>
-        <source>Creating a cluster: %1 data directories and ports</source>
-        <translation>正在创建集群：%1&#xa0;个数据目录和端口</translation>
-    </message>
-    <message>
         <source>Starting the nodes</source>
         <translation>正在启动节点</translation>
     </message>
@@ -10392,6 +10411,10 @@
     <message>
         <source>The cluster was stopped externally. Start a node to resume.</source>
         <translation>集群从外部被停止了。启动一个节点即可重新接管它。</translation>
+    </message>
+    <message>
+        <source>Creating data directories and reserving ports for a %1-node cluster</source>
+        <translation>正在为 %1 节点集群创建数据目录并预留端口</translation>
     </message>
 </context>
 <context>
@@ -10411,12 +10434,12 @@
         <translation>%1 已经不存在。</translation>
     </message>
     <message>
-        <source>%1 contains no WAL or cluster. Choose a subfolder or a file.</source>
-        <translation>%1 中没有 WAL 或集群。请选择子文件夹或文件。</translation>
-    </message>
-    <message>
         <source>%1 is not a recording, WAL or snapshot.</source>
         <translation>%1 不是录像、WAL 或快照。</translation>
+    </message>
+    <message>
+        <source>%1 does not contain a WAL or a cluster. Choose a subfolder or a file.</source>
+        <translation>%1 中没有 WAL 或集群。请选择子文件夹或文件。</translation>
     </message>
 </context>
 <context>
@@ -10434,16 +10457,8 @@
         <translation>正在添加学习者 %1</translation>
     </message>
     <message>
-        <source>Nothing was changed in that cluster.</source>
-        <translation>那个集群没有任何改变。</translation>
-    </message>
-    <message>
         <source>The learner was removed.</source>
         <translation>学习者已被移除。</translation>
-    </message>
-    <message>
-        <source>A learner is still in a remote cluster</source>
-        <translation>远程集群中还留有一个 learner</translation>
     </message>
     <message>
         <source>Remove learner</source>
@@ -10458,8 +10473,16 @@
         <translation>正在获取成员</translation>
     </message>
     <message>
-        <source>Raftarium exited without removing its learner: %1. That cluster’s leader is still trying to reach it.</source>
+        <source>A learner was left behind in a remote cluster</source>
+        <translation>远程集群中还留有一个 learner</translation>
+    </message>
+    <message>
+        <source>Raftarium exited without cleaning up, so %1. That cluster’s leader is still trying to reach the learner.</source>
         <translation>Raftarium 退出时没有移除它的 learner：%1。该集群的领导者仍在尝试联系它。</translation>
+    </message>
+    <message>
+        <source>No changes were made to the remote cluster.</source>
+        <translation>那个集群没有任何改变。</translation>
     </message>
 </context>
 <context>
@@ -10469,12 +10492,12 @@
         <translation>已取消。</translation>
     </message>
     <message>
-        <source>Terminated by a signal.</source>
-        <translation>被信号终止。</translation>
-    </message>
-    <message>
         <source>The command could not be started: %1</source>
         <translation>无法启动命令：%1</translation>
+    </message>
+    <message>
+        <source>The command was terminated by a signal.</source>
+        <translation>被信号终止。</translation>
     </message>
 </context>
 <context>
@@ -10531,10 +10554,6 @@
         <source>Entry %1 of term %2: %3</source>
         <translation>任期&#xa0;%2 的条目&#xa0;%1：%3</translation>
     </message>
-    <message>
-        <source>%1 sent revision %2 to watch %3 of stream %4</source>
-        <translation>%1 把修订版本&#xa0;%2 发给流 %4 的监听 %3</translation>
-    </message>
     <message numerus="yes">
         <source>%n watchers notified</source>
         <translation>
@@ -10560,14 +10579,6 @@
     <message>
         <source>This message is not part of a write.</source>
         <translation>这条消息不属于任何写入。</translation>
-    </message>
-    <message>
-        <source>The events at that time were not recorded.</source>
-        <translation>当时的事件没有记录。</translation>
-    </message>
-    <message>
-        <source>No message was needed because the cluster has one member.</source>
-        <translation>它不需要消息：集群只有一个成员。</translation>
     </message>
     <message>
         <source>No message carrying this entry was recorded.</source>
@@ -10596,6 +10607,18 @@
     <message>
         <source>Sent from %1 to %2 at %3</source>
         <translation>%1 在 %3 把它发给 %2</translation>
+    </message>
+    <message>
+        <source>%1 sent revision %2 to watch %3 on stream %4</source>
+        <translation>%1 把修订版本&#xa0;%2 发给流 %4 的监听 %3</translation>
+    </message>
+    <message>
+        <source>No events were recorded at that time.</source>
+        <translation>当时的事件没有记录。</translation>
+    </message>
+    <message>
+        <source>No message was needed because the cluster has only one member.</source>
+        <translation>它不需要消息：集群只有一个成员。</translation>
     </message>
 </context>
 <context>
@@ -10636,10 +10659,6 @@
         <translation>内容未报告</translation>
     </message>
     <message>
-        <source>entry %1 (%2): in memory only, but other nodes have it</source>
-        <translation>条目 %1（%2）：仅在内存中，但其他节点有它</translation>
-    </message>
-    <message>
         <source>entry %1 (%2): in memory only</source>
         <translation>条目 %1（%2）：仅在内存中</translation>
     </message>
@@ -10647,13 +10666,13 @@
         <source>commit index %1: in memory only; the leader will resend it</source>
         <translation>提交索引 %1：仅在内存中；领导者会重新发送</translation>
     </message>
+    <message>
+        <source>entry %1 (%2): in memory only on this node, but stored on other nodes</source>
+        <translation>条目 %1（%2）：仅在内存中，但其他节点有它</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::EntryView</name>
-    <message>
-        <source>committed: on the disks of %1 of %2 voters</source>
-        <translation>已提交：在 %2&#xa0;个投票成员中 %1&#xa0;个的磁盘上</translation>
-    </message>
     <message>
         <source>on the disks of %1 of %2 voters (quorum: %3)</source>
         <translation>在 %2&#xa0;个投票成员中 %1&#xa0;个的磁盘上，需要&#xa0;%3&#xa0;个</translation>
@@ -10666,11 +10685,15 @@
         <source>no node has reported this entry yet</source>
         <translation>到这一时刻为止，没有成员报告过这个条目</translation>
     </message>
+    <message>
+        <source>committed and stored on disk by %1 of %2 voters</source>
+        <translation>已提交：在 %2&#xa0;个投票成员中 %1&#xa0;个的磁盘上</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::Explanation</name>
     <message>
-        <source>Nothing about this was recorded.</source>
+        <source>Nothing was recorded about this item.</source>
         <translation>没有关于它的记录。</translation>
     </message>
 </context>
@@ -10720,20 +10743,20 @@
         <translation>领导者只向日志中追加，从不删除或替换条目。</translation>
     </message>
     <message>
-        <source>If two logs have an entry with the same index and term, they are identical up to that entry.</source>
-        <translation>两份日志若有索引和任期都相同的条目，则到该条目为止完全相同。</translation>
-    </message>
-    <message>
-        <source>A committed entry is in the log of every later leader.</source>
-        <translation>已提交的条目存在于此后所有领导者的日志中。</translation>
-    </message>
-    <message>
         <source>All nodes apply the same entry at each index.</source>
         <translation>所有节点在同一索引应用同一个条目。</translation>
     </message>
     <message>
-        <source>To clients, the cluster behaves like a single store: each response reflects all earlier responses.</source>
-        <translation>对客户端来说，集群就像单个存储：每个响应都反映此前的所有响应。</translation>
+        <source>If two logs have an entry with the same index and term, the logs are identical up to that entry.</source>
+        <translation>两份日志若有索引和任期都相同的条目，则到该条目为止完全相同。</translation>
+    </message>
+    <message>
+        <source>Once an entry is committed, every later leader has that entry in its log.</source>
+        <translation>已提交的条目存在于此后所有领导者的日志中。</translation>
+    </message>
+    <message>
+        <source>To clients, the cluster behaves like a single store: each request sees the effects of all requests that completed before it began.</source>
+        <translation>在客户端看来，集群就像单个存储：每个请求都能看到在它开始之前已完成的所有请求的效果。</translation>
     </message>
 </context>
 <context>
@@ -10751,7 +10774,7 @@
         <translation>证书和它的密钥必须一起提供。</translation>
     </message>
     <message>
-        <source>Enter a user name for this password.</source>
+        <source>Enter the user name that goes with this password.</source>
         <translation>请输入这个密码对应的用户名。</translation>
     </message>
 </context>
@@ -10846,19 +10869,19 @@
         <translation>剧本播放期间不能控制节点。</translation>
     </message>
     <message>
-        <source>Starting new processes with the rule enabled.</source>
+        <source>Starting new nodes with the rule enabled.</source>
         <translation>正在启动新进程，这次规则齐全。</translation>
     </message>
     <message>
-        <source>Starting the processes with one rule disabled.</source>
+        <source>Starting the nodes with one rule disabled.</source>
         <translation>正在启动进程。它们少了一条规则。</translation>
     </message>
     <message>
-        <source>The rule is enabled again. The same steps now run on new processes.</source>
+        <source>The rule is enabled again. The same steps will now run on new nodes.</source>
         <translation>规则已重新启用。现在在新进程上运行相同的步骤。</translation>
     </message>
     <message>
-        <source>These nodes are missing a rule. %1</source>
+        <source>One rule is disabled on these nodes. %1</source>
         <translation>这些成员少了一条规则。%1</translation>
     </message>
 </context>
@@ -10869,40 +10892,40 @@
         <translation>%1 → %2</translation>
     </message>
     <message>
-        <source>Granted for %1 s.</source>
+        <source>The lease was granted with a TTL of %1 s.</source>
         <translation>授予时长为 %1&#xa0;秒。</translation>
     </message>
+    <message>
+        <source>A client renewed the lease, resetting its TTL to %1 s.</source>
+        <translation>客户端续约，TTL 重置为 %1 秒。</translation>
+    </message>
+    <message>
+        <source>The lease was extended to prevent too many leases from expiring at once.</source>
+        <translation>已延长，以免太多租约同时到期。</translation>
+    </message>
+    <message>
+        <source>The new leader, %1, does not know how much time has passed, so it resets the TTL or resumes the countdown from the last checkpoint.</source>
+        <translation>现在 %1 是领导者。它不知道已经过去了多久：从头计时，或者从日志中上次记录的剩余时间开始。</translation>
+    </message>
+    <message>
+        <source>The leader checkpointed the remaining TTL (%1 s) in the log.</source>
+        <translation>领导者在日志中记录了还剩 %1&#xa0;秒。</translation>
+    </message>
     <message numerus="yes">
-        <source>Revoked, with %n keys.</source>
+        <source>The lease was revoked, deleting %n keys.</source>
         <translation>
             <numerusform>已撤销，连同 %n&#xa0;个键。</numerusform>
         </translation>
     </message>
     <message>
-        <source>A client renewed it, resetting its TTL to %1 s.</source>
-        <translation>客户端续约，TTL 重置为 %1 秒。</translation>
-    </message>
-    <message>
-        <source>%1 is the new leader. It does not know how much time has passed, so it restarts the TTL, or resumes from the last checkpoint.</source>
-        <translation>现在 %1 是领导者。它不知道已经过去了多久：从头计时，或者从日志中上次记录的剩余时间开始。</translation>
-    </message>
-    <message>
-        <source>The leader checkpointed the remaining %1 s in the log.</source>
-        <translation>领导者在日志中记录了还剩 %1&#xa0;秒。</translation>
-    </message>
-    <message>
-        <source>Expired.</source>
+        <source>The lease expired.</source>
         <translation>已到期。</translation>
-    </message>
-    <message>
-        <source>Extended to keep too many leases from expiring at once.</source>
-        <translation>已延长，以免太多租约同时到期。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::LessonCluster</name>
     <message>
-        <source>Shutting down the lesson&apos;s cluster</source>
+        <source>Shutting down the lesson’s cluster</source>
         <translation>正在关闭课程的集群</translation>
     </message>
 </context>
@@ -10917,19 +10940,19 @@
         <translation>剧本播放期间不能控制节点。</translation>
     </message>
     <message>
-        <source>Answer the question first. You can control the cluster after the reveal.</source>
+        <source>Answer the question first. You can control the cluster once the answer is revealed.</source>
         <translation>请先回答问题。揭晓之后，集群就交给你了。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::LoadControl</name>
     <message>
-        <source>This remote cluster is open read-only.</source>
-        <translation>这个远程集群以只读方式打开。</translation>
-    </message>
-    <message>
         <source>median %1, p99 %2</source>
         <translation>中位数 %1，p99 为 %2</translation>
+    </message>
+    <message>
+        <source>This remote cluster is open in read-only mode.</source>
+        <translation>这个远程集群以只读方式打开。</translation>
     </message>
 </context>
 <context>
@@ -10976,10 +10999,6 @@
     <message>
         <source>paused</source>
         <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>%1: %2, %3, log up to %4, committed up to %5</source>
-        <translation>%1：%2，%3，日志到 %4，提交到 %5</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -11033,6 +11052,10 @@
         <source>entries %1–%2 conflict and will be overwritten</source>
         <translation>条目&#xa0;%1–%2 冲突：它们将被覆盖</translation>
     </message>
+    <message>
+        <source>%1: %2, %3, last index %4, commit index %5</source>
+        <translation>%1：%2，%3，日志到 %4，提交到 %5</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::MembersView</name>
@@ -11076,10 +11099,6 @@
         <translation>请输入名称。</translation>
     </message>
     <message>
-        <source>A cluster named %1 already exists. Choose another name, or open it under “Saved cluster”.</source>
-        <translation>已经有集群 %1：请换一个名称，或者在“已保存的集群”中打开它。</translation>
-    </message>
-    <message>
         <source>“%1” is not a valid number of entries. Enter a number such as 1000.</source>
         <translation>“%1”不是有效的条目数。请输入 1000 这样的数字。</translation>
     </message>
@@ -11094,6 +11113,10 @@
     <message>
         <source>The quota must be at least 1 MiB.</source>
         <translation>配额不能小于 1 MiB。</translation>
+    </message>
+    <message>
+        <source>A cluster named %1 already exists. Choose another name, or open the existing cluster under “Saved cluster”.</source>
+        <translation>已经有集群 %1：请换一个名称，或者在“已保存的集群”中打开它。</translation>
     </message>
 </context>
 <context>
@@ -11122,11 +11145,11 @@
         <translation>正在复制 %1</translation>
     </message>
     <message>
-        <source>This session is too long to keep in full, so its beginning is no longer available.</source>
+        <source>This session is too long to keep in full, so the earliest events are no longer available.</source>
         <translation>内容太长，无法全部保留：开头已经无法再查看。</translation>
     </message>
     <message>
-        <source>The beginning is no longer available: %1</source>
+        <source>The earliest events are no longer available: %1</source>
         <translation>开头已经无法再查看：%1</translation>
     </message>
 </context>
@@ -11191,28 +11214,20 @@
         <translation>%1，已运行 %2，%3，CPU %4%</translation>
     </message>
     <message>
-        <source>etcdctl and raftariumctl connect to %1 in this shell. Try: raftariumctl member list -w table</source>
+        <source>In this shell, etcdctl and raftariumctl connect to %1. Try: raftariumctl member list -w table</source>
         <translation>在这个 shell 中，etcdctl 和 raftariumctl 会连接 %1。试试：raftariumctl member list -w table</translation>
     </message>
     <message>
-        <source>%1 did not start. The command to connect to %2 was copied instead; paste it into a shell.</source>
+        <source>%1 failed to start, so the command to connect to %2 was copied to the clipboard. Paste the command into a shell.</source>
         <translation>%1 没有启动。已改为复制连接 %2 的命令，请粘贴到 shell 中。</translation>
     </message>
     <message>
-        <source>No terminal program was found. The command to connect to %1 was copied instead; paste it into a shell.</source>
+        <source>No terminal program was found, so the command to connect to %1 was copied to the clipboard. Paste the command into a shell.</source>
         <translation>没有找到终端程序。已改为复制连接 %1 的命令，请粘贴到 shell 中。</translation>
     </message>
 </context>
 <context>
     <name>raftarium::gui::Promotion</name>
-    <message>
-        <source>About %1 to go</source>
-        <translation>大约还需&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>The learner is ready and will be promoted when you return to live.</source>
-        <translation>learner 已就绪，回到实时后就会提升。</translation>
-    </message>
     <message>
         <source>The learner is ready. Requesting promotion.</source>
         <translation>learner 已就绪，正在请求提升。</translation>
@@ -11220,6 +11235,14 @@
     <message>
         <source>Waiting for the learner to catch up.</source>
         <translation>正在等待 learner 追上日志。</translation>
+    </message>
+    <message>
+        <source>The learner is ready and will be promoted when you return to the live view.</source>
+        <translation>learner 已就绪，回到实时后就会提升。</translation>
+    </message>
+    <message>
+        <source>About %1 remaining</source>
+        <translation>大约还需&#xa0;%1</translation>
     </message>
 </context>
 <context>
@@ -11276,14 +11299,6 @@
         <translation>客户端必须出示证书</translation>
     </message>
     <message>
-        <source>Anyone who can reach a node’s port can read and write every key and change the membership. The ports are open only on this machine.</source>
-        <translation>能连到成员端口的人，都可以读写每一个键，并变更成员。这些端口只在本机开放。</translation>
-    </message>
-    <message>
-        <source>Clients verify a node by its certificate, and traffic is encrypted. Nodes accept any client.</source>
-        <translation>客户端凭证书认出成员，别人无法窃听。成员接受任何客户端。</translation>
-    </message>
-    <message>
         <source>Nodes accept only clients with a certificate signed by the cluster&apos;s own CA.</source>
         <translation>成员只接受持有集群自己的证书颁发机构所签证书的客户端。</translation>
     </message>
@@ -11335,6 +11350,14 @@
         <source>issued by %1, %2</source>
         <translation>由 %1 签发，%2</translation>
     </message>
+    <message>
+        <source>Anyone who can reach a node’s port can read and write every key and change the membership. The ports are reachable only from this machine.</source>
+        <translation>能连到成员端口的人，都可以读写每一个键，并变更成员。这些端口只在本机开放。</translation>
+    </message>
+    <message>
+        <source>Clients verify each node’s certificate, and traffic is encrypted. Nodes accept connections from any client.</source>
+        <translation>客户端凭证书认出成员，别人无法窃听。成员接受任何客户端。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::SpaceTimeItem</name>
@@ -11383,7 +11406,7 @@
         <translation>%1；有些原因不清楚</translation>
     </message>
     <message>
-        <source>%1  %2 from %3 to %4, %5 in flight</source>
+        <source>%1  %2 from %3 to %4, delivered in %5</source>
         <translation>%1  %2，从 %3 到 %4，途中 %5</translation>
     </message>
 </context>
@@ -11417,12 +11440,6 @@
         <source>%1 is stopped: %2</source>
         <translation>%1 已停止：%2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n entries: internal entries and older writes</source>
-        <translation>
-            <numerusform>%n 个条目：集群自己写的，以及较早的写入</numerusform>
-        </translation>
-    </message>
     <message>
         <source>index %1: compacted</source>
         <translation>索引&#xa0;%1：已被压缩</translation>
@@ -11434,6 +11451,12 @@
     <message>
         <source>index %1: not on %2 yet</source>
         <translation>索引 %1：%2 上还没有</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n internal entries and older writes</source>
+        <translation>
+            <numerusform>%n 个条目：集群自己写的，以及较早的写入</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11482,15 +11505,15 @@
         <translation>写入被拒绝。读取、删除和压缩照常进行。</translation>
     </message>
     <message>
-        <source>This node’s data differs from the others’, so it has stopped serving requests.</source>
+        <source>This node has stopped serving requests because its data differs from the data on the other nodes.</source>
         <translation>这个节点的数据与其他节点不同，因此已停止处理请求。</translation>
     </message>
     <message>
-        <source>Estimated from an even sample of %1 of %2 keys.</source>
+        <source>Estimated by sampling %1 of %2 keys at regular intervals.</source>
         <translation>根据 %2&#xa0;个键中均匀选取的 %1&#xa0;个估算。</translation>
     </message>
     <message>
-        <source>Counted at revision %1. These sizes exclude page overhead.</source>
+        <source>Measured at revision %1. These sizes exclude page overhead.</source>
         <translation>统计于修订版本 %1。这些大小不含页开销。</translation>
     </message>
 </context>
@@ -11516,10 +11539,6 @@
         <translation>空闲 %1</translation>
     </message>
     <message>
-        <source>%1: telemetry was lost here</source>
-        <translation>%1：这里丢失了遥测数据</translation>
-    </message>
-    <message>
         <source>%1 stopped</source>
         <translation>%1 已停止</translation>
     </message>
@@ -11543,12 +11562,16 @@
         <source>client requests: %1 completed (slowest: %2)</source>
         <translation>客户端请求：%1 个完成（最慢：%2）</translation>
     </message>
+    <message>
+        <source>%1: some telemetry was lost at this point</source>
+        <translation>%1：这里丢失了遥测数据</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::TimerRace</name>
     <message>
-        <source>%1 was %2 s ahead of %3.</source>
-        <translation>%1 比 %3 早了 %2&#xa0;秒。</translation>
+        <source>%1 timed out %2 s before %3 would have.</source>
+        <translation>%1 比 %3 早 %2 秒超时。</translation>
     </message>
 </context>
 <context>
@@ -11598,28 +11621,12 @@
         <translation>首次提交</translation>
     </message>
     <message>
-        <source>no watcher has seen it</source>
-        <translation>还没有监听者看到它</translation>
-    </message>
-    <message>
-        <source>on the disks of %1</source>
-        <translation>在 %1 的磁盘上</translation>
-    </message>
-    <message>
-        <source>%1 sends it to a watcher</source>
-        <translation>%1 把它发给一个监听者</translation>
-    </message>
-    <message>
         <source>%1 hears from its leader for the last time</source>
         <translation>%1 最后一次收到领导者的消息</translation>
     </message>
     <message>
         <source>%1 has a majority of the votes</source>
         <translation>%1 获得多数选票</translation>
-    </message>
-    <message>
-        <source>%1 is the last to learn of it</source>
-        <translation>%1 最后一个得知</translation>
     </message>
     <message>
         <source>+%1</source>
@@ -11682,24 +11689,12 @@
         <translation>未知</translation>
     </message>
     <message>
-        <source>%1 receives it from the client</source>
-        <translation>%1 从客户端接收它</translation>
-    </message>
-    <message>
         <source>entry %1 is appended to %2’s log</source>
         <translation>条目&#xa0;%1 加入 %2 的日志</translation>
     </message>
     <message>
-        <source>its election timeout elapses</source>
-        <translation>它的选举超时已过</translation>
-    </message>
-    <message>
         <source>the first vote is granted</source>
         <translation>获得第一张选票</translation>
-    </message>
-    <message>
-        <source>client requests can complete again</source>
-        <translation>从现在起客户端能得到应答</translation>
     </message>
     <message>
         <source>announcement</source>
@@ -11716,23 +11711,51 @@
         <translation>得到承认</translation>
     </message>
     <message>
-        <source>%1 has written it to disk</source>
-        <translation>%1 已将它落盘</translation>
-    </message>
-    <message>
-        <source>applied to the store, and the client gets its response</source>
-        <translation>已应用到存储，客户端收到响应</translation>
-    </message>
-    <message>
-        <source>applied to the store</source>
-        <translation>已应用到存储</translation>
-    </message>
-    <message>
         <source>vote request</source>
         <translation>投票请求</translation>
     </message>
     <message>
-        <source>%1 completed the majority: %2 to send, %3 to fsync, %4 to respond</source>
+        <source>no watcher has received the event</source>
+        <translation>还没有监听者看到它</translation>
+    </message>
+    <message>
+        <source>%1 receives the request from the client</source>
+        <translation>%1 从客户端接收它</translation>
+    </message>
+    <message>
+        <source>%1 has written the entry to disk</source>
+        <translation>%1 已将它落盘</translation>
+    </message>
+    <message>
+        <source>the entry is on disk on %1</source>
+        <translation>在 %1 的磁盘上</translation>
+    </message>
+    <message>
+        <source>the entry is applied to the store, and the client receives a response</source>
+        <translation>已应用到存储，客户端收到响应</translation>
+    </message>
+    <message>
+        <source>the entry is applied to the store</source>
+        <translation>已应用到存储</translation>
+    </message>
+    <message>
+        <source>%1 sends the event to a watcher</source>
+        <translation>%1 把它发给一个监听者</translation>
+    </message>
+    <message>
+        <source>the node’s election timeout elapses</source>
+        <translation>它的选举超时已过</translation>
+    </message>
+    <message>
+        <source>%1 is the last node to learn about the new leader</source>
+        <translation>%1 最后一个得知</translation>
+    </message>
+    <message>
+        <source>the cluster can serve client requests again</source>
+        <translation>从现在起客户端能得到应答</translation>
+    </message>
+    <message>
+        <source>%1’s acknowledgment completed the majority (send: %2, fsync: %3, response: %4)</source>
         <translation>%1 凑成多数派：发送 %2，fsync 用时 %3，响应 %4</translation>
     </message>
 </context>
@@ -11741,10 +11764,6 @@
     <message>
         <source>Choose a password for root.</source>
         <translation>请为 root 设定密码。</translation>
-    </message>
-    <message>
-        <source>This remote cluster is open read-only. Allow writes in the menu first.</source>
-        <translation>这个远程集群以只读方式打开。请先在菜单中允许写入。</translation>
     </message>
     <message>
         <source>Enter a name.</source>
@@ -11765,6 +11784,10 @@
     <message>
         <source>Enter the root password so that Raftarium can sign in as root.</source>
         <translation>请输入 root 的密码，以便 Raftarium 以 root 身份登录。</translation>
+    </message>
+    <message>
+        <source>This remote cluster was opened in read-only mode. Allow writes from the menu first.</source>
+        <translation>这个远程集群以只读方式打开。请先在菜单中允许写入。</translation>
     </message>
 </context>
 <context>
@@ -11869,7 +11892,7 @@
         <translation>提交 %1，投票 %2</translation>
     </message>
     <message>
-        <source>%1 at offset %2: %3. This write is truncated at the next start.</source>
+        <source>%1 at offset %2: %3. This incomplete write will be truncated the next time the node starts.</source>
         <translation>%1，偏移 %2&#xa0;处：%3。下次启动会截掉这次写入。</translation>
     </message>
 </context>
@@ -11937,7 +11960,7 @@
         </translation>
     </message>
     <message>
-        <source>%1 is not reading. Its responses back up in the network, then in a %2-response queue on %3.</source>
+        <source>%1 is not reading its responses, so they fill the network buffers and then a queue on %3 that holds up to %2 responses.</source>
         <translation>%1 没有读取。它的响应先积压在网络中，再积压在 %3 上容量为 %2 的队列中。</translation>
     </message>
 </context>
