@@ -11,7 +11,7 @@ prepare:
 goals:
   - say: {en: "n3 is down and has missed 150 writes.", zh_CN: "n3 已宕机，错过了 150 次写入。"}
     when: "process(n3) == 'stopped' and revision - revision(n3) >= 150"
-  - say: {en: "n3 is up and has applied every entry in the leader's log.", zh_CN: "n3 已恢复运行，并应用了领导者日志中的全部条目。"}
+  - say: {en: "n3 is up and has applied every entry in the leader’s log.", zh_CN: "n3 已恢复运行，并应用了领导者日志中的全部条目。"}
     when: "process(n3) == 'running' and calm"
     points: 3
 never:

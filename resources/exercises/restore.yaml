@@ -13,7 +13,7 @@ goals:
   - say: {en: "All nodes are down and their data has been deleted.", zh_CN: "所有节点都已宕机，数据已被删除。"}
     when: "stopped == 3 and last(n1) + last(n2) + last(n3) == 0"
   # Each entry raises the revision by at most one, so a store that is ahead of its log must have come from a backup.
-  - say: {en: "All three nodes are up with the data of revision {saved}, restored from a backup rather than written again.", zh_CN: "三个节点都在运行，且 revision {saved} 的数据来自备份，而不是重新写入的。"}
+  - say: {en: "All three nodes are up and have the data from revision {saved}, restored from a backup rather than rewritten.", zh_CN: "三个节点都在运行，且修订版本（revision）{saved} 的数据来自备份，而不是重新写入的。"}
     when: "running == 3 and calm and revision(n1) >= saved and revision(n2) >= saved and revision(n3) >= saved and last(leader) < saved"
     points: 2
   - say: {en: "All three nodes have applied restored = yes.", zh_CN: "三个节点都已应用 restored = yes。"}

@@ -3,7 +3,7 @@ task:
   en: "The cluster has five nodes, and {leader} is the leader. Cause an election that ends in a split vote. Then let the cluster elect a leader again."
   zh_CN: "集群有五个节点，{leader} 是领导者。请让某个任期的选举出现选票瓜分，再让集群重新选出领导者。"
 hints:
-  - {en: "Two nodes must each become a candidate before either receives the other's vote request.", zh_CN: "两个节点都必须在收到对方的投票请求之前成为候选人。"}
+  - {en: "Two nodes must each become a candidate before either receives the other’s vote request.", zh_CN: "两个节点都必须在收到对方的投票请求之前成为候选人。"}
   - {en: "These raftariumctl cluster commands will help: hold '*' timers, partition, campaign and heal.", zh_CN: "可以使用这些 raftariumctl cluster 命令：hold '*' timers、partition、campaign 和 heal。"}
 cluster: {nodes: 5, pre-vote: off, check-quorum: off}
 goals:

@@ -1,6 +1,6 @@
 title: {en: "Lose an unsynced write", zh_CN: "丢掉一次未落盘的写入"}
 task:
-  en: "Write x = 1 so that it reaches a node's log but is not fsynced to any disk. Then make the write disappear for good, without deleting any node's data."
+  en: "Write x = 1 so that it reaches a node’s log but is not fsynced to any disk. Then make the write disappear for good, without deleting any node’s data."
   zh_CN: "写入 x = 1，让它进入某个节点的日志，但在任何节点上都没有落盘。再让这次写入永久丢失，但不能删除任何节点的数据。"
 hints:
   - {en: "To stall a disk, run: raftariumctl cluster disk slow n1 24h. Remember that a leader sends entries to its followers before its own fsync completes.", zh_CN: "让磁盘卡住可以用：raftariumctl cluster disk slow n1 24h。注意，领导者在自己落盘之前就会把条目发给跟随者。"}

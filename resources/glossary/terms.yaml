@@ -14,7 +14,7 @@
   name: {en: "member", zh_CN: "成员"}
   also: ["node", "nodes", "members", "节点"]
   says:
-    en: "A node that belongs to a cluster. Each node has its own process, log and store. etcd’s API calls nodes members."
+    en: "A node that belongs to a cluster. Each node has its own process, log and store. In etcd’s API, nodes are called members."
     zh_CN: "属于某个集群的节点。每个节点有自己的进程、日志和存储。etcd 的 API 把节点叫做成员（member）。"
   see: [voter, learner, replica]
   lesson: why-agree
@@ -46,14 +46,14 @@
   also: ["majority", "多数派"]
   says:
     en: "The minimum number of voters needed to make a decision: more than half of all voters, whether or not they are running. The quorum is three in a cluster of five, and also three in a cluster of four."
-    zh_CN: "能够作出决定的最少投票成员数：超过全体的一半，不论是否在运行。五个里要有三个，四个里也要有三个。"
+    zh_CN: "能够作出决定的最少投票成员数（quorum）：超过全体的一半，不论是否在运行。五个里要有三个，四个里也要有三个。"
   see: [voter, commit, election, consensus]
   lesson: why-agree
 - id: voter
   name: {en: "voter", zh_CN: "投票成员"}
   also: ["voters"]
   says:
-    en: "A member that votes in elections and whose replicas count toward committing an entry."
+    en: "A member that votes in elections and counts toward the quorum needed to commit an entry."
     zh_CN: "有投票权的成员：选举时算它一票，判断条目是否已提交时也算它一份。"
   see: [quorum, learner]
   lesson: learner
@@ -101,7 +101,7 @@
   name: {en: "follower", zh_CN: "跟随者"}
   also: ["followers"]
   says:
-    en: "A node that appends the leader’s entries to its own log. If it doesn’t hear from the leader for too long, it starts an election."
+    en: "A node that receives entries from the leader and appends them to its own log. If it doesn’t hear from the leader for too long, it starts an election."
     zh_CN: "它把领导者发来的条目写进自己的日志，然后等待。太久没有消息，它就发起选举。"
   see: [leader, election-timeout]
   lesson: one-minute
@@ -142,7 +142,7 @@
   also: ["terms"]
   says:
     en: "A numbered period that begins with an election. Terms only increase, and a node that sees a higher term adopts it and becomes a follower. In the app, each term has its own color."
-    zh_CN: "选举的编号。它只会增大；谁得知更高的任期，就采用它并成为跟随者。舞台上每个任期有自己的颜色。"
+    zh_CN: "从一次选举开始的一段时期，带有编号（term）。任期只会增大；节点得知更高的任期，就采用它并成为跟随者。界面上每个任期有自己的颜色。"
   see: [election, leader]
   lesson: election
 - id: heartbeat
@@ -231,7 +231,7 @@
   also: ["entries", "missing", "缺失"]
   says:
     en: "One change in the log: a write, a new configuration or a no-op. An entry is identified by its index and term."
-    zh_CN: "日志中的一项变更：一次写入、一个新配置，或者什么也没有。它由索引和任期确定。"
+    zh_CN: "日志中的一项变更：一次写入、一个新配置，或者空操作（no-op）。它由索引和任期确定。"
   see: [log, log-index, term]
   lesson: replication
 - id: empty-entry
@@ -312,7 +312,7 @@
   name: {en: "probe", zh_CN: "探测"}
   also: ["probed"]
   says:
-    en: "The leader sends one message at a time to find the last index at which a follower’s log matches its own. It then sends all the missing entries from there."
+    en: "When probing, the leader sends one message at a time to find the last index at which a follower’s log matches its own. It then sends all the missing entries from there."
     zh_CN: "领导者一次发一条消息，找出跟随者的日志到哪里为止与自己一致，再从那里起补发缺少的条目。"
   see: [match, next, append]
   lesson: follower-returns
@@ -328,7 +328,7 @@
   name: {en: "held message", zh_CN: "暂扣的消息"}
   also: ["held", "holds messages", "被扣下", "扣下消息", "扣下的消息", "暂扣"]
   says:
-    en: "A message that waits at its sender until you deliver or drop it by hand. A real network can delay messages just as long, and Raft must still behave correctly."
+    en: "A message that waits at its sender until you deliver or drop it by hand. A real network can also delay messages indefinitely, and Raft must still behave correctly."
     zh_CN: "这样的消息留在发送方，等人手动送达或丢弃。真实的网络也可能把消息延迟这么久，Raft 仍必须正确。"
   see: [lost]
   lesson: replication
@@ -336,7 +336,7 @@
   name: {en: "lost message", zh_CN: "丢失的消息"}
   also: ["lost", "loses messages", "end unknown", "丢失", "丢失消息", "去向未知", "delivery unknown"]
   says:
-    en: "A message that never arrives. The sender can only infer this from the missing response, and it resends whatever is still needed."
+    en: "A message that never arrives. The sender only notices that no response came back, and resends the data if it is still needed."
     zh_CN: "没有到达的消息。发送方只能从收不到应答猜出来，并把重要的内容再发一次。"
   see: [held, partition]
   lesson: partition
@@ -416,7 +416,7 @@
   name: {en: "fsync", zh_CN: "fsync"}
   also: ["sync", "synced", "同步", "同步到磁盘"]
   says:
-    en: "The system call that flushes written data from memory to disk, making it durable. Write latency depends on how quickly a majority of the nodes can complete it."
+    en: "The system call that flushes written data from memory to disk, making it durable. Write latency depends on how quickly a majority of the nodes can complete an fsync."
     zh_CN: "把写入的数据从内存刷到磁盘的系统调用，完成之后数据才真正落盘。写入有多快，取决于多数派完成 fsync 有多快。"
   see: [on-disk, wal, latency]
   lesson: slow-disk
@@ -432,7 +432,7 @@
   name: {en: "snapshot", zh_CN: "快照"}
   also: ["snapshots"]
   says:
-    en: "A copy of the whole store as of one log index. The leader sends a snapshot to a node that needs entries the leader has already discarded."
+    en: "A copy of the whole store at a given log index. If a follower needs entries that have already been discarded, the leader sends it a snapshot instead."
     zh_CN: "到日志某个索引为止的整个存储。节点缺少的条目，领导者已经不再保留时，就把快照发给它。"
   see: [log, compaction, backup]
   lesson: snapshot
@@ -483,7 +483,7 @@
   also: ["versions"]
   says:
     en: "The number of times a key has been written since it was created. Deleting the key resets the count, so the next write is version 1."
-    zh_CN: "一个键自创建以来写过多少次。删除后计数结束，下次写入重新从 1 开始。"
+    zh_CN: "一个键自创建以来写过多少次（version）。删除后计数结束，下次写入重新从 1 开始。"
   see: [revision, generation, key]
   lesson: revisions
 - id: generation
@@ -498,15 +498,15 @@
 - id: tombstone
   name: {en: "tombstone", zh_CN: "墓碑"}
   says:
-    en: "The marker that a delete leaves in the store. It has its own revision, and the key’s earlier revisions remain readable until they are compacted."
-    zh_CN: "删除在存储中留下的标记，有自己的修订版本。在压缩之前，这个键较早的修订版本仍能读到。"
+    en: "The marker that a delete leaves in the store. It has its own revision, and the key’s earlier versions remain readable until they are compacted."
+    zh_CN: "删除在存储中留下的标记，有自己的修订版本。在压缩之前，这个键较早的版本仍能读到。"
   see: [generation, compaction]
   lesson: revisions
 - id: compaction
   name: {en: "compaction", zh_CN: "压缩"}
   also: ["compact", "compacted", "compacted to", "已压缩", "压缩到"]
   says:
-    en: "Removes old versions up to a given revision. Each key keeps the version that was current at that revision, and keys that were already deleted disappear completely. Compaction doesn’t shrink the file."
+    en: "Removing the old versions of keys up to a given revision. Each key keeps the version that was current at that revision, and keys that were already deleted disappear completely. Compaction doesn’t shrink the file."
     zh_CN: "到某个修订版本为止，把旧版本删掉：每个键只留下当时有效的那个版本；当时已经删除的键则完全消失。文件不会因此变小。"
   see: [defragmentation, revision, free-pages]
   lesson: compaction
@@ -522,7 +522,7 @@
   name: {en: "defragmentation", zh_CN: "碎片整理"}
   also: ["defragment", "defrag"]
   says:
-    en: "Rewrites a node’s store into a new file with no free pages. The node can’t serve requests in the meantime, so defragment one node at a time."
+    en: "Rewriting a node’s store into a new file with no free pages. The node can’t serve requests in the meantime, so defragment one node at a time."
     zh_CN: "把节点的存储写进没有空闲页的新文件。其间这个节点不作应答，所以要逐个节点进行。"
   see: [free-pages, compaction]
   lesson: compaction
@@ -562,7 +562,7 @@
   name: {en: "linearizable", zh_CN: "线性一致"}
   also: ["linearizability", "线性一致性"]
   says:
-    en: "The cluster behaves like a single machine: a read sees every write that completed before the read began. etcd reads are linearizable by default."
+    en: "A linearizable cluster behaves like a single machine: a read sees every write that completed before the read began. etcd reads are linearizable by default."
     zh_CN: "集群的行为就像一台机器：读取能看到在它开始之前已结束的所有写入。etcd 默认这样读取。"
   see: [read-index, serializable, stale-read]
   lesson: reads
@@ -706,7 +706,7 @@
   name: {en: "permission", zh_CN: "权限"}
   also: ["permissions"]
   says:
-    en: "Gives a role read access, write access or both to a key or a range of keys. Permissions can only grant access, never deny it."
+    en: "The right to read or write a key or a range of keys, granted to a role. Permissions can only grant access, never deny it."
     zh_CN: "允许一个角色对一个键或一段范围的键进行读、写或读写。没有用来禁止的权限。"
   see: [role, authentication]
   lesson: users
@@ -714,7 +714,7 @@
   name: {en: "authentication", zh_CN: "身份验证"}
   also: ["auth"]
   says:
-    en: "When authentication is enabled, every client must identify itself, and nodes reject requests that its roles don’t allow. It is disabled by default."
+    en: "When authentication is enabled, every client must log in as a user, and nodes reject any request that the user’s roles don’t allow. Authentication is disabled by default."
     zh_CN: "节点会问每个客户端是谁，并拒绝其角色不允许的请求。在有人打开之前，它是关闭的。"
   see: [user, https]
   lesson: users

@@ -2,7 +2,7 @@ place: 4.3
 title: {en: "Starting a cluster by hand", zh_CN: "亲手搭一个集群"}
 about:
   en: "Start three members one at a time, and learn what each of etcd’s startup flags means."
-  zh_CN: "逐个启动三个成员。etcd 的每个参数告诉了它们什么？"
+  zh_CN: "逐个启动三个成员，了解 etcd 各个启动参数的含义。"
 minutes: 6
 cluster: {nodes: 3}
 steps:
@@ -16,8 +16,8 @@ steps:
       en: "Each member listens on two ports: --listen-client-urls for clients (2379 by default) and --listen-peer-urls for peers (2380)."
       zh_CN: "每个成员开两个端口：--listen-client-urls 给客户端（默认 2379），--listen-peer-urls 给其他成员（默认 2380）。"
   - say:
-      en: "Others may have to reach it at a different address, which you set with --advertise-client-urls and --initial-advertise-peer-urls."
-      zh_CN: "别人访问它时可能要用另一个地址：--advertise-client-urls 和 --initial-advertise-peer-urls 说的就是这个地址。"
+      en: "If others reach the member at a different address, set it with --advertise-client-urls and --initial-advertise-peer-urls."
+      zh_CN: "如果别人要通过另一个地址访问它，就用 --advertise-client-urls 和 --initial-advertise-peer-urls 指定。"
   - ask: {en: "n1 starts on its own with --initial-cluster n1=…,n2=…,n3=…. Does it become the leader?", zh_CN: "n1 带着 --initial-cluster n1=…,n2=…,n3=… 独自启动。它会当选吗？"}
     choices:
       - {en: "Yes, the first member creates the cluster.", zh_CN: "会：第一个成员建立集群。", right: "leader == n1"}
@@ -46,7 +46,7 @@ steps:
       zh_CN: "集群齐了。再要加成员，得先用 etcdctl member add 登记。"
   - ask: {en: "We register a new member and start it with an empty disk. What will its log contain?", zh_CN: "登记了一个新成员，它带着空磁盘启动。它的日志里会有什么？"}
     choices:
-      - {en: "Only the writes made from now on.", zh_CN: "只有从现在起写入的内容。", right: "logs_with('put x = 1') < members"}
+      - {en: "Only the writes made after it joins.", zh_CN: "只有它加入之后写入的内容。", right: "logs_with('put x = 1') < members"}
       - {en: "Everything the others have, including x = 1.", zh_CN: "其他节点有的全都有，包括 x = 1。", right: "logs_with('put x = 1') == members"}
     do: ["add"]
     wait: "voters > 3 and running == members and calm"
@@ -61,21 +61,21 @@ review:
       - {en: "Nothing. It reads the member list from disk.", zh_CN: "没有变化：成员名单在它的磁盘上。", right: true}
     say:
       en: "The --initial-cluster flag is only used the first time a member starts."
-      zh_CN: "这份名单只在第一次启动时有效。"
+      zh_CN: "--initial-cluster 只在成员第一次启动时有效。"
   - ask: {en: "Where can you use the address 0.0.0.0?", zh_CN: "0.0.0.0 可以写在哪里？"}
     choices:
       - {en: "In --listen-peer-urls", zh_CN: "--listen-peer-urls 里", right: true}
       - {en: "In --initial-advertise-peer-urls", zh_CN: "--initial-advertise-peer-urls 里"}
     say:
-      en: "It means all of this machine’s addresses, so other machines can’t use it to connect."
-      zh_CN: "它表示本机的所有地址，别的机器无法用它来连接。"
+      en: "0.0.0.0 means “listen on every interface”. It isn’t an address that other machines can connect to."
+      zh_CN: "0.0.0.0 表示监听本机的所有网络接口，别的机器无法用它来连接。"
   - ask: {en: "One of the three members starts with a different cluster token. What happens?", zh_CN: "三个里有一个用了别的 token。会怎样？"}
     choices:
       - {en: "It joins as a follower.", zh_CN: "它作为跟随者加入。"}
       - {en: "The others reject its messages.", zh_CN: "其他节点拒绝它的消息。", right: true}
     say:
-      en: "It computes different IDs, so it belongs to a different cluster."
-      zh_CN: "它算出的 ID 不同，属于另一个集群。"
+      en: "That member computes a different cluster ID, so the others treat it as part of another cluster."
+      zh_CN: "它算出的集群 ID 不同，其他成员会认为它属于另一个集群。"
 plan:
   - {minutes: 10, en: "What do three machines need to know in order to find each other?", zh_CN: "三台机器要知道什么，才能找到彼此？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
@@ -83,4 +83,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The first member to start becomes the leader.", zh_CN: "最先启动的成员就是领导者。"}
-    right: {en: "Like any other member, it needs votes from a majority of the member list.", zh_CN: "它和别的成员一样，要等名单里的多数派。"}
+    right: {en: "Like any other member, the first one needs votes from a majority of the listed members.", zh_CN: "它和别的成员一样，要等名单里的多数派。"}

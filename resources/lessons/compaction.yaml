@@ -24,7 +24,7 @@ steps:
       en: "The file didn’t shrink. It is {size_now / 1024} KiB, but only {used_now / 1024} KiB of that is in use."
       zh_CN: "文件没有变小：有 {size_now / 1024} KiB，其中只有 {used_now / 1024} KiB 在使用。"
     term: {en: "in use", zh_CN: "在使用"}
-  - first: {en: "A client tries to read a key at revision 2.", zh_CN: "一个客户端要读修订版本 2 的值。"}
+  - first: {en: "A client tries to read a key at revision 2.", zh_CN: "一个客户端要读一个键在修订版本（revision）2 的值。"}
     do: [{refused: "at n1 get data/1 --revision 2 as never"}]
     say:
       en: "The read fails. Once a revision has been compacted, it can no longer be read."
@@ -56,19 +56,19 @@ review:
     choices:
       - {en: "No, unless the key was deleted.", zh_CN: "不会，除非这个键已被删除。", right: true}
       - {en: "Yes.", zh_CN: "会"}
-    say: {en: "Everything that is readable at the compaction revision or later is kept.", zh_CN: "在压缩到的修订版本及以后能读到的内容都会保留。"}
+    say: {en: "Compaction keeps every version that is still visible at the compaction revision or later.", zh_CN: "在压缩到的修订版本及以后能读到的内容都会保留。"}
   - ask: {en: "Does defragmenting one node defragment them all?", zh_CN: "整理一次碎片，是不是所有节点都整理好了？"}
     choices:
-      - {en: "Yes, it goes through the log.", zh_CN: "是，它会写入日志。"}
+      - {en: "Yes, defragmentation is replicated through the log.", zh_CN: "是，它会写入日志。"}
       - {en: "No, each node has its own file.", zh_CN: "不是：每个节点的文件是自己的。", right: true}
-    say: {en: "Compaction is replicated through the log, but defragmentation is done on each node separately.", zh_CN: "压缩是大家达成一致的；碎片整理要逐个节点进行。"}
+    say: {en: "Compaction is replicated through the log, but defragmentation is done on each node separately.", zh_CN: "压缩通过日志复制到所有节点；碎片整理要逐个节点进行。"}
   - ask: {en: "Why not defragment all the nodes at once?", zh_CN: "为什么不同时整理所有节点？"}
     choices:
       - {en: "A node can’t serve requests while it defragments.", zh_CN: "节点在整理时不应答请求。", right: true}
       - {en: "It would lose data.", zh_CN: "会丢失数据。"}
     say: {en: "Defragment one node at a time, and do the leader last.", zh_CN: "一个接一个，领导者放在最后。"}
 plan:
-  - {minutes: 5, en: "When you delete a file from a full disk, what happens to the space?", zh_CN: "从满的磁盘上删除一个文件：空间到哪里去了？"}
+  - {minutes: 5, en: "Ask the class what happens to the space when you delete a file from a full disk.", zh_CN: "从满的磁盘上删除一个文件：空间到哪里去了？"}
   - {minutes: 20, en: "Run the lesson. Write the four file sizes on the board.", zh_CN: "上这一课；把四个大小写在黑板上。"}
   - {minutes: 10, en: "Plan a maintenance schedule for a cluster. How often should each step run, and in what order?", zh_CN: "为集群制订维护计划：多久一次，按什么顺序？"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}

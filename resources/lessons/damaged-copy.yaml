@@ -1,8 +1,8 @@
 place: 6.5
 title: {en: "A corrupted replica", zh_CN: "损坏的副本"}
 about:
-  en: "One bit flips in one node’s store, and Raft doesn’t notice. What does?"
-  zh_CN: "一个节点的存储里有一个比特变了。Raft 发现不了。谁能发现？"
+  en: "One bit flips in one node’s store, and Raft doesn’t notice. So how is the corruption detected?"
+  zh_CN: "一个节点的存储里有一个比特变了。Raft 发现不了，那怎样才能发现？"
 minutes: 6
 cluster: {nodes: 3, corrupt-check-time: 3s}
 steps:
@@ -30,8 +30,8 @@ steps:
       zh_CN: "{bad} 的应答是 {seen}。Raft 只比较日志的索引和任期，从不查看存储。"
   - wait: "alarms > 0"
     say:
-      en: "Here the leader compares the hashes of all stores every 3 s, a check that is off by default in etcd. It has raised the CORRUPT alarm."
-      zh_CN: "这里的领导者每 3 秒比较一次各个存储的哈希（etcd 默认不比较）。它发出了 CORRUPT 告警。"
+      en: "The leader has raised the CORRUPT alarm. Here it compares the stores’ hashes every 3 s; in etcd, this check is off by default."
+      zh_CN: "领导者发出了 CORRUPT 告警：在这里，它每 3 秒比较一次各个存储的哈希（etcd 默认不比较）。"
     term: {en: "alarm", zh_CN: "告警"}
   - ask: {en: "Two of the three nodes are healthy. Can a client write through {good}?", zh_CN: "三个里有两个完好。客户端能在 {good} 写入吗？"}
     choices:
@@ -80,8 +80,8 @@ review:
       - {en: "Yes, elections only look at its log.", zh_CN: "能：投票只看日志。", right: true}
       - {en: "No, no one will vote for it.", zh_CN: "不能：没有节点投给它。"}
     say:
-      en: "If it does, its snapshots could spread the corruption."
-      zh_CN: "那时，它的快照还可能把损坏传开。"
+      en: "If the corrupted node becomes the leader, its snapshots can spread the corruption to other nodes."
+      zh_CN: "损坏的节点当上领导者后，它的快照还可能把损坏传给其他节点。"
 plan:
   - {minutes: 10, en: "Which kinds of faults can Raft tolerate, and which can’t it?", zh_CN: "Raft 能容忍哪些故障，不能容忍哪些？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}

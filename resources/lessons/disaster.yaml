@@ -24,7 +24,7 @@ steps:
       en: "Replicas protect against hardware failure, not human error. For that you need a backup, or the keys’ old versions."
       zh_CN: "副本防得了机器损坏，防不了人犯错。误删要靠备份或旧版本来挽回。"
     term: {en: "backup", zh_CN: "备份"}
-  - first: {en: "We restore the keys to their values at revision {good}.", zh_CN: "把这些键恢复到修订版本 {good} 时的样子。"}
+  - first: {en: "We restore the keys to their values at revision {good}.", zh_CN: "把这些键恢复到修订版本（revision）{good} 时的样子。"}
     do: ["put-back --revision {good} 'course/*'", "at {follower} get course/room as again"]
     say:
       en: "The old versions were still in the store, so course/room is back to {again}."
@@ -43,17 +43,17 @@ steps:
   - first: {en: "A client sends {boss} a serializable read.", zh_CN: "一个客户端向 {boss} 发出可串行化读。"}
     do: ["at {boss} get course/students --serializable as left_over"]
     say:
-      en: "The read works: {left_over} students. As the last leader, this node has every acknowledged write. A follower might not."
+      en: "The read returns {left_over} students. This node was the last leader, so it has every acknowledged write; a follower might not."
       zh_CN: "仍然可以读到：{left_over} 名学生。它是最后的领导者，应答过的写入都在；跟随者就未必了。"
   - say:
       en: "To recover, create a new cluster from the snapshot. Run etcdutl snapshot restore (etcdctl before 3.5) for each new member."
       zh_CN: "恢复的办法是用快照建立新集群：为每个新成员执行一次 etcdutl snapshot restore（3.5 之前用 etcdctl）。"
     term: {en: "new cluster", zh_CN: "新集群"}
   - task:
-      en: "Luckily, our two nodes only lost power. How many need to come back? Try starting one."
+      en: "Luckily, the two failed nodes only lost power. How many of them have to come back? Try starting one."
       zh_CN: "这里的两个节点其实只是断了电。要回来几个才够？先启动一个试试。"
     hints:
-      - {when: "process(boss) != 'running'", en: "Now {boss} is down too. Two of the three nodes must be up, so choose “Start” from their menus.", zh_CN: "现在 {boss} 也不在了。三个里要有两个在运行：在它们的菜单里选择“启动”。"}
+      - {when: "process(boss) != 'running'", en: "Now {boss} is down too. Two of the three nodes must be up, so choose “Start” from a stopped node’s menu.", zh_CN: "现在 {boss} 也不在了。三个里要有两个在运行：在已停止节点的菜单里选择“启动”。"}
       - {en: "Click {a} or {b} and choose “Start”.", zh_CN: "点击 {a} 或 {b}，选择“启动”。"}
     solution: ["start --node {a}"]
     wait: "leader != '' and calm"
@@ -68,14 +68,14 @@ review:
     say: {en: "All five nodes will apply the delete.", zh_CN: "五个节点都会执行它。"}
   - ask: {en: "Why does a restored cluster get a new cluster ID?", zh_CN: "恢复的集群为什么要有新的 ID？"}
     choices:
-      - {en: "So that returning old members can’t join it.", zh_CN: "这样回来的旧成员就不会混进来。", right: true}
+      - {en: "So that old members can’t join it if they come back.", zh_CN: "这样回来的旧成员就不会混进来。", right: true}
       - {en: "For monitoring purposes.", zh_CN: "为了统计"}
-    say: {en: "After the point of the snapshot, their logs diverge from the new cluster’s.", zh_CN: "从快照往后，旧节点的日志和新集群的对不上。"}
+    say: {en: "From the snapshot onward, the old members’ logs differ from the new cluster’s log.", zh_CN: "从快照往后，旧节点的日志和新集群的对不上。"}
   - ask: {en: "How much is a backup worth if no one has ever tried restoring it?", zh_CN: "从未恢复过的备份有多大价值？"}
     choices:
       - {en: "As much as any other backup.", zh_CN: "和别的一样"}
       - {en: "No one knows, so test it regularly.", zh_CN: "没有人知道：所以要定期试一试。", right: true}
-    say: {en: "The restore is the part that has to work.", zh_CN: "真正必须成功的是恢复。"}
+    say: {en: "A backup is only useful if you can actually restore it.", zh_CN: "真能恢复出来，备份才有用。"}
 plan:
   - {minutes: 5, en: "Who here has a backup? Who has ever restored one?", zh_CN: "谁有备份？谁恢复过？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

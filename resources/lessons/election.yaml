@@ -16,7 +16,7 @@ steps:
     ask: {en: "We pause {boss}. What will {a} and {b} do?", zh_CN: "{boss} 从现在起停住不动。{a} 和 {b} 会做什么？"}
     choices:
       - {en: "They wait for {boss} indefinitely.", zh_CN: "一直等 {boss}，等多久都行。", right: "leader == ''"}
-      - {en: "The first to time out requests votes.", zh_CN: "圆环走空的那个请求投票。", right: "leader != ''"}
+      - {en: "Whichever times out first starts an election.", zh_CN: "先超时的那个发起选举。", right: "leader != ''"}
     do: ["pause {boss}"]
     wait: "process(boss) == 'paused' and leader != '' and term > old"
     say:
@@ -24,12 +24,12 @@ steps:
       zh_CN: "{leader} 的计时器走完了，于是成为候选人，发出 RequestVote 请求投票。它拿到另一个节点的选票，当选领导者。"
     term: {en: "candidate", zh_CN: "候选人"}
   - say:
-      en: "Each election starts a new term, and terms are numbered. This one moved the cluster from term {old} to term {term}."
-      zh_CN: "每次选举都有一个编号，叫任期：原来是 {old}，现在是 {term}。"
+      en: "Each election starts a new numbered period called a term. This election took the cluster from term {old} to term {term}."
+      zh_CN: "每次选举都开始一段带编号的时期，叫任期（term）：原来是 {old}，现在是 {term}。"
     term: {en: "term", zh_CN: "任期"}
   - ask: {en: "{boss} resumes, still believing it is the leader. Which leader steps down?", zh_CN: "{boss} 醒来，仍以为自己是领导者。谁让步？"}
     choices:
-      - {en: "{boss}, because its term is older.", zh_CN: "{boss}：它的任期更低。", right: "role(boss) == 'follower'"}
+      - {en: "{boss}, because its term is lower.", zh_CN: "{boss}：它的任期更低。", right: "role(boss) == 'follower'"}
       - {en: "The new one, because {boss} was there first.", zh_CN: "新的领导者：{boss} 在先。", right: "role(boss) == 'leader'"}
     do: ["resume {boss}"]
     wait: "process(boss) == 'running' and calm"
@@ -47,7 +47,7 @@ steps:
     solution: ["kill {now}"]
     wait: "leader != '' and leader != now"
     say:
-      en: "{leader} is the leader for term {term(leader)}. Whichever method you used, it had to win an election."
+      en: "{leader} is the leader for term {term(leader)}. Whichever method you used, that node had to win an election."
       zh_CN: "{leader} 成了任期 {term(leader)} 的领导者。不管用哪种办法，都要赢得选票。"
 review:
   - ask: {en: "Why are election timeouts randomized?", zh_CN: "超时为什么是随机的？"}
@@ -61,18 +61,18 @@ review:
       - {en: "Once", zh_CN: "一次", right: true}
       - {en: "Once for each candidate", zh_CN: "给每个候选人各一次"}
     say: {en: "Only once, so a term never has two leaders. The vote is saved to disk, so the node remembers it after a restart.", zh_CN: "一次。所以一个任期不会有两个领导者。选票记在磁盘上，重启也不会忘。"}
-  - ask: {en: "By default, etcd’s election timeout is 1 to 2 s. What if the network sometimes takes 3 s?", zh_CN: "etcd 默认的选举超时是 1 到 2 秒。如果网络有时要 3 秒呢？"}
+  - ask: {en: "By default, etcd’s election timeout is 1 to 2 s. What if messages are sometimes delayed by 3 s?", zh_CN: "etcd 默认的选举超时是 1 到 2 秒。如果消息有时延迟 3 秒呢？"}
     choices:
       - {en: "Elections happen even though the leader is healthy.", zh_CN: "领导者还活着，也会发生选举。", right: true}
       - {en: "Data is lost.", zh_CN: "数据会丢失。"}
-    say: {en: "The cluster loses time, but never data. Timing affects progress, not safety.", zh_CN: "集群损失的是时间，不是数据：时间只影响进展，不影响安全。"}
+    say: {en: "The cluster may be briefly unavailable, but it never loses data. Timing affects availability, not safety.", zh_CN: "集群可能暂时不可用，但不会丢数据：时序只影响可用性，不影响安全性。"}
 plan:
   - {minutes: 5, en: "Watch the rings for a minute. What refills them?", zh_CN: "看一分钟圆环。是什么把它们重新填满？"}
   - {minutes: 20, en: "Run the lesson. Let a student take the controls for the task.", zh_CN: "上这一课；到任务时请一名学生操作。"}
-  - {minutes: 10, en: "Switch to the paper’s pace, then to etcd’s. What changes, and what stays the same?", zh_CN: "把节奏换成论文的，再换成 etcd 的：什么没变，什么变了？"}
+  - {minutes: 10, en: "Switch the pace to the Raft paper’s timing, then to etcd’s. What changes, and what stays the same?", zh_CN: "把节奏换成论文的，再换成 etcd 的：什么没变，什么变了？"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The old leader appoints the new one.", zh_CN: "新领导者由旧领导者指定。"}
     right: {en: "Leaders are always elected. Even a leadership transfer just tells a follower to start an election right away.", zh_CN: "由选票产生。即使是移交，也只是让某个跟随者立即请求投票。"}
   - wrong: {en: "A timeout proves that a node has crashed.", zh_CN: "超时证明节点已经宕机。"}
-    right: {en: "It only proves that no response arrived in time. The node may be paused or unreachable, and may come back as if nothing had happened.", zh_CN: "它只证明没有及时应答。节点可能被暂停或断了网，回来时还以为什么也没发生。"}
+    right: {en: "A timeout only proves that no response arrived in time. The node may be paused or unreachable, and may come back as if nothing had happened.", zh_CN: "它只证明没有及时应答。节点可能被暂停或断了网，回来时还以为什么也没发生。"}

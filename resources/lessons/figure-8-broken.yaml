@@ -45,10 +45,10 @@ steps:
     do: ["play figure-8 --with-rule as light"]
     wait: "role(n3) == 'leader' and term(n3) == 5 and light == ''"
     say:
-      en: "n3 still wins. But x = 1 was never committed, so no promise is broken."
-      zh_CN: "能。但 x = 1 从未提交，所以没有打破任何承诺。"
+      en: "n3 still wins. But x = 1 was never committed, so no guarantee is violated."
+      zh_CN: "能。但 x = 1 从未提交，所以没有违反任何保证。"
 review:
-  - ask: {en: "What does a node compare first when it decides how to vote?", zh_CN: "投票时先比较什么？"}
+  - ask: {en: "What does a node compare first when deciding whether to vote for a candidate?", zh_CN: "投票时先比较什么？"}
     choices:
       - {en: "The commit indexes", zh_CN: "提交索引"}
       - {en: "The terms of the last entries", zh_CN: "最后一个条目的任期", right: true}
@@ -67,13 +67,13 @@ review:
       - {en: "To test its disk", zh_CN: "为了测试磁盘"}
       - {en: "To commit older entries without waiting for a client", zh_CN: "不用等客户端，就能提交旧条目", right: true}
     say:
-      en: "It gives the leader a first entry in its own term."
-      zh_CN: "这是它自己任期的第一个条目。"
+      en: "The empty entry belongs to the leader’s own term, so committing it also commits all the earlier entries."
+      zh_CN: "空条目属于领导者自己的任期，它一提交，前面的条目也就都提交了。"
 plan:
-  - {minutes: 10, en: "Recap lesson 2.8. Who would drop the rule to save a round trip?", zh_CN: "回顾第 2.8 课。谁愿意为了省一次往返而去掉这条规则？"}
+  - {minutes: 10, en: "Recap lesson 2.8. Ask who would be willing to drop the commit rule to save a round trip.", zh_CN: "回顾第 2.8 课。谁愿意为了省一次往返而去掉这条规则？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Show what happens without the empty entry: raftarium --schedule first-entry.", zh_CN: "演示没有空条目的情况：raftarium --schedule first-entry。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The rule prevents old entries from being overwritten.", zh_CN: "这条规则防止旧条目被覆盖。"}
-    right: {en: "It only prevents them from being declared committed while they can still be overwritten.", zh_CN: "它只是保证：还可能被覆盖的条目，不会被说成已提交。"}
+    right: {en: "The rule only prevents old entries from being declared committed while they can still be overwritten.", zh_CN: "它只是保证：还可能被覆盖的条目，不会被说成已提交。"}

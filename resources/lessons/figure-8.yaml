@@ -1,5 +1,5 @@
 place: 2.8
-title: {en: "Overwritten despite a majority", zh_CN: "三个节点都有，还是被覆盖"}
+title: {en: "Stored on a majority, but still overwritten", zh_CN: "三个节点都有，还是被覆盖"}
 about:
   en: "An entry reaches three of five disks and is still overwritten. Watch Figure 8 of the Raft paper play out."
   zh_CN: "五块磁盘里已有三块存下了一个条目，它却还是被覆盖：亲眼看看 Raft 论文的图 8。"
@@ -46,8 +46,8 @@ steps:
     hold: timers
     within: 90s
     say:
-      en: "{boss} knew of three replicas but didn’t commit, because it only counts replicas of current-term entries. Then it crashed again."
-      zh_CN: "{boss} 知道已有三份，却没有提交：它只统计自己任期的条目。然后它又宕机了。"
+      en: "{boss} didn’t commit x = old, because a leader only counts replicas of entries from its current term. Then it crashed again."
+      zh_CN: "{boss} 没有提交 x = old：领导者只统计自己任期的条目存了几份。然后它又宕机了。"
     show: {picture: "logs", entry: "entry(b, 'put x = old')"}
   - ask: {en: "{d} comes back, along with {b} and {c}. Can x = old still be lost?", zh_CN: "{d} 回来了，{b} 和 {c} 也醒了。x = old 还会消失吗？"}
     choices:
@@ -70,8 +70,8 @@ steps:
     solution: ["start --node {boss}", "resume {a}"]
     wait: "running == 5 and calm and entry(boss, 'put x = old') == 0 and entry(a, 'put x = old') == 0"
     say:
-      en: "x = old is gone from every log. That breaks no promise, because the write was never acknowledged to the client."
-      zh_CN: "哪份日志里都没有 x = old 了。这不算食言：写它的客户端从未收到“已写入”的应答。"
+      en: "x = old is gone from every log. No guarantee is violated, because the write was never acknowledged to the client."
+      zh_CN: "哪份日志里都没有 x = old 了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
     show: {picture: "logs"}
 review:
   - ask: {en: "What would have gone wrong if the leader had committed x = old once it was on three disks?", zh_CN: "如果三块磁盘存下 x = old 时领导者就提交了它，会出什么问题？"}
@@ -86,14 +86,14 @@ review:
     say: {en: "Once a majority has that later entry, no node without it can win an election.", zh_CN: "多数派有了后面那个条目，缺少它的节点就不可能当选。"}
   - ask: {en: "{b} had x = old and {d} didn’t. Why did {b} still vote for {d}?", zh_CN: "{b} 有 x = old，{d} 没有。{b} 为什么还投票给 {d}？"}
     choices:
-      - {en: "It compares last terms first, then log lengths.", zh_CN: "它先比最后一个条目的任期，再比长度。", right: true}
+      - {en: "It compares the last entries’ terms before the log lengths.", zh_CN: "它先比最后一个条目的任期，再比长度。", right: true}
       - {en: "It votes for whoever asks first.", zh_CN: "谁先请求就投给谁。"}
     say: {en: "{d}’s last entry has a higher term, so its log counts as more up to date.", zh_CN: "{d} 的最后一个条目任期更高，所以它的日志算是比较新的。"}
 plan:
   - {minutes: 10, en: "Draw Figure 8 of the paper on the board, up to panel (c). What could happen next?", zh_CN: "在黑板上画出论文的图 8，画到 (c) 为止。接下来可能发生什么？"}
   - {minutes: 20, en: "Run the lesson. Write each node’s term next to its name, since the terms decide every vote. The large values are only there to make x = old travel separately from the entries after it.", zh_CN: "上这一课。把任期写在名字旁边：每次投票都由它决定。两个很大的值只有一个用处：让 x = old 先到，后面的条目留在下一条消息里。"}
-  - {minutes: 5, en: "Complete the figure together. Panel (d) is what the class just saw, and panel (e) is the case that the rule makes safe.", zh_CN: "一起把图补全：(d) 就是刚才看到的，(e) 是这条规则所保证的。"}
+  - {minutes: 5, en: "Complete the figure together. Panel (d) is what the class just saw, and panel (e) shows when it is safe to commit.", zh_CN: "一起把图补全：(d) 就是刚才看到的，(e) 是可以安全提交的情形。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "An entry that is on a majority of disks can’t be lost.", zh_CN: "多数磁盘上都有的内容不会丢。"}
-    right: {en: "It can be lost as long as a node whose last entry has a higher term could still win an election. Only committed entries are safe.", zh_CN: "只要日志末尾任期更高的节点还可能当选，就可能丢。已提交的才不会丢。"}
+    right: {en: "The entry can be lost as long as a node whose last entry has a higher term could still win an election. Only committed entries are safe.", zh_CN: "只要日志末尾任期更高的节点还可能当选，就可能丢。已提交的才不会丢。"}

@@ -2,7 +2,7 @@ place: 5.7
 title: {en: "How the store finds a key", zh_CN: "存储怎样找到一个键"}
 about:
   en: "The database file is sorted by revision, not by key. An in-memory index maps each key to its revisions."
-  zh_CN: "文件按修订版本排序，而不是按键排序。内存里的索引把两者连起来。"
+  zh_CN: "数据库文件按修订版本（revision）排序，而不是按键排序。内存里的索引把两者连起来。"
 minutes: 6
 cluster: {nodes: 1}
 steps:
@@ -56,7 +56,7 @@ review:
     say:
       en: "Compaction speeds up startup and shrinks the index."
       zh_CN: "压缩之后，启动更快，索引也更小。"
-  - ask: {en: "Who benefits from a file that is sorted by revision?", zh_CN: "文件按修订版本排序，对谁有好处？"}
+  - ask: {en: "Who benefits from the database file being sorted by revision?", zh_CN: "文件按修订版本排序，对谁有好处？"}
     choices:
       - {en: "An unsynced watcher that is catching up", zh_CN: "正在追赶的 watcher", right: true}
       - {en: "A client listing keys by prefix", zh_CN: "按前缀列出键的客户端"}

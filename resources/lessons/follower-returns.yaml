@@ -12,7 +12,7 @@ steps:
     do: ["put a 1"]
     wait: "calm"
     say:
-      en: "{leader} tracks a match index for each follower: the last index up to which their logs are known to agree."
+      en: "{leader} tracks a match index for each follower: the highest index where that follower’s log is known to match its own."
       zh_CN: "{leader} 为每个跟随者记着一个匹配索引（match index）：到这个索引为止，两份日志一致。"
     term: {en: "match index", zh_CN: "匹配索引"}
     show: {tab: "node", select: "{leader}"}
@@ -43,8 +43,8 @@ steps:
       en: "Make a follower miss at least two writes without killing it."
       zh_CN: "让一个跟随者错过至少两次写入，但不要杀死它。"
     hints:
-      - {when: "stopped > 0", en: "Killing a node doesn’t count. Choose “Start” to bring it back, then find a gentler way.", zh_CN: "宕机的不算。先“启动”它，再想一个温和些的办法。"}
-      - {when: "in_touch < majority", en: "Writes need two of the three nodes. Bring one back.", zh_CN: "三个里要留下两个，否则什么也写不进去。让一个节点回来。"}
+      - {when: "stopped > 0", en: "Killing a node doesn’t count. Choose “Start” to bring it back, then try something less drastic.", zh_CN: "宕机的不算。先“启动”它，再想一个温和些的办法。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes. Bring a node back.", zh_CN: "三个里要留下两个，否则什么也写不进去。让一个节点回来。"}
       - {en: "Try cutting a link or pausing a node. Then write a key twice.", zh_CN: "可以切断链路，也可以暂停节点。然后写两次键。"}
     solution: ["pause {follower(2)}", "put a 5", "put a 6"]
     wait: "stopped == 0 and leader != '' and ((match(n1) + 1 < commit and leader != n1) or (match(n2) + 1 < commit and leader != n2) or (match(n3) + 1 < commit and leader != n3))"
@@ -61,14 +61,14 @@ review:
     say: {en: "Each AppendEntries gives the index and term of the preceding entry. A follower without that entry rejects the message.", zh_CN: "每条 AppendEntries 都带着前一个条目的索引和任期；跟随者没有那个条目就会拒绝。"}
   - ask: {en: "One of three nodes is down. Which clients notice?", zh_CN: "三个里坏了一个，客户端会察觉吗？"}
     choices:
-      - {en: "Only its own clients, which must switch nodes.", zh_CN: "只有连着它的客户端会：它们要换一个节点。", right: true}
+      - {en: "Only those connected to it, which must switch nodes.", zh_CN: "只有连着它的客户端会：它们要换一个节点。", right: true}
       - {en: "All of them, because writes fail.", zh_CN: "都会：写入都失败。"}
     say: {en: "A majority is still up, so the cluster keeps serving requests.", zh_CN: "多数派还在，集群照常服务。"}
   - ask: {en: "Can a follower keep an entry that the leader doesn’t have?", zh_CN: "跟随者可以保留领导者没有的条目吗？"}
     choices:
       - {en: "Yes, both logs are valid.", zh_CN: "可以，两者都对。"}
-      - {en: "No, its log is overwritten from the first conflict on.", zh_CN: "不可以：从第一处冲突起，它的日志会被替换。", right: true}
-    say: {en: "That entry was never committed, so the leader’s log takes precedence.", zh_CN: "那样的条目从未提交；以领导者的日志为准。"}
+      - {en: "No, its log is overwritten from the first conflict onward.", zh_CN: "不可以：从第一处冲突起，它的日志会被替换。", right: true}
+    say: {en: "Such an entry was never committed, so the leader’s log takes precedence.", zh_CN: "那样的条目从未提交；以领导者的日志为准。"}
 plan:
   - {minutes: 5, en: "You were out sick for a week. How do you find out what you missed?", zh_CN: "你病了一周。怎样弄清错过了什么？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
@@ -76,4 +76,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A returning node brings its old data back into the cluster.", zh_CN: "回来的节点会把旧数据带进集群。"}
-    right: {en: "It returns as a follower, and any entries that conflict with the leader’s log are discarded.", zh_CN: "它只是跟随：与领导者日志不符的部分会被截掉。"}
+    right: {en: "The node returns as a follower, and any entries that conflict with the leader’s log are discarded.", zh_CN: "它只是跟随：与领导者日志不符的部分会被截掉。"}

@@ -12,7 +12,7 @@ steps:
       en: "Raft makes five guarantees, even if nodes crash or messages are lost. The safety checks at the top of the window monitor them."
       zh_CN: "不管是节点宕机还是消息丢失，Raft 都保证五件事。窗口顶部的安全检查一直在验证它们。"
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
-    ask: {en: "{boss} crashes, and {a} and {b} request votes at the same moment. Can both win the same term?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。它们会在同一个任期里都当上领导者吗？"}
+    ask: {en: "{boss} crashes, and {a} and {b} request votes at the same moment. Can both win in the same term?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。它们会在同一个任期里都当上领导者吗？"}
     choices:
       - {en: "Yes, if the timing is unlucky.", zh_CN: "会，运气不好的时候。", right: "roles('leader') == 2 and term(a) == term(b)"}
       - {en: "No, each node votes only once per term.", zh_CN: "不会：每个节点在一个任期里只投一票。", right: "roles('leader') == 1"}
@@ -26,7 +26,7 @@ steps:
     do: ["start --node {boss}"]
     wait: "running == 3 and calm"
   - remember: {old: "leader", c: "follower(1)", d: "follower(2)", place: "last(leader) + 1"}
-    ask: {en: "{old} is isolated and appends x = 3. The others elect a leader. Can two entries at index {place} share a term?", zh_CN: "{old} 断了网，写入 x = 3。另外两个也选出领导者。索引 {place} 上会不会有两个任期相同的不同条目？"}
+    ask: {en: "{old} is isolated and appends x = 3. The others elect a leader. Can two different entries at index {place} share a term?", zh_CN: "{old} 断了网，写入 x = 3。另外两个也选出领导者。索引 {place} 上会不会有两个任期相同的不同条目？"}
     choices:
       - {en: "Yes, both leaders write at that index.", zh_CN: "会：两个领导者都往那里写。", right: "termat(old, place) == termat(leader, place)"}
       - {en: "No, each term has only one leader.", zh_CN: "不会：一个任期只有一个领导者。", right: "termat(old, place) != termat(leader, place)"}
@@ -67,24 +67,24 @@ steps:
       en: "Try to break a guarantee. Kill, pause or isolate nodes until {steady} is replaced as leader."
       zh_CN: "试着破坏一条保证：随意杀死、暂停或隔离节点，直到 {steady} 以外的节点当上领导者。"
     hints:
-      - {when: "in_touch < majority", en: "No node can be elected now. That’s safe, but nothing gets done. Bring a node back.", zh_CN: "现在谁也无法当选：这很安全，但什么也做不了。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "No node can be elected now. That’s safe, but the cluster can’t make progress. Bring a node back.", zh_CN: "现在谁也无法当选：这很安全，但什么也做不了。让一个节点回来。"}
       - {en: "Click {steady}. Everything you need is in its menu.", zh_CN: "点击 {steady}：需要的都在它的菜单里。"}
     solution: ["kill {steady}"]
     wait: "leader != '' and leader != steady"
     say:
-      en: "{leader} is the new leader. Look at the safety checks: the cluster lost some time, but every guarantee held."
-      zh_CN: "{leader} 当上了领导者。看看安全检查：损失了一些时间，但哪条保证也没有被破坏。"
+      en: "{leader} is the new leader. Look at the safety checks: the cluster may have stalled briefly, but every guarantee held."
+      zh_CN: "{leader} 当上了领导者。看看安全检查：集群可能停顿了一会儿，但哪条保证也没有被破坏。"
 review:
   - ask: {en: "Do the guarantees depend on clocks?", zh_CN: "这些保证依赖时钟吗？"}
     choices:
-      - {en: "No, a bad clock only costs time.", zh_CN: "不依赖：时钟不准只会浪费时间。", right: true}
+      - {en: "No, a bad clock can only cause delays.", zh_CN: "不依赖：时钟不准只会浪费时间。", right: true}
       - {en: "Yes, the wrong timeout can lose data.", zh_CN: "依赖：超时设错了就会丢数据。"}
     say: {en: "Whatever the timers do, votes and terms keep the cluster correct.", zh_CN: "不管计时器怎样，选票和任期都让集群保持正确。"}
   - ask: {en: "Which guarantee ensures that an acknowledged write is never lost?", zh_CN: "哪条保证让应答过的写入不会消失？"}
     choices:
       - {en: "Leader completeness", zh_CN: "领导者完整性", right: true}
       - {en: "Leader append-only", zh_CN: "领导者只追加"}
-    say: {en: "A leader without the entry could overwrite it, so a node that lacks it must never be elected.", zh_CN: "没有它的领导者会把它替换掉；所以这样的节点绝不能当选。"}
+    say: {en: "A leader that lacked a committed entry could overwrite it, so such a node must never be elected.", zh_CN: "缺少已提交条目的领导者可能把它覆盖掉，所以这样的节点绝不能当选。"}
   - ask: {en: "Can a follower’s store lag behind the leader’s?", zh_CN: "跟随者的存储可以落后吗？"}
     choices:
       - {en: "Yes, it goes through the same states, just later.", zh_CN: "可以：它经历相同的值，只是晚一些。", right: true}
@@ -97,4 +97,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Raft guarantees that there is always a leader.", zh_CN: "Raft 保证始终有领导者。"}
-    right: {en: "It guarantees that there are never two leaders in the same term. Without a quorum, there is no leader at all.", zh_CN: "它保证一个任期里绝不会有两个。没有多数派时，就没有领导者。"}
+    right: {en: "Raft only guarantees that there are never two leaders in the same term. Without a quorum, there is no leader at all.", zh_CN: "它保证一个任期里绝不会有两个。没有多数派时，就没有领导者。"}

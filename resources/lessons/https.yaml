@@ -30,11 +30,11 @@ steps:
   - ask: {en: "Someone copies the client’s certificate but not its private key. Can they connect?", zh_CN: "有人复制了客户端的证书，但没有私钥。能连上吗？"}
     choices:
       - {en: "Yes, only the certificate is checked.", zh_CN: "能，检查的只是证书。"}
-      - {en: "No, it takes the private key to prove ownership.", zh_CN: "不能：只有私钥能证明证书是谁的。", right: true}
+      - {en: "No, they need the private key to prove they own it.", zh_CN: "不能：只有私钥能证明证书是谁的。", right: true}
     # A certificate cannot be presented without its private key, so n1 sees a client with no certificate.
     do: [{refused: "at n1 get x --no-certificate as never"}]
     say:
-      en: "Rejected again. A certificate is public, but its private key stays in a file that only its owner can read."
+      en: "The connection is rejected again. A certificate is public, but its private key is kept in a file that only the owner can read."
       zh_CN: "和刚才一样被拒绝。证书是公开的，它的私钥却留在一个文件里，只有所有者可以读。"
     term: {en: "private key", zh_CN: "私钥"}
   - remember: {before: "revision"}
@@ -42,12 +42,12 @@ steps:
       en: "Copy the etcdctl command from the “Node” tab into a terminal, and write a key over HTTPS."
       zh_CN: "把“节点”标签页里的 etcdctl 命令复制到终端，通过 HTTPS 写一个键。"
     hints:
-      - {en: "The command names three files: --cacert, --cert and --key. A write from the app also counts.", zh_CN: "这一行里有三个文件：--cacert、--cert 和 --key。在应用里写键也算。"}
+      - {en: "The command passes three files, with --cacert, --cert and --key. You can also write the key from the app.", zh_CN: "这一行里有三个文件：--cacert、--cert 和 --key。在应用里写键也算。"}
     solution: ["at n1 put y 2"]
     wait: "revision > before"
     say:
       en: "The store is at revision {revision}. TLS doesn’t change how the store works; it only controls who can connect."
-      zh_CN: "现在是修订版本 {revision}：对存储来说没有区别。TLS 管的是谁可以连接。"
+      zh_CN: "现在是修订版本（revision）{revision}：对存储来说没有区别。TLS 管的是谁可以连接。"
 review:
   - ask: {en: "What does --cacert tell a client?", zh_CN: "--cacert 告诉客户端什么？"}
     choices:
@@ -71,4 +71,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "TLS determines what a client can read.", zh_CN: "TLS 决定客户端可以读什么。"}
-    right: {en: "TLS determines who can connect. Users and roles determine what they can do.", zh_CN: "它决定谁能进来。能做什么由用户和角色决定。"}
+    right: {en: "TLS determines which clients can connect. Users and roles determine what those clients can do.", zh_CN: "它决定谁能进来。能做什么由用户和角色决定。"}

@@ -51,29 +51,29 @@ steps:
     solution: ["add"]
     wait: "logs_with('put x = 1') > 1 and running > 1 and calm"
     say:
-      en: "The cluster is growing again, one member at a time. It needs three before it can tolerate a failure."
+      en: "The cluster is growing again, one member at a time. It needs three members before it can tolerate a failure."
       zh_CN: "集群一次加一个成员，逐步恢复规模。要有三个成员，才经得起再失去一个。"
 review:
-  - ask: {en: "Two of five nodes survive. Which should you start with --force-new-cluster?", zh_CN: "五个里剩下两个。这个参数给哪一个？"}
+  - ask: {en: "Two of five nodes survive. Which should you start with --force-new-cluster?", zh_CN: "五个里剩下两个。该用 --force-new-cluster 启动哪一个？"}
     choices:
       - {en: "Both", zh_CN: "两个都给"}
       - {en: "The one with the more up-to-date log", zh_CN: "日志比较新的那个", right: true}
     say:
-      en: "If you force both, you end up with two separate clusters."
+      en: "If you use the flag on both nodes, you end up with two separate clusters."
       zh_CN: "两个都强制启动，就成了两个集群。"
   - ask: {en: "The other nodes are unreachable but may still be running. Should you use the flag?", zh_CN: "其他节点联系不上，但可能还在运行。该用这个参数吗？"}
     choices:
       - {en: "Yes, they will catch up later.", zh_CN: "该：它们以后会跟上。"}
       - {en: "No, first make sure they are shut down.", zh_CN: "不该：先确认它们已经停了。", right: true}
     say:
-      en: "They still form a quorum, so they would keep accepting writes on their own."
-      zh_CN: "它们是多数派，会继续接受自己的写入。"
+      en: "If the other nodes are still running, they form a quorum and will keep accepting writes as a separate cluster."
+      zh_CN: "其他节点如果还在运行，就仍是多数派，会作为另一个集群继续接受写入。"
   - ask: {en: "Should you leave the flag in the startup script?", zh_CN: "这个参数要留在启动脚本里吗？"}
     choices:
       - {en: "No, use it only once.", zh_CN: "不要：它只用于一次启动。", right: true}
       - {en: "Yes, it’s harmless.", zh_CN: "要：留着没有害处。"}
     say:
-      en: "It would remove all the other members again on every restart."
+      en: "The flag would remove all the other members on every restart."
       zh_CN: "每启动一次，它都会再把其他成员全部移除。"
 plan:
   - {minutes: 10, en: "Why can’t one node out of three decide on its own that the other two are dead?", zh_CN: "三个里的一个，为什么不能自己认定另外两个已经没了？"}

@@ -42,7 +42,7 @@ steps:
     do: ["heal", "start --node {boss}"]
     wait: "process(boss) == 'running' and calm"
     say:
-      en: "Every node starts up as a follower, and it stays one as long as heartbeats from {leader} keep arriving."
+      en: "Every node starts up as a follower and remains a follower as long as heartbeats from {leader} keep arriving."
       zh_CN: "和每个节点一样，它以跟随者的身份启动；{leader} 的心跳让它一直是跟随者。"
   - remember: {now: "leader"}
     task:
@@ -51,7 +51,7 @@ steps:
     hints:
       - {when: "process(boss) != 'running'", en: "{boss} must be running to become leader. Choose “Start” or “Resume” from its menu.", zh_CN: "{boss} 要在运行才能当领导者：在它的菜单里选择“启动”或“继续”。"}
       - {when: "in_touch < majority", en: "{boss} needs two votes. Bring another node back.", zh_CN: "{boss} 需要两票。让另一个节点回来。"}
-      - {en: "{boss}’s log is fully up to date now. Look for something useful in its menu.", zh_CN: "它的日志现在不比别人差。{boss} 的菜单能帮上忙。"}
+      - {en: "{boss}’s log is fully up to date now. Check its menu for a way to make it the leader.", zh_CN: "它的日志现在不比别人差。{boss} 的菜单能帮上忙。"}
       - {en: "Choose “Transfer leadership” from {boss}’s menu.", zh_CN: "在 {boss} 的菜单里选择“把领导权移交给它”。"}
     solution: ["transfer {boss}"]
     wait: "leader == boss"
@@ -63,10 +63,10 @@ review:
     choices:
       - {en: "The longer one", zh_CN: "更长的那份"}
       - {en: "The one whose last entry has the higher term", zh_CN: "最后一个条目任期更高的那份", right: true}
-    say: {en: "The term of the last entry decides. Length only matters when those terms are equal.", zh_CN: "先比最后一个条目的任期；任期相同才比长度。"}
+    say: {en: "The terms of the last entries are compared first. Length only matters when those terms are equal.", zh_CN: "先比最后一个条目的任期；任期相同才比长度。"}
   - ask: {en: "Why is the winner of an election guaranteed to have every committed entry?", zh_CN: "为什么每个可能的当选者都有全部已提交的条目？"}
     choices:
-      - {en: "A majority has those entries, and it takes a majority to win.", zh_CN: "多数派有这些条目，而当选也需要多数派。", right: true}
+      - {en: "A majority has those entries, and winning requires a majority.", zh_CN: "多数派有这些条目，而当选也需要多数派。", right: true}
       - {en: "Clients resend them.", zh_CN: "客户端会重新发送。"}
     say: {en: "The two majorities share a node, and that node won’t vote for a candidate that lacks those entries.", zh_CN: "两个多数派必有共同的节点，它不会投票给缺少这些条目的候选人。"}
   - ask: {en: "What does a client notice when the leader crashes?", zh_CN: "领导者宕机时，客户端会察觉到什么？"}
@@ -81,6 +81,6 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The node with the longest log wins.", zh_CN: "日志最长的节点当选。"}
-    right: {en: "The winner’s log must be at least as up to date as those of a majority, judged by last term and then by length. It doesn’t have to be the most up-to-date log in the cluster.", zh_CN: "当选者的日志至少要和多数派的一样新：先比最后一个条目的任期，相同才比长度。它不必是所有日志里最新的。"}
+    right: {en: "The winner’s log must be at least as up to date as those of a majority, comparing the last entry’s term first and then the length. It doesn’t have to be the most up-to-date log in the cluster.", zh_CN: "当选者的日志至少要和多数派的一样新：先比最后一个条目的任期，相同才比长度。它不必是所有日志里最新的。"}
   - wrong: {en: "The node with the highest term wins.", zh_CN: "任期最高的节点当选。"}
     right: {en: "A higher term only starts an election. To win votes, a candidate needs an up-to-date log.", zh_CN: "更高的任期只是开始一次选举。选票投给日志足够新的节点。"}

@@ -16,7 +16,7 @@ steps:
   - ask: {en: "If the new member could vote right away, how many of the four would have to agree?", zh_CN: "假如新成员一加入就有投票权，四个里要几个同意？"}
     choices:
       - {en: "Two, as before", zh_CN: "两个，和以前一样"}
-      - {en: "Three, while one member still has no data", zh_CN: "三个，而其中一个还是空的", right: "voters == 3 and members == 4"}
+      - {en: "Three, even though one member has no data yet", zh_CN: "三个，而其中一个还是空的", right: "voters == 3 and members == 4"}
     do: ["add --learner"]
     wait: "members == 4 and role(newest) == 'learner' and running == 4"
     within: 60s
@@ -28,8 +28,8 @@ steps:
   - remember: {fresh: "newest"}
     wait: "calm and match(fresh) == last(leader)"
     say:
-      en: "{fresh} has caught up. The leader, {leader}, can see that their logs match."
-      zh_CN: "{fresh} 已经收齐了日志。领导者 {leader} 看到，它的日志和自己的一致了。"
+      en: "{fresh} has caught up. It now has the same log as the leader, {leader}."
+      zh_CN: "{fresh} 已经收齐了日志。它的日志和领导者 {leader} 的一致了。"
   - first: {en: "Now we promote {fresh} to voter.", zh_CN: "现在把 {fresh} 提升为投票成员。"}
     do: ["promote {fresh}"]
     wait: "voters == 4 and role(fresh) != 'learner' and calm"
@@ -40,8 +40,8 @@ steps:
   - remember: {old: "follower(1)"}
     ask: {en: "We want to retire {old} permanently. Is killing it enough?", zh_CN: "{old} 要永久离开。杀死它就够了吗？"}
     choices:
-      - {en: "Yes, once it’s down, it’s out.", zh_CN: "够了，没了就是没了。"}
-      - {en: "No, a member that is down still counts.", zh_CN: "不够：它宕机了，也还算在总数里。", right: "voters == 3 and members == 3"}
+      - {en: "Yes, a node that is down is no longer a member.", zh_CN: "够了：宕机的节点就不再是成员。"}
+      - {en: "No, it still counts as a member while it is down.", zh_CN: "不够：它宕机了，也还算在总数里。", right: "voters == 3 and members == 3"}
     do: ["remove {old}"]
     wait: "voters == 3 and members == 3 and calm"
     within: 60s
@@ -53,24 +53,24 @@ steps:
       en: "Write a key to check that the cluster still works after these changes."
       zh_CN: "写一个键，看看变更后的集群能否服务。"
     hints:
-      - {when: "in_touch < majority", en: "Writes need two of the three voters up. Bring one back.", zh_CN: "三个投票成员里要有两个在运行才能写入。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three voters to be up. Bring a voter back.", zh_CN: "三个投票成员里要有两个在运行才能写入。让一个节点回来。"}
       - {en: "Open the controls (C) and use “Write a key”, or go to the “Keys” tab and choose “New Key…”.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“新建键…”。"}
     solution: ["put x 2"]
     wait: "revision > mark"
     say:
       en: "The store is at revision {revision}. The cluster kept serving requests while its membership changed."
-      zh_CN: "修订版本 {revision}：成员变了，而集群一直在服务。"
+      zh_CN: "存储现在处于修订版本（revision）{revision}。成员变了，而集群一直在服务。"
 review:
   - ask: {en: "Why not promote a learner right away?", zh_CN: "为什么不立即提升学习者？"}
     choices:
       - {en: "It would count toward the quorum before it could help.", zh_CN: "它会计入多数派，却帮不上忙。", right: true}
       - {en: "It could become leader with an empty log.", zh_CN: "它可能带着空日志当上领导者。"}
     say: {en: "etcd rejects the promotion until the learner has caught up with the leader.", zh_CN: "在学习者与领导者同步之前，etcd 会拒绝提升。"}
-  - ask: {en: "One of three members has failed permanently. In what order do you replace it?", zh_CN: "三个成员，一个永久损坏。先做什么？"}
+  - ask: {en: "One of three members has failed permanently. What is the safe way to replace it?", zh_CN: "三个成员里有一个永久损坏。怎样替换才安全？"}
     choices:
       - {en: "Remove the failed member, then add a new one.", zh_CN: "先移除坏的，再添加新的。", right: true}
       - {en: "Add a new voter, then remove the failed member.", zh_CN: "先添加新的投票成员，再移除坏的。"}
-    say: {en: "If you add first, the quorum rises to three out of four. If the new member fails to start, nothing can be committed, not even its removal.", zh_CN: "先添加，就有四个投票成员，要三个同意。万一新的启动不了，什么也决定不了，连移除它都不行。"}
+    say: {en: "Adding first raises the quorum to three of four. If the new member fails to start, you can’t commit anything, not even its removal.", zh_CN: "先添加，就有四个投票成员，要三个同意。万一新的启动不了，什么也决定不了，连移除它都不行。"}
   - ask: {en: "Can clients read from a learner?", zh_CN: "客户端可以从学习者读取吗？"}
     choices:
       - {en: "Yes, but only with serializable reads.", zh_CN: "可以，但只限可串行化读。", right: true}

@@ -24,7 +24,7 @@ steps:
     do: ["kill {boss}"]
     wait: "leader != '' and leader != boss and left(lease) > 0"
     say:
-      en: "{leader} restarts the ten-minute countdown. After a leader change, a lease can last longer than its TTL, but never expires early."
+      en: "{leader} restarts the ten-minute countdown. A leader change can extend a lease beyond its TTL, but never cuts it short."
       zh_CN: "{leader} 从头开始计这十分钟：换了领导者，租约可能比约定的长，绝不会短。"
   - first: {en: "The worker shuts down cleanly and gives up its lease.", zh_CN: "工作进程正常退出，并交还租约。"}
     do: ["revoke {lease}", "at {leader} get worker/1 as seen"]
@@ -41,8 +41,8 @@ steps:
     wait: "leader != '' and leases(leader) == 0"
     within: 60s
     say:
-      en: "No one renewed the lease, so it expired. The leader proposed revoking it, and every node deleted the key."
-      zh_CN: "没有人续约，租约到期了：领导者提议撤销它，所有节点照做，键也就删掉了。"
+      en: "No one renewed the lease, so it expired. The leader revoked it through the log, and every node deleted the key."
+      zh_CN: "没有人续约，租约到期了：领导者通过日志撤销它，所有节点都删除了这个键。"
     term: {en: "expired", zh_CN: "到期"}
   - do: ["start --node {boss}"]
   - task:
@@ -72,10 +72,10 @@ review:
       - {en: "Ten", zh_CN: "十次"}
     say: {en: "You renew the lease, not the individual keys.", zh_CN: "续的是租约，不是键。"}
 plan:
-  - {minutes: 5, en: "Think of a parking meter. Who checks whether your time is up, and whose clock counts?", zh_CN: "停车票：谁来检查，按哪个时钟？"}
+  - {minutes: 5, en: "Think of a parking meter. Who checks whether your time is up, and whose clock counts?", zh_CN: "想想停车计时器：谁来检查是否超时？以谁的时钟为准？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "On paper, design a system of three workers in which exactly one is active at a time.", zh_CN: "在纸上设计：三个工作进程，始终只有一个在工作。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A lease is enough to make a lock safe.", zh_CN: "有了租约，锁就是安全的。"}
-    right: {en: "A paused client may wake up after its lease has expired. Its writes still need to be checked, for example against the key’s revision.", zh_CN: "暂停的客户端可能醒得太晚。它写的内容必须检查，例如用键的修订版本。"}
+    right: {en: "A paused client may wake up after its lease has expired. Its writes still need to be checked, for example against the key’s revision.", zh_CN: "暂停的客户端可能醒得太晚。它写的内容必须检查，例如用键的修订版本（revision）。"}

@@ -15,9 +15,9 @@ steps:
     do: ["play lost-write 4"]
     wait: "commit(n1) >= entry(n1, 'put x = 1') and disks_with('put x = 1') == 1"
     say:
-      en: "n2 acknowledges x = 1, so n1 counts two replicas and reports success to the client. In fact, it is on only one disk."
+      en: "n2 acknowledges x = 1, so n1 counts two replicas and reports success to the client. In fact, x = 1 is on only one disk."
       zh_CN: "n2 确认了：n1 算作两块磁盘，告诉客户端“已写入”。可是只有一块磁盘存了 x = 1。"
-  - ask: {en: "n2 loses power and restarts. n3 doesn’t have x = 1. Can it be elected?", zh_CN: "n2 断电后重新启动。没有 x = 1 的 n3 能当选吗？"}
+  - ask: {en: "n2 loses power and restarts. Can n3, which doesn’t have x = 1, be elected?", zh_CN: "n2 断电后重新启动。没有 x = 1 的 n3 能当选吗？"}
     choices:
       - {en: "No, x = 1 is committed.", zh_CN: "不能：x = 1 已经提交。", right: "role(n3) != 'leader'"}
       - {en: "Yes, n2 doesn’t have it either.", zh_CN: "能：n2 也没有它。", right: "role(n3) == 'leader'"}
@@ -32,9 +32,9 @@ steps:
     say:
       en: "n2 has x = 1 in memory, but won’t acknowledge it until fsync completes. The client keeps waiting."
       zh_CN: "x = 1 在 n2 的内存里；fsync 完成之前，n2 不作确认。客户端还在等。"
-  - ask: {en: "n2 loses power again, and n3 requests votes. Does the rule save x = 1?", zh_CN: "n2 再次断电，n3 请求投票。这条规则保得住 x = 1 吗？"}
+  - ask: {en: "n2 loses power again, and n3 requests votes. Does the rule keep x = 1 from being lost?", zh_CN: "n2 再次断电，n3 请求投票。这条规则保得住 x = 1 吗？"}
     choices:
-      - {en: "Yes, n3 is rejected.", zh_CN: "保得住：n3 会被拒绝。", right: "role(n3) != 'leader'"}
+      - {en: "Yes, n3 loses the election.", zh_CN: "保得住：n3 会落选。", right: "role(n3) != 'leader'"}
       - {en: "No, n3 wins without it.", zh_CN: "保不住：n3 没有它也能当选。", right: "role(n3) == 'leader'"}
     do: ["play lost-write --with-rule as light"]
     wait: "role(n3) == 'leader' and light == ''"
@@ -56,13 +56,13 @@ review:
     say:
       en: "That’s why etcd needs fast disks."
       zh_CN: "所以 etcd 需要快速的磁盘。"
-  - ask: {en: "A disk reports data as durable while it is still only in its cache. Is the cluster safe?", zh_CN: "数据只在缓存里，磁盘却说已经存好。集群还安全吗？"}
+  - ask: {en: "A disk reports that data is durable when it has only been cached. Is the cluster safe?", zh_CN: "数据只在缓存里，磁盘却说已经存好。集群还安全吗？"}
     choices:
       - {en: "Yes, there are three nodes.", zh_CN: "安全：有三个节点。"}
       - {en: "No, a power failure could cause the loss we just saw.", zh_CN: "不安全：一断电就可能重演刚才的事。", right: true}
     say:
-      en: "Raft relies on disks telling the truth."
-      zh_CN: "Raft 依赖磁盘说的是真话。"
+      en: "Raft assumes that data really is durable once fsync returns."
+      zh_CN: "Raft 假定 fsync 返回时，数据确实已经落盘。"
 plan:
   - {minutes: 10, en: "Where is your data after write() returns? And after fsync()?", zh_CN: "write() 之后字节在哪里？fsync() 之后呢？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}

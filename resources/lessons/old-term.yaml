@@ -25,7 +25,7 @@ steps:
     do: ["at {now} put x new"]
     wait: "commit(now) >= entry(now, 'put x = new')"
     say:
-      en: "Their leader, {now}, has committed x = new. The two sides’ logs now differ from index {place} on. This is a conflict."
+      en: "The new leader, {now}, committed x = new. The two sides’ logs now differ starting at index {place}. This is a conflict."
       zh_CN: "那边的领导者是 {now}，它提交了 x = new。从索引 {place} 起，两边的日志不一样：这就是冲突。"
     term: {en: "conflict", zh_CN: "冲突"}
   - ask: {en: "The partition heals. Which log survives?", zh_CN: "网络分区修复了。保留哪份日志？"}
@@ -36,8 +36,8 @@ steps:
     do: ["heal"]
     wait: "calm and running == 5 and entry(boss, 'put x = new') > 0"
     say:
-      en: "x = old has been removed from both logs. That breaks no promise, because the write was never acknowledged to the client."
-      zh_CN: "x = old 从两份日志里截掉了。这不算食言：写它的客户端从未收到“已写入”的应答。"
+      en: "x = old has been removed from both logs. No guarantee is violated, because the write was never acknowledged to the client."
+      zh_CN: "x = old 从两份日志里截掉了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
   - remember: {next: "follower"}
     ask: {en: "{next} takes over as leader, and no client writes anything. How many entries are added to the log?", zh_CN: "{next} 接任，没有人写入。日志会增加几个条目？"}
     choices:
@@ -52,7 +52,7 @@ steps:
   - ask: {en: "An entry from an earlier term is on three of five disks. Can the leader consider it committed?", zh_CN: "一个旧任期的条目，五块磁盘里已有三块存下了它。领导者能认定它已提交吗？"}
     choices:
       - {en: "Yes, three is a majority.", zh_CN: "能，三个就是多数派。"}
-      - {en: "Not yet. A node with a higher last term could win and overwrite it.", zh_CN: "还不行：日志末尾任期更高的节点仍可能当选，把它覆盖掉。", right: true}
+      - {en: "Not yet. A node with a newer last entry could win and overwrite it.", zh_CN: "还不行：日志末尾任期更高的节点仍可能当选，把它覆盖掉。", right: true}
     # Write a key so that the Rules tab shows the rule being used.
     do: ["put y 1"]
     wait: "calm"
@@ -65,7 +65,7 @@ steps:
       en: "Make another node the leader, then find its empty entry in the logs."
       zh_CN: "让另一个节点当上领导者，并在日志里找到它的空条目。"
     hints:
-      - {when: "in_touch < majority", en: "An election needs three of the five nodes. Bring one back.", zh_CN: "五个里要有三个才能选出领导者。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "An election requires three of the five nodes. Bring a node back.", zh_CN: "五个里要有三个才能选出领导者。让一个节点回来。"}
       - {en: "Choose “Transfer leadership” from any follower’s menu, then press V to see the logs.", zh_CN: "每个跟随者的菜单里都有“把领导权移交给它”；按 V 查看日志。"}
     solution: ["transfer {follower}"]
     wait: "leader != '' and leader != last_leader and calm"
@@ -78,7 +78,7 @@ review:
     choices:
       - {en: "Once it is on disk", zh_CN: "落盘以后"}
       - {en: "Once it is committed", zh_CN: "提交以后", right: true}
-    say: {en: "From that point on, every node that could become leader has it.", zh_CN: "从那时起，每个可能的领导者都有它。"}
+    say: {en: "Once an entry is committed, every node that could become leader has it.", zh_CN: "条目一旦提交，每个可能当选的节点都有它。"}
   - ask: {en: "What would go wrong without the empty entry?", zh_CN: "没有空条目会出什么问题？"}
     choices:
       - {en: "Old entries would stay uncommitted until the next write.", zh_CN: "旧条目要一直等到有人写入新内容。", right: true}
@@ -90,7 +90,7 @@ review:
       - {en: "Yes, if the leader tells it to", zh_CN: "领导者要求时可以"}
     say: {en: "A correct leader never asks for that. A node that gets such a request shuts down, because something is badly broken.", zh_CN: "正常的领导者不会这样要求。节点如果真的收到这种要求，就会停止运行：一定是哪里出了严重问题。"}
 plan:
-  - {minutes: 10, en: "Two sets of notes from the same lecture differ from page 5 on. Which do you copy, and why?", zh_CN: "同一门课的两本笔记，从第 5 页起不一样。你抄哪一本？为什么？"}
+  - {minutes: 10, en: "Two sets of notes from the same lecture differ from page 5 onward. Which do you copy, and why?", zh_CN: "同一门课的两本笔记，从第 5 页起不一样。你抄哪一本？为什么？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 5, en: "In the Rules tab, look at the rule that a leader only counts replicas of current-term entries.", zh_CN: "在“规则”标签页里，看看“只统计当前任期条目的副本”这条规则。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}

@@ -10,18 +10,18 @@ steps:
   - do: ["put x 1"]
     wait: "calm"
     say:
-      en: "With three members, the quorum is two. We want to add two more, which will make it three out of five."
+      en: "With three members, the quorum is two. We want to add two more members, which will raise the quorum to three out of five."
       zh_CN: "现在有三个成员，两个同意就能作决定。还要加入两个：以后就是五个里三个同意。"
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "Suppose both join at once, before {boss} and {a} find out. Could two leaders be elected in one term?", zh_CN: "假设两个同时加入，而 {boss} 和 {a} 还不知道。同一个任期里会不会选出两个领导者？"}
     choices:
       - {en: "No, majorities always overlap.", zh_CN: "不会：多数派总有重叠。"}
-      - {en: "Yes, one by 2 of 3 and the other by 3 of 5.", zh_CN: "会：旧的三个里有两个，新的五个里有三个。", right: true}
+      - {en: "Yes, one with 2 of 3 votes and the other with 3 of 5.", zh_CN: "会：旧的三个里有两个，新的五个里有三个。", right: true}
     do: ["add"]
     wait: "members == 4 and running == 4 and voters == 4 and calm"
     within: 60s
     say:
-      en: "{boss} and {a} could elect one leader, and {b} and the new members another. So etcd adds one at a time, starting with {newest}."
+      en: "{boss} and {a} could elect one leader, and {b} and the new members another. So etcd adds members one at a time, {newest} first."
       zh_CN: "{boss} 和 {a} 能选出一个，{b} 和两个新成员又能选出一个。所以 etcd 一次只变更一个：{newest} 先单独加入。"
   - remember: {fresh: "newest"}
     ask: {en: "We partition the four members: {boss} and {a} on one side, {b} and {fresh} on the other. Which side has a leader?", zh_CN: "网络分区把四个成员隔开：{boss} 和 {a} 在这边，{b} 和 {fresh} 在那边。哪一边会有领导者？"}
@@ -34,7 +34,7 @@ steps:
     hold: timers
     within: 60s
     say:
-      en: "The quorum is now three of four. Any three of the four overlap with any two of the original three, so there can’t be two leaders."
+      en: "The quorum is now three of four. Any three members overlap with any two of the original three, so there can’t be two leaders."
       zh_CN: "四个里要有三个。而四个里的任意三个，和旧的三个里的任意两个，必有共同节点：不可能有两个领导者。"
   - first: {en: "We heal the partition, and the second new member joins.", zh_CN: "修复网络分区，然后第二个新成员加入。"}
     do: ["heal", {until: "running == 4 and calm"}, "add"]
@@ -49,7 +49,7 @@ steps:
       en: "Now remove a member. Choose “Remove from the cluster…” from its menu."
       zh_CN: "再移出一个成员：在它的菜单里选择“移出集群…”。"
     hints:
-      - {when: "in_touch < majority", en: "Removing a member needs three of the five to be up. Bring one back.", zh_CN: "五个里要有三个在运行才能作决定。让一个成员回来。"}
+      - {when: "in_touch < majority", en: "Removing a member requires three of the five members to be up. Bring one back.", zh_CN: "五个里要有三个在运行才能作决定。让一个成员回来。"}
       - {en: "Click a node to open its menu.", zh_CN: "点击一个节点会打开它的菜单。"}
     solution: ["remove {follower}"]
     wait: "members < 5 and voters == members"
@@ -57,10 +57,10 @@ steps:
       en: "{voters} voters remain, and the quorum is {majority}."
       zh_CN: "还剩 {voters} 个投票成员，要 {majority} 个同意。"
 review:
-  - ask: {en: "Is there a safe way to change several members in one step?", zh_CN: "如果一定要一步变更几个成员，怎么办？"}
+  - ask: {en: "Is there a safe way to change several members in one step?", zh_CN: "要一步变更几个成员，怎样做才安全？"}
     choices:
-      - {en: "Temporarily require both an old and a new majority.", zh_CN: "过渡期间，旧成员和新成员各自的多数派都要同意。", right: true}
-      - {en: "Briefly stop all the members.", zh_CN: "让所有成员停一会儿。"}
+      - {en: "Yes, require majorities of both the old and new members.", zh_CN: "过渡期间，旧成员和新成员各自的多数派都要同意。", right: true}
+      - {en: "Yes, briefly stop all the members.", zh_CN: "让所有成员停一会儿。"}
     say: {en: "This is called joint consensus. Raft supports it, but etcd doesn’t use it.", zh_CN: "这就是联合共识。Raft 有这种方法，etcd 不用它。"}
   - ask: {en: "You need to move a three-member cluster to three new machines. Which approach is safe?", zh_CN: "三个成员的集群要换成三台新机器。哪种办法安全？"}
     choices:
@@ -69,7 +69,7 @@ review:
     say: {en: "After every step, there is still a majority that has all the data.", zh_CN: "每一步之后，都有一个拥有全部数据的多数派。"}
   - ask: {en: "Why must the old and new majorities overlap during a membership change?", zh_CN: "成员变更时，多数派为什么必须有重叠？"}
     choices:
-      - {en: "The member they share votes only once per term.", zh_CN: "共同的成员在一个任期里只投一票。", right: true}
+      - {en: "A member that is in both can vote only once per term.", zh_CN: "共同的成员在一个任期里只投一票。", right: true}
       - {en: "So that the leader is in both.", zh_CN: "这样领导者就在两边都有。"}
     say: {en: "That way, two candidates can’t both win, no matter which membership list each one is using.", zh_CN: "所以不管各自按哪些成员计算，两个候选人都不可能同时当选。"}
 plan:
@@ -78,5 +78,5 @@ plan:
   - {minutes: 5, en: "Look up joint consensus in the glossary (F1).", zh_CN: "在术语表（F1）里查一查联合共识。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
-  - wrong: {en: "A new member counts as soon as you run the command.", zh_CN: "命令一输入，新成员就算数了。"}
+  - wrong: {en: "A new member counts toward the quorum as soon as you run etcdctl member add.", zh_CN: "一执行 etcdctl member add，新成员就计入多数派了。"}
     right: {en: "In etcd, each member starts counting the new one only after applying the entry that adds it. Until they all have, the members disagree about the size of the cluster.", zh_CN: "在 etcd 里，每个成员应用了那个条目，才开始把它算在内。在那之前，大家对总数的看法并不一致。"}

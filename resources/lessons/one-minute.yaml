@@ -26,7 +26,7 @@ steps:
     term: {en: "log", zh_CN: "日志"}
   # From here on, the timers and the messages from {boss} to {b} are held, so two nodes have the entry and one does not,
   # no matter how long the class talks.
-  - ask: {en: "The next write is x = 8, but it can’t reach {b}. When can {boss} tell the client that it succeeded?", zh_CN: "接着写入 x = 8，但 {b} 收不到。{boss} 什么时候可以答复客户端“已写入”？"}
+  - ask: {en: "The next write, x = 8, can’t reach {b}. When can {boss} tell the client that the write succeeded?", zh_CN: "接着写入 x = 8，但 {b} 收不到。{boss} 什么时候可以答复客户端“已写入”？"}
     choices:
       - {en: "As soon as {boss} has it.", zh_CN: "{boss} 自己有了就可以。"}
       - {en: "Once two of the three nodes have it on disk.", zh_CN: "三个里有两个存到磁盘以后。", right: "commit(boss) >= entry(boss, 'put x = 8')"}
@@ -84,7 +84,7 @@ review:
     choices:
       - {en: "It is always lost.", zh_CN: "一定会丢失。"}
       - {en: "It may or may not survive; it was never acknowledged.", zh_CN: "可能保留，也可能丢失；客户端还没有收到应答。", right: true}
-    say: {en: "The client was promised nothing. The entry survives if the next leader has it; otherwise it is discarded.", zh_CN: "还没有作出承诺：下一个领导者有这个条目就保留，没有就丢弃。"}
+    say: {en: "The client never got a response. The entry survives if the next leader has it; otherwise it is discarded.", zh_CN: "客户端还没有收到应答：下一个领导者有这个条目就保留，没有就丢弃。"}
 plan:
   - {minutes: 5, en: "Let the cluster run, and ask the class what the draining rings might mean.", zh_CN: "让集群运行，问学生：那些慢慢走空的圆环是什么意思？"}
   - {minutes: 15, en: "Run the lesson at a pace that suits the class.", zh_CN: "按学生的节奏上这一课。"}
@@ -92,4 +92,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "New entries wait for the next heartbeat.", zh_CN: "条目要等下一次心跳才发出。"}
-    right: {en: "The leader sends them immediately, in separate messages.", zh_CN: "条目会立即用单独的消息发出。"}
+    right: {en: "The leader sends new entries immediately, without waiting for a heartbeat.", zh_CN: "领导者会立即发出新条目，不等心跳。"}

@@ -11,7 +11,7 @@ steps:
     hold: timers
     wait: "running == 3 and roles('follower') == 3"
     say:
-      en: "Three servers start up. Their job is to agree on a value. They don’t have one yet."
+      en: "Three servers start up. Their job is to agree on a value. So far, they don’t have one."
       zh_CN: "三台服务器启动了。它们要就一个值达成一致，现在还没有这个值。"
     show: {picture: ring, disc: value}
   # Only n1's timer runs. Messages are held so that viewers have time to read each caption.
@@ -39,7 +39,7 @@ steps:
     wait: "entry(n1, 'put x = 5') > 0 and calm"
     say:
       en: "A client writes x = 5. The leader sends it to the others, and soon all three have it."
-      zh_CN: "一个客户端写入 x = 5。领导者把它发给其他节点，很快三台都有了。"
+      zh_CN: "一个客户端写入 x = 5。领导者把它发给其他服务器，很快三台都有了。"
   - do: ["hold '*' '*'", {background: "at n1 put x 8"}]
     hold: timers
     wait: "entry(n1, 'put x = 8') > 0 and durable(n1) >= entry(n1, 'put x = 8')"
@@ -75,10 +75,10 @@ steps:
       zh_CN: "然后领导者宕机了。现在谁也不能写入。"
   - wait: "leader != '' and calm"
     say:
-      en: "The others stop hearing from the leader. Another timer runs out, and they elect a new one."
-      zh_CN: "其他节点收不到它的消息。又有一个计时器走完，它们选出新的领导者。"
+      en: "The others stop hearing from n1. Another timer runs out, and they elect a new leader."
+      zh_CN: "其他服务器收不到 n1 的消息。又有一个计时器走完，它们选出新的领导者。"
   - do: ["at {leader} get x as seen"]
     wait: "seen == '8' and calm"
     say:
       en: "x is still 8. Once a majority has stored a value, it survives a crash. That’s Raft."
-      zh_CN: "x 仍然是 8。多数派存下的内容，不会因为一个节点宕机而丢失：这就是 Raft。"
+      zh_CN: "x 仍然是 8。多数派存下的内容，不会因为一台服务器宕机而丢失：这就是 Raft。"

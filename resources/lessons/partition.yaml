@@ -44,8 +44,8 @@ steps:
     wait: "role(a) == 'pre-candidate'"
     hold: timers
     say:
-      en: "With PreVote, a node polls the others before starting a new term. It can’t reach the other side, and two votes aren’t enough."
-      zh_CN: "有了 PreVote，节点开始新任期之前会先问一声。分区另一边收不到，而两票不够。"
+      en: "With PreVote, a node polls the others before starting a new term. This side has only two votes, so the term stays the same."
+      zh_CN: "有了 PreVote，节点开始新任期之前会先问一声。这一边只有两票，所以任期不变。"
     term: {en: "PreVote", zh_CN: "PreVote"}
   - first: {en: "Now we heal the partition.", zh_CN: "现在修复网络分区。"}
     do: ["heal"]
@@ -79,7 +79,7 @@ steps:
       en: "Partition the network so that no side can write."
       zh_CN: "划出一个网络分区，让任何一边都不能写入。"
     hints:
-      - {when: "running < 5", en: "Keep all five nodes running and only cut links. Choose “Start” or “Resume” from the menu of the node that is down.", zh_CN: "五个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“继续”。"}
+      - {when: "running < 5", en: "Use only partitions, and keep all five nodes running. Choose “Start” or “Resume” from the menu of any node that is down.", zh_CN: "五个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“继续”。"}
       - {en: "Every side must have fewer than three nodes.", zh_CN: "任何一边都不能有三个节点。"}
       - {en: "Aim for groups of two, two and one. Choose “Draw a partition” (P), and draw a second line.", zh_CN: "二、二、一：选择“划出网络分区”（P），再划一条线。"}
     solution: ["partition n1,n2 n3,n4 n5"]
@@ -96,18 +96,18 @@ review:
     say: {en: "The old leader can’t commit anything, because a majority has moved on to a newer term.", zh_CN: "旧领导者什么也提交不了：多数派已经进入更高的任期。"}
   - ask: {en: "What happens to entries that exist only on the minority side?", zh_CN: "只有节点少的一边才有的条目，会怎样？"}
     choices:
-      - {en: "They are merged in.", zh_CN: "会被合并进来。"}
+      - {en: "They are merged into the new leader’s log.", zh_CN: "会合并进新领导者的日志。"}
       - {en: "They are overwritten by the new leader’s log.", zh_CN: "会被新领导者的日志替换。", right: true}
     say: {en: "Raft never merges logs. The leader’s log always wins.", zh_CN: "没有合并：只有一份日志算数。"}
   - ask: {en: "One data center has three nodes and another has two. The link between them fails. Which writes stop?", zh_CN: "五个节点分在两个机房，3 个和 2 个。机房之间的链路断了。哪些写入会停止？"}
     choices:
       - {en: "Writes in the smaller data center", zh_CN: "较小机房里的", right: true}
       - {en: "All writes", zh_CN: "全部"}
-    say: {en: "Losing the larger data center would stop all writes, which is why people use three sites.", zh_CN: "如果失去的是较大的机房，全部写入都会停止：所以人们使用三个地点。"}
+    say: {en: "Losing the larger data center would stop all writes, which is why clusters are often spread across three sites.", zh_CN: "如果失去的是较大的机房，全部写入都会停止：所以集群通常分布在三个机房。"}
 plan:
   - {minutes: 5, en: "Split the class into two groups that can’t talk to each other. Who gets to decide where to have lunch?", zh_CN: "把班级分成两半，互相不能说话。谁来决定午饭？"}
   - {minutes: 25, en: "Run the lesson. Let a student draw the partitions.", zh_CN: "上这一课；由一名学生来划分区。"}
-  - {minutes: 5, en: "Compare the two runs on the timeline, paying attention to the terms.", zh_CN: "在时间轴上比较两次运行：看任期就明白了。"}
+  - {minutes: 5, en: "On the timeline, compare how the terms change with and without PreVote.", zh_CN: "在时间轴上比较：打开和关闭 PreVote 时，任期各是怎样变化的。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "When a partition heals, the data from the two sides is merged.", zh_CN: "分区修复后，两边的数据会合并。"}

@@ -3,7 +3,7 @@ number: 21
 title: {en: "The quota alarm", zh_CN: "配额告警"}
 about:
   en: "The store is full and rejects writes. Recovery takes four steps: delete keys, compact, defragment and disarm the alarm."
-  zh_CN: "存储满了，拒绝写入。四步让它恢复：腾出空间、压缩、整理碎片、解除告警。"
+  zh_CN: "存储满了，拒绝写入。四步让它恢复：删除键、压缩、整理碎片、解除告警。"
 minutes: 7
 cluster: {nodes: 1, quota: 8388608}
 steps:
@@ -11,7 +11,7 @@ steps:
   - first: {en: "A client writes 50 large keys.", zh_CN: "一个客户端写入 50 个很大的键。"}
     do: ["at n1 fill data/ 50 20000", "at n1 size as bytes"]
     say:
-      en: "The store uses {bytes / 1024} KiB. In this cluster it is limited to 8 MiB, and that limit is called the quota."
+      en: "The store uses {bytes / 1024} KiB. Its size limit, called the quota, is 8 MiB in this cluster."
       zh_CN: "存储占了 {bytes / 1024} KiB。这里最多允许占 8 MiB：这就是配额。"
     term: {en: "quota", zh_CN: "配额"}
     show: {tab: "storage"}
@@ -45,7 +45,7 @@ steps:
   - ask: {en: "There is free space now. Will a write be accepted?", zh_CN: "现在有空间了。写入会被接受吗？"}
     choices:
       - {en: "Yes.", zh_CN: "会", right: "alarms == 0"}
-      - {en: "No, someone has to clear the alarm first.", zh_CN: "不会：必须有人解除告警。", right: "alarms == 1"}
+      - {en: "No, someone has to disarm the alarm first.", zh_CN: "不会：必须有人解除告警。", right: "alarms == 1"}
     do: [{refused: "at n1 put x 1"}]
     say:
       en: "The alarm stays active until an operator disarms it, so that a full store never goes unnoticed."
@@ -72,7 +72,7 @@ review:
     choices:
       - {en: "Automatic compaction", zh_CN: "自动压缩", right: true}
       - {en: "Adding more nodes", zh_CN: "更多节点"}
-    say: {en: "Set --auto-compaction-retention. Adding nodes doesn’t help, because every node stores all the data.", zh_CN: "--auto-compaction-retention；每个节点都存全部内容，增加节点没有用。"}
+    say: {en: "Set --auto-compaction-retention. Adding nodes doesn’t help, because every node stores all the data.", zh_CN: "设置 --auto-compaction-retention。每个节点都存全部内容，增加节点没有用。"}
 plan:
   - {minutes: 5, en: "When a mailbox fills up, who notices, and when?", zh_CN: "邮箱满了。谁会发现，什么时候？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -39,7 +39,7 @@ steps:
     do: ["play read-from-yesterday --with-rule as light"]
     wait: "light == '' and revision(n1) == 1"
     say:
-      en: "n1 sends heartbeats and responds only if a quorum confirms its leadership (ReadIndex). No response is better than a stale one."
+      en: "n1 sends heartbeats and responds only if a quorum confirms its leadership (ReadIndex). It won’t risk returning stale data."
       zh_CN: "n1 发出心跳，多数派确认之后才会应答（ReadIndex）。宁可不应答，也不给旧的应答。"
 review:
   - ask: {en: "Does this kind of read add an entry to the log?", zh_CN: "这样的读请求会往日志里写条目吗？"}
@@ -47,22 +47,22 @@ review:
       - {en: "No, one round of heartbeats is enough.", zh_CN: "不会：一轮心跳就够了。", right: true}
       - {en: "Yes, one per read.", zh_CN: "会，每次读写一个。"}
     say:
-      en: "It costs a network round trip, but no disk write."
-      zh_CN: "它要一次往返，但不用磁盘。"
-  - ask: {en: "Would it be enough for a leader without a quorum to step down after a timeout?", zh_CN: "失去多数派的领导者超时后就下台，这样够不够？"}
+      en: "A linearizable read costs a network round trip, but no disk write."
+      zh_CN: "线性一致读需要一次网络往返，但不用写磁盘。"
+  - ask: {en: "Suppose a leader that loses its quorum steps down after a timeout. Is that enough to prevent stale reads?", zh_CN: "失去多数派的领导者超时后就下台，这样够不够防止陈旧读？"}
     choices:
       - {en: "Yes, always.", zh_CN: "够，任何时候都够。"}
       - {en: "No, a new leader may be elected before it notices.", zh_CN: "不够：它察觉之前，别人可能已经当选。", right: true}
     say:
-      en: "A process that has been paused doesn’t know how long it was paused for."
-      zh_CN: "停顿过的进程不知道自己停了多久。"
+      en: "A paused leader can’t tell how much time has passed, so it may serve a stale read as soon as it resumes."
+      zh_CN: "暂停过的领导者不知道自己停了多久，一醒来就可能返回旧数据。"
   - ask: {en: "Can an etcd client opt out of this rule?", zh_CN: "etcd 的客户端可以不要这条规则吗？"}
     choices:
       - {en: "No, it applies to every read.", zh_CN: "不可以，每次读都有。"}
       - {en: "Yes, with --consistency=s.", zh_CN: "可以，用 --consistency=s。", right: true}
     say:
-      en: "Any node then responds immediately, but the value may be stale."
-      zh_CN: "那时任何节点都会立刻应答，给出的可能是旧值。"
+      en: "That requests a serializable read. Any node can serve it immediately, but the value may be stale."
+      zh_CN: "这是可串行化读（serializable）：任何节点都能立刻应答，但给出的可能是旧值。"
 plan:
   - {minutes: 10, en: "How can a leader find out that it has been replaced?", zh_CN: "领导者怎样才能发现自己已被取代？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
@@ -70,4 +70,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A response from the leader is always up to date.", zh_CN: "领导者的应答一定是最新的。"}
-    right: {en: "That’s true only if it is still the leader, and it can’t know that without asking the others.", zh_CN: "前提是它仍是领导者，而这一点它自己无法知道。"}
+    right: {en: "That’s true only if the node is still the leader, and it can’t know that without asking the others.", zh_CN: "前提是它仍是领导者，而这一点它自己无法知道。"}

@@ -41,8 +41,8 @@ steps:
       - {en: "It also gets “old”.", zh_CN: "也得到 old。"}
     do: [{refused: "at {boss} get x as never"}]
     say:
-      en: "No response is better than a wrong one. Before it responds, {boss} needs a quorum to confirm it is still leader. This is ReadIndex."
-      zh_CN: "宁可不答，也不能答错：先要由多数派确认 {boss} 仍是领导者（ReadIndex）。"
+      en: "The read gets no response, because {boss} first needs a quorum to confirm that it is still the leader. This check is called ReadIndex."
+      zh_CN: "读取得不到应答，因为先要由多数派确认 {boss} 仍是领导者（ReadIndex）。"
     term: {en: "ReadIndex", zh_CN: "ReadIndex"}
   - first: {en: "We heal the partition, and a client reads from {boss} again.", zh_CN: "链路重新接上。然后客户端再向 {boss} 读一次。"}
     do: ["heal"]
@@ -57,12 +57,12 @@ steps:
       en: "Create another stale leader by isolating {lead} from the other nodes."
       zh_CN: "再造一个过时的领导者：把 {lead} 与其他所有节点断开。"
     hints:
-      - {when: "running < 3", en: "Keep all three nodes running and only cut links. Choose “Start” or “Resume” from the menu of the node that is down.", zh_CN: "三个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“继续”。"}
+      - {when: "running < 3", en: "Use only partitions, and keep all three nodes running. Choose “Start” or “Resume” from the menu of any node that is down.", zh_CN: "三个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“继续”。"}
       - {en: "Choose “Isolate” from {lead}’s menu, or use “Draw a partition” (P).", zh_CN: "在 {lead} 的菜单里选择“隔离”，或者用“划出网络分区”（P）。"}
     solution: ["partition {leader}"]
     wait: "roles('leader') == 2 and leader != ''"
     say:
-      en: "Two nodes believe they are the leader, but {leader} has the newer term. With CheckQuorum on, the other would have stepped down."
+      en: "Two nodes believe they are the leader, but {leader} has the higher term. With CheckQuorum on, the other would have stepped down."
       zh_CN: "有两个节点都以为自己是领导者，{leader} 的任期更高。如果打开了 CheckQuorum，另一个会自己下台。"
 review:
   - ask: {en: "What does linearizability guarantee?", zh_CN: "“线性一致”承诺了什么？"}
@@ -87,4 +87,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Reading from the leader always returns the latest value.", zh_CN: "从领导者读到的一定最新。"}
-    right: {en: "That’s true only if a quorum confirms that it is still the leader.", zh_CN: "只有多数派确认它仍是领导者时才如此。"}
+    right: {en: "That’s true only if a quorum confirms that the node is still the leader.", zh_CN: "只有多数派确认它仍是领导者时才如此。"}

@@ -24,7 +24,7 @@ steps:
       - {en: "1, because it went through after all.", zh_CN: "1：最后还是写进去了。", right: "seen == '1'"}
     do: ["resume {a}", "resume {b}", {until: "calm"}, "at {boss} get x as seen"]
     say:
-      en: "x is {seen}. A timeout means neither success nor failure. The entry was still in the log and was committed later."
+      en: "x is {seen}. A timeout doesn’t tell you whether a write succeeded. The entry stayed in the log and was committed later."
       zh_CN: "x 是 {seen}。超时既不表示成功，也不表示失败：条目还在日志里，后来就提交了。"
   - ask: {en: "Bob writes x = 2. Then Alice’s client retries x = 1, just to be safe. What is x?", zh_CN: "Bob 写入 x = 2。然后 Alice 的客户端为了保险，又写了一次 x = 1。x 是多少？"}
     choices:
@@ -35,7 +35,7 @@ steps:
       en: "x is {after}. The cluster treats a retry as a brand-new write, so it overwrote Bob’s value."
       zh_CN: "x 是 {after}。对集群来说，重复的写入就是一次新的写入，于是 Bob 写的值没了。"
   - remember: {then: "revision"}
-    ask: {en: "Alice writes x = 3 only if x hasn’t changed since revision {then}, then retries. How many times is it written?", zh_CN: "这次 Alice 写入 x = 3，但仅当 x 在修订版本 {then} 之后没有变过；然后重复一次。一共写了几次？"}
+    ask: {en: "Alice writes x = 3 only if x hasn’t changed since revision {then}, then retries. How many times is it written?", zh_CN: "这次 Alice 写入 x = 3，但仅当 x 在修订版本（revision）{then} 之后没有变过；然后重复一次。一共写了几次？"}
     choices:
       - {en: "Once", zh_CN: "一次", right: "hers == 1 and again == 0"}
       - {en: "Twice", zh_CN: "两次", right: "hers == 1 and again == 1"}
@@ -46,10 +46,10 @@ steps:
     term: {en: "transaction", zh_CN: "事务"}
   - remember: {mark: "revision"}
     task:
-      en: "Write x again, then find its new revision in the “Keys” tab. A safe write would use it as its condition."
-      zh_CN: "再写一次 x。然后在“键”标签页里找到它的新修订版本：安全的写入要用它当条件。"
+      en: "Write x again, then find its new revision in the “Keys” tab. The next conditional write would check that revision."
+      zh_CN: "再写一次 x。然后在“键”标签页里找到它的新修订版本：下一次条件写入要检查的就是它。"
     hints:
-      - {when: "in_touch < majority", en: "Writes need two of the three nodes up. Bring one back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring a node back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
       - {en: "In the “Keys” tab, select x and choose “Edit”.", zh_CN: "“键”标签页里有“编辑”：先选中 x。"}
     solution: ["put x 4"]
     wait: "revision > mark"
@@ -62,12 +62,12 @@ review:
     choices:
       - {en: "“x = 5 if x was last changed at revision 12”", zh_CN: "“x = 5，仅当 x 最后一次变更是在修订版本 12”", right: true}
       - {en: "“x = 5”", zh_CN: "“x = 5”"}
-    say: {en: "On the retry, the condition is false.", zh_CN: "第二次，条件就不成立了。"}
+    say: {en: "If the first attempt succeeded, the condition fails on the retry, so nothing is written twice.", zh_CN: "如果第一次已经成功，重试时条件就不成立，不会写两次。"}
   - ask: {en: "How does the Raft paper prevent a retried command from being applied twice?", zh_CN: "Raft 论文怎样避免重复的命令被应用两次？"}
     choices:
       - {en: "Commands have serial numbers, and the store tracks the latest.", zh_CN: "客户端给命令编号，存储记住最后一个编号。", right: true}
       - {en: "The leader never forgets a client.", zh_CN: "领导者从不忘记任何客户端。"}
-    say: {en: "etcd has no serial numbers. You use the key’s revision for this instead.", zh_CN: "etcd 没有这种编号：它靠键的修订版本做到这一点。"}
+    say: {en: "etcd doesn’t number commands. Instead, you make the write conditional on the key’s revision.", zh_CN: "etcd 没有这种编号：你要用键的修订版本作为写入的条件。"}
   - ask: {en: "A client’s write timed out. How can it find out whether the write happened?", zh_CN: "超时的客户端想知道自己的写入有没有完成。它该怎么做？"}
     choices:
       - {en: "It reads the key.", zh_CN: "读一下这个键。", right: true}
@@ -80,4 +80,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A write that timed out did not happen.", zh_CN: "超时的写入没有发生。"}
-    right: {en: "It may have happened, or it may still happen. The only way to find out is to read the key.", zh_CN: "它可能已经发生，也可能稍后才发生。读一下才知道。"}
+    right: {en: "The write may already have happened, or it may still happen. The only way to find out is to read the key.", zh_CN: "它可能已经发生，也可能稍后才发生。读一下才知道。"}

@@ -53,7 +53,7 @@ steps:
       en: "Once an entry is committed, it is applied to the key-value store. The client now reads x = {seen}."
       zh_CN: "先提交，再应用到存储：现在客户端读到 x = {seen}。"
     term: {en: "applied", zh_CN: "应用"}
-  - ask: {en: "We reconnect {b} and restart {d}. Does anyone need to copy the entry to them?", zh_CN: "{b} 重新连上，{d} 重新启动。需要有人把条目复制给它们吗？"}
+  - ask: {en: "We reconnect {b} and restart {d}. Does an operator need to copy the entry to them?", zh_CN: "{b} 重新连上，{d} 重新启动。需要有人把条目复制给它们吗？"}
     choices:
       - {en: "Yes, it must be copied by hand.", zh_CN: "需要，手工复制。"}
       - {en: "No, the leader knows what each one is missing.", zh_CN: "不需要：领导者知道每个节点缺什么。", right: "last(d) == last(leader)"}
@@ -64,7 +64,7 @@ steps:
       zh_CN: "{leader} 把它们缺的都发了过去：五份日志又相同了。"
     show: {picture: "logs"}
   - task:
-      en: "Make a write hang: stop or isolate enough nodes that it can’t be committed."
+      en: "Make a write hang by stopping or isolating so many nodes that it can’t be committed."
       zh_CN: "让一次写入等待：停掉或断开几个节点，使它无法提交。"
     hints:
       - {when: "in_touch < majority and waiting == 0", en: "Too few nodes are left to commit anything. Now press C to open the controls, and write a key.", zh_CN: "剩下的节点已经提交不了任何内容。现在写一个键：按 C 打开控制栏。"}
@@ -85,8 +85,8 @@ review:
     choices:
       - {en: "The write failed.", zh_CN: "没有写入。"}
       - {en: "The write succeeded.", zh_CN: "已经写入。"}
-      - {en: "Nothing until it reads the key.", zh_CN: "都不能断定：它得读一下这个键。", right: true}
-    say: {en: "Without a response, either outcome is possible.", zh_CN: "没有收到应答时，两种情况都可能。"}
+      - {en: "Nothing; it has to read the key to find out.", zh_CN: "都不能断定：它得读一下这个键。", right: true}
+    say: {en: "Without a response, the client can’t tell whether the write succeeded or failed.", zh_CN: "没有收到应答，客户端就无法断定写入是成功还是失败。"}
   - ask: {en: "An entry is only on the leader’s disk. What state is it in?", zh_CN: "只在领导者磁盘上的条目是什么状态？"}
     choices:
       - {en: "Committed", zh_CN: "已提交"}
@@ -95,7 +95,7 @@ review:
 plan:
   - {minutes: 5, en: "Ask the class when an email counts as sent: when it’s written, when it’s handed off, or when it’s read?", zh_CN: "提问：邮件什么时候算发出？写好时、交出时，还是被读到时？"}
   - {minutes: 20, en: "Run the lesson. Before each reveal, have students vote, discuss for two minutes, and vote again.", zh_CN: "上这一课。先投票，讨论两分钟，再投一次，然后揭晓。"}
-  - {minutes: 10, en: "Open the log matrix. Ask students to explain what outlined cells, filled cells and dots mean.", zh_CN: "打开日志矩阵：空心、实心、圆点。谁能解释一个格子？"}
+  - {minutes: 10, en: "Switch to the Logs view. Ask students to explain what outlined cells, filled cells and dots mean.", zh_CN: "切换到“日志”视图，请学生解释空心格、实心格和圆点各表示什么。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "An entry must reach a majority of the followers.", zh_CN: "多数跟随者要有它。"}

@@ -2,7 +2,7 @@ place: 5.1
 number: 15
 title: {en: "Revisions: nothing is overwritten", zh_CN: "修订版本：旧值不会被覆盖"}
 about:
-  en: "The store keeps every version of a key, each under an ever-increasing revision number. What does that number count?"
+  en: "The store keeps every version of a key, each tagged with an ever-increasing revision number. What does that number count?"
   zh_CN: "键的每个版本都会保存，并带着一个只增不减的编号：修订版本（revision）。这个编号是怎样计数的？"
 minutes: 7
 cluster: {nodes: 3}
@@ -24,7 +24,7 @@ steps:
     wait: "calm and revision > then + 1"
     say:
       en: "It’s {revision}. The revision is a single counter for the whole store, like the page numbers in a diary."
-      zh_CN: "是 {revision}：revision 是全局计数器，每次变更加 1，就像日记的页码。"
+      zh_CN: "是 {revision}：修订版本是全局计数器，每次变更加 1，就像日记的页码。"
   - ask: {en: "x used to be “a” and is now “b”. Can a client still read the old value?", zh_CN: "x 以前是 a，现在是 b。客户端还能读到 a 吗？"}
     choices:
       - {en: "No, it has been overwritten.", zh_CN: "不能，b 取代了它。", right: "seen == 'b'"}
@@ -42,7 +42,7 @@ steps:
     do: ["at {leader} txn x=c y=2 as done"]
     wait: "calm and revision > before"
     say:
-      en: "By one. The changes within revision {revision} are distinguished by a second number, the sub-revision."
+      en: "It increases by one. The changes within revision {revision} are distinguished by a second number, the sub-revision."
       zh_CN: "只加一。同在修订版本 {revision} 里的几次变更，靠第二个编号（子版本）区分。"
     term: {en: "sub-revision", zh_CN: "子版本"}
   - remember: {mark: "revision", had: "last(leader)"}
@@ -76,8 +76,8 @@ review:
 plan:
   - {minutes: 5, en: "Who here uses version control? How useful would it be without the history?", zh_CN: "谁用过版本控制？如果没有旧版本，它会是什么样？"}
   - {minutes: 20, en: "Run the lesson with etcdctl open in a terminal alongside it.", zh_CN: "上这一课，旁边的终端里打开 etcdctl。"}
-  - {minutes: 10, en: "In the Keys tab, drag the slider back through the revisions.", zh_CN: "在“键”标签页里把滑块拖回所有修订版本。"}
+  - {minutes: 10, en: "In the Keys tab, drag the slider back through the revisions.", zh_CN: "在“键”标签页里往回拖动滑块，逐个查看修订版本。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Each key has its own revision counter.", zh_CN: "修订版本是某个键的编号。"}
-    right: {en: "The revision counter belongs to the whole store. The per-key counter is called the version.", zh_CN: "它属于整个存储。键另有自己的版本。"}
+    right: {en: "The revision counter belongs to the whole store. The per-key counter is called the version.", zh_CN: "修订版本属于整个存储。每个键自己的计数叫版本（version）。"}

@@ -13,7 +13,7 @@ steps:
       zh_CN: "每个节点都要调用 fsync 让条目落盘，而每次 fsync 都需要时间。"
     term: {en: "fsync", zh_CN: "fsync"}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
-    ask: {en: "The disk of the leader, {boss}, hangs. Can a write still be committed?", zh_CN: "领导者 {boss} 的磁盘卡住了。写入还能提交吗？"}
+    ask: {en: "{boss} is the leader, and its disk hangs. Can a write still be committed?", zh_CN: "领导者 {boss} 的磁盘卡住了。写入还能提交吗？"}
     choices:
       - {en: "No, the leader must store it first.", zh_CN: "不能：领导者必须先存下它。", right: "commit(boss) < entry(boss, 'put x = 1')"}
       - {en: "Yes, the two followers form a quorum.", zh_CN: "能：两个跟随者就是多数派。", right: "commit(boss) >= entry(boss, 'put x = 1')"}
@@ -32,7 +32,7 @@ steps:
     hold: timers
     wait: "entry(boss, 'put x = 2') > 0 and durable(b) >= entry(boss, 'put x = 2') and waiting > 0"
     say:
-      en: "With two of three disks stalled, the write waits as long as they do. No node has crashed, yet latency has turned into an outage."
+      en: "The write can’t be committed while two of the three disks are stalled. No node has crashed, yet latency has turned into an outage."
       zh_CN: "三块磁盘里有两块卡住了，写入就得一直等。没有节点宕机，延迟却变成了停机。"
     term: {en: "latency", zh_CN: "延迟"}
   - do: ["hold '*' timers --off"]
@@ -40,7 +40,7 @@ steps:
       en: "Unblock the write. One more healthy disk is all it takes."
       zh_CN: "让写入成功：再有一块正常的磁盘就够了。"
     hints:
-      - {when: "in_touch < majority", en: "Writes need two of the three nodes up. Bring one back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring a node back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
       - {en: "Choose “Heal disk” from {a}’s or {boss}’s menu.", zh_CN: "在 {a} 或 {boss} 的菜单里选择“修复它的磁盘”。"}
     solution: ["disk heal {a}"]
     wait: "leader != '' and entry(leader, 'put x = 2') > 0 and commit(leader) >= entry(leader, 'put x = 2')"
@@ -56,8 +56,8 @@ review:
     say: {en: "A commit waits for the three fastest nodes, so clients see the median latency.", zh_CN: "最快的三个决定结果：客户端感受到的是中位数。"}
   - ask: {en: "Why not just skip the fsync?", zh_CN: "为什么不干脆省掉 fsync？"}
     choices:
-      - {en: "A power failure could lose acknowledged writes.", zh_CN: "因为断电可能收回已作出的承诺。", right: true}
-      - {en: "You can, because the other nodes have copies.", zh_CN: "可以省：其他节点还有副本。"}
+      - {en: "A power failure could lose acknowledged writes.", zh_CN: "因为断电可能丢失已应答的写入。", right: true}
+      - {en: "It’s safe to skip, because the other nodes have copies.", zh_CN: "可以省：其他节点还有副本。"}
     say: {en: "A power failure can hit every node at once. Then no copy survives, even though the write was acknowledged.", zh_CN: "断电可能同时影响所有节点。那就一份也不剩了，而客户端已经收到“已写入”。"}
   - ask: {en: "What is the top hardware requirement in etcd’s documentation?", zh_CN: "etcd 的文档首先要求什么？"}
     choices:
@@ -67,7 +67,7 @@ review:
 plan:
   - {minutes: 5, en: "How long does an fsync take on this machine? Check the chart in the Node tab.", zh_CN: "这台机器的一次 fsync 要多久？看看“节点”标签页里的曲线。"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "In pairs: the fsyncs on five nodes take 1, 2, 3, 50 and 90 ms. When is the entry committed?", zh_CN: "两人一组：五个节点的 fsync 分别用时 1、2、3、50 和 90 毫秒。条目什么时候提交？"}
+  - {minutes: 10, en: "In pairs, work out when an entry is committed if fsync takes 1, 2, 3, 50 and 90 ms on the five nodes.", zh_CN: "两人一组：五个节点的 fsync 分别用时 1、2、3、50 和 90 毫秒。条目什么时候提交？"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The leader must have an entry on its own disk before it can commit it.", zh_CN: "领导者必须先把条目存到自己的磁盘才能提交。"}

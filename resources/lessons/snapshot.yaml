@@ -31,8 +31,8 @@ steps:
     do: ["at {boss} fill data/ 40 20"]
     wait: "first(boss) > end + 1"
     say:
-      en: "The leader took a snapshot, a copy of all keys as of one index, and trimmed its log, which now starts at index {first(boss)}."
-      zh_CN: "它保存了一份快照，也就是到某个索引为止的所有键；它的日志现在从索引 {first(boss)} 开始。"
+      en: "The leader took a snapshot (a copy of its store) and discarded old entries. Its log now starts at index {first(boss)}."
+      zh_CN: "领导者保存了一份快照（存储的副本），并丢弃了旧条目。它的日志现在从索引 {first(boss)} 开始。"
     term: {en: "snapshot", zh_CN: "快照"}
     show: {picture: "logs"}
   - say:
@@ -58,8 +58,8 @@ steps:
       en: "Make {b} fall so far behind that it needs a snapshot to catch up."
       zh_CN: "让 {b} 落后到只有快照才能帮它。"
     hints:
-      - {when: "in_touch < majority", en: "Writes need two of the three nodes up. Bring back a node other than {b}.", zh_CN: "三个里要有两个在运行，否则什么也写不进去。让 {b} 以外的节点回来。"}
-      - {en: "It has to miss more entries than the other nodes keep, which is 10 to 20.", zh_CN: "它错过的条目要比其他节点保留的多：十到二十个。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring back a node other than {b}.", zh_CN: "三个里要有两个在运行，否则什么也写不进去。让 {b} 以外的节点回来。"}
+      - {en: "The other nodes keep only the last 10 to 20 entries, so it has to miss more than that.", zh_CN: "它错过的条目要比其他节点保留的多：十到二十个。"}
       - {en: "Choose “Kill” from {b}’s menu. Then use “Load” in the controls (C) to write lots of keys.", zh_CN: "在 {b} 的菜单里选择“杀死”。然后写很多键：控制栏（C）里有“负载”。"}
     solution: ["kill {b}", "at {boss} fill more/ 40 20"]
     wait: "leader != '' and leader != b and first(leader) > last(b) + 1"
@@ -77,7 +77,7 @@ review:
   - ask: {en: "What does a snapshot contain?", zh_CN: "快照里有什么？"}
     choices:
       - {en: "Every entry in the log", zh_CN: "日志的所有条目"}
-      - {en: "The state of the store at one index", zh_CN: "到某个索引为止的存储内容", right: true}
+      - {en: "The state of the store at a given index", zh_CN: "到某个索引为止的存储内容", right: true}
       - {en: "The last ten writes", zh_CN: "最近十次写入"}
     say: {en: "A snapshot holds the result of applying the entries, not the entries themselves. That’s why it can replace them.", zh_CN: "是条目产生的结果，而不是条目本身：所以它可以代替它们。"}
   - ask: {en: "Why does the leader keep some entries that its snapshot already covers?", zh_CN: "快照已经包含了旧条目，领导者为什么还留着一些？"}
@@ -91,7 +91,7 @@ review:
       - {en: "No, the store only contains applied entries.", zh_CN: "不会：存储里只有已应用的条目。", right: true}
     say: {en: "An entry is applied only after it is committed, so a snapshot never has to be rolled back.", zh_CN: "应用之前必已提交；所以快照永远不会被收回。"}
 plan:
-  - {minutes: 5, en: "You’ve missed a month of meetings. Do you read all the minutes, or just ask where things stand?", zh_CN: "你错过了一个月的会议记录。你会全部读完，还是问现在的情况？"}
+  - {minutes: 5, en: "You’ve missed a month of meetings. Do you read the minutes of every meeting, or just ask for a summary?", zh_CN: "你错过了一个月的会议记录。你会全部读完，还是问现在的情况？"}
   - {minutes: 20, en: "Run the lesson. Let a student take the controls for the task.", zh_CN: "上这一课；到任务时请一名学生操作。"}
   - {minutes: 10, en: "What does it cost the leader to send a 2 GiB snapshot? Consider etcd’s defaults: it takes a snapshot every 10,000 entries (100,000 before 3.6) and keeps the last 5,000.", zh_CN: "发送 2 GiB 的快照会让领导者付出什么？看看 etcd 的默认值：每 10,000 个条目一次（3.6 之前是 100,000 个），保留 5,000 个。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}

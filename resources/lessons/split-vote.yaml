@@ -9,8 +9,8 @@ cluster: {nodes: 5, pre-vote: off, check-quorum: off}
 steps:
   - wait: "calm"
     say:
-      en: "In a five-node cluster, it takes three votes to win an election. {leader} got them."
-      zh_CN: "五个节点，三票才能当选。{leader} 得到了这三票。"
+      en: "In a five-node cluster, it takes three votes to win an election. {leader} won the last one."
+      zh_CN: "五个节点，三票才能当选。上一次当选的是 {leader}。"
   # Show an ordinary election first. At this pace, one timer runs out well before the others.
   - remember: {first_one: "leader"}
     first: {en: "{first_one} crashes. Whose timer will run out first?", zh_CN: "{first_one} 宕机了。谁的计时器最先走完？"}
@@ -29,7 +29,7 @@ steps:
     say:
       en: "We have set this up so that, among the followers, {a} can reach only {c}, and {b} can reach only {d}."
       zh_CN: "这是特意安排的：在跟随者之间，{a} 只能联系到 {c}，{b} 只能联系到 {d}。"
-  - ask: {en: "{boss} crashes, and {a} and {b} request votes at the same time. Who wins this term?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。下一个任期由谁领导？"}
+  - ask: {en: "{boss} crashes, and {a} and {b} request votes at the same time. Who wins this election?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。这次选举谁会当选？"}
     choices:
       - {en: "{a}, because it asked first.", zh_CN: "{a}，它先请求。"}
       - {en: "Both of them.", zh_CN: "两个都是。"}
@@ -79,9 +79,9 @@ review:
     choices:
       - {en: "Committed entries", zh_CN: "已提交的条目"}
       - {en: "About one election timeout without a leader", zh_CN: "大约一个选举超时的时间里没有领导者", right: true}
-    say: {en: "It only costs time. Committed entries are not affected.", zh_CN: "只有时间。已提交的内容不受影响。"}
+    say: {en: "A split vote only delays the election. Committed entries are not affected.", zh_CN: "选票瓜分只会推迟选举。已提交的内容不受影响。"}
 plan:
-  - {minutes: 10, en: "Have four students vote on two candidates until one wins. What helps break the tie?", zh_CN: "让四名学生给两个候选人投票，直到有人当选。什么办法有用？"}
+  - {minutes: 10, en: "Have four students vote between two candidates until one wins. What helps break the tie?", zh_CN: "让四名学生给两个候选人投票，直到有人当选。什么办法有用？"}
   - {minutes: 15, en: "Run the lesson. Point out that the split vote is staged, and explain why.", zh_CN: "上这一课。说明选票瓜分是特意安排的，以及为什么。"}
   - {minutes: 10, en: "Step through the messages in the term with the split vote. Which nodes rejected which candidate?", zh_CN: "逐条查看那个任期的消息：谁拒绝了谁？"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}

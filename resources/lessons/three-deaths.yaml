@@ -11,7 +11,7 @@ steps:
     ask: {en: "We kill {a} but only pause {b}. What does {boss} notice?", zh_CN: "{a} 被杀死，{b} 只是被暂停。{boss} 会察觉到什么？"}
     choices:
       - {en: "That {a} is dead and {b} is still alive.", zh_CN: "{a} 宕机了，{b} 还活着。"}
-      - {en: "The same thing from both: no responses.", zh_CN: "两者一样：没有应答。", right: "match(a) < last(boss) and match(b) < last(boss)"}
+      - {en: "Only that neither node is responding.", zh_CN: "两者一样：没有应答。", right: "match(a) < last(boss) and match(b) < last(boss)"}
     do: ["kill {a}", "pause {b}", "put x 1"]
     wait: "process(b) == 'paused' and entry(boss, 'put x = 1') > 0 and commit(boss) >= entry(boss, 'put x = 1')"
     say:
@@ -26,8 +26,8 @@ steps:
     do: ["start --node {a}", "resume {b}"]
     wait: "running == 5 and calm"
     say:
-      en: "{b} picked up exactly where it left off, unaware that time had passed. That is the most dangerous way to come back."
-      zh_CN: "{b} 从停下的那一步接着做，还以为时间没有过去：这样回来最危险。"
+      en: "{b} picked up exactly where it left off, unaware that time had passed. That makes a pause the most dangerous failure."
+      zh_CN: "{b} 从停下的那一步接着做，还以为时间没有过去：所以暂停是最危险的故障。"
     show: {tab: "node", select: "{b}"}
   - remember: {steady: "leader", old: "term"}
     do: ["partition {c}"]
@@ -40,14 +40,14 @@ steps:
   - do: ["put x 2", "heal"]
     wait: "running == 5 and calm and entry(c, 'put x = 2') > 0"
     say:
-      en: "Once reconnected, the node only needed the entries it had missed, because its process never stopped."
+      en: "The isolated node’s process never stopped, so after reconnecting it only needed the entries it had missed."
       zh_CN: "修复之后，它只需要补上错过的条目：它的进程从未停过。"
   - remember: {lead: "leader"}
     task:
-      en: "Which of these failures can happen to a leader? Try the worst one and pause the leader."
-      zh_CN: "这三种中哪些会发生在领导者身上？试试最糟的一种：暂停领导者。"
+      en: "These failures can happen to a leader too. Try the most dangerous one: pause the leader."
+      zh_CN: "这些故障也会发生在领导者身上。试试最危险的一种：暂停领导者。"
     hints:
-      - {when: "in_touch < majority", en: "An election needs three of the five nodes. Bring one back.", zh_CN: "五个里要有三个在运行才能选举。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "An election requires three of the five nodes. Bring a node back.", zh_CN: "五个里要有三个在运行才能选举。让一个节点回来。"}
       - {en: "Click the leader and choose “Pause”.", zh_CN: "点击领导者，选择“暂停”。"}
     solution: ["pause {lead}"]
     wait: "process(lead) == 'paused' and leader != ''"
@@ -64,7 +64,7 @@ review:
     choices:
       - {en: "An overloaded host, a VM migration or garbage collection", zh_CN: "繁忙的机器、迁移中的虚拟机、垃圾回收", right: true}
       - {en: "Only SIGSTOP", zh_CN: "只有 SIGSTOP"}
-    say: {en: "After a pause, a process has to recheck anything it believed before.", zh_CN: "所以进程之前相信的事，之后必须重新检查。"}
+    say: {en: "After a pause, a process can’t assume that what it knew before is still true.", zh_CN: "所以进程之前相信的事，之后必须重新检查。"}
   - ask: {en: "What stops an old leader from writing when it comes back?", zh_CN: "什么机制阻止回来的旧领导者写入？"}
     choices:
       - {en: "The term in every message", zh_CN: "每条消息里的任期", right: true}
@@ -77,4 +77,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A timeout proves that a process has crashed.", zh_CN: "超时证明进程已经宕机。"}
-    right: {en: "It only proves that no response arrived in time. The process may still be running.", zh_CN: "它只证明没有及时应答。进程可能仍在活动。"}
+    right: {en: "A timeout only proves that no response arrived in time. The process may still be running.", zh_CN: "它只证明没有及时应答。进程可能仍在活动。"}

@@ -13,19 +13,19 @@ steps:
     say:
       en: "They both read {alice}, and each wants to sell one ticket."
       zh_CN: "两人都读到 {alice}，都想卖出一张。"
-  - ask: {en: "Each subtracts one and writes the result, first Alice and then Bob. What count ends up in the store?", zh_CN: "两人先后写入自己算出的结果。存储里是几张票？"}
+  - ask: {en: "Alice subtracts one and writes the result, and then Bob does the same. What count ends up in the store?", zh_CN: "两人先后写入自己算出的结果。存储里是几张票？"}
     choices:
       - {en: "8", zh_CN: "8", right: "left_over == '8'"}
       - {en: "9, because one sale is lost", zh_CN: "9：丢了一次销售。", right: "left_over == '9'"}
     do: ["put tickets 9", "put tickets 9", "at {leader} get tickets as left_over"]
     say:
-      en: "The count is {left_over}, but two tickets were sold. This is a lost update: each write is fine alone, but together they’re wrong."
-      zh_CN: "是 {left_over}，但卖出了两张：这是丢失更新。每次写入都没错，合在一起就错了。"
+      en: "The count is {left_over}, but two tickets were sold. This is a lost update: Bob’s write overwrote Alice’s."
+      zh_CN: "是 {left_over}，但卖出了两张：这是丢失更新。Bob 的写入覆盖了 Alice 的。"
     term: {en: "lost update", zh_CN: "丢失更新"}
   - remember: {then: "revision"}
     say:
       en: "They try again with a compare-and-swap: write 8, but only if tickets hasn’t changed since revision {then}."
-      zh_CN: "两人再试一次，这次用比较并交换（CAS）：写入 8，但仅当 tickets 在修订版本 {then} 之后没有变过。"
+      zh_CN: "两人再试一次，这次用比较并交换（CAS）：写入 8，但仅当 tickets 在修订版本（revision）{then} 之后没有变过。"
     term: {en: "compare-and-swap", zh_CN: "比较并交换"}
   - ask: {en: "Alice goes first, and Bob follows with the same condition. What happens to his write?", zh_CN: "Alice 在先，然后 Bob 带着同样的条件到来。他的写入会怎样？"}
     choices:
@@ -67,17 +67,17 @@ review:
     choices:
       - {en: "The key doesn’t exist.", zh_CN: "这个键不存在。", right: true}
       - {en: "Any revision matches.", zh_CN: "任何修订版本都可以。"}
-    say: {en: "This lets exactly one of many clients create a key, which is the basis for a lock.", zh_CN: "于是很多客户端里只有一个能创建这个键：锁就是这样开始的。"}
+    say: {en: "This lets exactly one of many clients create a key, which is the basis for a lock.", zh_CN: "于是很多客户端里只有一个能创建这个键：这是实现锁的基础。"}
   - ask: {en: "Does a client need to hold a lock between its read and its write?", zh_CN: "客户端计算时必须持有锁吗？"}
     choices:
       - {en: "No, it just retries if someone else got there first.", zh_CN: "不必：先尝试，如果别人更快就重新读取。", right: true}
       - {en: "Yes.", zh_CN: "必须"}
     say: {en: "This is called optimistic concurrency control.", zh_CN: "这叫做乐观并发控制。"}
 plan:
-  - {minutes: 5, en: "Have two students update the same number on the board, keeping their eyes closed between reading it and writing.", zh_CN: "两名学生修改黑板上的同一个数字，读和写之间闭上眼睛。"}
+  - {minutes: 5, en: "Have two students update the same number on the board, closing their eyes between reading the number and writing the new one.", zh_CN: "两名学生修改黑板上的同一个数字，读和写之间闭上眼睛。"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Write the same transaction with etcdctl txn.", zh_CN: "用 etcdctl txn 写出同样的操作。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Consensus alone prevents lost updates.", zh_CN: "有了共识就不会丢失更新。"}
-    right: {en: "Consensus only puts writes in order. It takes a condition to decide whether a write is still valid when its turn comes.", zh_CN: "共识只给写入排顺序。一次写入能否跟在另一次之后，要由条件来决定。"}
+    right: {en: "Consensus only puts writes in order. You need a condition to check that a write is still valid when it is applied.", zh_CN: "共识只给写入排顺序。一次写入能否跟在另一次之后，要由条件来决定。"}

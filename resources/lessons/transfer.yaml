@@ -17,7 +17,7 @@ steps:
     ask: {en: "{boss} transfers leadership to {next}. Does that require an election?", zh_CN: "{boss} 移交给 {next}。这需要投票吗？"}
     choices:
       - {en: "No, {boss} simply appoints it.", zh_CN: "不需要：{boss} 直接指定。", right: "leader == next and term == old"}
-      - {en: "Yes, but {next} starts it without waiting.", zh_CN: "需要：{next} 请求投票，只是不用等待。", right: "leader == next and term > old"}
+      - {en: "Yes, but {next} starts it without waiting for a timeout.", zh_CN: "需要：{next} 请求投票，只是不用等超时。", right: "leader == next and term > old"}
     do: ["transfer {next}"]
     wait: "leader == next and calm"
     say:
@@ -37,8 +37,8 @@ steps:
     do: [{refused: "transfer {boss}"}]
     wait: "leader != ''"
     say:
-      en: "The transfer failed because the successor never responded. The leader waits one election timeout, then carries on."
-      zh_CN: "移交没有成功：继任者没有回音。领导者等满一个选举超时，就继续领导。"
+      en: "The transfer failed because the successor never responded. After one election timeout, the leader cancels it and stays in charge."
+      zh_CN: "移交没有成功：继任者没有回音。等满一个选举超时，领导者就取消移交，继续领导。"
   - task:
       en: "Resume {boss} and make it the leader again without killing any node."
       zh_CN: "唤醒 {boss}，不杀死任何节点，让它重新当上领导者。"
@@ -55,7 +55,7 @@ review:
     choices:
       - {en: "It briefly stops accepting new ones.", zh_CN: "那一刻不接受新的写入。", right: true}
       - {en: "It discards the earlier ones.", zh_CN: "丢掉旧的写入。"}
-    say: {en: "Otherwise, the successor might never catch up.", zh_CN: "否则继任者永远追不上。"}
+    say: {en: "If the leader kept accepting writes, the successor might never catch up.", zh_CN: "如果领导者继续接受写入，继任者可能永远追不上。"}
   - ask: {en: "Why can the successor campaign while the other nodes still have a working leader?", zh_CN: "大家都能收到领导者的消息，为什么继任者还可以竞选？"}
     choices:
       - {en: "Its RequestVote is marked as a leadership transfer.", zh_CN: "它的 RequestVote 注明了这是领导权移交。", right: true}
@@ -73,4 +73,4 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A transfer appoints the new leader.", zh_CN: "移交就是指定新领导者。"}
-    right: {en: "It only triggers an election on the right node at the right moment.", zh_CN: "它只是在合适的节点、合适的时刻发起选举。"}
+    right: {en: "A transfer only tells the chosen node to start an election as soon as it has caught up.", zh_CN: "移交只是让选定的节点在追上日志后立即发起选举。"}

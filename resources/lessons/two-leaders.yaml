@@ -14,7 +14,7 @@ steps:
     do: ["play two-leaders 4"]
     wait: "role(n1) == 'leader' and role(n2) == 'candidate'"
     say:
-      en: "n1 becomes leader with its own vote and n3’s. n2 doesn’t know yet."
+      en: "n1 becomes leader with its own vote and n3’s. n2 doesn’t know this yet."
       zh_CN: "n1 有自己的一票和 n3 的一票，当选了。n2 还不知道。"
   - ask: {en: "Now n2’s RequestVote reaches n3. Who ends up as leader?", zh_CN: "现在 n2 的 RequestVote 到了 n3。之后谁是领导者？"}
     choices:
@@ -45,7 +45,7 @@ steps:
 review:
   - ask: {en: "Why does a node write its vote to disk before sending it?", zh_CN: "选票为什么要先写进磁盘再发出？"}
     choices:
-      - {en: "So that the leader can read it from there.", zh_CN: "领导者要从那里读取。"}
+      - {en: "So that the leader can read the vote from the disk.", zh_CN: "领导者要从那里读取。"}
       - {en: "Otherwise, it could vote again after a restart.", zh_CN: "否则节点重启后可能再投一次。", right: true}
     say:
       en: "Forgetting a vote is as dangerous as voting twice."
@@ -62,8 +62,8 @@ review:
       - {en: "One", zh_CN: "一个", right: true}
       - {en: "Three", zh_CN: "三个"}
     say:
-      en: "Two majorities of three need six votes, just one more than the number of nodes."
-      zh_CN: "三票加三票是六票，只比节点数多一票。"
+      en: "Two leaders need three votes each, or six in total. Five nodes can cast six votes if just one of them votes twice."
+      zh_CN: "两个领导者各要三票，共六票。五个节点里只要有一个投两次就够了。"
 plan:
   - {minutes: 10, en: "Have five students vote between two candidates, and let one student vote for both.", zh_CN: "让五名学生从两人里选一个，允许其中一名学生举两只手。"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -3,7 +3,7 @@ number: 24
 title: {en: "Users and roles", zh_CN: "用户与角色"}
 about:
   en: "Roles define who can read and write which keys, and users are granted roles. Nothing is enforced until you enable authentication."
-  zh_CN: "谁可以读写哪些键：权限写在角色里，角色授予用户，而在你打开检查之前什么都不检查。"
+  zh_CN: "谁可以读写哪些键：权限写在角色里，角色授予用户，但在打开身份验证之前都不生效。"
 minutes: 7
 cluster: {nodes: 1}
 steps:
@@ -29,7 +29,7 @@ steps:
     term: {en: "authentication", zh_CN: "身份验证"}
   - do: ["at n1 user root chalk", "at n1 auth on"]
     say:
-      en: "Authentication is now enabled. That first required a root user with full access; otherwise, no one could ever disable it."
+      en: "Authentication is now enabled. We had to create a root user with full access first, or no one could ever disable it."
       zh_CN: "身份验证打开了。先要有一个什么都能做的用户 root，否则以后谁也关不掉它。"
   - ask: {en: "ada logs in with her user name and password. What can she read?", zh_CN: "ada 报上用户名和密码。她能读到什么？"}
     choices:
@@ -56,7 +56,7 @@ steps:
     wait: "revision > before"
     say:
       en: "The store is at revision {revision}. Permissions live in the store too, and go through consensus like any other change."
-      zh_CN: "现在是修订版本 {revision}。权限也保存在存储里：改权限和写键一样，要先达成一致。"
+      zh_CN: "现在是修订版本（revision）{revision}。权限也保存在存储里：改权限和写键一样，要先达成一致。"
 review:
   - ask: {en: "ada is granted a second role, which can read exam/. What can she read now?", zh_CN: "ada 又得到一个可以读 exam/ 的角色。这时她能读什么？"}
     choices:
@@ -80,6 +80,6 @@ plan:
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Keys are protected as soon as you create users.", zh_CN: "有了用户，键就受到保护了。"}
-    right: {en: "They are protected only once authentication is enabled. Until then, no client has to log in.", zh_CN: "要打开身份验证才行。在那之前，不会问任何人的用户名。"}
+    right: {en: "Keys are protected only once authentication is enabled. Until then, no client has to log in.", zh_CN: "要打开身份验证才行。在那之前，不会问任何人的用户名。"}
   - wrong: {en: "Permissions belong to users.", zh_CN: "权限直接属于用户。"}
     right: {en: "Permissions belong to roles, and users are granted roles. That way, a change for all students only has to be made once.", zh_CN: "权限属于角色，用户拥有角色。所以对全体学生的改动只需做一次。"}

@@ -21,7 +21,7 @@ steps:
       en: "The watching client was notified right away. It received {events} event as soon as the change was applied."
       zh_CN: "监听的客户端马上得到通知：变更一应用，就发出了 {events} 个事件。"
     term: {en: "event", zh_CN: "事件"}
-  - ask: {en: "Another client watches “a” starting from revision 2. What does it receive?", zh_CN: "另一个客户端从修订版本 2 开始监听 a。它会得到什么？"}
+  - ask: {en: "Another client watches “a” starting from revision 2. What does it receive?", zh_CN: "另一个客户端从修订版本（revision）2 开始监听 a。它会得到什么？"}
     choices:
       - {en: "Only future changes", zh_CN: "只有今后的变更", right: "old_events == 0"}
       - {en: "The past changes first, then new ones", zh_CN: "先收到历史事件，再收到新事件", right: "old_events >= 4"}
@@ -35,7 +35,7 @@ steps:
     do: ["at n1 watch 'data/*' as slow", "at n1 hold slow", "at n1 fill data/ 2000 1000"]
     wait: "watchers(n1, 'victim') >= 1"
     say:
-      en: "Its events are piling up on the node. etcd calls a blocked watcher like this a victim."
+      en: "The slow client’s events are piling up on the node. etcd calls a blocked watcher like this a victim."
       zh_CN: "它的事件积压在节点上。etcd 把这样阻塞的 watcher 叫做 victim。"
     term: {en: "victim", zh_CN: "victim"}
   - ask: {en: "The slow client starts reading again. How many of the 2,000 events has it lost?", zh_CN: "慢的客户端又开始读取。2000 个事件里，它丢了多少？"}
@@ -59,7 +59,7 @@ steps:
       en: "The node has one more watcher, which is notified of each change as soon as it is applied."
       zh_CN: "多了一个 watcher。变更一经应用，就会到达它那里。"
 review:
-  - ask: {en: "Which changes can a watcher miss?", zh_CN: "watcher 可能漏掉哪些变更？"}
+  - ask: {en: "Which changes can a watcher miss if it disconnects and resumes?", zh_CN: "watcher 断开后再恢复，可能漏掉哪些变更？"}
     choices:
       - {en: "Only those that have been compacted", zh_CN: "只有已被压缩掉的", right: true}
       - {en: "Those made while it was disconnected", zh_CN: "它离开期间发生的"}
@@ -75,7 +75,7 @@ review:
       - {en: "No, only the leader can.", zh_CN: "不可以，只能在领导者上。"}
     say: {en: "This means watchers can be spread across all the nodes.", zh_CN: "所以 watcher 可以分布在所有节点上。"}
 plan:
-  - {minutes: 5, en: "Polling or push: when is each better?", zh_CN: "反复询问，还是等待通知？各适合什么时候？"}
+  - {minutes: 5, en: "Ask the class when polling is better than push notifications, and vice versa.", zh_CN: "反复询问，还是等待通知？各适合什么时候？"}
   - {minutes: 20, en: "Run the lesson. Keep an eye on the three watcher groups: synced, unsynced and victim.", zh_CN: "上这一课；观察 synced、unsynced 和 victim 三组 watcher。"}
   - {minutes: 10, en: "Kill the node serving a watch and see where the watch resumes.", zh_CN: "杀死一个监听所在的节点，看它在哪里继续。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}

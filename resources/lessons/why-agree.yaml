@@ -65,7 +65,7 @@ steps:
     ask: {en: "{third} crashes. Can the other two keep working?", zh_CN: "{third} 宕机了。另外两个能继续工作吗？"}
     choices:
       - {en: "Yes, two out of three is enough.", zh_CN: "能：三个里有两个同意就行。", right: "leader != '' and process(third) == 'stopped'"}
-      - {en: "No, they stop as before.", zh_CN: "不能，和刚才一样。", right: "leader == ''"}
+      - {en: "No, they stop accepting writes, as n1 did.", zh_CN: "不能，和刚才一样。", right: "leader == ''"}
     do: ["kill {third}", "put x 9"]
     wait: "process(third) == 'stopped' and leader != '' and calm"
     say:
@@ -93,7 +93,7 @@ review:
   - ask: {en: "Does a four-node cluster tolerate more failures than a three-node cluster?", zh_CN: "四个节点的集群，是不是比三个节点的更能容错？"}
     choices:
       - {en: "Yes, it can lose two nodes.", zh_CN: "是，那样可以缺两个。"}
-      - {en: "No, it needs three, so it can still lose only one.", zh_CN: "不是：要三个同意，仍然只能缺一个。", right: true}
+      - {en: "No, its majority is three, so it can still lose only one.", zh_CN: "不是：要三个同意，仍然只能缺一个。", right: true}
     say: {en: "A majority of four is three, so the fourth node adds no fault tolerance.", zh_CN: "四个节点的多数派是三个：多出来的第四个并不增加容错能力。"}
   - ask: {en: "Why do any two majorities have a node in common?", zh_CN: "为什么任意两个多数派都有共同的节点？"}
     choices:
@@ -106,7 +106,7 @@ plan:
   - {minutes: 10, en: "In pairs, draw five nodes and try to find two majorities that don’t overlap. Why is it impossible?", zh_CN: "两人一组：试画出五个节点里两个不重叠的多数派。为什么画不出来？"}
   - {minutes: 10, en: "Go through the three review questions, then ask what the class would like to break next.", zh_CN: "最后三道题，以及大家接下来想弄坏什么。"}
 misconceptions:
-  - wrong: {en: "Adding a node always makes a cluster more fault tolerant.", zh_CN: "节点越多，集群总是越安全。"}
-    right: {en: "It takes two more nodes to tolerate one more failure. Three or four nodes tolerate one; five tolerate two.", zh_CN: "每多两个节点，才多容忍一个故障：三个和四个都容忍一个，五个容忍两个。"}
+  - wrong: {en: "Adding a node always makes a cluster more fault tolerant.", zh_CN: "每加一个节点，集群都更能容错。"}
+    right: {en: "It takes two more nodes to tolerate one more failure. A cluster of three or four nodes tolerates one failure, and a cluster of five tolerates two.", zh_CN: "每多两个节点，才多容忍一个故障：三个和四个都容忍一个，五个容忍两个。"}
   - wrong: {en: "Four nodes are safer than three.", zh_CN: "四个节点比三个更安全。"}
     right: {en: "Both tolerate only one failure, because a four-node cluster needs three nodes to agree.", zh_CN: "两者都只能缺一个：四个节点里要有三个同意。"}

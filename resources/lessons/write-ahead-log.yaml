@@ -28,7 +28,7 @@ steps:
       en: "Each node replayed its WAL record by record, and applied the entries that weren’t in its store yet."
       zh_CN: "每个节点都逐条记录地重放了自己的 WAL，并应用了存储里还没有的条目。"
     term: {en: "record", zh_CN: "记录"}
-  - first: {en: "Now we freeze all three disks.", zh_CN: "现在让三块磁盘都卡住。"}
+  - first: {en: "Now we stall all three disks.", zh_CN: "现在让三块磁盘都卡住。"}
     do: ["disk slow n1 24h", "disk slow n2 24h", "disk slow n3 24h"]
     say:
       en: "We have stalled every fsync, the system call that flushes data to disk. Data is only durable once fsync completes."
@@ -49,13 +49,13 @@ steps:
       en: "These are the records in one node’s WAL. Write a key, then find its record."
       zh_CN: "这些是一个节点的 WAL 记录。写一个键，然后找到它的记录。"
     hints:
-      - {when: "in_touch < majority", en: "Writes need two of the three nodes up. Bring one back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring a node back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
       - {en: "Press C to open the controls, and write a key. Its record is near the end, before the commit record.", zh_CN: "按 C 打开控制栏，在那里写一个键。它的记录靠近末尾，后面还有一条记录提交的。"}
     solution: ["put z 7"]
     wait: "revision > last_one and calm"
     say:
-      en: "Each record has a length, a checksum and a payload. Everything this node has promised is recorded here."
-      zh_CN: "每条记录都有长度、校验和与内容。这个节点作出的每个承诺都写在这里。"
+      en: "Each record has a length, a checksum and a payload. Every entry this node has acknowledged and every vote it has cast is here."
+      zh_CN: "每条记录都有长度、校验和与内容。这个节点确认过的条目和投出的选票都写在这里。"
     show: {tab: "wal"}
 review:
   - ask: {en: "When can a follower acknowledge an entry?", zh_CN: "跟随者什么时候可以确认一个条目？"}

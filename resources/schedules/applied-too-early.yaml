@@ -1,6 +1,6 @@
 title: {en: "Applied too early", zh_CN: "应用得太早"}
 about:
-  en: "n1 applies x = 1 as soon as it is in its own log, but the next leader has a different entry at that index."
+  en: "n1 applies x = 1 as soon as it appends the entry to its log, but the next leader has a different entry at that index."
   zh_CN: "x = 1 刚进入自己的日志，n1 就应用了它。下一个领导者在同一位置上是别的条目。"
 with:
   en: "x = 1 stays in n1’s log without being applied. No client has seen it, so the new leader can safely overwrite it."

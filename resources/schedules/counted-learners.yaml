@@ -4,7 +4,7 @@ about:
   zh_CN: "一个学习者存了 x = 1，n1 就提交了它。可学习者没有投票权：n2 没有它也照样当选。"
 with:
   en: "n2 is still elected, but only one of the three voters had x = 1, so it was never committed."
-  zh_CN: "这里 n2 同样当选。但三个投票成员中只有一个存了 x = 1：没有任何承诺被打破。"
+  zh_CN: "这里 n2 同样当选。但三个投票成员中只有一个存了 x = 1：它从未提交。"
 costs:
   en: "a learner’s replica never speeds up a write."
   zh_CN: "学习者的副本不会让写入更快。"

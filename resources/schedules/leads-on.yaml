@@ -1,6 +1,6 @@
 title: {en: "A leader that won’t step down", zh_CN: "不肯下台的领导者"}
 about:
-  en: "n1 learns of a higher term and stays leader in it, even though n2 won that term’s election."
+  en: "n1 adopts a higher term but doesn’t step down, even though n2 won the election for that term."
   zh_CN: "n1 得知有更高的任期，就在那个任期里继续领导，而 n2 才是那里选出来的。"
 with:
   en: "n1 learns of the higher term, steps down and follows n2."

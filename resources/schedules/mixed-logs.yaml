@@ -1,7 +1,7 @@
 title: {en: "Two logs that don’t match", zh_CN: "对不上的两份日志"}
 about:
-  en: "n1 appends a new leader’s entries after an entry that this leader never had."
-  zh_CN: "n1 把新领导者的条目接在一个那位领导者从未有过的条目后面。"
+  en: "n1 appends the new leader’s entries without checking the preceding entry, which the leader never had."
+  zh_CN: "n1 不检查前一个条目就追加了新领导者的条目，而领导者从未有过那个条目。"
 with:
   en: "n1 rejects the AppendEntries because the preceding entry has a different term. The leader will retry from an earlier index."
   zh_CN: "前一个条目的任期对不上，n1 拒绝了这条 AppendEntries。领导者会从更早的位置再试。"

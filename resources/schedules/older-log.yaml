@@ -1,6 +1,6 @@
 title: {en: "A leader with a missing write", zh_CN: "缺少一次写入的领导者"}
 about:
-  en: "x = 1 is committed on n1 and n2, but n2 still votes for n3, which lacks it."
+  en: "x = 1 is committed on n1 and n2, but n2 still votes for n3, which doesn’t have that entry."
   zh_CN: "x = 1 已在 n1 和 n2 上提交。n3 没有它，n2 却照样投给 n3。"
 with:
   en: "n2 rejects n3 because n3’s log is less up to date. Only a node that has x = 1 can be elected."

@@ -6,8 +6,8 @@ with:
   en: "Until the change is complete, n1 also needs a majority of the old voters, so it can’t commit anything alone."
   zh_CN: "变更结束之前，n1 还需要旧投票成员的多数。单靠自己，它什么也提交不了。"
 costs:
-  en: "a change takes two entries, and both sets of voters must respond in the meantime."
-  zh_CN: "一次变更需要两个条目，其间新旧两组都得应答。"
+  en: "a membership change takes two entries, and needs a majority of both the old and new voters until it completes."
+  zh_CN: "一次成员变更需要两个条目，其间新旧两组的多数派都得同意。"
 without: both-majorities
 leader: n1
 steps:
