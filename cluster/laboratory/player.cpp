@@ -206,7 +206,7 @@ private:
         const control::NodeSpec* const receiver = m_memberControl.specOf(choice.to);
         const auto message = sender ? chosenOf(*sender, choice, receiver->id) : std::nullopt;
         if (!message)
-            return Text{RAFTARIUM_TEXT("Schedule", "{0} has not sent a {1} to {2}"),
+            return Text{RAFTARIUM_TEXT("Schedule", "{0} has sent no {1} to {2}"),
                         {choice.from, observe::nameOf(choice.kind), choice.to}};
         report.message = message->key;
         const auto action = step.act == Act::lost ? observe::HeldAction::drop : observe::HeldAction::deliver;

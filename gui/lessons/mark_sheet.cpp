@@ -24,8 +24,9 @@ QString lineOf(const lesson::Mark& mark, std::size_t choice, std::string_view la
     if (mark.chosen == choice) notes.append(MarkSheet::tr("predicted"));
     if (mark.actual == choice) notes.append(MarkSheet::tr("correct"));
     if (choice < mark.before.size())
-        notes.append(MarkSheet::tr("hands before discussion: %1").arg(mark.before[choice]));
-    if (choice < mark.after.size()) notes.append(MarkSheet::tr("hands after discussion: %1").arg(mark.after[choice]));
+        notes.append(MarkSheet::tr("show of hands before discussion: %1").arg(mark.before[choice]));
+    if (choice < mark.after.size())
+        notes.append(MarkSheet::tr("show of hands after discussion: %1").arg(mark.after[choice]));
     const QString text = QString::fromStdString(words.in(language));
     const QString line = QStringLiteral("   %1  %2").arg(letterOf(choice), text);
     return notes.isEmpty() ? line : QStringLiteral("%1  [%2]").arg(line, notes.join(QStringLiteral("; ")));

@@ -66,7 +66,7 @@ PopupMenu {
         onChosen: root.session.actions.heal(root.node, "*", true)
     }
     MenuEntry { text: qsTr("Slow its disk by 0.5 s"); onChosen: root.session.faults.slowDisk(root.node, 500) }
-    MenuEntry { text: qsTr("Heal disk"); onChosen: root.session.faults.slowDisk(root.node, 0) }
+    MenuEntry { text: qsTr("Clear disk faults"); onChosen: root.session.faults.slowDisk(root.node, 0) }
     MenuLine {}
     MenuEntry { text: qsTr("Wipe data…"); danger: true; why: root.whyNot(Actions.Wipe); onChosen: root.wipeAsked(root.node) }
     MenuEntry { text: qsTr("Remove from the cluster…"); danger: true; why: root.whyNot(Actions.Remove); onChosen: root.removeAsked(root.node) }

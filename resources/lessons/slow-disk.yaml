@@ -41,7 +41,7 @@ steps:
       zh_CN: "让写入成功：再有一块正常的磁盘就够了。"
     hints:
       - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring a node back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
-      - {en: "Choose “Heal disk” from {a}’s or {boss}’s menu.", zh_CN: "在 {a} 或 {boss} 的菜单里选择“修复它的磁盘”。"}
+      - {en: "Choose “Clear disk faults” from {a}’s or {boss}’s menu.", zh_CN: "在 {a} 或 {boss} 的菜单里选择“修复它的磁盘”。"}
     solution: ["disk heal {a}"]
     wait: "leader != '' and entry(leader, 'put x = 2') > 0 and commit(leader) >= entry(leader, 'put x = 2')"
     say:

@@ -4883,11 +4883,11 @@
         <translation>正确</translation>
     </message>
     <message>
-        <source>hands before discussion: %1</source>
+        <source>show of hands before discussion: %1</source>
         <translation>讨论前举手：%1</translation>
     </message>
     <message>
-        <source>hands after discussion: %1</source>
+        <source>show of hands after discussion: %1</source>
         <translation>讨论后举手：%1</translation>
     </message>
     <message>
@@ -5885,7 +5885,7 @@
         <translation>让它的磁盘慢 0.5 秒</translation>
     </message>
     <message>
-        <source>Heal disk</source>
+        <source>Clear disk faults</source>
         <translation>修复它的磁盘</translation>
     </message>
     <message>
@@ -7878,7 +7878,7 @@
         <translation>有人请 {0} 把投票成员改为 {1}</translation>
     </message>
     <message>
-        <source>{0} has not sent a {1} to {2}</source>
+        <source>{0} has sent no {1} to {2}</source>
         <translation>{0} 没有向 {2} 发出 {1}</translation>
     </message>
     <message>
@@ -11872,7 +11872,7 @@
         <translation>未知</translation>
     </message>
     <message>
-        <source>records %1 to %2: commits</source>
+        <source>records %1 to %2: commit index updates</source>
         <translation>记录 %1 到 %2：提交</translation>
     </message>
     <message>

@@ -81,7 +81,7 @@ QString WalModel::foldedText(const WalRows::Range& range) const {
     const auto end = begin + static_cast<std::ptrdiff_t>(range.count);
     const auto first = std::find_if(begin, end, entry);
     const QString from = digits(range.first), to = digits(range.first + range.count - 1);
-    if (first == end) return tr("records %1 to %2: commits").arg(from, to);
+    if (first == end) return tr("records %1 to %2: commit index updates").arg(from, to);
     const auto last = std::find_if(std::reverse_iterator(end), std::reverse_iterator(begin), entry);
     return tr("records %1 to %2: entries %3 to %4 and their commits")
         .arg(from, to, digits(first->index), digits(last->index));
