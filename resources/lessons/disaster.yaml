@@ -46,7 +46,7 @@ steps:
       en: "The read returns {left_over} students. This node was the last leader, so it has every acknowledged write; a follower might not."
       zh_CN: "仍然可以读到：{left_over} 名学生。它是最后的领导者，应答过的写入都在；跟随者就未必了。"
   - say:
-      en: "To recover, create a new cluster from the snapshot. Run etcdutl snapshot restore (etcdctl before 3.5) for each new member."
+      en: "To recover, create a new cluster from the snapshot. Run etcdutl snapshot restore for each new member. Before etcd 3.5, use etcdctl instead."
       zh_CN: "恢复的办法是用快照建立新集群：为每个新成员执行一次 etcdutl snapshot restore（3.5 之前用 etcdctl）。"
     term: {en: "new cluster", zh_CN: "新集群"}
   - task:

@@ -59,7 +59,7 @@ steps:
       zh_CN: "让 {b} 落后到只有快照才能帮它。"
     hints:
       - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring back a node other than {b}.", zh_CN: "三个里要有两个在运行，否则什么也写不进去。让 {b} 以外的节点回来。"}
-      - {en: "The other nodes keep only the last 10 to 20 entries, so it has to miss more than that.", zh_CN: "它错过的条目要比其他节点保留的多：十到二十个。"}
+      - {en: "The other nodes keep only the last 10 to 20 entries, so make the follower miss more than 20 writes.", zh_CN: "它错过的条目要比其他节点保留的多：十到二十个。"}
       - {en: "Choose “Kill” from {b}’s menu. Then use “Load” in the controls (C) to write lots of keys.", zh_CN: "在 {b} 的菜单里选择“杀死”。然后写很多键：控制栏（C）里有“负载”。"}
     solution: ["kill {b}", "at {boss} fill more/ 40 20"]
     wait: "leader != '' and leader != b and first(leader) > last(b) + 1"
