@@ -41,7 +41,8 @@ class TestSupervisorMembers : public QObject {
         // Returns whether the spec and the API list the same members.
         bool agrees() const {
             std::vector<std::uint64_t> written, known;
-            for (const NodeSpec& node : readSpec(table.spec().directory).value().nodes) written.push_back(node.id);
+            const auto onDisk = readSpec(table.spec().directory);
+            for (const NodeSpec& node : onDisk.value().nodes) written.push_back(node.id);
             for (const client::MemberInfo& member : api.now()) known.push_back(member.id);
             std::sort(written.begin(), written.end());
             std::sort(known.begin(), known.end());
