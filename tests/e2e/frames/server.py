@@ -107,9 +107,12 @@ class Server:
             return str(connection.wait_answer(stream, within)) == "grpc 0"
 
     def memory_bytes(self):
-        """Resident memory, or None if the process is not ours."""
+        """Resident memory, or None if the process is not ours or runs under a sanitizer, which keeps freed memory."""
         if self.process is None:
             return None
+        with open(f"/proc/{self.process.pid}/maps") as maps:
+            if any("/libasan." in line or "/libtsan." in line for line in maps):
+                return None
         with open(f"/proc/{self.process.pid}/statm") as statm:
             return int(statm.read().split()[1]) * os.sysconf("SC_PAGE_SIZE")
 

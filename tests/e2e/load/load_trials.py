@@ -170,7 +170,7 @@ def run(program, name, tls, scale):
         other = OtherClient(server)
         parts = trial(server, scale)
         what = next(parts)
-        grown = server.memory_bytes() - before
+        grown = server.memory_bytes()
         assert server.serves(), "a new client is not served"
         for _ in parts:
             pass
@@ -178,9 +178,13 @@ def run(program, name, tls, scale):
         # A second time nothing may come on top: what left was given back.
         parts = trial(server, scale)
         next(parts)
-        again = server.memory_bytes() - before
+        again = server.memory_bytes()
         for _ in parts:
             pass
+        if before is None:
+            print(f"{name:14} {what}: memory not measured; {puts} puts of another client", flush=True)
+            return
+        grown, again = grown - before, again - before
         print(f"{name:14} {what}: {grown // MIB} MiB, again {again // MIB} MiB; {puts} puts of another client", flush=True)
         assert grown < allowed * scale and again < allowed * scale, f"more than {allowed * scale // MIB} MiB"
         assert again < grown * 1.5 + 32 * MIB, "memory grows with each time"
