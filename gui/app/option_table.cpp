@@ -36,21 +36,21 @@ constexpr KnownOption kOptions[] = {
                        "Credentials for adding the learner when authentication is enabled, such as root:PASSWORD (with "
                        "--join). If you give only a user name, the password is read from ETCDCTL_PASSWORD."),
      "name"},
-    {"peer-url", QT_TRANSLATE_NOOP("Options", "Address where the members can reach this machine (with --join)."),
+    {"peer-url", QT_TRANSLATE_NOOP("Options", "Address that the members use to reach this machine (with --join)."),
      "url"},
     {"peer-cacert",
      QT_TRANSLATE_NOOP("Options", "CA certificate for peer connections (with --join; default: same as --cacert)."),
      "file"},
     {"peer-cert",
      QT_TRANSLATE_NOOP("Options", "Certificate for peer connections (with --join; default: same as --cert)."), "file"},
-    {"peer-key", QT_TRANSLATE_NOOP("Options", "Private key for the client certificate (with --join)."), "file"},
+    {"peer-key", QT_TRANSLATE_NOOP("Options", "Private key for the peer certificate (with --join)."), "file"},
     {"lesson", QT_TRANSLATE_NOOP("Options", "Start the lesson with this name or number, or load a lesson from a file."),
      "lesson"},
     {"step", QT_TRANSLATE_NOOP("Options", "Lesson step to start at (default 1)."), "number"},
     {"schedule",
      QT_TRANSLATE_NOOP("Options",
-                       "Open Break Raft and play a schedule with one Raft rule disabled. Specify a schedule name or "
-                       "file (see raftariumctl schedule list)."),
+                       "Play a schedule in the Break Raft view, with one Raft rule disabled. Specify a schedule name "
+                       "or file (see raftariumctl schedule list)."),
      "schedule"},
     {"wal",
      QT_TRANSLATE_NOOP(

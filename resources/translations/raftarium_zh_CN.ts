@@ -6445,7 +6445,7 @@
         <translation>用于 --join：启用认证时用来添加 learner 的用户，例如 root:PASSWORD。没有冒号时，密码取自 ETCDCTL_PASSWORD。</translation>
     </message>
     <message>
-        <source>Address where the members can reach this machine (with --join).</source>
+        <source>Address that the members use to reach this machine (with --join).</source>
         <translation>用于 --join：成员访问这台机器所用的地址。</translation>
     </message>
     <message>
@@ -6461,7 +6461,7 @@
         <translation>开始一课：名称、编号或文件。</translation>
     </message>
     <message>
-        <source>Open Break Raft and play a schedule with one Raft rule disabled. Specify a schedule name or file (see raftariumctl schedule list).</source>
+        <source>Play a schedule in the Break Raft view, with one Raft rule disabled. Specify a schedule name or file (see raftariumctl schedule list).</source>
         <translation>破坏 Raft：让缺少一条规则的进程按剧本运行。给出名称或文件（raftariumctl schedule list）。</translation>
     </message>
     <message>
@@ -6499,6 +6499,10 @@
     <message>
         <source>a non-negative number of seconds</source>
         <translation>秒数，不小于 0</translation>
+    </message>
+    <message>
+        <source>Private key for the peer certificate (with --join).</source>
+        <translation>用于 --join：成员证书的私钥。</translation>
     </message>
 </context>
 <context>

@@ -99,9 +99,8 @@ void describe(RestartNode& a, V& v) {
 }
 template <typename V>
 void describe(WipeNode& a, V& v) {
-    v.command(
-        "wipeNode", "wipe",
-        "Deletes a node's data and re-adds the node as a new member ('*' wipes all nodes, which must be stopped)");
+    v.command("wipeNode", "wipe",
+              "Erases a node and adds it back as a new member ('*' wipes all nodes, which must be stopped)");
     v.node("node", "Node name, or '*' for all nodes", a.node);
 }
 template <typename V>
@@ -144,7 +143,7 @@ void describe(RemoveNode& a, V& v) {
 }
 template <typename V>
 void describe(UpdateNode& a, V& v) {
-    v.command("updateNode", "update", "Changes a node's peer URL and restarts the node if it is running");
+    v.command("updateNode", "update", "Changes a node's peer URL; a running node is restarted");
     v.node("node", kNodeHelp, a.node);
     v.numberOption("peerPort", "--peer-port", "New peer port on 127.0.0.1 (default: any free port)", a.peerPort);
 }
@@ -260,8 +259,7 @@ void describe(SetProtocol& a, V& v) {
 template <typename V>
 void describe(SwitchRule& a, V& v) {
     v.command("switchRule", "rule",
-              "Enables the Raft rule that was disabled when the cluster was created, and deletes all data (the nodes "
-              "must be stopped)");
+              "Re-enables the cluster's disabled Raft rule and deletes all data (stop the nodes first)");
     v.flag("on", "--off", "Disable the rule again", a.on, false);
 }
 template <typename V>
@@ -303,8 +301,7 @@ void describe(RenewLease& a, V& v) {
 }
 template <typename V>
 void describe(PutWithLease& a, V& v) {
-    v.command("putWithLease", "attach",
-              "Writes a key attached to a lease, so that the key is deleted when the lease expires");
+    v.command("putWithLease", "attach", "Writes a key with a lease; the key is deleted when the lease expires");
     v.name("lease", kLeaseHelp, a.lease);
     v.bytes("key", "Key", a.key);
     v.bytes("value", "Value", a.value);
@@ -314,7 +311,7 @@ void describe(EditKey& a, V& v) {
     v.command("editKey", "edit", "Writes a key only if its mod revision is unchanged (compare-and-swap)");
     v.numberOption("modRevision", "--mod-revision", "Expected mod revision; if omitted, the key must not exist yet",
                    a.modRevision);
-    v.name("lease", "ID in hex of the lease to attach, or 'none'", a.lease);
+    v.name("lease", "Lease ID (in hex) to attach, or 'none'", a.lease);
     v.bytes("key", "Key", a.key);
     v.bytes("value", "Value", a.value);
 }

@@ -50,7 +50,10 @@ std::string flagOfVariable(std::string_view variable) {
 std::string describe(const Flag& flag) {
     std::vector<std::string> others = flag.allNames();
     others.erase(others.begin());
-    return flag.meaning + (others.empty() ? std::string() : "; also " + absl::StrJoin(others, ", "));
+    const bool givesReason = flag.withoutEffect && *flag.withoutEffect->instead != '\0';
+    std::string text = std::string(givesReason ? "ignored because " : "") + flag.meaning;
+    if (others.empty()) return text;
+    return text + (others.size() == 1 ? "; alias: " : "; aliases: ") + absl::StrJoin(others, ", ");
 }
 
 base::Result<std::vector<FeatureGate>> readFeatureGates(const std::string& value, std::vector<std::string>& warnings) {

@@ -44,7 +44,7 @@ std::vector<Flag> unsupportedFlags() {
         row("enable-v2", Value::boolean, kNoV2, {"false"}),
         row("experimental-enable-v2v3", Value::text, kNoV2, {""}),
         row("enable-pprof", Value::boolean, "/debug/pprof is not available", {"false"}),
-        row("logger", Value::text, "there is only one logger", {"zap", "capnslog"}),
+        row("logger", Value::text, "Raftarium has only one logger", {"zap", "capnslog"}),
         row("log-package-levels", Value::text, "--log-level applies to all packages", {""}),
         row("warning-unary-request-duration", Value::duration,
             "slow requests are not logged; use --metrics=extensive for request latencies", {"300ms"}, kBothNames),
@@ -93,7 +93,7 @@ std::vector<Flag> removedFlags() {
     for (const char* name : {"cluster-active-size", "cluster-remove-delay", "cluster-sync-interval", "config", "force",
                              "max-result-buffer", "max-retry-attempts", "peer-heartbeat-interval",
                              "peer-election-timeout", "retry-interval", "snapshot", "v", "vv"}) {
-        out.push_back(row(name, Value::any, "etcd has also removed this flag"));
+        out.push_back(row(name, Value::any, "this flag is obsolete in etcd"));
         out.back().boolean = true;
     }
     return out;

@@ -89,7 +89,8 @@ std::vector<Flag> logFlags() {
         {"enable-log-rotation", group, "rotate the log file when it reaches its maximum size (default: false)", true,
          [](Config& c, const std::string& v) { return setBoolean(c.logRotates, v); }},
         {"log-rotation-config-json", group,
-         "maximum file size in megabytes, number of old files to keep, and days to keep them; 0 keeps all files "
+         "log rotation settings as JSON: the maximum file size in megabytes, and how many old files to keep and for "
+         "how many days; 0 keeps all files "
          R"((default: {"maxsize": 100, "maxbackups": 0, "maxage": 0}))",
          false, setRotation},
     };

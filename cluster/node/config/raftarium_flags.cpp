@@ -68,7 +68,7 @@ std::vector<Flag> raftariumFlags() {
          "(default: the advertised URLs)",
          false, setPeerAddresses},
         {"instance-token", group,
-         "token that the members of a copied cluster share; must differ from the original cluster's token", false,
+         "token shared by the members of a copied cluster; must differ from the original cluster's token", false,
          setInstanceToken},
         {"exit-with-parent", group, "exit when the parent process exits", true,
          [](C& c, S& v) { return setBoolean(c.exitWithParent, v); }},

@@ -108,12 +108,12 @@ std::vector<Flag> upkeepFlags() {
         {"warning-apply-duration", group, "log requests that take longer than this to apply (default: 100ms)", false,
          [](C& c, S& v) { return setDuration(c.slowApplyNs, v); }, FlagNames{.experimental = true}},
         {"experimental-enable-lease-checkpoint", group,
-         "checkpoint the remaining TTL of long leases so that a leader change does not reset their TTL (default: true "
-         "unless a member runs etcd)",
+         "checkpoint the remaining TTL of long leases so that a leader change does not reset it (default: true unless "
+         "the cluster has etcd members)",
          true, [](C& c, S& v) { return setBoolean(c.leaseCheckpoint, v); },
          FlagNames{.experimental = true, .gate = "LeaseCheckpoint"}},
         {"experimental-enable-lease-checkpoint-persist", group,
-         "also persist lease checkpoints across restarts (default: true if checkpoints are enabled)", true,
+         "persist lease checkpoints across restarts (default: true if checkpoints are enabled)", true,
          [](C& c, S& v) { return setBoolean(c.leaseCheckpointPersist, v); },
          FlagNames{.experimental = true, .gate = "LeaseCheckpointPersist"}},
         {"force-new-cluster", "Unsafe",
@@ -137,8 +137,8 @@ std::vector<Flag> checkFlags() {
          "(default: 0s)",
          false, [](C& c, S& v) { return setDuration(c.corruptCheckNs, v); }, FlagNames{.experimental = true}},
         {"experimental-compact-hash-check-enabled", group,
-         "have the leader compare the hashes computed during compaction, which is cheaper than a full check (default: "
-         "false)",
+         "check for corruption by comparing the members' compaction hashes, which is cheaper than a full check "
+         "(default: false)",
          true, [](C& c, S& v) { return setBoolean(c.compactHashCheck, v); },
          FlagNames{.experimental = true, .gate = "CompactHashCheck"}},
         {"compact-hash-check-time", group, "interval between compaction hash checks (default: 1m)", false,

@@ -200,7 +200,7 @@ void addCreateOptions(CLI::App* command, CreateArguments& arguments) {
     command
         ->add_option(
             "--snapshot-count", arguments.create.snapshotCount,
-            "Number of log entries between snapshots, and number of entries kept for lagging followers; 0 means 100000")
+            "Number of log entries between snapshots; the same number is kept for lagging followers (0 means 100000)")
         ->check(CLI::Range(std::int64_t{0}, control::kSnapshotCountMax));
     command->add_flag(
         "--tls", arguments.tls,
@@ -219,7 +219,7 @@ control::CreateOptions createOptions(const CreateArguments& arguments) {
 }
 
 void addClusterCommands(Commands& commands) {
-    auto* cluster = commands.app().add_subcommand("cluster", "Starts local clusters, and injects and removes faults");
+    auto* cluster = commands.app().add_subcommand("cluster", "Manages local clusters and injects faults");
     cluster->require_subcommand(1);
 
     auto* create = cluster->add_subcommand("create", "Creates a cluster without starting it");

@@ -341,14 +341,13 @@ base::Status startInBackground(const std::string& name, const std::string& nodeP
 }
 
 void addClusterStartCommand(Commands& commands, CLI::App* cluster) {
-    auto* command = cluster->add_subcommand(
-        "start", "Starts and supervises a cluster, creating the cluster first if it does not exist");
+    auto* command = cluster->add_subcommand("start", "Starts and supervises a cluster, creating it if necessary");
     auto arguments = std::make_shared<StartArguments>();
     command->add_option("name", arguments->create.name,
                         "Name of the cluster (default: the value of --cluster, or 'demo')");
     addCreateOptions(command, *arguments);
     command->add_option("--node", arguments->node,
-                        "Start only this node (of the running cluster, unless you name a cluster)");
+                        "Start only this node; if no cluster name is given, the running cluster is used");
     command->add_flag("--detach", arguments->detach, "Run the supervisor in the background");
     command->add_option("--node-program", arguments->nodeProgram,
                         "Path to raftarium-node (default: next to this program)");

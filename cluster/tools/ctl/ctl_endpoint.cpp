@@ -101,7 +101,7 @@ base::Status health(const Commands& commands, bool all) {
 }  // namespace
 
 void addEndpointCommands(Commands& commands) {
-    auto* endpoint = commands.app().add_subcommand("endpoint", "Queries each endpoint separately");
+    auto* endpoint = commands.app().add_subcommand("endpoint", "Reports the health, status or hash of each endpoint");
     endpoint->require_subcommand(1);
     auto all = std::make_shared<bool>(false);
     endpoint->add_flag("--cluster", *all, "Use the endpoints of all members");

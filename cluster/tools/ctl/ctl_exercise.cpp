@@ -222,7 +222,7 @@ void addExerciseCommands(Commands& commands) {
         ->add_option("recording", arguments->files, "Recordings to grade, or folders or zip archives that contain them")
         ->required();
     grade->add_option("--exercise", arguments->name,
-                      "Name or file of the assigned exercise; recordings of other exercises get a score of 0");
+                      "Name or path of the assigned exercise; recordings of other exercises get a score of 0");
     auto* student = grade->add_option("--student", arguments->student, "Accept only recordings made by this student");
     grade
         ->add_option("--gradescope-metadata", arguments->metadata,

@@ -19,11 +19,10 @@ void addFileCommands(Commands& commands) {
     commands.needs(backup, "required flag(s) \"backup-dir\", \"data-dir\" not set");
     backup->add_option("--data-dir", arguments->from.data, "Data directory of the member")->required();
     backup->add_option("--wal-dir", arguments->from.wal, "WAL directory, if it is outside the data directory");
-    backup->add_option("--backup-dir", arguments->to.data, "Data directory of the copy")->required();
+    backup->add_option("--backup-dir", arguments->to.data, "Data directory for the backup")->required();
     backup->add_option("--backup-wal-dir", arguments->to.wal,
-                       "WAL directory of the copy, if the WAL should be outside the copy's data directory");
-    backup->add_flag("--with-v3", arguments->withV3,
-                     "Include the v3 keys, which are the only keys that Raftarium stores (default: true)");
+                       "WAL directory for the backup (default: inside the backup's data directory)");
+    backup->add_flag("--with-v3", arguments->withV3, "Include v3 data; Raftarium stores no other kind (default: true)");
     commands.onRun(backup, [arguments]() -> base::Status {
         if (!arguments->withV3) return usage("--with-v3=false is not supported because Raftarium stores no v2 keys");
         return copyMember(storage::posixFileSystem(), arguments->from, arguments->to);

@@ -8,7 +8,7 @@ namespace raftarium::tools {
 
 void addForkCommand(Commands& commands, CLI::App* cluster) {
     auto* command =
-        cluster->add_subcommand("fork", "Copies a running or stopped cluster and starts the copy in the background");
+        cluster->add_subcommand("fork", "Clones a running or stopped cluster and starts the clone in the background");
     auto name = std::make_shared<std::string>();
     auto nodeProgram = std::make_shared<std::string>();
     command->add_option("name", *name, "Name of the new cluster")->required();

@@ -105,7 +105,7 @@ base::Status stayInJoined(const control::ClusterSpec& spec, const std::string& n
 
 void addJoinCommands(Commands& commands, CLI::App* cluster) {
     auto* join = cluster->add_subcommand(
-        "join", "Joins a running etcd cluster as a learner to observe the cluster; Ctrl-C removes the learner");
+        "join", "Joins a running etcd cluster as a learner to observe it; press Ctrl-C to remove the learner");
     auto arguments = std::make_shared<JoinArguments>();
     control::JoinRequest& request = arguments->request;
     join->add_option("url", request.url, "A member's client URL, such as https://10.0.0.5:2379")->required();

@@ -156,8 +156,8 @@ base::Status listFacts() {
 void addTalk(CLI::App* command, LessonArguments& arguments) {
     command
         ->add_option("--talk", arguments.talkSeconds,
-                     "Seconds to pause at each caption, question and task, to check that captions remain accurate "
-                     "while a class waits")
+                     "Seconds to pause at each caption, question and task; checks that captions stay accurate during "
+                     "long pauses")
         ->check(CLI::Range(0, 3600));
 }
 
@@ -190,8 +190,7 @@ void addLessonCommands(Commands& commands) {
     addNodeProgram(run, *running);
     commands.onRun(run, [running] { return runLesson(*running); });
 
-    auto* soaking =
-        lessons->add_subcommand("soak", "Runs lessons repeatedly; an interrupted series of runs can be resumed");
+    auto* soaking = lessons->add_subcommand("soak", "Runs lessons repeatedly; can resume after an interruption");
     auto soaked = std::make_shared<LessonArguments>();
     soaking->add_option("lesson", soaked->names, "Lesson names or files (default: all lessons)");
     soaking->add_option("--times", soaked->times, "Number of runs per lesson")

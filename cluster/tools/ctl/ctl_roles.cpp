@@ -22,10 +22,9 @@ struct KeyArguments {
     void add(CLI::App* command, const char* verb) {
         command->add_option("key", key, "Key")->required();
         endOption = command->add_option("endkey", end, "End of the range (exclusive)");
-        command->add_flag("--prefix", prefix,
-                          std::string(verb) + " a permission on all keys that have the given prefix");
+        command->add_flag("--prefix", prefix, std::string(verb) + " access to all keys that have the given prefix");
         command->add_flag("--from-key", fromKey,
-                          std::string(verb) + " a permission on all keys greater than or equal to the given key");
+                          std::string(verb) + " access to all keys greater than or equal to the given key");
     }
 };
 
@@ -83,7 +82,7 @@ void addRoleGrantCommand(Commands& commands, CLI::App* role) {
         std::string role, type;
         KeyArguments keys;
     };
-    auto* command = role->add_subcommand("grant-permission", "Grants a role permission on a key or range");
+    auto* command = role->add_subcommand("grant-permission", "Grants a role access to a key or range");
     auto grant = std::make_shared<Grant>();
     commands.needs(command, "role grant command requires role name, permission type, and key [endkey] as its argument");
     command->add_option("role", grant->role, "Name of the role")->required();
@@ -105,7 +104,7 @@ void addRoleRevokeCommand(Commands& commands, CLI::App* role) {
         std::string role;
         KeyArguments keys;
     };
-    auto* command = role->add_subcommand("revoke-permission", "Revokes a role's permission on a key or range");
+    auto* command = role->add_subcommand("revoke-permission", "Revokes a role's access to a key or range");
     auto revoke = std::make_shared<Revoke>();
     commands.needs(command, "role revoke-permission command requires role name and key [endkey] as its argument");
     command->add_option("role", revoke->role, "Name of the role")->required();

@@ -194,15 +194,13 @@ void addScheduleCommands(Commands& commands) {
     check->add_option("schedule", checked->names, "Schedule names or files (default: all built-in schedules)");
     commands.onRun(check, [checked] { return checkSchedules(checked->names); });
 
-    auto* play =
-        schedules->add_subcommand("play", "Plays a schedule on real nodes, with the schedule's Raft rule disabled");
+    auto* play = schedules->add_subcommand("play", "Plays a schedule on real nodes, with one Raft rule disabled");
     auto played = std::make_shared<ScheduleArguments>();
     play->add_option("schedule", played->name, "Schedule name or file")->required();
     play->add_flag("--with-rule", played->withRule,
                    "Also replay the schedule with the rule enabled, and show where the two runs first differ");
-    play->add_option(
-            "--message-ms", played->messageMs,
-            "Milliseconds that each message takes to arrive; a higher value makes the schedule easier to watch")
+    play->add_option("--message-ms", played->messageMs,
+                     "Message delay in milliseconds; a higher value makes the schedule easier to watch")
         ->check(CLI::Range(0, 60'000));
     addScheduleProgram(play, *played);
     commands.onRun(play, [&commands, played] { return playSchedule(commands, *played); });

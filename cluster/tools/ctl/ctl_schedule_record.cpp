@@ -125,7 +125,8 @@ base::Status recordSchedule(const RecordArguments& arguments) {
 }  // namespace
 
 void addScheduleRecordCommand(Commands& commands, CLI::App* schedules) {
-    auto* command = schedules->add_subcommand("record", "Records a schedule as you choose each step on real nodes");
+    auto* command =
+        schedules->add_subcommand("record", "Records a schedule interactively on real nodes, one step at a time");
     auto arguments = std::make_shared<RecordArguments>();
     command->add_option("file", arguments->file, "File to write")->required();
     command->add_option("--without", arguments->without, "Rule to disable");

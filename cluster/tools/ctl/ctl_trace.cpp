@@ -202,8 +202,7 @@ base::Status dump(const Commands& commands, const std::string& path) {
 }  // namespace
 
 void addFeedCommand(Commands& commands, CLI::App* cluster) {
-    auto* command =
-        cluster->add_subcommand("feed", "Describes the cluster's events as they happen, until you press Ctrl-C");
+    auto* command = cluster->add_subcommand("feed", "Prints the cluster's events as they happen; press Ctrl-C to stop");
     commands.onRun(command, [&commands] { return feed(commands); });
 }
 
@@ -219,7 +218,7 @@ void addTraceCommands(Commands& commands) {
     commands.onRun(recorder, [&commands, path, duration] { return record(commands, *path, *duration); });
 
     auto* dumper =
-        trace->add_subcommand("dump", "Prints a recording as text, or prints every record as JSON if -w json is given");
+        trace->add_subcommand("dump", "Prints a recording as text (use -w json to print every record as JSON)");
     auto input = std::make_shared<std::string>();
     dumper->add_option("file", *input, "Recording to print")->required();
     commands.onRun(dumper, [&commands, input] { return dump(commands, *input); });

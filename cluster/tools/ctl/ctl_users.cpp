@@ -98,7 +98,7 @@ void addNewUserCommand(Commands& commands, CLI::App* user) {
         "Prompt for the password; use --interactive=false to read the password from standard input (default: true)");
     add->add_option("--new-user-password", wanted->password, "Password of the new user");
     add->add_flag("--no-password", wanted->noPassword,
-                  "Create a user who has no password and authenticates with a certificate's Common Name (CN)");
+                  "Create a user without a password, for authentication by a certificate's Common Name (CN)");
     commands.onRun(add, [&commands, wanted]() -> base::Status {
         if (const auto format = commands.format(); !format) return format.error();
         const auto added = userToAdd(*wanted);

@@ -57,7 +57,7 @@ void addWalCommands(Commands& commands) {
     commands.needs(dump, "wal dump needs a data directory, a WAL directory, a .wal file or --wal-dir");
     dump->add_option("path", *path, "Data directory, WAL directory or .wal file");
     dump->add_option("--wal-dir", options->walDir, "WAL directory, if it is outside the data directory");
-    dump->add_flag("--raw", options->raw, "Instead of the log entries, print every WAL record with its offset and CRC");
+    dump->add_flag("--raw", options->raw, "Print every WAL record with its offset and CRC, rather than log entries");
     dump->add_option("--start-index", options->startIndex, "Index of the first entry to print");
     dump->add_option("--end-index", options->endIndex, "Stop before the entry with this index");
     dump->add_option("--entry-type", *types, "Print only entries of these types, such as IRRPut,ConfigChange");

@@ -97,8 +97,7 @@ base::Status traceLesson(const TraceLessonArguments& arguments) {
 }
 
 void addTraceLessonCommand(Commands& commands, CLI::App* trace) {
-    auto* command =
-        trace->add_subcommand("lesson", "Runs a lesson automatically and saves a recording that includes the captions");
+    auto* command = trace->add_subcommand("lesson", "Runs a lesson unattended and saves a recording with captions");
     auto arguments = std::make_shared<TraceLessonArguments>();
     command
         ->add_option("lesson", arguments->lesson, "Lesson name, number, position in the course (such as 2.3) or file")
