@@ -69,7 +69,7 @@ class TestWithoutValues : public QObject {
     Q_OBJECT
 private slots:
     void awkwardKeysAndValuesLeakNothing() {
-        const std::string pieces[] = {"x",        " = ",     "a = b", " =", "\"q\" '", "a\nb\r",
+        const std::string pieces[] = {"x",        " = ",      "a = b", " =", "\"q\" '", "a\nb\r",
                                       "\xff\xfe", "a lease ", "\\",    "…",  "",        std::string(300, 'k')};
         for (const std::string& key : pieces) {
             for (const std::string& piece : pieces) {
