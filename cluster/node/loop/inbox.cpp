@@ -3,6 +3,7 @@
 
 #include "cluster/node/loop/inbox.h"
 
+#include <thread>
 #include <utility>
 
 namespace raftarium::node {
@@ -24,8 +25,11 @@ bool Inbox::push(Vector& queue, Value&& value) {
         queue.push_back(std::forward<Value>(value));
         m_filled.store(true, std::memory_order_release);
         wake = std::exchange(m_sleeping, false);
+        if (wake) m_wakesInProgress.fetch_add(1, std::memory_order_relaxed);
     }
-    if (wake) m_wake();
+    if (!wake) return true;
+    m_wake();
+    m_wakesInProgress.fetch_sub(1, std::memory_order_release);
     return true;
 }
 
@@ -51,8 +55,11 @@ bool Inbox::maySleep() {
 }
 
 void Inbox::close() {
-    const std::lock_guard lock(m_mutex);
-    m_closed = true;
+    {
+        const std::lock_guard lock(m_mutex);
+        m_closed = true;
+    }
+    while (m_wakesInProgress.load(std::memory_order_acquire) != 0) std::this_thread::yield();
 }
 
 }  // namespace raftarium::node

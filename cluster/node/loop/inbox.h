@@ -55,6 +55,7 @@ public:
     bool logDone(LogDone&& done);
     bool call(std::function<void(RaftLoop&)>&& work);
     bool empty() const { return !m_filled.load(std::memory_order_acquire); }
+    // Also waits for wake-ups in progress, so that the thread they wake can be destroyed afterward.
     void close();
 
     // --- The raft loop -----------------------------------------------------------------------------------------------
@@ -71,6 +72,7 @@ private:
     std::mutex m_mutex;
     InboxBatch m_batch;
     std::atomic<bool> m_filled{false};  // changed with the lock
+    std::atomic<int> m_wakesInProgress{0};
     bool m_sleeping = false;
     bool m_closed = false;
 };
