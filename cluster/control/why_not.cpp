@@ -5,6 +5,7 @@
 
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/engine.h"
+#include "cluster/control/spec/paths.h"
 
 #include <absl/strings/str_join.h>
 

@@ -82,7 +82,7 @@ private slots:
     void badSpecs_data() {
         QTest::addColumn<QString>("what");
         for (const char* what :
-             {"endpoint", "clients", "connections", "key size", "total", "key space", "txn", "watchers"}) {
+             {"endpoint", "clients", "connections", "key size", "total", "key space", "transaction", "watchers"}) {
             QTest::newRow(what) << QString(what);
         }
     }
@@ -96,7 +96,7 @@ private slots:
         if (what == "key size") spec.keyBytes = 0;
         if (what == "total") spec.total = 0;
         if (what == "key space") spec.keySpace = 0;
-        if (what == "txn") spec.txnOps = 129;
+        if (what == "transaction") spec.txnOps = 129;
         if (what == "watchers") spec.watchers = 0;
         const auto report = load::runLoad(spec, {});
         QVERIFY(!report.ok());

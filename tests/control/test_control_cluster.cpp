@@ -202,7 +202,7 @@ private slots:
         openCreated();
         const auto started = m_cluster->apply(StartAll{});
         QVERIFY(!started.ok());
-        QVERIFY(text(started).find("port " + std::to_string(m_spec.nodes[0].peerPort) + " of n1") != std::string::npos);
+        QVERIFY(text(started).find("n1 needs port " + std::to_string(m_spec.nodes[0].peerPort)) != std::string::npos);
         other.reset();
         VERIFY_OK(m_cluster->apply(StartAll{}));
     }

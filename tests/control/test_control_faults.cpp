@@ -185,7 +185,7 @@ private slots:
         QTest::newRow("endless delay") << 3 << "0 to 60 s";
         QTest::newRow("share above one") << 4 << "0 to 1";
         QTest::newRow("share is no number") << 5 << "0 to 1";
-        QTest::newRow("in two groups") << 6 << "n1 is in two groups";
+        QTest::newRow("in two groups") << 6 << "n1 is listed in two groups";
         QTest::newRow("unknown in a group") << 7 << "there is no node \"n9\"";
         QTest::newRow("negative jitter") << 8 << "0 to 60 s";
     }

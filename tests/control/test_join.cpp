@@ -152,7 +152,7 @@ private slots:
                                              << "e2 at http://no..name:2380";
         QTest::newRow("no such client address") << "MEMBER"
                                                 << "http://no..name:2379"
-                                                << "e2 advertises http://no..name:2379 to clients";
+                                                << "e2 advertises the client URL http://no..name:2379";
         QTest::newRow("another cluster's client address") << "MEMBER"
                                                           << "STRANGER"
                                                           << "that address belongs to a member of another cluster";

@@ -63,8 +63,8 @@ private slots:
     void wrongExpressions_data() {
         QTest::addColumn<QString>("expression");
         QTest::addColumn<QString>("says");
-        for (const auto& [expression, says] : {std::pair("", "missing"),
-                                               {"1 +", "missing"},
+        for (const auto& [expression, says] : {std::pair("", "ends unexpectedly"),
+                                               {"1 +", "ends unexpectedly"},
                                                {"(1", "parenthesis"},
                                                {"1 2", "\"2\" is not expected here"},
                                                {"== 1", "before \"==\""},

@@ -166,7 +166,7 @@ private slots:
             "--listen-client-urls=unixs://x: requires --cert-file");
         row("--listen-metrics-urls https://127.0.0.1:1",
             "--listen-metrics-urls=https://127.0.0.1:1: requires --cert-file and --key-file, or --auto-tls");
-        row("--listen-client-http-urls https://127.0.0.1:1", "--listen-client-http-urls=https://127.0.0.1:1: needs");
+        row("--listen-client-http-urls https://127.0.0.1:1", "--listen-client-http-urls=https://127.0.0.1:1: requires");
         row("--listen-client-urls https://example.org:1", "must contain an IP address");
         row("--listen-metrics-urls http://example.org:1", "must contain an IP address");
         row("--listen-client-http-urls http://127.0.0.1", "the port is missing");

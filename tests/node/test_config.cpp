@@ -310,7 +310,7 @@ private slots:
         row("--peer-cert-file x.pem", "--peer-cert-file x.pem: --peer-key-file is missing");
         row("--peer-client-cert-file x.pem",
             "--peer-client-cert-file and --peer-client-key-file must be given together");
-        row("--peer-auto-tls --peer-cert-allowed-cn a", "--peer-cert-allowed-hostname need --peer-trusted-ca-file");
+        row("--peer-auto-tls --peer-cert-allowed-cn a", "--peer-cert-allowed-hostname require --peer-trusted-ca-file");
         row("--auto-compaction-retention soon", "must be a number of hours, or a duration");
         row("--auto-compaction-mode yearly", "must be one of periodic, revision");
         row("--auto-compaction-mode revision --auto-compaction-retention 1h", "must be an integer number of revisions");

@@ -157,7 +157,7 @@ private slots:
         const auto refused = checkInitialCluster(parsed->config);
         QVERIFY(!refused.ok());
         QVERIFY2(refused.error().text.starts_with("--discovery=https://discovery.example.org/abc: ") &&
-                     refused.error().text.ends_with("--initial-cluster NAME=URL,..."),
+                     refused.error().text.ends_with("--initial-cluster NAME=URL,... instead"),
                  refused.error().text.c_str());
         const auto both =
             parseConfig({"--discovery-srv=example.org", "--initial-cluster=default=http://localhost:2380"}, {});

@@ -188,7 +188,7 @@ static const FeedRow kRows[] = {
      1},
     {"negative lease ID",
      {9, 1, 1, LeaseChanged{LeaseChange::expired, {-0x1f, 10, 0, 2}}},
-     "Lease -1f expired without being renewed; its 2 keys are deleted",
+     "Lease -1f expired without being renewed, so its 2 keys are deleted",
      1},
     {"lease at a follower", {9, 2, 1, LeaseChanged{LeaseChange::expired, {0x1f, 10, 0, 2}}}, ""},
     {"compaction", {9, 1, 1, Compacted{7, true, 12}}, "Compaction up to revision 7 removed 12 rows"},

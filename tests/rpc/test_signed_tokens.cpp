@@ -112,7 +112,7 @@ private slots:
         row("jwt,sign-method=RS255", "sign-method=RS255");
         row("jwt,sign-method", "sign-method: options must have the form NAME=VALUE");
         row("jwt,ttl=1s,ttl=1s", "given twice");
-        row("jwt,sign-method=HS256", "priv-key=FILE: is missing");
+        row("jwt,sign-method=HS256", "priv-key=FILE: this option is missing");
         row("jwt,sign-method=RS256", "one of these options is required");
         row("jwt,sign-method=RS256,priv-key=%1/none", "none: No such file or directory");
         row("jwt,sign-method=RS256,priv-key=%1/secret", "the file does not contain a PEM key of this kind");

@@ -186,8 +186,7 @@ private slots:
         QCOMPARE(refusal(*context, files.client("alice")), std::string());
         QCOMPARE(refusal(*context, files.client("bob")), std::string());
         const std::string why = refusal(*context, files.client("Alice"));
-        QVERIFY2(contains(why, "CN = Alice") && contains(why, "--client-cert-allowed-cn allows: alice, bob"),
-                 why.c_str());
+        QVERIFY2(contains(why, "CN = Alice") && contains(why, "--client-cert-allowed-cn: alice, bob"), why.c_str());
     }
     void allowedHostnames() {
         TlsFiles files;
@@ -202,7 +201,7 @@ private slots:
         QCOMPARE(with("x", {"n1.example.org"}), std::string());
         QCOMPARE(with("x", {"*.example.org"}), std::string());
         QCOMPARE(with("x", {"other", "10.0.0.7"}), std::string());
-        QVERIFY(contains(with("x", {"n2.example.org"}), "--client-cert-allowed-hostname allows: n1.example.org"));
+        QVERIFY(contains(with("x", {"n2.example.org"}), "--client-cert-allowed-hostname: n1.example.org"));
         QVERIFY(contains(with("n1.example.org", {}), "is not valid for any host"));  // the CN does not count
     }
 };
