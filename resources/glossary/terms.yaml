@@ -194,7 +194,7 @@
   lesson: transfer
 - id: partition
   name: {en: "partition", zh_CN: "网络分区"}
-  also: ["cut", "open", "已切断", "畅通", "分区"]
+  also: ["cut", "healthy link", "已切断", "畅通", "分区"]
   says:
     en: "A network failure that splits the cluster into groups that can’t reach each other. At most one group has a quorum and can make progress."
     zh_CN: "网络被分开：节点只能到达同一侧的节点。最多只有一侧有多数派，能继续工作。"
@@ -318,7 +318,7 @@
   lesson: follower-returns
 - id: conflict
   name: {en: "conflict", zh_CN: "冲突"}
-  also: ["in conflict", "conflicts"]
+  also: ["in conflict", "conflicting", "conflicts"]
   says:
     en: "A follower’s entry conflicts with the leader’s if they have the same index but different terms. The follower discards that entry and all later ones, none of which were committed."
     zh_CN: "同一个索引上，跟随者的条目和领导者的条目任期不同。跟随者的这个条目和后面的都会被截掉；它们都没有提交过。"
@@ -326,7 +326,7 @@
   lesson: old-term
 - id: held
   name: {en: "held message", zh_CN: "暂扣的消息"}
-  also: ["held", "holds messages", "被扣下", "扣下消息", "扣下的消息", "暂扣"]
+  also: ["held", "holding messages", "被扣下", "扣下消息", "扣下的消息", "暂扣"]
   says:
     en: "A message that waits at its sender until you deliver or drop it by hand. A real network can also delay messages indefinitely, and Raft must still behave correctly."
     zh_CN: "这样的消息留在发送方，等人手动送达或丢弃。真实的网络也可能把消息延迟这么久，Raft 仍必须正确。"
@@ -334,7 +334,7 @@
   lesson: replication
 - id: lost
   name: {en: "lost message", zh_CN: "丢失的消息"}
-  also: ["lost", "loses messages", "end unknown", "丢失", "丢失消息", "去向未知", "delivery unknown"]
+  also: ["lost", "lossy link", "end unknown", "丢失", "丢失消息", "去向未知", "delivery unknown"]
   says:
     en: "A message that never arrives. The sender only notices that no response came back, and resends the data if it is still needed."
     zh_CN: "没有到达的消息。发送方只能从收不到应答猜出来，并把重要的内容再发一次。"

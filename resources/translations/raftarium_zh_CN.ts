@@ -7633,7 +7633,7 @@
     </message>
     <message>
         <source>{4}&apos;s log is up to date, so {4} gets the vote</source>
-        <translation>它的日志足够新：{4} 得到选票</translation>
+        <translation>{4} 的日志足够新，所以 {4} 得到选票</translation>
     </message>
     <message>
         <source>ticks without a leader</source>
@@ -9699,7 +9699,7 @@
     </message>
     <message>
         <source>{0}, but {1}. If the store has already applied these entries, a disk sector was lost and the node will refuse to load the log. Otherwise, a power failure interrupted the last write</source>
-        <translation>{0}，但是{1}。如果存储已经应用了这些条目，说明丢失了一个扇区，节点会拒绝这份日志；否则是断电中断了最后一次写入</translation>
+        <translation>{0}，但是：{1}。如果存储已经应用了这些条目，说明丢失了一个扇区，节点会拒绝这份日志；否则是断电中断了最后一次写入</translation>
     </message>
     <message>
         <source>term {0}, no vote, commit {1}</source>
