@@ -2235,7 +2235,7 @@
     </message>
     <message>
         <source>{0} votes for {1} in term {2}. {1}&apos;s log ends at term {3}, index {4}, and {0}&apos;s log ends at term {5}, index {6}</source>
-        <translation>{0} 在任期&#xa0;{2} 投票给 {1}：{1} 的日志到任期&#xa0;{3}、索引&#xa0;{4} 为止，自己的到任期&#xa0;{5}、索引&#xa0;{6} 为止</translation>
+        <translation>{0} 在任期&#xa0;{2} 投票给 {1}：{1} 的日志到任期&#xa0;{3}、索引&#xa0;{4} 为止，{0} 的日志到任期&#xa0;{5}、索引&#xa0;{6} 为止</translation>
     </message>
     <message>
         <source>{0} has already voted for {3} in term {2}, so it rejects {1}</source>
@@ -2243,11 +2243,11 @@
     </message>
     <message>
         <source>{0} rejects {1} because {1}&apos;s log ends at term {2}, index {3}, while {0}&apos;s log ends at term {4}, index {5}</source>
-        <translation>{0} 拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，自己的到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
+        <translation>{0} 拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，{0} 的日志到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
     </message>
     <message>
         <source>{0} would reject {1} because {1}&apos;s log ends at term {2}, index {3}, while {0}&apos;s log ends at term {4}, index {5}</source>
-        <translation>{0} 会拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，自己的到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
+        <translation>{0} 会拒绝 {1}：{1} 的日志到任期&#xa0;{2}、索引&#xa0;{3} 为止，{0} 的日志到任期&#xa0;{4}、索引&#xa0;{5} 为止</translation>
     </message>
     <message>
         <source>{0} rejects {1} because term {2} already has a leader</source>
@@ -2275,7 +2275,7 @@
     </message>
     <message>
         <source>{0} no longer knows which entries {1} has, so it probes {1}&apos;s log, starting at entry {2}</source>
-        <translation>{0} 不再知道 {1} 有哪些条目：从条目&#xa0;{2} 开始探测</translation>
+        <translation>{0} 不再知道 {1} 有哪些条目，于是从条目&#xa0;{2} 开始探测 {1} 的日志</translation>
     </message>
     <message>
         <source>{0} commits up to entry {1}, which a majority has stored</source>
