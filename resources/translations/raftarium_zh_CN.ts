@@ -6281,7 +6281,7 @@
 <context>
     <name>Options</name>
     <message>
-        <source>Pace of a new cluster: classroom, paper or etcd.</source>
+        <source>Timing preset for a new cluster: classroom, paper or etcd.</source>
         <translation>新集群的节奏：classroom、paper 或 etcd。</translation>
     </message>
     <message>
@@ -6337,7 +6337,7 @@
         <translation>打开这个名称的集群。如果没有，就新建一个。</translation>
     </message>
     <message>
-        <source>Number of nodes in a new cluster, 1 to 9 (default 5).</source>
+        <source>Number of nodes in a new cluster, from 1 to 9 (default 5).</source>
         <translation>新集群的节点数，1 到 9（默认 5）。</translation>
     </message>
     <message>
@@ -6345,7 +6345,7 @@
         <translation>回放一段录像。</translation>
     </message>
     <message>
-        <source>Lesson step to start at (default 1).</source>
+        <source>Start the lesson at this step (default 1).</source>
         <translation>从课程的哪一步开始（默认 1）。</translation>
     </message>
     <message>
@@ -6365,7 +6365,7 @@
         <translation>窗口的像素尺寸，例如 1600x1000。</translation>
     </message>
     <message>
-        <source>Scale of text and controls, 0.7 to 2 (default 1).</source>
+        <source>Scale factor for text and controls, from 0.7 to 2 (default 1).</source>
         <translation>文字和控件的缩放比例，0.7 到 2（默认 1）。</translation>
     </message>
     <message>
@@ -6377,7 +6377,7 @@
         <translation>要选择的节点。</translation>
     </message>
     <message>
-        <source>Start paused at this time, in seconds from the beginning.</source>
+        <source>Start with playback paused this many seconds from the beginning.</source>
         <translation>停在哪个时刻（暂停）：从开始算起的秒数。</translation>
     </message>
     <message>
@@ -6385,7 +6385,7 @@
         <translation>保存截图，以 JSON 输出显示的状态，然后退出。</translation>
     </message>
     <message>
-        <source>Playback speed of the video, 0.001 to 1 (default 1).</source>
+        <source>Playback speed of the video, from 0.001 to 1 (default 1).</source>
         <translation>视频的播放速度，0.001 到 1（默认 1）。</translation>
     </message>
     <message>
@@ -6393,7 +6393,7 @@
         <translation>测量每一帧的开销，并在结束时写入文件。</translation>
     </message>
     <message>
-        <source>When to take the screenshot, in seconds after the cluster opens (default 10, or 1 with --seek).</source>
+        <source>Seconds to wait after the cluster opens before taking the screenshot (default 10, or 1 with --seek).</source>
         <translation>何时截图：集群打开后的秒数（默认 10，使用 --seek 时为 1）。</translation>
     </message>
     <message>
@@ -6413,7 +6413,7 @@
         <translation>不超过 3600 的秒数</translation>
     </message>
     <message>
-        <source>With --join, do not ask for confirmation.</source>
+        <source>Skip the confirmation prompt (with --join).</source>
         <translation>用于 --join：不再要求确认。</translation>
     </message>
     <message>
@@ -6429,7 +6429,7 @@
         <translation>从内部观察一个正在运行的 etcd 集群：向它添加一个学习者，窗口关闭时离开。URL 是某个成员供客户端使用的 URL。</translation>
     </message>
     <message>
-        <source>CA certificate used to verify the members (with --join).</source>
+        <source>CA certificate for verifying the members&apos; certificates (with --join).</source>
         <translation>用于 --join：签发成员证书的 CA。</translation>
     </message>
     <message>
@@ -6441,7 +6441,7 @@
         <translation>用于 --join：客户端证书的私钥。</translation>
     </message>
     <message>
-        <source>Credentials for adding the learner when authentication is enabled, such as root:PASSWORD (with --join). If you give only a user name, the password is read from ETCDCTL_PASSWORD.</source>
+        <source>Credentials, such as root:PASSWORD, used to add the learner when authentication is enabled (with --join). If you give only a user name, the password is read from ETCDCTL_PASSWORD.</source>
         <translation>用于 --join：启用认证时用来添加 learner 的用户，例如 root:PASSWORD。没有冒号时，密码取自 ETCDCTL_PASSWORD。</translation>
     </message>
     <message>
@@ -6473,7 +6473,7 @@
         <translation>要打开的标签页：node、log、keys、watches、leases、wal、storage、members、security、console 或 rules。用逗号隔开的两个会并排显示。</translation>
     </message>
     <message>
-        <source>Export an animation (.webp), a video (.mp4 or .webm; requires ffmpeg) or a folder of images, then exit.</source>
+        <source>Export an animation (.webp), a video (.mp4 or .webm) or a folder of images, then exit. Video export requires ffmpeg.</source>
         <translation>导出动图（.webp）、视频（.mp4 或 .webm，需要 ffmpeg）或图片文件夹，然后退出。</translation>
     </message>
     <message>

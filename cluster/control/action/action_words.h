@@ -54,7 +54,7 @@ struct NoFields {
 
 inline constexpr const char* kNodeHelp = "Node name, such as n2";
 inline constexpr const char* kFromHelp = "Sending node ('*' for all)";
-inline constexpr const char* kBothWaysHelp = "Also apply this to the opposite direction";
+inline constexpr const char* kBothWaysHelp = "Apply the fault in both directions";
 inline constexpr const char* kLeaseHelp = "Lease ID in hex, as printed by 'lease list'";
 inline constexpr const char* kToHelp = "Receiving node ('*' for all)";
 
@@ -99,19 +99,20 @@ void describe(RestartNode& a, V& v) {
 }
 template <typename V>
 void describe(WipeNode& a, V& v) {
-    v.command("wipeNode", "wipe",
-              "Erases a node and adds it back as a new member ('*' wipes all nodes, which must be stopped)");
+    v.command(
+        "wipeNode", "wipe",
+        "Erases a node's data and adds the node back as a new member (to wipe all nodes, stop them and specify '*')");
     v.node("node", "Node name, or '*' for all nodes", a.node);
 }
 template <typename V>
 void describe(RestoreCluster& a, V& v) {
-    v.command("restoreCluster", "restore", "Restores a snapshot on all nodes, which must be stopped");
+    v.command("restoreCluster", "restore", "Restores all nodes from a snapshot (stop the nodes first)");
     v.name("file", "File written by 'snapshot save'", a.file);
 }
 template <typename V>
 void describe(ForceNewCluster& a, V& v) {
     v.command("forceNewCluster", "force-new",
-              "Forces a new cluster from the last surviving node and removes the stopped nodes from the membership");
+              "Rebuilds the cluster from the last surviving node, removing the stopped nodes from the membership");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
@@ -133,7 +134,7 @@ void describe(AddNode& a, V& v) {
 }
 template <typename V>
 void describe(PromoteNode& a, V& v) {
-    v.command("promoteNode", "promote", "Promotes a learner to voter");
+    v.command("promoteNode", "promote", "Promotes a learner to a voter");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
@@ -143,7 +144,7 @@ void describe(RemoveNode& a, V& v) {
 }
 template <typename V>
 void describe(UpdateNode& a, V& v) {
-    v.command("updateNode", "update", "Changes a node's peer URL; a running node is restarted");
+    v.command("updateNode", "update", "Changes a node's peer URL and restarts the node if it is running");
     v.node("node", kNodeHelp, a.node);
     v.numberOption("peerPort", "--peer-port", "New peer port on 127.0.0.1 (default: any free port)", a.peerPort);
 }
@@ -170,7 +171,8 @@ void describe(HealLink& a, V& v) {
     v.command("healLink", "heal", "Removes all faults from a link, or from all links if no nodes are named");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
-    v.flag("bothWays", "--one-way", "Heal only the direction from the first node to the second", a.bothWays, false);
+    v.flag("bothWays", "--one-way", "Heal the link in one direction only, from the first node to the second",
+           a.bothWays, false);
 }
 template <typename V>
 void describe(HealAll&, V& v) {
@@ -179,7 +181,7 @@ void describe(HealAll&, V& v) {
 template <typename V>
 void describe(Partition& a, V& v) {
     v.command("partition", "partition", "Partitions the cluster (example: partition n1,n2 n3,n4,n5)");
-    v.groups("groups", "Groups of nodes; any nodes not listed form one more group", a.groups);
+    v.groups("groups", "Groups of nodes; any unlisted nodes form an additional group", a.groups);
 }
 template <typename V>
 void describe(DelayLink& a, V& v) {
@@ -187,7 +189,7 @@ void describe(DelayLink& a, V& v) {
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
     v.time("delayMs", "Delay, such as 200ms", a.delayMs);
-    v.timeOption("jitterMs", "--jitter", "Maximum random extra delay per message", a.jitterMs);
+    v.timeOption("jitterMs", "--jitter", "Maximum random delay to add to each message", a.jitterMs);
     v.flag("bothWays", "--both-ways", kBothWaysHelp, a.bothWays, true);
 }
 template <typename V>
@@ -243,23 +245,23 @@ void describe(SlowDisk& a, V& v) {
               "Injects or removes disk faults (examples: disk slow n2 200ms, disk fail n2, disk heal n2)");
     v.keyword("slow");
     v.node("node", kNodeHelp, a.node);
-    v.time("delayMs", "Extra time for each fsync, such as 200ms", a.delayMs);
+    v.time("delayMs", "Delay to add to each fsync, such as 200ms", a.delayMs);
 }
 template <typename V>
 void describe(SetPace& a, V& v) {
-    v.command("setPace", "pace", "Sets the cluster's pace to a preset or to custom timings");
+    v.command("setPace", "pace", "Sets the cluster's pace, using a preset or custom timings");
     v.pace("pace", "Pace preset: classroom, paper or etcd", a.pace);
 }
 template <typename V>
 void describe(SetProtocol& a, V& v) {
-    v.command("setProtocol", "protocol", "Turns PreVote and CheckQuorum on or off on the running nodes");
+    v.command("setProtocol", "protocol", "Enables or disables PreVote and CheckQuorum on the running nodes");
     v.onOff("preVote", "--pre-vote", "Turn PreVote on or off", a.preVote);
     v.onOff("checkQuorum", "--check-quorum", "Turn CheckQuorum on or off", a.checkQuorum);
 }
 template <typename V>
 void describe(SwitchRule& a, V& v) {
     v.command("switchRule", "rule",
-              "Re-enables the cluster's disabled Raft rule and deletes all data (stop the nodes first)");
+              "Re-enables the Raft rule that was disabled in this cluster and deletes all data (stop the nodes first)");
     v.flag("on", "--off", "Disable the rule again", a.on, false);
 }
 template <typename V>
@@ -277,12 +279,12 @@ void describe(DeleteKey& a, V& v) {
 }
 template <typename V>
 void describe(Compact& a, V& v) {
-    v.command("compact", "compact", "Discards old versions of keys and keeps the latest version of each key");
+    v.command("compact", "compact", "Discards old versions of keys, keeping only the latest version of each");
     v.numberOption("revision", "--revision", "Compact up to this revision (default: the current one)", a.revision);
 }
 template <typename V>
 void describe(Defragment& a, V& v) {
-    v.command("defragment", "defragment", "Frees the unused disk space in a node's store");
+    v.command("defragment", "defragment", "Reclaims unused disk space from a node's store");
     v.node("node", kNodeHelp, a.node);
 }
 template <typename V>
@@ -301,7 +303,8 @@ void describe(RenewLease& a, V& v) {
 }
 template <typename V>
 void describe(PutWithLease& a, V& v) {
-    v.command("putWithLease", "attach", "Writes a key with a lease; the key is deleted when the lease expires");
+    v.command("putWithLease", "attach",
+              "Writes a key and attaches it to a lease, so that the key is deleted when the lease expires");
     v.name("lease", kLeaseHelp, a.lease);
     v.bytes("key", "Key", a.key);
     v.bytes("value", "Value", a.value);
@@ -311,7 +314,7 @@ void describe(EditKey& a, V& v) {
     v.command("editKey", "edit", "Writes a key only if its mod revision is unchanged (compare-and-swap)");
     v.numberOption("modRevision", "--mod-revision", "Expected mod revision; if omitted, the key must not exist yet",
                    a.modRevision);
-    v.name("lease", "Lease ID (in hex) to attach, or 'none'", a.lease);
+    v.name("lease", "ID of the lease (in hex) to attach the key to, or 'none'", a.lease);
     v.bytes("key", "Key", a.key);
     v.bytes("value", "Value", a.value);
 }

@@ -92,28 +92,31 @@ std::vector<Flag> tlsFlags() {
          [](C& c, S& v) { return setNames(c.clientTls.allowedCommonNames, v); }},
         {"client-cert-allowed-hostname", group, "allowed host names for client certificates", false,
          [](C& c, S& v) { return setNames(c.clientTls.allowedHostnames, v); }},
-        {"client-cert-file", group, "ignored; accepted for etcd compatibility, and requires --client-key-file", false,
-         [](C&, S&) { return base::Status(); }},
-        {"client-key-file", group, "ignored; accepted for etcd compatibility, and requires --client-cert-file", false,
-         [](C&, S&) { return base::Status(); }},
+        {"client-cert-file", group, "ignored; accepted for etcd compatibility (must be used with --client-key-file)",
+         false, [](C&, S&) { return base::Status(); }},
+        {"client-key-file", group, "ignored; accepted for etcd compatibility (must be used with --client-cert-file)",
+         false, [](C&, S&) { return base::Status(); }},
         {"auto-tls", group, "generate a self-signed server certificate if none is given (default: false)", true,
          [](C& c, S& v) { return setBoolean(c.clientTls.autoTls, v); }},
         {"self-signed-cert-validity", group, "validity period of self-signed certificates, in years (default: 1)",
          false, [](C& c, S& v) { return setNumber(c.clientTls.selfSignedValidityYears, v, 0, kMaxValidityYears); }},
-        {"cipher-suites", group, "allowed TLS 1.2 cipher suites, using Go's names (default: the standard suites)",
-         false, setCipherSuites},
+        {"cipher-suites", group,
+         "allowed TLS 1.2 cipher suites, specified by their names in Go (default: the standard suites)", false,
+         setCipherSuites},
         {"tls-min-version", group, "minimum TLS version: TLS1.2 or TLS1.3 (default: TLS1.2)", false,
          [](C& c, S& v) { return setVersion(c.clientTls.minVersion, v); }},
         {"tls-max-version", group, "maximum TLS version: TLS1.2 or TLS1.3 (default: TLS1.3)", false,
          [](C& c, S& v) { return setVersion(c.clientTls.maxVersion, v); }},
-        {"auth-token-ttl", group, "seconds until an unused token expires (default: 300)", false,
+        {"auth-token-ttl", group, "time in seconds after which an unused token expires (default: 300)", false,
          [](C& c, S& v) -> base::Status {
              if (auto status = setNumber(c.authTokenTtlSeconds, v, 0, kMaxTokenTtlSeconds); !status) return status;
              if (c.authTokenTtlSeconds == 0) c.authTokenTtlSeconds = 300;
              return {};
          }},
         {"auth-token", group,
-         "token type: simple, or jwt,sign-method=RS256,priv-key=FILE,pub-key=FILE,ttl=5m (default: simple)", false,
+         "type of authentication token, either 'simple' or 'jwt'; JWT options follow the type, as in "
+         "'jwt,sign-method=RS256,priv-key=FILE,pub-key=FILE,ttl=5m' (default: simple)",
+         false,
          [](C& c, S& v) -> base::Status {
              const std::string kind = v.substr(0, v.find(','));
              if (!kind.empty() && kind != "simple" && kind != "jwt")
@@ -122,7 +125,7 @@ std::vector<Flag> tlsFlags() {
              return {};
          }},
         {"bcrypt-cost", group,
-         "bcrypt cost for password hashes, from 4 to 31; adding 1 doubles the hashing time (default: 10)", false,
+         "bcrypt cost for password hashes, from 4 to 31; each increment doubles the hashing time (default: 10)", false,
          [](C& c, S& v) -> base::Status {
              if (auto status = setNumber(c.bcryptCost, v, 0, std::numeric_limits<int>::max()); !status) return status;
              // As in etcd; checkClientPort() warns of it.
@@ -148,7 +151,8 @@ std::vector<Flag> clientPortFlags() {
          [](C& c, S& v) { return setUrlsOrNone(c.listenMetricsUrls, v); }},
         {"enable-grpc-gateway", group, "serve the JSON API under /v3, over HTTP and WebSocket (default: true)", true,
          [](C& c, S& v) { return setBoolean(c.grpcGateway, v); }},
-        {"max-concurrent-streams", group, "maximum concurrent requests per connection (default: 4294967295)", false,
+        {"max-concurrent-streams", group, "maximum number of concurrent requests per connection (default: 4294967295)",
+         false,
          [](C& c, S& v) -> base::Status {
              if (auto status = setNumber(c.maxConcurrentStreams, v, 0, kUnlimitedStreams); !status) return status;
              if (c.maxConcurrentStreams == 0) c.maxConcurrentStreams = kUnlimitedStreams;
@@ -167,7 +171,9 @@ std::vector<Flag> clientPortFlags() {
          [](C& c, S& v) { return setBoolean(c.socketReusePort, v); }},
         {"socket-reuse-address", group, "allow listening on a port that has connections in TIME_WAIT (default: false)",
          true, [](C& c, S& v) { return setBoolean(c.socketReuseAddress, v); }},
-        {"metrics", group, "metrics level: basic, or extensive, which adds request latency histograms (default: basic)",
+        {"metrics", group,
+         "level of detail for metrics, either 'basic' or 'extensive'; 'extensive' adds request latency histograms "
+         "(default: basic)",
          false,
          [](C& c, S& v) -> base::Status {
              // Another word is "basic" for etcd, and would be a surprise.

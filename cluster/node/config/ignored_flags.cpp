@@ -47,7 +47,7 @@ std::vector<Flag> unsupportedFlags() {
         row("logger", Value::text, "Raftarium has only one logger", {"zap", "capnslog"}),
         row("log-package-levels", Value::text, "--log-level applies to all packages", {""}),
         row("warning-unary-request-duration", Value::duration,
-            "slow requests are not logged; use --metrics=extensive for request latencies", {"300ms"}, kBothNames),
+            "slow requests are not logged; use --metrics=extensive to measure request latency", {"300ms"}, kBothNames),
         row("raft-read-timeout", Value::duration, kFixedPeerTimeout, {"5s"}),
         row("raft-write-timeout", Value::duration, kFixedPeerTimeout, {"5s"}),
         row("experimental-stop-grpc-service-on-defrag", Value::boolean,

@@ -81,16 +81,17 @@ std::vector<Flag> logFlags() {
     return {
         {"log-level", group, "log level: debug, info, warn, error, panic or fatal (default: info)", false, setLevel},
         {"debug", group, "deprecated: use --log-level=debug", true, setDebug},
-        {"log-outputs", group, "log destinations: a list of 'default', 'stderr', 'stdout' or file names", false,
-         setOutputs, FlagNames{.older = "log-output"}},
+        {"log-outputs", group,
+         "list of log destinations, each of which is 'default', 'stderr', 'stdout' or a file name", false, setOutputs,
+         FlagNames{.older = "log-output"}},
         {"log-format", group,
-         "log format: console for readable lines, or json for one object per line (default: console)", false,
+         "log format: 'console' (human-readable text) or 'json' (one object per line) (default: console)", false,
          setFormat},
         {"enable-log-rotation", group, "rotate the log file when it reaches its maximum size (default: false)", true,
          [](Config& c, const std::string& v) { return setBoolean(c.logRotates, v); }},
         {"log-rotation-config-json", group,
-         "log rotation settings as JSON: the maximum file size in megabytes, and how many old files to keep and for "
-         "how many days; 0 keeps all files "
+         "log rotation settings in JSON; maxsize is the maximum file size in megabytes, maxbackups is the number of "
+         "old files to keep (0 for all), and maxage is the number of days to keep them (0 for no limit) "
          R"((default: {"maxsize": 100, "maxbackups": 0, "maxage": 0}))",
          false, setRotation},
     };

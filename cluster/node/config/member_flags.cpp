@@ -66,9 +66,9 @@ std::vector<Flag> identityFlags() {
          "YAML or JSON configuration file; if set, all other flags and environment variables are ignored", false,
          [](C&, S&) { return base::Status(); }},
         {"feature-gates", group,
-         "feature gates in the form NAME=true,...; each gate is equivalent to a command-line flag", false,
+         "comma-separated feature gates, such as NAME=true; each gate is equivalent to a command-line flag", false,
          [](C&, S&) { return base::Status(); }},
-        {"name", group, "name of this member, which must appear in --initial-cluster", false, setName},
+        {"name", group, "name of this member; must match a name in --initial-cluster", false, setName},
         {"data-dir", group, "path to the data directory (default: NAME.etcd)", false,
          [](C& c, S& v) { return setPath(c.dataDir, v); }},
         {"wal-dir", group, "path to the write-ahead log directory (default: inside the data directory)", false,
@@ -85,8 +85,9 @@ std::vector<Flag> identityFlags() {
         {"listen-peer-urls", group, "URLs to listen on for peer traffic (default: http://localhost:2380)", false,
          [](C& c, S& v) { return setUrls(c.listenPeerUrls, v, UrlUse::listenForPeers); }},
         {"listen-client-urls", group,
-         "URLs to listen on for client traffic: http, https, unix or unixs (default: http://localhost:2379)", false,
-         [](C& c, S& v) { return setUrls(c.listenClientUrls, v, UrlUse::listenForClients); }},
+         "URLs to listen on for client traffic; the URL scheme must be http, https, unix or unixs (default: "
+         "http://localhost:2379)",
+         false, [](C& c, S& v) { return setUrls(c.listenClientUrls, v, UrlUse::listenForClients); }},
     };
 }
 
@@ -97,12 +98,15 @@ std::vector<Flag> clusterFlags() {
          "peer URLs to advertise to the other members (default: http://localhost:2380)", false,
          [](C& c, S& v) { return setUrls(c.initialAdvertisePeerUrls, v, UrlUse::peers); }},
         {"advertise-client-urls", group,
-         "client URLs to advertise: http, https, unix or unixs (default: http://localhost:2379)", false,
-         [](C& c, S& v) { return setUrls(c.advertiseClientUrls, v, UrlUse::clients); }},
-        {"initial-cluster", group, "initial members of the cluster: NAME=URL,...", false, setInitialCluster},
+         "URLs to advertise to clients; the URL scheme must be http, https, unix or unixs (default: "
+         "http://localhost:2379)",
+         false, [](C& c, S& v) { return setUrls(c.advertiseClientUrls, v, UrlUse::clients); }},
+        {"initial-cluster", group, "initial members of the cluster, as comma-separated NAME=URL pairs", false,
+         setInitialCluster},
         {"initial-cluster-state", group,
-         "initial cluster state: 'new', or 'existing' if this member was added to a running cluster", false,
-         setInitialState},
+         "initial cluster state; use 'new' for a new cluster or 'existing' if this member was added to a running "
+         "cluster",
+         false, setInitialState},
         {"initial-cluster-token", group,
          "token that makes the cluster ID and member IDs unique (default: etcd-cluster)", false,
          [](C& c, S& v) { return setPath(c.initialClusterToken, v); }},

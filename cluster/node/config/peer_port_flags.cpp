@@ -36,7 +36,7 @@ std::vector<Flag> peerPortFlags() {
         {"peer-cert-allowed-hostname", group, "allowed host names for peer certificates", false,
          [](Config& c, const std::string& v) { return setNames(c.peerTls.allowedHostnames, v); }},
         {"peer-skip-client-san-verification", group,
-         "accept peers whose certificates do not match their address (default: false)", true,
+         "accept a peer even if its certificate does not match its address (default: false)", true,
          [](Config& c, const std::string& v) {
              bool skip = false;
              const base::Status read = setBoolean(skip, v);

@@ -55,20 +55,20 @@ base::Status setApiLevel(C& config, S& value) {
 std::vector<Flag> raftariumFlags() {
     const char* group = "Raftarium";
     return {
-        {"admin-socket", group, "Unix socket for telemetry and control, accessible only to the user who owns it", false,
-         setAdminSocket},
-        {"api-level", group, "etcd version to imitate where 3.4 and 3.5 behave differently (default: 3.5)", false,
-         setApiLevel},
+        {"admin-socket", group, "path to the Unix socket for telemetry and control, which only its owner can access",
+         false, setAdminSocket},
+        {"api-level", group, "etcd version to emulate in cases where 3.4 and 3.5 behave differently (default: 3.5)",
+         false, setApiLevel},
         {"wal-segment-bytes", group, "size of a WAL segment in bytes (default: 64000000)", false,
          [](C& c, S& v) { return setNumber(c.walSegmentBytes, v, 4096, std::int64_t{1} << 40); }},
         {"check-quorum", group, "make a leader step down when it cannot reach a majority (default: true)", true,
          [](C& c, S& v) { return setBoolean(c.checkQuorum, v); }},
         {"peer-addresses", group,
-         "actual addresses of the members of a copied cluster, as KNOWN-URL=REAL-URL,...; * matches all other URLs "
-         "(default: the advertised URLs)",
+         "actual member addresses in a cloned cluster, as comma-separated KNOWN-URL=REAL-URL pairs; * matches all "
+         "other URLs (default: the advertised URLs)",
          false, setPeerAddresses},
         {"instance-token", group,
-         "token shared by the members of a copied cluster; must differ from the original cluster's token", false,
+         "token shared by the members of a cloned cluster; must differ from the original cluster's token", false,
          setInstanceToken},
         {"exit-with-parent", group, "exit when the parent process exits", true,
          [](C& c, S& v) { return setBoolean(c.exitWithParent, v); }},

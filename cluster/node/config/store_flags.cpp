@@ -74,9 +74,9 @@ std::vector<Flag> sizeFlags() {
          "number of entries to keep after a snapshot so that slow members can catch up (default: 5000)", false,
          [](C& c, S& v) { return setNumberOrDefault<std::uint64_t>(c.snapshotCatchupEntries, v, kMax, 5000); },
          FlagNames{.experimental = true, .older = "experimental-snapshot-catch-up-entries"}},
-        {"max-snapshots", group, "number of snapshot files to keep; 0 keeps all files (default: 5)", false,
+        {"max-snapshots", group, "maximum number of snapshot files to keep; 0 means unlimited (default: 5)", false,
          [](C& c, S& v) { return setNumber(c.maxSnapshots, v, 0, kMaxInt); }},
-        {"max-wals", group, "number of WAL segments to keep; 0 keeps all segments (default: 5)", false,
+        {"max-wals", group, "maximum number of WAL segments to keep; 0 means unlimited (default: 5)", false,
          [](C& c, S& v) { return setNumber(c.maxWals, v, 0, kMaxInt); }},
         {"memory-mlock", group, "lock the store's pages in memory; requires 'ulimit -l unlimited' (default: false)",
          true, [](C& c, S& v) { return setBoolean(c.lockMemory, v); }, FlagNames{.experimental = true}},
@@ -91,8 +91,8 @@ std::vector<Flag> upkeepFlags() {
              return setOneOf(c.autoCompactionMode, v.empty() ? "periodic" : v, {"periodic", "revision"});
          }},
         {"auto-compaction-retention", group,
-         "how much history to keep: a number of hours, a duration, or a number of revisions; 0 disables automatic "
-         "compaction",
+         "amount of history to keep, given in hours or as a duration in periodic mode, and as a revision count in "
+         "revision mode; 0 disables automatic compaction",
          false, [](C& c, S& v) { return setPath(c.autoCompactionRetention, v.empty() ? "0" : v); }},
         {"compaction-batch-limit", group, "number of revisions per compaction batch (default: 1000)", false,
          [](C& c, S& v) { return setNumberOrDefault<std::size_t>(c.compactionBatchLimit, v, kMaxInt, 1000); },
@@ -100,16 +100,17 @@ std::vector<Flag> upkeepFlags() {
         {"compaction-sleep-interval", group, "pause between compaction batches (default: 1ms)", false,
          [](C& c, S& v) { return setDuration(c.compactionPauseNs, v); }, FlagNames{.experimental = true}},
         {"bootstrap-defrag-threshold-megabytes", group,
-         "defragment at startup if doing so would free at least this many megabytes; 0 disables this (default: 0)",
+         "defragment at startup if doing so would free at least this many megabytes; 0 disables defragmentation at "
+         "startup (default: 0)",
          false, setDefragmentThreshold, FlagNames{.experimental = true}},
         {"watch-progress-notify-interval", group,
-         "interval between watch progress notifications; at least 100ms (default: 10m)", false, setProgressInterval,
-         FlagNames{.experimental = true}},
+         "interval between watch progress notifications; must be at least 100ms (default: 10m)", false,
+         setProgressInterval, FlagNames{.experimental = true}},
         {"warning-apply-duration", group, "log requests that take longer than this to apply (default: 100ms)", false,
          [](C& c, S& v) { return setDuration(c.slowApplyNs, v); }, FlagNames{.experimental = true}},
         {"experimental-enable-lease-checkpoint", group,
-         "checkpoint the remaining TTL of long leases so that a leader change does not reset it (default: true unless "
-         "the cluster has etcd members)",
+         "checkpoint long-lived leases so that a leader change does not reset their remaining TTL (default: true "
+         "unless the cluster has etcd members)",
          true, [](C& c, S& v) { return setBoolean(c.leaseCheckpoint, v); },
          FlagNames{.experimental = true, .gate = "LeaseCheckpoint"}},
         {"experimental-enable-lease-checkpoint-persist", group,
@@ -117,7 +118,7 @@ std::vector<Flag> upkeepFlags() {
          [](C& c, S& v) { return setBoolean(c.leaseCheckpointPersist, v); },
          FlagNames{.experimental = true, .gate = "LeaseCheckpointPersist"}},
         {"force-new-cluster", "Unsafe",
-         "force a new single-member cluster from this member's data; use this when quorum is permanently lost "
+         "create a new single-member cluster from this member's data, to recover from a permanent loss of quorum "
          "(default: false)",
          true, [](C& c, S& v) { return setBoolean(c.forceNewCluster, v); }},
         {"unsafe-no-fsync", "Unsafe", "never fsync the WAL; data can be lost if the machine crashes", true,
@@ -129,15 +130,15 @@ std::vector<Flag> checkFlags() {
     const char* group = "Corruption checks";
     return {
         {"experimental-initial-corrupt-check", group,
-         "refuse to start if this member's store differs from the stores of the other members (default: false)", true,
+         "refuse to start if this member's store differs from the other members' stores (default: false)", true,
          [](C& c, S& v) { return setBoolean(c.initialCorruptCheck, v); },
          FlagNames{.experimental = true, .gate = "InitialCorruptCheck"}},
         {"corrupt-check-time", group,
-         "how often the leader compares store hashes; a mismatch raises the CORRUPT alarm, and 0 disables the check "
-         "(default: 0s)",
+         "interval between corruption checks, in which the leader compares store hashes and raises the CORRUPT alarm "
+         "if they differ; 0 disables the checks (default: 0s)",
          false, [](C& c, S& v) { return setDuration(c.corruptCheckNs, v); }, FlagNames{.experimental = true}},
         {"experimental-compact-hash-check-enabled", group,
-         "check for corruption by comparing the members' compaction hashes, which is cheaper than a full check "
+         "check for corruption by comparing the members' compaction hashes; this is cheaper than a full check "
          "(default: false)",
          true, [](C& c, S& v) { return setBoolean(c.compactHashCheck, v); },
          FlagNames{.experimental = true, .gate = "CompactHashCheck"}},

@@ -57,7 +57,9 @@ public:
         m_required = false;
         argument("preset", help);
         option("--heartbeat", "Time between heartbeats, such as 100ms");
-        option("--election", "Minimum election timeout; the actual timeout is random, up to twice this value");
+        option(
+            "--election",
+            "Minimum election timeout; the actual timeout is chosen at random between this value and twice this value");
         option("--link-delay", "Delay added to each message");
     }
     void onOff(const char*, const char* name, const char* help, std::optional<bool>&) { option(name, help); }

@@ -26,8 +26,8 @@ constexpr const char* kTimes =
     "Latency is the time from sending an operation to receiving its response (service time). With --rate, "
     "operations\nfollow an evenly spaced schedule, and an operation is sent late if a slow server keeps every client "
     "busy. That delay\nis reported as \"lateness\". The time from the scheduled start to the response is reported as "
-    "\"from schedule\" and\nshows how long a user would have waited. Latency alone hides a stalled server (coordinated "
-    "omission).";
+    "\"from schedule\" and\nshows how long a user would have waited. Measuring latency alone can hide server stalls, a "
+    "problem known as coordinated omission.";
 
 std::string percentiles(const load::Histogram& histogram) {
     std::string out;
@@ -129,7 +129,9 @@ void addBenchCommands(Commands& commands) {
         command->add_option("--total", spec->total, "Total number of operations")
             ->capture_default_str()
             ->check(CLI::Range(1, 2'000'000'000));
-        command->add_option("--rate", spec->ratePerSecond, "Operations per second, evenly spaced (0 for no limit)")
+        command
+            ->add_option("--rate", spec->ratePerSecond,
+                         "Number of operations per second, sent at regular intervals (0 for no limit)")
             ->check(CLI::NonNegativeNumber);
         command->add_option("--key-space", spec->keySpace, "Number of distinct keys")
             ->capture_default_str()

@@ -195,16 +195,16 @@ void addCreateOptions(CLI::App* command, CreateArguments& arguments) {
         ->capture_default_str();
     command
         ->add_option("--quota-backend-bytes", arguments.create.quotaBytes,
-                     "Storage quota of each node in bytes; 0 means 2 GiB")
+                     "Storage quota for each node, in bytes; 0 means 2 GiB")
         ->check(CLI::NonNegativeNumber);
     command
-        ->add_option(
-            "--snapshot-count", arguments.create.snapshotCount,
-            "Number of log entries between snapshots; the same number is kept for lagging followers (0 means 100000)")
+        ->add_option("--snapshot-count", arguments.create.snapshotCount,
+                     "Number of log entries between snapshots (0 means 100000); this many entries are also retained "
+                     "for lagging followers")
         ->check(CLI::Range(std::int64_t{0}, control::kSnapshotCountMax));
     command->add_flag(
         "--tls", arguments.tls,
-        "Serve clients over HTTPS, with a CA and localhost certificates generated in the cluster's directory");
+        "Serve clients over HTTPS; a CA and certificates for localhost are generated in the cluster's directory");
     command->add_flag("--client-cert-auth", arguments.clientCertAuth,
                       "Require a client certificate signed by the cluster's CA; implies --tls");
 }
@@ -244,7 +244,7 @@ void addClusterCommands(Commands& commands) {
                    [&] { return showStatus(commands); });
     commands.onRun(cluster->add_subcommand("list", "Lists your clusters"), [&] { return list(commands); });
 
-    auto* log = cluster->add_subcommand("log", "Prints the end of a node's log output");
+    auto* log = cluster->add_subcommand("log", "Prints a node's most recent log output");
     auto logNode = std::make_shared<std::string>();
     auto bytes = std::make_shared<std::size_t>(8192);
     log->add_option("node", *logNode, "Name of the node")->required();

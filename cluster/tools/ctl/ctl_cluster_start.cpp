@@ -350,7 +350,7 @@ void addClusterStartCommand(Commands& commands, CLI::App* cluster) {
                         "Start only this node; if no cluster name is given, the running cluster is used");
     command->add_flag("--detach", arguments->detach, "Run the supervisor in the background");
     command->add_option("--node-program", arguments->nodeProgram,
-                        "Path to raftarium-node (default: next to this program)");
+                        "Path to raftarium-node (by default, it is expected in the same directory as raftariumctl)");
     commands.onRun(command, [&commands, command, arguments] {
         arguments->nodesGiven = command->count("--nodes") > 0;
         arguments->paceGiven = command->count("--pace") > 0;

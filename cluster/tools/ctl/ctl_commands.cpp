@@ -44,7 +44,7 @@ void removeTexts(Tree& command) {
 }  // namespace
 
 void addCommandsCommand(Commands& commands) {
-    auto* list = commands.app().add_subcommand("commands", "Prints all commands with their options as JSON");
+    auto* list = commands.app().add_subcommand("commands", "Prints a JSON list of all commands and their options");
     commands.onRun(list, [&commands]() -> base::Status { return print(treeOf(commands.app()).dump() + "\n"); });
 }
 

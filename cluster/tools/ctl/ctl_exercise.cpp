@@ -202,20 +202,24 @@ void addExerciseCommands(Commands& commands) {
     auto* run = add("run", "Starts a cluster for an exercise and records your attempt", runExercise);
     auto* grade = add("grade", "Grades submissions and exits with status 1 if any submission fails", gradeExercise);
     auto* check = add("check", "Checks an exercise file and reports errors with line numbers", checkExercise);
-    auto* trying = add("try", "Runs and grades an exercise's sample solutions and sample mistakes", tryExercise);
+    auto* trying =
+        add("try", "Tests an exercise by running and grading its correct and incorrect sample solutions", tryExercise);
     for (CLI::App* command : {run, check, trying})
         command->add_option("exercise", arguments->name, "Name of a built-in exercise, or path to a file")->required();
     for (CLI::App* command : {run, grade, trying})
         command->add_option("--lang", arguments->language, "Output language: en or zh_CN")
             ->check(CLI::IsMember({"en", "zh_CN"}));
     for (CLI::App* command : {run, trying})
-        command->add_option("--node-program", arguments->nodeProgram,
-                            "Path to raftarium-node (default: next to raftariumctl)");
+        command->add_option(
+            "--node-program", arguments->nodeProgram,
+            "Path to raftarium-node (by default, it is expected in the same directory as raftariumctl)");
     run->add_option("--student", arguments->student,
-                    "Your name, student ID or email, as your course requires (default: $USER)");
+                    "Your name, student ID or email address, whichever your course requires (default: $USER)");
     run->add_option("-o,--output", arguments->output, "Recording file to write (default: EXERCISE.raftrace)");
     run->add_flag("--hints", arguments->hints, "Show hints along with the task");
-    trying->add_option("--times", arguments->times, "Number of times to run each sample solution and mistake")
+    trying
+        ->add_option("--times", arguments->times,
+                     "Number of times to run each sample solution, whether correct or incorrect")
         ->check(CLI::Range(1, 1000))
         ->capture_default_str();
     grade
@@ -226,12 +230,12 @@ void addExerciseCommands(Commands& commands) {
     auto* student = grade->add_option("--student", arguments->student, "Accept only recordings made by this student");
     grade
         ->add_option("--gradescope-metadata", arguments->metadata,
-                     "Accept only recordings made by a submitter listed in this submission_metadata.json")
+                     "Accept only recordings made by a student listed in this submission_metadata.json file")
         ->excludes(student);
     grade->add_option("--gradescope", arguments->gradescope,
-                      "Write the best recording's grade to this file, in Gradescope's results.json format");
+                      "Write the highest grade among the recordings to this file, in Gradescope's results.json format");
     grade->add_option("--junit", arguments->junit, "Write JUnit XML to this file");
-    grade->add_option("--csv", arguments->csv, "Write a CSV table of grades to this file");
+    grade->add_option("--csv", arguments->csv, "Write the grades to this file in CSV format");
 }
 
 }  // namespace raftarium::tools

@@ -14,7 +14,8 @@ void addFileCommands(Commands& commands) {
         bool withV3 = true;
     };
     auto* backup = commands.app().add_subcommand(
-        "backup", "Copies a stopped member's WAL and store (to use the copy, start it with --force-new-cluster)");
+        "backup",
+        "Copies a stopped member's WAL and store (to use the backup, start a node from it with --force-new-cluster)");
     auto arguments = std::make_shared<Arguments>();
     commands.needs(backup, "required flag(s) \"backup-dir\", \"data-dir\" not set");
     backup->add_option("--data-dir", arguments->from.data, "Data directory of the member")->required();
@@ -22,7 +23,8 @@ void addFileCommands(Commands& commands) {
     backup->add_option("--backup-dir", arguments->to.data, "Data directory for the backup")->required();
     backup->add_option("--backup-wal-dir", arguments->to.wal,
                        "WAL directory for the backup (default: inside the backup's data directory)");
-    backup->add_flag("--with-v3", arguments->withV3, "Include v3 data; Raftarium stores no other kind (default: true)");
+    backup->add_flag("--with-v3", arguments->withV3,
+                     "Include v3 data, which is the only kind that Raftarium stores (default: true)");
     commands.onRun(backup, [arguments]() -> base::Status {
         if (!arguments->withV3) return usage("--with-v3=false is not supported because Raftarium stores no v2 keys");
         return copyMember(storage::posixFileSystem(), arguments->from, arguments->to);

@@ -12,7 +12,8 @@ void addForkCommand(Commands& commands, CLI::App* cluster) {
     auto name = std::make_shared<std::string>();
     auto nodeProgram = std::make_shared<std::string>();
     command->add_option("name", *name, "Name of the new cluster")->required();
-    command->add_option("--node-program", *nodeProgram, "Path to raftarium-node (default: next to this program)");
+    command->add_option("--node-program", *nodeProgram,
+                        "Path to raftarium-node (by default, it is expected in the same directory as raftariumctl)");
     commands.onRun(command, [&commands, name, nodeProgram]() -> base::Status {
         const auto from = commands.chosenCluster();
         if (!from) return from.error();

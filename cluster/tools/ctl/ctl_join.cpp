@@ -105,7 +105,7 @@ base::Status stayInJoined(const control::ClusterSpec& spec, const std::string& n
 
 void addJoinCommands(Commands& commands, CLI::App* cluster) {
     auto* join = cluster->add_subcommand(
-        "join", "Joins a running etcd cluster as a learner to observe it; press Ctrl-C to remove the learner");
+        "join", "Observes a running etcd cluster by joining it as a learner (press Ctrl-C to remove the learner)");
     auto arguments = std::make_shared<JoinArguments>();
     control::JoinRequest& request = arguments->request;
     join->add_option("url", request.url, "A member's client URL, such as https://10.0.0.5:2379")->required();
@@ -119,7 +119,7 @@ void addJoinCommands(Commands& commands, CLI::App* cluster) {
                      "CA bundle for verifying peer certificates (default: same as --cacert)");
     join->add_flag("--yes", arguments->yes, "Do not ask for confirmation");
     join->add_option("--node-program", arguments->nodeProgram,
-                     "Path to raftarium-node (default: next to this program)");
+                     "Path to raftarium-node (by default, it is expected in the same directory as raftariumctl)");
     commands.onRun(join, [&commands, arguments] { return joinCluster(commands, *arguments); });
 
     auto* leave = cluster->add_subcommand("leave", "Removes a learner that was left behind in a remote cluster");
@@ -127,7 +127,7 @@ void addJoinCommands(Commands& commands, CLI::App* cluster) {
     auto forget = std::make_shared<bool>(false);
     leave->add_option("name", *name, "Local name of the cluster, as shown by 'cluster list'")->required();
     leave->add_flag("--forget", *forget,
-                    "Only delete the local data (use this if the remote cluster no longer exists)");
+                    "Delete only the local data (use this if the remote cluster no longer exists)");
     commands.onRun(leave, [&commands, name, forget]() -> base::Status {
         if (auto known = commands.actIn(*name); !known) return known;
         if (auto left = control::leave(*name, *forget); !left) return left;

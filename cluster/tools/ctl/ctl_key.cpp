@@ -103,7 +103,7 @@ base::Result<client::TxnGet> GetArguments::request() const {
 
 void PutArguments::add(CLI::App* command) {
     words.add(command, "key", "value");
-    command->add_option("--lease", lease, "Lease ID (in hex) to attach to the key");
+    command->add_option("--lease", lease, "ID of the lease (in hex) to attach the key to");
     command->add_flag("--prev-kv", options.prevKv, "Print the previous key-value pair");
     command->add_flag("--ignore-value", options.ignoreValue, "Keep the current value");
     command->add_flag("--ignore-lease", options.ignoreLease, "Keep the current lease");
@@ -181,7 +181,7 @@ base::Status put(const Commands& commands, const PutArguments& arguments) {
 
 void addPut(Commands& commands) {
     auto* command = commands.app().add_subcommand(
-        "put", "Puts a key into the store; if no value is given, reads the value from standard input");
+        "put", "Writes a key-value pair, reading the value from standard input if none is given");
     commands.needs(command, kPutNeeds);
     auto arguments = std::make_shared<PutArguments>();
     arguments->add(command);
@@ -189,7 +189,7 @@ void addPut(Commands& commands) {
 }
 
 void addDel(Commands& commands) {
-    auto* command = commands.app().add_subcommand("del", "Removes the specified key or range of keys [key, range_end)");
+    auto* command = commands.app().add_subcommand("del", "Deletes a key, or all keys in the range [key, range_end)");
     commands.needs(command, "del command needs one argument as key and an optional argument as range_end");
     auto arguments = std::make_shared<DeleteArguments>();
     arguments->add(command);

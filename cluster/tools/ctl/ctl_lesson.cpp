@@ -156,14 +156,14 @@ base::Status listFacts() {
 void addTalk(CLI::App* command, LessonArguments& arguments) {
     command
         ->add_option("--talk", arguments.talkSeconds,
-                     "Seconds to pause at each caption, question and task; checks that captions stay accurate during "
-                     "long pauses")
+                     "Pause for this many seconds at each caption, question and task to check that captions stay "
+                     "accurate during long pauses")
         ->check(CLI::Range(0, 3600));
 }
 
 void addNodeProgram(CLI::App* command, LessonArguments& arguments) {
     command->add_option("--node-program", arguments.nodeProgram,
-                        "Path to raftarium-node (default: next to this program)");
+                        "Path to raftarium-node (by default, it is expected in the same directory as raftariumctl)");
 }
 
 }  // namespace
@@ -171,7 +171,8 @@ void addNodeProgram(CLI::App* command, LessonArguments& arguments) {
 void addLessonCommands(Commands& commands) {
     auto* lessons = commands.app().add_subcommand("lesson", "Runs lessons on a live cluster without opening a window");
     lessons->require_subcommand(1);
-    auto* list = lessons->add_subcommand("list", "Lists the lessons (-w json includes titles in both languages)");
+    auto* list = lessons->add_subcommand(
+        "list", "Lists the lessons (use -w json to include both the English and Chinese titles)");
     commands.onRun(list, [&commands] { return listLessons(commands); });
 
     auto* check = lessons->add_subcommand("check", "Checks lesson files and reports errors with line numbers");
@@ -181,7 +182,8 @@ void addLessonCommands(Commands& commands) {
 
     auto* run = lessons->add_subcommand("run", "Runs a lesson from start to finish on a separate cluster");
     auto running = std::make_shared<LessonArguments>();
-    run->add_option("lesson", running->names, "Lesson name, number, position in the course (such as 2.3) or file")
+    run->add_option("lesson", running->names,
+                    "Lesson to run, specified by name, number, position in the course (such as 2.3) or file path")
         ->required()
         ->expected(1);
     run->add_flag("--wrong-answers", running->wrongAnswers, "Answer the lesson's questions incorrectly");
@@ -190,7 +192,8 @@ void addLessonCommands(Commands& commands) {
     addNodeProgram(run, *running);
     commands.onRun(run, [running] { return runLesson(*running); });
 
-    auto* soaking = lessons->add_subcommand("soak", "Runs lessons repeatedly; can resume after an interruption");
+    auto* soaking =
+        lessons->add_subcommand("soak", "Runs lessons repeatedly as a soak test, which can be resumed if interrupted");
     auto soaked = std::make_shared<LessonArguments>();
     soaking->add_option("lesson", soaked->names, "Lesson names or files (default: all lessons)");
     soaking->add_option("--times", soaked->times, "Number of runs per lesson")
@@ -201,7 +204,7 @@ void addLessonCommands(Commands& commands) {
     addNodeProgram(soaking, *soaked);
     commands.onRun(soaking, [soaked] { return soak(*soaked); });
 
-    auto* asked = lessons->add_subcommand("facts", "Lists the facts that lesson conditions can use");
+    auto* asked = lessons->add_subcommand("facts", "Lists the facts that can be used in a lesson's conditions");
     commands.onRun(asked, [] { return listFacts(); });
 }
 

@@ -69,7 +69,9 @@ void addLockCommand(Commands& commands) {
         "lock", "Acquires a named lock and holds it until you press Ctrl-C or the given command exits");
     auto arguments = std::make_shared<Arguments>();
     command->add_option("lockname", arguments->words, "Lock name, optionally followed by a command and its arguments");
-    command->add_option("--ttl", arguments->ttlSeconds, "Seconds before the lock is released if this program is killed")
+    command
+        ->add_option("--ttl", arguments->ttlSeconds,
+                     "Session TTL in seconds; if this program is killed, the lock is released when the TTL expires")
         ->capture_default_str();
     commands.onRun(command, [&commands, arguments]() -> base::Status {
         auto& words = arguments->words;
@@ -98,7 +100,7 @@ void addElectCommand(Commands& commands) {
     auto arguments = std::make_shared<Arguments>();
     command->add_option("election-name", arguments->words,
                         "Election name, followed by a proposal unless --listen is given");
-    command->add_flag("-l,--listen", arguments->listen, "Only observe the election");
+    command->add_flag("-l,--listen", arguments->listen, "Observe the election without taking part");
     commands.onRun(command, [&commands, arguments]() -> base::Status {
         const auto& words = arguments->words;
         if (words.empty() || words.size() > 2)

@@ -44,7 +44,7 @@ struct MirrorArguments {
             "--dest-insecure-transport", insecureTransport,
             "Connect without TLS if the destination has no URL scheme and no TLS files are given (default: true)");
         command->add_option("--dest-user", credentials.user,
-                            "NAME[:PASSWORD] for authenticating with the destination cluster");
+                            "Credentials for the destination cluster, in the form NAME[:PASSWORD]");
         command->add_option("--dest-password", credentials.password, "Password for --dest-user");
     }
     base::Status identify() {

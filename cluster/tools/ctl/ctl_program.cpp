@@ -18,14 +18,14 @@ void addServerFlags(Commands& commands) {
         ->envname("ETCDCTL_ENDPOINTS");
     app.add_option("--dial-timeout", global.dialTimeout, "Timeout for connecting to an endpoint")
         ->envname("ETCDCTL_DIAL_TIMEOUT");
-    app.add_option("--command-timeout", global.commandTimeout, "Timeout for a command to complete")
+    app.add_option("--command-timeout", global.commandTimeout, "Maximum time to wait for a command to complete")
         ->envname("ETCDCTL_COMMAND_TIMEOUT");
     app.add_option("--keepalive-time", global.keepAliveTime, "Keepalive ping interval (default and minimum: 6s)")
         ->envname("ETCDCTL_KEEPALIVE_TIME");
     app.add_option("--keepalive-timeout", global.keepAliveTimeout, "Keepalive ping timeout (default: 5s)")
         ->envname("ETCDCTL_KEEPALIVE_TIMEOUT");
     app.add_option("-d,--discovery-srv", global.discoveryDomain,
-                   "Not supported, because Raftarium has no DNS discovery")
+                   "Not supported because Raftarium does not implement DNS discovery")
         ->envname("ETCDCTL_DISCOVERY_SRV");
     app.add_option("--discovery-srv-name", global.discoveryName,
                    "Accepted for compatibility with etcdctl; only applies to --discovery-srv")
@@ -44,7 +44,7 @@ void addCredentialFlags(CLI::App& app, Global& global) {
         ->envname("ETCDCTL_CERT");
     app.add_option("--key", global.credentials.keyFile, "Private key for --cert (PEM)")->envname("ETCDCTL_KEY");
     app.add_option("--user", global.credentials.user,
-                   "NAME[:PASSWORD] for authentication (prompts if the password is missing)")
+                   "Credentials in the form NAME[:PASSWORD]; if you omit the password, you are prompted for it")
         ->envname("ETCDCTL_USER");
     app.add_option("--password", global.credentials.password,
                    "Password for authentication; if set, the whole value of --user is treated as the user name")
@@ -58,7 +58,7 @@ void addCredentialFlags(CLI::App& app, Global& global) {
 }
 
 CLI::Option* addFormatFlag(CLI::App& app, Global& global) {
-    return app.add_option("-w,--write-out", global.writeOut, "Output format: simple, json, table, fields, protobuf");
+    return app.add_option("-w,--write-out", global.writeOut, "Output format: simple, json, table, fields or protobuf");
 }
 
 // Adds etcdctl's commands.

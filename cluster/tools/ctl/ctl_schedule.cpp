@@ -173,9 +173,9 @@ base::Status runFinder(const ScheduleArguments& arguments, std::vector<std::stri
 }
 
 void addScheduleProgram(CLI::App* command, ScheduleArguments& arguments) {
-    command->add_option(
-        "--node-program", arguments.nodeProgram,
-        "Path to raftarium-node; raftarium-node-mutant must be in the same directory (default: next to this program)");
+    command->add_option("--node-program", arguments.nodeProgram,
+                        "Path to raftarium-node, whose directory must also contain raftarium-node-mutant (by default, "
+                        "both are expected in the same directory as raftariumctl)");
 }
 
 }  // namespace

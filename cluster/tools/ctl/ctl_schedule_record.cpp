@@ -135,7 +135,7 @@ void addScheduleRecordCommand(Commands& commands, CLI::App* schedules) {
         ->check(CLI::Range(1, schedule::kMembersMax))
         ->capture_default_str();
     command->add_option("--node-program", arguments->nodeProgram,
-                        "Path to raftarium-node (default: next to this program)");
+                        "Path to raftarium-node (by default, it is expected in the same directory as raftariumctl)");
     commands.onRun(command, [arguments] { return recordSchedule(*arguments); });
 }
 

@@ -114,11 +114,11 @@ void addRestore(Commands& commands, CLI::App* snapshot) {
     command->add_option("--wal-dir", options->walDir, "Path to the WAL directory (default: inside the data directory)");
     command
         ->add_option("--initial-cluster", options->initialCluster,
-                     "Initial members of the restored cluster, as NAME=URL,...")
+                     "Initial members of the restored cluster, as comma-separated NAME=URL pairs")
         ->capture_default_str();
     command
         ->add_option("--initial-cluster-token", options->initialClusterToken,
-                     "Initial cluster token of the restored cluster")
+                     "Initial cluster token to use for the restored cluster")
         ->capture_default_str();
     command
         ->add_option("--initial-advertise-peer-urls", options->initialAdvertisePeerUrls,
@@ -131,8 +131,9 @@ void addRestore(Commands& commands, CLI::App* snapshot) {
     command->add_option("--bump-revision", options->bumpRevision, "Amount by which to increase the latest revision");
     command->add_flag("--mark-compacted", *markCompacted,
                       "Mark all earlier revisions as compacted (use together with --bump-revision)");
-    command->add_option("--initial-memory-map-size", commands.global().ignored,
-                        "Ignored, because the snapshot determines the size; accepted for compatibility with etcdctl");
+    command->add_option(
+        "--initial-memory-map-size", commands.global().ignored,
+        "Ignored because the size is determined by the snapshot; accepted for compatibility with etcdctl");
     if (commands.program() == Program::etcdutl) {
         commands.needs(command, "required flag(s) \"data-dir\" not set");
         command->get_option("--data-dir")->required();

@@ -202,7 +202,7 @@ base::Status dump(const Commands& commands, const std::string& path) {
 }  // namespace
 
 void addFeedCommand(Commands& commands, CLI::App* cluster) {
-    auto* command = cluster->add_subcommand("feed", "Prints the cluster's events as they happen; press Ctrl-C to stop");
+    auto* command = cluster->add_subcommand("feed", "Streams the cluster's events until you press Ctrl-C");
     commands.onRun(command, [&commands] { return feed(commands); });
 }
 

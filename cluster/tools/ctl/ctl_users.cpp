@@ -92,13 +92,14 @@ void addNewUserCommand(Commands& commands, CLI::App* user) {
     auto* add = user->add_subcommand("add", "Adds a new user");
     auto wanted = std::make_shared<NewUser>();
     commands.needs(add, "user add command requires user name as its argument");
-    add->add_option("user", wanted->argument, "User name, or name:password")->required();
+    add->add_option("user", wanted->argument, "User name, optionally with a password (NAME:PASSWORD)")->required();
     add->add_flag(
         "--interactive", wanted->interactive,
         "Prompt for the password; use --interactive=false to read the password from standard input (default: true)");
     add->add_option("--new-user-password", wanted->password, "Password of the new user");
-    add->add_flag("--no-password", wanted->noPassword,
-                  "Create a user without a password, for authentication by a certificate's Common Name (CN)");
+    add->add_flag(
+        "--no-password", wanted->noPassword,
+        "Create a user who has no password and is authenticated by the Common Name (CN) in a client certificate");
     commands.onRun(add, [&commands, wanted]() -> base::Status {
         if (const auto format = commands.format(); !format) return format.error();
         const auto added = userToAdd(*wanted);

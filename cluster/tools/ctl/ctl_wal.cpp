@@ -30,10 +30,11 @@ void addDatabaseCommands(Commands& commands) {
     auto* database = commands.app().add_subcommand("db", "Reads the store files of Raftarium and etcd members");
     database->require_subcommand(1);
     auto* dump = database->add_subcommand(
-        "dump", "Prints a store's keys in revision order, then its leases and members (use -w json for JSON output)");
+        "dump",
+        "Prints a store's keys in revision order, followed by its leases and members (use -w json for JSON output)");
     addDamage(commands, *database);
     auto path = std::make_shared<std::string>();
-    dump->add_option("directory", *path, "Data directory, or the database file")->required();
+    dump->add_option("directory", *path, "Path to a data directory or database file")->required();
     commands.onRun(dump, [&commands, path]() -> base::Status {
         const auto format = commands.format();
         if (!format) return format.error();
@@ -50,14 +51,14 @@ void addWalCommands(Commands& commands) {
     auto* wal = commands.app().add_subcommand("wal", "Reads Raftarium and etcd write-ahead logs");
     wal->require_subcommand(1);
     auto* dump = wal->add_subcommand(
-        "dump", "Prints the records of a WAL, even while the node is running (use -w json for JSON output)");
+        "dump", "Prints the records in a WAL, even if the node is running (use -w json for JSON output)");
     auto path = std::make_shared<std::string>();
     auto options = std::make_shared<inspect::WalDumpOptions>();
     auto types = std::make_shared<std::string>();
     commands.needs(dump, "wal dump needs a data directory, a WAL directory, a .wal file or --wal-dir");
     dump->add_option("path", *path, "Data directory, WAL directory or .wal file");
     dump->add_option("--wal-dir", options->walDir, "WAL directory, if it is outside the data directory");
-    dump->add_flag("--raw", options->raw, "Print every WAL record with its offset and CRC, rather than log entries");
+    dump->add_flag("--raw", options->raw, "Instead of log entries, print every WAL record with its offset and CRC");
     dump->add_option("--start-index", options->startIndex, "Index of the first entry to print");
     dump->add_option("--end-index", options->endIndex, "Stop before the entry with this index");
     dump->add_option("--entry-type", *types, "Print only entries of these types, such as IRRPut,ConfigChange");
