@@ -123,7 +123,7 @@ void describe(DamageStore& a, V& v) {
 }
 template <typename V>
 void describe(Checkpoint& a, V& v) {
-    v.command("checkpoint", "checkpoint", "Copies the current data of all nodes into a new cluster");
+    v.command("checkpoint", "checkpoint", "Copies each node's current data into a new cluster");
     v.name("name", "Name of the new cluster", a.name);
 }
 template <typename V>

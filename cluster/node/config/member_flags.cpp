@@ -66,8 +66,9 @@ std::vector<Flag> identityFlags() {
          "YAML or JSON configuration file; if set, all other flags and environment variables are ignored", false,
          [](C&, S&) { return base::Status(); }},
         {"feature-gates", group,
-         "comma-separated feature gates, such as NAME=true; each gate is equivalent to a command-line flag", false,
-         [](C&, S&) { return base::Status(); }},
+         "feature gates, as comma-separated NAME=true or NAME=false pairs; each gate also has an equivalent "
+         "command-line flag",
+         false, [](C&, S&) { return base::Status(); }},
         {"name", group, "name of this member; must match a name in --initial-cluster", false, setName},
         {"data-dir", group, "path to the data directory (default: NAME.etcd)", false,
          [](C& c, S& v) { return setPath(c.dataDir, v); }},

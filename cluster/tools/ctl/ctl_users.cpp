@@ -96,7 +96,7 @@ void addNewUserCommand(Commands& commands, CLI::App* user) {
     add->add_flag(
         "--interactive", wanted->interactive,
         "Prompt for the password; use --interactive=false to read the password from standard input (default: true)");
-    add->add_option("--new-user-password", wanted->password, "Password of the new user");
+    add->add_option("--new-user-password", wanted->password, "Password for the new user");
     add->add_flag(
         "--no-password", wanted->noPassword,
         "Create a user who has no password and is authenticated by the Common Name (CN) in a client certificate");
