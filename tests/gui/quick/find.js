@@ -24,9 +24,22 @@ function first(item, fits) {
     return null
 }
 
-// What can be pressed and says this.
+// Runs the layouts that would otherwise wait for the next frame.
+function finishLayout(item) {
+    if (!item.visible)
+        return
+    item.ensurePolished()
+    for (let i = 0; i < item.children.length; ++i)
+        finishLayout(item.children[i])
+    item.ensurePolished()
+}
+
+// What can be pressed and says this. It is in its final position, so a click cannot miss it on a busy machine.
 function button(item, text) {
-    return first(item, one => one.text === text && one.clicked !== undefined)
+    const found = first(item, one => one.text === text && one.clicked !== undefined)
+    if (found)
+        finishLayout(top(found))
+    return found
 }
 
 function field(item, placeholder) {

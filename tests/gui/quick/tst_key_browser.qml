@@ -101,7 +101,6 @@ Item {
                 question = label ? label.parent : null
                 return question !== null
             }, patience, title)
-            wait(20)
             mouseClick(Find.button(question, yes))
         }
         // By the model: what a version on the axis is, and what the tree shows.
