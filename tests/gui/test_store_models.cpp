@@ -4,6 +4,7 @@
 // The models of the Watches, Leases and Storage tabs, on recordings of a few events.
 #include "cluster/base/clock.h"
 #include "gui/models/app_watch_id.h"
+#include "gui/panels/keys/lagging_read.h"
 #include "gui/panels/storage/key_rows_view.h"
 #include "gui/panels/storage/storage_figures.h"
 #include "gui/panels/storage/storage_view.h"
@@ -50,6 +51,19 @@ class TestStoreModels : public QObject {
     Q_OBJECT
 
 private slots:
+    void aReadWaitsForALaggingNode() {
+        base::ApiError localError = base::ApiError::futureRevision;
+        const RangeCall node = [&](const std::string&, const client::RangeOptions& options) {
+            using Result = base::Result<client::RangeResult>;
+            return options.serializable ? Result(base::makeError(localError)) : Result(client::RangeResult());
+        };
+        client::RangeOptions options;
+        options.serializable = true;
+        QVERIFY(readAfterCatchUp(node, "x", options).ok());
+        localError = base::ApiError::compacted;
+        QVERIFY(!readAfterCatchUp(node, "x", options).ok());
+    }
+
     void stepsBackToWork() {
         client::StorageFigures figures;
         figures.size = 16 * kMib;

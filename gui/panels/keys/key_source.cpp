@@ -3,6 +3,7 @@
 
 #include "gui/panels/keys/key_source.h"
 
+#include "gui/panels/keys/lagging_read.h"
 #include "gui/panels/keys/recorded_store.h"
 
 #include <QCoreApplication>
@@ -91,7 +92,8 @@ void KeySource::gather() {
 KeySource::Store KeySource::storeOf(client::EtcdClient& client) {
     Store out;
     out.range = [&client](const std::string& key, const client::RangeOptions& options) {
-        return client.range(key, options);
+        const auto range = [&client](const auto& name, const auto& how) { return client.range(name, how); };
+        return readAfterCatchUp(range, key, options);
     };
     out.past = [&client](const std::string& key, std::size_t max, const client::KeyPast* known) {
         return client::readKeyPast(client, key, max, false, known);
