@@ -268,7 +268,7 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
 }
 
 base::Error notRunning(const std::string& node) {
-    return base::sayError(Errc::unavailable, {RAFTARIUM_TEXT("Control", "{0} is not running: start it first"), {node}});
+    return base::sayError(Errc::unavailable, {RAFTARIUM_TEXT("Control", "{0} is not running"), {node}});
 }
 
 base::Error stillRunning(const std::string& node) {

@@ -41,9 +41,8 @@ Said describe(const observe::RoleChanged& change, const std::string& self, const
         case observe::Role::leader:
             if (change.cause == observe::RoleCause::higherTerm)
                 return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} stays leader in term {1}"), {self, change.term}}}};
-            return {{kRole,
-                     {RAFTARIUM_TEXT("Schedule", "{0} wins a majority and becomes leader of term {1}"),
-                      {self, change.term}}}};
+            return {
+                {kRole, {RAFTARIUM_TEXT("Schedule", "{0} wins a majority and leads term {1}"), {self, change.term}}}};
         case observe::Role::candidate:
             return {{kRole, {RAFTARIUM_TEXT("Schedule", "{0} votes for itself in term {1}"), {self, change.term}}}};
         case observe::Role::preCandidate:

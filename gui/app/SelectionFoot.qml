@@ -37,7 +37,7 @@ Card {
                 anchors.verticalCenter: parent.verticalCenter
                 width: parent.width
                 visible: !root.session.selection.any
-                text: qsTr("Select an entry to see its message, WAL record and revision.")
+                text: qsTr("Select an entry to see its WAL record and revision.")
                 quiet: true
                 font.pixelSize: Theme.smallSize
             }

@@ -39,7 +39,7 @@ QString standingOf(const Session& session) {
         return Caption::tr("%1 is the leader in term %2 and the only voter.").arg(leader).arg(who.term);
     const QString text = leader.isEmpty()
                              ? Caption::tr("Term %1 has no leader. %2 of %3 voters are up (quorum: %4).").arg(who.term)
-                             : Caption::tr("%1 is the leader in term %2. %3 of %4 voters are up (quorum: %5).")
+                             : Caption::tr("%1 is the leader in term %2, with %3 of %4 voters up (quorum: %5).")
                                    .arg(leader)
                                    .arg(who.term);
     return text.arg(voters.running).arg(voters.all).arg(voters.needed());

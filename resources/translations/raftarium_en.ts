@@ -313,10 +313,10 @@
 <context>
     <name>ValueView</name>
     <message numerus="yes">
-        <source>Value at revision %1 · %Ln bytes</source>
+        <source>Revision %1 · %Ln bytes</source>
         <translation>
-            <numerusform>Value at revision %1 · %Ln byte</numerusform>
-            <numerusform>Value at revision %1 · %Ln bytes</numerusform>
+            <numerusform>Revision %1 · %Ln byte</numerusform>
+            <numerusform>Revision %1 · %Ln bytes</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -81,8 +81,8 @@
         <translation>修订版本</translation>
     </message>
     <message>
-        <source>Drag to view history</source>
-        <translation>拖动可查看历史</translation>
+        <source>Drag to rewind</source>
+        <translation>拖动回看</translation>
     </message>
     <message numerus="yes">
         <source>◆ %Ln changed since then</source>
@@ -1000,8 +1000,8 @@
         <translation>{0}：必须是 classroom、paper 或 etcd</translation>
     </message>
     <message>
-        <source>{0} is not running: start it first</source>
-        <translation>{0} 没有运行：请先启动它</translation>
+        <source>{0} is not running</source>
+        <translation>{0} 未在运行</translation>
     </message>
     <message>
         <source>{0} is not paused</source>
@@ -2421,8 +2421,8 @@
         <translation>已搜索 %1%</translation>
     </message>
     <message>
-        <source>Find by index or text</source>
-        <translation>查找：索引或文本</translation>
+        <source>Index or text</source>
+        <translation>索引或文本</translation>
     </message>
 </context>
 <context>
@@ -3510,8 +3510,8 @@
         <translation>停在修订版本 %1，共到 %2</translation>
     </message>
     <message>
-        <source>Find a key…</source>
-        <translation>查找键…</translation>
+        <source>Search…</source>
+        <translation>搜索…</translation>
     </message>
     <message>
         <source>New Key…</source>
@@ -6956,8 +6956,8 @@
         <translation>十六进制模式：每两位数字存储为一个字节。</translation>
     </message>
     <message>
-        <source>The value is saved only if the key is unchanged since revision %1. Press Shift+Enter for a new line.</source>
-        <translation>仅当键在修订版本 %1 之后没有变更时才保存。Shift+回车换行。</translation>
+        <source>Saved only if the key is unchanged since revision %1.</source>
+        <translation>仅当键自修订版本&#xa0;%1 起未变时才保存。</translation>
     </message>
     <message>
         <source>Press Enter to save, or Shift+Enter for a new line.</source>
@@ -7272,7 +7272,7 @@
         <translation>已提交到</translation>
     </message>
     <message>
-        <source>own term there</source>
+        <source>own term at that index</source>
         <translation>自己在那里有</translation>
     </message>
     <message>
@@ -7810,7 +7810,7 @@
         <translation>{0} 接着当任期 {1} 的领导者</translation>
     </message>
     <message>
-        <source>{0} wins a majority and becomes leader of term {1}</source>
+        <source>{0} wins a majority and leads term {1}</source>
         <translation>{0} 得到多数票，成了任期 {1} 的领导者</translation>
     </message>
     <message>
@@ -8062,8 +8062,8 @@
 <context>
     <name>SelectionFoot</name>
     <message>
-        <source>Select an entry to see its message, WAL record and revision.</source>
-        <translation>选中一个条目，查看它的消息、WAL 记录和修订版本。</translation>
+        <source>Select an entry to see its WAL record and revision.</source>
+        <translation>选择一个条目，查看它的 WAL 记录和修订版本。</translation>
     </message>
     <message>
         <source>Clear selection (Escape)</source>
@@ -8347,7 +8347,7 @@
     </message>
     <message>
         <source>Messages: dimmed</source>
-        <translation>消息：突出重点</translation>
+        <translation>消息：淡化次要</translation>
     </message>
     <message>
         <source>Messages are too fast to see at this pace. Replay them slowly while the cluster keeps running.</source>
@@ -9475,9 +9475,9 @@
         <translation>正在读取值…</translation>
     </message>
     <message numerus="yes">
-        <source>Value at revision %1 · %Ln bytes</source>
+        <source>Revision %1 · %Ln bytes</source>
         <translation>
-            <numerusform>修订版本 %1 时的值 · %Ln 字节</numerusform>
+            <numerusform>修订版本 %1 · %Ln 字节</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -9851,7 +9851,7 @@
     </message>
     <message>
         <source>reading history</source>
-        <translation>unsynced 组</translation>
+        <translation>正在读取历史</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -9876,12 +9876,12 @@
         <translation>阻塞</translation>
     </message>
     <message>
-        <source>notified on commit</source>
-        <translation>提交时即通知</translation>
+        <source>up to date</source>
+        <translation>已是最新</translation>
     </message>
     <message>
-        <source>blocked by a slow client</source>
-        <translation>victim 组</translation>
+        <source>slow client</source>
+        <translation>客户端太慢</translation>
     </message>
 </context>
 <context>
@@ -10267,7 +10267,7 @@
         <translation>任期&#xa0;%1 没有领导者。%3&#xa0;个投票成员中有&#xa0;%2&#xa0;个在运行，需要&#xa0;%4&#xa0;个。</translation>
     </message>
     <message>
-        <source>%1 is the leader in term %2. %3 of %4 voters are up (quorum: %5).</source>
+        <source>%1 is the leader in term %2, with %3 of %4 voters up (quorum: %5).</source>
         <translation>%1 是任期 %2 的领导者。%4 个投票成员中有 %3 个在运行，需要 %5 个。</translation>
     </message>
 </context>

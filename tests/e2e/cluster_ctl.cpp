@@ -254,7 +254,7 @@ private slots:
         const Outcome twice = ctl({"cluster", "kill", "n2"});
         QCOMPARE(twice.code, 1);
         const QString line = "raftariumctl cluster start --node n2 --cluster demo";
-        QCOMPARE(twice.error, QString("Error: n2 is not running: start it first\n  " + line + "\n"));
+        QCOMPARE(twice.error, QString("Error: n2 is not running\n  " + line + "\n"));
         VERIFY_DONE(ctl({"cluster", "start", "n2"}));
         QCOMPARE(ctl({"cluster", "start", "n2"}).code, 1);  // it runs
         VERIFY_DONE(ctl({"cluster", "stop", "n2"}));

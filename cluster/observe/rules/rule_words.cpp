@@ -120,7 +120,7 @@ constexpr std::array kWords = {
           0x10,
           true,
           {RAFTARIUM_TEXT("Rules", "{4}'s term at {0}"), 1},
-          {RAFTARIUM_TEXT("Rules", "own term there"), 2},
+          {RAFTARIUM_TEXT("Rules", "own term at that index"), 2},
           RAFTARIUM_TEXT("Rules", "the logs match up to entry {0}"),
           RAFTARIUM_TEXT("Rules", "rejected: {5}"),
           {}},

@@ -112,7 +112,7 @@ Item {
             anchors { left: parent.left; right: back.visible ? back.left : parent.right; rightMargin: back.visible ? Theme.gap : 0 }
             height: parent.height
             readonly property bool past: root.revision > 0
-            text: !past ? qsTr("Drag to view history") : root.changedLater > 0 ? qsTr("◆ %Ln changed since then", "", root.changedLater) : ""
+            text: !past ? qsTr("Drag to rewind") : root.changedLater > 0 ? qsTr("◆ %Ln changed since then", "", root.changedLater) : ""
             color: past ? Theme.color.warning : Theme.color.dim
             font.pixelSize: Theme.smallSize
         }

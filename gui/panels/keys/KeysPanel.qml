@@ -72,7 +72,7 @@ Item {
             Field {
                 id: search
                 anchors { left: parent.left; right: how.left; rightMargin: Theme.gapSmall }
-                placeholderText: qsTr("Find a key…")
+                placeholderText: qsTr("Search…")
                 rightPadding: count.visible ? count.width + 2 * Theme.gap : Theme.gap
                 Keys.onDownPressed: list.forceActiveFocus()
                 Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape && text.length > 0

@@ -213,7 +213,7 @@ Item {
                 TextLabel {
                     anchors { left: leaseRow.visible ? leaseRow.right : parent.left; leftMargin: leaseRow.visible ? Theme.gap : 0; right: others.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
                     readonly property bool looked: draft.modRevision > 0
-                    text: !root.large ? (looked ? qsTr("The value is saved only if the key is unchanged since revision %1. Press Shift+Enter for a new line.").arg(String(draft.modRevision))
+                    text: !root.large ? (looked ? qsTr("Saved only if the key is unchanged since revision %1.").arg(String(draft.modRevision))
                                                 : qsTr("Press Enter to save, or Shift+Enter for a new line."))
                         : looked ? qsTr("The value is saved only if the key is unchanged since revision %1. Press Ctrl+Enter to save.").arg(String(draft.modRevision)) : qsTr("Press Ctrl+Enter to save.")
                     quiet: true

@@ -43,7 +43,7 @@ Item {
             : lines.shownBytes < lines.bytes ? qsTr("The recording contains only %1 of %Ln bytes", "", lines.bytes).arg(lines.shownBytes)
             : lines.same ? qsTr("Revisions %1 and %2 have the same value").arg(root.history.a).arg(root.history.b)
             : root.compares ? qsTr("Changes from revision %1 to %2").arg(root.history.a).arg(root.history.b)
-            : qsTr("Value at revision %1 · %Ln bytes", "", lines.bytes).arg(root.history.b)
+            : qsTr("Revision %1 · %Ln bytes", "", lines.bytes).arg(root.history.b)
         font.weight: Font.DemiBold
         font.pixelSize: Theme.smallSize
     }

@@ -21,7 +21,7 @@ Item {
     Field {
         id: field
         width: Math.min(300 * Theme.u, parent.width * 0.55)
-        placeholderText: qsTr("Find by index or text")
+        placeholderText: qsTr("Index or text")
         onAccepted: search.find(text)
         Keys.onPressed: event => {
             event.accepted = (event.key === Qt.Key_Return || event.key === Qt.Key_Enter) && (event.modifiers & Qt.ShiftModifier)

@@ -13,7 +13,7 @@ Item {
 
     required property WatchView view
     readonly property var titles: [qsTr("Synced"), qsTr("Unsynced"), qsTr("Victim")]
-    readonly property var meanings: [qsTr("notified on commit"), qsTr("reading history"), qsTr("blocked by a slow client")]
+    readonly property var meanings: [qsTr("up to date"), qsTr("reading history"), qsTr("slow client")]
     readonly property real boxWidth: (width - 2 * Theme.gap) / 3
     readonly property real headHeight: 2 * Theme.gap + Theme.bodySize * 1.35 + Theme.smallSize * 1.35
     readonly property real capsuleHeight: Theme.smallSize * 1.8

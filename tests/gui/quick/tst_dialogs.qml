@@ -115,7 +115,7 @@ Item {
         function test_panelsKeepTheirState() {
             window.inspectorShown = true
             const keys = open("keys")
-            const prefix = "Find a key…"
+            const prefix = "Search…"
             Find.field(keys, prefix).text = "course/"
             open("watches")
             verify(!keys.visible)

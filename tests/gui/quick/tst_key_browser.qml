@@ -329,7 +329,7 @@ Item {
             mouseClick(entry)
         }
         function test_4_search() {
-            const field = Find.field(panel, "Find a key…")
+            const field = Find.field(panel, "Search…")
             field.text = "room/"
             tryVerify(() => row("app/") === null && row("room/2") !== null, patience)
             look("Contains")
