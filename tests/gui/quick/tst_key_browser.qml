@@ -415,6 +415,8 @@ Item {
             tryVerify(() => valueOf("room/1") === "free" && root.said.startsWith("4 keys were written"), patience)
             importAgain(false)
             tryCompare(root, "said", "Keys skipped because they already exist: 4.", patience)
+            click("room/")  // later tests need the rows below it on screen
+            tryVerify(() => row("room/1") === null, patience)
         }
 
         function test_7_aKeyChosenElsewhere() {
