@@ -79,7 +79,8 @@ base::Status makePage(const PageArguments& arguments) {
     std::string output = arguments.output;
     if (output.empty()) output = std::filesystem::path(arguments.recording).replace_extension(".html").string();
     if (auto saved = save(output, *page); !saved) return saved;
-    return print("wrote " + output + ", " + humanBytes(page->size()) + ": open it in any browser\n");
+    return print("wrote " + output + ", " + std::to_string((page->size() + 1023) / 1024) +
+                 " KiB; open it in any browser\n");
 }
 
 struct TraceLessonArguments {
