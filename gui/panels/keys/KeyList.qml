@@ -57,9 +57,9 @@ Item {
         inset: Theme.gapSmall
         columns: [
             {title: qsTr("Key")},
-            {title: qsTr("Value"), width: Math.max(90, width / Theme.u * 0.32), from: 270},
+            {title: qsTr("Value"), width: Math.max(90, width / Theme.u * 0.32)},
             {title: qsTr("Version"), width: 56, right: true, from: 500},
-            {title: qsTr("Modified at"), width: 86, right: true},
+            {title: qsTr("Modified at"), width: 86, right: true, from: 330},
             {title: "", width: 12}  // what has changed later; and the scroll bar
         ]
     }
