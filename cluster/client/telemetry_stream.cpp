@@ -95,10 +95,10 @@ private:
         // After a reconnect a node may send again what had come before the break.
         std::erase_if(events, [&](const observe::Event& event) {
             return event.sequence <= m_sequence && event.sequence != 0 &&
-                   !std::holds_alternative<observe::Boxed<observe::FullState>>(event.kind);
+                   !std::holds_alternative<observe::Shared<observe::FullState>>(event.kind);
         });
         for (const auto& event : events)
-            if (!std::holds_alternative<observe::Boxed<observe::FullState>>(event.kind))
+            if (!std::holds_alternative<observe::Shared<observe::FullState>>(event.kind))
                 m_sequence = std::max(m_sequence, event.sequence);
         // A new subscription without a place to go on from begins after the full state.
         if (m_sequence == 0 && batch.has_full_state()) m_sequence = batch.full_state().sequence();

@@ -68,7 +68,7 @@ std::vector<DetectedAction> ActionDetector::add(const observe::Event& event, con
         onProcess(event, *process, *node);
     } else if (std::holds_alternative<observe::StreamEnded>(event.kind)) {
         history.streamEndedNs = event.atNs;
-    } else if (const auto* state = std::get_if<observe::Boxed<observe::FullState>>(&event.kind)) {
+    } else if (const auto* state = std::get_if<observe::Shared<observe::FullState>>(&event.kind)) {
         onFullState(event, **state);
     } else if (const auto* lifecycle = std::get_if<observe::Lifecycle>(&event.kind)) {
         if (lifecycle->phase == observe::LifecyclePhase::removed && !std::exchange(history.removed, true))

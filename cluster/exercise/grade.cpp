@@ -31,7 +31,7 @@ std::string readBeginning(const InputFile& file, std::vector<std::string>& proce
     if (!reader) return {};
     if (const auto events = (*reader)->next(kEvents)) {
         for (const observe::Event& event : *events)
-            if (const auto* state = std::get_if<observe::Boxed<observe::FullState>>(&event.kind))
+            if (const auto* state = std::get_if<observe::Shared<observe::FullState>>(&event.kind))
                 processIds.push_back(absl::StrCat(event.node, "/", (*state)->incarnation));
     }
     const auto& [title, wallNs, monotonicNs] = (*reader)->head();

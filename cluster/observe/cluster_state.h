@@ -9,6 +9,7 @@
 #include "cluster/observe/event.h"
 #include "cluster/observe/reduce/log_entries.h"
 #include "cluster/observe/reduce/shared_map.h"
+#include "cluster/observe/storage_state.h"
 
 #include <deque>
 #include <map>
@@ -70,6 +71,7 @@ struct NodeState {
     SharedMap<std::pair<std::uint64_t, std::int64_t>, Watcher> watchers;  // by stream and id
     SharedMap<std::int64_t, Lease> leases;
     std::vector<Alarm> alarms;
+    StorageState storage;
     SharedMap<Rule, FiredRule> rules;
     std::uint64_t lostEvents = 0;
     bool ready = false;

@@ -137,7 +137,7 @@ void FlightIndex::add(const Event& event) {
         receiverEnded(event.node, event.atNs);
     } else if (std::holds_alternative<StreamEnded>(event.kind)) {
         receiverEnded(event.node, event.atNs);
-    } else if (std::holds_alternative<Boxed<FullState>>(event.kind)) {
+    } else if (std::holds_alternative<Shared<FullState>>(event.kind)) {
         m_stoppedNs.erase(event.node);
         m_reporting.insert(event.node);
         m_silent.erase(event.node);

@@ -17,7 +17,7 @@ constexpr std::uint64_t kKept = 256 * Journal::kBlock;  // before it begins anew
 void FlightStretch::note(const Event& event) {
     if (const auto* process = std::get_if<ProcessChanged>(&event.kind))
         m_processes.push_back({event.atNs, event.node, 0, ProcessChanged{process->state, {}, 0, 0, {}}});
-    else if (std::holds_alternative<Boxed<FullState>>(event.kind))  // whoever reports runs
+    else if (std::holds_alternative<Shared<FullState>>(event.kind))  // whoever reports runs
         m_processes.push_back({event.atNs, event.node, 0, ProcessChanged{ProcessState::running, {}, 0, 0, {}}});
 }
 

@@ -3,6 +3,8 @@
 
 #include "cluster/observe/full_state_of.h"
 
+#include "cluster/observe/storage/storage_models.h"
+
 namespace raftarium::observe {
 
 namespace {
@@ -44,6 +46,7 @@ FullState fullStateOf(const NodeState& node) {
     for (const auto& [id, lease] : node.leases) out.leases.push_back(lease);
     out.alarms = node.alarms;
     out.disk = node.disk;
+    addStorage(node, out);
     return out;
 }
 

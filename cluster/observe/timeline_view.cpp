@@ -126,7 +126,7 @@ void TimelineView::add(const Event& event) {
     auto& spans = m_lanes[event.node];
     const bool first = spans.empty();
     RoleSpan now = lane(spans, at);
-    if (const auto* full = std::get_if<Boxed<FullState>>(&event.kind)) {
+    if (const auto* full = std::get_if<Shared<FullState>>(&event.kind)) {
         now.role = (*full)->role;
         now.term = (*full)->term;
         now.known = true;

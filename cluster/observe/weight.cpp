@@ -26,6 +26,8 @@ struct WeightVisitor {
     Weight operator()(const FaultsChanged&) const { return Weight::meaningful; }
     Weight operator()(const PaceChanged&) const { return Weight::meaningful; }
     Weight operator()(const DiskChanged&) const { return Weight::meaningful; }
+    Weight operator()(const Holds&) const { return Weight::meaningful; }
+    Weight operator()(const KeyRead&) const { return Weight::message; }
     Weight operator()(const AlarmChanged&) const { return Weight::meaningful; }
     Weight operator()(const Compacted&) const { return Weight::meaningful; }
     Weight operator()(const SnapshotProgress&) const { return Weight::meaningful; }

@@ -15,6 +15,7 @@
 namespace raftarium::telemetry::v1 {
 class DiskFaults;
 class EventBatch;
+class Holds;
 class LinkFaults;
 class MessageId;
 class MessageInfo;
@@ -55,10 +56,12 @@ void toProto(const Message& message, v1::MessageInfo& out);
 void toProto(const LinkFaults& faults, v1::LinkFaults& out);
 void toProto(const Pace& pace, v1::Pace& out);
 void toProto(const DiskFaults& faults, v1::DiskFaults& out);
+void toProto(const Holds& holds, v1::Holds& out);
 MessageKey fromProto(const v1::MessageId& in);
 Message fromProto(const v1::MessageInfo& in);
 LinkFaults fromProto(const v1::LinkFaults& in);
 Pace fromProto(const v1::Pace& in);
 DiskFaults fromProto(const v1::DiskFaults& in);
+Holds fromProto(const v1::Holds& in);
 
 }  // namespace raftarium::telemetry

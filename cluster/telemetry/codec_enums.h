@@ -7,6 +7,7 @@
 
 #include "cluster/telemetry/causes.h"
 #include "cluster/telemetry/operation.h"
+#include "cluster/telemetry/storage_events.h"
 #include "proto/raftarium/telemetry.pb.h"
 #include "proto/raftarium/trace.pb.h"
 
@@ -40,6 +41,8 @@ RAFTARIUM_SAME_ENUM(CompareTarget, lease, v1::CompareTarget)
 RAFTARIUM_SAME_ENUM(CompareResult, notEqual, v1::CompareResult)
 RAFTARIUM_SAME_ENUM(LifecyclePhase, restarted, v1::LifecyclePhase)
 RAFTARIUM_SAME_ENUM(Rule, successorHasAll, v1::Rule)
+RAFTARIUM_SAME_ENUM(ReadOutcome, future, v1::ReadOutcome)
+RAFTARIUM_SAME_ENUM(WalRecordType, snapshot, v1::WalRecordType)
 RAFTARIUM_SAME_ENUM(ProcessState, paused, trace::v1::ProcessState)
 RAFTARIUM_SAME_ENUM(ActionOutcome, failed, trace::v1::ActionOutcome)
 

@@ -6,6 +6,7 @@
 #include "cluster/telemetry/codec_parts.h"
 #include "cluster/telemetry/old_reasons.h"
 #include "cluster/telemetry/operation_codec.h"
+#include "cluster/telemetry/storage_codec.h"
 
 #include <algorithm>
 #include <optional>
@@ -13,8 +14,6 @@
 
 namespace raftarium::telemetry {
 namespace {
-
-base::Bytes bytesOf(const std::string& text) { return text.empty() ? base::Bytes() : base::Bytes(text); }
 
 EventKind kindOf(const v1::RoleChanged& in) {
     const RoleCause cause = in.reason().empty() ? fromProto(in.cause(), RoleCause::unknown) : oldRoleCause(in.reason());
@@ -39,25 +38,10 @@ EventKind kindOf(const v1::WalSynced& in) {
     return WalSynced{in.index(),       in.term(),    in.bytes(),  in.entries(),
                      in.duration_ns(), in.segment(), in.offset(), std::max(in.syncs(), 1U)};
 }
-EventKind kindOf(const v1::KeyChanged& in) {
-    KeyChanged out;
-    out.main = in.main();
-    out.sub = in.sub();
-    out.deleted = in.deleted();
-    out.key = bytesOf(in.key());
-    out.value = bytesOf(in.value());
-    out.valueSize = in.value_size();
-    out.version = in.version();
-    out.createRevision = in.create_revision();
-    out.lease = in.lease();
-    out.index = in.index();
-    out.requestId = in.request_id();
-    return out;
-}
 EventKind kindOf(const v1::WatcherMoved& in) {
     return WatcherMoved{
         {in.stream(), in.watcher(), fromProto(in.to(), WatcherGroup::none), in.key(), in.range_end(),
-         in.next_revision()},
+         in.next_revision(), in.start_revision(), decode(in.held())},
         fromProto(in.from(), WatcherGroup::none),
         in.reason().empty() ? fromProto(in.cause(), WatcherCause::unknown) : oldWatcherCause(in.reason())};
 }
@@ -131,6 +115,27 @@ std::optional<EventKind> decodeCore(const v1::Event& in) {
     }
 }
 
+std::optional<EventKind> decodeStorage(const v1::Event& in) {
+    switch (in.kind_case()) {
+        case v1::Event::kKeyChanged:
+            return decode(in.key_changed());
+        case v1::Event::kKeyRead:
+            return decode(in.key_read());
+        case v1::Event::kWalWritten:
+            return decode(in.wal_written());
+        case v1::Event::kBackendSaved:
+            return decode(in.backend_saved());
+        case v1::Event::kWatcherAdvanced:
+            return decode(in.watcher_advanced());
+        case v1::Event::kWatchQueue:
+            return decode(in.watch_queue());
+        case v1::Event::kHolds:
+            return fromProto(in.holds());
+        default:
+            return std::nullopt;
+    }
+}
+
 std::optional<EventKind> decodeRest(const v1::Event& in) {
     switch (in.kind_case()) {
         case v1::Event::kRoleChanged:
@@ -146,8 +151,6 @@ std::optional<EventKind> decodeRest(const v1::Event& in) {
         case v1::Event::kConfigurationChanged:
             return ConfigurationChanged{decode(in.configuration_changed().configuration()),
                                         in.configuration_changed().index()};
-        case v1::Event::kKeyChanged:
-            return kindOf(in.key_changed());
         case v1::Event::kWatcherMoved:
             return kindOf(in.watcher_moved());
         case v1::Event::kWatchDelivered: {
@@ -202,6 +205,7 @@ std::size_t decodeBatch(const v1::EventBatch& batch, NodeId node, std::vector<Ev
     std::size_t unknown = 0;
     for (const auto& event : batch.events()) {
         auto kind = decodeCore(event);
+        if (!kind) kind = decodeStorage(event);
         if (!kind) kind = decodeRest(event);
         if (kind)
             out.push_back({event.at_ns(), node, event.sequence(), std::move(*kind), causeOf(event)});

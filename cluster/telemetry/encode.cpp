@@ -5,6 +5,7 @@
 #include "cluster/telemetry/codec_enums.h"
 #include "cluster/telemetry/codec_parts.h"
 #include "cluster/telemetry/operation_codec.h"
+#include "cluster/telemetry/storage_codec.h"
 
 #include <variant>
 
@@ -119,20 +120,13 @@ struct Encoder {
         progress.set_bytes_done(e.bytesDone);
         progress.set_bytes_total(e.bytesTotal);
     }
-    void operator()(const KeyChanged& e) const {
-        v1::KeyChanged& key = *out.mutable_key_changed();
-        key.set_main(e.main);
-        key.set_sub(e.sub);
-        key.set_deleted(e.deleted);
-        key.set_key(preview(e.key.view(), kKeyPreviewBytes));
-        key.set_value(preview(e.value.view(), kValuePreviewBytes));
-        key.set_value_size(e.valueSize);
-        key.set_version(e.version);
-        key.set_create_revision(e.createRevision);
-        key.set_lease(e.lease);
-        key.set_index(e.index);
-        key.set_request_id(e.requestId);
-    }
+    void operator()(const KeyChanged& e) const { encode(e, *out.mutable_key_changed()); }
+    void operator()(const KeyRead& e) const { encode(e, *out.mutable_key_read()); }
+    void operator()(const WalWritten& e) const { encode(e, *out.mutable_wal_written()); }
+    void operator()(const BackendSaved& e) const { encode(e, *out.mutable_backend_saved()); }
+    void operator()(const WatcherAdvanced& e) const { encode(e, *out.mutable_watcher_advanced()); }
+    void operator()(const WatchQueue& e) const { encode(e, *out.mutable_watch_queue()); }
+    void operator()(const Holds& e) const { toProto(e, *out.mutable_holds()); }
     void operator()(const WatcherMoved& e) const {
         v1::WatcherMoved& moved = *out.mutable_watcher_moved();
         moved.set_stream(e.watcher.stream);
@@ -143,6 +137,8 @@ struct Encoder {
         moved.set_range_end(preview(e.watcher.rangeEnd, kKeyPreviewBytes));
         moved.set_next_revision(e.watcher.nextRevision);
         moved.set_cause(toProto(e.cause));
+        moved.set_start_revision(e.watcher.startRevision);
+        if (e.watcher.held != HeldBatch{}) encode(e.watcher.held, *moved.mutable_held());
     }
     void operator()(const WatchDelivered& e) const {
         v1::WatchDelivered& delivered = *out.mutable_watch_delivered();
@@ -210,7 +206,7 @@ struct Encoder {
         out.mutable_lost()->set_sampled(e.sampled);
     }
     // Not of a node's stream.
-    void operator()(const Boxed<FullState>&) const {}
+    void operator()(const Shared<FullState>&) const {}
     void operator()(const StreamEnded&) const {}
     void operator()(const ProcessChanged&) const {}
     void operator()(const ActionTaken&) const {}

@@ -15,12 +15,12 @@
 namespace raftarium::telemetry {
 
 using EventVariant =
-    std::variant<Boxed<FullState>, StreamEnded, ProcessChanged, RoleChanged, TermChanged, VoteCast, VoteTally,
+    std::variant<Shared<FullState>, StreamEnded, ProcessChanged, RoleChanged, TermChanged, VoteCast, VoteTally,
                  ElectionDeadline, MessageSent, MessageReceived, MessageDropped, MessageDelayed, LogAppended,
                  LogTruncated, LogCompacted, WalSynced, CommitAdvanced, Applied, ProgressChanged, ConfigurationChanged,
                  SnapshotProgress, KeyChanged, WatcherMoved, WatchDelivered, LeaseChanged, Compacted, AlarmChanged,
                  ClientRequest, FaultsChanged, PaceChanged, Lifecycle, Lost, ActionTaken, RuleFired, ReadServed,
-                 DiskChanged>;
+                 DiskChanged, KeyRead, WalWritten, BackendSaved, WatcherAdvanced, WatchQueue, Holds>;
 
 // Copied, moved and destroyed in one place: the code for so many alternatives takes the compiler seconds, which every
 // source that keeps events would spend again.

@@ -5,11 +5,11 @@
 #pragma once
 
 #include "cluster/telemetry/parts.h"
+#include "cluster/telemetry/storage_events.h"
 
 #include <cstdint>
-#include <memory>
+#include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace raftarium::telemetry {
@@ -35,21 +35,12 @@ struct FullState {
     std::vector<Lease> leases;
     std::vector<Alarm> alarms;
     DiskFaults disk;
+    std::optional<RecentChanges> recentChanges;  // older recordings have none of these three
+    std::optional<WalTail> wal;
+    std::optional<BackendSaved> backend;
+    std::vector<WatchQueue> watchQueues;
+    Holds holds;
     friend bool operator==(const FullState&, const FullState&) = default;
-};
-
-// A shared, immutable value: keeps a rare large kind from making every event large. Compares by content.
-template <typename T>
-class Boxed {
-public:
-    Boxed() : m_value(std::make_shared<const T>()) {}
-    Boxed(T value) : m_value(std::make_shared<const T>(std::move(value))) {}
-    const T& operator*() const { return *m_value; }
-    const T* operator->() const { return m_value.get(); }
-    friend bool operator==(const Boxed& a, const Boxed& b) { return *a == *b; }
-
-private:
-    std::shared_ptr<const T> m_value;
 };
 
 }  // namespace raftarium::telemetry

@@ -3,6 +3,7 @@
 
 #include "cluster/telemetry/codec_enums.h"
 #include "cluster/telemetry/codec_parts.h"
+#include "cluster/telemetry/storage_codec.h"
 
 #include <variant>
 
@@ -12,14 +13,20 @@ namespace {
 Alarm decode(const v1::AlarmState& in) { return {in.member(), alarmTypeOf(in.type())}; }
 Lease decode(const v1::LeaseState& in) { return {in.lease(), in.ttl_s(), in.deadline_ns(), in.keys()}; }
 Watcher decode(const v1::WatcherState& in) {
-    return {in.stream(), in.watcher(),   fromProto(in.group(), WatcherGroup::none),
-            in.key(),    in.range_end(), in.next_revision()};
+    return {in.stream(),
+            in.watcher(),
+            fromProto(in.group(), WatcherGroup::none),
+            in.key(),
+            in.range_end(),
+            in.next_revision(),
+            in.start_revision(),
+            telemetry::decode(in.held())};
 }
 
 }  // namespace
 
 void encodeFullState(const Event& full, const Describer& describer, v1::EventBatch& batch) {
-    const FullState& state = *std::get<Boxed<FullState>>(full.kind);
+    const FullState& state = *std::get<Shared<FullState>>(full.kind);
     batch.set_schema_version(kSchemaVersion);
     v1::NodeIdentity& identity = *batch.mutable_node();
     identity.set_node_id(full.node);
@@ -50,6 +57,7 @@ void encodeFullState(const Event& full, const Describer& describer, v1::EventBat
     for (const LinkFaults& link : state.faults) toProto(link, *out.add_faults());
     toProto(state.pace, *out.mutable_pace());
     if (!state.disk.none()) toProto(state.disk, *out.mutable_disk());
+    encodeStorageState(state, out);
     for (const Watcher& watcher : state.watchers) {
         v1::WatcherState& one = *out.add_watchers();
         one.set_stream(watcher.stream);
@@ -58,6 +66,8 @@ void encodeFullState(const Event& full, const Describer& describer, v1::EventBat
         one.set_key(preview(watcher.key, kKeyPreviewBytes));
         one.set_range_end(preview(watcher.rangeEnd, kKeyPreviewBytes));
         one.set_next_revision(watcher.nextRevision);
+        one.set_start_revision(watcher.startRevision);
+        if (watcher.held != HeldBatch{}) encode(watcher.held, *one.mutable_held());
     }
     for (const Lease& lease : state.leases) {
         v1::LeaseState& one = *out.add_leases();
@@ -101,6 +111,7 @@ FullState decode(const v1::FullState& in, const v1::NodeIdentity& identity) {
     for (const auto& watcher : in.watchers()) out.watchers.push_back(decode(watcher));
     for (const auto& lease : in.leases()) out.leases.push_back(decode(lease));
     for (const auto& alarm : in.alarms()) out.alarms.push_back(decode(alarm));
+    decodeStorageState(in, out);
     return out;
 }
 

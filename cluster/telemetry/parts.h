@@ -72,12 +72,20 @@ struct Pace {
     bool preVote = true, checkQuorum = true;
     friend bool operator==(const Pace&, const Pace&) = default;
 };
+// The events that a victim keeps until its stream's queue has room.
+struct HeldBatch {
+    std::int64_t firstRevision = 0, lastRevision = 0;
+    std::uint32_t events = 0;
+    friend bool operator==(const HeldBatch&, const HeldBatch&) = default;
+};
 struct Watcher {
     std::uint64_t stream = 0;
     std::int64_t id = 0;
     WatcherGroup group = WatcherGroup::none;
     std::string key, rangeEnd;
     std::int64_t nextRevision = 0;
+    std::int64_t startRevision = 0;  // 0 if it was not reported
+    HeldBatch held{};
     friend bool operator==(const Watcher&, const Watcher&) = default;
 };
 struct Lease {

@@ -23,6 +23,7 @@ struct MayBeLeftOut {
     bool operator()(const WatchDelivered&) const { return true; }
     bool operator()(const RuleFired&) const { return true; }
     bool operator()(const ReadServed&) const { return true; }
+    bool operator()(const KeyRead&) const { return true; }
 };
 
 struct Identity {

@@ -132,7 +132,7 @@ struct Collected {
     std::atomic<int> batches = 0;
 };
 
-using Full = observe::Boxed<observe::FullState>;
+using Full = observe::Shared<observe::FullState>;
 
 }  // namespace
 

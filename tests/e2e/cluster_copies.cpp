@@ -42,7 +42,7 @@ private:
     void take(const std::vector<observe::Event>& events) {
         const std::lock_guard lock(m_mutex);
         for (const observe::Event& event : events) {
-            if (const auto* full = std::get_if<observe::Boxed<observe::FullState>>(&event.kind))
+            if (const auto* full = std::get_if<observe::Shared<observe::FullState>>(&event.kind))
                 m_processes.insert((*full)->incarnation);
             if (const auto* message = std::get_if<observe::MessageReceived>(&event.kind)) {
                 m_senders.insert(message->message.key.incarnation);

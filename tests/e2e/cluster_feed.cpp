@@ -75,20 +75,20 @@ private slots:
             QVERIFY(seen([&] {
                 const auto nodes = fixture.cluster->status().nodes;
                 return std::all_of(nodes.begin(), nodes.end(), [&](const control::NodeStatus& node) {
-                    return countOf<observe::Boxed<observe::FullState>>(events, node.spec.id) == 1;
+                    return countOf<observe::Shared<observe::FullState>>(events, node.spec.id) == 1;
                 });
             }));
             // By the owner and by this process: both are in the feed.
             const auto outcome = fixture.cluster->apply(control::AddNode{true});
             QVERIFY2(outcome.ok(), outcome ? "" : outcome.error().text.c_str());
             added = fixture.nodeOf("n4").id;
-            QVERIFY(seen([&] { return countOf<observe::Boxed<observe::FullState>>(events, added) > 0; }));
+            QVERIFY(seen([&] { return countOf<observe::Shared<observe::FullState>>(events, added) > 0; }));
             QVERIFY(seen([&] { return members == 4; }));
             killed = fixture.nodeOf("n2").id;
             VERIFY_OK(cluster->apply(control::KillNode{"n2"}));
             QVERIFY(seen([&] { return countOf<observe::StreamEnded>(events, killed) > 0; }));
             VERIFY_OK(cluster->apply(control::StartNode{"n2"}));
-            QVERIFY(seen([&] { return countOf<observe::Boxed<observe::FullState>>(events, killed) == 2; }));
+            QVERIFY(seen([&] { return countOf<observe::Shared<observe::FullState>>(events, killed) == 2; }));
             QVERIFY(!fixture.awaitLeader({"n1", "n2", "n3"}).empty());  // n2 may have been the leader
             VERIFY_OK(cluster->apply(control::RemoveNode{"n4"}));
             QVERIFY(seen([&] { return members == 3 && linesOf(events).size() == 4; }));
@@ -105,7 +105,7 @@ private slots:
         QCOMPARE(linesOf(content->events), expected);
         for (const std::uint64_t node : {added, killed}) {
             QVERIFY(countOf<observe::ProcessChanged>(content->events, node) >= 2);
-            QVERIFY(countOf<observe::Boxed<observe::FullState>>(content->events, node) > 0);
+            QVERIFY(countOf<observe::Shared<observe::FullState>>(content->events, node) > 0);
         }
         QVERIFY(countOf<observe::StreamEnded>(content->events, killed) > 0);
         QVERIFY(std::is_sorted(content->events.begin(), content->events.end(),

@@ -159,7 +159,7 @@ private:
             {.onEvents =
                  [&](std::uint64_t, const std::vector<observe::Event>& events) {
                      for (const observe::Event& event : events) {
-                         if (const auto* full = std::get_if<observe::Boxed<observe::FullState>>(&event.kind);
+                         if (const auto* full = std::get_if<observe::Shared<observe::FullState>>(&event.kind);
                              full && !told) {
                              last = (*full)->lastIndex;
                              told = true;

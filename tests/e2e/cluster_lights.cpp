@@ -152,7 +152,7 @@ private:
     bool sees(const std::function<bool()>& condition, int withinMs = e2e::kWithinMs) {
         const auto look = [&] {
             for (const observe::Event& event : m_order->take(std::chrono::milliseconds(10))) {
-                m_seen += std::holds_alternative<observe::Boxed<observe::FullState>>(event.kind);
+                m_seen += std::holds_alternative<observe::Shared<observe::FullState>>(event.kind);
                 m_checker.add(event);
             }
             return condition();

@@ -109,12 +109,12 @@ private:
         FullState state = stateAt(index);
         state.incarnation = 2;
         state.revision = revision;
-        return from(1, Boxed<FullState>(state));
+        return from(1, Shared<FullState>(state));
     }
     // The events follow each other at intervals of 10 ms, in a cluster of three nodes with ten committed entries.
     static bool violates(const char* verb, std::vector<Event> events) {
         ClusterState state;
-        for (const NodeId node : {1, 2, 3}) reduce(state, from(node, Boxed<FullState>(stateAt(10))));
+        for (const NodeId node : {1, 2, 3}) reduce(state, from(node, Shared<FullState>(stateAt(10))));
         exercise::Exercise task;
         task.forbidden = {verb};
         exercise::ForbiddenActions forbidden(task, state);

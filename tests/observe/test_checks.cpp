@@ -29,7 +29,7 @@ public:
             full.incarnation = node;
             full.configuration.voters = {1, 2, 3};
             full.firstIndex = 1;
-            tell(node, Boxed<FullState>(full));
+            tell(node, Shared<FullState>(full));
         }
     }
     void tell(NodeId node, EventKind kind) {
@@ -316,7 +316,7 @@ private slots:
         FullState fresh;
         fresh.clusterId = 7;
         fresh.incarnation = 99;
-        telling.tell(1, Boxed<FullState>(fresh));
+        telling.tell(1, Shared<FullState>(fresh));
         telling.append(1, 1, 1, "put a = 2");
         telling.lead(1, 1);
         QVERIFY(!telling.checker.violation());

@@ -148,7 +148,7 @@ void TestDecode::valuesArrive() {
     QCOMPARE(events[0].node, 0xabcU);
     QCOMPARE(events[0].sequence, 10U);
     QCOMPARE(events[0].atNs, 1000);
-    const auto& state = *std::get<Boxed<FullState>>(events[0].kind);
+    const auto& state = *std::get<Shared<FullState>>(events[0].kind);
     QCOMPARE(state.name, std::string("n1"));
     QCOMPARE(state.incarnation, 99U);
     QCOMPARE(state.pid, 4321);

@@ -298,7 +298,7 @@ void TestHistory::flightsToAndFromSilentMembers() {
     history.append({
         {900 * kMs, 1, 0, ProcessChanged{ProcessState::running, "n1", 0, 0, ""}},
         {900 * kMs, 2, 0, ProcessChanged{ProcessState::running, "n2", 0, 0, ""}},
-        {910 * kMs, 1, 1, Boxed<FullState>(FullState{})},
+        {910 * kMs, 1, 1, Shared<FullState>(FullState{})},
         {1000 * kMs, 1, 2, MessageSent{message(1, 2, 1)}},
         {1100 * kMs, 1, 3, MessageReceived{message(2, 1, 1)}},
         {1200 * kMs, 1, 4, MessageDelayed{message(2, 1, 2), 1800 * kMs, true}},

@@ -97,7 +97,7 @@ void TestHistoryCopy::valuesAreLeftOut() {
     request.requestId = 7;
     request.operation = parseOldSummary("put card = secret-3 lease 12");
     const std::vector<Event> events{
-        {1, 1, 1, Boxed<FullState>(full)},
+        {1, 1, 1, Shared<FullState>(full)},
         {2, 1, 2, request},
         {3, 1, 3, LogAppended{{entry}, 1, 5, 1}},
         {4, 1, 4, change},

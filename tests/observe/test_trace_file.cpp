@@ -278,7 +278,7 @@ void TestTraceFile::readsARecordingOfVersion1() {
         if (const auto* synced = std::get_if<WalSynced>(&event.kind)) QCOMPARE(synced->syncs, 1U);
     }
     const auto count = [&kinds](const EventKind& kind) { return kinds[kind.index()]; };
-    QCOMPARE(count(Boxed<FullState>()), 4);
+    QCOMPARE(count(Shared<FullState>()), 4);
     QCOMPARE(count(MessageSent{}), 186);
     QCOMPARE(count(MessageReceived{}), 156);
     QCOMPARE(count(VoteTally{}), 16);

@@ -101,7 +101,7 @@ private:
         for (T& value : values) fill(value);
     }
     template <typename T>
-    void fill(Boxed<T>& boxed) {
+    void fill(Shared<T>& boxed) {
         boxed = make<T>();
     }
 

@@ -44,7 +44,7 @@ std::vector<Event> received(const Event& event) {
         return out;
     }
     v1::EventBatch batch;
-    if (std::holds_alternative<Boxed<FullState>>(event.kind))
+    if (std::holds_alternative<Shared<FullState>>(event.kind))
         encodeFullState(event, kDescriber, batch);
     else
         encodeEvents({event}, kDescriber, batch);

@@ -15,12 +15,12 @@ private slots:
     // The rule of telemetry.proto: state is never left out.
     void stateIsNeverLeftOut() {
         const EventKind state[] = {
-            Boxed<FullState>(), StreamEnded{},   ProcessChanged{},       RoleChanged{},  TermChanged{},
-            VoteCast{},         VoteTally{},     ElectionDeadline{},     LogAppended{},  LogTruncated{},
-            LogCompacted{},     WalSynced{},     CommitAdvanced{},       Applied{},      ProgressChanged{},
-            SnapshotProgress{}, WatcherMoved{},  ConfigurationChanged{}, LeaseChanged{}, Compacted{},
-            AlarmChanged{},     FaultsChanged{}, PaceChanged{},          Lifecycle{},    Lost{},
-            ActionTaken{},      DiskChanged{}};
+            Shared<FullState>(), StreamEnded{},   ProcessChanged{},       RoleChanged{},  TermChanged{},
+            VoteCast{},          VoteTally{},     ElectionDeadline{},     LogAppended{},  LogTruncated{},
+            LogCompacted{},      WalSynced{},     CommitAdvanced{},       Applied{},      ProgressChanged{},
+            SnapshotProgress{},  WatcherMoved{},  ConfigurationChanged{}, LeaseChanged{}, Compacted{},
+            AlarmChanged{},      FaultsChanged{}, PaceChanged{},          Lifecycle{},    Lost{},
+            ActionTaken{},       DiskChanged{}};
         const EventKind others[] = {MessageSent{},    MessageReceived{}, MessageDropped{},
                                     MessageDelayed{}, ClientRequest{},   KeyChanged{},
                                     WatchDelivered{}, RuleFired{},       ReadServed{}};

@@ -38,7 +38,7 @@ std::optional<client::StatusResult> askAdminSocket(const NodeSpec& node, std::in
     client::TelemetryStream::Callbacks callbacks;
     callbacks.onEvents = [&](std::uint64_t id, const std::vector<observe::Event>& events) {
         for (const observe::Event& event : events) {
-            const auto* const state = std::get_if<observe::Boxed<observe::FullState>>(&event.kind);
+            const auto* const state = std::get_if<observe::Shared<observe::FullState>>(&event.kind);
             if (state == nullptr) continue;
             const std::lock_guard lock(mutex);
             out = statusIn(**state, id);

@@ -305,7 +305,7 @@ struct CauseFinder::Visitor {
         });
     }
     void operator()(const PaceChanged&) { addAction(); }
-    void operator()(const Boxed<FullState>& full) {
+    void operator()(const Shared<FullState>& full) {
         self.leader = full->role == Role::leader ? event.node : full->leader;
         if (all.m_voters.empty()) all.m_voters = full->configuration.voters;
     }

@@ -17,7 +17,7 @@ void Checker::beginAt(const ClusterState& now) {
         if (!node.known || node.left) continue;
         FullState whole = fullStateOf(node);
         whole.clusterId = clusterId;
-        add({now.nowNs, id, 0, Boxed<FullState>(std::move(whole))});
+        add({now.nowNs, id, 0, Shared<FullState>(std::move(whole))});
         // What the states of now say against each other was told.
         m_violation.reset();
     }

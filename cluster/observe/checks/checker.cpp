@@ -19,7 +19,7 @@ struct Checker::Visitor {
 
     EventRef by() const { return refOf(event); }
 
-    MaybeViolation operator()(const Boxed<FullState>& boxed) const {
+    MaybeViolation operator()(const Shared<FullState>& boxed) const {
         const FullState& full = *boxed;
         member.told = true;
         member.awaitsState = false;
@@ -170,7 +170,7 @@ void Checker::add(const Event& event) {
     m_nowNs = std::max(m_nowNs, event.atNs);
     if (isClusterReset(event)) beginAnew();
     if (m_violation || event.node == 0) return;
-    if (const auto* boxed = std::get_if<Boxed<FullState>>(&event.kind)) {
+    if (const auto* boxed = std::get_if<Shared<FullState>>(&event.kind)) {
         const FullState& full = **boxed;
         const auto known = m_members.find(event.node);
         // Entries that were on disk are gone: somebody deleted the data, and the cluster begins anew.
@@ -183,7 +183,7 @@ void Checker::add(const Event& event) {
     CheckedMember& member = m_members[event.node];
     member.id = event.node;
     const bool inState = event.sequence != 0 && event.sequence <= member.fullSequence &&
-                         !std::holds_alternative<Boxed<FullState>>(event.kind);
+                         !std::holds_alternative<Shared<FullState>>(event.kind);
     if (inState) return;
     const NameOf nameOf = [this](NodeId id) { return this->nameOf(id); };
     m_violation = std::visit(Visitor{*this, member, event, nameOf}, event.kind);

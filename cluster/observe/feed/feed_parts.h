@@ -76,12 +76,14 @@ MaybeLine sayPart(const Event&, const ClusterState&, const Lost&);
 template <typename T>
 requires std::is_same_v<T, ElectionDeadline> || std::is_same_v<T, MessageSent> || std::is_same_v<T, LogAppended> ||
     std::is_same_v<T, Applied> || std::is_same_v<T, KeyChanged> || std::is_same_v<T, WatchDelivered> ||
-    std::is_same_v<T, RuleFired> || std::is_same_v<T, ReadServed>
+    std::is_same_v<T, RuleFired> || std::is_same_v<T, ReadServed> || std::is_same_v<T, KeyRead> ||
+    std::is_same_v<T, WalWritten> || std::is_same_v<T, BackendSaved> || std::is_same_v<T, WatcherAdvanced> ||
+    std::is_same_v<T, WatchQueue> || std::is_same_v<T, Holds>
         MaybeLine sayPart(const Event&, const ClusterState&, const T&) {
     return std::nullopt;
 }
 template <typename T>
-MaybeLine sayPart(const Event& event, const ClusterState& before, const Boxed<T>& kind) {
+MaybeLine sayPart(const Event& event, const ClusterState& before, const Shared<T>& kind) {
     return sayPart(event, before, *kind);
 }
 

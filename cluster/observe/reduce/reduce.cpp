@@ -5,6 +5,7 @@
 #include "cluster/observe/cluster_reset.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/reduce/reducers.h"
+#include "cluster/observe/storage/storage_models.h"
 
 #include <algorithm>
 
@@ -96,6 +97,7 @@ void reduce(ClusterState& state, const Event& event) {
         if (node.known) node.process = ProcessState::running;
     }
     std::visit([&](const auto& kind) { reducePart(state, node, event, kind); }, event.kind);
+    reduceStorage(node, event);
     if (state.nowNs - state.sweptNs >= kSweepPeriod) {
         state.sweptNs = state.nowNs;
         sweepCalls(state);

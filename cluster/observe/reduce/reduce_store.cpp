@@ -36,6 +36,11 @@ void reducePart(ClusterState&, NodeState& node, const Event&, const WatchDeliver
     watcher.nextRevision = std::max(watcher.nextRevision, delivered.lastRevision + 1);
 }
 
+void reducePart(ClusterState&, NodeState& node, const Event&, const WatcherAdvanced& advanced) {
+    const std::pair key{advanced.stream, advanced.watcher};
+    if (node.watchers.contains(key)) node.watchers.edit()[key].nextRevision = advanced.nextRevision;
+}
+
 void reducePart(ClusterState&, NodeState& node, const Event&, const LeaseChanged& change) {
     if (change.kind == LeaseChange::revoked || change.kind == LeaseChange::expired) {
         if (node.leases.contains(change.lease.id)) node.leases.edit().erase(change.lease.id);

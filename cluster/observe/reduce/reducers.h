@@ -48,6 +48,13 @@ inline void reducePart(ClusterState&, NodeState&, const Event&, const ActionTake
 // Nor is what a client read.
 inline void reducePart(ClusterState&, NodeState&, const Event&, const ReadServed&) {}
 
+// reduceStorage() handles these.
+inline void reducePart(ClusterState&, NodeState&, const Event&, const KeyRead&) {}
+inline void reducePart(ClusterState&, NodeState&, const Event&, const WalWritten&) {}
+inline void reducePart(ClusterState&, NodeState&, const Event&, const BackendSaved&) {}
+inline void reducePart(ClusterState&, NodeState&, const Event&, const WatchQueue&) {}
+inline void reducePart(ClusterState&, NodeState&, const Event&, const Holds&) {}
+
 // Messages are no part of the state: FlightIndex keeps them.
 inline void reducePart(ClusterState&, NodeState&, const Event&, const MessageSent&) {}
 inline void reducePart(ClusterState&, NodeState&, const Event&, const MessageReceived&) {}
@@ -58,6 +65,7 @@ inline void reducePart(ClusterState&, NodeState&, const Event&, const MessageDel
 void reducePart(ClusterState&, NodeState&, const Event&, const KeyChanged&);
 void reducePart(ClusterState&, NodeState&, const Event&, const WatcherMoved&);
 void reducePart(ClusterState&, NodeState&, const Event&, const WatchDelivered&);
+void reducePart(ClusterState&, NodeState&, const Event&, const WatcherAdvanced&);
 void reducePart(ClusterState&, NodeState&, const Event&, const LeaseChanged&);
 void reducePart(ClusterState&, NodeState&, const Event&, const Compacted&);
 void reducePart(ClusterState&, NodeState&, const Event&, const AlarmChanged&);
@@ -68,7 +76,7 @@ void sweepCalls(ClusterState&);
 void findLeader(ClusterState&);
 
 template <typename T>
-void reducePart(ClusterState& state, NodeState& node, const Event& event, const Boxed<T>& kind) {
+void reducePart(ClusterState& state, NodeState& node, const Event& event, const Shared<T>& kind) {
     reducePart(state, node, event, *kind);
 }
 

@@ -4,8 +4,9 @@
 // A sorted map whose copies share their content until one of them is edited.
 #pragma once
 
+#include "cluster/observe/reduce/copy_on_write.h"
+
 #include <map>
-#include <memory>
 
 namespace raftarium::observe {
 
@@ -23,25 +24,16 @@ public:
     const Value& at(const Key& key) const { return read().at(key); }
     std::size_t size() const { return read().size(); }
     bool empty() const { return read().empty(); }
-    const Map& read() const {
-        static const Map none;
-        return m_map ? *m_map : none;
-    }
-    Map& edit() {
-        if (!m_map)
-            m_map = std::make_shared<Map>();
-        else if (m_map.use_count() > 1)
-            m_map = std::make_shared<Map>(*m_map);
-        return *m_map;
-    }
+    const Map& read() const { return *m_map; }
+    Map& edit() { return m_map.edit(); }
     void clear() { m_map.reset(); }
 
     friend bool operator==(const SharedMap& a, const SharedMap& b) {
-        return a.m_map == b.m_map || a.read() == b.read();
+        return a.m_map.sharesValueWith(b.m_map) || a.read() == b.read();
     }
 
 private:
-    std::shared_ptr<Map> m_map;
+    CopyOnWrite<Map> m_map;
 };
 
 }  // namespace raftarium::observe

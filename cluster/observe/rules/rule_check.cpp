@@ -181,7 +181,7 @@ void RuleCheck::followSnapshot(const Event& event, Seen& seen) {
 
 std::optional<RuleCheck::Fault> RuleCheck::add(const Event& event, const ClusterState& before) {
     Seen& seen = m_seen[event.node];
-    if (std::holds_alternative<Boxed<FullState>>(event.kind)) {
+    if (std::holds_alternative<Shared<FullState>>(event.kind)) {
         seen = {};
         seen.complete = true;
         return std::nullopt;

@@ -56,7 +56,7 @@ std::string encoded(std::vector<Event>& events) {
         pb::TraceRecord record;
         if (telemetry::encodeSupervisorEvent(event, record)) {
             putRecord(out, record, scratch);
-        } else if (std::holds_alternative<Boxed<FullState>>(event.kind)) {
+        } else if (std::holds_alternative<Shared<FullState>>(event.kind)) {
             record.mutable_batch()->set_node_id(event.node);
             telemetry::encodeFullState(event, kDescribed, *record.mutable_batch()->mutable_batch());
             putRecord(out, record, scratch);

@@ -29,7 +29,7 @@ bool isOfSupervisor(const Event& event) {
 
 base::Status EventWriter::write(const Event& event) {
     if (isOfSupervisor(event)) return m_writer->add(event);
-    if (std::holds_alternative<Boxed<FullState>>(event.kind)) {
+    if (std::holds_alternative<Shared<FullState>>(event.kind)) {
         telemetry::v1::EventBatch batch;
         telemetry::encodeFullState(event, kDescriber, batch);
         return m_writer->add(event.node, batch);

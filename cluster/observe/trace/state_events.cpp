@@ -13,7 +13,7 @@ std::vector<Event> eventsOf(const ClusterState& state, TimeNs at) {
     std::vector<Event> events;
     for (const auto& [id, node] : state.nodes) {
         // A node that is down gets a full state too, because its log is still on disk.
-        events.push_back({at - 3, id, 0, Boxed<FullState>(fullStateOf(node))});
+        events.push_back({at - 3, id, 0, Shared<FullState>(fullStateOf(node))});
         if (!node.known) events.push_back({at - 2, id, 0, StreamEnded{}});
         if (node.process != ProcessState::running)
             events.push_back(

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This header lists the names by which lessons, recordings and the command line refer to the stage's views and their
+// layers. resources/lessons/README.md says what each layer shows.
+#pragma once
+
+#include <array>
+#include <span>
+#include <string_view>
+
+namespace raftarium::observe {
+
+inline constexpr std::array<std::string_view, 6> kViewNames{"ring", "logs", "space-time", "store", "watch", "disk"};
+
+inline constexpr std::array<std::string_view, 10> kStoreLayers{
+    "chart", "versions", "transactions", "generations", "leases", "compaction", "read", "index", "backend", "size"};
+inline constexpr std::array<std::string_view, 7> kWatchLayers{"stream", "keys",   "synced",    "unsynced",
+                                                              "victim", "queues", "compaction"};
+inline constexpr std::array<std::string_view, 10> kDiskLayers{"request", "entry",  "tape",   "commit",   "cache",
+                                                              "restart", "stores", "record", "snapshot", "nodes"};
+
+inline std::span<const std::string_view> layersOfView(std::string_view view) {
+    if (view == "store") return kStoreLayers;
+    if (view == "watch") return kWatchLayers;
+    if (view == "disk") return kDiskLayers;
+    return {};
+}
+
+}  // namespace raftarium::observe
