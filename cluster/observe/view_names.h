@@ -7,7 +7,9 @@
 
 #include <array>
 #include <span>
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace raftarium::observe {
 
@@ -26,5 +28,16 @@ inline std::span<const std::string_view> layersOfView(std::string_view view) {
     if (view == "disk") return kDiskLayers;
     return {};
 }
+
+// The view that goes with a caption. gui/view/stage_view.h explains the options.
+struct ViewChoice {
+    std::string view;  // one of kViewNames, or empty if none was recorded
+    std::string node;  // the name of the selected node
+    std::vector<std::string> layers;
+    std::string accent;
+    std::vector<std::string> keys;
+    std::string pendingRequest;  // shown only while the caption's question is open
+    friend bool operator==(const ViewChoice&, const ViewChoice&) = default;
+};
 
 }  // namespace raftarium::observe

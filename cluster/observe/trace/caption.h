@@ -7,6 +7,7 @@
 #include "cluster/base/localized_text.h"
 #include "cluster/base/result.h"
 #include "cluster/observe/event.h"
+#include "cluster/observe/view_names.h"
 
 #include <cstdint>
 #include <string>
@@ -26,6 +27,7 @@ struct Caption {
     Said question;
     std::vector<Said> choices;
     std::uint32_t right = 0;  // the choice that was right, from 1; 0: not known
+    ViewChoice view{};
     friend bool operator==(const Caption&, const Caption&) = default;
 };
 
