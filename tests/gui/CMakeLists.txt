@@ -70,6 +70,8 @@ target_compile_definitions(test_gui PRIVATE RAFTARIUM_GUI_SOURCES="${PROJECT_SOU
   RAFTARIUM_LRELEASE="$<TARGET_FILE:Qt6::lrelease>")
 add_dependencies(test_gui raftarium raftarium-node raftarium-node-mutant raftariumctl)
 
+add_subdirectory(views)
+
 add_test(NAME test_two_screens COMMAND test_gui TestGuidance theClassHasItsWindow
   -platform offscreen:configfile=${CMAKE_CURRENT_SOURCE_DIR}/two_screens.json)
 set_tests_properties(test_two_screens PROPERTIES LABELS gui)
