@@ -54,7 +54,7 @@ void encodeTail(const WalTail& tail, v1::WalTail& out) {
 
 WalTail decodeTail(const v1::WalTail& in) {
     WalTail tail;
-    tail.written = decode(in.written());
+    tail.written = telemetry::decode(in.written());
     if (in.has_snapshot()) tail.snapshot = decodeRecord(in.snapshot());
     tail.syncedSegment = in.synced_segment();
     tail.syncedOffset = in.synced_offset();
@@ -71,7 +71,7 @@ void encodeRecent(const RecentChanges& recent, v1::RecentChanges& out) {
 
 RecentChanges decodeRecent(const v1::RecentChanges& in) {
     RecentChanges recent{{}, in.complete_from(), in.keys(), in.finished_compaction()};
-    for (const v1::KeyChanged& change : in.changes()) recent.changes.push_back(decode(change));
+    for (const v1::KeyChanged& change : in.changes()) recent.changes.push_back(telemetry::decode(change));
     return recent;
 }
 
