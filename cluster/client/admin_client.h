@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -40,14 +41,21 @@ struct PaceSettings {
     int preVote = -1, checkQuorum = -1;                   // -1 = leave
 };
 
+// Fields that are not set keep their value.
+struct HoldSettings {
+    std::optional<bool> backendCommit{}, watchCatchUp{}, compaction{};
+    std::uint32_t catchUpBatches = 0;  // run now, even if catch-up is held
+};
+
 struct ControlState {
     std::vector<observe::LinkFaults> links;
     observe::Pace pace;
     std::vector<observe::Message> held;
     observe::DiskFaults disk;
-    bool still = false;              // nothing is to be sent, applied or stored (a disk that hangs counts as done)
-    std::uint64_t callsWaiting = 0;  // clients' writes and reads without an answer
-    std::uint64_t lastEvent = 0;     // number of the last telemetry event: all that happened is told up to it
+    bool still = false;  // nothing is to be sent, applied or stored (a disk that hangs counts as done)
+    observe::Holds holds;
+    std::uint64_t callsWaiting = 0;          // clients' writes and reads without an answer
+    std::uint64_t lastEvent = 0;             // number of the last telemetry event: all that happened is told up to it
     std::vector<observe::NodeId> connected;  // members that messages reach now
 };
 
@@ -67,6 +75,7 @@ public:
     virtual base::Result<ControlState> setVoters(const std::vector<std::uint64_t>& voters) = 0;  // asked of the leader
     virtual base::Result<ControlState> transferLeadership(std::uint64_t target) = 0;
     virtual base::Result<ControlState> state() = 0;
+    virtual base::Result<ControlState> setHolds(const HoldSettings& holds) = 0;
 };
 
 }  // namespace raftarium::client

@@ -25,6 +25,7 @@ ControlState stateOf(const controlpb::ControlState& in) {
     out.pace = telemetry::fromProto(in.pace());
     for (const auto& message : in.held()) out.held.push_back(telemetry::fromProto(message));
     out.disk = telemetry::fromProto(in.disk());
+    out.holds = telemetry::fromProto(in.holds());
     out.still = in.still();
     out.callsWaiting = in.calls_waiting();
     out.lastEvent = in.last_event();
@@ -50,6 +51,15 @@ public:
         controlpb::SetDiskFaultsRequest request;
         telemetry::toProto(faults, *request.mutable_disk());
         return call(&controlpb::Control::Stub::SetDiskFaults, request);
+    }
+
+    base::Result<ControlState> setHolds(const HoldSettings& holds) override {
+        controlpb::SetHoldsRequest request;
+        if (holds.backendCommit) request.set_backend_commit(*holds.backendCommit);
+        if (holds.watchCatchUp) request.set_watch_catch_up(*holds.watchCatchUp);
+        if (holds.compaction) request.set_compaction(*holds.compaction);
+        request.set_catch_up_batches(holds.catchUpBatches);
+        return call(&controlpb::Control::Stub::SetHolds, request);
     }
 
     base::Result<ControlState> setPace(const PaceSettings& pace) override {

@@ -7,6 +7,7 @@
 #include "cluster/base/result.h"
 #include "cluster/client/channels_internal.h"
 #include "cluster/client/etcd_types.h"
+#include "cluster/telemetry/app_watch.h"
 
 #include <grpcpp/client_context.h>
 
@@ -85,12 +86,15 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
         if (!endpoint.ok()) return first ? endpoint.error() : last;
         Response response;
         const auto stub = Service::NewStub((*endpoint)->channel);
-        const grpc::Status status = endpoints.session().run((*endpoint)->channel, tries.timeoutMs(),
-                                                            [&](grpc::ClientContext& context) {
-                                                                if (requiresLeader) Session::requireLeader(context);
-                                                                return (*stub.*method)(&context, request, &response);
-                                                            },
-                                                            kAnybodyMayAsk<Request>);
+        const grpc::Status status =
+            endpoints.session().run((*endpoint)->channel, tries.timeoutMs(),
+                                    [&](grpc::ClientContext& context) {
+                                        if (requiresLeader) Session::requireLeader(context);
+                                        if (options.background)
+                                            context.AddMetadata(telemetry::kBackgroundMetadata, "true");
+                                        return (*stub.*method)(&context, request, &response);
+                                    },
+                                    kAnybodyMayAsk<Request>);
         if (status.ok()) return response;
         last = errorOf(status, (*endpoint)->target);
         if (!tries.goOn(status, **endpoint)) return last;

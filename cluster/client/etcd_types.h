@@ -117,7 +117,8 @@ struct ClientOptions {
     std::int64_t dialTimeoutMs = 2000;
     std::int64_t requestTimeoutMs = 5000;
     Credentials credentials = {};
-    bool pings = true;  // an EtcdClient asks a silent server for a sign of life
+    bool pings = true;        // an EtcdClient asks a silent server for a sign of life
+    bool background = false;  // the app reads for its own panels, so the Store view does not animate these reads
 };
 
 }  // namespace raftarium::client

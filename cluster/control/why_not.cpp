@@ -32,6 +32,10 @@ constexpr bool isAboutLinks =
     std::is_same_v<T, Partition> || std::is_same_v<T, DelayLink> || std::is_same_v<T, DropOnLink> ||
     std::is_same_v<T, RepeatOnLink> || std::is_same_v<T, HoldLink>;
 
+template <typename T>
+constexpr bool isStall = std::is_same_v<T, StallBackend> || std::is_same_v<T, StallCatchUp> ||
+                         std::is_same_v<T, StallCompaction> || std::is_same_v<T, CatchUp>;
+
 // Returns whether the action needs the target node's own control service.
 bool needsControl(const Action& action) {
     return std::visit(
@@ -40,7 +44,7 @@ bool needsControl(const Action& action) {
             return std::is_same_v<T, Campaign> || std::is_same_v<T, TransferLeadership> || std::is_same_v<T, SetPace> ||
                    std::is_same_v<T, SetProtocol> || std::is_same_v<T, SlowDisk> || std::is_same_v<T, FailDisk> ||
                    std::is_same_v<T, HealDisk> || std::is_same_v<T, KeepVersions> ||
-                   std::is_same_v<T, RestoreCluster> || std::is_same_v<T, DamageStore>;
+                   std::is_same_v<T, RestoreCluster> || std::is_same_v<T, DamageStore> || isStall<T>;
         },
         action);
 }
@@ -102,7 +106,7 @@ bool affectsOnlyOurMember(const Action& action) {
                    std::is_same_v<T, StopNode> || std::is_same_v<T, KillNode> || std::is_same_v<T, PauseNode> ||
                    std::is_same_v<T, ResumeNode> || std::is_same_v<T, RestartNode> || std::is_same_v<T, SlowDisk> ||
                    std::is_same_v<T, FailDisk> || std::is_same_v<T, HealDisk> || std::is_same_v<T, ResolveHeld> ||
-                   isAboutLinks<T>;
+                   isAboutLinks<T> || isStall<T> || std::is_same_v<T, Unstall>;
         },
         action);
 }

@@ -39,6 +39,9 @@ constexpr std::array kCallForms{
     CallForm{"role", Verb::role, "role NAME read|write|readwrite KEY", false},
     CallForm{"user", Verb::user, "user NAME PASSWORD [ROLE]", false},
     CallForm{"auth", Verb::auth, "auth on|off", false},
+    CallForm{"del", Verb::del, "del KEY", false},
+    CallForm{"compact", Verb::compact, "compact REVISION", false},
+    CallForm{"cancel", Verb::cancel, "cancel WATCH", false},
 };
 
 base::Error misformed(const CallForm& form, const std::string& why) {
@@ -135,6 +138,10 @@ bool takeArguments(Rest& rest, Call& call) {
             return takeNumber(rest, call.number) && call.number > 0;
         case Verb::watch:
             return takeOption(rest, "--from", call.revision) && one(call.key);
+        case Verb::compact:
+            return takeNumber(rest, call.revision) && call.revision > 0;
+        case Verb::del:
+        case Verb::cancel:
         case Verb::hold:
         case Verb::read:
             return one(call.key);

@@ -14,6 +14,9 @@
 //     at n1 watch x --from 3 as w            a watch that goes on until the lesson ends. "watch d/*": all keys with d/
 //     at n1 hold w         at n1 read w      its client reads nothing any more, and goes on
 //     at n1 await w 3 as events              how many events it has got, once there are 3
+//     at n1 cancel w                         ends the watch
+//     at n1 del x          at n1 del d/*     deletes one key, or all keys with the prefix d/ in one revision
+//     at n1 compact 7                        compacts at revision 7 without waiting for the rows to be removed
 //     at n1 save as bytes                    a snapshot of the store, as etcdctl snapshot save reads it; its size
 //     at n1 save all.db as bytes             the same, kept in the cluster's directory: "restore all.db" finds it
 //     at n1 role student read notes/*        the role may read (write, readwrite) these keys; it is made if it is new
@@ -58,7 +61,10 @@ struct Call {
         save,
         role,
         user,
-        auth
+        auth,
+        del,
+        compact,
+        cancel
     };
     Verb verb = Verb::get;
     std::string node;

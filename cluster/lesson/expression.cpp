@@ -160,9 +160,10 @@ private:
         return named(word);
     }
     Part named(const std::string& word) {
-        const Fact* fact = findFact(word);
+        const bool called = take("(");
+        const Fact* fact = called || isReservedName(word) ? findFact(word) : nullptr;
         Part out{fact == nullptr ? Kind::name : Kind::fact, {}, word, {}};
-        if (take("(")) {
+        if (called) {
             if (fact == nullptr) fail("\"" + word + "\" is not a known cluster fact");
             do out.parts.push_back(condition());
             while (take(","));

@@ -5,6 +5,7 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/observe/link_faults.h"
+#include "cluster/observe/storage/storage_models.h"
 #include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
@@ -266,6 +267,38 @@ Value votesAreSplit(const ClusterState& state, Arguments) {
     return std::int64_t{cast >= majority && most + free < majority};
 }
 
+// `get` reads the storage fields of a full state, which are the same whatever the views' models look like.
+template <typename Get>
+Value ofStorage(const ClusterState& state, const Value& name, Get get) {
+    return ofMember(state, name, [&get](const NodeState& node) {
+        observe::FullState full;
+        observe::addStorage(node, full);
+        return static_cast<std::int64_t>(get(full));
+    });
+}
+
+std::uint64_t replayedEntries(const observe::FullState& full) {
+    if (!full.wal || !full.wal->replay) return 0;
+    const auto& replay = *full.wal->replay;
+    return replay.commitIndex - std::min(replay.commitIndex, replay.consistentIndex);
+}
+
+std::uint32_t longestWatchQueue(const observe::FullState& full) {
+    std::uint32_t longest = 0;
+    for (const auto& queue : full.watchQueues) longest = std::max(longest, queue.length);
+    return longest;
+}
+
+Value isStalled(const ClusterState& state, Arguments arguments) {
+    return ofMember(state, arguments[0], [&](const NodeState& node) {
+        const observe::Holds holds = node.process == ProcessState::stopped ? observe::Holds() : node.storage.holds;
+        if (arguments.size() < 2) return std::int64_t{holds.any()};
+        const std::string work = textOf(arguments[1]);
+        return std::int64_t{(work == "backend" && holds.backendCommit) || (work == "catch-up" && holds.watchCatchUp) ||
+                            (work == "compaction" && holds.compaction)};
+    });
+}
+
 using S = const ClusterState&;
 using A = Arguments;
 
@@ -381,6 +414,64 @@ constexpr std::array kFacts{
          }},
     Fact{"compacted", 1, 1, "compacted(NODE)", "the node's compaction revision",
          [](S s, A a) { return ofMember(s, a[0], [](auto& n) { return number(n.compactRevision); }); }},
+    Fact{"purged", 1, 1, "purged(NODE)", "the last compaction whose rows the node has removed",
+         [](S s, A a) {
+             return ofStorage(s, a[0], [](const observe::FullState& f) {
+                 return f.recentChanges ? f.recentChanges->finishedCompaction : 0;
+             });
+         },
+         true},
+    Fact{"keys", 1, 1, "keys(NODE)", "number of keys in the node's store",
+         [](S s, A a) {
+             return ofStorage(s, a[0],
+                              [](const observe::FullState& f) { return f.recentChanges ? f.recentChanges->keys : 0; });
+         },
+         true},
+    Fact{"saved", 1, 1, "saved(NODE)", "the consistent index that the node's backend has saved to disk",
+         [](S s, A a) {
+             return ofStorage(s, a[0],
+                              [](const observe::FullState& f) { return f.backend ? f.backend->consistentIndex : 0; });
+         },
+         true},
+    Fact{"db_size", 1, 1, "db_size(NODE)", "the size of the node's backend in bytes, as counted against the quota",
+         [](S s, A a) {
+             return ofStorage(s, a[0], [](const observe::FullState& f) { return f.backend ? f.backend->size : 0; });
+         },
+         true},
+    Fact{"db_used", 1, 1, "db_used(NODE)", "number of bytes in use in the node's backend",
+         [](S s, A a) {
+             return ofStorage(s, a[0],
+                              [](const observe::FullState& f) { return f.backend ? f.backend->sizeInUse : 0; });
+         },
+         true},
+    Fact{"written", 1, 1, "written(NODE)",
+         "the last index that the node has written to its WAL, with or without an fsync",
+         [](S s, A a) {
+             return ofStorage(s, a[0],
+                              [](const observe::FullState& f) { return f.wal ? f.wal->written.lastIndex : 0; });
+         },
+         true},
+    Fact{"wal_snapshot", 1, 1, "wal_snapshot(NODE)", "the index of the last snapshot record in the node's WAL",
+         [](S s, A a) {
+             return ofStorage(s, a[0], [](const observe::FullState& f) {
+                 return f.wal && f.wal->snapshot ? f.wal->snapshot->index : 0;
+             });
+         },
+         true},
+    Fact{"replayed", 1, 1, "replayed(NODE)", "number of entries that the node replayed from its WAL when it started",
+         [](S s, A a) { return ofStorage(s, a[0], replayedEntries); }, true},
+    Fact{"queued", 1, 1, "queued(NODE)", "number of batches in the node's longest watch queue",
+         [](S s, A a) { return ofStorage(s, a[0], longestWatchQueue); }, true},
+    Fact{"blocked", 1, 1, "blocked(NODE)", "number of the node's watch streams whose client has stopped reading",
+         [](S s, A a) {
+             return ofStorage(s, a[0], [](const observe::FullState& f) {
+                 return std::ranges::count(f.watchQueues, true, &observe::WatchQueue::blocked);
+             });
+         },
+         true},
+    Fact{"stalled", 1, 2, "stalled(NODE, 'backend')",
+         "true if background work is stalled on the node, optionally only 'backend', 'catch-up' or 'compaction'",
+         isStalled, true},
     Fact{"watchers", 1, 2, "watchers(NODE, 'unsynced')",
          "number of watchers on the node, optionally counting only 'synced', 'unsynced' or 'victim' watchers",
          watchersIn},
@@ -406,6 +497,11 @@ std::span<const Fact> facts() { return kFacts; }
 const Fact* findFact(std::string_view name) {
     const auto it = std::find_if(kFacts.begin(), kFacts.end(), [name](const Fact& fact) { return name == fact.name; });
     return it == kFacts.end() ? nullptr : &*it;
+}
+
+bool isReservedName(std::string_view name) {
+    const Fact* const fact = findFact(name);
+    return fact != nullptr && !fact->sharesName;
 }
 
 }  // namespace raftarium::lesson

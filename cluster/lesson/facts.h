@@ -18,9 +18,13 @@ struct Fact {
     const char* form;  // "commit(NODE)"
     const char* help;
     Value (*of)(const observe::ClusterState& state, std::span<const Value> arguments);
+    // If this is set, the fact's name without arguments is an ordinary name that a file may remember. Set it for new
+    // facts, so that existing lessons and exercises keep working.
+    bool sharesName = false;
 };
 
 std::span<const Fact> facts();
 const Fact* findFact(std::string_view name);  // null: there is none
+bool isReservedName(std::string_view name);
 
 }  // namespace raftarium::lesson

@@ -79,6 +79,20 @@ base::Result<Performer::Answer> get(client::EtcdClient& client, const Call& call
     return Performer::Answer{found->kvs.empty() ? std::string() : found->kvs.front().value, found->header.revision};
 }
 
+// Returns the key and the range end. A final '*' means a prefix.
+std::pair<std::string, std::string> keyRangeOf(std::string key) {
+    if (!key.ends_with('*')) return {std::move(key), std::string()};
+    key.pop_back();
+    return {key.empty() ? std::string(1, '\0') : key, client::prefixEnd(key)};
+}
+
+base::Result<Performer::Answer> deleteKeys(client::EtcdClient& client, const Call& call) {
+    const auto [key, rangeEnd] = keyRangeOf(call.key);
+    const auto deleted = client.remove(key, rangeEnd);
+    if (!deleted) return deleted.error();
+    return Performer::Answer{std::string(), deleted->header.revision};
+}
+
 // The client has chosen the id: so a lease that is there already, since the answer to the first call was lost, is this
 // one.
 base::Result<Performer::Answer> grant(client::EtcdClient& client, const Call& call) {
@@ -113,9 +127,10 @@ bool isRepeatable(const Doing& doing) {
     if (std::holds_alternative<Play>(doing)) return false;
     if (const auto* action = std::get_if<control::Action>(&doing))
         return !isOneOf<control::AddNode, control::WipeNode, control::RestartNode, control::Checkpoint,
-                        control::Campaign, control::ResolveHeld, control::GrantLease, control::DamageStore>(*action);
+                        control::Campaign, control::ResolveHeld, control::GrantLease, control::DamageStore,
+                        control::CatchUp>(*action);
     const Call::Verb verb = std::get<Call>(doing).verb;
-    return verb != Call::Verb::txn && verb != Call::Verb::await;
+    return verb != Call::Verb::txn && verb != Call::Verb::await && verb != Call::Verb::compact;
 }
 
 // Whether it failed for now only, and can be tried once more.
@@ -147,6 +162,7 @@ Performer::Performer(std::shared_ptr<control::Cluster> cluster, std::int64_t tri
 Performer::~Performer() {
     // Whoever takes the cluster over would wait for a leader in vain.
     (void)m_cluster->apply(control::holdTimers(false));
+    if (m_stalled) (void)m_cluster->apply(control::Unstall{"*"});
     for (std::thread& thread : m_background) thread.join();
 }
 
@@ -154,6 +170,8 @@ Outcome Performer::perform(const Deed& deed) {
     auto doing = parseDeed(deed.line);
     if (!doing) return {doing.error(), {}};
     const std::lock_guard lock(m_mutex);
+    if (const auto* action = std::get_if<control::Action>(&*doing))
+        m_stalled |= isOneOf<control::StallBackend, control::StallCatchUp, control::StallCompaction>(*action);
     auto* const asked = std::get_if<Call>(&*doing);
     if (asked != nullptr && asked->verb == Call::Verb::grant) asked->lease = newLeaseId();
     if (deed.background) {
@@ -233,7 +251,8 @@ base::Result<client::ClientOptions> Performer::optionsOf(const std::string& node
 }
 
 Performer::Found Performer::call(const Call& call, std::int64_t withinMs) {
-    if (call.verb == Verb::hold || call.verb == Verb::read || call.verb == Verb::await) return onWatch(call, withinMs);
+    if (call.verb == Verb::hold || call.verb == Verb::read || call.verb == Verb::await || call.verb == Verb::cancel)
+        return onWatch(call, withinMs);
     auto options = optionsOf(call.node, withinMs);
     if (!options) return options.error();
     if (call.noCertificate) options->credentials.certFile = options->credentials.keyFile = std::string();
@@ -251,6 +270,11 @@ Performer::Found Performer::call(const Call& call, std::int64_t withinMs) {
     if (call.verb == Verb::save)
         return save(*client, call.key.empty() ? "" : m_cluster->status().spec.directory + "/" + call.key);
     if (call.verb == Verb::grant) return grant(*client, call);
+    if (call.verb == Verb::del) return deleteKeys(*client, call);
+    if (call.verb == Verb::compact) {
+        const auto compacted = client->compact(call.revision, false);
+        return compacted ? Found(Answer{}) : Found(compacted.error());
+    }
     if (call.verb == Verb::fill) {
         const auto revision = fill(*client, call);
         if (!revision) return revision.error();
@@ -274,11 +298,8 @@ Performer::Found Performer::watch(const Call& call, const client::ClientOptions&
     watch->client = client::EtcdClient::create(silent);
     client::WatchOptions range;
     range.startRevision = call.revision;
-    std::string key = call.key;
-    if (key.ends_with('*')) {
-        key.pop_back();
-        range.rangeEnd = client::prefixEnd(key);
-    }
+    const auto [key, rangeEnd] = keyRangeOf(call.key);
+    range.rangeEnd = rangeEnd;
     watch->handle = watch->client->watch(
         key, range,
         [one = watch.get()](const client::WatchUpdate& update) {
@@ -296,6 +317,10 @@ Performer::Found Performer::watch(const Call& call, const client::ClientOptions&
 Performer::Found Performer::onWatch(const Call& call, std::int64_t withinMs) {
     const auto it = m_watches.find(call.key);
     if (it == m_watches.end()) return base::Error{base::Errc::notFound, "there is no watch named \"" + call.key + "\""};
+    if (call.verb == Call::Verb::cancel) {
+        m_watches.erase(it);
+        return Answer{};
+    }
     Watch& watch = *it->second;
     if (call.verb == Call::Verb::await) {
         std::unique_lock lock(watch.mutex);

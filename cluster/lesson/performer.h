@@ -67,6 +67,7 @@ private:
     std::vector<std::thread> m_background;
     std::unique_ptr<laboratory::Player> m_player;  // of the schedule that is being played
     bool m_playsWithRule = false;
+    bool m_stalled = false;  // the lesson has stalled background work on a node
 };
 
 }  // namespace raftarium::lesson

@@ -36,7 +36,7 @@ bool isAName(std::string_view word) {
     return !word.empty() && word[0] >= 'a' && word[0] <= 'z' &&
            std::all_of(word.begin(), word.end(),
                        [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_'; }) &&
-           findFact(word) == nullptr && word != "and" && word != "or" && word != "not";
+           !isReservedName(word) && word != "and" && word != "or" && word != "not";
 }
 
 }  // namespace

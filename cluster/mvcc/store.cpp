@@ -21,12 +21,13 @@ void Store::setConsistent(std::uint64_t index, std::uint64_t term) {
 std::uint64_t Store::consistentIndex() const { return m_impl->consistentIndex; }
 std::uint64_t Store::consistentTerm() const { return m_impl->consistentTerm; }
 
-bool Store::backgroundStep(base::Nanoseconds now) {
+bool Store::backgroundStep(base::Nanoseconds now, BackgroundHolds holds) {
     m_impl->lessor.advance(now);
-    const bool moreRows = m_impl->compactor.step();
-    const bool moreWatchers = m_impl->hub.step(now);
+    const bool moreRows = !holds.compaction && m_impl->compactor.step();
+    const bool moreWatchers = m_impl->hub.step(now, holds.catchUp);
     return moreRows || moreWatchers;
 }
+bool Store::catchUpWatchers() { return m_impl->hub.catchUp(); }
 bool Store::compactionPending() const { return m_impl->compactor.pending(); }
 
 void Store::promoteLeases(base::Nanoseconds now, base::Nanoseconds extend) { m_impl->lessor.promote(now, extend); }
@@ -71,6 +72,9 @@ void Store::setKeyTracing(bool on) { m_impl->core.tracingKeys = on; }
 
 std::int64_t Store::revision() const { return m_impl->core.revision; }
 std::int64_t Store::compactRevision() const { return std::max<std::int64_t>(m_impl->core.compactRevision, 0); }
+std::int64_t Store::finishedCompactRevision() const {
+    return std::max<std::int64_t>(m_impl->compactor.finishedRevision(), 0);
+}
 
 base::Result<RangeResult> Store::range(const RangeOp& op) const {
     m_impl->core.reads.fetch_add(1, std::memory_order_relaxed);
@@ -116,6 +120,10 @@ std::vector<Alarm> Store::alarms() const { return m_impl->alarms.all(); }
 bool Store::noSpaceRaised() const { return m_impl->alarms.raised(AlarmType::noSpace); }
 std::vector<WatcherView> Store::watchers() const { return m_impl->hub.views(); }
 BackendSize Store::size() const { return m_impl->core.backend.size(); }
+std::int64_t Store::quotaBytes() const {
+    const std::int64_t quota = m_impl->core.options.quotaBytes;
+    return quota == 0 ? kDefaultQuotaBytes : std::max<std::int64_t>(quota, 0);
+}
 StoreFigures Store::figures() const {
     StoreFigures figures = m_impl->core.figures;
     figures.ranges += m_impl->core.reads.load(std::memory_order_relaxed);
@@ -131,6 +139,14 @@ bool Store::survey(StoreSurvey& survey) const {
 KeyRows Store::keyRows(std::string_view key, std::size_t rowsMax) const {
     const auto view = m_impl->core.backend.readView();
     return readKeyRows(m_impl->core, Rows(*view), key, rowsMax);
+}
+StoredChanges Store::newestChanges(std::size_t maxRows) const {
+    const auto view = m_impl->core.backend.readView();
+    return readNewestChanges(Rows(*view), m_impl->core.revision, maxRows);
+}
+std::optional<StoredChange> Store::firstRow(const KeyRange& range, std::int64_t revision) const {
+    const auto view = m_impl->core.backend.readView();
+    return readFirstRow(m_impl->core, Rows(*view), range, revision);
 }
 
 std::vector<KeyValue> Store::history(std::string_view key) const {

@@ -10,6 +10,7 @@
 #include "cluster/base/result.h"
 #include "cluster/mvcc/backend/backend.h"
 #include "cluster/mvcc/store_types.h"
+#include "cluster/mvcc/stored_changes.h"
 #include "cluster/mvcc/txn/api_error.h"
 #include "cluster/mvcc/txn/operations.h"
 #include "cluster/mvcc/watch/watch.h"
@@ -48,7 +49,9 @@ public:
 
     // One bounded step of background work: compaction, watchers that catch up, victims, progress notifications. True if
     // more can be done now. Call it between batches of requests.
-    bool backgroundStep(base::Nanoseconds now);
+    bool backgroundStep(base::Nanoseconds now, BackgroundHolds holds = {});
+    // Sends unsynced watchers one batch of history. Returns false if there are none.
+    bool catchUpWatchers();
     // True until the rows of all applied compactions are deleted. A compaction with `physical` is answered then.
     bool compactionPending() const;
 
@@ -89,7 +92,8 @@ public:
     // --- Readers (any thread, under the node's gate) --------------------------------------------------------------
     // The Raft loop waits for the gate, so reads that can be large go through StoreScanner (store_scanner.h).
     std::int64_t revision() const;
-    std::int64_t compactRevision() const;  // 0 = never
+    std::int64_t compactRevision() const;          // 0 = never
+    std::int64_t finishedCompactRevision() const;  // the last compaction whose rows are gone; 0 = none
     base::Result<RangeResult> range(const RangeOp& op) const;
     // The same without copies: the pairs go to `sink`, result.kvs stays empty.
     base::Result<RangeResult> range(const RangeOp& op, KeyValueSink& sink) const;
@@ -114,11 +118,15 @@ public:
     bool noSpaceRaised() const;
     std::vector<WatcherView> watchers() const;
     BackendSize size() const;
+    std::int64_t quotaBytes() const;  // 0 = no quota
     StoreFigures figures() const;
     // One short step of finding out what fills the store; true if more is left (store_survey.h).
     bool survey(StoreSurvey& survey) const;
     // One key as index and backend hold it, with its newest rows (key_rows.h).
     KeyRows keyRows(std::string_view key, std::size_t rowsMax) const;
+    // These two are described in stored_changes.h.
+    StoredChanges newestChanges(std::size_t maxRows) const;
+    std::optional<StoredChange> firstRow(const KeyRange& range, std::int64_t revision) const;
 
     // All stored revisions of one key, ascending; tombstones have version 0. For the app's key panel.
     std::vector<KeyValue> history(std::string_view key) const;

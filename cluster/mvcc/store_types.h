@@ -33,6 +33,12 @@ struct StoreOptions {
     std::function<std::unique_ptr<SideWork>()> sideWork;  // makes a helper for opening a large store; empty: none
 };
 
+// The background work that a step skips.
+struct BackgroundHolds {
+    bool catchUp = false;     // of unsynced watchers
+    bool compaction = false;  // the removal of rows
+};
+
 // Counts since the store was made, for metrics; the last ones are as of now.
 struct StoreFigures {
     std::uint64_t puts = 0;  // operations, also those within transactions

@@ -43,6 +43,14 @@ base::Status checkLinkFaults(const LinkFaults& faults, std::uint64_t self) {
     return {};
 }
 
+base::Status checkCatchUpBatches(std::uint32_t batches) {
+    constexpr std::uint32_t kMaxBatches = 100;
+    if (batches <= kMaxBatches) return {};
+    return base::Error{base::Errc::invalidArgument, "cannot run " + std::to_string(batches) +
+                                                        " catch-up batches at once; the maximum is " +
+                                                        std::to_string(kMaxBatches)};
+}
+
 base::Status checkDiskFaults(const DiskFaults& faults) {
     if (faults.syncDelayNs == telemetry::kHangingNs) return {};
     return checkDelay("sync_delay_ns", faults.syncDelayNs);

@@ -18,5 +18,7 @@ base::Status checkLinkFaults(const LinkFaults& faults, std::uint64_t self);
 base::Status checkPace(const Pace& pace);
 // A sync takes 0 .. 60 s longer.
 base::Status checkDiskFaults(const DiskFaults& faults);
+// The batches run in one turn of the loop, so there may be at most 100.
+base::Status checkCatchUpBatches(std::uint32_t batches);
 
 }  // namespace raftarium::node

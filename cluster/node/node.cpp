@@ -58,6 +58,7 @@ public:
           m_nodeId(opened.start.nodeId),
           m_snapshotDirectory(opened.start.snapshotDirectory),
           m_requestId(firstRequestId(opened.start.nodeId, m_clock.wallNow())) {
+        opened.start.walTail->setListener([this] { m_inbox.call([](RaftLoop&) {}); });
         m_walWriter = std::make_unique<ThreadedWalWriter>(std::move(opened.files), m_clock,
                                                           [this](LogDone done) { m_inbox.logDone(std::move(done)); });
         m_backend = std::move(opened.backend);
@@ -165,6 +166,7 @@ public:
         waitForCompactions();
         base::Status status = commitBackend();
         if (status) status = m_backend->defragment();
+        if (status) m_inbox.call([this](RaftLoop&) { m_loop->backendCommits().report(); });
         figures.defragmenting.add(-1);
         figures.defragment.observeNs(m_clock.monotonicNow() - start);
         return status;
@@ -173,7 +175,7 @@ public:
         const auto result = std::make_shared<std::promise<base::Status>>();
         auto future = result->get_future();
         const bool asked = m_inbox.call([this, result](RaftLoop&) {
-            m_backend->commitAsync([result](base::Status status) { result->set_value(status); });
+            m_loop->backendCommits().commitUnscheduled([result](base::Status status) { result->set_value(status); });
         });
         return asked ? future.get() : base::Status(mvcc::makeError(mvcc::ApiError::stopped));
     }

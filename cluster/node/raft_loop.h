@@ -92,6 +92,10 @@ public:
     // Proposes that these members vote, and all others learn. Errc::invalidArgument says why it does not.
     virtual base::Status setVoters(const std::vector<std::uint64_t>& voters) = 0;
     virtual Rest rest() = 0;
+    // Pauses or resumes background work, and then lets `catchUpBatches` batches through to unsynced watchers.
+    // Errc::invalidArgument if that number is too large.
+    virtual base::Status setHolds(const Holds& holds, std::uint32_t catchUpBatches) = 0;
+    virtual Holds holds() const = 0;
 };
 
 }  // namespace raftarium::node

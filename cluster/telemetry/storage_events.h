@@ -15,6 +15,8 @@
 namespace raftarium::telemetry {
 
 inline constexpr std::size_t kWalHeadBytes = 96;
+// A redacted record keeps only its length word and its type. The CRC that follows would reveal a short value.
+inline constexpr std::size_t kWalRedactedHeadBytes = 10;
 inline constexpr std::size_t kMaxWalRecords = 64;
 inline constexpr std::size_t kMaxRecentChanges = 256;
 

@@ -31,6 +31,7 @@ class FirstWrites {
 public:
     explicit FirstWrites(const control::ClusterStatus& status) {
         client::ClientOptions options;
+        options.background = true;
         options.requestTimeoutMs = 8000;
         options.credentials = status.spec.credentials();
         for (const control::NodeStatus& node : status.nodes) options.endpoints.push_back(node.spec.clientUrl());

@@ -20,6 +20,7 @@ void ClusterApi::setEndpoints(const QStringList& endpoints, const client::Creden
     m_endpoints = endpoints;
     m_credentials = credentials;
     client::ClientOptions options;
+    options.background = true;
     options.credentials = credentials;
     options.requestTimeoutMs = kReadTimeoutMs;
     for (const QString& endpoint : endpoints) options.endpoints.push_back(endpoint.toStdString());

@@ -20,6 +20,7 @@ public:
         std::vector<observe::LinkFaults> links;  // of the last call
         client::PaceSettings pace;
         observe::DiskFaults disk;
+        client::HoldSettings holds;
         int paces = 0, campaigns = 0;
         std::uint64_t transferTarget = 0;
     };
@@ -62,6 +63,9 @@ private:
         }
         State setDiskFaults(const observe::DiskFaults& faults) override {
             return write([&](Told& told) { told.disk = faults; });
+        }
+        State setHolds(const client::HoldSettings& holds) override {
+            return write([&](Told& told) { told.holds = holds; });
         }
         State setPace(const client::PaceSettings& pace) override {
             return write([&](Told& told) {

@@ -12,6 +12,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   cluster_members.cpp
   cluster_mixed_faults.cpp
   cluster_recovery.cpp
+  cluster_storage_events.cpp
   cluster_store.cpp
   cluster_tls.cpp
   ctl_beside_etcdctl.cpp
@@ -52,7 +53,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   node_watch.cpp
   peers.cpp
   random_requests.cpp
-  DEPS raftarium_control raftarium_proto_services raftarium_test_ports)
+  DEPS raftarium_control raftarium_storage raftarium_proto_services raftarium_test_ports)
 add_dependencies(test_e2e raftarium-node raftariumctl)
 
 # Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.

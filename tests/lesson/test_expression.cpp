@@ -131,6 +131,18 @@ private slots:
         QVERIFY(!placeholdersOf("{1 +}").ok());
     }
 
+    void storageFactsLeaveTheirNamesFree() {
+        observe::ClusterState state;
+        observe::NodeState& node = state.nodes[1];
+        node.name = "n1";
+        node.process = observe::ProcessState::running;
+        node.storage.backend = observe::BackendSaved{.consistentIndex = 7};
+        node.storage.holds.compaction = true;
+        const auto text = fillIn("{saved(n1) + saved} {stalled(n1, 'compaction')} {stalled(n1, 'backend')}", state,
+                                 {{"saved", std::int64_t{30}}});
+        QCOMPARE(text, std::string("37 1 0"));
+    }
+
     void deeds_data() {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("says");  // empty: it can be read
@@ -145,6 +157,14 @@ private slots:
                                          {"at n1 user ada pen", ""},
                                          {"at n1 user ada pen student --user root:top", ""},
                                          {"at n1 auth on", ""},
+                                         {"stall catch-up n1 --off", ""},
+                                         {"catch-up n1 --batches 2", ""},
+                                         {"unstall '*'", ""},
+                                         {"at n1 del d/*", ""},
+                                         {"at n1 compact 7", ""},
+                                         {"at n1 cancel w", ""},
+                                         {"at n1 compact 0", "missing or invalid"},
+                                         {"stall lunch n1", "lunch"},
                                          {"at n1 get x --user ada:pen as seen", ""},
                                          {"at n1 role student eat notes/*", "missing or invalid"},
                                          {"at n1 auth maybe", "missing or invalid"},

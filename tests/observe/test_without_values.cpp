@@ -117,6 +117,34 @@ private slots:
         QCOMPARE(redactSummary("put x = \\q5ec2e7").summary, std::string("put x = …"));
     }
 
+    void readsChangesAndWalRecordsLoseTheirValues() {
+        const std::string frameStart("\x20\0\0\0\0\0\0\0\x08\x02", 10);
+        telemetry::v1::WalRecord record;
+        record.set_size(40);
+        record.set_head(frameStart +
+                        "\x10"
+                        "CRC!\x1a"
+                        "5ec2e7");
+        telemetry::v1::EventBatch batch, out;
+        batch.add_events()->mutable_key_read()->set_value("5ec2e7");
+        *batch.add_events()->mutable_wal_written()->add_records() = record;
+        telemetry::v1::FullState& state = *batch.mutable_full_state();
+        *state.mutable_wal()->mutable_written()->add_records() = record;
+        *state.mutable_wal()->mutable_snapshot() = record;
+        telemetry::v1::KeyChanged& change = *state.mutable_recent_changes()->add_changes();
+        change.set_value("5ec2e7");
+        change.set_value_size(6);
+        QVERIFY(withoutValues(std::make_unique<LastBatchWriter>(out))->add(1, batch).ok());
+        for (const char* secret : {"5ec2e7", "CRC!"}) QCOMPARE(out.SerializeAsString().find(secret), std::string::npos);
+        QCOMPARE(out.events(1).wal_written().records(0).head(), frameStart);
+        QCOMPARE(out.full_state().recent_changes().changes(0).value_size(), 6U);
+
+        // An old recording does not gain the new fields.
+        state.Clear();
+        QVERIFY(withoutValues(std::make_unique<LastBatchWriter>(out))->add(1, batch).ok());
+        QVERIFY(!out.full_state().has_wal() && !out.full_state().has_recent_changes());
+    }
+
     void summariesWithoutValuesStay() {
         for (const std::string summary : {"", "noop", "delete a..b", "lease revoke 1f", "remove 2", "put x = …"})
             QCOMPARE(redactSummary(summary).summary, summary);

@@ -115,6 +115,8 @@ private:
     void runOutTimer() override {}
     base::Status setVoters(const std::vector<std::uint64_t>&) override { return {}; }
     node::Rest rest() override { return {}; }
+    base::Status setHolds(const node::Holds& holds, std::uint32_t) override { return m_holds = holds, base::Status(); }
+    node::Holds holds() const override { return m_holds; }
 
     void run(std::function<void()> work);
     void loop();
@@ -131,6 +133,7 @@ private:
     std::function<void()> m_afterStep;       // the thread's own
     std::vector<node::LinkFaults> m_faults;  // so are they
     node::DiskFaults m_disk;
+    node::Holds m_holds;
 
     mutable std::mutex m_mutex;
     std::condition_variable m_changed;

@@ -12,6 +12,7 @@
 #include <concepts>
 #include <cstdint>
 #include <limits>
+#include <optional>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -39,6 +40,8 @@ constexpr ActionOutcome lastOf(ActionOutcome) { return ActionOutcome::failed; }
 constexpr OperationKind lastOf(OperationKind) { return OperationKind::otherEntryType; }
 constexpr CompareTarget lastOf(CompareTarget) { return CompareTarget::lease; }
 constexpr CompareResult lastOf(CompareResult) { return CompareResult::notEqual; }
+constexpr ReadOutcome lastOf(ReadOutcome) { return ReadOutcome::future; }
+constexpr WalRecordType lastOf(WalRecordType) { return WalRecordType::snapshot; }
 constexpr Rule lastOf(Rule) { return Rule::successorHasAll; }
 
 class RandomValues {
@@ -99,6 +102,10 @@ private:
     void fill(std::vector<T>& values) {
         values.resize(m_rng.below(4));
         for (T& value : values) fill(value);
+    }
+    template <typename T>
+    void fill(std::optional<T>& value) {
+        value = m_rng.chance(0.8) ? std::optional(make<T>()) : std::nullopt;
     }
     template <typename T>
     void fill(Shared<T>& boxed) {
@@ -171,8 +178,8 @@ private:
         all(syncDelayNs, failNext);
     }
     void fill(Watcher& value) {
-        auto& [stream, id, group, key, rangeEnd, nextRevision] = value;
-        all(stream, id, group, key, rangeEnd, nextRevision);
+        auto& [stream, id, group, key, rangeEnd, nextRevision, startRevision, held] = value;
+        all(stream, id, group, key, rangeEnd, nextRevision, startRevision, held);
     }
     void fill(Lease& value) {
         auto& [id, ttlSeconds, deadlineNs, keys] = value;
@@ -185,10 +192,11 @@ private:
     void fill(FullState& value) {
         auto& [name, version, clusterId, incarnation, pid, role, term, votedFor, leader, firstIndex, lastIndex,
                durableIndex, commitIndex, appliedIndex, tail, configuration, progress, deadline, revision,
-               compactRevision, faults, pace, watchers, leases, alarms, disk] = value;
+               compactRevision, faults, pace, watchers, leases, alarms, disk, recentChanges, wal, backend, watchQueues,
+               holds] = value;
         all(name, version, clusterId, incarnation, pid, role, term, votedFor, leader, firstIndex, lastIndex,
             durableIndex, commitIndex, appliedIndex, tail, configuration, progress, deadline, revision, compactRevision,
-            faults, pace, watchers, leases, alarms, disk);
+            faults, pace, watchers, leases, alarms, disk, recentChanges, wal, backend, watchQueues, holds);
     }
 
     void fill(StreamEnded& value) {
@@ -330,6 +338,51 @@ private:
     void fill(ReadServed& value) {
         auto& [startedNs, key, modRevision, revision] = value;
         all(startedNs, key, modRevision, revision);
+    }
+    void fill(HeldBatch& value) {
+        auto& [firstRevision, lastRevision, events] = value;
+        all(firstRevision, lastRevision, events);
+    }
+    void fill(KeyRead& value) {
+        auto& [key, rangeEnd, requestedRevision, revision, serializable, outcome, main, sub, content, valueSize,
+               count] = value;
+        all(key, rangeEnd, requestedRevision, revision, serializable, outcome, main, sub, content, valueSize, count);
+    }
+    void fill(WalRecord& value) {
+        auto& [type, segment, offset, size, index, term, vote, head] = value;
+        all(type, segment, offset, size, index, term, vote, head);
+    }
+    void fill(WalWritten& value) {
+        auto& [records, omitted, lastIndex, segment, offset] = value;
+        all(records, omitted, lastIndex, segment, offset);
+    }
+    void fill(WalReplay& value) {
+        auto& [snapshotIndex, consistentIndex, commitIndex, lastIndex] = value;
+        all(snapshotIndex, consistentIndex, commitIndex, lastIndex);
+    }
+    void fill(WalTail& value) {
+        auto& [written, snapshot, syncedSegment, syncedOffset, replay] = value;
+        all(written, snapshot, syncedSegment, syncedOffset, replay);
+    }
+    void fill(RecentChanges& value) {
+        auto& [changes, completeFrom, keys, finishedCompaction] = value;
+        all(changes, completeFrom, keys, finishedCompaction);
+    }
+    void fill(BackendSaved& value) {
+        auto& [consistentIndex, revision, size, sizeInUse, quota] = value;
+        all(consistentIndex, revision, size, sizeInUse, quota);
+    }
+    void fill(WatcherAdvanced& value) {
+        auto& [stream, watcher, nextRevision] = value;
+        all(stream, watcher, nextRevision);
+    }
+    void fill(WatchQueue& value) {
+        auto& [stream, length, capacity, blocked, sentRevision] = value;
+        all(stream, length, capacity, blocked, sentRevision);
+    }
+    void fill(Holds& value) {
+        auto& [backendCommit, watchCatchUp, compaction] = value;
+        all(backendCommit, watchCatchUp, compaction);
     }
     void fill(Lost& value) {
         auto& [count, sampled] = value;

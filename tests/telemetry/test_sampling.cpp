@@ -20,10 +20,11 @@ private slots:
             LogCompacted{},      WalSynced{},     CommitAdvanced{},       Applied{},      ProgressChanged{},
             SnapshotProgress{},  WatcherMoved{},  ConfigurationChanged{}, LeaseChanged{}, Compacted{},
             AlarmChanged{},      FaultsChanged{}, PaceChanged{},          Lifecycle{},    Lost{},
-            ActionTaken{},       DiskChanged{}};
-        const EventKind others[] = {MessageSent{},    MessageReceived{}, MessageDropped{},
-                                    MessageDelayed{}, ClientRequest{},   KeyChanged{},
-                                    WatchDelivered{}, RuleFired{},       ReadServed{}};
+            ActionTaken{},       DiskChanged{},   WalWritten{},           BackendSaved{}, WatcherAdvanced{},
+            WatchQueue{},        Holds{}};
+        const EventKind others[] = {MessageSent{},   MessageReceived{}, MessageDropped{}, MessageDelayed{},
+                                    ClientRequest{}, KeyChanged{},      WatchDelivered{}, RuleFired{},
+                                    ReadServed{},    KeyRead{}};
         QCOMPARE(std::size(state) + std::size(others), std::variant_size_v<EventVariant>);
         for (const EventKind& kind : state) QVERIFY2(!mayBeLeftOut(kind), QByteArray::number(int(kind.index())));
         for (const EventKind& kind : others) QVERIFY2(mayBeLeftOut(kind), QByteArray::number(int(kind.index())));

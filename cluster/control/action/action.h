@@ -143,6 +143,32 @@ struct HealDisk {
     friend bool operator==(const HealDisk&, const HealDisk&) = default;
 };
 
+// --- Stalls pause background work on a running node. They end with Unstall, HealAll or a restart of the node. ---
+struct StallCompaction {  // the rows of a scheduled compaction stay
+    std::string node;
+    bool stall = true;
+    friend bool operator==(const StallCompaction&, const StallCompaction&) = default;
+};
+struct StallCatchUp {  // unsynced watchers stay unsynced
+    std::string node;
+    bool stall = true;
+    friend bool operator==(const StallCatchUp&, const StallCatchUp&) = default;
+};
+struct StallBackend {  // the consistent index on disk stays behind
+    std::string node;
+    bool stall = true;
+    friend bool operator==(const StallBackend&, const StallBackend&) = default;
+};
+struct Unstall {  // "*" means all nodes
+    std::string node;
+    friend bool operator==(const Unstall&, const Unstall&) = default;
+};
+struct CatchUp {  // sends unsynced watchers batches of history, even during a stall
+    std::string node;
+    std::int64_t batches = 0;  // 0 means one
+    friend bool operator==(const CatchUp&, const CatchUp&) = default;
+};
+
 // --- links: faults stay with a link until it is healed; a node that restarts or resumes gets them again. "*" as from
 // or to stands for all nodes. A cut is made at both ends, the others at the sender's. ---
 struct CutLink {
@@ -300,7 +326,8 @@ using ActionVariant =
                  HealAll, HealLink, Partition, DelayLink, DropOnLink, RepeatOnLink, HoldLink, ResolveHeld, HealDisk,
                  FailDisk, SlowDisk, SetPace, SetProtocol, SwitchRule, Put, DeleteKey, PutBackKeys, DeleteKeys,
                  ImportKeys, KeepVersions, Compact, Defragment, DisarmAlarms, GrantLease, RenewLease, PutWithLease,
-                 EditKey, RevokeLease, RestoreCluster, ForceNewCluster, DamageStore>;
+                 EditKey, RevokeLease, RestoreCluster, ForceNewCluster, DamageStore, StallBackend, StallCatchUp,
+                 StallCompaction, Unstall, CatchUp>;
 
 // Copied and compared in one place: what the compiler makes of so many alternatives would cost most in every source
 // that passes actions on.

@@ -46,7 +46,8 @@ std::string actionNode(const Action& action) {
     Action copy = action;
     NodesOf visitor;
     std::visit([&](auto& one) { describe(one, visitor); }, copy);
-    const bool all = std::holds_alternative<WipeNode>(action) && visitor.nodes.front() == "*";
+    const bool all = (std::holds_alternative<WipeNode>(action) || std::holds_alternative<Unstall>(action)) &&
+                     visitor.nodes.front() == "*";
     return visitor.nodes.size() == 1 && !all ? visitor.nodes.front() : std::string();
 }
 
@@ -56,6 +57,7 @@ bool needsOneNode(const Action& action) {
     std::visit([&](auto& one) { describe(one, visitor); }, copy);
     if (const auto* held = std::get_if<ResolveHeld>(&action)) return !held->message.node.empty();
     if (const auto* wipe = std::get_if<WipeNode>(&action)) return wipe->node != "*";
+    if (const auto* unstall = std::get_if<Unstall>(&action)) return unstall->node != "*";
     return visitor.nodes.size() == 1;
 }
 

@@ -56,6 +56,8 @@ inline constexpr const char* kNodeHelp = "Node name, such as n2";
 inline constexpr const char* kFromHelp = "Sending node ('*' for all)";
 inline constexpr const char* kBothWaysHelp = "Apply the fault in both directions";
 inline constexpr const char* kLeaseHelp = "Lease ID in hex, as printed by 'lease list'";
+inline constexpr const char* kStallHelp =
+    "Stalls a node's backend commits, watcher catch-up or compaction (example: stall backend n1)";
 inline constexpr const char* kToHelp = "Receiving node ('*' for all)";
 
 template <typename V>
@@ -168,7 +170,8 @@ void describe(CutLink& a, V& v) {
 }
 template <typename V>
 void describe(HealLink& a, V& v) {
-    v.command("healLink", "heal", "Removes all faults from a link, or from all links if no nodes are named");
+    v.command("healLink", "heal",
+              "Removes all faults from a link, or all link faults and stalls if no nodes are named");
     v.node("from", kFromHelp, a.from);
     v.node("to", kToHelp, a.to);
     v.flag("bothWays", "--one-way", "Heal the link in one direction only, from the first node to the second",
@@ -176,7 +179,7 @@ void describe(HealLink& a, V& v) {
 }
 template <typename V>
 void describe(HealAll&, V& v) {
-    v.command("healAll", "heal", "Removes all faults from all links");
+    v.command("healAll", "heal", "Removes all link faults and ends all stalls");
 }
 template <typename V>
 void describe(Partition& a, V& v) {
@@ -246,6 +249,38 @@ void describe(SlowDisk& a, V& v) {
     v.keyword("slow");
     v.node("node", kNodeHelp, a.node);
     v.time("delayMs", "Delay to add to each fsync, such as 200ms", a.delayMs);
+}
+template <typename V>
+void describe(StallBackend& a, V& v) {
+    v.command("stallBackend", "stall", kStallHelp);
+    v.keyword("backend");
+    v.node("node", kNodeHelp, a.node);
+    v.flag("stall", "--off", "End this stall", a.stall, false);
+}
+template <typename V>
+void describe(StallCatchUp& a, V& v) {
+    v.command("stallCatchUp", "stall", kStallHelp);
+    v.keyword("catch-up");
+    v.node("node", kNodeHelp, a.node);
+    v.flag("stall", "--off", "End this stall", a.stall, false);
+}
+template <typename V>
+void describe(StallCompaction& a, V& v) {
+    v.command("stallCompaction", "stall", kStallHelp);
+    v.keyword("compaction");
+    v.node("node", kNodeHelp, a.node);
+    v.flag("stall", "--off", "End this stall", a.stall, false);
+}
+template <typename V>
+void describe(Unstall& a, V& v) {
+    v.command("unstall", "unstall", "Ends all stalls on a node");
+    v.node("node", "Node name, or '*' for all nodes", a.node);
+}
+template <typename V>
+void describe(CatchUp& a, V& v) {
+    v.command("catchUp", "catch-up", "Sends a batch of history to a node's unsynced watchers, even during a stall");
+    v.node("node", kNodeHelp, a.node);
+    v.numberOption("batches", "--batches", "Number of batches, at most 100 (default: 1)", a.batches);
 }
 template <typename V>
 void describe(SetPace& a, V& v) {

@@ -46,6 +46,24 @@ base::Status NodeCalls::campaign(const std::string& name) const {
     return {};
 }
 
+base::Status NodeCalls::setHolds(const std::string& name, const client::HoldSettings& holds) const {
+    const auto index = m_table.find(name);
+    if (!index) return index.error();
+    const auto control = controlOf(m_table.at(*index));
+    if (!control) return control.error();
+    if (auto done = (*control)->setHolds(holds); !done) return done.error();
+    return {};
+}
+
+base::Status NodeCalls::releaseHolds(const std::string& name) const {
+    const client::HoldSettings none{false, false, false};
+    if (name != "*") return setHolds(name, none);
+    base::Status first;
+    for (const NodeEntry& node : listening())
+        if (auto released = setHolds(node.spec.name, none); !released && first) first = std::move(released);
+    return first;
+}
+
 base::Status NodeCalls::transferLeadership(const std::string& to) const {
     const auto target = m_table.find(to);
     if (!target) return target.error();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// NodeCalls sends requests to the control service of individual nodes: to campaign, to transfer leadership, and to list
-// or release held messages.
+// NodeCalls sends requests to the control service of individual nodes: to campaign, to transfer leadership, to stall
+// background work, and to list or release held messages.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -23,6 +23,8 @@ public:
 
     base::Status campaign(const std::string& node) const;
     base::Status transferLeadership(const std::string& to) const;
+    base::Status setHolds(const std::string& node, const client::HoldSettings& holds) const;
+    base::Status releaseHolds(const std::string& node) const;  // "*" means all running nodes
     base::Result<std::vector<observe::Message>> held() const;
     base::Result<ActionOutcome> resolveHeld(const HeldName& message, HeldAction action) const;
 

@@ -73,6 +73,14 @@ struct LocalCluster::Performer {
     Outcome operator()(const Campaign& a) { return outcomeOf(on.m_calls.campaign(a.node)); }
     Outcome operator()(const TransferLeadership& a) { return outcomeOf(on.m_calls.transferLeadership(a.node)); }
     Outcome operator()(const ResolveHeld& a) { return on.m_calls.resolveHeld(a.message, a.action); }
+    Outcome operator()(const StallBackend& a) { return setHolds(a.node, {.backendCommit = a.stall}); }
+    Outcome operator()(const StallCatchUp& a) { return setHolds(a.node, {.watchCatchUp = a.stall}); }
+    Outcome operator()(const StallCompaction& a) { return setHolds(a.node, {.compaction = a.stall}); }
+    Outcome operator()(const Unstall& a) { return outcomeOf(on.m_calls.releaseHolds(a.node)); }
+    Outcome operator()(const CatchUp& a) {
+        const auto batches = static_cast<std::uint32_t>(std::clamp<std::int64_t>(a.batches, 1, UINT32_MAX));
+        return setHolds(a.node, {.catchUpBatches = batches});
+    }
 
     // --- Settings, links and disks
     Outcome operator()(const SetPace& a) { return outcomeOf(on.m_settings.setPace(a.pace)); }
@@ -93,6 +101,8 @@ struct LocalCluster::Performer {
         return faults([&](Faults& faults) { return faults.heal(a.from, a.to, a.bothWays); });
     }
     Outcome operator()(const HealAll&) {
+        // A node that fails here is exiting, which ends its stalls too.
+        (void)on.m_calls.releaseHolds("*");
         return faults([](Faults& faults) { return faults.healAll(), base::Status(); });
     }
     Outcome operator()(const Partition& a) {
@@ -123,6 +133,9 @@ private:
     Outcome begun(const Start& start) {
         if (auto supervised = on.ensureSupervision(); !supervised) return supervised.error();
         return outcomeOf(start());
+    }
+    Outcome setHolds(const std::string& node, const client::HoldSettings& holds) {
+        return outcomeOf(on.m_calls.setHolds(node, holds));
     }
     Outcome faults(const std::function<base::Status(Faults&)>& change) {
         return outcomeOf(on.m_settings.changeFaults(change));

@@ -30,6 +30,8 @@ public:
     base::Status open();
     base::Result<CompactResult> schedule(const CompactOp& op);
     bool pending() const { return !m_targets.empty(); }
+    // Returns the last compaction whose rows are gone, or kNeverCompacted.
+    std::int64_t finishedRevision() const { return pending() ? m_targets.front().previous : m_core.compactRevision; }
     bool step();  // true if more rows wait
     const StoredHashes& hashes() const { return m_hashes; }
 

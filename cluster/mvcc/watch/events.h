@@ -39,6 +39,12 @@ enum class WatcherCause : std::uint8_t {
     storeReplaced,      // by a snapshot
 };
 
+// The events that a victim keeps until its stream's queue has room.
+struct HeldEvents {
+    std::int64_t firstRevision = 0, lastRevision = 0;
+    std::uint32_t events = 0;
+};
+
 // What the store did beyond its result, for telemetry; collected during apply, taken by the node.
 namespace trace {
 
@@ -58,6 +64,13 @@ struct WatcherMoved {
     WatcherCause cause = WatcherCause::created;
     std::string key, rangeEnd;
     std::int64_t nextRevision = 0;
+    std::int64_t startRevision = 0;
+    HeldEvents held{};
+};
+// An unsynced watcher finished a batch of history.
+struct WatcherAdvanced {
+    std::uint64_t stream = 0;
+    std::int64_t watcher = 0, nextRevision = 0;
 };
 struct LeaseGranted {
     std::int64_t lease = 0, ttlSeconds = 0;
@@ -101,6 +114,6 @@ struct AlarmDisarmed {
 using StoreTrace = std::variant<trace::KeyChanged, trace::WatchDelivered, trace::WatcherMoved, trace::LeaseGranted,
                                 trace::LeaseRenewed, trace::LeaseRecounted, trace::LeaseRevoked, trace::LeaseExpired,
                                 trace::LeaseCheckpointed, trace::CompactionScheduled, trace::CompactionFinished,
-                                trace::AlarmRaised, trace::AlarmDisarmed>;
+                                trace::AlarmRaised, trace::AlarmDisarmed, trace::WatcherAdvanced>;
 
 }  // namespace raftarium::mvcc

@@ -15,6 +15,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -36,12 +37,20 @@ struct WatchBatch {
     bool progress = false;  // no events: everything up to `revision` was sent
 };
 
+// The state of a sink's queue, for telemetry.
+struct WatchQueueState {
+    std::size_t length = 0, capacity = 0;  // in batches
+    std::int64_t sentRevision = 0;         // of the newest event that has left the queue
+    std::uint64_t pendingWrite = 0;        // identifies the network write in progress; 0 if there is none
+};
+
 // The destination of a stream's batches: a bounded queue towards the network. Called on the raft loop; it must not
 // block. After it refused a batch, Store::retryWatchStream should be called when it has room again.
 class WatchSink {
 public:
     virtual ~WatchSink() = default;
     virtual bool offer(WatchBatch& batch) = 0;  // moves from it and returns true; false: no room
+    virtual std::optional<WatchQueueState> queueState() const { return std::nullopt; }
 };
 
 struct WatchRequest {
@@ -54,6 +63,7 @@ struct WatchRequest {
     bool progressNotify = false;
     bool noPut = false;
     bool noDelete = false;
+    bool ignoresHold = false;  // it catches up even while BackgroundHolds::catchUp is set
 };
 
 struct WatchCreated {
@@ -68,6 +78,8 @@ struct WatcherView {
     std::string key;
     std::string rangeEnd;
     std::int64_t nextRevision = 0;
+    std::int64_t startRevision = 0;
+    HeldEvents held{};
 };
 
 }  // namespace raftarium::mvcc

@@ -15,14 +15,14 @@ constexpr std::size_t kCatchUpRowsPerStep = 4096;
 constexpr std::size_t kCatchUpBytesPerStep = 4 << 20;
 }  // namespace
 
-bool WatchHub::step(base::Nanoseconds now) {
+bool WatchHub::step(base::Nanoseconds now, bool holdCatchUp) {
     m_now = now;
     if (!m_touched.empty()) sendTouched();
     if (!m_withVictims.empty()) retryVictims();
-    if (!m_unsynced.empty()) catchUp();
+    const bool advanced = holdCatchUp ? catchUpDuringHold() : catchUp();
     if (!m_askingProgress.empty()) answerProgress();
     if (!m_progress.empty() && now >= m_nextProgress) notifyProgress(now);
-    return !m_unsynced.empty();
+    return advanced && !m_unsynced.empty();
 }
 
 void WatchHub::retryVictims() {
@@ -132,15 +132,32 @@ std::vector<Watcher*> WatchHub::chooseUnsynced() {
     return candidates;
 }
 
-void WatchHub::catchUp() {
-    const std::vector<Watcher*> chosen = chooseUnsynced();
+bool WatchHub::catchUp() {
+    if (m_unsynced.empty()) return false;
+    catchUp(chooseUnsynced());
+    return true;
+}
+
+bool WatchHub::catchUpDuringHold() {
+    std::vector<Watcher*> chosen;
+    for (const auto& [position, watcher] : m_unsynced)
+        if (watcher->ignoresHold && chosen.size() < m_core.options.watchersPerSyncStep) chosen.push_back(watcher);
+    if (chosen.empty()) return false;
+    std::erase_if(chosen, [this](Watcher* watcher) { return cancelIfCompacted(*watcher); });
+    catchUp(chosen);
+    return true;
+}
+
+void WatchHub::catchUp(const std::vector<Watcher*>& chosen) {
     if (chosen.empty()) return;
     const std::int64_t readTo = readHistory(chosen.front()->nextRevision, chosen);
     m_touched.clear();
     for (Watcher* watcher : chosen) {
         m_unsynced.erase({watcher->nextRevision, watcher->serial});
         watcher->nextRevision = std::max(watcher->nextRevision, readTo + 1);
-        if (!watcher->pending.empty() && !send(*watcher)) {
+        const bool refused = !watcher->pending.empty() && !send(*watcher);
+        m_core.addTrace(trace::WatcherAdvanced{watcher->stream->id, watcher->id, watcher->nextRevision});
+        if (refused) {
             enter(*watcher, WatcherGroup::victim, WatcherCause::queueFull);
         } else {
             placeByRevision(*watcher, WatcherCause::caughtUp);

@@ -10,6 +10,12 @@
 
 namespace raftarium::mvcc {
 
+HeldEvents Watcher::held() const {
+    if (group != WatcherGroup::victim || kept.events.empty()) return {};
+    return {kept.events.front()->revision.main, kept.events.back()->revision.main,
+            static_cast<std::uint32_t>(kept.events.size())};
+}
+
 StreamId WatchHub::openStream(WatchSink& sink) {
     auto stream = std::make_unique<WatchStream>();
     stream->id = m_nextStream++;
@@ -24,7 +30,7 @@ void WatchHub::closeStream(StreamId stream) {
     if (it == m_streams.end()) return;
     sendTouched();
     for (auto& [id, watcher] : it->second->watchers) {
-        leave(*watcher);
+        enter(*watcher, WatcherGroup::none, WatcherCause::cancelledByClient);
         m_progress.erase(watcher->serial);
     }
     m_askingProgress.erase(stream);
@@ -58,11 +64,13 @@ base::Result<WatchCreated> WatchHub::create(StreamId streamId, const WatchReques
     watcher->progressNotify = request.progressNotify;
     watcher->noPut = request.noPut;
     watcher->noDelete = request.noDelete;
+    watcher->ignoresHold = request.ignoresHold;
     // A negative start is below any compacted revision, so that the watcher is canceled. But -1 is etcd's compacted
     // revision of a store that was never compacted: there the watcher begins with the next change.
     const bool fromNow =
         request.startRevision == 0 || (request.startRevision < 0 && request.startRevision >= m_core.compactRevision);
     watcher->nextRevision = fromNow ? m_core.revision + 1 : request.startRevision;
+    watcher->startRevision = watcher->nextRevision;
     Watcher& added = *watcher;
     stream.watchers.emplace(id, std::move(watcher));
     placeByRevision(added, WatcherCause::created);
@@ -99,7 +107,8 @@ std::vector<WatcherView> WatchHub::views() const {
             const bool synced = watcher->group == WatcherGroup::synced;
             const std::int64_t next =
                 synced ? std::max(watcher->nextRevision, m_core.revision + 1) : watcher->nextRevision;
-            views.push_back({streamId, id, watcher->group, watcher->key, watcher->rangeEnd, next});
+            views.push_back({streamId, id, watcher->group, watcher->key, watcher->rangeEnd, next,
+                             watcher->startRevision, watcher->held()});
         }
     }
     return views;
@@ -143,7 +152,7 @@ void WatchHub::enter(Watcher& watcher, WatcherGroup group, WatcherCause cause) {
     }
     if (!m_core.tracing || from == group) return;
     m_core.addTrace(trace::WatcherMoved{watcher.stream->id, watcher.id, from, group, cause, watcher.key,
-                                        watcher.rangeEnd, watcher.nextRevision});
+                                        watcher.rangeEnd, watcher.nextRevision, watcher.startRevision, watcher.held()});
 }
 
 void WatchHub::leave(Watcher& watcher) {

@@ -44,13 +44,16 @@ struct Watcher {
     bool progressNotify = false;
     bool noPut = false;
     bool noDelete = false;
+    bool ignoresHold = false;
     WatcherGroup group = WatcherGroup::none;
     // The first revision not sent yet. For a synced watcher it may be older than that, as it got all up to the store's.
     std::int64_t nextRevision = 0;
+    std::int64_t startRevision = 0;
     std::vector<EventPtr> pending;  // of the present transaction or step
     WatchBatch kept;                // a victim's refused batch
     base::Nanoseconds quietSince = 0;
 
+    HeldEvents held() const;
     KeyRange range() const { return {key, rangeEnd}; }
     bool filtersOut(const ChangeEvent& event) const { return event.deleted ? noDelete : noPut; }
 };
@@ -83,7 +86,9 @@ public:
     // The backend was replaced: all watchers catch up from the revision after `sentUpTo`, the store's revision before.
     void restore(std::int64_t sentUpTo);
 
-    bool step(base::Nanoseconds now);  // true if more can be done now
+    bool step(base::Nanoseconds now, bool holdCatchUp = false);  // true if more can be done now
+    // Sends unsynced watchers one batch of history. Returns false if there are none.
+    bool catchUp();
 
 private:
     using BySerial = absl::btree_map<std::uint64_t, Watcher*>;
@@ -108,7 +113,8 @@ private:
     bool upToDate(const Watcher& watcher) const;
     void answerProgress(WatchStream& stream);
     void answerProgress();
-    void catchUp();
+    void catchUp(const std::vector<Watcher*>& chosen);
+    bool catchUpDuringHold();
     bool cancelIfCompacted(Watcher& watcher);
     std::vector<Watcher*> chooseUnsynced();
     // Sends the chosen watchers, whose next revision is at or after `from`, their events of a bounded number of

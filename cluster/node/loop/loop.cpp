@@ -59,6 +59,12 @@ raft::Term termAt(const raft::MemoryStorage& log, raft::Index index) {
     return std::holds_alternative<raft::Term>(term) ? std::get<raft::Term>(term) : 0;
 }
 
+std::optional<telemetry::WalReplay> replayOf(const StartState& start, const mvcc::Store& store) {
+    const raft::HardState state = start.log->initialHardState();
+    if (start.log->lastIndex() == 0 && state.empty()) return std::nullopt;
+    return telemetry::WalReplay{start.snapshotIndex, store.consistentIndex(), state.commit, start.log->lastIndex()};
+}
+
 }  // namespace
 
 Loop::Loop(LoopParts parts, StartState start)
@@ -69,7 +75,8 @@ Loop::Loop(LoopParts parts, StartState start)
       m_transport(*m_parts.transport),
       m_log(*m_parts.logger),
       m_raft(coreConfig(m_parts.config, m_start)),
-      m_telemetry(*m_parts.hub),
+      m_walReports(m_start.walTail, replayOf(m_start, m_store)),
+      m_telemetry(*m_parts.hub, &m_walReports),
       m_faults(m_start.nodeId, m_start.incarnation),
       m_reads(requestTimeoutOf(m_parts.config)),
       m_logWrites(m_start.log->lastIndex()),
@@ -86,7 +93,10 @@ Loop::Loop(LoopParts parts, StartState start)
            m_transfer, m_log, learnersMaxAtStart(m_start.known, m_parts.config.maxLearners)}),
       m_proposals(*this, m_start.nodeId, m_raft, m_members.conf(), m_transport, m_telemetry),
       m_outgoing(*this, m_start.nodeId, m_start.incarnation, m_faults, m_transport, m_telemetry),
-      m_answers(*this, m_start.nodeId, m_store, *m_parts.backend, m_telemetry, m_log),
+      m_commits(*this, *m_parts.backend, m_store, m_telemetry,
+                m_parts.config.backendBatchIntervalMs * base::kMillisecond,
+                static_cast<std::size_t>(m_parts.config.backendBatchLimit)),
+      m_answers(*this, m_start.nodeId, m_store, m_commits, m_telemetry, m_log),
       m_leases(
           *this, m_store, m_users, *m_parts.gate, m_parts.config.leaseCheckpoint,
           m_parts.config.leaseCheckpointEverywhere
@@ -96,8 +106,6 @@ Loop::Loop(LoopParts parts, StartState start)
                     m_start.log->lastIndex() == 0 && m_start.log->initialHardState().empty(), m_log),
       m_version(*this, m_start.nodeId, m_parts.config.apiLevel, m_members.membership(), m_transport, m_log),
       m_upkeep(*this, *m_parts.clock, m_store, *m_parts.gate, m_answers, m_parts.config.compactionPauseNs),
-      m_commits(*this, *m_parts.backend, m_parts.config.backendBatchIntervalMs * base::kMillisecond,
-                static_cast<std::size_t>(m_parts.config.backendBatchLimit)),
       m_snapshots(*this, {m_parts.config, m_start, *m_parts.fileSystem, m_raft, m_store, m_users, *m_parts.backend,
                           *m_parts.gate, m_commits, *m_parts.walWriter, m_transport, m_members, m_telemetry, m_log}),
       m_compactor(*this, autoCompactionOf(m_parts.config), m_store, m_log) {
@@ -147,6 +155,7 @@ base::Nanoseconds Loop::step() {
     }
     if (!m_failed) eachTurn([this](auto&& part) { part.step(m_now); });
     updateViews();
+    if (listening()) m_watchQueues.poll(m_telemetry.loaded());
     emitDeadline();
     publishEvents(m_failed);
     tellFailure();

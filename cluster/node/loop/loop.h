@@ -38,6 +38,8 @@
 #include "cluster/node/start/disk_gate.h"
 #include "cluster/node/telemetry/telemetry_publisher.h"
 #include "cluster/node/telemetry/trace_origins.h"
+#include "cluster/node/telemetry/wal_reports.h"
+#include "cluster/node/telemetry/watch_queue_reports.h"
 #include "cluster/node/upkeep/backend_commits.h"
 #include "cluster/node/upkeep/log_snapshots.h"
 #include "cluster/node/upkeep/log_writes.h"
@@ -90,6 +92,7 @@ public:
     // Hands leadership over if it has it, then calls `done`; bounded by `withinNs`.
     void prepareStop(base::Nanoseconds withinNs, std::function<void()> done);
     void whenCompacted(std::function<void()> work) { m_upkeep.whenCompacted(std::move(work)); }  // see StoreUpkeep
+    BackendCommits& backendCommits() { return m_commits; }
     // Fails everything that waits. The last call.
     void shutDown();
 
@@ -135,6 +138,8 @@ public:
         return m_reconfiguration.setVoters(voters);
     }
     Rest rest() override;
+    base::Status setHolds(const Holds& holds, std::uint32_t catchUpBatches) override;
+    Holds holds() const override { return m_holds; }
 
 private:
     // LoopHost.
@@ -247,6 +252,7 @@ private:
                       const telemetry::Cause& cause);
     void takeStoreTrace(raft::Index index);
     void addTail(telemetry::FullState& state) const;
+    void addStorageState(telemetry::FullState& state);
     void countVote(const raft::trace::VoteTally& tally);
     void emitDeadline();
     void publishEvents(bool all);
@@ -259,11 +265,13 @@ private:
     spdlog::logger& m_log;
     raft::RawNode m_raft;
     raft::StatusView m_status;
+    WalReports m_walReports;
     TelemetryPublisher m_telemetry;
     FaultGate m_faults;
     ReadIndexBatches m_reads;
     LogWrites m_logWrites;
     wire::RequestDecoder m_decoder;
+    Holds m_holds;
     InboxBatch m_batch;                    // kept for its capacity
     std::optional<base::Error> m_failure;  // not reported yet
     base::Nanoseconds m_nextRefusalLogNs = 0;
@@ -282,18 +290,19 @@ private:
     Reconfiguration m_reconfiguration;
     Proposals m_proposals;
     OutgoingMessages m_outgoing;
+    BackendCommits m_commits;
     Answers m_answers;
     LeaseKeeper m_leases;
     Publication m_publication;
     ClusterVersion m_version;
     StoreUpkeep m_upkeep;
-    BackendCommits m_commits;
     LogSnapshots m_snapshots;
     Compactor m_compactor;
 
     // Telemetry.
     std::vector<GateEvent> m_gateEvents;  // kept for their capacity
     std::vector<mvcc::StoreTrace> m_storeTrace;
+    WatchQueueReports m_watchQueues{*this};
     TraceCauses m_traceCauses;
     RevisionRequests m_revisionRequests;
     std::uint64_t m_appliedRequest = 0;  // of the entry that is being applied

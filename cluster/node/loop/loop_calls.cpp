@@ -18,6 +18,7 @@ void Loop::openWatchStream(mvcc::WatchSink& sink, std::function<void(mvcc::Strea
         const ReaderGate::Exclusive gate(*m_parts.gate);
         id = m_store.openWatchStream(sink);
     }
+    m_watchQueues.open(id, sink);
     done(id);
 }
 
@@ -26,6 +27,8 @@ void Loop::closeWatchStream(mvcc::StreamId stream, std::function<void()> closed)
         const ReaderGate::Exclusive gate(*m_parts.gate);
         m_store.closeWatchStream(stream);
     }
+    m_watchQueues.close(stream);
+    storeChanged();
     closed();
 }
 
@@ -103,6 +106,18 @@ base::Status Loop::setDiskFaults(const DiskFaults& faults) {
     return {};
 }
 
+base::Status Loop::setHolds(const Holds& holds, std::uint32_t catchUpBatches) {
+    if (auto valid = checkCatchUpBatches(catchUpBatches); !valid) return valid;
+    if (holds != m_holds) {
+        m_holds = holds;
+        m_commits.setHeld(holds.backendCommit);
+        m_upkeep.setHolds({.catchUp = holds.watchCatchUp, .compaction = holds.compaction});
+        emit(holds);
+    }
+    m_upkeep.catchUp(catchUpBatches);
+    return {};
+}
+
 base::Status Loop::setPace(const Pace& pace) {
     if (auto valid = checkPace(pace); !valid) return valid;
     if (pace == m_ticker.pace()) return {};
@@ -126,7 +141,8 @@ Rest Loop::rest() {
     for (const auto& [id, member] : m_members.membership().members)
         if (id != m_start.nodeId && m_transport.connectedSince(id) != 0) connected.push_back(id);
     const bool stored = m_logWrites.nothingNeeded() || telemetry::hangs(diskFaults());
-    return {stored && !m_raft.hasReady() && m_raft.traceSize() == 0 && m_outgoing.idle(),
+    const bool holdInEffect = !m_holds.backendCommit || !m_commits.committing();
+    return {stored && holdInEffect && !m_raft.hasReady() && m_raft.traceSize() == 0 && m_outgoing.idle(),
             m_proposals.pending() + m_reads.readers(), m_parts.hub->lastSequence(), std::move(connected)};
 }
 

@@ -134,7 +134,9 @@ void Loop::handleLogDone(LogDone& done) {
         m_logWrites.setDurable(done.lastIndex);
         m_publication.logIsDurable();
     }
-    if (listening() && done.synced) {
+    const bool synced = done.synced || !done.checkpoints.empty();
+    if (synced) m_walReports.setSynced({done.written.segment, done.written.offset});
+    if (listening() && synced) {
         const raft::Index durable = m_logWrites.durable();
         emit(telemetry::WalSynced{durable, m_raft.logTerm(durable), done.written.bytes, done.entries, done.durationNs,
                                   done.written.segment, done.written.offset});
@@ -269,6 +271,7 @@ void Loop::installSnapshot(const SnapshotPtr& snapshot) {
     m_logWrites.installed(metadata.index);
     m_publication.logIsDurable();
     emit(telemetry::SnapshotProgress{telemetry::SnapshotPhase::installed, metadata.index, metadata.term, 0, 0, 0});
+    m_commits.backendReplaced();
     m_members.announce();
 }
 

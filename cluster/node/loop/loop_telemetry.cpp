@@ -89,6 +89,13 @@ void Loop::takeStoreTrace(raft::Index index) {
     const std::uint64_t leftOut = m_store.takeTrace(m_storeTrace);
     std::uint64_t taken = 0;
     for (mvcc::StoreTrace& event : m_storeTrace) {
+        // Under load, a watcher's position is reported only when it changes groups, unless its batches run by hand.
+        if (std::holds_alternative<mvcc::trace::WatcherAdvanced>(event) && m_telemetry.loaded() &&
+            !m_holds.watchCatchUp)
+            continue;
+        if (const auto* moved = std::get_if<mvcc::trace::WatcherMoved>(&event);
+            moved && moved->cause == mvcc::WatcherCause::queueFull)
+            m_watchQueues.report(moved->stream);
         telemetry::EventKind kind = valueOf(std::move(event), index, m_appliedRequest);
         if (telemetry::mayBeLeftOut(kind)) ++taken;
         if (const auto* key = std::get_if<telemetry::KeyChanged>(&kind))
@@ -160,7 +167,18 @@ telemetry::Event Loop::fullState() {
     for (const mvcc::WatcherView& view : m_store.watchers()) state.watchers.push_back(valueOf(view));
     for (const mvcc::LeaseView& view : m_store.leases(m_now)) state.leases.push_back(valueOf(view));
     for (const mvcc::Alarm& alarm : m_store.alarms()) state.alarms.push_back(valueOf(alarm));
+    addStorageState(state);
     return {m_parts.clock->monotonicNow(), m_start.nodeId, m_parts.hub->lastSequence(), std::move(state)};
+}
+
+void Loop::addStorageState(telemetry::FullState& state) {
+    // Without a subscriber, the publisher has not taken the latest writes.
+    if (!listening()) m_walReports.takeWritten(0);
+    state.wal = m_walReports.tail();
+    state.recentChanges = recentChangesOf(m_store);
+    state.backend = m_commits.saved();
+    state.watchQueues = m_watchQueues.current();
+    state.holds = m_holds;
 }
 
 void Loop::addTail(telemetry::FullState& state) const {

@@ -7,6 +7,7 @@
 #include "cluster/node/members/membership.h"
 #include "cluster/raft/raw_node.h"
 #include "cluster/raft/types.h"
+#include "cluster/storage/wal/wal_tail.h"
 
 #include <cstdint>
 #include <memory>
@@ -25,6 +26,7 @@ struct StartState {
     raft::Index snapshotIndex = 0;
     std::vector<raft::Peer> bootstrap;  // not empty: first start of a new cluster
     std::string snapshotDirectory;
+    std::shared_ptr<storage::WalTailBuffer> walTail;
 };
 
 }  // namespace raftarium::node

@@ -4,17 +4,26 @@
 #include "cluster/node/loop/wal_writer.h"
 
 #include "cluster/storage/snapshot/snapshot_files.h"
+#include "cluster/storage/wal/wal_tail.h"
 
 #include <algorithm>
 
 namespace raftarium::node {
 
-base::Status LogJob::save(const SnapshotPtr& snapshot) {
+base::Status LogJob::save(const SnapshotPtr& snapshot, LogDone& done) {
     if (auto status = storage::saveSnapshotFile(*m_files.fileSystem, m_files.snapshotDirectory, *snapshot); !status)
         return status;
     m_files.wal->appendSnapshotMark({snapshot->metadata.index, snapshot->metadata.term, snapshot->metadata.confState});
+    return sync(done);
+}
+
+base::Status LogJob::sync(LogDone& done) {
     const auto flushed = m_files.wal->flush(true);
-    return flushed ? base::Status() : base::Status(flushed.error());
+    if (!flushed) return flushed.error();
+    // The flush may have started a new segment, whose first records are durable too.
+    const storage::WalPosition end = m_files.wal->tailBuffer()->end().position;
+    done.written = {done.written.bytes + flushed->bytes, end.segment, end.offset};
+    return {};
 }
 
 base::Status LogJob::release(raft::Index index) {
@@ -31,7 +40,7 @@ LogDone LogJob::run(std::vector<LogWrite>& batch) {
     for (LogWrite& write : batch) {
         done.order = std::max(done.order, write.order);
         if (write.received) {
-            if (done.status = save(write.received); !done.status) return done;
+            if (done.status = save(write.received, done); !done.status) return done;
             done.received.push_back(std::move(write.received));
         }
         if (!write.entries.empty() || !write.state.empty()) m_files.wal->append(write.entries, write.state);
@@ -44,19 +53,15 @@ LogDone LogJob::run(std::vector<LogWrite>& batch) {
         for (raft::Message& response : write.responses) done.responses.push_back(std::move(response));
     }
     if (done.synced) {
-        auto flushed = m_files.wal->flush(true);
-        if (!flushed) {
-            done.status = flushed.error();
-            return done;
-        }
-        done.written = *flushed;
+        if (done.status = sync(done); !done.status) return done;
     }
     done.durationNs = m_clock.monotonicNow() - start;
     for (LogWrite& write : batch) {
         if (!write.checkpoint) continue;
-        if (done.status = save(write.checkpoint); !done.status) return done;
+        if (done.status = save(write.checkpoint, done); !done.status) return done;
         if (done.status = release(write.checkpoint->metadata.index); !done.status) return done;
         done.checkpoints.push_back(std::move(write.checkpoint));
+        if (!done.synced) done.durationNs = m_clock.monotonicNow() - start;
     }
     return done;
 }

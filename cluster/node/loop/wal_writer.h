@@ -39,7 +39,7 @@ struct LogDone {
     base::Status status;      // an error is final: nothing after it was written
     std::uint64_t order = 0;  // of the last write that is done
     std::vector<raft::Message> responses;
-    storage::WalWritten written;
+    storage::WalWritten written;  // its segment and offset are the end of the durable data, if anything was synced
     bool synced = false;
     raft::Index lastIndex = 0;  // of the last entry written; 0 = none
     raft::Term lastTerm = 0;
@@ -65,7 +65,8 @@ public:
     base::Status close() { return m_files.wal->close(); }
 
 private:
-    base::Status save(const SnapshotPtr& snapshot);
+    base::Status save(const SnapshotPtr& snapshot, LogDone& done);
+    base::Status sync(LogDone& done);
     base::Status release(raft::Index index);
 
     LogFiles m_files;

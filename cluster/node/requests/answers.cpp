@@ -104,7 +104,7 @@ void Answers::proposeAlarm() {
 void Answers::sendCompacted() {
     if (m_compacting.empty() || m_store.compactionPending()) return;
     const auto waiting = std::make_shared<std::vector<Answer>>(std::exchange(m_compacting, {}));
-    m_backend.commitAsync([this, waiting](base::Status status) {
+    m_commits.commitUnscheduled([this, waiting](base::Status status) {
         const bool posted = m_host.post([this, waiting, status = std::move(status)] {
             if (!status) m_host.fail(status.error());
             moveAll(*waiting, m_ready);

@@ -8,7 +8,7 @@
 #include "cluster/mvcc/store.h"
 #include "cluster/node/loop/loop_host.h"
 #include "cluster/node/telemetry/telemetry_publisher.h"
-#include "cluster/storage/backend/lmdb_backend.h"
+#include "cluster/node/upkeep/backend_commits.h"
 
 #include <spdlog/logger.h>
 
@@ -20,9 +20,9 @@ namespace raftarium::node {
 
 class Answers {
 public:
-    Answers(LoopHost& host, std::uint64_t self, mvcc::Store& store, storage::LmdbBackend& backend,
+    Answers(LoopHost& host, std::uint64_t self, mvcc::Store& store, BackendCommits& commits,
             TelemetryPublisher& telemetry, spdlog::logger& log)
-        : m_host(host), m_self(self), m_store(store), m_backend(backend), m_telemetry(telemetry), m_log(log) {}
+        : m_host(host), m_self(self), m_store(store), m_commits(commits), m_telemetry(telemetry), m_log(log) {}
 
     // --- Under the reader gate ---------------------------------------------------------------------------------------
     enum class When : std::uint8_t { now, compacted, alarmRaised };
@@ -38,6 +38,7 @@ public:
     void raiseNoSpace();
     // After each step of the store's background work.
     void sendCompacted();
+    bool waitingForCompaction() const { return !m_compacting.empty(); }
     void failAll(const base::Error& error);
 
 private:
@@ -51,7 +52,7 @@ private:
     LoopHost& m_host;
     std::uint64_t m_self;
     mvcc::Store& m_store;
-    storage::LmdbBackend& m_backend;
+    BackendCommits& m_commits;
     TelemetryPublisher& m_telemetry;
     spdlog::logger& m_log;
     std::vector<Answer> m_ready;

@@ -162,6 +162,7 @@ base::Result<OpenedMember> openMember(const Config& config, base::FileSystem& fs
     if (!log->note.empty()) addNote(member.note, log->note);
     member.start = std::move(log->start);
     member.start.incarnation = static_cast<std::uint64_t>(clock.wallNow());
+    member.start.walTail = log->wal->tailBuffer();
     member.files.wal = std::move(log->wal);
     member.files.fileSystem = &fs;
     member.files.snapshotDirectory = paths.snapshots;

@@ -12,6 +12,7 @@ using telemetry::DiskFaults;
 using telemetry::DropReason;
 using telemetry::ElectionDeadline;
 using telemetry::HeldAction;
+using telemetry::Holds;
 using telemetry::LinkFaults;
 using telemetry::Pace;
 using MessageId = telemetry::MessageKey;

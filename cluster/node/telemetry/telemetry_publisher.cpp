@@ -17,6 +17,7 @@ constexpr base::Nanoseconds kGroupNs = 20 * base::kMillisecond;
 constexpr std::uint64_t kCalmEventsPerSecond = 2'000;
 constexpr std::size_t kEntriesPerEvent = 64;
 constexpr std::size_t kEntriesPerJoinedEvent = 8;
+constexpr std::size_t kWalRecordsPerJoinedEvent = 4;
 
 // Kinds that a group of joined progress may reach across. All others mark a point in time, and end such a group.
 bool isFlowing(const telemetry::EventKind& kind) {
@@ -24,16 +25,21 @@ bool isFlowing(const telemetry::EventKind& kind) {
            std::holds_alternative<telemetry::LeaseChanged>(kind) ||
            std::holds_alternative<telemetry::Compacted>(kind) ||
            std::holds_alternative<telemetry::AlarmChanged>(kind) ||
-           std::holds_alternative<telemetry::WatcherMoved>(kind);
+           std::holds_alternative<telemetry::WatcherMoved>(kind) ||
+           std::holds_alternative<telemetry::WatcherAdvanced>(kind) ||
+           std::holds_alternative<telemetry::WatchQueue>(kind);
 }
 
 }  // namespace
 
-TelemetryPublisher::TelemetryPublisher(TelemetryHub& hub) : m_hub(hub), m_budget(hub.budget(), kCalmEventsPerSecond) {}
+TelemetryPublisher::TelemetryPublisher(TelemetryHub& hub, WalReports* wal)
+    : m_hub(hub), m_wal(wal), m_budget(hub.budget(), kCalmEventsPerSecond) {}
 
 void TelemetryPublisher::begin(base::Nanoseconds now) {
     m_now = now;
     m_listening = m_hub.hasSubscriber();
+    // Under load, waking the loop for each write would cost too much, and the loop runs often anyway.
+    if (m_wal != nullptr) m_wal->setWakeOnWrite(m_listening && !m_budget.loaded());
     if (!m_listening) return;
     m_budget.setPerSecond(m_hub.budget());
     m_budget.roll(now);
@@ -62,7 +68,14 @@ void TelemetryPublisher::add(telemetry::EventKind kind, base::Nanoseconds now, c
             m_dueNs = 0;
         }
     }
+    if (std::holds_alternative<telemetry::WalSynced>(kind)) pushWalWrites(now);
     push(std::move(kind), now, cause);
+}
+
+void TelemetryPublisher::pushWalWrites(base::Nanoseconds now) {
+    if (!m_listening || m_wal == nullptr) return;
+    if (auto written = m_wal->takeWritten(loaded() ? kWalRecordsPerJoinedEvent : telemetry::kMaxWalRecords))
+        push(std::move(*written), now);
 }
 
 void TelemetryPublisher::addEntries(std::span<const raft::Entry> entries, base::Nanoseconds now,
@@ -114,6 +127,10 @@ bool TelemetryPublisher::join(const telemetry::EventKind& kind, base::Nanosecond
         m_commit = {now, *commit};
         return true;
     }
+    if (const auto* saved = std::get_if<telemetry::BackendSaved>(&kind)) {
+        m_saved = {now, *saved};
+        return true;
+    }
     if (const auto* changed = std::get_if<telemetry::ProgressChanged>(&kind)) {
         m_progress[changed->progress.peer] = {now, *changed};
         return true;
@@ -131,17 +148,20 @@ void TelemetryPublisher::put(std::optional<Joined<T>>& joined) {
 void TelemetryPublisher::closeGroup() {
     m_appendedAt.reset();
     if (groupEmpty()) return;
+    if (m_synced) pushWalWrites(m_synced->atNs);
     put(m_synced);
     put(m_commit);
     put(m_applied);
+    put(m_saved);
     for (auto& each : m_progress) put(each.second);
     m_progress.clear();
 }
 
 void TelemetryPublisher::publish(base::Nanoseconds now, bool all) {
-    if (m_events.empty() && groupEmpty() && m_leftOut == 0) return;
     if (loaded() && !all && now < m_dueNs) return;
     closeGroup();
+    pushWalWrites(now);
+    if (m_events.empty() && m_leftOut == 0) return;
     if (m_leftOut > 0) m_events.push_back({now, 0, 0, telemetry::Lost{std::exchange(m_leftOut, 0), true}});
     m_hub.publish(m_events);
     m_dueNs = now + kGroupNs;

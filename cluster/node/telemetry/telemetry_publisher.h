@@ -10,6 +10,7 @@
 
 #include "cluster/node/telemetry/telemetry_budget.h"
 #include "cluster/node/telemetry/telemetry_hub.h"
+#include "cluster/node/telemetry/wal_reports.h"
 #include "cluster/raft/types.h"
 #include "cluster/telemetry/sampling.h"
 
@@ -23,7 +24,9 @@ namespace raftarium::node {
 
 class TelemetryPublisher {
 public:
-    explicit TelemetryPublisher(TelemetryHub& hub);
+    // The publisher takes WalWritten events from `wal`, if it is given, and puts them before the WalSynced that covers
+    // them.
+    explicit TelemetryPublisher(TelemetryHub& hub, WalReports* wal = nullptr);
 
     // Once a step, before the first event.
     void begin(base::Nanoseconds now);
@@ -60,12 +63,14 @@ private:
     };
     bool join(const telemetry::EventKind& kind, base::Nanoseconds now);
     void closeGroup();
+    void pushWalWrites(base::Nanoseconds now);
     template <typename T>
     void put(std::optional<Joined<T>>& joined);
     void push(telemetry::EventKind kind, base::Nanoseconds now, const telemetry::Cause& cause = {});
-    bool groupEmpty() const { return !m_synced && !m_commit && !m_applied && m_progress.empty(); }
+    bool groupEmpty() const { return !m_synced && !m_commit && !m_applied && !m_saved && m_progress.empty(); }
 
     TelemetryHub& m_hub;
+    WalReports* m_wal;
     TelemetryBudget m_budget;
     bool m_listening = false;
     base::Nanoseconds m_now = 0;
@@ -77,6 +82,7 @@ private:
     std::optional<Joined<telemetry::WalSynced>> m_synced;
     std::optional<Joined<telemetry::CommitAdvanced>> m_commit;
     std::optional<Joined<telemetry::Applied>> m_applied;
+    std::optional<Joined<telemetry::BackendSaved>> m_saved;
     std::map<std::uint64_t, std::optional<Joined<telemetry::ProgressChanged>>> m_progress;  // by peer
 };
 

@@ -86,7 +86,29 @@ telemetry::Configuration valueOf(const raft::ConfState& conf, const Membership& 
 }
 
 telemetry::Watcher valueOf(const mvcc::WatcherView& view) {
-    return {view.stream, view.id, valueOf(view.group), view.key, view.rangeEnd, view.nextRevision};
+    return {view.stream,   view.id,           valueOf(view.group), view.key,
+            view.rangeEnd, view.nextRevision, view.startRevision,  valueOf(view.held)};
+}
+
+telemetry::HeldBatch valueOf(const mvcc::HeldEvents& held) {
+    return {held.firstRevision, held.lastRevision, held.events};
+}
+
+telemetry::RecentChanges recentChangesOf(const mvcc::Store& store) {
+    mvcc::StoredChanges stored = store.newestChanges(telemetry::kMaxRecentChanges);
+    telemetry::RecentChanges out{{}, stored.completeFrom, store.figures().liveKeys, store.finishedCompactRevision()};
+    for (mvcc::StoredChange& row : stored.changes) {
+        out.changes.push_back({.main = row.revision.main,
+                               .sub = row.revision.sub,
+                               .deleted = row.deleted,
+                               .key = base::Bytes(std::move(row.kv.key)),
+                               .value = base::Bytes(std::move(row.kv.value)),
+                               .valueSize = static_cast<std::uint32_t>(row.valueSize),
+                               .version = row.kv.version,
+                               .createRevision = row.kv.createRevision,
+                               .lease = row.kv.lease});
+    }
+    return out;
 }
 
 telemetry::Lease valueOf(const mvcc::LeaseView& view) {

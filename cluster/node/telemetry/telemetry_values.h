@@ -35,6 +35,8 @@ telemetry::LogEntry valueOf(const raft::Entry& entry);
 telemetry::Progress valueOf(const raft::ProgressView& view);
 telemetry::Configuration valueOf(const raft::ConfState& conf, const Membership& membership);
 telemetry::Watcher valueOf(const mvcc::WatcherView& view);
+telemetry::HeldBatch valueOf(const mvcc::HeldEvents& held);
+telemetry::RecentChanges recentChangesOf(const mvcc::Store& store);
 telemetry::Lease valueOf(const mvcc::LeaseView& view);
 telemetry::Alarm valueOf(const mvcc::Alarm& alarm);
 

@@ -96,10 +96,13 @@ struct StoreValue {
         return telemetry::WatchDelivered{e.stream, e.watcher, e.firstRevision, e.lastRevision, e.events, 0};
     }
     telemetry::EventKind operator()(mvcc::trace::WatcherMoved& e) const {
-        return telemetry::WatcherMoved{
-            {e.stream, e.watcher, valueOf(e.to), std::move(e.key), std::move(e.rangeEnd), e.nextRevision},
-            valueOf(e.from),
-            valueOf(e.cause)};
+        return telemetry::WatcherMoved{{e.stream, e.watcher, valueOf(e.to), std::move(e.key), std::move(e.rangeEnd),
+                                        e.nextRevision, e.startRevision, valueOf(e.held)},
+                                       valueOf(e.from),
+                                       valueOf(e.cause)};
+    }
+    telemetry::EventKind operator()(const mvcc::trace::WatcherAdvanced& e) const {
+        return telemetry::WatcherAdvanced{e.stream, e.watcher, e.nextRevision};
     }
     telemetry::EventKind operator()(const mvcc::trace::LeaseGranted& e) const {
         return leaseChanged(telemetry::LeaseChange::granted, {e.lease, e.ttlSeconds, e.deadlineNs, 0},

@@ -76,7 +76,7 @@ void LogSnapshots::send(raft::Message message, const MessageId& id) {
     const auto finished = [this, peer, path](bool sent) {
         m_host.post([this, peer, path, sent] {
             // Deleting a large file is slow, so the backend's thread does it.
-            m_parts.backend.commitAsync(
+            m_parts.commits.commitUnscheduled(
                 [&files = m_parts.fileSystem, path](const base::Status&) { static_cast<void>(files.remove(path)); });
             telemetry::SnapshotProgress last = m_sendingTo[peer];
             m_sendingTo.erase(peer);

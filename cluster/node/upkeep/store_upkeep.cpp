@@ -17,18 +17,28 @@ constexpr base::Nanoseconds kIdleNs = 100 * base::kMillisecond;
 
 void StoreUpkeep::step(base::Nanoseconds now) {
     if (now < m_nextNs) return;
-    const bool compacting = m_store.compactionPending();
+    mvcc::BackgroundHolds holds = m_holds;
+    if (!m_waiting.empty() || m_answers.waitingForCompaction()) holds.compaction = false;
+    const bool compacting = m_store.compactionPending() && !holds.compaction;
     if (compacting && m_compactingSinceNs == 0) m_compactingSinceNs = now;
     bool more = false;
     {
         const ReaderGate::Exclusive gate(m_gate);
-        more = m_store.backgroundStep(now);
+        more = m_store.backgroundStep(now, holds);
     }
     if (compacting) compacted();
     m_host.storeChanged();
     m_answers.sendCompacted();
     if (!m_store.compactionPending()) runWaiting();
     m_nextNs = now + (!more ? kIdleNs : m_store.compactionPending() ? m_compactionPauseNs : kPauseNs);
+}
+
+void StoreUpkeep::catchUp(std::uint32_t batches) {
+    for (bool more = true; more && batches > 0; --batches) {
+        const ReaderGate::Exclusive gate(m_gate);
+        more = m_store.catchUpWatchers();
+    }
+    m_host.storeChanged();
 }
 
 void StoreUpkeep::whenCompacted(std::function<void()> work) {

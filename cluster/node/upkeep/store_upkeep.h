@@ -34,6 +34,13 @@ public:
     // Runs `work` when the rows of all compactions that are applied by now are deleted, or when the node ends.
     void whenCompacted(std::function<void()> work);
     void runWaiting();
+    // A held compaction still runs while a defragmentation or a physical compaction request waits for it.
+    void setHolds(mvcc::BackgroundHolds holds) {
+        m_holds = holds;
+        soon();
+    }
+    // Runs up to `batches` catch-up batches now, even if catch-up is held.
+    void catchUp(std::uint32_t batches);
     void step(base::Nanoseconds now);
     base::Nanoseconds nextDueNs() const { return m_nextNs; }
 
@@ -46,6 +53,7 @@ private:
     ReaderGate& m_gate;
     Answers& m_answers;
     const base::Nanoseconds m_compactionPauseNs;  // between two steps of a compaction
+    mvcc::BackgroundHolds m_holds;
     base::Nanoseconds m_nextNs = 0;
     base::Nanoseconds m_compactingSinceNs = 0;  // 0: no rows of a compaction are left
     std::vector<std::function<void()>> m_waiting;

@@ -155,6 +155,17 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const DiskChan
     return feedLine(event, Say::diskHealed, {self}, 1);
 }
 
+MaybeLine sayPart(const Event& event, const ClusterState& before, const Holds& holds) {
+    const NodeState* const node = before.node(event.node);
+    const Holds previous = node == nullptr ? Holds() : node->storage.holds;
+    if (holds == previous) return std::nullopt;
+    const Say say = holds.backendCommit && !previous.backendCommit ? Say::backendStalled
+                    : holds.watchCatchUp && !previous.watchCatchUp ? Say::catchUpStalled
+                    : holds.compaction && !previous.compaction     ? Say::compactionStalled
+                                                                   : Say::stallEnded;
+    return feedLine(event, say, {before.nameOf(event.node)}, 1);
+}
+
 MaybeLine sayPart(const Event& event, const ClusterState& before, const MessageReceived& received) {
     if (received.message.kind != MessageKind::timeoutNow) return std::nullopt;
     return feedLine(event, Say::toldToCampaign, {before.nameOf(event.node), before.nameOf(received.message.from)}, 1);

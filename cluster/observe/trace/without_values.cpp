@@ -56,7 +56,28 @@ void stripOperation(Proto& message) {
     telemetry::encodeOperation(operation, message);
 }
 
+// Every record is cut, not only entries: each CRC continues the previous one, so the CRC of a later record would also
+// let someone guess a short value.
+void stripWalRecord(telemetry::v1::WalRecord& record) {
+    if (record.head().size() > telemetry::kWalRedactedHeadBytes)
+        record.mutable_head()->resize(telemetry::kWalRedactedHeadBytes);
+}
+
+void stripWalRecords(telemetry::v1::WalWritten& written) {
+    for (auto& record : *written.mutable_records()) stripWalRecord(record);
+}
+
+void stripFullState(telemetry::v1::FullState& state) {
+    for (auto& entry : *state.mutable_tail()) stripOperation(entry);
+    if (state.has_recent_changes())
+        for (auto& change : *state.mutable_recent_changes()->mutable_changes()) change.clear_value();
+    if (state.wal().has_written()) stripWalRecords(*state.mutable_wal()->mutable_written());
+    if (state.wal().has_snapshot()) stripWalRecord(*state.mutable_wal()->mutable_snapshot());
+}
+
 void strip(telemetry::v1::Event& event) {
+    if (event.has_key_read()) event.mutable_key_read()->clear_value();
+    if (event.has_wal_written()) stripWalRecords(*event.mutable_wal_written());
     if (event.has_key_changed()) event.mutable_key_changed()->clear_value();
     if (event.has_client_request()) stripOperation(*event.mutable_client_request());
     if (event.has_log_appended())
@@ -70,8 +91,7 @@ public:
     base::Status add(NodeId node, const telemetry::v1::EventBatch& batch) override {
         telemetry::v1::EventBatch stripped = batch;
         for (auto& event : *stripped.mutable_events()) strip(event);
-        if (stripped.has_full_state())
-            for (auto& entry : *stripped.mutable_full_state()->mutable_tail()) stripOperation(entry);
+        if (stripped.has_full_state()) stripFullState(*stripped.mutable_full_state());
         return m_writer->add(node, stripped);
     }
     base::Status add(const Event& event) override {

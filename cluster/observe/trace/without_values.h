@@ -12,7 +12,8 @@ namespace raftarium::observe {
 
 // What is added to the result reaches `writer` without the values of keys: those of changes, of log entries and
 // requests ("put x = 5" becomes "put x = …"), and of writes that a person made. The compares and branches of a
-// transaction lose their values too, and a summary that cannot be parsed is removed entirely.
+// transaction lose their values too, and a summary that cannot be parsed is removed entirely. Reads lose their
+// values, and WAL records keep only their length word and type.
 std::unique_ptr<TraceWriter> withoutValues(std::unique_ptr<TraceWriter> writer);
 
 }  // namespace raftarium::observe

@@ -29,6 +29,7 @@ void ControlService::registerMethods(MethodTable& table) {
     add("SetLinkFaults", &ControlService::setLinkFaults);
     add("ClearLinkFaults", &ControlService::clearLinkFaults);
     add("SetDiskFaults", &ControlService::setDiskFaults);
+    add("SetHolds", &ControlService::setHolds);
     add("SetPace", &ControlService::setPace);
     add("ResolveHeld", &ControlService::resolveHeld);
     add("Campaign", &ControlService::campaign);
@@ -56,6 +57,18 @@ void ControlService::setDiskFaults(UnaryCall& call) {
     if (!call.parse(request)) return;
     change(call,
            [disk = telemetry::fromProto(request.disk())](node::RaftLoop& raft) { return raft.setDiskFaults(disk); });
+}
+
+void ControlService::setHolds(UnaryCall& call) {
+    controlpb::SetHoldsRequest request;
+    if (!call.parse(request)) return;
+    change(call, [request = std::move(request)](node::RaftLoop& raft) {
+        node::Holds holds = raft.holds();
+        if (request.has_backend_commit()) holds.backendCommit = request.backend_commit();
+        if (request.has_watch_catch_up()) holds.watchCatchUp = request.watch_catch_up();
+        if (request.has_compaction()) holds.compaction = request.compaction();
+        return raft.setHolds(holds, request.catch_up_batches());
+    });
 }
 
 void ControlService::setPace(UnaryCall& call) {
@@ -128,6 +141,7 @@ void ControlService::change(UnaryCall& call, std::function<base::Status(node::Ra
         for (const node::LinkFaults& link : raft.linkFaults()) telemetry::toProto(link, *state.add_links());
         telemetry::toProto(raft.pace(), *state.mutable_pace());
         telemetry::toProto(raft.diskFaults(), *state.mutable_disk());
+        telemetry::toProto(raft.holds(), *state.mutable_holds());
         for (const node::MessageInfo& held : raft.heldMessages()) telemetry::toProto(held, *state.add_held());
         const node::Rest rest = raft.rest();
         state.set_still(rest.still);

@@ -19,6 +19,7 @@ private:
     void setLinkFaults(UnaryCall& call);
     void clearLinkFaults(UnaryCall& call);
     void setDiskFaults(UnaryCall& call);
+    void setHolds(UnaryCall& call);
     void setPace(UnaryCall& call);
     void resolveHeld(UnaryCall& call);
     void campaign(UnaryCall& call);

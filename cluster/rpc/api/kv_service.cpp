@@ -164,9 +164,10 @@ void KvService::readRange(UnaryCall& call) {
             result.emplace(readKeys(call, op, store, sink));
     });
     if (!result) return (bounded ? m_countingReads : m_largeReads).add(call, [this, &call] { readLargeRange(call); });
-    if (!*result) return call.fail(result->error());
-    if (sink.tooLong() || (!bounded && (*result)->more))
+    if (*result && (sink.tooLong() || (!bounded && (*result)->more)))
         return m_largeReads.add(call, [this, &call] { readLargeRange(call); });
+    m_keyReads.report(call.info(), op, *result);
+    if (!*result) return call.fail(result->error());
     if (call.askedNs != 0 && op.range.end.empty() && op.revision <= 0 && !op.countOnly && !readsAll(op)) {
         m_reports.served({call.askedNs, base::Bytes::copyOf(op.range.key), sink.modRevision(), (*result)->revision},
                          monotonicNow());
@@ -184,6 +185,7 @@ void KvService::readLargeRange(UnaryCall& call) {
     });
     node::Figures& figures = m_context.node().figures();
     (result ? figures.ranges : figures.rangesFailed).observeNs(monotonicNow() - began);
+    m_keyReads.report(call.info(), op, result);
     if (!result) return call.fail(result.error());
     replyRange(call, writer, *result);
 }

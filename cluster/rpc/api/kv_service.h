@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/rpc/api/api_context.h"
+#include "cluster/rpc/api/key_read_reports.h"
 #include "cluster/rpc/api/large_reads.h"
 #include "cluster/rpc/api/read_reports.h"
 #include "cluster/rpc/api/response_encoding.h"
@@ -15,7 +16,11 @@ namespace raftarium::rpc {
 class KvService {
 public:
     KvService(const ApiContext& context, EdgeThread& edge)
-        : m_context(context), m_reports(context.node().telemetry()), m_largeReads(edge), m_countingReads(edge) {}
+        : m_context(context),
+          m_reports(context.node().telemetry()),
+          m_keyReads(context.node()),
+          m_largeReads(edge),
+          m_countingReads(edge) {}
     void registerMethods(MethodTable& table);
     // Any thread but the edge's.
     void stop() {
@@ -44,6 +49,7 @@ private:
 
     const ApiContext& m_context;
     ReadReports m_reports;
+    KeyReadReports m_keyReads;
     LargeReads m_largeReads;
     LargeReads m_countingReads;  // counts and pages of large ranges, which should not wait for whole ranges
     WorkThread m_streamReads;    // for RangeStream

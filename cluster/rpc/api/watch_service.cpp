@@ -4,7 +4,9 @@
 #include "cluster/rpc/api/watch_service.h"
 
 #include "cluster/rpc/api/watch_items.h"
+#include "cluster/telemetry/app_watch.h"
 
+#include <atomic>
 #include <deque>
 #include <mutex>
 #include <utility>
@@ -41,7 +43,7 @@ public:
     bool offer(mvcc::WatchBatch& batch) override {
         const std::lock_guard lock(m_mutex);
         if (m_closed) return true;  // the client has left; the watcher ends with the stream
-        if (m_batches >= kQueuedBatchesMax + 2 * m_watchers) {
+        if (m_batches >= capacity()) {
             m_refused = true;
             return false;
         }
@@ -51,12 +53,21 @@ public:
         wake();
         return true;
     }
+    std::optional<mvcc::WatchQueueState> queueState() const override {
+        const std::lock_guard lock(m_mutex);
+        return mvcc::WatchQueueState{m_batches, capacity(), m_sentRevision.load(std::memory_order_relaxed),
+                                     m_pendingWrite.load(std::memory_order_relaxed)};
+    }
 
 private:
+    std::size_t capacity() const { return kQueuedBatchesMax + 2 * m_watchers; }  // m_mutex held
     void opened() override;
     void received(std::string_view message) override;
     void halfClosed() override {}
-    void written() override { pump(); }
+    void written() override {
+        m_pendingWrite.store(0, std::memory_order_relaxed);
+        pump();
+    }
     void cancelled() override;
     void release() override;
     void run() override;
@@ -85,8 +96,11 @@ private:
     std::size_t m_encoded = 0;
     WatchJoiner m_joiner;
     std::vector<Payload> m_responses;
+    std::uint64_t m_writes = 0;
+    std::atomic<std::uint64_t> m_pendingWrite{0};
+    std::atomic<std::int64_t> m_sentRevision{0};
 
-    std::mutex m_mutex;
+    mutable std::mutex m_mutex;
     std::vector<WatchItem> m_queue;
     std::size_t m_batches = 0;      // in m_queue
     std::size_t m_answersOwed = 0;  // answers in m_queue, and those that the raft loop will put there
@@ -190,6 +204,7 @@ void WatchStream::create(const etcdserverpb::WatchCreateRequest& request) {
     watch.rangeEnd = request.range_end();
     watch.startRevision = request.start_revision();
     watch.id = request.watch_id();
+    watch.ignoresHold = telemetry::isAppWatch(watch.id);  // the app's panels must keep working during a lesson
     watch.prevKv = request.prev_kv();
     watch.fragment = request.fragment();
     watch.progressNotify = request.progress_notify();
@@ -295,6 +310,7 @@ bool WatchStream::encodeMore() {
             batch.fragment ? m_context.config().maxRequestBytes + kFragmentOverheadBytes : 0;
         m_service.m_encoder.encodeBatch(header, batch, fragmentBytes, m_responses);
         for (Payload& response : m_responses) m_outgoing.push_back(std::move(response));
+        if (!batch.events.empty()) m_sentRevision.store(batch.events.back()->revision.main, std::memory_order_relaxed);
         batch.events = {};
     }
     return true;
@@ -304,6 +320,7 @@ void WatchStream::pump() {
     if (!writing() && !finished() && (!m_outgoing.empty() || encodeMore())) {
         Payload response = std::move(m_outgoing.front());
         m_outgoing.pop_front();
+        m_pendingWrite.store(++m_writes, std::memory_order_relaxed);
         write(std::move(response));
     }
     readAgain();

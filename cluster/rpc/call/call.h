@@ -36,7 +36,8 @@ struct CallInfo {
     std::shared_ptr<const PeerInfo> peer;
     std::string token;  // metadata "token", else "authorization"
     std::string clientApiVersion;
-    bool hasLeader = false;  // metadata "hasleader: true": the caller wants no answer from a member without leader
+    bool hasLeader = false;   // metadata "hasleader: true": the caller wants no answer from a member without leader
+    bool background = false;  // the app makes this call for its own panels (telemetry/app_watch.h)
     base::Nanoseconds deadline = 0;  // on the monotonic clock; 0 = none
 };
 

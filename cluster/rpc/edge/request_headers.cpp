@@ -5,6 +5,7 @@
 
 #include "cluster/base/numbers.h"
 #include "cluster/rpc/edge/grpc_framing.h"
+#include "cluster/telemetry/app_watch.h"
 
 #include <algorithm>
 #include <utility>
@@ -130,6 +131,9 @@ void RequestHeaders::setKnown(std::string_view name) {
             break;
         case 14:
             if (name == "content-length") set(Known::contentLength);
+            break;
+        case sizeof telemetry::kBackgroundMetadata - 1:
+            if (name == telemetry::kBackgroundMetadata) set(Known::background);
             break;
         case 18:
             if (name == "client-api-version") set(Known::clientApiVersion);

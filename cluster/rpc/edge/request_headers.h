@@ -34,6 +34,7 @@ public:
         hasLeader,
         clientApiVersion,
         host,
+        background,
         count_
     };
     static constexpr std::size_t kMaxBytes = 1

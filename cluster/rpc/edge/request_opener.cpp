@@ -68,6 +68,7 @@ Http2Stream* openGrpcCall(Http2Session& session, std::int32_t id, const RequestH
     info.token = headers.value(headers.has(KnownPath::token) ? KnownPath::token : KnownPath::authorization);
     info.clientApiVersion = headers.value(KnownPath::clientApiVersion);
     info.hasLeader = headers.value(KnownPath::hasLeader) == "true";
+    info.background = headers.has(KnownPath::background);
     if (info.method->kind != MethodKind::unary) return new GrpcStream(context, std::move(info));
     GrpcUnary& call = context.unaryCalls->take(context);
     call.begin(std::move(info));

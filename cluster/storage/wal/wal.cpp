@@ -7,6 +7,7 @@
 #include "cluster/storage/wal/wal_format.h"
 #include "cluster/storage/wal/wal_hole.h"
 #include "cluster/storage/wal/wal_reader.h"
+#include "cluster/storage/wal/wal_tail.h"
 
 #include <algorithm>
 #include <deque>
@@ -54,6 +55,7 @@ public:
     base::Result<WalWritten> flush(bool sync) override;
     base::Status release(raft::Index index, std::size_t keep) override;
     base::Status close() override;
+    std::shared_ptr<WalTailBuffer> tailBuffer() const override { return m_tailBuffer; }
 
 private:
     base::File& tail() { return *m_open.back().file; }
@@ -85,6 +87,7 @@ private:
     std::string m_nextPath;
     std::uint64_t m_nextCount = 0;
     std::optional<base::Error> m_error;
+    const std::shared_ptr<WalTailBuffer> m_tailBuffer = std::make_shared<WalTailBuffer>();
 };
 
 base::Status WalFiles::createFirst() {
@@ -112,6 +115,7 @@ base::Status WalFiles::openAt(const std::vector<WalSegment>& segments, const Wal
                               const std::function<void()>& locked, const Agree& agree) {
     WalWalk walk;
     WalCollector collector(from);
+    WalTailLoader loader;
     WalSegmentEnd end;
     for (const WalSegment& segment : segments) {
         auto file = m_fs.open(segment.path, base::OpenMode::readWrite);
@@ -122,8 +126,10 @@ base::Status WalFiles::openAt(const std::vector<WalSegment>& segments, const Wal
     if (locked) locked();
     for (const OpenSegment& each : m_open) {
         const bool last = &each == &m_open.back();
-        auto walked = walk.walkSegment(each.segment, *each.file, last,
-                                       [&](const WalFrame& frame) { return collector.add(frame); });
+        auto walked = walk.walkSegment(each.segment, *each.file, last, [&](const WalFrame& frame) {
+            loader.add(*each.file, each.segment.name.sequence, frame);
+            return collector.add(frame);
+        });
         if (!walked) return walked.error();
         end = std::move(*walked);
     }
@@ -138,6 +144,8 @@ base::Status WalFiles::openAt(const std::vector<WalSegment>& segments, const Wal
     if (end.torn) {
         if (const auto status = repair(end, content); !status) return status;
     }
+    const WalPosition position{m_open.back().segment.name.sequence, end.offset};
+    if (const auto status = loader.load(position, m_lastIndex, *m_tailBuffer); !status) return status;
     return continueSegment(end);
 }
 
@@ -192,6 +200,7 @@ base::Status WalFiles::continueSegment(const WalSegmentEnd& end) {
 base::Status WalFiles::write(bool sync) {
     if (!m_encoder.buffer().empty()) {
         if (const auto status = tail().writeAt(m_offset, m_encoder.buffer()); !status) return status;
+        m_tailBuffer->add({m_open.back().segment.name.sequence, m_offset}, m_encoder.buffer(), m_lastIndex);
         m_offset += m_encoder.buffer().size();
         m_encoder.clearBuffer();
         if (m_offset > m_filled) fillAhead();

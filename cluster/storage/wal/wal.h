@@ -17,6 +17,8 @@
 
 namespace raftarium::storage {
 
+class WalTailBuffer;
+
 class Wal {
 public:
     // Called before anything in the directory is changed or repaired; an error ends the opening. The second argument
@@ -48,6 +50,8 @@ public:
     // This member no longer needs segments that end before `index`: all of them except the newest `keep` are deleted.
     virtual base::Status release(raft::Index index, std::size_t keep) = 0;
     virtual base::Status close() = 0;
+    // Returns the newest records that are in the files. Other threads may keep the buffer and read from it.
+    virtual std::shared_ptr<WalTailBuffer> tailBuffer() const = 0;
 };
 
 // Reads and checks the whole log without opening it for writing, to find the snapshot to start from.

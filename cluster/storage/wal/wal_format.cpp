@@ -11,7 +11,6 @@ namespace raftarium::storage {
 
 namespace {
 
-constexpr std::uint64_t kLengthMask = (1ULL << 56) - 1;
 constexpr std::uint64_t kReservedBits = 0xFULL << 59;
 constexpr std::size_t kRecordBytesMin = 4;  // 08 type 10 crc
 constexpr std::size_t kRecordHeadMax = 2 + 6 + 11;
@@ -53,7 +52,7 @@ bool parseRecord(std::string_view record, WalFrame& frame, std::size_t& size) {
 
 // False if the word is not one that a writer makes.
 bool readLengthWord(std::uint64_t word, WalFrame& frame) {
-    frame.length = word & kLengthMask;
+    frame.length = word & kWalLengthMask;
     frame.padding = static_cast<std::uint32_t>((word >> 56) & 7);
     const bool flagged = (word & kWalPaddingFlag) != 0;
     return (word & kReservedBits) == 0 && flagged == (frame.padding != 0) && (frame.length + frame.padding) % 8 == 0 &&
@@ -61,7 +60,7 @@ bool readLengthWord(std::uint64_t word, WalFrame& frame) {
 }
 
 // etcd 2 wrote a plain length and no padding, so its records can have any length and start at any offset.
-bool isUnpaddedLength(std::uint64_t word) { return word <= kLengthMask && word >= kRecordBytesMin; }
+bool isUnpaddedLength(std::uint64_t word) { return word <= kWalLengthMask && word >= kRecordBytesMin; }
 
 // True if the record of a frame at `offset` starts like a record: 08 type 10.
 base::Result<bool> hasRecordHead(WalBytes& bytes, std::uint64_t offset) {

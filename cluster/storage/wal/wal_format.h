@@ -43,7 +43,8 @@ namespace raftarium::storage {
 enum class WalRecordType : std::uint8_t { metadata = 1, entry = 2, state = 3, crc = 4, snapshot = 5 };
 
 inline constexpr std::uint64_t kWalPaddingFlag = 1ULL << 63;  // of the length word
-inline constexpr std::size_t kWalSectorBytes = 512;           // a disk writes a sector completely or not at all
+inline constexpr std::uint64_t kWalLengthMask = (1ULL << 56) - 1;
+inline constexpr std::size_t kWalSectorBytes = 512;  // a disk writes a sector completely or not at all
 
 // "0000000000000001-0000000000000064.wal": sequence number and index of the first entry expected, in hex.
 struct WalSegmentName {

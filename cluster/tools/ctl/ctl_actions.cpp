@@ -36,7 +36,10 @@ public:
         return out;
     }
 
-    void keyword(const char*) { argument("what", "Action: slow, fail or heal"); }
+    void keyword(const char*) {
+        argument("what", m_command->get_name() == "stall" ? "Work to stall: backend, catch-up or compaction"
+                                                          : "Action: slow, fail or heal");
+    }
     void node(const char* name, const char* help, std::string&) { argument(name, help); }
     void name(const char* name, const char* help, std::string&) { argument(name, help); }
     void nodeOption(const char*, const char* name, const char* help, std::string&) { option(name, help); }

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/node/telemetry/wal_reports.h"
+
+#include "cluster/base/coding.h"
+#include "cluster/wire/requests.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace raftarium::node {
+namespace {
+
+static_assert(storage::WalRecordHead::kMaxBytes == telemetry::kWalHeadBytes);
+
+// A protobuf field. The usual readers cannot be used here, because they reject a message that is cut off.
+struct PartialField {
+    std::uint64_t number = 0;
+    std::uint64_t integer = 0;
+    std::string_view bytes;  // as many as are present
+};
+
+std::optional<PartialField> takePartialField(std::string_view& rest) {
+    constexpr std::uint64_t kVarint = 0, kLengthDelimited = 2;
+    const auto tag = base::readVarint(rest);
+    if (!tag) return std::nullopt;
+    PartialField field{*tag >> 3, base::readVarint(rest).value_or(0), {}};
+    if ((*tag & 7) == kLengthDelimited) {
+        field.bytes = rest.substr(0, field.integer);
+        rest.remove_prefix(field.bytes.size());
+    } else if ((*tag & 7) != kVarint) {
+        return std::nullopt;
+    }
+    return field;
+}
+
+// Returns the fields numbered 1 to 4, indexed by their number.
+std::array<PartialField, 5> partialFieldsOf(std::string_view message) {
+    std::array<PartialField, 5> fields{};
+    while (const auto field = takePartialField(message))
+        if (field->number < fields.size()) fields[field->number] = *field;
+    return fields;
+}
+
+bool mayHoldSecret(std::string_view request) {
+    constexpr auto kFirstAuthField = static_cast<std::uint64_t>(wire::RequestField::authEnable);
+    constexpr auto kAuthFieldsEnd = static_cast<std::uint64_t>(wire::RequestField::clusterVersion);
+    while (const auto field = takePartialField(request))
+        if (field->number >= kFirstAuthField && field->number < kAuthFieldsEnd) return true;
+    // The head may end within a varint. Anything longer that cannot be parsed is treated as secret.
+    constexpr std::size_t kMaxVarintBytes = 10;
+    return request.size() >= kMaxVarintBytes;
+}
+
+}  // namespace
+
+telemetry::WalRecord walRecordOf(const storage::WalRecordHead& head) {
+    constexpr std::size_t kLengthWordBytes = 8;
+    std::string_view bytes = head.view();
+    const auto frame = partialFieldsOf(bytes.substr(kLengthWordBytes));
+    const auto data = partialFieldsOf(frame[3].bytes);
+    telemetry::WalRecord record;
+    record.type = static_cast<telemetry::WalRecordType>(frame[1].integer);  // the WAL has only valid types
+    record.segment = head.position.segment;
+    record.offset = head.position.offset;
+    record.size = static_cast<std::uint32_t>(head.size);
+    if (record.type == telemetry::WalRecordType::entry) {
+        record.term = data[2].integer;
+        record.index = data[3].integer;
+        if (mayHoldSecret(data[4].bytes)) bytes = bytes.substr(0, telemetry::kWalRedactedHeadBytes);
+    } else if (record.type == telemetry::WalRecordType::hardState) {
+        record.term = data[1].integer;
+        record.vote = data[2].integer;
+        record.index = data[3].integer;
+    } else if (record.type == telemetry::WalRecordType::snapshot) {
+        record.index = data[1].integer;
+        record.term = data[2].integer;
+    }
+    record.head = base::Bytes::copyOf(bytes);
+    return record;
+}
+
+WalReports::WalReports(std::shared_ptr<storage::WalTailBuffer> buffer, std::optional<telemetry::WalReplay> replay)
+    : m_buffer(std::move(buffer)), m_replay(replay), m_reported(m_buffer->end()), m_synced(m_reported.position) {}
+
+telemetry::WalWritten WalReports::writtenSince(std::uint64_t firstRecord, std::size_t maxRecords) const {
+    const std::uint64_t count = m_reported.records - firstRecord;
+    const auto heads =
+        m_buffer->read(m_reported.records - std::min<std::uint64_t>(count, maxRecords), m_reported.records);
+    telemetry::WalWritten written{
+        {}, count - heads.size(), m_reported.lastIndex, m_reported.position.segment, m_reported.position.offset};
+    written.records.reserve(heads.size());
+    for (const storage::WalRecordHead& head : heads) written.records.push_back(walRecordOf(head));
+    return written;
+}
+
+std::optional<telemetry::WalWritten> WalReports::takeWritten(std::size_t maxRecords) {
+    if (m_buffer->records() == m_reported.records) return std::nullopt;
+    const std::uint64_t firstRecord = std::exchange(m_reported, m_buffer->end()).records;
+    return writtenSince(firstRecord, maxRecords);
+}
+
+telemetry::WalTail WalReports::tail() const {
+    telemetry::WalTail out{writtenSince(0, telemetry::kMaxWalRecords), std::nullopt, m_synced.segment, m_synced.offset,
+                           m_replay};
+    if (m_reported.snapshot) out.snapshot = walRecordOf(*m_reported.snapshot);
+    return out;
+}
+
+}  // namespace raftarium::node

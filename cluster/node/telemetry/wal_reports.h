@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// WalReports turns the records that the WAL writer has passed to the operating system into telemetry. Records are
+// decoded only when they are reported. It is used only by the Raft loop.
+#pragma once
+
+#include "cluster/storage/wal/wal_tail.h"
+#include "cluster/telemetry/storage_events.h"
+
+#include <memory>
+#include <optional>
+
+namespace raftarium::node {
+
+// Decodes a record. The bytes of an auth request are cut off after the record type, because they may hold a password.
+telemetry::WalRecord walRecordOf(const storage::WalRecordHead& head);
+
+class WalReports {
+public:
+    // The records that are already in `buffer` count as durable and as reported.
+    WalReports(std::shared_ptr<storage::WalTailBuffer> buffer, std::optional<telemetry::WalReplay> replay);
+
+    // Returns the newest `maxRecords` of the records written since the last call, or nothing if there are none.
+    std::optional<telemetry::WalWritten> takeWritten(std::size_t maxRecords);
+    void setSynced(storage::WalPosition position) { m_synced = position; }
+    // Returns the tail of the WAL as of the last takeWritten(), so that the next event continues it.
+    telemetry::WalTail tail() const;
+    // Sets whether each write wakes the loop, so that the write is reported before its fsync finishes.
+    void setWakeOnWrite(bool wake) { m_buffer->enableListener(wake); }
+
+private:
+    telemetry::WalWritten writtenSince(std::uint64_t firstRecord, std::size_t maxRecords) const;
+
+    const std::shared_ptr<storage::WalTailBuffer> m_buffer;
+    const std::optional<telemetry::WalReplay> m_replay;
+    storage::WalEnd m_reported;
+    storage::WalPosition m_synced;
+};
+
+}  // namespace raftarium::node
