@@ -47,10 +47,10 @@ private slots:
     void aWriteIsReportedBeforeItsFsync() {
         VERIFY_OK(apply(control::SlowDisk{"n1", telemetry::kHangingNs / base::kMillisecond}));
         const std::uint64_t durable = node().log.durableIndex;
-        auto first = std::async([&] { return m_client->put("y", "in the page cache").ok(); });
+        auto first = std::async(std::launch::async, [&] { return m_client->put("y", "in the page cache").ok(); });
         QVERIFY(seen([&] { return last<observe::WalWritten>().lastIndex > durable; }));
         const auto written = last<observe::WalWritten>();
-        auto second = std::async([&] { return m_client->put("z", "in the process").ok(); });
+        auto second = std::async(std::launch::async, [&] { return m_client->put("z", "in the process").ok(); });
         QVERIFY(seen([&] { return node().log.lastIndex > written.lastIndex; }));
         const std::string file = walFile();
         const observe::WalSynced synced = node().lastSync;

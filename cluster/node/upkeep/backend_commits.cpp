@@ -52,9 +52,10 @@ void BackendCommits::backendReplaced() { committed(position()); }
 
 telemetry::BackendSaved BackendCommits::saved() const {
     const mvcc::BackendSize size = m_backend.size();
-    const auto bytes = [](std::int64_t count) { return static_cast<std::uint64_t>(std::max<std::int64_t>(count, 0)); };
-    return {m_saved.consistentIndex, m_saved.revision, bytes(size.total - size.overhead),
-            bytes(size.inUse - size.overhead), bytes(m_store.quotaBytes())};
+    const auto counted = static_cast<std::uint64_t>(size.total - size.overhead);
+    return {m_saved.consistentIndex, m_saved.revision, counted,
+            std::min(static_cast<std::uint64_t>(size.inUse), counted),
+            static_cast<std::uint64_t>(m_store.quotaBytes())};
 }
 
 void BackendCommits::report() {
