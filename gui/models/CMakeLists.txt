@@ -1,2 +1,2 @@
 raftarium_gui_area(models MODULE Raftarium.Models
-  DEPS raftarium_client raftarium_control raftarium_inspect raftarium_load raftarium_observe)
+  DEPS raftarium_client raftarium_control raftarium_gui_view raftarium_inspect raftarium_load raftarium_observe)
