@@ -328,6 +328,7 @@ bool CauseFinder::read(Place place, const Event& event, std::vector<Place>& caus
         visitor.need(visitor.add(cause));
     }
     std::visit(visitor, event.kind);
+    visitor.need(readStorage(place, event, causes));
     if (event.sequence != 0) self.sequences.push_back({event.sequence, place});
     return visitor.complete;
 }

@@ -55,6 +55,10 @@ private:
         std::uint64_t index = 0;
         Place place = 0;
     };
+    struct Stream {
+        MaybePlace delivered, queue;  // the latest of each
+        MaybePlace blocked;           // when flow control stopped it, while it stays stopped
+    };
     struct Node {
         std::vector<Range> appended, received;  // own log writes; appends that arrived
         std::vector<Reached> synced, committed;
@@ -64,10 +68,17 @@ private:
         std::vector<Place> grants;                               // votes for its campaign that arrived
         std::vector<Reached> sequences;                          // events that later ones may name as their cause
         MaybePlace deadline, campaign, answered, leads, faults, process, forwarded, proposal, transfer;
-        NodeId leader = 0;  // as far as it knows
+        MaybePlace compaction, snapshotInstalled;
+        std::map<std::int64_t, std::uint64_t> compactEntries;  // the log index by the revision that it compacts
+        std::map<std::uint64_t, Stream> streams;
+        std::map<std::pair<std::uint64_t, std::int64_t>, Place> watcherMoves;  // the latest, by stream and watcher
+        NodeId leader = 0;                                                     // as far as it knows
     };
 
     struct Visitor;
+    // For reads, WAL writes, backend commits, compactions and watchers (storage_causes.cpp).
+    struct StorageVisitor;
+    bool readStorage(Place place, const Event& event, std::vector<Place>& causes);
 
     static MaybePlace covering(const std::vector<Range>& ranges, std::uint64_t index);
     static MaybePlace reached(const std::vector<Reached>& steps, std::uint64_t index);
@@ -78,6 +89,7 @@ private:
     std::unordered_map<MessageKey, Place, KeyHash> m_sent, m_arrived, m_delayed;
     Numbered m_requests;   // the latest step of a request at a member
     Numbered m_revisions;  // its key change at a member
+    Numbered m_rows;       // the same by main and sub revision
     struct Action {
         TimeNs atNs = 0;
         Place place = 0;

@@ -3,6 +3,7 @@
 
 #include "cluster/observe/causes/put_trail.h"
 
+#include "cluster/observe/causes/wal_records.h"
 #include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
@@ -28,6 +29,12 @@ struct OfEvent {
     Wanted operator()(const WatchDelivered& seen) const { return {seen.requestId, 0, 0, seen.lastRevision}; }
     Wanted operator()(const LogAppended& appended) const { return {0, appended.lastIndex, appended.lastTerm, 0}; }
     Wanted operator()(const WalSynced& sync) const { return {0, sync.entries > 0 ? sync.index : 0, sync.term, 0}; }
+    Wanted operator()(const WalWritten& written) const {
+        const auto last = std::find_if(written.records.rbegin(), written.records.rend(),
+                                       [](const WalRecord& record) { return record.type == WalRecordType::entry; });
+        return last == written.records.rend() ? Wanted{} : Wanted{0, last->index, last->term, 0};
+    }
+    Wanted operator()(const KeyRead& read) const { return {0, 0, 0, read.main}; }
     Wanted operator()(const CommitAdvanced& commit) const { return {0, commit.index, commit.term, 0}; }
     Wanted operator()(const Applied& applied) const { return {0, applied.lastIndex, 0, 0}; }
     Wanted operator()(const MessageSent& sent) const { return ofMessage(sent.message); }
@@ -157,6 +164,14 @@ public:
         if (m_event->node == m_trail.leader) note(PutStep::onDisk);
         if (!m_trail.at(PutStep::committed)) m_trail.stored.push_back(m_event->node);
     }
+    void operator()(const WalWritten& written) {
+        for (const WalRecord& record : written.records)
+            if (record.type == WalRecordType::entry && record.index == m_trail.index && record.term == m_trail.term)
+                m_trail.exactRecords.push_back({m_event->node, record.segment, record.offset});
+    }
+    void operator()(const KeyChanged& change) {
+        if (change.main == m_trail.revision) m_trail.lastSub = std::max(m_trail.lastSub, change.sub);
+    }
     void operator()(const CommitAdvanced& commit) {
         if (m_replaced || commit.index < m_trail.index || m_event->node != m_trail.leader) return;
         if (m_trail.at(PutStep::committed)) return;
@@ -227,6 +242,11 @@ private:
 std::optional<PutTrail> putTrail(const History& history, const Subject& subject, TimeNs near) {
     if (std::holds_alternative<std::monostate>(subject)) return std::nullopt;
     if (const auto* event = std::get_if<EventRef>(&subject)) near = event->atNs;
+    if (const auto* record = std::get_if<WalRecordRef>(&subject))
+        if (const auto found = findWalRecord(history, *record, near + kPutAheadNs)) {
+            if (found->record.type != WalRecordType::entry) return std::nullopt;
+            return putTrail(history, EntryRef{found->record.index, found->record.term}, found->atNs);
+        }
     Search search(history, near);
     Wanted wanted = search.wantedOf(subject);
     std::string text;

@@ -38,15 +38,17 @@ struct PutTrail {
     std::uint64_t requestId = 0;  // 0: no client asked for it (a new leader's first entry)
     std::uint64_t index = 0, term = 0;
     std::int64_t revision = 0;  // 0: it changed no key
+    std::int64_t lastSub = 0;   // of the revision; above 0 if the write changed several keys
     std::string text;           // "put x = 5"
     NodeId leader = 0;
     // Those known, in the order of time: a quorum may commit before the leader's disk is done.
     std::vector<TrailInstant> instants;
     std::optional<Way> decisive;
-    std::vector<NodeId> stored;       // members that had it on disk at the commit, the leader first if it had
-    std::vector<Carrier> carriers;    // in the order of time, as the next two
-    std::vector<Stored> records;      // one a member
-    std::vector<WatchEventRef> seen;  // by watchers; at most kSeenMax
+    std::vector<NodeId> stored;              // members that had it on disk at the commit, the leader first if it had
+    std::vector<Carrier> carriers;           // in the order of time, as the next two
+    std::vector<Stored> records;             // one a member
+    std::vector<WalRecordRef> exactRecords;  // the entry's own record, on each node that reported it
+    std::vector<WatchEventRef> seen;         // by watchers; at most kSeenMax
     static constexpr std::size_t kSeenMax = 64;
     TimeNs answeredNs = 0;  // 0: not yet
     std::optional<EventRef> answer;
@@ -56,8 +58,8 @@ struct PutTrail {
 };
 
 // The write that `subject` belongs to: a request, an entry, a revision, a watch event, a message that carries the entry
-// or confirms it, or an event of one of the steps. Of a WAL record the last entry of the write that made it, which may
-// be a later one: the file knows better. Looks through a bounded stretch around `near`. Nullopt: it belongs to none.
+// or confirms it, or an event of one of the steps. A WAL record that was not reported counts as the last entry
+// of its sync, which may be a later one. Looks through a bounded stretch around `near`. Nullopt: it belongs to none.
 std::optional<PutTrail> putTrail(const History& history, const Subject& subject, TimeNs near);
 
 }  // namespace raftarium::observe

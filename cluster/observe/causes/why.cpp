@@ -56,9 +56,12 @@ public:
         if (m_state.commitIndex < entry.index || replacedInTerm(m_state, entry) != 0)
             return whyNotCommitted(m_history, entry, m_at);
         // The first commit that reached it, by the leader of the time.
-        const auto trail = putTrail(m_history, entry, m_at);
+        auto trail = putTrail(m_history, entry, m_at);
+        if (!trail) trail = oldTrail(entry);
         const TrailInstant* commit = trail ? trail->at(PutStep::committed) : nullptr;
-        return commit ? (*this)(commit->event) : Why{};
+        if (commit) return (*this)(commit->event);
+        return notRecorded(
+            entry, {RAFTARIUM_TEXT("Why", "Entry {0} is committed, but its commit was not recorded"), {entry.index}});
     }
     Why operator()(const RequestRef& request) const {
         const auto trail = putTrail(m_history, request, m_at);
@@ -67,13 +70,29 @@ public:
         return (*this)(EntryRef{trail->index, trail->term});
     }
     Why operator()(const RevisionRef& revision) const {
-        const auto trail = putTrail(m_history, revision, m_at);
-        return trail ? (*this)(EntryRef{trail->index, trail->term}) : Why{};
+        if (auto why = whyRevision(m_history, m_state, revision, m_at)) return std::move(*why);
+        if (const auto trail = putTrail(m_history, revision, m_at)) return (*this)(EntryRef{trail->index, trail->term});
+        return notRecorded(
+            revision, {RAFTARIUM_TEXT("Why", "The write that created revision {0} was not recorded"), {revision.main}});
     }
-    Why operator()(const WalRecordRef& record) const { return ofFound(record); }
-    Why operator()(const WatchEventRef& delivered) const { return ofFound(delivered); }
+    Why operator()(const WalRecordRef& record) const {
+        auto why = whyWalRecord(m_history, m_state, record, m_at);
+        return why ? std::move(*why) : ofFound(record);
+    }
+    Why operator()(const WatchEventRef& event) const { return whyWatchEvent(m_history, m_state, event, m_at); }
 
 private:
+    static Why notRecorded(const Subject& subject, base::Text answer) { return {std::move(answer), {}, subject, true}; }
+
+    // The storage views show entries that were appended long before the playhead.
+    std::optional<PutTrail> oldTrail(const EntryRef& entry) const {
+        const auto position = latestEvent(m_history, m_at, [&entry](const Event& event) {
+            const auto* appended = std::get_if<LogAppended>(&event.kind);
+            return appended && appended->firstIndex <= entry.index && entry.index <= appended->lastIndex;
+        });
+        return position ? putTrail(m_history, entry, m_history.at(*position).atNs) : std::nullopt;
+    }
+
     Why ofFound(const Subject& subject) const {
         const CausalGraph graph(m_history, m_at, m_state.configuration.voters);
         const auto found = graph.find(subject);

@@ -3,6 +3,7 @@
 
 #include "cluster/observe/causes/why_chain.h"
 
+#include "cluster/observe/causes/storage_text.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/feed/feed_parts.h"
 
@@ -21,13 +22,14 @@ class Chain {
 public:
     Chain(const History& history, const CausalGraph& graph) : m_history(history), m_graph(graph) {}
 
-    Why from(Place chosen) {
+    Why from(Place chosen, bool asStep) {
         const Event& event = m_graph.event(chosen);
         Why why;
         why.subject = refOf(event);
         m_start = chosen;
-        if (const auto own = describe(event, before(chosen))) why.answer = own->text;
+        why.answer = answerFor(event, before(chosen));
         std::vector<Place> causes = m_graph.walk({chosen}, false);
+        if (asStep) causes.push_back(chosen);
         for (auto it = causes.rbegin(); it != causes.rend() && m_steps.size() < kStepsMax; ++it) {
             m_place = *it;
             m_event = &m_graph.event(m_place);
@@ -93,7 +95,10 @@ public:
     }
     void operator()(const FaultsChanged&) { add(); }
     void operator()(const ConfigurationChanged&) { add(); }
-    void operator()(const Compacted&) { add(); }
+    void operator()(const Compacted&) { addStorageStep(); }
+    void operator()(const KeyChanged&) { addStorageStep(); }
+    void operator()(const WatcherMoved&) { addStorageStep(); }
+    void operator()(const WatchQueue&) { addStorageStep(); }
     void operator()(const MessageDropped&) { add(); }
     void operator()(const MessageDelayed&) { add(); }
     void operator()(const MessageReceived& received) {
@@ -117,6 +122,15 @@ private:
     }
     void add() {
         if (auto line = describe(*m_event, before(m_place))) add(std::move(line->text), byHand(m_graph, m_place));
+    }
+    void addStorageStep() {
+        if (auto sentence = explainStorageEvent(*m_event, before(m_place))) add(std::move(*sentence));
+    }
+    // The feed has a line only for a slow sync, and that line says more.
+    static base::Text answerFor(const Event& event, const ClusterState& state) {
+        const auto line = describe(event, state);
+        if (line && std::holds_alternative<WalSynced>(event.kind)) return line->text;
+        return explainStorageEvent(event, state).value_or(line ? line->text : base::Text{});
     }
     void open(Group& group) {
         if (group.nodes.empty()) {
@@ -195,11 +209,11 @@ std::optional<std::size_t> latestEvent(const History& history, TimeNs at,
     return std::nullopt;
 }
 
-Why whyEvent(const History& history, std::size_t position, const std::vector<NodeId>& voters) {
+Why whyEvent(const History& history, std::size_t position, const std::vector<NodeId>& voters, bool asStep) {
     const EventRef event = refOf(history.at(position));
     const CausalGraph graph(history, event.atNs, voters);
     const auto found = graph.find(event);
-    return found.empty() ? Why{} : Chain(history, graph).from(found.front());
+    return found.empty() ? Why{} : Chain(history, graph).from(found.front(), asStep);
 }
 
 }  // namespace raftarium::observe

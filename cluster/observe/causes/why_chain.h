@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The causes of one event as sentences. Internal to why.cpp and why_commit.cpp.
+// The causes of one event as sentences. Internal to the why*.cpp files.
 #pragma once
 
 #include "cluster/observe/causes/causal_graph.h"
@@ -16,7 +16,13 @@ namespace raftarium::observe {
 
 // Walks the causes of the event at `position` backward. Messages and routine steps are passed over in silence; several
 // events that are one step for a reader (the votes of an election, the disks of a majority) make one.
-Why whyEvent(const History& history, std::size_t position, const std::vector<NodeId>& voters);
+// With `asStep`, the event itself is the first step, for a caller that has its own answer.
+Why whyEvent(const History& history, std::size_t position, const std::vector<NodeId>& voters, bool asStep = false);
+
+// `state` is the state at `at`. Nullopt if no event up to `at` reports the subject.
+std::optional<Why> whyRevision(const History& history, const ClusterState& state, const RevisionRef& ref, TimeNs at);
+std::optional<Why> whyWalRecord(const History& history, const ClusterState& state, const WalRecordRef& ref, TimeNs at);
+Why whyWatchEvent(const History& history, const ClusterState& state, const WatchEventRef& ref, TimeNs at);
 
 // The term of the entry that is committed at this index instead of this one; 0: none is known.
 std::uint64_t replacedInTerm(const ClusterState& state, const EntryRef& entry);
