@@ -23,6 +23,8 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
     caption.text = m_text;
     caption.lesson = run.lesson().name;
     caption.title = run.lesson().title;
+    caption.view = run.viewChoice();
+    if (!told) caption.view.pendingRequest.clear();  // it belongs to the caption that has the question
     if (const Mark* mark = run.mark(); mark != nullptr && told) {
         caption.askedNs = m_askedNs;
         caption.question = mark->question;

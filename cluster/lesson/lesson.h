@@ -8,6 +8,7 @@
 #include "cluster/base/localized_text.h"
 #include "cluster/control/controller.h"
 #include "cluster/lesson/expression.h"
+#include "cluster/observe/view_names.h"
 
 #include <cstdint>
 #include <optional>
@@ -43,7 +44,7 @@ struct Choice {
 
 // What the window shows from this step on; empty: as it was.
 struct View {
-    std::string picture;  // ring, logs or space-time
+    std::string picture;  // one of observe::kViewNames
     std::string tab;      // of the inspector, by its name for --tab
     std::string select;   // a node; with {EXPRESSION}
     // The index of a log entry, which is marked wherever it is shown; 0: none. Step::entry says which.
@@ -77,6 +78,8 @@ struct Step {
     Words say;   // the caption
     Words term;  // the step's new word, which stands in the caption
     View view;
+    // The view and the options in effect, including those kept from earlier steps. The node is View::select.
+    observe::ViewChoice viewChoice;
     std::optional<Expression> entry;  // asked when the step begins, and again with the caption
     bool review = false;              // a question at the end, about all of the lesson
 };

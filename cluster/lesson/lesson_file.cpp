@@ -123,6 +123,7 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
     lesson.about = steps.neededWords(root, "about", StepReader::kProse);
     lesson.cluster.name = "lesson-" + name;
     readCluster(yaml, root["cluster"], lesson.cluster);
+    steps.setClusterSize(lesson.cluster.nodes);
     Timers timers(yaml);
     for (const YAML::Node& item : yaml.list(root, "steps")) {
         lesson.steps.push_back(steps.read(item, false));

@@ -113,6 +113,9 @@ bool Run::remember() {
 void Run::point() {
     const Step& step = current();
     m_view.select = fillIn(step.view.select, m_state, m_names);
+    if (!m_view.select.empty()) m_viewChoice.node = m_view.select;
+    m_viewChoice.keys.clear();
+    for (const std::string& key : step.viewChoice.keys) m_viewChoice.keys.push_back(fillIn(key, m_state, m_names));
     if (!step.entry) return;
     const Value index = step.entry->of(m_state, m_names);
     m_view.entry = std::holds_alternative<std::int64_t>(index) ? std::get<std::int64_t>(index) : 0;
@@ -126,6 +129,10 @@ void Run::begin() {
     if (!remember()) return;
     const Step& step = current();
     m_view = step.view;
+    m_viewChoice.view = step.viewChoice.view;
+    m_viewChoice.layers = step.viewChoice.layers;
+    m_viewChoice.accent = step.viewChoice.accent;
+    m_viewChoice.pendingRequest = fillIn(step.viewChoice.pendingRequest, m_state, m_names);
     point();
     m_choices.clear();
     if (!step.ask.empty() || !step.task.empty()) m_announces = false;

@@ -66,6 +66,8 @@ public:
     const std::vector<Words>& choices() const { return m_choices; }  // of the question that is open
     std::optional<Words> hint() const;                               // the latest that is due
     const View& view() const { return m_view; }                      // of the current step, with its names filled in
+    // The view, node and options in effect, with placeholders filled in. It has the pending request in every phase.
+    const observe::ViewChoice& viewChoice() const { return m_viewChoice; }
     const std::vector<Mark>& marks() const { return m_marks; }
     const Mark* mark() const;  // of the current step's question; null if it asks none
     // What went wrong, in English, with the line of the file; for authors.
@@ -105,6 +107,7 @@ private:
     Words m_text;
     std::vector<Words> m_choices;
     View m_view;
+    observe::ViewChoice m_viewChoice;
     std::vector<Mark> m_marks;
     std::string m_problem;
 };

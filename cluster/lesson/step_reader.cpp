@@ -4,21 +4,18 @@
 #include "cluster/lesson/step_reader.h"
 
 #include "cluster/control/action/action_words.h"
+#include "cluster/lesson/command_nodes.h"
 #include "cluster/lesson/deed.h"
 #include "cluster/lesson/facts.h"
 #include "cluster/lesson/placeholders.h"
 
+#include <absl/strings/numbers.h>
+
 #include <algorithm>
-#include <array>
 
 namespace raftarium::lesson {
 namespace {
 
-constexpr std::array<std::string_view, 3> kPictures{"ring", "logs", "space-time"};
-// The inspector's tabs; tests/gui holds them against gui/app/options.h.
-constexpr std::array<std::string_view, 11> kTabs{"node",    "log",     "keys",     "watches", "leases", "wal",
-                                                 "storage", "members", "security", "console", "rules"};
-constexpr std::array<std::string_view, 2> kDiscs{"value", "term"};
 constexpr std::size_t kPlaceholdersMax = 6;
 
 // In half-widths, as fixed-width fonts have it: enough to tell whether a text has room.
@@ -139,6 +136,22 @@ Expression StepReader::expression(const YAML::Node& node) {
     return std::move(*read);
 }
 
+void StepReader::checkNodeName(const YAML::Node& where, const std::string& name) {
+    int number = 0;
+    if (m_clusterSize == 0 || !name.starts_with('n') || !absl::SimpleAtoi(name.substr(1), &number)) return;
+    if (number >= 1 && number <= m_clusterSize) return;
+    const std::string last = "n" + std::to_string(m_clusterSize);
+    m_yaml.note(where, "there is no node \"" + name + "\": the cluster has " +
+                           (m_clusterSize == 1 ? "only n1" : "n1 to " + last) +
+                           " (set \"nodes\" under \"cluster\", or add a member first)");
+}
+
+void StepReader::checkNodes(const YAML::Node& where, const Doing& command) {
+    const auto* action = std::get_if<control::Action>(&command);
+    if (action != nullptr && std::holds_alternative<control::AddNode>(*action)) m_clusterSize = 0;
+    for (const std::string& name : nodesNamedIn(command)) checkNodeName(where, name);
+}
+
 void StepReader::checkDeed(const YAML::Node& where, const Deed& deed) {
     const auto placeholders = placeholdersOf(deed.line);
     if (!placeholders || placeholders->size() > kPlaceholdersMax) {
@@ -155,6 +168,7 @@ void StepReader::checkDeed(const YAML::Node& where, const Deed& deed) {
         if (stand.empty()) stand.emplace_back();
         const auto doing = parseDeed(fillWith(deed.line, stand));
         if (doing) {
+            if (!deed.refused) checkNodes(where, *doing);
             const auto* call = std::get_if<Call>(&*doing);
             const auto* play = std::get_if<Play>(&*doing);
             if (play != nullptr && m_played.empty()) m_played = play->schedule;
@@ -239,26 +253,15 @@ void StepReader::readTask(const YAML::Node& node, Step& step) {
 }
 
 std::string StepReader::oneOf(const YAML::Node& map, const char* key, std::span<const std::string_view> words) {
-    if (!YamlReader::field(map, key)) return {};
-    const std::string out = m_yaml.text(map[key]);
+    return YamlReader::field(map, key) ? oneOf(map[key], words) : std::string();
+}
+
+std::string StepReader::oneOf(const YAML::Node& node, std::span<const std::string_view> words) {
+    std::string out = m_yaml.text(node);
     if (std::find(words.begin(), words.end(), out) != words.end()) return out;
     std::string known;
     for (const std::string_view word : words) known += (known.empty() ? "" : ", ") + std::string(word);
-    m_yaml.note(map[key], "\"" + out + "\" must be one of " + known);
-    return out;
-}
-
-View StepReader::view(const YAML::Node& node) {
-    View out;
-    if (!node || !m_yaml.isMap(node, "show", {"picture", "tab", "select", "entry", "pause", "disc", "timers"}))
-        return out;
-    out.picture = oneOf(node, "picture", kPictures);
-    out.tab = oneOf(node, "tab", kTabs);
-    out.disc = oneOf(node, "disc", kDiscs);
-    std::set<std::string> found;
-    if (const YAML::Node select = node["select"]) checkText(select, out.select = m_yaml.text(select), found);
-    out.timers = m_yaml.flag(node, "timers", false);
-    out.pause = m_yaml.flag(node, "pause", false);
+    m_yaml.note(node, "\"" + out + "\" must be one of " + known);
     return out;
 }
 
@@ -305,8 +308,7 @@ Step StepReader::read(const YAML::Node& node, bool review) {
     if (!step.term.empty() && (step.say.en.find(step.term.en) == std::string::npos ||
                                step.say.in(base::kChinese).find(step.term.in(base::kChinese)) == std::string::npos))
         m_yaml.note(node["term"], "the new term must appear in the caption exactly as written here, in both languages");
-    step.view = view(node["show"]);
-    if (node["show"] && node["show"].IsMap() && node["show"]["entry"]) step.entry = expression(node["show"]["entry"]);
+    readShow(node["show"], step);
     return step;
 }
 

@@ -4,6 +4,8 @@
 // Reads the steps of a lesson file in their order, since each may use names that those before it remember.
 #pragma once
 
+#include "cluster/lesson/deed.h"
+#include "cluster/lesson/lesson.h"
 #include "cluster/lesson/yaml_reader.h"
 
 #include <set>
@@ -23,6 +25,9 @@ public:
     // Of a lesson that somebody wrote for himself: if its title is in one language, each text may be, and stands for
     // both. Without `en` and `zh_CN` it is just written there.
     void chooseLanguages(const YAML::Node& title);
+
+    // Rejects node names beyond this size, until a command adds a member.
+    void setClusterSize(int nodes) { m_clusterSize = nodes; }
 
     Step read(const YAML::Node& node, bool review);
     // en and zh_CN of a map, which may have these keys besides.
@@ -44,11 +49,20 @@ private:
     void readTask(const YAML::Node& node, Step& step);
     std::vector<Deed> deeds(const YAML::Node& map, const char* key);
     void checkDeed(const YAML::Node& where, const Deed& deed);
-    View view(const YAML::Node& node);
+    void checkNodes(const YAML::Node& where, const Doing& command);
+    void checkNodeName(const YAML::Node& where, const std::string& name);
+    std::string oneOf(const YAML::Node& node, std::span<const std::string_view> words);
+    // show_reader.cpp
+    std::string textWithPlaceholders(const YAML::Node& node);
+    void readShow(const YAML::Node& show, Step& step);
+    void readViewChoice(const YAML::Node& show, Step& step);
+    void readViewOptions(const YAML::Node& show, const Step& step);
 
     YamlReader& m_yaml;
     std::string m_played;
     bool m_oneIsEnough = false;
+    int m_clusterSize = 0;  // 0 if it is not known
+    observe::ViewChoice m_viewChoice{std::string(observe::kViewNames.front()), {}, {}, {}, {}, {}};
     std::set<std::string, std::less<>> m_known;  // names
 };
 

@@ -1,4 +1,5 @@
-raftarium_tests(lesson LABEL unit SOURCES test_advice.cpp test_expression.cpp test_glossary.cpp test_lesson_file.cpp test_lesson_run.cpp DEPS raftarium_lesson)
+raftarium_tests(lesson LABEL unit SOURCES test_advice.cpp test_expression.cpp test_glossary.cpp test_lesson_file.cpp test_lesson_run.cpp
+  test_lesson_show.cpp DEPS raftarium_lesson)
 
 # Every lesson to its end, on real processes.
 raftarium_tests(lessons LABEL e2e TIMEOUT 1800 WAITS SOURCES test_lessons.cpp DEPS raftarium_lesson)

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests check a step's view options and the node names in a lesson file.
+#include "cluster/lesson/caption_log.h"
+#include "cluster/lesson/lesson_file.h"
+#include "tests/lesson/model_cluster.h"
+#include "tests/runner/test_class.h"
+
+#include <QTest>
+
+using namespace raftarium;
+using namespace raftarium::lesson;
+
+class TestLessonShow : public QObject {
+    Q_OBJECT
+
+    // The steps start on line 5.
+    static base::Result<Lesson> parse(const std::string& steps) {
+        return parseLesson("title: T\nabout: A\ncluster: {nodes: 3}\nsteps:\n" + steps, "t.yaml", "t",
+                           Languages::oneIsEnough);
+    }
+
+private slots:
+    void optionsLastUntilAViewIsNamed() {
+        const auto lesson = parse(R"(
+- {say: a}
+- {say: b, show: {picture: store, layers: [chart, index], accent: index, keys: [x]}}
+- {say: c}
+- {say: d, show: {layers: [chart]}}
+- {say: e, show: {picture: store}}
+- {task: f, wait: "leader == n2", solution: [kill n1]})");
+        QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
+        const std::vector<observe::ViewChoice> expected{{"ring", "", {}, "", {}, ""},
+                                                        {"store", "", {"chart", "index"}, "index", {"x"}, ""},
+                                                        {"store", "", {"chart", "index"}, "index", {"x"}, ""},
+                                                        {"store", "", {"chart"}, "", {"x"}, ""},
+                                                        {"store", "", {}, "", {}, ""},
+                                                        {"ring", "", {}, "", {}, ""}};
+        for (std::size_t i = 0; i < expected.size(); ++i) QCOMPARE(lesson->steps[i].viewChoice, expected[i]);
+    }
+
+    void captionsRecordTheView() {
+        auto lesson = parse(R"(
+- ask: Q
+  choices: [{en: a, right: true}, {en: b}]
+  say: S
+  show: {picture: store, select: "{leader}", keys: ["k{term}"], pending: "get x --rev={term}"}
+- say: T)");
+        QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
+        Run run(std::move(*lesson));
+        CaptionLog log;
+        const auto look = [&](observe::TimeNs now) {
+            run.look(modelCluster(), now);
+            return log.look(run, now);
+        };
+        observe::ViewChoice expected{"store", "n1", {}, "", {"k2"}, "get x --rev=2"};
+        QVERIFY(!look(1));
+        QCOMPARE(run.viewChoice(), expected);  // while the question is open
+        run.revealAnyway();
+        QCOMPARE(look(2).value_or(observe::Caption{}).view, expected);
+        run.next();
+        expected.pendingRequest.clear();
+        QCOMPARE(look(3).value_or(observe::Caption{}).view, expected);
+    }
+
+    void mistakes_data() {
+        QTest::addColumn<QString>("step");
+        QTest::addColumn<QString>("error");
+        const auto row = [](const char* step, const char* error) { QTest::newRow(step) << step << error; };
+        row("show:\n    picture: watch\n    layers:\n    - keys\n    - tape",
+            "t.yaml:9: \"tape\" must be one of stream,");
+        row("show: {picture: disk, accent: chart}", "t.yaml:5: \"chart\" must be one of request,");
+        row("show: {picture: disk, layers: [tape], accent: cache}", "the accent \"cache\" is hidden");
+        row("show: {picture: store, layers: chart}", "\"layers\" must be a list");
+        row("show: {keys: [x]}", "does not apply to the ring view: set \"picture\" to one of store, watch, disk");
+        row("show: {picture: store, keys: ['{who}']}", "unknown name \"who\"");
+        row("show: {picture: store, pending: get x}", "\"pending\" needs \"ask\"");
+        row("show: {select: n4}", "t.yaml:5: there is no node \"n4\": the cluster has n1 to n3");
+        row("do: [kill n7]", "there is no node \"n7\"");
+        row("do: [at n4 put x 1]", "there is no node \"n4\"");
+        row("do: ['partition n1 n2,n5']", "there is no node \"n5\"");
+        row("do: [kill n4, add]", "there is no node \"n4\"");
+    }
+    void mistakes() {
+        QFETCH(QString, step);
+        QFETCH(QString, error);
+        const auto lesson = parse("- " + step.toStdString());
+        QVERIFY(!lesson.ok());
+        QVERIFY2(QString::fromStdString(lesson.error().text).contains(error), lesson.error().text.c_str());
+    }
+
+    void addedAndRefusedNodesAreAccepted() {
+        for (const char* steps : {"- do: [add, kill n4]", "- do: [{refused: kill n7}]", "- do: [put n7 n8]"}) {
+            const auto lesson = parse(steps);
+            QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
+        }
+    }
+};
+
+RAFTARIUM_TEST_CLASS(TestLessonShow)
+#include "test_lesson_show.moc"
