@@ -12,7 +12,7 @@ Item {
 
     required property SecondCluster second
     required property Session session
-    property int picture: 0  // as Pictures has them
+    property int picture: 0  // an index into ViewList
 
     FramePulse { id: pulse; session: root.session }
     FrameAnimation {

@@ -96,7 +96,7 @@ Item {
             {item: root.caption, title: qsTr("The caption"), text: qsTr("Each event is described here before its animation plays. During a lesson, the lesson’s text appears here.")},
             {item: root.timeline, title: qsTr("The timeline"), text: qsTr("Everything is recorded. Drag here to go back in time while the cluster keeps running. Press L to return to live.")},
             {item: root.header, title: qsTr("The header"), text: qsTr("The safety checks show whether Raft’s guarantees hold. The buttons on the right open the controls, the inspector and the event feed. Lessons are in the ☰ menu.")},
-            {item: root.pictures, title: qsTr("Three views"), text: qsTr("Press V to switch between three views: the ring, the logs side by side, and a space-time diagram that draws each message as an arrow. Ctrl+K finds any command, and F1 explains the term under the pointer.")}
+            {item: root.pictures, title: qsTr("Views"), text: qsTr("Press V to switch views. Ring, Logs and Space-time show Raft across the cluster. Store, Watch and Disk show the inside of one node. Ctrl+K finds any command, and F1 explains the term under the pointer.")}
         ]
     }
 

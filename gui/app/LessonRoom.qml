@@ -5,6 +5,7 @@
 // left, all parts are as they were before.
 import QtQuick
 import Raftarium.Lessons
+import Raftarium.Views
 
 Item {
     id: root
@@ -16,7 +17,6 @@ Item {
     readonly property bool teaching: lessons !== null && lessons.active
     property bool breaking: false
     readonly property bool guided: teaching || breaking
-    readonly property var names: ["ring", "logs", "space-time"]  // as --view has them, in the order of Pictures
     property int picture: 0
     property int tab: 0
     property int messages: 0
@@ -30,7 +30,8 @@ Item {
             tab = inspector.current
             panes.clear()
             messages = pictures.messageFocus
-            pictures.current = pictures.messageFocus = 0  // the ring, with the messages that change something
+            pictures.current = ViewList.indexOf("ring")
+            pictures.messageFocus = 0  // the messages that change something
         } else {
             panes.restore()
             pictures.current = picture
@@ -45,7 +46,7 @@ Item {
         // A picture without a tab has the room for itself.
         function onViewAsked(picture: string, tab: string) {
             if (picture.length > 0)
-                root.pictures.current = root.names.indexOf(picture)
+                root.pictures.current = ViewList.indexOf(picture)
             if (tab.length > 0) {
                 root.inspector.open(tab)
                 root.panes.showInspector()

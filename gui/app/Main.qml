@@ -12,6 +12,7 @@ import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Timeline
+import Raftarium.Views
 
 T.ApplicationWindow {
     id: window
@@ -294,6 +295,16 @@ T.ApplicationWindow {
         sourceComponent: SheetFooter { lessons: window.lessons; stepButtons: stepControls }  // qmllint disable unqualified
     }
 
+    // Captions and exports switch the view through the session.
+    Binding {
+        target: window.session.views
+        property: "view"
+        value: stage.name
+    }
+    Connections {
+        target: window.session.views
+        function onViewChanged() { stage.current = ViewList.indexOf(window.session.views.view) }
+    }
     Connections {
         target: window.session.selection
         function onTabAsked() { panes.showInspector() }

@@ -73,7 +73,7 @@ QtObject {
             offer(part, qsTr("Join a running etcd…"), () => openAsked(OpenDialog.Address), "")])
     }
     function windowOffers(): var {
-        const offers = pictures.names.map((name, place) => offer(qsTr("View"), name, () => pictures.current = place, ""))
+        const offers = pictures.titles.map((name, place) => offer(qsTr("View"), name, () => pictures.current = place, ""))
         inspector.titles.forEach((title, place) => offers.push(offer(qsTr("Tab"), title, () => {
             panes.showInspector()
             session.selection.openTab(inspector.tabs[place])

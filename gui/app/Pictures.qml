@@ -1,21 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Three pictures of the same instant, with the same selection and playhead: the ring, the logs, space-time. One that is not
-// shown does no work.
+// Pictures shows one of the registered stage views, with the switch between them. All views share the selection and the
+// playhead, and a hidden view does no work.
 import QtQuick
 import Raftarium.Logs
 import Raftarium.Models
 import Raftarium.SpaceTime
 import Raftarium.Stage
 import Raftarium.Theme
+import Raftarium.Views
 
 Item {
     id: root
 
     required property Session session
-    property int current: 0  // as `names`
-    readonly property var names: [qsTr("Ring"), qsTr("Logs"), qsTr("Space-time")]
+    property int current: 0  // an index into ViewList
+    readonly property string name: ViewList.names[current] ?? ""
+    readonly property var titles: ViewList.titles
+    readonly property bool showsStorage: ViewList.showsStorage(current)
+    // The views keep this area at the top left free. It stays when the switch is hidden, so that exports look the same.
+    readonly property real cornerWidth: (showsStorage ? why.x + why.width : viewSwitch.x + viewSwitch.width)
+                                        + Theme.gapLarge
+    readonly property size corner: Qt.size(cornerWidth, viewSwitch.y + viewSwitch.height + Theme.gapSmall)
     property bool bare: false    // without the switch, for pictures to keep
     property bool second: false  // beside another one, whose switch is for both
     property alias partitionTool: ring.partitionTool
@@ -30,41 +37,88 @@ Item {
 
     Stage {
         id: ring
+
         anchors.fill: parent
         session: root.session
-        visible: root.current === 0
+        visible: root.name === "ring"
         bare: root.bare
+        corner: root.corner
         onWipeAsked: node => root.wipeAsked(node)
         onRemoveAsked: node => root.removeAsked(node)
         onValuesAsked: shown => root.valuesAsked(shown)
     }
+    // qmllint disable unqualified
     Rectangle {
         anchors.fill: parent
-        visible: root.current !== 0
+        visible: root.name !== "ring"
         color: Theme.color.stage
         border.color: Theme.color.line
-        border.width: 1
+        border.width: ring.sheet ? 0 : 1
         radius: Theme.radius
         clip: true
+
         Loader {
+            id: logs
+
             anchors.fill: parent
-            active: root.current === 1
-            sourceComponent: LogMatrix { session: root.session; teaching: root.teaching }  // qmllint disable unqualified
+            active: root.name === "logs"
+            sourceComponent: LogMatrix {
+                session: root.session
+                teaching: root.teaching
+                corner: root.corner
+            }
         }
         Loader {
             id: spaceTime
+
             anchors.fill: parent
-            active: root.current === 2
-            sourceComponent: SpaceTime { session: root.session; bare: root.bare; teaching: root.teaching }  // qmllint disable unqualified
+            active: root.name === "space-time"
+            sourceComponent: SpaceTime {
+                session: root.session
+                bare: root.bare
+                teaching: root.teaching
+                corner: root.corner
+            }
+        }
+        // Every view without a component of its own.
+        ViewPane {
+            objectName: "viewPane"
+            anchors.fill: parent
+            visible: root.name !== "ring" && !logs.active && !spaceTime.active
+            session: root.session
+            view: visible ? root.name : ""
+            corner: root.corner
+            values: ring.looks.includes("values")
+            bare: root.bare
         }
     }
-    Segments {
+    // qmllint enable unqualified
+    ViewSwitch {
+        id: viewSwitch
+
+        objectName: "viewSwitch"
         visible: !root.bare && !root.second && !ring.sheet
         x: Theme.gapLarge
         y: Theme.gapLarge
-        width: 19.6 * Theme.bodySize
-        choices: root.names
+        maxWidth: 0.62 * root.width
+        textPixels: Math.max(Theme.bodySize, root.showsStorage ? ViewList.minTextPixels(root.width, root.height) : 0)
         current: root.current
         onChosen: index => root.current = index
+    }
+    // The storage views have no menus, and the inspector may be closed.
+    PushButton {
+        id: why
+
+        objectName: "viewWhy"
+        visible: viewSwitch.visible && root.showsStorage
+        enabled: root.session.selection.any
+        x: viewSwitch.x + viewSwitch.width + Theme.gap
+        y: viewSwitch.y
+        height: viewSwitch.height
+        small: true
+        letters: viewSwitch.textPixels
+        text: qsTr("Why?")
+        hint: qsTr("Explain the selection (W), or right-click any item")
+        onClicked: root.session.why.askSelection()
     }
 }

@@ -57,7 +57,11 @@ Item {
     Shortcut { enabled: root.acting; sequence: "P"; onActivated: root.pictures.partitionTool = !root.pictures.partitionTool }
     Shortcut { enabled: root.acting; sequence: "H"; onActivated: root.session.actions.healAll() }
 
-    Shortcut { enabled: root.letters; sequence: "V"; onActivated: root.pictures.current = (root.pictures.current + 1) % root.pictures.names.length }
+    Shortcut {
+        enabled: root.letters
+        sequence: "V"
+        onActivated: root.pictures.current = (root.pictures.current + 1) % root.pictures.titles.length
+    }
     Shortcut { enabled: root.letters; sequence: "F"; onActivated: root.panes.stageAlone = !root.panes.stageAlone }
     Shortcut { enabled: root.letters && !root.asking; sequence: "C"; onActivated: root.panes.toggleControls() }
     Shortcut { enabled: root.letters; sequence: "I"; onActivated: root.panes.toggleInspector() }

@@ -87,6 +87,7 @@ Application::Application(Options options, Language& language)
     connect(&m_settings, &Settings::languageChanged, this, [this] { useLanguage(m_settings.language()); });
     bindTheme(m_options, m_settings);
     m_session.setHistoryFolder(m_historyFolder);
+    m_session.views()->setPinned(m_options.viewPinned);
     m_opening.emplace(Opening::Parts{m_session, m_settings, m_opener, m_link, m_visit, m_lessonCluster},
                       requestFrom(m_options, m_settings), store());
     connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);

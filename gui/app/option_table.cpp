@@ -3,6 +3,8 @@
 
 #include "gui/app/option_table.h"
 
+#include "cluster/observe/view_names.h"
+
 #include <QtGlobal>
 
 namespace raftarium::gui {
@@ -62,7 +64,7 @@ constexpr KnownOption kOptions[] = {
     {"language", QT_TRANSLATE_NOOP("Options", "Language: en or zh_CN."), "language"},
     {"size", QT_TRANSLATE_NOOP("Options", "Window size in pixels, such as 1600x1000."), "WxH"},
     {"scale", QT_TRANSLATE_NOOP("Options", "Scale factor for text and controls, from 0.7 to 2 (default 1)."), "factor"},
-    {"view", QT_TRANSLATE_NOOP("Options", "View to show: ring, logs or space-time."), "view"},
+    {"view", QT_TRANSLATE_NOOP("Options", "View to show: %1."), "view", observe::kViewNames},
     {"tab",
      QT_TRANSLATE_NOOP("Options",
                        "Tab to open: node, log, keys, watches, leases, wal, storage, members, security, console or "
@@ -90,6 +92,14 @@ constexpr KnownOption kOptions[] = {
 };
 
 }  // namespace
+
+std::string KnownOption::withChoices(std::string help) const {
+    const std::size_t place = help.find("%1");
+    if (place == std::string::npos) return help;
+    std::string list;
+    for (const std::string_view choice : choices) list.append(list.empty() ? "" : ", ").append(choice);
+    return help.replace(place, 2, list);
+}
 
 std::span<const KnownOption> knownOptions() { return kOptions; }
 

@@ -5,6 +5,7 @@
 
 #include "gui/app/option_table.h"
 #include "gui/models/settings.h"
+#include "gui/views/view_list.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -39,11 +40,6 @@ base::Result<double> numberIn(const char* option, const QString& value, double l
 
 }  // namespace
 
-const QStringList& pictureNames() {
-    static const QStringList names{QStringLiteral("ring"), QStringLiteral("logs"), QStringLiteral("space-time")};
-    return names;
-}
-
 const QStringList& tabNames() {
     static const QStringList names{QStringLiteral("node"),    QStringLiteral("log"),     QStringLiteral("keys"),
                                    QStringLiteral("watches"), QStringLiteral("leases"),  QStringLiteral("wal"),
@@ -59,7 +55,8 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
         QStringList names{QLatin1String(known.name)};
         if (names.first() == QLatin1String("help")) names.prepend(QStringLiteral("h"));
         if (names.first() == QLatin1String("language")) names.append(QStringLiteral("lang"));
-        parser.addOption({names, say(known.text), QLatin1String(known.value)});
+        const std::string help = known.withChoices(say(known.text).toStdString());
+        parser.addOption({names, QString::fromStdString(help), QLatin1String(known.value)});
     }
     parser.addPositionalArgument(QStringLiteral("recording"),
                                  say(QT_TRANSLATE_NOOP("Options", "Recording to replay (same as --replay).")),
@@ -130,16 +127,14 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
         if (!step.ok()) return step.error();
         options.lessonStep = static_cast<int>(*step);
     }
-    // Its place among the names; -1 if it is not given.
-    const auto choice = [&](const char* option, const QStringList& names, base::TextTemplate allowed) {
-        const QString value = parser.value(QLatin1String(option));
-        const auto index = static_cast<int>(names.indexOf(value));
-        return value.isEmpty() || index >= 0 ? base::Result<int>(index)
-                                             : base::Result<int>(wrong(option, value, allowed));
-    };
-    const auto view = choice("view", pictureNames(), RAFTARIUM_TEXT("Options", "ring, logs or space-time"));
-    if (!view.ok()) return view.error();
-    options.view = std::max(0, *view);
+    if (const QString view = parser.value(QStringLiteral("view")); !view.isEmpty()) {
+        options.view = static_cast<int>(ViewList::names().indexOf(view));
+        if (options.view < 0)
+            return base::sayError(base::Errc::invalidArgument,
+                                  {RAFTARIUM_TEXT("Options", "--view {0}: expected one of {1}"),
+                                   {view.toStdString(), ViewList::names().join(QLatin1String(", ")).toStdString()}});
+    }
+    options.viewPinned = parser.isSet(QStringLiteral("view")) || parser.isSet(QStringLiteral("select"));
     const QStringList tabs = parser.value(QStringLiteral("tab")).split(QLatin1Char(','), Qt::SkipEmptyParts);
     for (const QString& name : tabs) {
         const auto tab = static_cast<int>(tabNames().indexOf(name));

@@ -35,14 +35,15 @@ struct Options {
     QString theme;              // night | projector; empty: as last time
     QString language;           // one of Settings::languages(); empty: as last time
     QSize size;
-    int view = 0;          // the picture, of pictureNames()
-    int tab = -1;          // of the inspector, of tabNames(); -1: it stays closed
-    int tabBeside = -1;    // a second one
-    bool inspect = false;  // the inspector has the room
-    QString select;        // name of a member
-    double seek = -1;      // seconds after the beginning; the view stands there, paused. < 0: it is not moved
-    QString screenshot;    // PNG file
-    QString film;          // file, or folder of PNG files (FilmWriter)
+    int view = 0;             // the picture, an index into ViewList
+    bool viewPinned = false;  // --view or --select was given, so the captions of a recording change neither
+    int tab = -1;             // of the inspector, of tabNames(); -1: it stays closed
+    int tabBeside = -1;       // a second one
+    bool inspect = false;     // the inspector has the room
+    QString select;           // name of a member
+    double seek = -1;         // seconds after the beginning; the view stands there, paused. < 0: it is not moved
+    QString screenshot;       // PNG file
+    QString film;             // file, or folder of PNG files (FilmWriter)
     double filmSeconds = 5, filmSpeed = 1;
     double atSeconds = -1;  // < 0: 10, or 1 where the view stands still
     QString frameStats;     // JSON file to write at the end: what a frame costs (FrameStats)
@@ -53,8 +54,7 @@ struct Options {
     QString textAndExit;  // --help, --version
 };
 
-// As the command line calls them; in the order of Pictures.qml and Inspector.qml.
-const QStringList& pictureNames();
+// As the command line calls them; in the order of Inspector.qml.
 const QStringList& tabNames();
 
 // An error names the option, its value and the values that are allowed.

@@ -39,6 +39,7 @@ void PictureRun::take() {
         m_exporter.film(scene, m_options.film, m_options.filmSeconds, m_options.filmSpeed, 1);
         return;
     }
+    m_session.player()->setExportSpeed(0);
     const base::Status saved = m_window.save(m_options.screenshot);
     finish(saved.ok() ? 0 : complain(saved.error()));
 }

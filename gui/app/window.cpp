@@ -7,6 +7,7 @@
 #include "gui/models/text/language.h"
 #include "gui/theme/clip.h"
 #include "gui/theme/theme.h"
+#include "gui/views/view_list.h"
 
 #include <QGuiApplication>
 #include <QImage>
@@ -33,6 +34,7 @@ Q_IMPORT_QML_PLUGIN(Raftarium_SpaceTimePlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_StagePlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_ThemePlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_TimelinePlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_ViewsPlugin)
 
 namespace raftarium::gui {
 
@@ -122,7 +124,7 @@ bool MainWindow::eventFilter(QObject* object, QEvent* event) {
 
 QJsonObject MainWindow::shown() const {
     QJsonObject shown{
-        {QStringLiteral("view"), pictureNames().value(m_window->property("picture").toInt())},
+        {QStringLiteral("view"), ViewList::names().value(m_window->property("picture").toInt())},
         {QStringLiteral("theme"), Theme::instance()->dark() ? QStringLiteral("night") : QStringLiteral("projector")}};
     if (m_window->property("inspectorShown").toBool())
         shown[QStringLiteral("tab")] = tabNames().value(m_window->property("tab").toInt());

@@ -26,6 +26,13 @@ namespace {
 
 constexpr std::size_t kEventsAPart = 20'000;
 
+// Draws pending changes now, because an SVG is painted from the shapes of the latest frame.
+void polishScene(QQuickItem& item) {
+    if (!item.isVisible()) return;
+    item.ensurePolished();
+    for (QQuickItem* child : item.childItems()) polishScene(*child);
+}
+
 }  // namespace
 
 QString Exporter::suggest(const QString& ending) const {
@@ -48,11 +55,22 @@ const QString& Exporter::writtenTo(const QString& typed) {
     return m_path;
 }
 
+void Exporter::beginCapture(qreal speed) {
+    if (m_session) m_session->player()->setExportSpeed(speed);
+}
+
+void Exporter::endCapture() {
+    if (!m_session) return;
+    m_session->player()->setExportSpeed(std::nullopt);
+    m_session->views()->restore();
+}
+
 void Exporter::picture(QQuickItem* item, const QString& typed, int times) {
     if (!item || busy()) return;
     const bool known =
         QImageWriter::supportedImageFormats().contains(QFileInfo(typed.trimmed()).suffix().toLower().toLatin1());
     const QString path = writtenTo(known ? typed : typed.trimmed() + QStringLiteral(".png"));
+    beginCapture(0);
     grabImage(*item, times, *this, [this, path](const QImage& image) {
         end(!image.isNull() && image.save(path) ? base::Status{} : cannotWrite(path));
     });
@@ -63,6 +81,8 @@ void Exporter::drawing(QQuickItem* item, const QString& typed) {
     const QString path = writtenTo(typed);
     QFile file(path);
     if (!file.open(QIODevice::WriteOnly)) return end(cannotWrite(path));
+    beginCapture(0);
+    polishScene(*item);
     QSvgGenerator svg;
     svg.setOutputDevice(&file);
     svg.setSize(QSizeF(item->width(), item->height()).toSize());
@@ -83,6 +103,8 @@ void Exporter::film(QQuickItem* item, const QString& typed, qreal seconds, qreal
     m_film = std::move(*writer);
     Player& player = *m_session->player();
     player.pause();
+    m_session->views()->save();
+    beginCapture(speed);
     const qreal lasts = std::min(seconds, static_cast<qreal>(player.edgeNs() - player.atNs()) / 1e9);
     m_stretch = {item,
                  times,
@@ -142,6 +164,7 @@ void Exporter::cancel() {
     const bool isRecording = m_copy != nullptr;
     m_copy.reset();
     m_film.reset();
+    endCapture();
     if (isRecording) QFile::remove(m_path);
     progress(0);
 }
@@ -149,6 +172,7 @@ void Exporter::cancel() {
 void Exporter::end(const base::Status& status) {
     m_copy.reset();
     m_film.reset();
+    endCapture();
     progress(status.ok() ? 1 : 0);
     if (status.ok())
         emit saved(m_path);

@@ -61,6 +61,8 @@ private:
         observe::TimeNs beginNs = 0, stepNs = 0;
     };
     const QString& writtenTo(const QString& typed);
+    void beginCapture(qreal speed);  // see Player::setExportSpeed()
+    void endCapture();
     void filmNext();
     void copyOn();
     void end(const base::Status& status);

@@ -49,6 +49,7 @@ observe::Caption captionOf(const QVariant& said) {
     caption.question = saidOf(map[QStringLiteral("question")]);
     for (const QVariant& choice : map[QStringLiteral("choices")].toList()) caption.choices.push_back(saidOf(choice));
     caption.right = map[QStringLiteral("right")].toUInt();
+    caption.view = map[QStringLiteral("view")].value<observe::ViewChoice>();
     return caption;
 }
 
@@ -80,6 +81,7 @@ void Handout::make(QQuickItem* picture, const QString& folder, bool withValues, 
     m_withValues = withValues;
     m_captions.clear();
     for (const QVariant& said : captions) m_captions.push_back(captionOf(said));
+    if (m_captions.empty()) m_captions = m_session->views()->captions();
     m_busy = true;
     m_forPage = false;
     makeOfferedFolder(m_folder);
@@ -126,6 +128,7 @@ void Handout::copyOn() {
     if (auto written = writePage(); !written) return end(written);
     takeMoments();
     m_next = 0;
+    m_session->views()->save();
     takeNext();
 }
 
@@ -150,8 +153,10 @@ base::Status Handout::writePage() {
 void Handout::takeMoments() {
     m_moments.clear();
     const std::string language = Language::current().toStdString();
-    for (const observe::Caption& caption : m_captions)
-        m_moments.push_back({caption.atNs, QString::fromStdString(caption.text.in(language))});
+    for (const observe::Caption& caption : m_captions) {
+        m_moments.push_back({caption.atNs, QString::fromStdString(caption.text.in(language)), caption.view});
+        m_moments.back().view.pendingRequest.clear();  // the question has been answered by then
+    }
     for (const Marks::Mark& mark : m_session->marks()->all()) m_moments.push_back({mark.atNs, mark.name});
     if (m_moments.empty()) {
         const FeedModel& feed = *m_session->feed();
@@ -178,6 +183,7 @@ void Handout::takeNext() {
     if (m_next == m_moments.size()) return end({});
     m_session->player()->pause();
     m_session->player()->seek(m_moments[m_next].atNs);
+    m_session->views()->show(m_moments[m_next].view);
     grabImage(*m_picture, kPictureTimes, *this, [this](const QImage& picture) { take(picture); });
 }
 
@@ -205,6 +211,7 @@ void Handout::cancel() {
     m_busy = false;
     m_copy.reset();
     m_recording.clear();
+    if (m_session) m_session->views()->restore();
     progress(0);
 }
 
@@ -218,6 +225,7 @@ void Handout::end(const base::Status& status) {
         else
             m_session->player()->seek(m_backNs);
     }
+    if (m_session) m_session->views()->restore();
     m_moments.clear();
     progress(status.ok() ? 1 : 0);
     if (status.ok())

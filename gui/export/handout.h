@@ -39,8 +39,8 @@ public:
     qreal share() const { return m_share; }
 
     // Exports into a new folder with this name. `picture` is the item to capture at each key moment. `captions` comes
-    // from LessonPlayer::said; if it is empty, the session's events are used. `answers` is the answer sheet and may be
-    // empty.
+    // from LessonPlayer::said; if it is empty, the session's own captions or its events are used. `answers` is the
+    // answer sheet and may be empty.
     Q_INVOKABLE void make(QQuickItem* picture, const QString& folder, bool withValues, const QVariantList& captions,
                           const QString& answers);
     Q_INVOKABLE void cancel();  // what is written stays
@@ -55,6 +55,7 @@ private:
     struct Moment {
         observe::TimeNs atNs = 0;
         QString sentence;
+        observe::ViewChoice view{};
     };
     void begin(std::unique_ptr<observe::TraceWriter> writer);
     void copyOn();

@@ -120,6 +120,8 @@ void LessonPlayer::drop() {
     m_hint.reset();
     m_pointed = {};
     m_disc.clear();
+    m_shownChoice = {};
+    m_session.views()->clear();
     // It may wait for calls that end with the cluster.
     m_worker.start([performer = std::exchange(m_performer, nullptr)]() mutable { performer.reset(); });
     emit allChanged();
@@ -217,6 +219,7 @@ void LessonPlayer::goBack() {
     ++m_back;
     m_session.player()->pause();
     m_session.player()->seek(shownCaption()->atNs);
+    showViewOptions();
     emit changed();
 }
 
@@ -232,6 +235,7 @@ void LessonPlayer::goOn() {
         if (m_run->phase() == Phase::ended) keepPlace();
         look();
     }
+    if (m_run) showViewOptions();
     emit changed();
 }
 

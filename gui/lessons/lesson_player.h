@@ -72,7 +72,7 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(bool urged READ urged NOTIFY changed)          // the reveal was asked for before anything was predicted
     Q_PROPERTY(QVariantList marks READ marks NOTIFY changed)  // {question, chosen, actual, answer, right, review}
     // All that was said until now, for what is taken home (gui/export/handout.h): {at, text, lesson, title, askedAt,
-    // question, choices, right}, as observe::Caption; texts are maps from language code to text.
+    // question, choices, right, view}, as observe::Caption; texts are maps from language code to text.
     Q_PROPERTY(QVariantList said READ said NOTIFY changed)
     Q_PROPERTY(QVariantMap next READ next NOTIFY changed)  // of `all`: the one after this; empty: there is none
     // What is said, asked or set next, for the teacher: {kind: caption, question or task; text}. Names and numbers that
@@ -174,6 +174,7 @@ private:
         std::vector<lesson::Words> terms;
         observe::TimeNs atNs = 0;
         observe::TimeNs sinceNs = 0;  // when the cluster began to move for it
+        observe::ViewChoice view{};
     };
 
     const std::vector<lesson::Lesson>& course() const;  // read when it is first asked for
@@ -191,6 +192,7 @@ private:
     void hurry();
     void show(const lesson::View& view);
     void point(const lesson::View& view);
+    void showViewOptions();
     QString whyNoAction() const;
     const lesson::Mark* openMark() const;
     const Caption* shownCaption() const;
@@ -211,8 +213,9 @@ private:
     bool m_joining = false;  // the next caption goes behind the latest one
     std::pair<std::size_t, Phase> m_seen{};
     std::optional<lesson::Words> m_hint;
-    lesson::View m_pointed;  // what was selected last
-    std::string m_disc;      // what stands in the discs, as a step said it last
+    lesson::View m_pointed;             // what was selected last
+    observe::ViewChoice m_shownChoice;  // the latest that was passed to the session
+    std::string m_disc;                 // what stands in the discs, as a step said it last
     bool m_urged = false, m_arrived = false, m_lasting = false;
     observe::TimeNs m_movedNs = 0;        // when the cluster was last let go on
     observe::TimeNs m_workNs = 0;         // since when it is at work; 0: it is not

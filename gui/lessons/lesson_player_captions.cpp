@@ -19,7 +19,10 @@ QVariantMap byLanguage(const observe::Said& words) {
 }  // namespace
 
 void LessonPlayer::noteSaid() {
-    if (auto caption = m_log.look(*m_run, m_clock())) m_said.push_back(std::move(*caption));
+    auto caption = m_log.look(*m_run, m_clock());
+    if (!caption) return;
+    m_said.push_back(std::move(*caption));
+    m_session.views()->setCaptions(m_said);  // for a video of the lesson
 }
 
 QVariantList LessonPlayer::said() const {
@@ -34,7 +37,8 @@ QVariantList LessonPlayer::said() const {
                                {QStringLiteral("askedAt"), QVariant::fromValue<qint64>(caption.askedNs)},
                                {QStringLiteral("question"), byLanguage(caption.question)},
                                {QStringLiteral("choices"), choices},
-                               {QStringLiteral("right"), caption.right}});
+                               {QStringLiteral("right"), caption.right},
+                               {QStringLiteral("view"), QVariant::fromValue(caption.view)}});
     }
     return out;
 }

@@ -18,6 +18,8 @@ int columnsOf(const QString& text) {
                             std::count_if(text.begin(), text.end(), [](QChar c) { return c.unicode() >= 0x2E80; }));
 }
 
+bool showsStorage(const observe::ViewChoice& choice) { return !observe::layersOfView(choice.view).empty(); }
+
 lesson::Words joined(const lesson::Words& first, const lesson::Words& second) {
     lesson::Words both;
     both.en = first.en + " " + second.en;
@@ -42,6 +44,7 @@ void LessonPlayer::noteChange() {
     m_hint = hint;
     if (began && phase != Phase::beginning) show(m_run->view());
     if (isNew && phase == Phase::told) noteCaption();
+    showViewOptions();
     const bool stands = phase != Phase::beginning && phase != Phase::doing && phase != Phase::waiting;
     if (stands && m_hurryTo == 0 && !m_joining && !std::exchange(m_arrived, true)) emit arrived();
     emit changed();
@@ -58,7 +61,7 @@ void LessonPlayer::noteWork() {
 }
 
 void LessonPlayer::noteCaption() {
-    Caption caption{m_run->text(), {}, m_session.player()->edgeNs(), m_movedNs};
+    Caption caption{m_run->text(), {}, m_session.player()->edgeNs(), m_movedNs, m_run->viewChoice()};
     if (const lesson::Words& term = m_run->current().term; !term.empty()) caption.terms.push_back(term);
     if (std::exchange(m_joining, false) && !m_told.empty()) {
         const Caption before = m_told.back();
@@ -90,6 +93,7 @@ bool LessonPlayer::joinsNext() const {
     if (!m_fewerStops || m_hurryTo > 0 || m_back > 0 || after >= steps.size()) return false;
     if (!isPlain(m_run->current()) || !isPlain(steps[after]) || steps[after].say.empty() || m_run->view().pause)
         return false;
+    if (steps[after].viewChoice != m_run->current().viewChoice && showsStorage(m_run->viewChoice())) return false;
     const lesson::Words both = joined(m_told.back().text, steps[after].say);
     const auto fits = [](const std::string& text) {
         return columnsOf(QString::fromStdString(text)) <= kJoinedColumnsMost;
@@ -107,6 +111,19 @@ void LessonPlayer::show(const lesson::View& view) {
     if (m_pointed.entry != 0 && view.entry == 0) m_session.selection()->clear();
     m_pointed = {};
     point(view);
+}
+
+// A caption about a storage view makes no sense in another view, so the view also follows Back and Next.
+void LessonPlayer::showViewOptions() {
+    const Caption* const earlier = m_back > 0 ? shownCaption() : nullptr;
+    observe::ViewChoice choice = earlier ? earlier->view : m_run->viewChoice();
+    if (earlier || m_run->phase() != Phase::asking) choice.pendingRequest.clear();
+    if (choice == m_shownChoice) return;
+    const observe::ViewChoice before = std::exchange(m_shownChoice, choice);
+    if (showsStorage(choice) || showsStorage(before)) {
+        if (choice.node == before.node) choice.node.clear();  // keep the node that the student has selected
+        m_session.views()->show(choice);
+    }
 }
 
 // At the member and the entry that the step is about. The entry may only be there when the step's lines are done.

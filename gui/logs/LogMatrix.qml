@@ -17,6 +17,7 @@ FocusScope {
 
     required property Session session
     property bool teaching: false  // a few signs are enough
+    property size corner: Qt.size(0, Theme.gapLarge + Theme.controlHeight + Theme.gapSmall)  // of the view switch
 
     activeFocusOnTab: true
     Accessible.role: Accessible.Table
@@ -42,7 +43,7 @@ FocusScope {
         objectName: "matrix"
         anchors.fill: parent
         session: root.session
-        topReserve: Theme.gapLarge + Theme.controlHeight + Theme.gap
+        topReserve: root.corner.height + Theme.gapSmall
         bottomReserve: foot.height + Theme.gap
     }
 

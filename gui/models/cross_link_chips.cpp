@@ -84,7 +84,8 @@ QString CrossLinks::textOf(Chip chip, const Subject& subject, int count) {
         case Record: {
             if (!known) return tr("WAL record");
             const auto& place = std::get<observe::WalRecordRef>(subject);
-            const bool exact = m_record == place || m_recordEntry;
+            const bool exact = m_record == place || m_recordEntry || m_recordIsNoEntry ||
+                               (m_write && std::ranges::count(m_write->exactRecords, place) > 0);
             return (exact ? tr("record at %1") : tr("record near %1")).arg(hexOffset(place.offset));
         }
         case Revision:
@@ -136,6 +137,7 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
 }
 
 QString CrossLinks::whyNone(Chip chip) {
+    if (m_recordIsNoEntry) return tr("This record does not hold a log entry.");
     if (!m_write) {
         const bool message = std::holds_alternative<telemetry::MessageKey>(m_selection.subject());
         return message ? tr("This message is not part of a write.") : tr("No events were recorded at that time.");

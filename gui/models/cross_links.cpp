@@ -3,6 +3,8 @@
 
 #include "gui/models/cross_links.h"
 
+#include "cluster/observe/causes/wal_records.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -21,6 +23,7 @@ constexpr TimeNs kFlightNs = 3'000'000'000;  // a message can be chosen for so l
 
 CrossLinks::CrossLinks(const Player& player, Roster& roster, Selection& selection)
     : m_player(player), m_roster(roster), m_selection(selection) {
+    connect(this, &CrossLinks::changed, this, [this] { m_subjects.reset(); });  // before any other receiver
     connect(&selection, &Selection::changed, this, &CrossLinks::selected);
     connect(&roster, &Roster::selectionChanged, this, [this] {
         if (!m_found) return;
@@ -51,6 +54,7 @@ void CrossLinks::forget() {
     m_write.reset();
     m_record.reset();
     m_recordEntry.reset();
+    m_recordIsNoEntry = false;
     m_message.reset();
 }
 
@@ -65,7 +69,9 @@ bool CrossLinks::isSameWrite() const {
     if (std::any_of(write.seen.begin(), write.seen.end(), isSubject)) return true;
     for (const observe::PutTrail::Carrier& one : write.carriers)
         if (isSubject(one.message)) return true;
+    if (std::any_of(write.exactRecords.begin(), write.exactRecords.end(), isSubject)) return true;
     if (m_record) return isSubject(*m_record);
+    if (!write.exactRecords.empty()) return false;
     for (const observe::PutTrail::Stored& one : write.records)
         if (isSubject(observe::WalRecordRef{one.node, one.segment, one.beginOffset})) return true;
     return false;
@@ -102,9 +108,18 @@ void CrossLinks::seek() {
     if (!m_write && near != m_selectedNs) m_write = observe::putTrail(*m_history, subject, m_selectedNs);
 }
 
+void CrossLinks::findReportedRecord() {
+    const auto* chosen = std::get_if<observe::WalRecordRef>(&m_selection.subject());
+    const auto found = chosen ? observe::findWalRecord(*m_history, *chosen, m_selectedNs) : std::nullopt;
+    if (!found) return;
+    m_recordIsNoEntry = found->record.type != telemetry::WalRecordType::entry;
+    if (!m_recordIsNoEntry) m_recordEntry = observe::EntryRef{found->record.index, found->record.term};
+}
+
 void CrossLinks::find() {
     if (m_found || !m_history || !m_selection.any()) return;
     m_found = true;
+    findReportedRecord();
     seek();
     readFiles();
 }
@@ -115,9 +130,10 @@ void CrossLinks::frame() {
     const TimeNs first = m_write ? m_write->instants.front().atNs() : m_selectedNs;
     if (end - m_soughtNs < kSeekAgainNs || m_soughtNs - first > kUnderWayNs) return;
     const std::size_t before = m_write ? m_write->instants.size() : 0;
-    const std::size_t told = m_write ? m_write->seen.size() : 0;
+    const auto names = [this] { return m_write ? m_write->seen.size() + m_write->exactRecords.size() : 0; };
+    const std::size_t namesBefore = names();
     seek();
-    if (!m_write || (m_write->instants.size() == before && m_write->seen.size() == told)) return;
+    if (!m_write || (m_write->instants.size() == before && names() == namesBefore)) return;
     m_message.reset();
     readFiles();
     emit changed();
@@ -140,6 +156,10 @@ std::optional<observe::WalRecordRef> CrossLinks::record() {
     if (const auto* chosen = std::get_if<observe::WalRecordRef>(&m_selection.subject())) return *chosen;
     if (m_record) return m_record;
     const observe::PutTrail::Stored* written = stored();
+    const observe::NodeId node = written ? written->node : m_roster.selectedId();
+    if (m_write)
+        for (const observe::WalRecordRef& exact : m_write->exactRecords)
+            if (exact.node == node) return exact;
     if (!written) return std::nullopt;
     return observe::WalRecordRef{written->node, written->segment, written->beginOffset};
 }
@@ -151,6 +171,38 @@ std::optional<observe::RevisionRef> CrossLinks::change() {
     if (const auto* seen = std::get_if<observe::WatchEventRef>(&subject)) return seen->revision;
     if (m_write && m_write->revision != 0) return observe::RevisionRef{m_write->revision, 0};
     return std::nullopt;
+}
+
+const std::vector<Subject>& CrossLinks::subjects() {
+    if (!m_subjects) m_subjects = collectSubjects();
+    return *m_subjects;
+}
+
+std::vector<Subject> CrossLinks::collectSubjects() {
+    constexpr std::int64_t kMaxSubRevisions = 128;
+    if (!m_selection.any()) return {};
+    const Subject& selected = m_selection.subject();
+    std::vector<Subject> all{selected};
+    const auto add = [&](const Subject& subject) {
+        if (subject != selected) all.push_back(subject);
+    };
+    if (const auto known = entry()) add(*known);
+    const std::optional<observe::RevisionRef> first = change();
+    if (first) add(*first);
+    if (m_record && !(m_write && std::ranges::count(m_write->exactRecords, *m_record) > 0)) add(*m_record);
+    if (!m_write) return all;
+    for (const observe::WalRecordRef& exact : m_write->exactRecords) add(exact);
+    if (!first) return all;
+    for (observe::WatchEventRef seen : m_write->seen) {
+        seen.revision = *first;
+        add(seen);
+    }
+    // An entry stands for all changes of its transaction, but a selected change stands only for itself.
+    if (!std::holds_alternative<observe::RevisionRef>(selected) &&
+        !std::holds_alternative<observe::WatchEventRef>(selected))
+        for (std::int64_t sub = 1; sub <= std::min(m_write->lastSub, kMaxSubRevisions); ++sub)
+            add(observe::RevisionRef{first->main, sub});
+    return all;
 }
 
 std::optional<observe::Flight> CrossLinks::message() {

@@ -56,6 +56,8 @@ public:
     std::optional<observe::WalRecordRef> record();  // of the selected member, if its log has it, else of the leader
     std::optional<observe::RevisionRef> change();
     std::optional<observe::Flight> message();  // as selected, or that which carried the entry
+    // The selection first, then its entry, revisions, WAL records and watch events. It is cached until changed().
+    const std::vector<observe::Subject>& subjects();
     double index() { return static_cast<double>(entry().value_or(observe::EntryRef{}).index); }
     double term() { return static_cast<double>(entry().value_or(observe::EntryRef{}).term); }
     double revision() { return static_cast<double>(change().value_or(observe::RevisionRef{}).main); }
@@ -78,6 +80,8 @@ private:
     void forget();
     void find();
     void seek();
+    void findReportedRecord();
+    std::vector<observe::Subject> collectSubjects();
     observe::TimeNs timeOf(const observe::Subject& subject) const;
     std::vector<observe::Subject> subjectsOf(Chip chip);
     const observe::PutTrail::Stored* stored() const;
@@ -106,7 +110,9 @@ private:
     std::optional<observe::WalRecordRef> m_record;            // as the file has it
     std::optional<observe::EntryRef> m_recordEntry;           // what the selected record holds
     std::optional<std::optional<observe::Flight>> m_message;  // once it was looked for
-    std::shared_ptr<std::atomic<bool>> m_stop;                // ends the reading that is under way
+    bool m_recordIsNoEntry = false;                           // the selected record is a HardState, for example
+    std::optional<std::vector<observe::Subject>> m_subjects;
+    std::shared_ptr<std::atomic<bool>> m_stop;  // ends the reading that is under way
     bool m_traced = false;
 };
 

@@ -90,6 +90,7 @@ void Session::reset() {
     m_faults.clear();
     m_summary.clear();
     m_selection.clear();
+    m_views.clear();
     m_invariants.clear();
     m_why.setHistory(m_history.get());
     m_links.setHistory(m_history.get());
@@ -130,7 +131,7 @@ void Session::startLive(const QString& clusterName, std::shared_ptr<control::Clu
 void Session::release(const QObject* follower) {
     for (const QObject* part : std::initializer_list<const QObject*>{
              this, &m_player, &m_marks, &m_roster, &m_selection, &m_links, &m_why, &m_summary, &m_feed, &m_invariants,
-             &m_api, &m_actions, &m_faults, &m_load, &m_chaos})
+             &m_api, &m_actions, &m_faults, &m_load, &m_chaos, &m_views})
         part->disconnect(follower);
 }
 
@@ -276,6 +277,7 @@ bool Session::refresh(qreal seconds, bool eventsCame) {
     const bool differs = position != m_viewPosition || (eventsCame && m_player.following());
     m_viewPosition = position;
     m_roster.refresh(m_history->live(), *m_view);
+    if (m_phase == Replay || m_player.exportsVideo()) m_views.followCaptions(m_player.atNs());
     if (differs) ++m_viewCount;
     if (eventsCame || differs) refreshEndpoints();
     m_summary.refresh(*m_view, m_roster.nameOf(m_view->leader), m_history->live().revision, m_player.past());

@@ -27,6 +27,7 @@
 #include "gui/models/summary.h"
 #include "gui/models/time/marks.h"
 #include "gui/models/time/player.h"
+#include "gui/models/view_control.h"
 
 #include <QObject>
 #include <QString>
@@ -54,6 +55,7 @@ class Session : public QObject {
     Q_PROPERTY(raftarium::gui::Selection* selection READ selection CONSTANT)
     Q_PROPERTY(raftarium::gui::CrossLinks* links READ links CONSTANT)
     Q_PROPERTY(raftarium::gui::Explanation* why READ why CONSTANT)
+    Q_PROPERTY(raftarium::gui::ViewControl* views READ views CONSTANT)
     Q_PROPERTY(raftarium::gui::Summary* summary READ summary CONSTANT)
     Q_PROPERTY(raftarium::gui::FeedModel* feed READ feed CONSTANT)
     Q_PROPERTY(raftarium::gui::Invariants* invariants READ invariants CONSTANT)
@@ -128,6 +130,7 @@ public:
     const Selection* selection() const { return &m_selection; }
     CrossLinks* links() { return &m_links; }  // the selection under its other names
     Explanation* why() { return &m_why; }     // why()->ask(subject) answers in the feed
+    ViewControl* views() { return &m_views; }
     Summary* summary() { return &m_summary; }
     const Summary* summary() const { return &m_summary; }
     FeedModel* feed() { return &m_feed; }
@@ -181,6 +184,7 @@ private:
     Marks m_marks;
     Roster m_roster;
     Selection m_selection;
+    ViewControl m_views{m_roster};
     CrossLinks m_links{m_player, m_roster, m_selection};
     Invariants m_invariants;
     Explanation m_why{m_player, m_roster, m_selection, m_feed};

@@ -15,12 +15,12 @@ ViewInput viewInputOf(Session& session, QSizeF size) {
 
     const Player& player = *session.player();
     input.now = player.atNs();
-    input.speed = player.speed();
-    input.playing = player.moving();
+    input.speed = player.exportsVideo() ? player.exportSpeed().value_or(1) : player.speed();
+    input.playing = player.exportSpeed() ? player.exportsVideo() : player.moving();
 
     for (const Roster::Node& node : session.roster()->nodes()) input.nodes.push_back({node.id, node.name});
     input.selectedNode = session.roster()->selectedId();
-    if (session.selection()->any()) input.selection.push_back(session.selection()->subject());
+    input.selection = session.links()->subjects();
 
     const Theme& theme = *Theme::instance();
     input.reducedMotion = theme.reducedMotion();

@@ -19,7 +19,7 @@ Item {
     property bool comparing: false
     property bool bare: false  // without search and buttons, for pictures to keep
     readonly property var hits: picture.hitTimes
-    readonly property real switchWidth: 19.6 * Theme.bodySize + 2 * Theme.gapLarge  // Pictures.qml has its switch there
+    property size corner: Qt.size(Theme.gapLarge, 0)  // of the view switch
     readonly property bool listed: write.known || (comparing && keptWrite.known)
 
     TrailView { id: write; session: root.session }
@@ -35,7 +35,7 @@ Item {
 
     SearchBar {
         id: search
-        anchors { left: parent.left; leftMargin: root.switchWidth; top: parent.top; topMargin: Theme.gapLarge }
+        anchors { left: parent.left; leftMargin: root.corner.width; top: parent.top; topMargin: Theme.gapLarge }
         width: Math.max(0, Math.min(330 * Theme.u, tools.x - x - Theme.gap))
         visible: width > 150 * Theme.u && !root.bare
         plot: picture
@@ -47,7 +47,7 @@ Item {
         spacing: Theme.gap
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.width > 1060 * Theme.u && text.length > 0
+            visible: root.width - root.corner.width > 734 * Theme.u && text.length > 0
             text: picture.summary
             quiet: true
             font.pixelSize: Theme.smallSize

@@ -16,6 +16,7 @@ Rectangle {
     required property Session session
     property bool partitionTool: false
     property bool bare: false  // without switches, for pictures to keep
+    property size corner: Qt.size(0, Theme.gapLarge + Theme.controlHeight + Theme.gapSmall)  // of the view switch
     property var looks: []     // as StageItem has them
     readonly property bool sheet: looks.includes("sheet")
     property bool teaching: false     // a lesson says what is shown, and a few signs are enough
@@ -52,7 +53,7 @@ Rectangle {
         anchors.fill: parent
         session: root.session
         looks: root.looks
-        corner: root.sheet ? Qt.size(0, 0) : Qt.size(2 * Theme.gapLarge + 19.6 * Theme.bodySize, root.teaching ? switches.y : switches.y + switches.height + Theme.gap)
+        corner: root.sheet ? Qt.size(0, 0) : Qt.size(Math.max(root.corner.width, 2 * Theme.gapLarge + 19.6 * Theme.bodySize), root.teaching ? switches.y : switches.y + switches.height + Theme.gap)
         bottomReserve: root.sheet ? 0 : stage.height - legend.y + Theme.gapSmall
 
         Repeater {
@@ -117,7 +118,7 @@ Rectangle {
         id: switches
         visible: !root.bare && !root.teaching
         x: Theme.gapLarge
-        y: Theme.gapLarge + Theme.controlHeight + Theme.gapSmall  // under the choice of the picture
+        y: root.corner.height
         spacing: Theme.gap
         StageSwitch {
             text: [qsTr("Messages: focus"), qsTr("Messages: dimmed"), qsTr("Messages: all")][stage.messageFocus]

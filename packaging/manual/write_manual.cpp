@@ -71,8 +71,9 @@ Tree nodeTree() {
 Tree appTree() {
     Tree tree = program("raftarium");
     for (const gui::KnownOption& option : gui::knownOptions()) {
-        Tree flag = {
-            {"names", {std::string("--") + option.name}}, {"text", option.text}, {"value", option.value != nullptr}};
+        Tree flag = {{"names", {std::string("--") + option.name}},
+                     {"text", option.withChoices(option.text)},
+                     {"value", option.value != nullptr}};
         if (option.value != nullptr) flag["valueName"] = option.value;
         tree["flags"].push_back(std::move(flag));
     }

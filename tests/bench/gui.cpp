@@ -6,21 +6,21 @@
 // is measured by show_synthetic.
 #include "cluster/base/rng.h"
 #include "gui/models/session.h"
+#include "tests/bench/resident_memory.h"
 #include "tests/observe/synthetic_cluster.h"
 
 #include <QCoreApplication>
-#include <QFile>
 #include <QTemporaryDir>
 
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
-#include <malloc.h>
 #include <vector>
 
 using namespace raftarium;
 using observe::TimeNs;
+using testing::residentMb;
 
 namespace {
 
@@ -39,13 +39,6 @@ private:
     }
     const double m_from = now();
 };
-
-double residentMb() {
-    malloc_trim(0);  // what is free belongs to nobody
-    QFile file(QStringLiteral("/proc/self/statm"));
-    if (!file.open(QIODevice::ReadOnly)) return 0;
-    return file.readAll().split(' ')[1].toDouble() * 4096 / 1e6;
-}
 
 // Milliseconds of each call, sorted.
 template <typename Call>

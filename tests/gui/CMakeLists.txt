@@ -55,6 +55,8 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_store_models.cpp
   test_users_view.cpp
   test_value_text.cpp
+  test_view_control.cpp
+  test_view_window.cpp
   test_wal_panel.cpp
   text_walk.cpp
   text_walk.h

@@ -4,13 +4,16 @@
 // The main window on a model cluster, for looking at and for timing the drawing:
 //   show_synthetic [--nodes N] [--puts PER_SECOND] [--classroom] [--at SECONDS] [--pause] + the options of raftarium
 // Saves a picture with --screenshot, then says the state and what a frame cost (FrameStats). With --measure SECONDS it
-// only says the latter, in a line; with --pause, of a view that stands still.
+// only says the latter, in a line; with --pause, of a view that stands still. --keys N and --watchers N add the events
+// that the storage views draw.
 #include "gui/app/frame_stats.h"
 #include "gui/app/options.h"
 #include "gui/app/window.h"
 #include "gui/models/state_json.h"
 #include "gui/theme/theme.h"
+#include "tests/bench/resident_memory.h"
 #include "tests/observe/synthetic_cluster.h"
+#include "tests/observe/synthetic_storage.h"
 
 #include <QDir>
 #include <QElapsedTimer>
@@ -30,17 +33,17 @@ using namespace raftarium;
 namespace {
 constexpr double kLookS = 8, kPauseS = 1.5;  // shown before the picture; after --pause
 
-void say(const gui::FrameStats& stats) {
+void say(const gui::FrameStats& stats, double memoryBeforeMb) {
     const QJsonObject all = QJsonDocument::fromJson(stats.toJson()).object();
     const auto ms = [&all](const char* part, const char* which) {
         return all[QLatin1String(part)].toObject()[QLatin1String(which)].toDouble();
     };
     std::printf(
         "%4d frames; median and p99 of the GUI thread %.1f and %.1f ms, of the render thread %.1f and %.1f ms; %.2f "
-        "cores busy\n",
+        "cores busy; memory %+.0f MB\n",
         all[QLatin1String("frames")].toInt(), ms("gui", "median"), ms("gui", "p99"),
         ms("sync", "median") + ms("render", "median"), ms("sync", "p99") + ms("render", "p99"),
-        all[QLatin1String("cores")].toDouble());
+        all[QLatin1String("cores")].toDouble(), testing::residentMb() - memoryBeforeMb);
     std::fflush(stdout);
 }
 
@@ -53,7 +56,7 @@ int main(int argc, char** argv) {
     if (arguments.contains(QStringLiteral("--help"))) {
         std::puts(
             "show_synthetic [--nodes N] [--puts PER_SECOND] [--classroom] [--at SECONDS] [--pause] [--measure SECONDS] "
-            "+ the options of "
+            "[--keys N] [--watchers N] + the options of "
             "raftarium");
         return 0;
     }
@@ -81,6 +84,8 @@ int main(int argc, char** argv) {
         model.killLeaderNs = model.restartNs = model.partitionNs = model.healNs = 0;
     const double measureS = takeValue(QStringLiteral("--measure"), 0);
     if (measureS > 0) model.durationNs = static_cast<observe::TimeNs>((measureS + 4) * 1e9);
+    const testing::SyntheticStorage storage{static_cast<std::uint64_t>(takeValue(QStringLiteral("--keys"), 0)),
+                                            static_cast<std::uint64_t>(takeValue(QStringLiteral("--watchers"), 0))};
     const bool pause = takeFlag(QStringLiteral("--pause"));
     const auto options = gui::parseOptions(arguments);
     if (!options.ok()) {
@@ -95,6 +100,7 @@ int main(int argc, char** argv) {
     if (!options->screenshot.isEmpty())
         model.durationNs = static_cast<observe::TimeNs>((startS + kLookS + kPauseS + 1) * 1e9);
     std::vector<observe::Event> events = testing::synthesize(model);
+    if (storage.keys > 0) events = testing::withStorageEvents(std::move(events), storage);
     QElapsedTimer wall;
     wall.start();
     // The model runs ahead of the clock until some seconds before the picture.
@@ -123,10 +129,14 @@ int main(int argc, char** argv) {
     std::optional<gui::FrameStats> stats;
     // The first frames load what all others use, and take in what the model ran ahead.
     if (measureS > 0 && pause) QTimer::singleShot(1000, &app, [&] { session.player()->pause(); });
-    QTimer::singleShot(2000, &app, [&] { stats.emplace(window.window()); });
+    double memoryBeforeMb = 0;
+    QTimer::singleShot(2000, &app, [&] {
+        memoryBeforeMb = testing::residentMb();
+        stats.emplace(window.window());
+    });
     if (measureS > 0)
         QTimer::singleShot(2000 + static_cast<int>(measureS * 1000), &app, [&] {
-            say(*stats);
+            say(*stats, memoryBeforeMb);
             std::_Exit(0);
         });
     if (!options->screenshot.isEmpty()) {

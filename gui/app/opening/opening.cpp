@@ -198,9 +198,21 @@ base::Status Opening::openRecording(const QString& file) {
     leave();
     m_parts.opener.say({}, {});
     m_parts.session.startReplay(QFileInfo(file).completeBaseName(), std::move(*trace));
+    loadCaptions(file);
     remember({PathKind::Recording, QFileInfo(file).absoluteFilePath(), {}});
     emit m_parts.opener.done();
     return {};
+}
+
+// This scans the whole file, so it runs in the background. The replay reports a damaged file.
+void Opening::loadCaptions(const QString& file) {
+    onPool(
+        this, [path = file.toStdString()] { return observe::readCaptions(path); },
+        [this, number = ++m_recordingsOpened](base::Result<std::vector<observe::Caption>> captions) {
+            if (!captions || number != m_recordingsOpened || m_parts.session.phase() != Session::Replay) return;
+            m_parts.session.views()->setCaptions(std::move(*captions));
+            m_parts.session.keepMoving(0);
+        });
 }
 
 void Opening::join(std::vector<control::JoinRequest> requests, bool agreed) {

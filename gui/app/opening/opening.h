@@ -49,6 +49,7 @@ private:
     void listenToVisit();
     void openNew(control::CreateOptions options, const QString& snapshot, bool sampleKeys);
     void openFolder(const QString& folder);
+    void loadCaptions(const QString& file);
     void leave();
     void fail(const QString& text);
     void remember(const RecentItem& item);
@@ -64,6 +65,7 @@ private:
     QTimer m_looks;  // checks whether the beginning of the session is still available
     observe::TimeNs m_beginNs = 0;
     bool m_toldOfBeginning = false;
+    std::uint64_t m_recordingsOpened = 0;
 };
 
 }  // namespace raftarium::gui

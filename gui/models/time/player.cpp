@@ -163,6 +163,12 @@ void Player::step(int direction, bool messages) {
     jump();
 }
 
+void Player::setExportSpeed(std::optional<qreal> speed) {
+    if (speed == m_exportSpeed) return;
+    m_exportSpeed = speed;
+    emit changed();
+}
+
 void Player::setSpeed(qreal speed) {
     m_playhead.setSpeed(speed);
     announce();

@@ -58,6 +58,11 @@ public:
     // It hurries to the live edge.
     bool catchingUp() const { return following() && lagShownNs() > 0; }
     qreal speed() const { return m_playhead.speed(); }
+    // An exporter moves the playhead itself, and sets the speed at which its frames will be watched: 0 for still
+    // images, and nullopt when it has finished.
+    void setExportSpeed(std::optional<qreal> speed);
+    std::optional<qreal> exportSpeed() const { return m_exportSpeed; }
+    bool exportsVideo() const { return m_exportSpeed.value_or(0) > 0; }
     QString speedText() const;
     QString clockText() const;  // since the beginning
     QString dayText() const;    // the time of day, "14:03:27"; empty if it is not known
@@ -96,6 +101,7 @@ private:
     observe::TimeNs m_beginNs = 0, m_edgeNs = 0;
     observe::TimeNs m_shownAtNs = -1, m_shownLagNs = -1;  // when moved() was last emitted
     std::uint64_t m_jumps = 0;
+    std::optional<qreal> m_exportSpeed;
     std::optional<observe::TimeNs> m_dayOffset;
 };
 

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/views/view_item.h"
+
+#include "gui/models/run_later.h"
+#include "gui/models/view_input.h"
+#include "gui/theme/theme.h"
+#include "gui/views/view_registry.h"
+
+#include <variant>
+
+namespace raftarium::gui {
+namespace {
+
+constexpr qreal kKeepMovingSeconds = 0.1;
+
+bool hasSubject(const HitArea& area) { return !std::holds_alternative<std::monostate>(area.subject); }
+
+}  // namespace
+
+ViewItem::ViewItem(QQuickItem* parent) : ShapeItem(parent) {
+    connect(Theme::instance(), &Theme::changed, this, &ViewItem::invalidate);
+    connect(this, &ViewItem::optionsChanged, this, &ViewItem::invalidate);
+}
+
+void ViewItem::setSession(Session* session) {
+    if (!m_session.follow(session, this)) return;
+    if (session) {
+        connect(session, &Session::frameAdvanced, this, &ViewItem::onFrame);
+        connect(session, &Session::phaseChanged, this, &ViewItem::recreate);  // the caches may be of another history
+        connect(session->player(), &Player::changed, this, &ViewItem::invalidate);
+        connect(session->roster(), &Roster::selectionChanged, this, &ViewItem::invalidate);
+        connect(session->links(), &CrossLinks::changed, this, &ViewItem::invalidate);
+        connect(session->views(), &ViewControl::optionsChanged, this, &ViewItem::invalidate);
+    }
+    recreate();
+    emit inputChanged();
+}
+
+void ViewItem::setView(const QString& name) {
+    if (name == m_name) return;
+    m_name = name;
+    recreate();
+    emit inputChanged();
+}
+
+void ViewItem::recreate() {
+    const ViewEntry* entry = findView(m_name.toStdString());
+    m_view = entry ? entry->create() : nullptr;
+    m_output = {};
+    m_focus.clear();
+    publish();
+    invalidate();
+}
+
+void ViewItem::invalidate() {
+    if (isVisible()) redraw();
+}
+
+void ViewItem::onFrame() {
+    if (m_output.moving || m_drawnCount != m_session->viewCount() || m_drawnNs != m_session->player()->atNs())
+        invalidate();
+}
+
+void ViewItem::itemChange(ItemChange change, const ItemChangeData& data) {
+    ShapeItem::itemChange(change, data);
+    if (change == ItemVisibleHasChanged) invalidate();
+}
+
+void ViewItem::draw(ShapeList& shapes) {
+    if (!m_session || !m_view || !isVisible()) return;
+    ViewInput input = viewInputOf(*m_session, size());
+    input.corner = m_corner;
+    input.options = m_session->views()->optionsOf(m_name.toStdString());
+    input.options.values = m_values;
+    m_output = m_view->draw(input, shapes);
+    m_drawnCount = m_session->viewCount();
+    m_drawnNs = input.now;
+    m_focus.update(m_output.hitAreas);
+    const bool animating = m_output.moving && m_session->player()->moving();
+    if (!animating && current() == m_published) return;
+    // Bindings must not run while the window polishes its items.
+    runLater(*this, [this, animating] {
+        if (animating && m_session) m_session->keepMoving(kKeepMovingSeconds);
+        publish();
+    });
+}
+
+ViewItem::Published ViewItem::current() const {
+    Published now;
+    now.description = m_output.description;
+    const HitArea* hovered = m_pointer ? m_output.hitAt(*m_pointer) : nullptr;
+    const std::optional<HitArea>& focused = m_focus.area();
+    now.clickable = hovered && (hovered->node != 0 || hasSubject(*hovered) || !hovered->fold.empty());
+    if (focused) now.focusRect = focused->rect;
+    if (const HitArea* described = !hovered && focused ? &*focused : hovered) {
+        now.tooltip = described->tooltip;
+        now.tooltipRect = described->rect;
+    }
+    return now;
+}
+
+void ViewItem::publish() {
+    Published now = current();
+    if (now == m_published) return;
+    m_published = std::move(now);
+    emit outputChanged();
+}
+
+void ViewItem::hover(qreal x, qreal y) {
+    m_pointer = QPointF(x, y);
+    publish();
+}
+
+void ViewItem::leave() {
+    m_pointer.reset();
+    publish();
+}
+
+void ViewItem::activate(const HitArea& area) {
+    if (!m_session) return;
+    const HitArea target = area;  // a receiver of the signals below may replace the output
+    if (target.node != 0) m_session->roster()->select(m_session->roster()->nameOf(target.node));
+    if (hasSubject(target)) m_session->selection()->select(target.subject);
+    if (!target.fold.empty()) m_session->views()->toggleFold(m_name.toStdString(), target.fold);
+}
+
+void ViewItem::click(qreal x, qreal y) {
+    if (const HitArea* area = m_output.hitAt({x, y}))
+        activate(*area);
+    else if (m_session)
+        m_session->selection()->clear();
+}
+
+void ViewItem::explain(qreal x, qreal y) {
+    const HitArea* area = m_output.hitAt({x, y});
+    if (!m_session || !area) return;
+    if (hasSubject(*area))
+        m_session->why()->ask(observe::Subject(area->subject));
+    else if (area->node != 0)
+        m_session->why()->askNode(m_session->roster()->nameOf(area->node));
+}
+
+void ViewItem::moveFocus(int steps) {
+    m_focus.step(m_output.hitAreas, steps);
+    leave();
+}
+
+void ViewItem::moveFocusVertically(int direction) {
+    m_focus.stepVertically(m_output.hitAreas, direction);
+    leave();
+}
+
+void ViewItem::clearAreaFocus() {
+    m_focus.clear();
+    publish();
+}
+
+void ViewItem::activateFocused() {
+    if (const std::optional<HitArea>& area = m_focus.area()) activate(*area);
+}
+
+}  // namespace raftarium::gui
