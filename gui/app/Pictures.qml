@@ -17,7 +17,7 @@ Item {
     required property Session session
     property int current: 0  // an index into ViewList
     readonly property string name: ViewList.names[current] ?? ""
-    readonly property var titles: ViewList.titles
+    readonly property var titles: Array.from(ViewList.titles)
     readonly property bool showsStorage: ViewList.showsStorage(current)
     // The views keep this area at the top left free. It stays when the switch is hidden, so that exports look the same.
     readonly property real cornerWidth: (showsStorage ? why.x + why.width : viewSwitch.x + viewSwitch.width)

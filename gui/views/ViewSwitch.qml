@@ -38,7 +38,7 @@ Item {
         Item {
             id: row
 
-            readonly property var widths: ViewList.titles.map((title, index) => {
+            readonly property var widths: Array.from(ViewList.titles).map((title, index) => {
                 const padding = 1.2 * metrics.font.pixelSize
                 return Math.ceil(metrics.advanceWidth(title) + padding) + (row.divides(index) ? root.dividerWidth : 0)
             })
