@@ -67,47 +67,19 @@ FocusScope {
         }
     }
 
-    // Not an accessible text each: a row is said as a whole.
+    // Screen readers read each row as a whole.
     Repeater {
         model: matrix.members
-        TextLabel {
-            id: label
+        Item {
             required property rect box
-            required property string words
-            required property color ink
-            required property real pixels
-            required property int align
-            required property bool given
-            required property bool mono
-            required property bool strong
-            required property color back
             required property string spoken
 
             x: box.x
             y: box.y
             width: box.width
             height: box.height
-            visible: words.length > 0
-            text: words
-            isData: given
-            fixed: mono
-            color: ink
-            horizontalAlignment: align
-            font.pixelSize: Math.round(pixels)
-            font.weight: strong ? Font.DemiBold : Font.Normal
-            Accessible.ignored: spoken.length === 0
             Accessible.role: Accessible.Row
             Accessible.name: spoken
-
-            Rectangle {
-                z: -1
-                visible: label.back.a > 0
-                width: label.align === Qt.AlignHCenter ? parent.width : Math.min(parent.width, label.contentWidth + 6 * Theme.u)
-                height: Math.min(parent.height, label.contentHeight + 2 * Theme.u)
-                anchors.verticalCenter: parent.verticalCenter
-                radius: 4 * Theme.u
-                color: label.back
-            }
         }
     }
 

@@ -6,7 +6,7 @@
 #include "gui/glyphs/entry_cell.h"
 #include "gui/glyphs/log_marks.h"
 #include "gui/glyphs/node_disc.h"
-#include "gui/logs/matrix_item.h"
+#include "gui/logs/matrix_frame.h"
 
 #include <algorithm>
 
@@ -14,16 +14,16 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr float kDownStrength = 0.55F;
+constexpr float kDownRowStrength = 0.55F;
 
-bool isSelected(const MatrixFrame& frame, const observe::LogEntry* entry) {
+bool isSelectedEntry(const MatrixFrame& frame, const observe::LogEntry* entry) {
     return entry && entry->index == frame.selected.index && entry->term == frame.selected.term;
 }
 
-void drawCells(ShapeList& shapes, const MatrixFrame& frame, std::size_t place) {
+void drawMatrixCells(ShapeList& shapes, const MatrixFrame& frame, std::size_t place) {
     const MatrixRow& row = frame.view.rows[place];
     if (!row.node || isSilent(*row.node)) return;
-    const float strength = isDown(row.node) ? kDownStrength : 1;
+    const float strength = isDown(row.node) ? kDownRowStrength : 1;
     const Palette& palette = *frame.palette;
     const qreal u = frame.layout.unit;
     for (const MatrixColumn& column : frame.columns) {
@@ -39,12 +39,12 @@ void drawCells(ShapeList& shapes, const MatrixFrame& frame, std::size_t place) {
                 {cell.left() + (frame.layout.cellWidth - side) / 2, cell.center().y() - side / 2, side, side}, 3 * u,
                 palette.stage);
         }
-        if (isSelected(frame, row.node->log.find(column.index)))
+        if (isSelectedEntry(frame, row.node->log.find(column.index)))
             shapes.roundFrame(cell.adjusted(-3 * u, -3 * u, 3 * u, 3 * u), 9 * u, 2.2 * u, palette.text);
     }
 }
 
-void drawProgress(ShapeList& shapes, const MatrixFrame& frame, std::size_t place) {
+void drawMatrixProgress(ShapeList& shapes, const MatrixFrame& frame, std::size_t place) {
     const MatrixRow& row = frame.view.rows[place];
     if (!row.progress) return;
     const qreal u = frame.layout.unit;
@@ -61,7 +61,7 @@ void drawProgress(ShapeList& shapes, const MatrixFrame& frame, std::size_t place
 }
 
 // One line behind the newest committed entry, through the rows that agree up to it.
-void drawCommit(ShapeList& shapes, const MatrixFrame& frame) {
+void drawMatrixCommit(ShapeList& shapes, const MatrixFrame& frame) {
     qreal edge = 0;
     if (frame.view.commitIndex == 0 || !frame.column(frame.view.commitIndex)) return;
     if (!frame.edgeAfter(frame.view.commitIndex, edge)) return;
@@ -74,40 +74,20 @@ void drawCommit(ShapeList& shapes, const MatrixFrame& frame) {
     }
 }
 
-void drawMember(ShapeList& shapes, const MatrixFrame& frame, std::size_t place) {
+void drawMatrixMember(ShapeList& shapes, const MatrixFrame& frame, std::size_t place) {
     const MatrixLayout& layout = frame.layout;
     const qreal u = layout.unit;
     const qreal top = frame.rowTops[place];
     const QRectF whole(6 * u, top + u, layout.columns.right() + layout.sides + 4 * u, layout.rowHeight - 2 * u);
     if (static_cast<int>(place) == frame.selectedRow) shapes.roundFrame(whole, 6 * u, 2 * u, frame.palette->accent);
     const qreal body = std::min(layout.rowHeight * 0.28, 22 * u);
-    const QPointF centre(14 * u + layout.discs / 2, top + layout.cellTop + layout.cellHeight / 2 + 2 * u);
+    const QPointF centre(14 * u + layout.discs / 2, frame.rowMiddle(place));
     const observe::NodeState* node = frame.view.rows[place].node;
     drawNodeDisc(shapes, node, centre, {body, body + std::max(3.5 * u, body * 0.24), u * 0.8, !isDown(node)},
                  *frame.palette);
 }
 
 }  // namespace
-
-const MatrixColumn* MatrixFrame::column(std::uint64_t index) const {
-    const auto found =
-        std::find_if(columns.begin(), columns.end(), [index](const MatrixColumn& each) { return each.index == index; });
-    return found == columns.end() ? nullptr : &*found;
-}
-
-QRectF MatrixFrame::cell(std::size_t row, const MatrixColumn& at) const {
-    return {at.left, rowTops[row] + layout.cellTop, at.width, layout.cellHeight};
-}
-
-bool MatrixFrame::edgeAfter(std::uint64_t index, qreal& x) const {
-    if (const MatrixColumn* at = column(index)) {
-        x = at->right();
-        return true;
-    }
-    if (columns.empty() || columns.front().index != index + 1) return false;
-    x = columns.front().left - layout.gap;
-    return true;
-}
 
 void drawMatrix(ShapeList& shapes, const MatrixFrame& frame) {
     const MatrixLayout& layout = frame.layout;
@@ -118,21 +98,22 @@ void drawMatrix(ShapeList& shapes, const MatrixFrame& frame) {
                           layout.bottom() - layout.header + 4 * u},
                          6 * u, withAlpha(palette.selection, 0.5F));
     shapes.beginPart();
-    for (std::size_t place = 0; place < frame.view.rows.size(); ++place) drawCells(shapes, frame, place);
+    for (std::size_t place = 0; place < frame.view.rows.size(); ++place) drawMatrixCells(shapes, frame, place);
     shapes.beginPart();
-    for (std::size_t place = 0; place < frame.view.rows.size(); ++place) drawProgress(shapes, frame, place);
-    drawCommit(shapes, frame);
+    for (std::size_t place = 0; place < frame.view.rows.size(); ++place) drawMatrixProgress(shapes, frame, place);
+    drawMatrixCommit(shapes, frame);
     shapes.beginPart();
     const qreal height = layout.bottom() - layout.header + 8 * u;
     shapes.rect({2 * u, layout.header - 4 * u, layout.names - layout.gap - 2 * u, height}, palette.stage);
     const qreal right = layout.columns.right() + layout.gap + 18 * u;
     if (layout.sides > 0) shapes.rect({right, layout.header - 4 * u, layout.sides - 18 * u, height}, palette.stage);
-    for (std::size_t place = 0; place < frame.view.rows.size(); ++place) drawMember(shapes, frame, place);
+    for (std::size_t place = 0; place < frame.view.rows.size(); ++place) drawMatrixMember(shapes, frame, place);
     if (layout.learnersGap > 0) {
         const qreal y = layout.rowTop(layout.voters) - layout.learnersGap / 2;
         shapes.dashedLine({14 * u, y}, {layout.columns.right() + layout.sides, y}, 1.4 * u, 2 * u, 5 * u,
                           palette.strongLine);
     }
+    drawMatrixLabels(shapes, frame);
 }
 
 }  // namespace raftarium::gui

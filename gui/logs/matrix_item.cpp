@@ -4,6 +4,8 @@
 #include "gui/logs/matrix_item.h"
 
 #include "gui/glyphs/node_disc.h"
+#include "gui/logs/matrix_text.h"
+#include "gui/models/view_input.h"
 #include "gui/theme/theme.h"
 
 #include <algorithm>
@@ -60,20 +62,10 @@ void MatrixItem::geometryChange(const QRectF& now, const QRectF& before) {
     ShapeItem::geometryChange(now, before);
 }
 
-double MatrixItem::lastFirst() const {
-    const auto last = static_cast<double>(m_frame.view.lastIndex);
-    const auto first = static_cast<double>(m_frame.view.firstIndex);
-    return std::max(first, last - m_frame.layout.count + 1);
-}
+double MatrixItem::lastFirst() const { return static_cast<double>(m_frame.maxFirstIndex()); }
 
-std::uint64_t MatrixItem::wantedAtHand() const {
-    const auto from = static_cast<std::uint64_t>(std::ceil(m_wanted));
-    const std::uint64_t to =
-        std::min(m_frame.view.lastIndex, from + static_cast<std::uint64_t>(std::max(m_frame.layout.count, 1)) - 1);
-    const auto inView = [from, to](std::uint64_t index) { return index >= from && index <= to; };
-    if (m_hovered != 0 && inView(m_hovered)) return m_hovered;
-    if (inView(m_frame.selected.index)) return m_frame.selected.index;
-    return to;
+IndexRange MatrixItem::wantedRange() const {
+    return m_frame.visibleFrom(static_cast<std::uint64_t>(std::ceil(m_wanted)));
 }
 
 void MatrixItem::frame() {
@@ -91,16 +83,13 @@ void MatrixItem::frame() {
 
 void MatrixItem::arrange(qreal seconds, bool jumped) {
     const Theme& theme = *Theme::instance();
-    m_frame.palette = &theme.color();
-    const MatrixView before = std::exchange(m_frame.view, matrixView(m_session->view(), m_session->roster()->nodes()));
-    const std::size_t learners = m_frame.view.learners();
-    m_frame.layout = layOutMatrix(size(), m_frame.view.rows.size() - learners, learners,
-                                  {theme.u(), qreal(theme.bodySize()), qreal(theme.smallSize()), m_top, m_bottom});
-    const auto* entry = std::get_if<observe::EntryRef>(&m_session->selection()->subject());
-    m_frame.selected = entry ? *entry : observe::EntryRef();
-    m_frame.selectedRow = -1;
-    for (std::size_t row = 0; row < m_frame.view.rows.size(); ++row)
-        if (m_frame.view.rows[row].name == m_session->roster()->selected()) m_frame.selectedRow = static_cast<int>(row);
+    const MatrixView before = std::exchange(m_frame.view, {});
+    m_frame.read(viewInputOf(*m_session, size()), {.unit = theme.u(),
+                                                   .body = qreal(theme.bodySize()),
+                                                   .small = qreal(theme.smallSize()),
+                                                   .top = m_top,
+                                                   .bottom = m_bottom,
+                                                   .title = qreal(theme.titleSize())});
 
     const bool still = jumped || theme.reducedMotion();
     const qreal share = still ? 1 : 1 - std::exp(-kApproach * seconds);
@@ -113,7 +102,10 @@ void MatrixItem::arrange(qreal seconds, bool jumped) {
                                                               m_frame.columns.back().index, seconds))
         m_moving = true;
     if (m_moving) m_session->keepMoving(kMoveTimeS);
-    m_members.set(membersOf(m_frame));
+    std::vector<AccessibleRow> rows;
+    for (std::size_t row = 0; row < m_frame.view.rows.size(); ++row)
+        rows.push_back({m_frame.rowRect(row), rowDescription(m_frame.view.rows[row])});
+    m_members.set(std::move(rows));
     if (QStringList signs = signsInView(); signs != m_signs) {
         m_signs = std::move(signs);
         emit signsChanged();
@@ -124,14 +116,13 @@ void MatrixItem::arrange(qreal seconds, bool jumped) {
 
 void MatrixItem::placeRows(qreal share) {
     std::map<observe::NodeId, qreal> places;
-    m_frame.rowTops.clear();
     for (std::size_t row = 0; row < m_frame.view.rows.size(); ++row) {
-        const qreal wanted = m_frame.layout.rowTop(row);
+        const qreal wanted = m_frame.rowTops[row];
         const auto before = m_places.find(m_frame.view.rows[row].id);
         double top = before == m_places.end() ? wanted : before->second;
         if (approach(top, wanted, share, 0.5)) m_moving = true;
         places[m_frame.view.rows[row].id] = top;
-        m_frame.rowTops.push_back(top);
+        m_frame.rowTops[row] = top;
     }
     m_places = std::move(places);
 }
@@ -144,7 +135,7 @@ void MatrixItem::placeColumns(qreal share) {
     if (approach(m_scroll.first, m_wanted, share, 0.01)) m_moving = true;
     m_scroll.first = std::max(m_scroll.first, 1.0);
 
-    const std::uint64_t wide = wantedAtHand();
+    const std::uint64_t wide = m_frame.wideIndex(wantedRange(), m_hovered);
     if (wide != m_scroll.wide) {
         m_scroll.before = m_scroll.wide;
         m_scroll.wide = wide;
@@ -156,9 +147,7 @@ void MatrixItem::placeColumns(qreal share) {
 }
 
 void MatrixItem::draw(ShapeList& shapes) {
-    if (!m_frame.palette) return;
-    drawMatrix(shapes, m_frame);
-    writeMatrix(shapes, m_frame);
+    if (m_frame.palette) drawMatrix(shapes, m_frame);
 }
 
 void MatrixItem::hover(qreal x, qreal y) {
@@ -223,14 +212,7 @@ void MatrixItem::moveBy(int columns) {
 
 bool MatrixItem::scrollable() const { return lastFirst() > static_cast<double>(m_frame.view.firstIndex); }
 
-QString MatrixItem::rangeText() const {
-    if (m_frame.view.lastIndex == 0) return tr("all logs are empty");
-    const auto from = static_cast<std::uint64_t>(std::ceil(m_wanted));
-    const std::uint64_t to =
-        std::min(m_frame.view.lastIndex, from + static_cast<std::uint64_t>(std::max(m_frame.layout.count, 1)) - 1);
-    return tr("index %1–%2 of %3")
-        .arg(QString::number(from), QString::number(to), QString::number(m_frame.view.lastIndex));
-}
+QString MatrixItem::rangeText() const { return indexRangeText(m_frame.view, wantedRange()); }
 
 qreal MatrixItem::shareFrom() const {
     const auto first = static_cast<double>(m_frame.view.firstIndex);

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The logs of all members as one drawing: a row a member, a column an index. It follows the newest entry until somebody
-// scrolls back.
+// MatrixItem shows the Logs view in the window, and adds scrolling, hovering and animation. It follows the newest entry
+// until the user scrolls back.
 #pragma once
 
-#include "gui/logs/matrix_cuts.h"
-#include "gui/logs/matrix_layout.h"
-#include "gui/logs/matrix_texts.h"
-#include "gui/logs/matrix_view.h"
+#include "gui/logs/accessible_rows.h"
+#include "gui/logs/matrix_frame.h"
 #include "gui/models/followed_session.h"
 #include "gui/theme/shape_item.h"
 
@@ -19,33 +17,12 @@
 
 namespace raftarium::gui {
 
-// What one frame is drawn from.
-struct MatrixFrame {
-    MatrixView view;
-    MatrixLayout layout;
-    std::vector<MatrixColumn> columns;
-    std::vector<qreal> rowTops;  // rows that change places glide
-    std::uint64_t atHand = 0;    // the index whose column is wide
-    observe::EntryRef selected;  // index 0: none
-    int selectedRow = -1;
-    MatrixCuts cuts;
-    const Palette* palette = nullptr;
-
-    const MatrixColumn* column(std::uint64_t index) const;
-    QRectF cell(std::size_t row, const MatrixColumn& column) const;
-    // Right edge of a column, also of one just before or behind those in view. False: further away.
-    bool edgeAfter(std::uint64_t index, qreal& x) const;
-};
-void drawMatrix(ShapeList& shapes, const MatrixFrame& frame);
-void writeMatrix(ShapeList& shapes, const MatrixFrame& frame);
-std::vector<MatrixText> membersOf(const MatrixFrame& frame);  // who stands in each row
-
 // The base is named in full for the tools that read the types of QML: they do not look into namespaces for it.
 class MatrixItem : public raftarium::gui::ShapeItem {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged REQUIRED)
-    Q_PROPERTY(raftarium::gui::MatrixTexts* members READ members CONSTANT)
+    Q_PROPERTY(raftarium::gui::AccessibleRows* members READ members CONSTANT)
     Q_PROPERTY(qreal topReserve MEMBER m_top NOTIFY reserveChanged)
     Q_PROPERTY(qreal bottomReserve MEMBER m_bottom NOTIFY reserveChanged)
     Q_PROPERTY(bool following READ following NOTIFY changed)  // the newest entry is in view and stays there
@@ -62,7 +39,7 @@ public:
 
     Session* session() const { return m_session; }
     void setSession(Session* session);
-    MatrixTexts* members() { return &m_members; }
+    AccessibleRows* members() { return &m_members; }
     bool following() const { return m_following; }
     bool scrollable() const;
     QString rangeText() const;
@@ -96,11 +73,11 @@ private:
     void placeRows(qreal share);
     void placeColumns(qreal share);
     double lastFirst() const;  // where the newest column is the last in view
-    std::uint64_t wantedAtHand() const;
+    IndexRange wantedRange() const;
     QStringList signsInView() const;
 
     FollowedSession m_session;
-    MatrixTexts m_members;
+    AccessibleRows m_members;
     QStringList m_signs;
     MatrixFrame m_frame;
     MatrixScroll m_scroll;

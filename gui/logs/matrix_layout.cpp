@@ -29,6 +29,8 @@ int MatrixLayout::rowAt(qreal y) const {
 
 MatrixLayout layOutMatrix(const QSizeF& size, std::size_t voters, std::size_t learners, const MatrixMetrics& metrics) {
     MatrixLayout out;
+    out.metrics = metrics;
+    out.width = size.width();
     const qreal u = out.unit = metrics.unit;
     const qreal margin = 16 * u;
     out.voters = voters;

@@ -17,9 +17,13 @@ struct MatrixMetrics {
     qreal unit = 1;               // one scaled pixel
     qreal body = 15, small = 13;  // heights of letters
     qreal top = 0, bottom = 0;    // kept free
+    qreal title = 17;             // a cell's term is at most a quarter larger
+    qreal minText = 0;            // text in a low row shrinks down to this size
 };
 
 struct MatrixLayout {
+    MatrixMetrics metrics;
+    qreal width = 0;  // of the whole view
     qreal unit = 1;
     qreal header = 0;  // top of the header: indexes, and the commit index under them
     qreal headerHeight = 0;

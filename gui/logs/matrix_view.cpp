@@ -10,11 +10,7 @@ namespace raftarium::gui {
 
 namespace {
 
-bool contains(const std::vector<observe::NodeId>& ids, observe::NodeId id) {
-    return std::find(ids.begin(), ids.end(), id) != ids.end();
-}
-
-int rankOf(const MatrixRow& row, observe::NodeId leader) { return row.id == leader ? 0 : row.learner ? 2 : 1; }
+int rankOfRow(const MatrixRow& row, observe::NodeId leader) { return row.id == leader ? 0 : row.learner ? 2 : 1; }
 
 }  // namespace
 
@@ -38,10 +34,10 @@ std::uint64_t conflictOf(const observe::NodeState& node, const observe::NodeStat
     return from;
 }
 
-MatrixView matrixView(const observe::ClusterState& state, const std::vector<Roster::Node>& members) {
+MatrixView matrixView(const observe::ClusterState& state, const std::vector<ViewNode>& members) {
     MatrixView view;
     view.nodes.reserve(members.size());
-    for (const Roster::Node& member : members)
+    for (const ViewNode& member : members)
         if (const observe::NodeState* node = state.node(member.id)) view.nodes.push_back(*node);
     const auto find = [&view](observe::NodeId id) -> const observe::NodeState* {
         const auto found =
@@ -55,13 +51,14 @@ MatrixView matrixView(const observe::ClusterState& state, const std::vector<Rost
     for (const observe::NodeState& node : view.nodes)
         if (!view.leader && (!measure || node.log.commitIndex > measure->log.commitIndex)) measure = &node;
     std::uint64_t first = std::numeric_limits<std::uint64_t>::max();
-    for (const Roster::Node& member : members) {
+    for (const ViewNode& member : members) {
         MatrixRow row;
         row.id = member.id;
         row.name = member.name;
         row.node = find(member.id);
-        row.learner =
-            (row.node && row.node->role == observe::Role::learner) || contains(state.configuration.learners, member.id);
+        const auto& learners = state.configuration.learners;
+        row.learner = (row.node && row.node->role == observe::Role::learner) ||
+                      std::find(learners.begin(), learners.end(), member.id) != learners.end();
         if (row.node) {
             const observe::LogView& log = row.node->log;
             if (log.lastIndex > 0) first = std::min(first, log.firstIndex);
@@ -77,7 +74,7 @@ MatrixView matrixView(const observe::ClusterState& state, const std::vector<Rost
     }
     view.firstIndex = view.lastIndex == 0 || first < 2 ? 1 : first - 1;
     std::stable_sort(view.rows.begin(), view.rows.end(), [&state](const MatrixRow& a, const MatrixRow& b) {
-        return rankOf(a, state.leader) < rankOf(b, state.leader);
+        return rankOfRow(a, state.leader) < rankOfRow(b, state.leader);
     });
     return view;
 }

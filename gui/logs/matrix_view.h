@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
-#include "gui/models/roster.h"
+#include "gui/view/stage_view.h"
 
 #include <cstdint>
 #include <vector>
@@ -42,7 +42,7 @@ struct MatrixView {
         return index <= commitIndex || (leader && index <= leader->log.lastIndex);
     }
 };
-MatrixView matrixView(const observe::ClusterState& state, const std::vector<Roster::Node>& members);
+MatrixView matrixView(const observe::ClusterState& state, const std::vector<ViewNode>& members);
 
 // The first entry of `node` that will be replaced: its term is not the one that `other` has there. If that is the
 // leader, what lies behind its end is of an older term then; of any other member only what it knows to be committed

@@ -3,7 +3,7 @@
 
 // Messages between the lanes, and what passes between clients and members.
 #include "gui/glyphs/message_marks.h"
-#include "gui/models/text/time_text.h"
+#include "gui/spacetime/diagram_text.h"
 #include "gui/spacetime/draw_parts.h"
 
 #include <algorithm>
@@ -17,9 +17,9 @@ using observe::Flight;
 using observe::FlightEnd;
 using observe::MessageKind;
 
-constexpr std::size_t kGlyphsMax = 320;  // more would hide each other
+constexpr std::size_t kDiagramGlyphsMax = 320;  // more would hide each other
 
-void arrow(ShapeList& shapes, QPointF from, QPointF to, qreal width, qreal unit, const QColor& color) {
+void drawDiagramArrow(ShapeList& shapes, QPointF from, QPointF to, qreal width, qreal unit, const QColor& color) {
     const QPointF way = to - from;
     const qreal length = std::hypot(way.x(), way.y());
     if (length < 2) return;
@@ -37,23 +37,25 @@ qreal glyphShare(int lanesApart) {
     return (apart / 2 + 0.5) / apart - (apart % 2 == 0 ? 1.0 / apart : 0);
 }
 
-bool isQuiet(MessageKind kind) { return kind == MessageKind::heartbeat || kind == MessageKind::heartbeatAck; }
+bool isHeartbeatTraffic(MessageKind kind) {
+    return kind == MessageKind::heartbeat || kind == MessageKind::heartbeatAck;
+}
 
 }  // namespace
 
 void drawFlights(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing& out, bool lit) {
     const SpaceTimeLayout& layout = frame.layout;
     const Palette& p = frame.palette;
-    const bool glyphs = frame.scene.flights.size() <= kGlyphsMax;
+    const bool glyphs = frame.scene.flights.size() <= kDiagramGlyphsMax;
     for (const Flight& flight : frame.scene.flights) {
         const observe::Message& message = flight.message;
         const auto from = layout.laneOf.find(message.from), to = layout.laneOf.find(message.to);
         if (from == layout.laneOf.end() || to == layout.laneOf.end()) continue;
         const bool chosen = frame.causality.messages.count(message.key) != 0;
         if (chosen != lit) continue;
-        const bool pale = !lit && (!frame.causality.empty() || isQuiet(message.kind));
+        const bool pale = !lit && (!frame.causality.empty() || isHeartbeatTraffic(message.kind));
         const float strength = pale ? (frame.palette.stage.lightnessF() > 0.5 ? 0.42F : 0.32F) : 1.0F;
-        const observe::TimeNs endNs = flight.endNs != 0 ? flight.endNs : frame.session.player()->edgeNs();
+        const observe::TimeNs endNs = flight.endNs != 0 ? flight.endNs : frame.edgeNs;
         const QPointF a(frame.x(flight.sentNs), layout.y(from->second));
         QPointF b(frame.x(endNs), layout.y(to->second));
         if (std::max(a.x(), b.x()) < layout.left || std::min(a.x(), b.x()) > layout.width) continue;
@@ -70,8 +72,8 @@ void drawFlights(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawin
         if (lost || flight.end == FlightEnd::unknown)
             shapes.dashedLine(a, b, width, 6 * layout.unit, 5 * layout.unit, color);
         else
-            arrow(shapes, a, b, width, layout.unit, color);
-        out.targets.push_back({a, b, message.key, flight.sentNs});
+            drawDiagramArrow(shapes, a, b, width, layout.unit, color);
+        out.targets.push_back({a, b, message.key, flight.sentNs, &flight, middle});
         if (!glyphs && !lit && !lost) continue;
         if (lost)
             drawLostMark(shapes, message.kind, middle, radius, p, 1, strength);
@@ -86,31 +88,25 @@ void drawFlights(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawin
 void drawClients(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing& out, TextRoom& room) {
     const SpaceTimeLayout& layout = frame.layout;
     const Palette& p = frame.palette;
-    for (const Scene::Client& one : frame.scene.clients) {
+    for (const DiagramScene::Client& one : frame.scene.clients) {
         const auto lane = layout.laneOf.find(one.node);
         const qreal x = frame.x(one.atNs);
         if (lane == layout.laneOf.end() || x < layout.left || x > layout.width) continue;
         const bool lit = frame.causality.events.count(one.ref) != 0;
         const float strength = lit || frame.causality.empty() ? 1.0F : 0.3F;
         const QPointF node(x, layout.y(lane->second));
-        const QPointF client(x, one.way == Scene::Way::seen ? layout.watchersY() : layout.writersY());
-        const QColor color = withAlpha(one.way == Scene::Way::failure ? p.danger : p.client, strength);
-        const bool inward = one.way == Scene::Way::call;
-        arrow(shapes, inward ? client : node, inward ? node : client, (lit ? 2.6 : 1.6) * layout.unit, layout.unit,
-              color);
+        const QPointF client(x, one.way == DiagramScene::Way::seen ? layout.watchersY() : layout.writersY());
+        const QColor color = withAlpha(one.way == DiagramScene::Way::failure ? p.danger : p.client, strength);
+        const bool inward = one.way == DiagramScene::Way::call;
+        drawDiagramArrow(shapes, inward ? client : node, inward ? node : client, (lit ? 2.6 : 1.6) * layout.unit,
+                         layout.unit, color);
         shapes.disc(client, (lit ? 4.5 : 3.2) * layout.unit, color);
-        out.targets.push_back({client, node, one.ref, one.atNs});
-        QString text = QString::fromStdString(one.text);
-        if (text.size() > 26) text = text.left(25) + QChar(0x2026);
-        if (one.way == Scene::Way::answer)
-            text = text == QLatin1String("0") ? SpaceTimeWords::tr("completed")
-                                              : SpaceTimeWords::tr("OK, revision %1").arg(text);
-        if (one.way == Scene::Way::seen) text = SpaceTimeWords::tr("event at revision %1").arg(text);
-        const qreal above = one.way == Scene::Way::seen ? 15 : -15;
-        const auto tone = one.way == Scene::Way::failure ? PictureWord::Warning
-                          : lit                          ? PictureWord::Strong
-                                                         : PictureWord::Quiet;
-        if (strength == 1.0F) room.add({x, client.y() + above * layout.unit, text, tone});
+        out.targets.push_back({client, node, one.ref, one.atNs, &one, client});
+        const qreal above = one.way == DiagramScene::Way::seen ? 15 : -15;
+        const auto tone = one.way == DiagramScene::Way::failure ? PictureWord::Warning
+                          : lit                                 ? PictureWord::Strong
+                                                                : PictureWord::Quiet;
+        if (strength == 1.0F) room.add({x, client.y() + above * layout.unit, diagramLabel(one), tone});
     }
 }
 

@@ -6,27 +6,22 @@
 
 #include "gui/spacetime/spacetime_frame.h"
 
-#include <QCoreApplication>
-
 #include <vector>
 
 namespace raftarium::gui {
 
-struct SpaceTimeWords {
-    Q_DECLARE_TR_FUNCTIONS(SpaceTime)
-};
-
 // Takes labels as long as they do not lie over each other.
 class TextRoom {
 public:
-    TextRoom(std::vector<PictureWord>& labels, qreal letters, const QRectF& bounds)
+    TextRoom(std::vector<PictureWord>& labels, int letters, const QRectF& bounds)
         : m_labels(labels), m_letters(letters), m_bounds(bounds) {}
     bool add(PictureWord label);
+    void addUpright(PictureWord label);  // always accepted
 
 private:
     static constexpr std::size_t kLabelsMax = 60;
     std::vector<PictureWord>& m_labels;
-    qreal m_letters;  // their height
+    int m_letters;  // their height
     QRectF m_bounds;
     std::vector<QRectF> m_taken;
 };
@@ -34,5 +29,7 @@ private:
 // `lit`: those on the chain of the selection, or all others.
 void drawFlights(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing& out, bool lit);
 void drawClients(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing& out, TextRoom& room);
+// Draws the collected labels, the time axis and the names of the lanes.
+void drawDiagramLabels(ShapeList& shapes, const SpaceTimeFrame& frame, const SpaceTimeDrawing& out);
 
 }  // namespace raftarium::gui

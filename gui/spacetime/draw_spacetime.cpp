@@ -5,9 +5,8 @@
 
 #include "gui/glyphs/message_glyphs.h"
 #include "gui/glyphs/node_disc.h"
-#include "gui/models/text/time_text.h"
+#include "gui/spacetime/diagram_text.h"
 #include "gui/spacetime/draw_parts.h"
-#include "gui/theme/theme.h"
 
 #include <algorithm>
 #include <cmath>
@@ -19,17 +18,21 @@ namespace {
 using observe::RoleSpan;
 using observe::TimeNs;
 
-constexpr int kBadgeRadius = 11;
+constexpr int kInstantBadgeRadius = 11;
 
 // The line of a member: its term's colour, dotted where it does not run, pale where nothing is known of it.
 void drawLaneLines(ShapeList& shapes, const SpaceTimeFrame& frame) {
     const SpaceTimeLayout& layout = frame.layout;
     const Palette& p = frame.palette;
     const qreal u = layout.unit;
-    const TimeNs from = frame.scale.from(), to = std::min(frame.scale.to(), frame.session.player()->edgeNs());
+    const TimeNs from = frame.scale.from(), to = std::min(frame.scale.to(), frame.edgeNs);
     for (const auto& [id, lane] : layout.laneOf) {
-        const auto found = frame.session.timeline().lanes().find(id);
-        if (found == frame.session.timeline().lanes().end()) continue;
+        if (!frame.input.timeline) {
+            shapes.line({layout.left, layout.y(lane)}, {layout.width, layout.y(lane)}, 2 * u, p.strongLine);
+            continue;
+        }
+        const auto found = frame.input.timeline->lanes().find(id);
+        if (found == frame.input.timeline->lanes().end()) continue;
         const std::vector<RoleSpan>& spans = found->second;
         auto span = std::upper_bound(spans.begin(), spans.end(), from,
                                      [](TimeNs time, const RoleSpan& one) { return time < one.fromNs; });
@@ -50,15 +53,25 @@ void drawLaneLines(ShapeList& shapes, const SpaceTimeFrame& frame) {
         shapes.dashedLine({layout.left, y}, {layout.width, y}, 1.2 * u, 2 * u, 5 * u, p.strongLine);
 }
 
-void drawFolds(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing& out) {
+// Folds are labeled first, so that other labels keep clear of them.
+void placeDiagramFolds(const SpaceTimeFrame& frame, SpaceTimeDrawing& out, TextRoom& room) {
     const SpaceTimeLayout& layout = frame.layout;
-    const Palette& p = frame.palette;
     const qreal u = layout.unit, top = layout.writersY() - 26 * u, bottom = layout.watchersY() + 26 * u;
     for (const FoldedScale::Piece& piece : frame.scale.pieces()) {
         if (!piece.folded) continue;
         const qreal left = std::max(0.0, piece.left), right = std::min(piece.right, frame.scale.view().width);
         if (right - left < 20 * u) continue;
         const QRectF column(layout.left + left + 3 * u, top, right - left - 6 * u, bottom - top);
+        out.folds.push_back({column, foldLabel(piece)});
+        room.addUpright({column.center().x(), column.center().y(), out.folds.back().label, PictureWord::Quiet, true});
+    }
+}
+
+void drawDiagramFolds(ShapeList& shapes, const SpaceTimeFrame& frame, const SpaceTimeDrawing& out) {
+    const Palette& p = frame.palette;
+    const qreal u = frame.layout.unit;
+    for (const DiagramFold& fold : out.folds) {
+        const QRectF& column = fold.column;
         shapes.roundRect(column, 6 * u, p.sunken);
         shapes.roundFrame(column, 6 * u, 1, p.line);
         const QPointF zigzag[] = {column.center() + QPointF(-6 * u, 22 * u - column.height() / 2),
@@ -66,18 +79,14 @@ void drawFolds(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing&
                                   column.center() + QPointF(-6 * u, 30 * u - column.height() / 2),
                                   column.center() + QPointF(6 * u, 22 * u - column.height() / 2)};
         shapes.polyline(zigzag, 1.5 * u, p.dim);
-        out.labels.push_back(
-            {column.center().x(), column.center().y(),
-             SpaceTimeWords::tr("%1 of heartbeats hidden").arg(durationText(piece.toNs - piece.fromNs)),
-             PictureWord::Quiet, true});
     }
 }
 
-void drawSyncs(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing& out, TextRoom& room) {
+void drawDiagramSyncs(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing& out, TextRoom& room) {
     const SpaceTimeLayout& layout = frame.layout;
     const Palette& p = frame.palette;
     const qreal u = layout.unit, half = 5 * u;
-    for (const Scene::Sync& sync : frame.scene.syncs) {
+    for (const DiagramScene::Sync& sync : frame.scene.syncs) {
         const auto lane = layout.laneOf.find(sync.node);
         if (lane == layout.laneOf.end()) continue;
         const qreal left = frame.x(sync.fromNs), right = std::max(frame.x(sync.toNs), left + 3 * u);
@@ -91,19 +100,17 @@ void drawSyncs(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing&
             shapes.line({x, bar.bottom() - 1.5 * u}, {x + 3 * u, bar.top() + 1.5 * u}, 1.3 * u,
                         withAlpha(p.stage, strength));
         out.targets.push_back({bar.center() - QPointF(bar.width() / 2, 0), bar.center() + QPointF(bar.width() / 2, 0),
-                               sync.ref, sync.toNs});
+                               sync.ref, sync.toNs, &sync, bar.center()});
         if (strength < 1 || bar.width() < 16 * u) continue;
-        room.add({bar.center().x(), y - 16 * u,
-                  SpaceTimeWords::tr("fsync %1").arg(durationText(sync.toNs - sync.fromNs)),
-                  lit ? PictureWord::Plain : PictureWord::Quiet});
+        room.add({bar.center().x(), y - 16 * u, diagramLabel(sync), lit ? PictureWord::Plain : PictureWord::Quiet});
     }
 }
 
-void drawMarks(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing& out, TextRoom& room) {
+void drawDiagramMarks(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing& out, TextRoom& room) {
     const SpaceTimeLayout& layout = frame.layout;
     const Palette& p = frame.palette;
     const qreal u = layout.unit;
-    for (const Scene::Mark& mark : frame.scene.marks) {
+    for (const DiagramScene::Mark& mark : frame.scene.marks) {
         const auto lane = layout.laneOf.find(mark.node);
         const qreal x = frame.x(mark.atNs);
         if (lane == layout.laneOf.end() || x < layout.left || x > layout.width) continue;
@@ -111,53 +118,47 @@ void drawMarks(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing&
         const auto found = frame.causality.events.find(mark.ref);
         const bool lit = found != frame.causality.events.end();
         const float strength = lit || frame.causality.empty() ? 1.0F : 0.35F;
-        if (lit && found->second == observe::Side::chosen) shapes.ring(at, 12 * u, 2.4 * u, p.warning);
-        out.targets.push_back({at, at, mark.ref, mark.atNs});
-        QString text;
+        const bool chosen = lit && found->second == observe::Side::chosen;
+        if (chosen) shapes.ring(at, 12 * u, 2.4 * u, p.warning);
+        out.targets.push_back({at, at, mark.ref, mark.atNs, &mark, at});
         switch (mark.what) {
-            case Scene::What::commit:
+            case DiagramScene::What::commit:
                 shapes.disc(at, 5 * u, withAlpha(p.stage, strength));
                 shapes.disc(at, 3.6 * u, withAlpha(p.text, strength));
-                if (lit && found->second == observe::Side::chosen)
-                    text = SpaceTimeWords::tr("commit %1").arg(mark.number);
                 break;
-            case Scene::What::campaign:
+            case DiagramScene::What::campaign:
                 shapes.disc(at, 8 * u, withAlpha(p.stage, strength));
                 shapes.dashedRing(at, 7 * u, 2 * u, 9, withAlpha(p.vote, strength));
-                text = SpaceTimeWords::tr("requests votes");
                 break;
-            case Scene::What::leader:
+            case DiagramScene::What::leader:
                 shapes.disc(at, 8 * u, withAlpha(p.termFill(mark.number), strength));
                 shapes.ring(at, 11 * u, 2 * u, withAlpha(p.termEdge(mark.number), strength));
-                text = SpaceTimeWords::tr("leader, term %1").arg(mark.number);
                 break;
-            case Scene::What::end:
+            case DiagramScene::What::end:
                 shapes.line(at - QPointF(7, 7) * u, at + QPointF(7, 7) * u, 3 * u, withAlpha(p.danger, strength));
                 shapes.line(at - QPointF(7, -7) * u, at + QPointF(7, -7) * u, 3 * u, withAlpha(p.danger, strength));
-                text = SpaceTimeWords::tr("stops");
                 break;
-            case Scene::What::start:
+            case DiagramScene::What::start:
                 shapes.disc(at, 5 * u, withAlpha(p.accent, strength));
-                text = SpaceTimeWords::tr("starts");
                 break;
-            case Scene::What::fault:
+            case DiagramScene::What::fault:
                 shapes.rect({at.x() - 1.5 * u, at.y() - 9 * u, 3 * u, 18 * u}, withAlpha(p.danger, strength));
                 break;
-            case Scene::What::lost:
+            case DiagramScene::What::lost:
                 shapes.dashedLine(at - QPointF(0, 12 * u), at + QPointF(0, 12 * u), 2 * u, 3 * u, 3 * u, p.dim);
                 break;
         }
-        if (!text.isEmpty() && strength == 1.0F)
-            room.add(
-                {x, at.y() + 19 * u, text, mark.what == Scene::What::end ? PictureWord::Warning : PictureWord::Plain});
+        if (mark.what == DiagramScene::What::commit ? chosen : strength == 1.0F)
+            room.add({x, at.y() + 19 * u, diagramLabel(mark),
+                      mark.what == DiagramScene::What::end ? PictureWord::Warning : PictureWord::Plain});
     }
 }
 
 // The instants of the selected write or election, numbered as in the list beside.
-void drawBadges(ShapeList& shapes, const SpaceTimeFrame& frame) {
+void drawDiagramBadges(ShapeList& shapes, const SpaceTimeFrame& frame) {
     const SpaceTimeLayout& layout = frame.layout;
     const Palette& p = frame.palette;
-    const qreal u = layout.unit, r = kBadgeRadius * u;
+    const qreal u = layout.unit, r = kInstantBadgeRadius * u;
     std::vector<QPointF> taken;
     for (const observe::TrailInstant& instant : frame.instants) {
         const auto lane = layout.laneOf.find(instant.node);
@@ -184,7 +185,7 @@ void drawBadges(ShapeList& shapes, const SpaceTimeFrame& frame) {
 
 void drawPlayheadLine(ShapeList& shapes, const SpaceTimeFrame& frame) {
     const SpaceTimeLayout& layout = frame.layout;
-    const qreal u = layout.unit, x = std::round(frame.x(frame.session.player()->atNs()));
+    const qreal u = layout.unit, x = std::round(frame.x(frame.input.now));
     if (x < layout.left || x > layout.width) return;
     const qreal top = layout.writersY() - 34 * u, bottom = layout.watchersY() + 30 * u;
     shapes.dashedLine({x, top}, {x, bottom}, 1.8 * u, 2.5 * u, 4 * u, frame.palette.warning);
@@ -192,17 +193,15 @@ void drawPlayheadLine(ShapeList& shapes, const SpaceTimeFrame& frame) {
     shapes.convex(knob, frame.palette.warning);
 }
 
-void drawMembers(ShapeList& shapes, const SpaceTimeFrame& frame) {
+void drawDiagramMembers(ShapeList& shapes, const SpaceTimeFrame& frame) {
     const SpaceTimeLayout& layout = frame.layout;
     const Palette& p = frame.palette;
-    const qreal u = layout.unit, x = 30 * u;
-    const qreal radius = std::min(18 * u, layout.pitch * 0.36);
-    shapes.rect({0, 0, layout.left - 2 * u, layout.height}, p.stage);
+    const qreal u = layout.unit, x = layout.discX(), radius = layout.discRadius();
+    shapes.rect(
+        {0, layout.metrics.top, layout.left - 2 * u, layout.height - layout.metrics.top - layout.metrics.bottom},
+        p.stage);
     for (std::size_t lane = 0; lane < layout.lanes.size(); ++lane) {
-        const observe::NodeState* shown = nullptr;
-        for (const observe::NodeId id : layout.lanes[lane].ids)
-            if (const observe::NodeState* node = frame.session.view().node(id); node && (!shown || !node->left))
-                shown = node;
+        const observe::NodeState* shown = nodeOfLane(layout.lanes[lane], *frame.input.state);
         if (!shown) {  // not a member yet
             shapes.dashedRing({x, layout.y(static_cast<int>(lane))}, radius * 0.6, 1.5 * u, 12, p.strongLine);
             continue;
@@ -214,41 +213,27 @@ void drawMembers(ShapeList& shapes, const SpaceTimeFrame& frame) {
 
 }  // namespace
 
-bool TextRoom::add(PictureWord label) {
-    if (m_labels.size() >= kLabelsMax || label.text.isEmpty()) return false;
-    qreal width = 10, line = 1.3 * m_letters;
-    for (const QChar letter : label.text) width += m_letters * (letter.unicode() < 0x2e80 ? 0.56 : 1);
-    const qreal half = width / 2;
-    // At the edges it moves inward; what it names is still beside it.
-    label.x = std::clamp(label.x, m_bounds.left() + half, std::max(m_bounds.left() + half, m_bounds.right() - half));
-    const QRectF place(label.x - half, label.y - line / 2, width, line);
-    if (std::any_of(m_taken.begin(), m_taken.end(), [&place](const QRectF& other) { return other.intersects(place); }))
-        return false;
-    m_taken.push_back(place);
-    m_labels.push_back(std::move(label));
-    return true;
-}
-
 void drawSpaceTime(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDrawing& out) {
     const SpaceTimeLayout& layout = frame.layout;
-    TextRoom room(out.labels, Theme::instance()->smallSize(),
-                  {layout.left, 0, layout.width - layout.left, layout.height});
+    TextRoom room(out.labels, layout.metrics.labelPixels, {layout.left, 0, layout.width - layout.left, layout.height});
+    placeDiagramFolds(frame, out, room);
     drawLaneLines(shapes, frame);
     drawFlights(shapes, frame, out, false);
     drawFlights(shapes, frame, out, true);
     drawClients(shapes, frame, out, room);
-    drawSyncs(shapes, frame, out, room);
-    drawMarks(shapes, frame, out, room);
+    drawDiagramSyncs(shapes, frame, out, room);
+    drawDiagramMarks(shapes, frame, out, room);
     if (frame.hitNs) {
         const qreal x = frame.x(*frame.hitNs);
         shapes.rect({x - 6 * layout.unit, layout.writersY() - 20 * layout.unit, 12 * layout.unit,
                      layout.watchersY() - layout.writersY() + 40 * layout.unit},
                     withAlpha(frame.palette.danger, 0.22F));
     }
-    drawFolds(shapes, frame, out);
-    drawBadges(shapes, frame);
+    drawDiagramFolds(shapes, frame, out);
+    drawDiagramBadges(shapes, frame);
     drawPlayheadLine(shapes, frame);
-    drawMembers(shapes, frame);
+    drawDiagramMembers(shapes, frame);
+    drawDiagramLabels(shapes, frame, out);
 }
 
 }  // namespace raftarium::gui

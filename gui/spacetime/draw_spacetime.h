@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The shapes of the space-time picture.
+// This function draws the space-time diagram, for both the stage view and the window's SpaceTimeItem.
 #pragma once
 
 #include "gui/spacetime/spacetime_frame.h"

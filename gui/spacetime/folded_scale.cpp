@@ -13,11 +13,11 @@ namespace {
 constexpr int kPiecesMax = 4000;
 
 // The idle stretches between busy ones. Number i lies before span i; the last one ends at the edge.
-class Gaps {
+class IdleGaps {
 public:
     using TimeNs = observe::TimeNs;
-    Gaps(const FoldedScale::View& view, const observe::BusyTimes& busy, TimeNs begin, TimeNs edge,
-         const std::set<TimeNs>& opened)
+    IdleGaps(const FoldedScale::View& view, const observe::BusyTimes& busy, TimeNs begin, TimeNs edge,
+             const std::set<TimeNs>& opened)
         : m_view(view), m_spans(busy.spans()), m_begin(begin), m_edge(edge), m_opened(opened) {}
 
     long count() const { return static_cast<long>(m_spans.size()) + 1; }
@@ -47,7 +47,7 @@ void FoldedScale::set(const View& view, const observe::BusyTimes& busy, TimeNs b
                       const std::set<TimeNs>& opened) {
     m_view = view;
     m_pieces.clear();
-    const Gaps gaps(m_view, busy, beginNs, edgeNs, opened);
+    const IdleGaps gaps(m_view, busy, beginNs, edgeNs, opened);
     const auto pixels = [&view](TimeNs from, TimeNs to) { return static_cast<double>(to - from) / view.nsPerPixel; };
     const auto number = static_cast<long>(busy.after(view.anchorNs));  // the gap before the anchor's span, or around it
     TimeNs start = view.anchorNs;

@@ -13,7 +13,7 @@
 
 namespace raftarium::gui {
 
-struct Scene {
+struct DiagramScene {
     // Beyond these numbers messages and marks are thinned out, evenly; `thinned` says so.
     static constexpr std::size_t kFlightsMax = 2500, kEventsMax = 40'000;
 
@@ -46,6 +46,6 @@ struct Scene {
     bool thinned = false;
 };
 
-Scene collectScene(const observe::History& history, observe::TimeNs from, observe::TimeNs to);
+DiagramScene collectScene(const observe::History& history, observe::TimeNs from, observe::TimeNs to);
 
 }  // namespace raftarium::gui

@@ -6,9 +6,9 @@
 
 #include "cluster/observe/causes/causal_graph.h"
 #include "cluster/observe/causes/trail_instant.h"
-#include "gui/models/session.h"
 #include "gui/spacetime/folded_scale.h"
 #include "gui/spacetime/scene.h"
+#include "gui/spacetime/spacetime_layout.h"
 #include "gui/theme/palette.h"
 #include "gui/theme/shape_list.h"
 
@@ -16,41 +16,35 @@
 #include <QRectF>
 #include <QString>
 
-#include <map>
+#include <variant>
 #include <vector>
 
 namespace raftarium::gui {
 
-// A line a member; clients that write above them, those that watch below.
-struct SpaceTimeLayout {
-    qreal left = 0, top = 0, pitch = 0, unit = 1;  // of the plot; pixels
-    qreal width = 0, height = 0;                   // of the item
-    std::vector<Roster::Lane> lanes;
-    std::map<observe::NodeId, int> laneOf;
-
-    qreal y(int lane) const { return top + pitch * (lane + 1); }  // -1: writers, lanes.size(): watchers
-    qreal writersY() const { return y(-1); }
-    qreal watchersY() const { return y(static_cast<int>(lanes.size())); }
-};
-
 // Something drawn that answers to the pointer.
-struct Target {
+struct DiagramTarget {
     QPointF from, to;
     observe::Subject subject;
     observe::TimeNs atNs = 0;
+    // Points into the scene that was drawn.
+    std::variant<const observe::Flight*, const DiagramScene::Client*, const DiagramScene::Sync*,
+                 const DiagramScene::Mark*>
+        source;
+    QPointF handle;  // where its glyph is
 };
 
 struct SpaceTimeFrame {
-    const Session& session;
+    const ViewInput& input;
+    observe::TimeNs edgeNs = 0;  // the live edge, or the end of the recording
     const SpaceTimeLayout& layout;
     const FoldedScale& scale;
-    const Scene& scene;
+    const DiagramScene& scene;
     const observe::Causality& causality;  // empty: nothing is selected, and all is drawn at full strength
     const std::vector<observe::TrailInstant>& instants;  // numbered ones of the selected write or election
     bool isWrite = false;
     int hoveredStep = -1;
     const observe::TimeNs* hitNs = nullptr;  // of the search
-    const Palette& palette;
+    const Palette& palette = *input.palette;
 
     qreal x(observe::TimeNs time) const { return layout.left + scale.x(time); }
 };
@@ -64,8 +58,14 @@ struct PictureWord {
     bool upright = false;  // runs from bottom to top
 };
 
+struct DiagramFold {
+    QRectF column;
+    QString label;
+};
+
 struct SpaceTimeDrawing {
-    std::vector<Target> targets;
+    std::vector<DiagramFold> folds;
+    std::vector<DiagramTarget> targets;
     std::vector<PictureWord> labels;
 };
 

@@ -3,7 +3,7 @@
 
 #include "gui/spacetime/spacetime_item.h"
 
-#include "gui/models/text/time_text.h"
+#include "gui/models/view_input.h"
 #include "gui/theme/theme.h"
 
 #include <algorithm>
@@ -15,9 +15,6 @@ namespace {
 
 using observe::TimeNs;
 
-constexpr TimeNs kLeastShownNs = 3'000'000;
-constexpr TimeNs kFittedMostNs = 20'000'000'000;
-constexpr std::size_t kFittedEvents = 220;
 constexpr TimeNs kFoldShownNs = 200'000'000;  // how old the length of the last fold may be
 
 }  // namespace
@@ -67,31 +64,16 @@ void SpaceTimeItem::setHeld(bool held) {
 
 void SpaceTimeItem::setNsPerPixel(qreal value) {
     if (value <= 0 || qFuzzyCompare(value, m_view.nsPerPixel)) return;
-    m_view.nsPerPixel = std::clamp(value, kLeastNsPerPixel, kMostNsPerPixel);
+    m_view.nsPerPixel = std::clamp(value, kMinNsPerPixel, kMaxNsPerPixel);
     emit viewChanged();
     frame();
 }
 
 void SpaceTimeItem::layOut() {
-    const qreal u = Theme::instance()->u();
-    m_layout.unit = u;
-    m_layout.width = width();
-    m_layout.height = height();
-    m_layout.left = 128 * u;
-    if (m_layout.lanes != m_session->roster()->lanes()) {
-        m_layout.lanes = m_session->roster()->lanes();
-        m_layout.laneOf.clear();
-        for (std::size_t lane = 0; lane < m_layout.lanes.size(); ++lane)
-            for (const observe::NodeId id : m_layout.lanes[lane].ids) m_layout.laneOf[id] = static_cast<int>(lane);
-    }
-    const qreal above = 58 * u, below = 40 * u;
-    const auto gaps = static_cast<qreal>(m_layout.lanes.size() + 1);
-    m_layout.pitch = std::clamp((height() - above - below) / gaps, 20 * u, 118 * u);
-    m_layout.top = above + std::max(0.0, (height() - above - below - m_layout.pitch * gaps) / 2);
-    m_view.width = std::max(1.0, width() - m_layout.left - 4 * u);
-    m_view.foldWidth = 52 * u;
-    m_view.leastFold = 170 * u;
-    m_view.margin = 24 * u;
+    const Theme& theme = *Theme::instance();
+    m_layout = layOutSpaceTime(viewInputOf(*m_session, size()),
+                               {.unit = theme.u(), .labelPixels = theme.smallSize(), .namePixels = theme.titleSize()});
+    m_layout.applyTo(m_view);
 }
 
 // Where the playhead stands in the picture. It leads the view, until somebody looks elsewhere.
@@ -165,9 +147,12 @@ void SpaceTimeItem::drawAll() {
     m_drawn.clear();
     m_drawing.targets.clear();
     m_drawing.labels.clear();
+    m_drawing.folds.clear();
     static const std::vector<observe::TrailInstant> none;
     const TimeNs hitNs = m_hit < 0 ? 0 : m_hits[static_cast<std::size_t>(m_hit)].atNs;
-    const SpaceTimeFrame frame{*m_session,
+    const ViewInput input = viewInputOf(*m_session, size());
+    const SpaceTimeFrame frame{input,
+                               m_session->player()->edgeNs(),
                                m_layout,
                                m_scale,
                                m_scene,
@@ -175,12 +160,8 @@ void SpaceTimeItem::drawAll() {
                                m_trail ? m_trail->instants() : none,
                                m_trail && m_trail->isWrite(),
                                m_trail ? m_trail->hovered() : -1,
-                               m_hit < 0 ? nullptr : &hitNs,
-                               Theme::instance()->color()};
+                               m_hit < 0 ? nullptr : &hitNs};
     drawSpaceTime(m_drawn, frame, m_drawing);
-    writeWords();
-    writeTicks();
-    writeNames();
 }
 
 void SpaceTimeItem::findCauses(bool again) {
@@ -205,30 +186,11 @@ QString SpaceTimeItem::summary() const {
     return m_causality.incomplete ? tr("%1; some causes are unknown").arg(text) : text;
 }
 
-void SpaceTimeItem::fitTo(TimeNs from, TimeNs to) {
-    const auto span = static_cast<double>(std::max(to - from, kLeastShownNs));
-    m_view.nsPerPixel = std::clamp(span / (0.72 * m_view.width), kLeastNsPerPixel, kMostNsPerPixel);
-    m_view.anchorNs = from;
-    m_view.anchorX = 0.12 * m_view.width;
+void SpaceTimeItem::fitTo(const DiagramRange& range) {
+    fitView(m_view, range);
     m_fittedWidth = m_view.width;
     emit viewChanged();
     refresh();
-}
-
-// How long messages take near an instant: the middle of those that arrived.
-TimeNs SpaceTimeItem::usualFlight(TimeNs around) const {
-    const observe::History& history = m_session->history();
-    TimeNs reach = 2'000'000'000;
-    while (reach > kLeastShownNs && history.positionAt(around + reach) - history.positionAt(around - reach) > 3000)
-        reach /= 4;
-    std::vector<TimeNs> took;
-    for (const observe::Flight& flight : history.flights(around - reach, around + reach))
-        if (flight.end == observe::FlightEnd::received && flight.sentNs != 0 && flight.heldNs == 0)
-            took.push_back(flight.endNs - flight.sentNs);
-    if (took.empty()) return 0;
-    const auto middle = took.begin() + static_cast<std::ptrdiff_t>(took.size() / 2);
-    std::nth_element(took.begin(), middle, took.end());
-    return *middle;
 }
 
 void SpaceTimeItem::fit() {
@@ -237,28 +199,11 @@ void SpaceTimeItem::fit() {
     if (m_trail && m_trail->known()) {
         const auto& instants = m_trail->instants();
         m_away = true;
-        return fitTo(instants.front().atNs(), instants.back().atNs());
+        return fitTo({instants.front().atNs(), instants.back().atNs()});
     }
-    const auto& spans = m_busy.spans();
-    if (spans.empty()) return refresh();
-    std::size_t at = m_busy.after(m_session->player()->atNs());
-    if (at == spans.size() || (at > 0 && spans[at].fromNs > m_session->player()->atNs())) --at;
+    if (m_busy.spans().empty()) return refresh();
     const TimeNs playhead = m_session->player()->atNs();
-    TimeNs from = spans[at].fromNs, to = std::clamp(spans[at].toNs, from, from + kFittedMostNs);
-    // Arrows are to be seen as such.
-    const TimeNs least = std::clamp(10 * usualFlight(playhead), kLeastShownNs, kFittedMostNs);
-    if (const TimeNs more = least - (to - from); more > 0) {
-        from -= more / 2;
-        to += more / 2;
-    }
-    // Of a long or busy stretch what is around the playhead: more of them than that are a tangle.
-    const observe::History& history = m_session->history();
-    while (to - from > least && history.positionAt(to) - history.positionAt(from) > kFittedEvents) {
-        const TimeNs length = (to - from) * 3 / 4;
-        from = std::clamp(playhead - length / 3, from, to - length);
-        to = from + length;
-    }
-    fitTo(from, to);
+    fitTo(latestActivity(m_session->history(), m_busy, playhead));
     // The playhead stays in sight where it moves.
     if (m_session->player()->mode() != Player::Paused) {
         m_view.anchorNs = playhead;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The space-time picture: time runs to the right, a line a member, arrows are messages. What led to the selected thing
-// and what came of it is lit, the rest is pale. Idle stretches are folded.
+// SpaceTimeItem shows the Space-time view in the window, and adds zooming, panning, searching and comparing.
 #pragma once
 
 #include "cluster/observe/busy_times.h"
 #include "gui/models/followed_session.h"
+#include "gui/spacetime/diagram_fit.h"
 #include "gui/spacetime/draw_spacetime.h"
 #include "gui/spacetime/event_search.h"
 #include "gui/spacetime/trail_view.h"
@@ -80,18 +80,13 @@ protected:
     void draw(ShapeList& shapes) override { shapes = m_drawn; }
 
 private:
-    static constexpr double kLeastNsPerPixel = 200, kMostNsPerPixel = 100'000'000;
     void frame();
     void layOut();
     void move();
     void findCauses(bool again = false);
-    void fitTo(observe::TimeNs from, observe::TimeNs to);
-    observe::TimeNs usualFlight(observe::TimeNs around) const;
-    void writeWords();
-    void writeTicks();
-    void writeNames();
+    void fitTo(const DiagramRange& range);
     void refreshKinds();
-    const Target* targetAt(qreal x, qreal y) const;
+    const DiagramTarget* targetAt(qreal x, qreal y) const;
     void refresh();
     void drawAll();
     bool standsStill() const;
@@ -104,7 +99,7 @@ private:
     FoldedScale m_scale;
     FoldedScale::View m_view;
     SpaceTimeLayout m_layout;
-    Scene m_scene;
+    DiagramScene m_scene;
     observe::Causality m_causality;
     observe::TimeNs m_causesAgainNs = 0;  // when the history has got so far, there may be more effects
     observe::TimeNs m_causesStepNs = 0, m_causesNearNs = 0;

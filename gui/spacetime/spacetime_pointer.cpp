@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The space-time picture: pointer, search, and the words around the plot.
-#include "cluster/observe/feed/message_names.h"
-#include "gui/models/text/role_text.h"
-#include "gui/models/text/say.h"
-#include "gui/models/text/time_text.h"
+// This file handles SpaceTimeItem's pointer input, its search and the list of icons for its legend.
+#include "gui/spacetime/diagram_text.h"
 #include "gui/spacetime/spacetime_item.h"
 #include "gui/theme/distance.h"
-#include "gui/theme/theme.h"
 
 #include <algorithm>
 #include <cmath>
@@ -62,7 +58,7 @@ void SpaceTimeItem::zoomBy(qreal factor, qreal x) {
     const TimeNs held = led ? m_session->player()->atNs() : m_scale.at(place);
     m_view.anchorX = led ? m_scale.x(held) : place;
     m_view.anchorNs = held;
-    m_view.nsPerPixel = std::clamp(m_view.nsPerPixel * factor, kLeastNsPerPixel, kMostNsPerPixel);
+    m_view.nsPerPixel = std::clamp(m_view.nsPerPixel * factor, kMinNsPerPixel, kMaxNsPerPixel);
     m_zoomed = true;
     emit viewChanged();
     refresh();
@@ -79,10 +75,10 @@ void SpaceTimeItem::panBy(qreal pixels) {
     refresh();
 }
 
-const Target* SpaceTimeItem::targetAt(qreal x, qreal y) const {
-    const Target* nearest = nullptr;
+const DiagramTarget* SpaceTimeItem::targetAt(qreal x, qreal y) const {
+    const DiagramTarget* nearest = nullptr;
     qreal best = 9 * m_layout.unit;
-    for (const Target& target : m_drawing.targets) {
+    for (const DiagramTarget& target : m_drawing.targets) {
         // Points win over lines that pass through them.
         const qreal away = distanceToLine({x, y}, target.from, target.to) + (target.from == target.to ? 0 : 3);
         if (away >= best) continue;
@@ -108,30 +104,15 @@ void SpaceTimeItem::press(qreal x, qreal y) {
         m_away = true;
         return refresh();
     }
-    if (const Target* target = targetAt(x, y))
+    if (const DiagramTarget* target = targetAt(x, y))
         m_session->selection()->select(target->subject);
     else
         m_session->selection()->clear();
 }
 
 QString SpaceTimeItem::textAt(qreal x, qreal y) const {
-    const Target* target = m_session ? targetAt(x, y) : nullptr;
-    if (!target) return {};
-    const QString clock = timeText(target->atNs - m_session->player()->beginNs(), 3);
-    const auto* key = std::get_if<observe::MessageKey>(&target->subject);
-    if (!key) return clock;
-    for (const observe::Flight& flight : m_scene.flights) {
-        if (!(flight.message.key == *key)) continue;
-        const Roster& roster = *m_session->roster();
-        const QString name = say(observe::nameOf(flight.message.kind));
-        const QString from = roster.nameOf(flight.message.from), to = roster.nameOf(flight.message.to);
-        if (flight.end == observe::FlightEnd::dropped)
-            return tr("%1  %2 from %3 to %4, lost").arg(clock, name, from, to);
-        if (flight.end != observe::FlightEnd::received) return tr("%1  %2 from %3 to %4").arg(clock, name, from, to);
-        return tr("%1  %2 from %3 to %4, delivered in %5")
-            .arg(clock, name, from, to, durationText(flight.endNs - flight.sentNs));
-    }
-    return clock;
+    const DiagramTarget* target = m_session ? targetAt(x, y) : nullptr;
+    return target ? diagramTooltip(*target, m_layout, m_session->player()->beginNs()) : QString();
 }
 
 void SpaceTimeItem::find(const QString& text) {

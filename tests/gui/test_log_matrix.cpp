@@ -40,7 +40,7 @@ void setLog(ClusterState& state, NodeId id, const char* name, std::uint64_t term
 // n2 leads term 3; n5 wrote 4 to 6 alone in term 2; n6 learns.
 struct Conflict {
     ClusterState state;
-    std::vector<Roster::Node> members{{1, "n1"}, {2, "n2"}, {5, "n5"}, {6, "n6"}};
+    std::vector<ViewNode> members{{1, "n1"}, {2, "n2"}, {5, "n5"}, {6, "n6"}};
     Conflict() {
         setLog(state, 1, "n1", 3, {1, 2, 2, 3}, 4);
         setLog(state, 2, "n2", 3, {1, 2, 2, 3, 3}, 4);

@@ -4,6 +4,7 @@
 #include "tests/gui/quick/bench.h"
 
 #include "cluster/base/clock.h"
+#include "gui/theme/shape_item.h"
 #include "tests/observe/synthetic_cluster.h"
 
 #include <QFileInfo>
@@ -127,6 +128,15 @@ QStringList Bench::done() const {
     QStringList words;
     for (const std::string& one : m_cluster->done()) words.append(QString::fromStdString(one));
     return words;
+}
+
+QRectF Bench::drawnText(QQuickItem* item, const QString& start) const {
+    auto* drawing = qobject_cast<gui::ShapeItem*>(item);
+    if (!drawing) return {};
+    drawing->ensurePolished();
+    for (const gui::LetteredText& text : drawing->shapes().texts())
+        if (text.text.startsWith(start)) return text.box;
+    return {};
 }
 
 }  // namespace raftarium::testing

@@ -11,6 +11,7 @@
 #include "tests/gui/fake_cluster.h"
 
 #include <QObject>
+#include <QQuickItem>
 #include <QStringList>
 #include <QTemporaryDir>
 
@@ -51,6 +52,8 @@ public:
     // What the cluster was asked to do, oldest first.
     Q_INVOKABLE QStringList done() const;
     Q_INVOKABLE bool nodeProgramIsBuilt() const;
+    // The box of the first text in a ShapeItem's drawing that begins with `start`. It is empty if there is none.
+    Q_INVOKABLE QRectF drawnText(QQuickItem* item, const QString& start) const;
 
 signals:
     void sessionChanged();

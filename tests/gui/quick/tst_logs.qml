@@ -31,10 +31,13 @@ Item {
             verify(matrix !== null)
         }
 
+        function isDrawn(text: string): bool { return bench.drawnText(matrix, text).width > 0 }
+
         function test_rowsSayWhoAndWhat() {
             for (const name of ["n1", "n2", "n3", "n4", "n5"])
-                verify(Find.label(logs, name) !== null, name)
-            verify(Find.label(logs, "Leader") !== null)
+                verify(isDrawn(name), name)
+            verify(Find.first(logs, item => item.spoken?.startsWith("n2: ")) !== null)  // for screen readers
+            verify(isDrawn("Leader"))
             verify(Find.label(logs, "committed") !== null)  // the legend
         }
 
@@ -46,18 +49,18 @@ Item {
         }
 
         function test_lowRowsHaveOneLine() {
-            verify(Find.beginning(logs, "term ") !== null)
+            verify(isDrawn("term "))
             logs.height = 240
-            tryVerify(() => Find.beginning(logs, "term ") === null)
-            verify(Find.label(logs, "Leader") !== null)
+            tryVerify(() => !isDrawn("term "))
+            verify(isDrawn("Leader"))
         }
 
         function test_clickSelectsForTheWindow() {
-            const row = Find.label(logs, "n2")
-            mouseClick(logs, 30, row.mapToItem(logs, 0, row.height / 2).y)
+            const row = Find.first(logs, item => item.spoken?.startsWith("n2: "))
+            const y = row.y + row.height / 2
+            mouseClick(logs, 30, y)
             compare(bench.session.roster.selected, "n2")
             verify(!bench.session.selection.any)
-            const y = row.mapToItem(logs, 0, row.height / 2).y
             for (let x = logs.width / 2; x < logs.width - 40 && !bench.session.selection.any; x += 30)
                 mouseClick(logs, x, y)
             verify(bench.session.selection.any)

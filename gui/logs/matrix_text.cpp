@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/logs/matrix_text.h"
+
+#include "cluster/base/coding.h"
+#include "cluster/telemetry/operation_text.h"
+#include "gui/glyphs/node_disc.h"
+#include "gui/models/text/role_text.h"
+
+#include <QCoreApplication>
+
+namespace raftarium::gui {
+
+QString rowRoleText(const MatrixRow& row) {
+    return row.node ? roleTitle(row.learner ? observe::Role::learner : row.node->role) : QString();
+}
+
+QString rowStateText(const MatrixRow& row) {
+    if (!row.node) return QCoreApplication::translate("raftarium::gui::MatrixItem", "not known yet");
+    if (isSilent(*row.node)) return QCoreApplication::translate("raftarium::gui::MatrixItem", "log not visible");
+    if (isDown(row.node)) return QCoreApplication::translate("raftarium::gui::MatrixItem", "stopped");
+    if (row.node->process == observe::ProcessState::paused)
+        return QCoreApplication::translate("raftarium::gui::MatrixItem", "paused");
+    if (row.learner) return QCoreApplication::translate("raftarium::gui::MatrixItem", "non-voting");
+    return QCoreApplication::translate("raftarium::gui::MatrixItem", "term %1").arg(row.node->term);
+}
+
+QString rowDescription(const MatrixRow& row) {
+    if (!row.node)
+        return QCoreApplication::translate("raftarium::gui::MatrixItem", "%1: %2").arg(row.name, rowStateText(row));
+    return QCoreApplication::translate("raftarium::gui::MatrixItem", "%1: %2, %3, last index %4, commit index %5")
+        .arg(row.name, rowRoleText(row), rowStateText(row), QString::number(row.node->log.lastIndex),
+             QString::number(row.node->log.commitIndex));
+}
+
+QString entrySummary(const MatrixView& view, const observe::LogEntry& entry) {
+    std::string text = summaryOf(*entry.operation);
+    for (const MatrixRow& row : view.rows) {
+        const std::string id = base::hexId(row.id), name = row.name.toStdString();
+        for (auto at = text.find(id); at != std::string::npos; at = text.find(id, at + name.size()))
+            text.replace(at, id.size(), name);
+    }
+    return QString::fromStdString(text);
+}
+
+QString indexRangeText(const MatrixView& view, const IndexRange& visible) {
+    if (view.lastIndex == 0) return QCoreApplication::translate("raftarium::gui::MatrixItem", "all logs are empty");
+    return QCoreApplication::translate("raftarium::gui::MatrixItem", "index %1–%2 of %3")
+        .arg(QString::number(visible.first), QString::number(visible.last), QString::number(view.lastIndex));
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/spacetime/spacetime_layout.h"
+
+#include <algorithm>
+
+namespace raftarium::gui {
+
+namespace {
+
+std::vector<SpaceTimeLane> spaceTimeLanes(const ViewInput& input) {
+    std::map<observe::NodeId, QString> names;
+    for (const auto& [id, node] : input.history->live().nodes)
+        names[id] = node.name.empty() ? QString::number(id, 16) : QString::fromStdString(node.name);
+    for (const ViewNode& node : input.nodes) names[node.id] = node.name;
+
+    std::map<std::pair<qsizetype, std::string>, SpaceTimeLane> sorted;  // n2 comes before n10
+    for (const auto& [id, name] : names) {
+        SpaceTimeLane& lane = sorted[{name.size(), name.toStdString()}];
+        lane.name = name;
+        lane.ids.push_back(id);
+    }
+    std::vector<SpaceTimeLane> lanes;
+    for (auto& [order, lane] : sorted) lanes.push_back(std::move(lane));
+    return lanes;
+}
+
+}  // namespace
+
+QString SpaceTimeLayout::nameOf(observe::NodeId id) const {
+    const auto found = laneOf.find(id);
+    return found == laneOf.end() ? QString() : lanes[static_cast<std::size_t>(found->second)].name;
+}
+
+void SpaceTimeLayout::applyTo(FoldedScale::View& view) const {
+    view.width = std::max(1.0, width - left - 4 * unit);
+    view.foldWidth = (metrics.compact ? 34 : 52) * unit;
+    view.leastFold = (metrics.compact ? 90 : 170) * unit;
+    view.margin = (metrics.compact ? 14 : 24) * unit;
+}
+
+SpaceTimeLayout layOutSpaceTime(const ViewInput& input, const SpaceTimeMetrics& metrics) {
+    SpaceTimeLayout layout;
+    layout.metrics = metrics;
+    const qreal u = layout.unit = metrics.unit;
+    layout.width = input.size.width();
+    layout.height = input.size.height();
+    layout.left = (metrics.compact ? 76 : 128) * u;
+    layout.lanes = spaceTimeLanes(input);
+    for (std::size_t lane = 0; lane < layout.lanes.size(); ++lane)
+        for (const observe::NodeId id : layout.lanes[lane].ids) layout.laneOf[id] = static_cast<int>(lane);
+    const qreal above = metrics.top + 58 * u, below = metrics.bottom + 40 * u;
+    const qreal room = layout.height - above - below;
+    const auto gaps = static_cast<qreal>(layout.lanes.size() + 1);
+    layout.pitch = std::clamp(room / gaps, 20 * u, 118 * u);
+    layout.top = above + std::max(0.0, (room - layout.pitch * gaps) / 2);
+    return layout;
+}
+
+const observe::NodeState* nodeOfLane(const SpaceTimeLane& lane, const observe::ClusterState& state) {
+    const observe::NodeState* current = nullptr;
+    for (const observe::NodeId id : lane.ids)
+        if (const observe::NodeState* node = state.node(id); node && (!current || !node->left)) current = node;
+    return current;
+}
+
+}  // namespace raftarium::gui
