@@ -83,7 +83,8 @@ void drawMatrixMember(ShapeList& shapes, const MatrixFrame& frame, std::size_t p
     const qreal body = std::min(layout.rowHeight * 0.28, 22 * u);
     const QPointF centre(14 * u + layout.discs / 2, frame.rowMiddle(place));
     const observe::NodeState* node = frame.view.rows[place].node;
-    drawNodeDisc(shapes, node, centre, {body, body + std::max(3.5 * u, body * 0.24), u * 0.8, !isDown(node)},
+    drawNodeDisc(shapes, node, centre,
+                 {body, body + std::max(3.5 * u, body * 0.24), u * 0.8, !isDown(node) || !layout.rolesShown},
                  *frame.palette);
 }
 

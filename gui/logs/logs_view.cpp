@@ -3,6 +3,7 @@
 
 #include "gui/logs/logs_view.h"
 
+#include "gui/glyphs/log_marks.h"
 #include "gui/glyphs/node_disc.h"
 #include "gui/logs/matrix_text.h"
 #include "gui/view/view_metrics.h"
@@ -25,7 +26,8 @@ MatrixMetrics logsMetrics(const ViewInput& input) {
             .top = std::max(input.corner.height(), 2 * small),
             .bottom = 2.2 * small,
             .title = 1.12 * body,
-            .minText = small};
+            .minText = small,
+            .compact = isNarrow(input)};
 }
 
 IndexRange visibleIndexes(const MatrixFrame& frame) {
@@ -63,15 +65,23 @@ void drawLogsLegend(const ViewInput& input, const MatrixFrame& frame, ShapeList&
     const observe::NodeState* first = frame.view.rows.front().node;
     const std::uint64_t term = first ? std::max<std::uint64_t>(first->term, 1) : 1;
     qreal x = size;
-    const auto add = [&](const EntryLook& entry, const QString& text) {
+    const auto add = [&](const EntryLook& entry, const QString& text, bool conflicts = false) {
         const QRectF box(x + 1.7 * size, y - size, textWidth(text, look), 2 * size);
         if (box.right() > input.size.width()) return;
-        drawEntry(shapes, entry, {x, y - 0.55 * size, 1.3 * size, 1.1 * size}, *input.palette);
+        const QRectF icon(x, y - 0.55 * size, 1.3 * size, 1.1 * size);
+        drawEntry(shapes, entry, icon, *input.palette);
+        if (conflicts) drawConflict(shapes, icon, entry.term, *input.palette, 1);
         shapes.text(box, text, look);
         x = box.right() + size;
     };
     for (const EntryState state : {EntryState::inLog, EntryState::onDisk, EntryState::committed})
         add({state, false, term}, entryStateText(state));
+    const auto& rows = frame.view.rows;
+    const auto conflicting =
+        std::find_if(rows.begin(), rows.end(), [](const auto& row) { return row.conflictFrom != 0; });
+    if (conflicting != rows.end())
+        add(entryLook(conflicting->node->log, conflicting->conflictFrom),
+            QCoreApplication::translate("Legend", "conflicting"), true);
     add({EntryState::committed, true, term}, QCoreApplication::translate("Legend", "applied"));
     add({}, entryStateText(EntryState::missing));
 }

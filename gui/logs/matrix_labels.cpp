@@ -139,7 +139,8 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
         if (look.state == EntryState::compacted) text.back = palette.stage;
         return;
     }
-    const QRectF place = cell.adjusted(frame.layout.cellWidth * 0.62, 0, -7 * u, 0);
+    const QRectF place =
+        cell.adjusted(frame.layout.cellWidth * (frame.layout.metrics.compact ? 0.8 : 0.62), 0, -7 * u, 0);
     const QString said = entry ? entrySummary(frame.view, *entry)
                                : QCoreApplication::translate("raftarium::gui::MatrixItem", "not reported");
     MatrixLabel& text = put(place, said, body, filled ? palette.termText(look.term) : palette.text);

@@ -12,9 +12,10 @@ namespace {
 
 // In scaled pixels, but for shares.
 constexpr qreal kRowMost = 116, kRowLeast = 24, kCellMost = 60;
-constexpr qreal kCellShare = 0.64;                   // of a row's height; under the cell stand its marks
-constexpr qreal kCellRatio = 1.36;                   // width to height
-constexpr qreal kWideRatio = 3.9;                    // the wide cell's width to a cell's height
+constexpr qreal kCellShare = 0.64;  // of a row's height; under the cell stand its marks
+constexpr qreal kCellRatio = 1.36;  // width to height
+constexpr qreal kWideRatio = 3.9;   // the wide cell's width to a cell's height
+constexpr qreal kCompactCellMax = 42, kCompactCellRatio = 0.9;
 constexpr int kOthersLeast = 3;                      // columns beside the wide one
 constexpr qreal kNarrowLeast = 26;                   // a narrow cell still holds two digits
 constexpr qreal kRolesFrom = 460, kSidesFrom = 760;  // narrower, there is no room for them
@@ -42,10 +43,11 @@ MatrixLayout layOutMatrix(const QSizeF& size, std::size_t voters, std::size_t le
     const qreal room = size.height() - metrics.bottom - out.rowsTop - out.learnersGap;
     const auto rows = static_cast<qreal>(std::max<std::size_t>(out.rows, 1));
     out.rowHeight = std::floor(std::clamp(room / rows, kRowLeast * u, kRowMost * u));
-    out.cellHeight = std::round(std::min(out.rowHeight * kCellShare, kCellMost * u));
+    out.cellHeight =
+        std::round(std::min(out.rowHeight * kCellShare, (metrics.compact ? kCompactCellMax : kCellMost) * u));
     // What is left of the row's height is for the marks under the cell.
     out.cellTop = std::round((out.rowHeight - out.cellHeight) * 0.25);
-    out.cellWidth = std::round(out.cellHeight * kCellRatio);
+    out.cellWidth = std::round(out.cellHeight * (metrics.compact ? kCompactCellRatio : kCellRatio));
     out.gap = std::max(3.0, std::round(out.cellHeight * 0.13));
 
     out.discs = std::min(out.rowHeight * 0.8, 60 * u);
@@ -53,7 +55,7 @@ MatrixLayout layOutMatrix(const QSizeF& size, std::size_t voters, std::size_t le
     out.names = margin + out.discs + (out.rolesShown ? 4 * u + metrics.body * 7.2 : 0);
     out.sides = size.width() >= kSidesFrom * u ? metrics.body * 8.4 + margin : 0;
     const qreal width = std::max(0.0, size.width() - out.names - std::max(out.sides, 8 * u) - margin);
-    out.wideWidth = std::min(std::max(out.cellHeight * kWideRatio, metrics.body * 8.5), width);
+    out.wideWidth = std::min(std::max(metrics.compact ? 0 : out.cellHeight * kWideRatio, metrics.body * 8.5), width);
     // Where there is little room, the text gives way to the entries before it, and then the cells become narrow.
     const qreal others = kOthersLeast * out.pitch();
     if (width - out.wideWidth < others) {

@@ -19,6 +19,7 @@ struct MatrixMetrics {
     qreal top = 0, bottom = 0;    // kept free
     qreal title = 17;             // a cell's term is at most a quarter larger
     qreal minText = 0;            // text in a low row shrinks down to this size
+    bool compact = false;         // for phones: cells are small, so that more columns fit
 };
 
 struct MatrixLayout {

@@ -17,6 +17,7 @@ public:
         : m_labels(labels), m_letters(letters), m_bounds(bounds) {}
     bool add(PictureWord label);
     void addUpright(PictureWord label);  // always accepted
+    void reserve(const QRectF& area) { m_taken.push_back(area); }
 
 private:
     static constexpr std::size_t kLabelsMax = 60;

@@ -154,12 +154,16 @@ void drawDiagramMarks(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeD
     }
 }
 
+struct InstantBadge {
+    int step = 0;
+    QPointF instant, center;
+};
+
 // The instants of the selected write or election, numbered as in the list beside.
-void drawDiagramBadges(ShapeList& shapes, const SpaceTimeFrame& frame) {
+std::vector<InstantBadge> placeInstantBadges(const SpaceTimeFrame& frame, TextRoom& room) {
     const SpaceTimeLayout& layout = frame.layout;
-    const Palette& p = frame.palette;
     const qreal u = layout.unit, r = kInstantBadgeRadius * u;
-    std::vector<QPointF> taken;
+    std::vector<InstantBadge> taken;
     for (const observe::TrailInstant& instant : frame.instants) {
         const auto lane = layout.laneOf.find(instant.node);
         const qreal x = frame.x(instant.atNs());
@@ -168,12 +172,20 @@ void drawDiagramBadges(ShapeList& shapes, const SpaceTimeFrame& frame) {
         const QPointF at(x, seen ? layout.watchersY() : layout.y(lane->second));
         // Above and below in turn, and aside where another one is.
         QPointF badge = at + QPointF(0, (taken.size() % 2 == 0 ? -1 : 1) * 26 * u);
-        while (std::any_of(taken.begin(), taken.end(), [&](QPointF other) {
-            return std::hypot(other.x() - badge.x(), other.y() - badge.y()) < 2 * r + 2 * u;
+        while (std::any_of(taken.begin(), taken.end(), [&](const InstantBadge& other) {
+            return std::hypot(other.center.x() - badge.x(), other.center.y() - badge.y()) < 2 * r + 2 * u;
         }))
             badge.rx() += 8 * u;
-        taken.push_back(badge);
-        const int number = instant.step;
+        taken.push_back({instant.step, at, badge});
+        room.reserve({badge.x() - r, badge.y() - r, 2 * r, 2 * r});
+    }
+    return taken;
+}
+
+void drawInstantBadges(ShapeList& shapes, const SpaceTimeFrame& frame, const std::vector<InstantBadge>& badges) {
+    const Palette& p = frame.palette;
+    const qreal u = frame.layout.unit, r = kInstantBadgeRadius * u;
+    for (const auto& [number, at, badge] : badges) {
         const bool hovered = frame.hoveredStep == number;
         shapes.line(at, badge, 1.5 * u, p.warning);
         shapes.disc(at, 4 * u, p.warning);
@@ -217,6 +229,7 @@ void drawSpaceTime(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDraw
     const SpaceTimeLayout& layout = frame.layout;
     TextRoom room(out.labels, layout.metrics.labelPixels, {layout.left, 0, layout.width - layout.left, layout.height});
     placeDiagramFolds(frame, out, room);
+    const std::vector<InstantBadge> badges = placeInstantBadges(frame, room);
     drawLaneLines(shapes, frame);
     drawFlights(shapes, frame, out, false);
     drawFlights(shapes, frame, out, true);
@@ -230,7 +243,7 @@ void drawSpaceTime(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDraw
                     withAlpha(frame.palette.danger, 0.22F));
     }
     drawDiagramFolds(shapes, frame, out);
-    drawDiagramBadges(shapes, frame);
+    drawInstantBadges(shapes, frame, badges);
     drawPlayheadLine(shapes, frame);
     drawDiagramMembers(shapes, frame);
     drawDiagramLabels(shapes, frame, out);

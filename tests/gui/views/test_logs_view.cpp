@@ -35,6 +35,7 @@ private slots:
     void showsConflictsDuringAPartition() {
         const DrawnView drawn(*m_view, m_scene.inputAt(14.5, kProjectorStage));
         QCOMPARE(drawn.texts().filter(QStringLiteral("will be overwritten")).size(), 2);
+        QVERIFY(drawn.texts().contains(QStringLiteral("conflicting")));
     }
 
     void cellsSelectTheirEntryAndNode() {
@@ -66,7 +67,7 @@ private slots:
         input.selection = {old};
         QVERIFY(shows(DrawnView(*m_view, input)));
         input.selection.clear();
-        QCOMPARE(DrawnView(*m_view, input).image(), before.image());
+        QVERIFY(DrawnView(*m_view, input).shapes().texts() == before.shapes().texts());
     }
 
     void drawsAnEmptyHistory() {

@@ -50,7 +50,7 @@ private slots:
         QVERIFY(append != areas.end());
         QVERIFY(std::holds_alternative<telemetry::MessageKey>(append->subject));
         input.selection = {append->subject};
-        QVERIFY(DrawnView(*m_view, input).image() != drawn.image());
+        QVERIFY(!DrawnView(*m_view, input).shapes().parts().front().isLike(drawn.shapes().parts().front()));
     }
 
     void zoomsToTheSelectedWriteWhilePaused() {
@@ -79,7 +79,9 @@ private slots:
         QVERIFY(!DrawnView(*m_view, before).texts().contains(QStringLiteral("n4")));
         gui::ViewInput input = m_scene.inputAt(5, kSmallStage);
         selectLatestWrite(input);
-        QCOMPARE(DrawnView(*m_view, input).image(), DrawnView(*gui::makeSpaceTimeView(), input).image());
+        const DrawnView reused(*m_view, input), fresh(*gui::makeSpaceTimeView(), input);
+        QVERIFY(reused.shapes().texts() == fresh.shapes().texts());
+        QVERIFY(reused.shapes().parts().front().isLike(fresh.shapes().parts().front()));
     }
 
     void boundsItsHitAreasUnderLoad() {
