@@ -3,6 +3,8 @@
 
 #include "cluster/page/page.h"
 
+#include "cluster/base/byte_text.h"
+
 #include <nlohmann/json.hpp>
 
 #include <cstdint>
@@ -49,8 +51,16 @@ std::string base64(std::string_view bytes) {
 
 ordered_json said(const observe::Said& words) { return {{"en", words.en}, {"zh", words.in(base::kChinese)}}; }
 
+ordered_json viewJson(const observe::ViewChoice& choice) {
+    auto keys = ordered_json::array();
+    for (const std::string& key : choice.keys) keys.push_back(base::byteText(key));
+    return {{"view", choice.view},     {"node", choice.node}, {"layers", choice.layers},
+            {"accent", choice.accent}, {"keys", keys},        {"pendingRequest", choice.pendingRequest}};
+}
+
 ordered_json captionJson(const observe::Caption& caption, observe::TimeNs beginNs) {
     ordered_json out{{"at", caption.atNs - beginNs}, {"text", said(caption.text)}};
+    if (!caption.view.view.empty()) out["view"] = viewJson(caption.view);
     if (caption.askedNs == 0 || caption.choices.empty() || caption.right == 0) return out;
     auto choices = ordered_json::array();
     for (const observe::Said& choice : caption.choices) choices.push_back(said(choice));

@@ -21,6 +21,15 @@ namespace pb = trace::v1;
 
 Said saidOf(const pb::Said& in) { return {in.en(), in.zh_cn()}; }
 
+ViewChoice viewChoiceOf(const pb::ViewChoice& in) {
+    return {.view = in.view(),
+            .node = in.node(),
+            .layers = {in.layers().begin(), in.layers().end()},
+            .accent = in.accent(),
+            .keys = {in.keys().begin(), in.keys().end()},
+            .pendingRequest = in.pending_request()};
+}
+
 Caption captionOf(const pb::Caption& in) {
     Caption out;
     out.atNs = in.at_ns();
@@ -31,6 +40,7 @@ Caption captionOf(const pb::Caption& in) {
     out.question = saidOf(in.question());
     for (const pb::Said& choice : in.choices()) out.choices.push_back(saidOf(choice));
     out.right = in.right() <= out.choices.size() ? in.right() : 0;
+    out.view = viewChoiceOf(in.view());
     return out;
 }
 

@@ -28,6 +28,15 @@ void say(const Said& said, pb::Said& out) {
     out.set_zh_cn(said.in(base::kChinese));
 }
 
+void encodeViewChoice(const ViewChoice& choice, pb::ViewChoice& out) {
+    out.set_view(choice.view);
+    out.set_node(choice.node);
+    for (const std::string& layer : choice.layers) out.add_layers(layer);
+    out.set_accent(choice.accent);
+    for (const std::string& key : choice.keys) out.add_keys(key);
+    out.set_pending_request(choice.pendingRequest);
+}
+
 // Makes the records; where they go is others' business.
 class RecordWriter : public TraceWriter, public CaptionWriter {
 public:
@@ -60,6 +69,7 @@ public:
         say(caption.question, *out.mutable_question());
         for (const Said& choice : caption.choices) say(choice, *out.add_choices());
         out.set_right(caption.right);
+        if (caption.view != ViewChoice()) encodeViewChoice(caption.view, *out.mutable_view());
         return add(record);
     }
 
