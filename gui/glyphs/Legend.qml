@@ -19,7 +19,10 @@ Item {
     // Most telling first.
     readonly property var texts: ({
         alarm: qsTr("rejects writes"), held: qsTr("held"), lost: qsTr("lost"), cut: qsTr("cut"), leader: qsTr("leader"), conflict: qsTr("conflicting"), committedElsewhere: qsTr("committed, not on this disk"),
+        victim: qsTr("victim"),
+        watcher: qsTr("watcher"),
         committed: qsTr("committed"),
+        watchEvent: qsTr("event"),
         onDisk: qsTr("on disk"), append: qsTr("append"), voteRequest: qsTr("vote request"), missing: qsTr("missing"),
         deadline: qsTr("election timer"), inLog: qsTr("in the log"), applied: qsTr("applied"), match: qsTr("match"), next: qsTr("next"), lossy: qsTr("lossy link"),
         slow: qsTr("slow"), holding: qsTr("holding messages"), open: qsTr("healthy link"), unknown: qsTr("delivery unknown"),

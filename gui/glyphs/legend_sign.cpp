@@ -8,6 +8,7 @@
 #include "gui/glyphs/log_marks.h"
 #include "gui/glyphs/message_marks.h"
 #include "gui/glyphs/node_disc.h"
+#include "gui/glyphs/watch_glyphs.h"
 #include "gui/theme/theme.h"
 
 #include <algorithm>
@@ -120,6 +121,10 @@ void LegendSign::draw(ShapeList& shapes) {
         drawAlarm(shapes, middle, {0, 0, half / 10, false}, palette);
     } else if (m_kind == QLatin1String("client"))
         shapes.ring(middle, half * 0.74, 2 * u, palette.client);
+    else if (m_kind == QLatin1String("watcher") || m_kind == QLatin1String("victim"))
+        drawEyeBadge(shapes, middle, half * 0.88, m_kind == QLatin1String("victim"), palette);
+    else if (m_kind == QLatin1String("watchEvent"))
+        drawEventDiamond(shapes, middle, half * 0.6, palette);
 }
 
 }  // namespace raftarium::gui

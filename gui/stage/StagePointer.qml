@@ -85,7 +85,7 @@ MouseArea {
     function under(x: real, y: real): var { return scene.at(x, y) }
     function click(x: real, y: real) {
         const under = root.under(x, y)
-        if (under.kind === "node" || under.kind === "cell")
+        if (under.kind === "node" || under.kind === "cell" || under.kind === "watcher")
             session.roster.select(under.name ?? under.node)
         if (under.kind !== "node")
             scene.select(x, y)

@@ -55,6 +55,12 @@ StageLayout Glide::advance(const StageLayout& to, std::span<const observe::NodeI
         place.client += found->second;
         for (QRectF* rect : {&place.block, &place.words, &place.strip, &place.meter, &place.clientWords})
             rect->translate(found->second);
+        for (WatchSlot& slot : place.watchSlots) {
+            slot.icon.translate(found->second);
+            slot.label.translate(found->second);
+            slot.from += found->second;
+            slot.to += found->second;
+        }
     }
     return shown;
 }

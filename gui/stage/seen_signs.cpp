@@ -46,7 +46,10 @@ constexpr std::string_view kNames[] = {"append",
                                        "compacted",
                                        "learner",
                                        "deadline",
-                                       "alarm"};
+                                       "alarm",
+                                       "watcher",
+                                       "watchEvent",
+                                       "victim"};
 
 const char* nameOf(observe::MessageKind kind) {
     using Kind = observe::MessageKind;
@@ -163,6 +166,8 @@ bool SeenSigns::look(const StageFrame& frame, bool blurred) {
     m_nowMs = m_clock.elapsed();
     lookAtMessages(frame, blurred);
     lookAtLogs(frame);
+    for (const RingWatchClient& client : frame.watchClients) see(client.victims > 0 ? "victim" : "watcher");
+    if (frame.hasMovingWatchEvents()) see("watchEvent");
     qsizetype count = 0;
     bool same = true;
     const auto isShown = [this](std::size_t sign) {

@@ -13,23 +13,56 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr std::size_t kFlightsComfortable = 600;
+constexpr std::size_t kLookBackEvents = 2000;
 constexpr observe::TimeNs kLookBackMaxNs = 1'800'000'000;
 constexpr observe::TimeNs kLookBackMinNs = 20'000'000;
 
-// Returns the median latency of the delivered messages, or `before` if there are too few.
-observe::TimeNs typicalFlight(const std::vector<observe::Flight>& flights, observe::TimeNs before) {
+// Returns the time since the event that lies kLookBackEvents back. Looking no further bounds the work per frame.
+observe::TimeNs affordableLookBack(const observe::History& history, observe::TimeNs now) {
+    if (history.size() == 0) return 0;
+    const std::size_t end = history.positionAt(now);
+    if (end > kLookBackEvents) return now - history.at(end - kLookBackEvents).atNs;
+    return std::max(kLookBackMaxNs, now - history.beginNs());
+}
+
+// Under load, finished messages disappear sooner.
+observe::TimeNs flightLookBack(const observe::History& history, observe::TimeNs now) {
+    return std::clamp(affordableLookBack(history, now), kLookBackMinNs, kLookBackMaxNs);
+}
+
+// Returns the median latency of the delivered messages, if there are enough.
+std::optional<observe::TimeNs> medianLatency(const std::vector<observe::Flight>& flights) {
     std::vector<observe::TimeNs> times;
     for (const observe::Flight& flight : flights)
         if (flight.end == observe::FlightEnd::received && flight.heldNs == 0)
             times.push_back(flight.endNs - flight.sentNs);
-    if (times.size() < 3) return before;
+    if (times.size() < 3) return std::nullopt;
     const auto middle = times.begin() + static_cast<std::ptrdiff_t>(times.size() / 2);
     std::nth_element(times.begin(), middle, times.end());
     return std::max<observe::TimeNs>(*middle, 100'000);
 }
 
 }  // namespace
+
+observe::TimeNs typicalFlightAt(const observe::History& history, observe::TimeNs now) {
+    constexpr observe::TimeNs kAssumedNs = 1'000'000;
+    const observe::TimeNs limit = affordableLookBack(history, now);
+    for (observe::TimeNs lookBack = flightLookBack(history, now);; lookBack = std::min(limit, 8 * lookBack)) {
+        if (const auto latency = medianLatency(history.flights(now - lookBack, now))) return *latency;
+        if (lookBack >= limit) return kAssumedNs;
+    }
+}
+
+bool StageFrame::messagesAreVisible() const {
+    constexpr double kVisibleNs = 120e6;
+    return static_cast<double>(typicalFlightNs) >= kVisibleNs * std::min(1.0, speed);
+}
+
+bool StageFrame::hasMovingWatchEvents() const {
+    return std::any_of(watchClients.begin(), watchClients.end(), [](const RingWatchClient& client) {
+        return !client.busy && !client.events.empty() && client.events.front().progress < 1;
+    });
+}
 
 int StageFrame::placeOf(observe::NodeId id) const {
     const auto found = std::find(ids.begin(), ids.end(), id);
@@ -61,7 +94,7 @@ const observe::Transfer* StageFrame::transferOf(const observe::Message& message)
 }
 
 void StageFrame::takeFlights(const observe::History& history) {
-    flights = history.flights(now - lookBackNs, now);
+    flights = history.flights(now - flightLookBack(history, now), now);
     // A schedule first drops the remaining heartbeats. That is not one of its steps, so they are hidden.
     if (looks.scripted)
         std::erase_if(flights, [](const observe::Flight& one) {
@@ -70,12 +103,8 @@ void StageFrame::takeFlights(const observe::History& history) {
                     one.message.kind == observe::MessageKind::heartbeatAck);
         });
     lineUpHeld();
-    // Under load, finished messages disappear sooner, which bounds the work per frame.
-    if (flights.size() > kFlightsComfortable)
-        lookBackNs = std::max(kLookBackMinNs, lookBackNs / 2);
-    else if (flights.size() < kFlightsComfortable / 4)
-        lookBackNs = std::min(kLookBackMaxNs, lookBackNs * 2);
-    typicalFlightNs = typicalFlight(flights, typicalFlightNs);
+    const auto latency = medianLatency(flights);
+    typicalFlightNs = latency ? *latency : typicalFlightAt(history, now);
 }
 
 void StageFrame::takeWalls(const std::vector<std::vector<std::size_t>>& groups) {

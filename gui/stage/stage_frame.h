@@ -8,6 +8,7 @@
 #include "cluster/observe/transfers.h"
 #include "gui/stage/glide.h"
 #include "gui/stage/link_state.h"
+#include "gui/stage/ring_watchers.h"
 #include "gui/stage/shown_calls.h"
 #include "gui/stage/stage_layout.h"
 #include "gui/stage/value_cells.h"
@@ -37,6 +38,7 @@ struct StageLooks {
     bool quiet = false;      // no election rings: nothing of the sentence is about them
     bool scripted = false;   // a schedule holds all links and timers, which is no news
     bool arranged = false;   // a lesson lets held messages go, so no card offers to
+    bool foldsLogs() const { return values || ballots; }  // the logs do not fill their strips
     friend bool operator==(const StageLooks&, const StageLooks&) = default;
 };
 
@@ -56,11 +58,11 @@ struct StageFrame {
     std::span<const Glide::Leaving> leaving;
     std::vector<StageLink> links;
     ShownCalls calls;
+    std::vector<RingWatchClient> watchClients;
     std::vector<std::vector<QPointF>> walls;
     const StageLayout* layout = nullptr;
     const Palette* palette = nullptr;
     observe::TimeNs typicalFlightNs = 1'000'000;
-    observe::TimeNs lookBackNs = 1'500'000'000;  // ends of messages are shown for so long at most
     bool reducedMotion = false;
     bool canAct = true;       // on the cluster; not on a recording
     int bodySize = 15;        // of texts
@@ -74,11 +76,18 @@ struct StageFrame {
     int placeOf(observe::NodeId id) const;
     const observe::NodeState* node(std::size_t place) const;
     const observe::Transfer* transferOf(const observe::Message& message) const;  // null: it carries no store
+    const WatchSlot& slotOf(const RingWatchClient& client) const {
+        return layout->places[client.place].watchSlots[client.slot];
+    }
+    bool messagesAreVisible() const;  // false if they are too fast for the eye at this speed
+    bool hasMovingWatchEvents() const;
     // For `state`, `now`, `ids` and `layout`, which are set before.
     void takeFlights(const observe::History& history);
     void takeWalls(const std::vector<std::vector<std::size_t>>& groups);  // as groupsOf() has them
     void lineUpHeld();  // fills `held` from the flights: what changes something stands in front
 };
+// Returns the median latency of the messages that were delivered most recently.
+observe::TimeNs typicalFlightAt(const observe::History& history, observe::TimeNs now);
 // Where stores on their way are drawn: lines, signs and numbers.
 std::vector<QRectF> transferPlaces(const StageFrame& frame);
 
@@ -91,6 +100,7 @@ QRectF nodeLabelRect(const StageLayout& layout, std::size_t place, const StageLo
 void drawLinks(ShapeList& shapes, const StageFrame& frame);
 void drawWalls(ShapeList& shapes, const StageFrame& frame);
 void drawClients(ShapeList& shapes, const StageFrame& frame);
+void drawRingWatchers(ShapeList& shapes, const StageFrame& frame);
 void drawNodes(ShapeList& shapes, const StageFrame& frame);
 void drawLogs(ShapeList& shapes, const StageFrame& frame);       // with the quorums
 void drawDeadlines(ShapeList& shapes, const StageFrame& frame);  // until an election

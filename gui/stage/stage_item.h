@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The stage: nodes, links, walls, messages, clients, as one drawing; what is said about them and where; and what is
-// under the pointer.
+// StageItem shows the ring in the app. RingScene builds and draws the picture. This class adds the interactive parts:
+// nodes that glide into place, hovering, drawing a partition, cards, notes and the model of the QML labels.
 #pragma once
 
 #include "gui/models/followed_session.h"
 #include "gui/stage/glide.h"
+#include "gui/stage/ring_scene.h"
 #include "gui/stage/seen_signs.h"
 #include "gui/stage/stage_card.h"
-#include "gui/stage/stage_frame.h"
 #include "gui/stage/stage_model.h"
 #include "gui/stage/stage_notes.h"
 #include "gui/theme/shape_item.h"
@@ -17,8 +17,6 @@
 #include <QStringList>
 #include <QVariant>
 
-#include <map>
-#include <utility>
 #include <vector>
 
 namespace raftarium::gui {
@@ -54,23 +52,23 @@ public:
     Session* session() const { return m_session; }
     void setSession(Session* session);
     StageModel* labels() { return &m_labels; }
-    qreal discRadius() const { return m_layout.discRadius; }
-    qreal ringRadius() const { return m_layout.ringRadius; }
-    int messageFocus() const { return static_cast<int>(m_frame.focus); }
+    qreal discRadius() const { return layout().discRadius; }
+    qreal ringRadius() const { return layout().ringRadius; }
+    int messageFocus() const { return static_cast<int>(m_style.focus); }
     void setMessageFocus(int focus);
     const QStringList& looks() const { return m_looks; }
     void setLooks(const QStringList& looks);
-    bool logsFolded() const { return m_frame.looks.values || m_frame.looks.ballots; }
-    bool valueShown() const { return m_frame.looks.discValue; }
-    int textSize() const { return m_layout.text; }
-    bool divided() const { return !m_frame.walls.empty(); }
+    bool logsFolded() const { return m_style.looks.values || m_scene.frame().looks.ballots; }
+    bool valueShown() const { return m_style.looks.discValue; }
+    int textSize() const { return layout().text; }
+    bool divided() const { return !m_scene.frame().walls.empty(); }
     QVariantList notes() const { return m_notes.list(); }
     QVariantMap card() const { return m_card.shown(); }
     QStringList kinds() const { return m_signs.names(); }
     qreal slowMotion() const { return m_slowMotion; }
-    const StageLayout& layout() const { return m_layout; }
+    const StageLayout& layout() const { return m_scene.layout(); }
 
-    // Under the pointer: {kind: "node"|"message"|"cell"|"link"|"wall"|"", text: what it is, ...}.
+    // Under the pointer: {kind: "node"|"message"|"cell"|"watcher"|"link"|"wall"|"", text: what it is, ...}.
     Q_INVOKABLE QVariantMap at(qreal x, qreal y) const;
     Q_INVOKABLE void hover(qreal x, qreal y);
     Q_INVOKABLE void select(qreal x, qreal y);  // the message or entry there; nothing there: nothing is selected
@@ -100,38 +98,29 @@ protected:
 
 private:
     void frame();
-    void relayout();
-    void takeSession();
-    void takeFlights();
-    void takeValues();
-    void takeElection();
-    void takeScriptedVotes();
-    void takeWalls();
-    void tell();
-    QVariantMap cellAt(QPointF point) const;
+    void updateScene(const ViewInput& input);
+    void updateSlowMotion();
+    bool hasFrame() const;
+    struct Hit {
+        QString kind;  // empty if nothing was hit
+        HitArea area;
+    };
+    Hit hitAt(QPointF point) const;
     QVariantMap linkAt(QPointF point) const;
     QString nameAt(std::size_t place) const;
 
     FollowedSession m_session;
     StageModel m_labels;
-    StageLayout m_layout;  // where nodes are going to stand
-    StageLayout m_shown;   // where they are drawn now
+    RingScene m_scene;
+    RingStyle m_style;
+    StageLayout m_shown;  // the scene's layout, with gliding nodes at their current positions
     Glide m_glide;
-    StageFrame m_frame;
     StageNotes m_notes;
     StageCard m_card;
     std::vector<QPointF> m_stroke;
     QStringList m_looks;
-    struct Value {
-        QString said;
-        observe::TimeNs sinceNs = 0;
-    };
-    std::map<observe::NodeId, Value> m_values;
-    observe::TimeNs m_valuesNs = 0;                        // when they were looked at
-    std::pair<std::uint64_t, observe::TimeNs> m_election;  // the term of the latest that was seen, and its end
     QSizeF m_corner{0, 0};
     qreal m_bottomReserve = 0, m_slowMotion = 0;
-    std::size_t m_laidOut = 0;  // one more than the nodes it is laid out for; 0 = not at all
     SeenSigns m_signs;
 };
 

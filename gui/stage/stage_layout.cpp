@@ -5,6 +5,12 @@
 
 namespace raftarium::gui {
 
+QRectF WatchSlot::tagPath() const {
+    if (tag.isEmpty()) return {};
+    const QPointF half(tag.width() / 2, tag.height() / 2);
+    return QRectF(from - half, tag).united(QRectF(to - half, tag));
+}
+
 QRectF StageLayout::cellRect(std::size_t place, int column) const {
     const QRectF& strip = places[place].strip;
     return {strip.left() + column * (cell + cellGap), strip.top(), cell, cell};
@@ -21,6 +27,9 @@ std::vector<QRectF> StageLayout::taken() const {
         if (!place.client.isNull())
             all.emplace_back(place.client - QPointF(clientRadius, clientRadius),
                              2 * QSizeF(clientRadius, clientRadius));
+        for (const WatchSlot& slot : place.watchSlots)
+            for (const QRectF& area : slot.areas())
+                if (!area.isNull()) all.push_back(area);
     }
     return all;
 }

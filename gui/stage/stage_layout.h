@@ -11,9 +11,21 @@
 #include <QRectF>
 #include <QSizeF>
 
+#include <array>
 #include <vector>
 
 namespace raftarium::gui {
+
+// The room for one watching client next to a node.
+struct WatchSlot {
+    QRectF icon;
+    QRectF label;      // two lines; null if there is no room
+    QPointF from, to;  // the path of an event
+    QSizeF tag{0, 0};  // the most that a traveling event may cover; empty if there is no room for its text
+
+    QRectF tagPath() const;
+    std::array<QRectF, 3> areas() const { return {icon, label, tagPath()}; }
+};
 
 struct NodePlace {
     QPointF centre;
@@ -24,6 +36,7 @@ struct NodePlace {
     QRectF meter;        // of the quorum, under the strip
     QPointF client;      // centre of the sign of its clients
     QRectF clientWords;  // what a client asks for; null where there is no room
+    std::vector<WatchSlot> watchSlots;
 };
 
 // What is written beside a node, less and less as room gets scarce: role with timeout, ruler, log and quorum; role,
@@ -38,6 +51,7 @@ struct StageMetrics {
     bool values = false;     // cells say values: fewer and no ruler
     qreal enlargedMost = 2;  // in a large stage; less leaves messages a longer way
     qreal line() const { return text * 1.3; }
+    friend bool operator==(const StageMetrics&, const StageMetrics&) = default;
 };
 
 struct StageLayout {

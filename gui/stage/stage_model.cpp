@@ -3,19 +3,14 @@
 
 #include "gui/stage/stage_model.h"
 
-#include "gui/glyphs/node_disc.h"
 #include "gui/models/text/role_text.h"
-#include "gui/stage/node_status_text.h"
+#include "gui/stage/ring_labels.h"
 
 #include <algorithm>
 
 namespace raftarium::gui {
 
 namespace {
-
-using observe::NodeState;
-using observe::ProcessState;
-using observe::Role;
 
 // What a view must read again. Under load a row changes with every frame, but seldom in all of its parts.
 QList<int> changedRoles(const StageModel::Row& a, const StageModel::Row& b) {
@@ -118,29 +113,16 @@ void StageModel::refresh(const Session& session, const StageLayout& layout, cons
         row.name = ref.name;
         row.centre = place.centre;
         row.words = nodeLabelRect(layout, i, looks);
-        const auto found = state.nodes.find(ref.id);
-        if (found == state.nodes.end()) {
-            row.dim = true;
-            row.ink = palette.text;
-            row.line = tr("Not started");
-            row.process = NodeProcess::Stopped;
-        } else {
-            const NodeState& node = found->second;
-            row.dim = node.process == ProcessState::stopped || node.process == ProcessState::starting;
-            const bool hollow = row.dim || !node.known || node.role == Role::learner;
-            row.ink = hollow ? palette.text : palette.termText(node.term);
-            row.termText = looks.discValue ? valueOf(node.log)
-                           : node.term > 0 ? tr("term %1").arg(node.term)
-                                           : QString();
-            row.line = nodeStatusText(node, state, layout.detail == NodeDetail::full && !looks.values);
-            if (looks.sheet && node.role == Role::follower && !row.dim) row.line.clear();
-            if (node.process == ProcessState::stopped)
-                row.reason = node.exitSignal != 0 ? tr("terminated by signal %1").arg(node.exitSignal)
-                                                  : QString::fromStdString(node.processText);
-            row.alarmed = alarmOf(state, node.id) != observe::AlarmType::none;
-            row.process = NodeProcess::of(node.process);
-            row.role = roleWord(node.role);
-        }
+        const RingLabel label = ringLabel(state, ref.id, layout, palette, looks);
+        row.termText = label.termText;
+        row.line = label.status;
+        row.reason = label.stopReason;
+        row.ink = label.ink;
+        row.dim = label.dim;
+        row.alarmed = label.alarmed;
+        const observe::NodeState* node = state.node(ref.id);
+        row.process = node ? NodeProcess::of(node->process) : NodeProcess::Stopped;
+        if (node) row.role = roleWord(node->role);
         const QList<int> roles = changedRoles(m_rows[i], row);
         if (roles.isEmpty()) continue;
         m_rows[i] = std::move(row);

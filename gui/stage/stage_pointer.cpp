@@ -2,77 +2,41 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The part of StageItem that answers the pointer: what is under it, what it selects, the wall it draws.
-#include "cluster/telemetry/operation_text.h"
 #include "gui/glyphs/node_disc.h"
-#include "gui/stage/log_window.h"
 #include "gui/stage/partition_shape.h"
-#include "gui/stage/shown_flight.h"
+#include "gui/stage/ring_hit_areas.h"
 #include "gui/stage/stage_item.h"
 #include "gui/theme/distance.h"
+
+#include <QLineF>
 
 #include <algorithm>
 #include <cmath>
 
 namespace raftarium::gui {
 
-namespace {
-
-const ShownFlight* nearestFlight(const std::vector<ShownFlight>& flights, QPointF point, qreal reach) {
-    const ShownFlight* nearest = nullptr;
-    for (const ShownFlight& one : flights) {
-        const qreal away = std::hypot(one.at.x() - point.x(), one.at.y() - point.y());
-        if (away > reach) continue;
-        reach = away;
-        nearest = &one;
-    }
-    return nearest;
-}
-
-}  // namespace
-
 QString StageItem::nameAt(std::size_t place) const { return m_session->roster()->nodes()[place].name; }
 
-QVariantMap StageItem::cellAt(QPointF point) const {
-    if (m_shown.columns == 0) return {};
-    const LogWindow window = logWindow(*m_frame.state, m_shown.columns);
-    for (std::size_t place = 0; place < m_shown.places.size(); ++place) {
-        if (!m_shown.places[place].strip.adjusted(0, -m_shown.rulerHeight, 0, 8).contains(point)) continue;
-        const observe::NodeState* node = m_frame.node(place);
-        const int column =
-            static_cast<int>((point.x() - m_shown.places[place].strip.left()) / (m_shown.cell + m_shown.cellGap));
-        std::uint64_t index = window.first + static_cast<std::uint64_t>(column);
-        if (m_frame.looks.values) {
-            const auto cell = std::find_if(m_frame.cells.begin(), m_frame.cells.end(), [&](const ValueCell& one) {
-                return point.x() <= placeOf(one, m_shown, place).right();
-            });
-            if (cell == m_frame.cells.end()) return {};
-            if (cell->folded)
-                return {{QStringLiteral("kind"), QStringLiteral("cell")},
-                        {QStringLiteral("text"), tr("%n internal entries and older writes", "",
-                                                    static_cast<int>(cell->last - cell->first + 1))}};
-            index = cell->last;
+StageItem::Hit StageItem::hitAt(QPointF point) const {
+    struct Layer {
+        const char* kind;
+        void (*addAreas)(const StageFrame&, ViewOutput&);
+        bool isRound;
+    };
+    static constexpr Layer kFromTop[] = {{"message", addRingMessageAreas, true},
+                                         {"node", addRingNodeAreas, true},
+                                         {"watcher", addRingWatcherAreas, false},
+                                         {"cell", addRingCellAreas, false}};
+    const auto distance = [point](const HitArea& area) { return QLineF(point, area.rect.center()).length(); };
+    for (const Layer& layer : kFromTop) {
+        ViewOutput output;
+        layer.addAreas(m_scene.frame(), output);
+        const HitArea* nearest = nullptr;
+        for (const HitArea& area : output.hitAreas) {
+            const bool isInside = layer.isRound ? distance(area) <= area.rect.width() / 2 : area.rect.contains(point);
+            if (isInside && (!nearest || distance(area) <= distance(*nearest))) nearest = &area;
         }
-        if (!node || index > window.highest) return {};
-        const observe::LogEntry* entry = node->log.find(index);
-        QString text;
-        if (index > node->log.lastIndex)
-            text = tr("index %1: not on %2 yet").arg(QString::number(index), nameAt(place));
-        else if (index < node->log.firstIndex)
-            text = tr("index %1: compacted").arg(index);
-        else if (!entry)
-            text = tr("index %1").arg(index);
-        else
-            text = (index <= node->log.appliedIndex   ? tr("index %1, term %2: %3 (committed and applied)")
-                    : index <= node->log.commitIndex  ? tr("index %1, term %2: %3 (committed)")
-                    : index <= node->log.durableIndex ? tr("index %1, term %2: %3 (on disk, not committed)")
-                                                      : tr("index %1, term %2: %3 (in the log, not on disk yet)"))
-                       .arg(QString::number(index), QString::number(entry->term),
-                            QString::fromStdString(summaryOf(*entry->operation)));
-        return {{QStringLiteral("kind"), QStringLiteral("cell")},
-                {QStringLiteral("text"), text},
-                {QStringLiteral("node"), nameAt(place)},
-                {QStringLiteral("index"), QVariant::fromValue(index)},
-                {QStringLiteral("term"), QVariant::fromValue(entry ? entry->term : 0)}};
+        if (nearest) return {QString::fromLatin1(layer.kind), *nearest};
     }
     return {};
 }
@@ -80,7 +44,7 @@ QVariantMap StageItem::cellAt(QPointF point) const {
 QVariantMap StageItem::linkAt(QPointF point) const {
     qreal nearest = 9 * m_shown.unit;
     const StageLink* under = nullptr;
-    for (const StageLink& link : m_frame.links) {
+    for (const StageLink& link : m_scene.frame().links) {
         const qreal distance = distanceToLine(point, m_shown.places[link.a].centre, m_shown.places[link.b].centre);
         if (distance >= nearest) continue;
         nearest = distance;
@@ -96,40 +60,22 @@ QVariantMap StageItem::linkAt(QPointF point) const {
 }
 
 QVariantMap StageItem::at(qreal x, qreal y) const {
-    if (!m_frame.state || m_shown.places.size() != m_frame.ids.size()) return {};
+    if (!hasFrame()) return {};
     const QPointF point(x, y);
-    std::vector<ShownFlight> flights;
-    for (const observe::Flight& flight : m_frame.flights)
-        if (flight.end != observe::FlightEnd::received || flight.endNs > m_frame.now)
-            if (const auto shown = shownFlight(m_frame, flight)) flights.push_back(*shown);
-    if (const ShownFlight* flight = nearestFlight(flights, point, m_shown.messageRadius * 1.4)) {
-        const observe::Message& message = flight->flight->message;
-        return {{QStringLiteral("kind"), QStringLiteral("message")},
-                {QStringLiteral("text"), tr("%1 %2 → %3")
-                                             .arg(messageTitle(message.kind), m_session->roster()->nameOf(message.from),
-                                                  m_session->roster()->nameOf(message.to))},
-                {QStringLiteral("sender"), QVariant::fromValue(message.key.sender)},
-                {QStringLiteral("incarnation"), QVariant::fromValue(message.key.incarnation)},
-                {QStringLiteral("counter"), QVariant::fromValue(message.key.counter)}};
+    if (const Hit hit = hitAt(point); !hit.kind.isEmpty()) {
+        QVariantMap found{{QStringLiteral("kind"), hit.kind}, {QStringLiteral("text"), hit.area.tooltip}};
+        const int place = m_scene.frame().placeOf(hit.area.node);
+        if (place < 0) return found;
+        const bool isNode = hit.kind == QLatin1String("node");
+        found[isNode ? QStringLiteral("name") : QStringLiteral("node")] = m_scene.frame().names.value(place);
+        found[QStringLiteral("place")] = place;
+        const observe::NodeState* node = m_scene.frame().state->node(hit.area.node);
+        if (isNode && !isDown(node) && !node->alarms.empty())
+            found[QStringLiteral("text")] = tr("%1 See the Storage tab.").arg(hit.area.tooltip);
+        return found;
     }
-    for (std::size_t place = 0; place < m_shown.places.size(); ++place) {
-        const QPointF away = point - m_shown.places[place].centre;
-        if (std::hypot(away.x(), away.y()) > m_shown.ringRadius + 4) continue;
-        const QString reason = place < m_labels.rows().size() ? m_labels.rows()[place].reason : QString();
-        const observe::NodeState* node = m_frame.node(place);
-        const bool refuses = !isDown(node) && !node->alarms.empty();
-        return {{QStringLiteral("kind"), QStringLiteral("node")},
-                {QStringLiteral("name"), nameAt(place)},
-                {QStringLiteral("place"), static_cast<int>(place)},
-                {QStringLiteral("text"),
-                 !reason.isEmpty() ? tr("%1 is stopped: %2").arg(nameAt(place), reason)
-                 : refuses         ? tr("%1 rejects writes because %2 raised an alarm. See the Storage tab.")
-                                 .arg(nameAt(place), m_session->roster()->nameOf(node->alarms.front().member))
-                           : QString()}};
-    }
-    if (const QVariantMap cell = cellAt(point); !cell.isEmpty()) return cell;
     // A miss would draw another wall: it is easier to take than a link.
-    for (const auto& wall : m_frame.walls)
+    for (const auto& wall : m_scene.frame().walls)
         for (std::size_t i = 0; i + 1 < wall.size(); ++i)
             if (distanceToLine(point, wall[i], wall[i + 1]) < 16 * m_shown.unit)
                 return {{QStringLiteral("kind"), QStringLiteral("wall")}};
@@ -143,21 +89,16 @@ void StageItem::hover(qreal x, qreal y) {
     std::pair<int, int> link{-1, -1};
     if (kind == QLatin1String("link"))
         link = {under.value(QStringLiteral("a")).toInt(), under.value(QStringLiteral("b")).toInt()};
-    if (node == m_frame.hovered && link == m_frame.hoveredLink) return;
-    m_frame.hovered = node;
-    m_frame.hoveredLink = link;
+    if (node == m_scene.frame().hovered && link == m_scene.frame().hoveredLink) return;
+    m_scene.frame().hovered = node;
+    m_scene.frame().hoveredLink = link;
     redraw();
 }
 
 void StageItem::select(qreal x, qreal y) {
-    const QVariantMap under = at(x, y);
-    const QString kind = under.value(QStringLiteral("kind")).toString();
-    const auto number = [&under](const char* name) { return under.value(QLatin1String(name)).value<std::uint64_t>(); };
-    if (kind == QLatin1String("message"))
-        m_session->selection()->select(
-            telemetry::MessageKey{number("sender"), number("incarnation"), number("counter")});
-    else if (kind == QLatin1String("cell") && number("term") > 0)
-        m_session->selection()->select(observe::EntryRef{number("index"), number("term")});
+    const observe::Subject subject = hasFrame() ? hitAt({x, y}).area.subject : observe::Subject();
+    if (!std::holds_alternative<std::monostate>(subject))
+        m_session->selection()->select(subject);
     else
         m_session->selection()->clear();
 }
@@ -172,8 +113,8 @@ void StageItem::stroke(qreal x, qreal y) {
 QVariantList StageItem::endStroke() {
     const auto halves = split(m_stroke, m_shown, size());
     QVariantList named;
-    if (!halves.empty() && m_frame.state)
-        for (const auto& group : refine(groupsOf(*m_frame.state, m_frame.ids), halves)) {
+    if (!halves.empty() && m_scene.frame().state)
+        for (const auto& group : refine(groupsOf(*m_scene.frame().state, m_scene.frame().ids), halves)) {
             QStringList names;
             for (const std::size_t place : group) names.append(nameAt(place));
             named.append(QVariant(names));
@@ -184,9 +125,9 @@ QVariantList StageItem::endStroke() {
 }
 
 QVariantMap StageItem::linksOf(const QString& name) const {
-    const int place = m_frame.placeOf(m_session->roster()->idOf(name));
+    const int place = m_scene.frame().placeOf(m_session->roster()->idOf(name));
     int all = 0, cut = 0, faulty = 0;
-    for (const StageLink& link : m_frame.links) {
+    for (const StageLink& link : m_scene.frame().links) {
         if (place != static_cast<int>(link.a) && place != static_cast<int>(link.b)) continue;
         ++all;
         cut += link.forth == LaneKind::cut && link.back == LaneKind::cut;

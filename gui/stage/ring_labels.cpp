@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/stage/ring_labels.h"
+
+#include "gui/glyphs/node_disc.h"
+#include "gui/stage/node_status_text.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace raftarium::gui {
+
+namespace {
+
+void drawRingDiscText(ShapeList& shapes, const StageFrame& frame, std::size_t place, const RingLabel& label) {
+    const qreal disc = frame.layout->discRadius;
+    const QPointF center = frame.layout->places[place].centre;
+    const QString name = frame.names.value(static_cast<qsizetype>(place));
+    const bool hasSecondLine = disc > 2 * frame.bodySize && !label.dim && !label.termText.isEmpty();
+    const bool showsValue = hasSecondLine && frame.looks.discValue;  // drawNodes() draws the value
+    const qreal share = showsValue ? 0.28 : label.dim ? 0.42 : 0.5;
+    const qreal fit = std::min(1.0, 6.0 / static_cast<qreal>(std::max<qsizetype>(1, name.size())));
+    const int pixels = std::max(frame.bodySize, qRound(disc * share * fit));
+    const qreal rise = showsValue ? disc * 0.46 : hasSecondLine ? pixels * 0.34 : label.dim ? pixels * 0.48 : 0;
+    shapes.text({center.x() - disc, center.y() - rise - pixels * 0.6, 2 * disc, pixels * 1.2}, name,
+                {.color = label.ink, .pixels = pixels, .weight = QFont::Bold, .shrinks = true});
+    if (!hasSecondLine || showsValue) return;
+    const int termPixels = std::max(frame.bodySize, qRound(disc * 0.27));
+    shapes.text({center.x() - disc, center.y() - rise + pixels * 0.55, 2 * disc, termPixels * 1.2}, label.termText,
+                {.color = label.ink, .pixels = termPixels, .weight = QFont::Medium, .shrinks = true, .isData = false});
+}
+
+}  // namespace
+
+RingLabel ringLabel(const observe::ClusterState& state, observe::NodeId id, const StageLayout& layout,
+                    const Palette& palette, const StageLooks& looks) {
+    RingLabel label;
+    const observe::NodeState* node = state.node(id);
+    label.dim = isDown(node);
+    label.ink = palette.text;
+    if (!node) {
+        label.status = QCoreApplication::translate("Ring", "Not started");
+        return label;
+    }
+    if (!label.dim && node->known && node->role != observe::Role::learner) label.ink = palette.termText(node->term);
+    if (looks.discValue)
+        label.termText = valueOf(node->log);
+    else if (node->term > 0)
+        label.termText = QCoreApplication::translate("Ring", "term %1").arg(node->term);
+    if (!looks.sheet || node->role != observe::Role::follower || label.dim)
+        label.status = nodeStatusText(*node, state, layout.detail == NodeDetail::full && !looks.values);
+    if (node->process == observe::ProcessState::stopped)
+        label.stopReason = node->exitSignal != 0
+                               ? QCoreApplication::translate("Ring", "terminated by signal %1").arg(node->exitSignal)
+                               : QString::fromStdString(node->processText);
+    label.alarmed = alarmOf(state, id) != observe::AlarmType::none;
+    return label;
+}
+
+void drawRingLabels(ShapeList& shapes, const StageFrame& frame) {
+    const Palette& palette = *frame.palette;
+    for (std::size_t place = 0; place < frame.ids.size(); ++place) {
+        const RingLabel label = ringLabel(*frame.state, frame.ids[place], *frame.layout, palette, frame.looks);
+        drawRingDiscText(shapes, frame, place, label);
+        const QRectF box = nodeLabelRect(*frame.layout, place, frame.looks);
+        if (box.width() <= 0) continue;
+        const bool hugsDisc = frame.looks.foldsLogs() && box.right() < frame.layout->places[place].centre.x();
+        shapes.text(box, label.status,
+                    {.color = label.dim ? palette.dim : (label.alarmed ? palette.danger : palette.text),
+                     .pixels = frame.bodySize,
+                     .weight = QFont::Medium,
+                     .across = hugsDisc ? Qt::AlignRight : Qt::AlignLeft,
+                     .shrinks = true,
+                     .isData = false});
+    }
+}
+
+}  // namespace raftarium::gui

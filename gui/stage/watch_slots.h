@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This function finds room next to the nodes for their watching clients, in the space that the layout leaves free.
+#pragma once
+
+#include "gui/stage/stage_layout.h"
+
+#include <cstddef>
+#include <span>
+
+namespace raftarium::gui {
+
+// Replaces NodePlace::watchSlots with up to `wanted[place]` slots. A crowded stage has fewer, or has no labels.
+void placeWatchSlots(StageLayout& layout, std::span<const std::size_t> wanted);
+
+}  // namespace raftarium::gui
