@@ -20,22 +20,20 @@ add_custom_command(OUTPUT ${GENERATED}/proto/raftarium/telemetry.pb.h ${GENERATE
   WORKING_DIRECTORY ${ROOT} DEPENDS ${PROTO_FILES} plain_messages.py VERBATIM)
 add_custom_target(messages DEPENDS ${GENERATED}/proto/raftarium/telemetry.pb.h)
 
-# All of what is observed, but for what writes, and for files.
-file(GLOB_RECURSE OBSERVED CONFIGURE_DEPENDS ${ROOT}/cluster/telemetry/*.cpp ${ROOT}/cluster/observe/*.cpp)
-list(FILTER OBSERVED EXCLUDE REGEX "/trace/")
-foreach(name trace_reader trace_records)
-  list(APPEND OBSERVED ${ROOT}/cluster/observe/trace/${name}.cpp)
-endforeach()
-foreach(name api_error byte_text check coding crc32c text)
-  list(APPEND OBSERVED ${ROOT}/cluster/base/${name}.cpp)
-endforeach()
-# The stage's drawing.
-file(GLOB DRAWN CONFIGURE_DEPENDS ${ROOT}/gui/stage/draw_*.cpp player/*.cpp standin/*.cpp)
-foreach(name theme/palette theme/shape_list glyphs/entry_cell glyphs/link_lane glyphs/log_marks glyphs/message_glyphs glyphs/message_marks
-    glyphs/node_disc models/text/role_text models/text/say models/text/time_text stage/flight_path stage/glide stage/layout_plan
-    stage/layout_search stage/link_state stage/log_window stage/node_status_text stage/partition_shape stage/shown_calls stage/shown_flight
-    stage/stage_frame stage/stage_layout stage/value_cells)
-  list(APPEND DRAWN ${ROOT}/gui/${name}.cpp)
+# player_inputs.py reads the same list.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS sources.txt)
+file(STRINGS sources.txt PATTERNS REGEX "^[a-z]")
+set(OBSERVED)
+set(DRAWN)
+foreach(pattern IN LISTS PATTERNS)
+  file(GLOB found CONFIGURE_DEPENDS ${ROOT}/${pattern})
+  if(NOT found)
+    message(FATAL_ERROR "gui/page/sources.txt: no file matches ${pattern}")
+  elseif(pattern MATCHES "^cluster/")
+    list(APPEND OBSERVED ${found})
+  else()
+    list(APPEND DRAWN ${found})
+  endif()
 endforeach()
 
 add_compile_options(-fno-exceptions -fno-rtti -Wall -Wextra -Wno-shorten-64-to-32 -Wno-unused-private-field)

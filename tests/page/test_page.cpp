@@ -8,15 +8,13 @@
 #include "cluster/observe/trace/trace_in_memory.h"
 #include "cluster/page/page.h"
 #include "tests/observe/synthetic_cluster.h"
+#include "tests/page/page_tools.h"
 #include "tests/runner/test_class.h"
 
 #include <QFile>
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
-#include <QProcess>
 #include <QRandomGenerator>
-#include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QtTest>
 
@@ -73,12 +71,6 @@ private slots:
 private:
     QString path(const char* name) const { return m_folder.filePath(QLatin1String(name)); }
     std::string recording() const { return path("demo.raftrace").toStdString(); }
-    // Evaluates these expressions in a browser that has no network access.
-    QJsonObject browse(const QString& page, const QStringList& expressions) const;
-    bool save(const QString& to, const std::string& page) const {
-        QFile file(to);
-        return file.open(QIODevice::WriteOnly) && file.write(page.data(), static_cast<qint64>(page.size())) > 0;
-    }
 
     QTemporaryDir m_folder;
     std::vector<Event> m_events = testing::synthesize({});
@@ -115,7 +107,7 @@ void TestPage::aStretchBeginsWithItsState() {
         const auto copied = copyTimeRange(**reader, {}, {.fromNs = fromNs, .toNs = fromNs + 2'000'000'000},
                                           createMemoryWriter(bytes, {"part"}));
         QVERIFY2(copied.ok(), copied.ok() ? "" : copied.error().text.c_str());
-        QVERIFY(save(path("part.raftrace"), bytes));
+        QVERIFY(test::saveFile(path("part.raftrace"), bytes));
         auto part = readTrace(path("part.raftrace").toStdString());
         QVERIFY2(part.ok(), part.ok() ? "" : part.error().text.c_str());
         History cut;
@@ -181,28 +173,18 @@ void TestPage::oversizedPageIsRejected() {
     QVERIFY2(page.error().text.find("54 MiB") != std::string::npos, page.error().text.c_str());
 }
 
-QJsonObject TestPage::browse(const QString& page, const QStringList& expressions) const {
-    QProcess browser;
-    browser.start(QStringLiteral("/usr/bin/python3"),
-                  {QStringLiteral(RAFTARIUM_BROWSE), QStringLiteral("file://") + page});
-    browser.write(QJsonDocument(QJsonArray::fromStringList(expressions)).toJson());
-    browser.closeWriteChannel();
-    if (!browser.waitForFinished(120'000) || browser.exitCode() != 0) qWarning() << browser.readAllStandardError();
-    return QJsonDocument::fromJson(browser.readAllStandardOutput()).object();
-}
-
 void TestPage::browserMatchesNativeCode() {
-    RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty(), "needs chromium");
+    RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
     const auto page = page::pageOfFile(recording(), from(0, true));
     QVERIFY(page.ok());
-    QVERIFY(save(path("demo.html"), *page));
+    QVERIFY(test::saveFile(path("demo.html"), *page));
     QStringList expressions;
     QByteArray instants;
     QRandomGenerator random(7);
     for (int i = 0; i < 100; ++i) {
         const qint64 at = random.bounded(qint64{20'000'000'000});
         expressions.append(QStringLiteral("JSON.stringify(raftarium.recording.stateAt(%1))").arg(at));
-        instants += QByteArray::number(at) + '\n';
+        instants += QByteArray::number(at) + " state\n";
     }
     expressions.append(QStringLiteral("document.title"));
     expressions.append(QStringLiteral("document.querySelectorAll('img').length"));
@@ -210,7 +192,7 @@ void TestPage::browserMatchesNativeCode() {
     expressions.append(
         QStringLiteral("sentencesOf({captions: [], marks: []}, Array.from({length: 200}, "
                        "(_, i) => ({at: i * 1e9, severity: 2 - i % 2, text: ''}))).length"));
-    const QJsonObject said = browse(path("demo.html"), expressions);
+    const QJsonObject said = test::browse(path("demo.html"), expressions);
     const QJsonArray results = said[QStringLiteral("results")].toArray();
     QCOMPARE(results.size(), expressions.size());
     QCOMPARE(said[QStringLiteral("requests")].toArray().size(), 0);
@@ -218,22 +200,13 @@ void TestPage::browserMatchesNativeCode() {
     QCOMPARE(results[101].toInt(), 0);
     QCOMPARE(results[102].toInt(), 200);
 
-    std::string bytes;
-    auto reader = TraceReader::open(recording());
-    QVERIFY(copyTimeRange(**reader, {}, {}, createMemoryWriter(bytes, (*reader)->head())).ok());
-    QVERIFY(save(path("plain.raftrace"), bytes));
-    QProcess native;
-    native.start(QStringLiteral(RAFTARIUM_ANSWER_STATES), {path("plain.raftrace"), QString::number(m_beginNs)});
-    native.write(instants);
-    native.closeWriteChannel();
-    QVERIFY(native.waitForFinished(60'000));
-    const QList<QByteArray> lines = native.readAllStandardOutput().trimmed().split('\n');
+    const QByteArrayList lines = test::nativeAnswers(path("demo.raftrace"), m_beginNs, instants);
     QCOMPARE(lines.size(), 100);
     for (int i = 0; i < lines.size(); ++i) QCOMPARE(results[i].toString().toUtf8(), lines[i]);
 }
 
 void TestPage::answerNeverPrecedesItsQuestion() {
-    RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty(), "needs chromium");
+    RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
     const std::string file = path("asked.raftrace").toStdString();
     auto writer = TraceWriter::create(file, "asked");
     QVERIFY(writer.ok());
@@ -247,10 +220,10 @@ void TestPage::answerNeverPrecedesItsQuestion() {
     for (const Event& event : m_events) QVERIFY(events.write(event).ok());
     QVERIFY(events.finish().ok());
     const auto page = page::pageOfFile(file, from(0, true));
-    QVERIFY(page.ok() && save(path("asked.html"), *page));
+    QVERIFY(page.ok() && test::saveFile(path("asked.html"), *page));
     const QString at = QStringLiteral("raftarium.go(%1e9), document.getElementById('sentence').textContent");
     const QJsonObject said =
-        browse(path("asked.html"), {at.arg(5), at.arg(10), QStringLiteral("raftarium.answer(0), ") + at.arg(10)});
+        test::browse(path("asked.html"), {at.arg(5), at.arg(10), QStringLiteral("raftarium.answer(0), ") + at.arg(10)});
     QCOMPARE(said[QStringLiteral("results")].toArray(), QJsonArray({"Who writes?", "Who writes?", "The larger side."}));
 }
 
@@ -260,11 +233,11 @@ void TestPage::theOpenerPlays() {
     const QByteArray page = readAll(opener);
     QVERIFY(!page.isEmpty());
     QVERIFY(page.size() <= 2 << 20);
-    RAFTARIUM_SKIP_WITHOUT(!QStandardPaths::findExecutable(QStringLiteral("chromium")).isEmpty(), "needs chromium");
+    RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
     const QJsonObject said =
-        browse(opener, {QStringLiteral("raftarium.session.captions.length"),
-                        QStringLiteral("raftarium.recording.stateAt(raftarium.session.lasts).nodes.length"),
-                        QStringLiteral("raftarium.recording.whole")});
+        test::browse(opener, {QStringLiteral("raftarium.session.captions.length"),
+                              QStringLiteral("raftarium.recording.stateAt(raftarium.session.lasts).nodes.length"),
+                              QStringLiteral("raftarium.recording.whole")});
     const QJsonArray results = said[QStringLiteral("results")].toArray();
     QVERIFY(results[0].toInt() >= 5);
     QVERIFY(results[1].toInt() >= 3);

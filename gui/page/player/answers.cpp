@@ -11,7 +11,6 @@
 #include "gui/models/text/say.h"
 #include "gui/page/player/json.h"
 #include "gui/page/player/session.h"
-#include "gui/stage/node_status_text.h"
 
 #include <algorithm>
 #include <iterator>
@@ -98,16 +97,6 @@ std::string Session::state(observe::TimeNs at) {
     return json.close(']').close('}').take();
 }
 
-std::string Session::described(observe::TimeNs at) {
-    const observe::ClusterState& state = m_history.show(clock(at));
-    std::string out;
-    for (const Member& member : members(state)) {
-        const observe::NodeState* node = state.node(member.id);
-        if (node) out += member.name + ": " + gui::nodeStatusText(*node, state, false).toStdString() + ". ";
-    }
-    return out;
-}
-
 std::string Session::happened() const {
     Json json;
     json.open('[');
@@ -161,7 +150,14 @@ std::string Session::write(observe::TimeNs at, std::uint64_t index) {
 }
 
 std::string Session::whyNode(observe::TimeNs at, observe::NodeId id) {
-    const observe::Why why = observe::whyNode(m_history, id, clock(at));
+    return explanation(observe::whyNode(m_history, id, clock(at)));
+}
+
+std::string Session::whySubject(observe::TimeNs at, const observe::Subject& subject) {
+    return explanation(observe::whySubject(m_history, subject, clock(at)));
+}
+
+std::string Session::explanation(const observe::Why& why) const {
     if (why.empty()) return "null";
     Json json;
     json.open('{').add("text", gui::say(why.answer).toStdString()).key("stages").open('[');

@@ -3,6 +3,7 @@
 
 // This file exports the functions that the page's script calls. Returned strings and arrays are valid until the next
 // call.
+#include "gui/page/player/drawing_data.h"
 #include "gui/page/player/scene.h"
 #include "gui/page/standin/translations.h"
 
@@ -14,7 +15,6 @@ namespace {
 
 using raftarium::player::Scene;
 using raftarium::player::Session;
-using raftarium::player::View;
 
 Session& session() {
     static Session one;
@@ -23,6 +23,10 @@ Session& session() {
 Scene& scene() {
     static Scene one(session());
     return one;
+}
+std::vector<float>& shapeData() {
+    static std::vector<float> data;
+    return data;
 }
 const char* kept(std::string text) {
     static std::string last;
@@ -48,25 +52,43 @@ EMSCRIPTEN_KEEPALIVE void speak(char* table, int size) {
     std::free(table);
 }
 
-EMSCRIPTEN_KEEPALIVE const float* draw(double at, double width, double height, double unit, int letters, double speed,
-                                       int dark, int still, int values) {
-    scene().draw(timeOf(at), {width, height, unit, letters, speed, dark != 0, still != 0, values != 0});
-    return scene().shapes().data();
+EMSCRIPTEN_KEEPALIVE const char* views() { return kept(Scene::views()); }
+EMSCRIPTEN_KEEPALIVE void chooseView(const char* lines) { scene().choose(lines); }
+EMSCRIPTEN_KEEPALIVE const float* draw(double at, double width, double height, double cornerWidth, double cornerHeight,
+                                       double unit, int textPixels, double speed, int playing, int dark,
+                                       int reducedMotion, int values) {
+    scene().draw(timeOf(at), {.size = {width, height},
+                              .corner = {cornerWidth, cornerHeight},
+                              .unit = unit,
+                              .textPixels = textPixels,
+                              .speed = speed,
+                              .playing = playing != 0,
+                              .dark = dark != 0,
+                              .reducedMotion = reducedMotion != 0,
+                              .values = values != 0});
+    raftarium::player::encodeShapes(scene().shapes(), shapeData());
+    return shapeData().data();
 }
-EMSCRIPTEN_KEEPALIVE int shapeNumbers() { return static_cast<int>(scene().shapes().size()); }
-EMSCRIPTEN_KEEPALIVE const char* drawnTexts() { return kept(scene().texts()); }
-EMSCRIPTEN_KEEPALIVE const char* thingAt(double x, double y) { return kept(scene().at(x, y)); }
+EMSCRIPTEN_KEEPALIVE int shapeNumbers() { return static_cast<int>(shapeData().size()); }
+EMSCRIPTEN_KEEPALIVE const char* drawnTexts() { return kept(raftarium::player::encodeTexts(scene().shapes())); }
+EMSCRIPTEN_KEEPALIVE const char* description() { return kept(scene().output().description.toStdString()); }
+EMSCRIPTEN_KEEPALIVE int isMoving() { return scene().output().moving ? 1 : 0; }
+EMSCRIPTEN_KEEPALIVE const char* tooltipAt(double x, double y) { return kept(scene().tooltipAt({x, y})); }
+EMSCRIPTEN_KEEPALIVE const char* clickAt(double x, double y) { return kept(scene().click({x, y})); }
+EMSCRIPTEN_KEEPALIVE void clearSelection() { scene().clearSelection(); }
 
 EMSCRIPTEN_KEEPALIVE double lasts() { return static_cast<double>(session().endNs()); }
 EMSCRIPTEN_KEEPALIVE const double* steps() { return session().steps().data(); }
 EMSCRIPTEN_KEEPALIVE int stepCount() { return static_cast<int>(session().steps().size()); }
 EMSCRIPTEN_KEEPALIVE double messageNs() { return static_cast<double>(scene().messageNs()); }
-EMSCRIPTEN_KEEPALIVE const char* describedAt(double at) { return kept(session().described(timeOf(at))); }
 EMSCRIPTEN_KEEPALIVE const char* stateAt(double at) { return kept(session().state(timeOf(at))); }
 EMSCRIPTEN_KEEPALIVE const char* happened() { return kept(session().happened()); }
 EMSCRIPTEN_KEEPALIVE const char* keysAt(double at) { return kept(session().keys(timeOf(at))); }
 EMSCRIPTEN_KEEPALIVE const char* writeAt(double at, double index) {
     return kept(session().write(timeOf(at), static_cast<std::uint64_t>(index)));
+}
+EMSCRIPTEN_KEEPALIVE const char* whySelection(double at) {
+    return kept(session().whySubject(timeOf(at), scene().selection()));
 }
 EMSCRIPTEN_KEEPALIVE const char* whyNode(double at, const char* id) {
     return kept(session().whyNode(timeOf(at), std::strtoull(id, nullptr, 16)));

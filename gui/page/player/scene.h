@@ -1,52 +1,64 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Scene converts the stage at one moment of a session into the numbers that script/painter.js draws.
+// Scene draws a stage view at one moment of a session, and holds what the reader has selected and unfolded. It also
+// compiles against the real Qt, so that tests can compare the browser with the app.
 #pragma once
 
 #include "gui/page/player/session.h"
-#include "gui/stage/stage_frame.h"
+#include "gui/view/stage_view.h"
 
+#include <map>
+#include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace raftarium::player {
 
-struct View {
-    double width = 0, height = 0;  // in CSS pixels
-    double unit = 1;               // the scale of lines and distances, like Theme::u
-    int letters = 15;              // pixels of a text
+// Sizes are in CSS pixels. ViewInput (gui/view/stage_view.h) explains the fields.
+struct Viewport {
+    QSizeF size{0, 0}, corner{0, 0};
+    double unit = 1;
+    int textPixels = 15;
     double speed = 1;
-    bool dark = false, still = false;  // still: the reader prefers reduced motion
-    bool values = false;               // show values in cells, nodes and messages, as beginner lessons do
+    bool playing = false, dark = false, reducedMotion = false, values = false;
 };
 
 class Scene {
 public:
     explicit Scene(Session& session) : m_session(session) {}
 
-    void draw(observe::TimeNs at, const View& view);
-    const std::vector<float>& shapes() const { return m_numbers; }
-    // [{x, y, width, height, text, color, pixels, weight, align, fixed, shrinks, halo, upright}]
-    std::string texts() const;
-    observe::TimeNs messageNs() const { return m_frame.typicalFlightNs; }  // a message's typical flight time
-    // Returns the item at this point as {"node": id} or {"entry": index}, or null if there is none.
-    std::string at(double x, double y) const;
+    static std::string views();  // [{name, title}]
+    // Takes a ViewChoice as lines: view, node, layers (separated by spaces), accent, pending request, and then one key
+    // per line, as base::byteText() writes it. An unknown view selects the first one.
+    void choose(std::string_view lines);
+
+    void draw(observe::TimeNs at, const Viewport& viewport);
+    // The following describe the last drawing.
+    const gui::ShapeList& shapes() const { return m_shapes; }
+    const gui::ViewOutput& output() const { return m_output; }
+    observe::TimeNs messageNs() const;  // a message's typical flight time
+    std::string tooltipAt(QPointF point) const;
+
+    // Selects or unfolds what is at this point. Returns {node, entry, subject}: the ID of the node, the index of the
+    // log entry and whether there is a selection(), as far as they apply.
+    std::string click(QPointF point);
+    const observe::Subject& selection() const { return m_selection; }
+    void clearSelection();
 
 private:
-    void layOut(const View& view);
-    void takeLooks();
-    void drawPicture();
-    void drawNames();
+    gui::StageView& currentView();
 
     Session& m_session;
-    std::vector<Member> m_members;
-    gui::StageLayout m_layout;
-    gui::StageFrame m_frame;
+    std::map<std::string_view, std::unique_ptr<gui::StageView>> m_views;  // created on first use
+    std::string m_viewName, m_nodeName;
+    gui::ViewOptions m_options;
+    observe::NodeId m_clickedNode = 0;  // takes precedence over m_nodeName
+    observe::Subject m_selection;
+    observe::TimeNs m_now = 0;
     gui::ShapeList m_shapes;
-    std::vector<float> m_numbers;
-    View m_view;
-    std::size_t m_laidOut = 0;  // the number of nodes in the layout
+    gui::ViewOutput m_output;
 };
 
 }  // namespace raftarium::player

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/base/text.h"
+#include "cluster/observe/causes/why.h"
 #include "cluster/observe/feed/feed_writer.h"
 #include "cluster/observe/history.h"
 #include "cluster/observe/timeline_view.h"
@@ -45,12 +46,13 @@ public:
     std::string keys(observe::TimeNs at);                         // the keys in the store of the leader at that time
     std::string write(observe::TimeNs at, std::uint64_t index);   // the path of an entry, or null if unknown
     std::string whyNode(observe::TimeNs at, observe::NodeId id);  // why a node has its role
-    std::string described(observe::TimeNs at);                    // a description of the stage for screen readers
+    std::string whySubject(observe::TimeNs at, const observe::Subject& subject);
     // Returns the times of the events that change something, in ascending order. Events within a millisecond are
     // merged.
     const std::vector<double>& steps() const { return m_steps; }
 
 private:
+    std::string explanation(const observe::Why& why) const;
     void note(const observe::Event& event, const observe::ClusterState& before);
 
     std::string m_bytes, m_error;

@@ -9,7 +9,7 @@ const SWIPE = 50
 /** @param {Page} page */
 function listenToKeys(page) {
   document.addEventListener("keydown", event => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return
+    if (event.ctrlKey || event.metaKey || event.altKey || event.target instanceof HTMLSelectElement) return
     const onButton = event.target instanceof HTMLButtonElement || event.target instanceof HTMLLIElement
     /** @type {Record<string, () => void>} */
     const acts = {
@@ -40,17 +40,23 @@ function listenToHands(page) {
   canvas.addEventListener("pointerup", event => {
     const x = event.clientX - from.x, y = event.clientY - from.y, box = canvas.getBoundingClientRect()
     if (Math.abs(x) > SWIPE && Math.abs(x) > 2 * Math.abs(y)) return page.goSentence(x < 0 ? 1 : -1)
-    const thing = page.recording?.thingAt(event.clientX - box.left, event.clientY - box.top)
-    if (!thing) return
-    page.details = thing.node ? { ...page.details, kind: "why", node: thing.node } : { ...page.details, kind: "way", entry: thing.entry }
-    page.tellsAt = 0
-    page.show()
+    if (Math.hypot(x, y) > SWIPE) return
+    page.click(event.clientX - box.left, event.clientY - box.top)
+    updateTooltip(event)
   })
+  /** @param {PointerEvent} event */
+  function updateTooltip(event) {
+    const box = canvas.getBoundingClientRect(), x = event.clientX - box.left, y = event.clientY - box.top
+    showTooltip(page.recording?.tooltipAt(x, y) ?? "", x + canvas.offsetLeft, y + canvas.offsetTop)
+  }
+  canvas.addEventListener("pointermove", updateTooltip)
+  // A finger leaves as soon as it is lifted, so its tooltip stays until the next tap.
+  canvas.addEventListener("pointerleave", event => { if (event.pointerType !== "touch") showTooltip("", 0, 0) })
+  for (const type of ["pointerdown", "keydown"]) document.addEventListener(type, () => showTooltip("", 0, 0))
   for (const [id, kind] of /** @type {const} */ ([["showKeys", "keys"], ["showWhy", "why"], ["showWay", "way"]]))
     part(id, HTMLElement).onclick = () => {
       page.details.kind = kind
-      page.tellsAt = 0
-      page.show()
+      page.refresh()
     }
   part("back", HTMLElement).onclick = () => page.step(-1)
   part("next", HTMLElement).onclick = () => page.step(1)
@@ -101,14 +107,20 @@ function offerLinks(page) {
 function fillPrinted(page) {
   const recording = page.recording
   if (!recording) return
+  recording.clearSelection()
+  page.details = { kind: "keys" }
   // For a long session without a lesson, pick evenly spaced captions.
   const all = page.timeline.sentences, each = page.session.captions.length > 0 ? 1 : Math.ceil(all.length / SENTENCES_MOST)
   part("printed", HTMLElement).replaceChildren(...all.filter((_, place) => place % each === 0).map((sentence, place) => {
     const at = Math.min(sentence.at, page.session.lasts), figure = made("figure"), caption = made("figcaption"), picture = made("img")
     const canvas = document.createElement("canvas")
-    recording.draw(canvas, at, { width: 900, height: 520, sharpness: 2, speed: 1, dark: false, still: true, values: page.session.values })
+    recording.chooseView(page.views.resolve(captionView(page.session.captions, at)))
+    recording.draw(canvas, at, {
+      width: 900, height: 520, corner: { width: 0, height: 0 }, sharpness: 2, speed: 1, playing: false, dark: false, still: true,
+      values: page.session.values,
+    })
     picture.src = canvas.toDataURL()
-    picture.alt = recording.describedAt(at)
+    picture.alt = recording.description()
     caption.append(made("small", `${place + 1} · ${clockText(at)}`))
     if (sentence.question) {
       const choices = made("ol")
@@ -119,6 +131,7 @@ function fillPrinted(page) {
     figure.append(caption, picture)
     return figure
   }))
+  page.refresh()
 }
 
 /** @param {Page} page */
@@ -128,6 +141,7 @@ function begin(page) {
   offerLinks(page)
   const again = () => page.show()
   new ResizeObserver(again).observe(page.canvas)
+  new ResizeObserver(again).observe(part("views", HTMLElement))
   page.dark.addEventListener("change", again)
   addEventListener("beforeprint", () => fillPrinted(page))
   if (typeof DecompressionStream === "undefined" || typeof WebAssembly === "undefined") return page.notice(say("old"), true)

@@ -5,6 +5,7 @@
 // This script holds the page's playback position and updates the elements that show it.
 
 const REST_NS = 4e9, REST_LEFT_NS = 0.7e9  // an idle period, and how much of it is played
+const ANIMATION_NS = 3e9  // an animation delays the skipping of an idle period by at most this much
 const SLOW_MESSAGE_NS = 40e6
 
 const SIGNS = { play: "M4 2l10 6-10 6z", pause: "M3 2h4v12H3zM9 2h4v12H9z" }
@@ -31,8 +32,9 @@ class Page {
     this.lastFrame = 0
     this.tellsAt = 0
     this.place = -1  // index of the highlighted caption
-    /** @type {{kind: "keys" | "why" | "way", node?: string, entry?: number}} */
+    /** @type {{kind: "keys" | "why" | "way", node?: string, entry?: number, subject?: boolean}} */
     this.details = { kind: "keys" }
+    this.views = new ViewSwitch(session, () => this.refresh())
     this.canvas = part("stage", HTMLCanvasElement)
     this.dark = matchMedia("(prefers-color-scheme: dark)")
     this.still = matchMedia("(prefers-reduced-motion: reduce)")
@@ -56,6 +58,7 @@ class Page {
     if (!this.recording) return
     this.timeline = new Timeline(sentencesOf(this.session, this.recording.happened()), this.recording.steps(), this.session.lasts)
     this.list()
+    this.views.fill(this.recording.views())
     this.show()
     this.offerSpeeds()
   }
@@ -100,8 +103,10 @@ class Page {
     this.lastFrame = now
     let to = from + passed * 1e6 * this.speed
     const next = this.timeline.stepFrom(from, 1)
-    // Skip long idle periods.
-    if (next - from > REST_NS * Math.max(1, this.speed)) to = Math.max(to, next - REST_LEFT_NS * this.speed)
+    // Skip long idle periods, but let the view finish its animation first.
+    const previous = this.timeline.stepFrom(from + 2e5, -1)
+    const animating = this.recording?.isMoving() && from - previous < ANIMATION_NS * this.speed
+    if (!animating && next - previous > REST_NS * Math.max(1, this.speed)) to = Math.max(to, next - REST_LEFT_NS * this.speed)
     const question = this.questionIn(from, to)
     if (question) {
       this.go(question.at)
@@ -119,9 +124,26 @@ class Page {
     notice.textContent = text
     notice.className = wrong ? "wrong" : ""
   }
-  view() {
+  /** @returns {Viewport} */
+  viewport() {
     const box = this.canvas.getBoundingClientRect()
-    return { width: box.width, height: box.height, sharpness: devicePixelRatio, speed: this.speed, dark: this.dark.matches, still: this.still.matches, values: this.session.values }
+    return {
+      width: box.width, height: box.height, corner: this.views.corner(box), sharpness: devicePixelRatio, speed: this.speed,
+      playing: this.playing, dark: this.dark.matches, still: this.still.matches, values: this.session.values,
+    }
+  }
+  /** Like show(), but also updates the panels during playback. */
+  refresh() {
+    this.tellsAt = 0
+    this.show()
+  }
+  /** @param {number} x @param {number} y */
+  click(x, y) {
+    const hit = this.recording?.clickAt(x, y) ?? {}
+    if (hit.entry) this.details = { ...hit, kind: "way" }
+    else if (hit.subject || hit.node) this.details = { ...hit, kind: "why", entry: this.details.entry }
+    else if (this.details.subject && !this.recording?.whySelection(this.at)) this.details = { kind: "keys" }
+    this.refresh()
   }
   show() {
     const place = this.timeline.partAt(this.at), sentence = this.timeline.sentences[place], share = this.timeline.shareOf(this.at)
@@ -137,12 +159,13 @@ class Page {
     })
     const recording = this.recording
     if (!recording || recording.lasts() < Math.min(this.at, this.session.lasts - 1e6)) return
-    recording.draw(this.canvas, this.at, this.view())
+    recording.chooseView(this.views.select(captionView(this.session.captions, this.at, this.answers)))
+    recording.draw(this.canvas, this.at, this.viewport())
     if (this.playing && performance.now() < this.tellsAt) return
     this.tellsAt = performance.now() + 250
     showQuestion(sentence, this.at, this.answers, choice => this.answer(choice))
     this.tell(recording)
-    if (!this.playing) this.canvas.setAttribute("aria-label", recording.describedAt(this.at))
+    if (!this.playing) this.canvas.setAttribute("aria-label", recording.description())
   }
   /** @param {Caption | undefined} sentence @param {number} place */
   showSentence(sentence, place) {
@@ -179,16 +202,15 @@ class Page {
     const sentence = this.timeline.sentences[this.timeline.partAt(this.at)]
     if (!sentence?.question) return
     this.answers.give(sentence.question, choice)
-    this.tellsAt = 0
-    this.show()
+    this.refresh()
     this.play(true)
   }
   /** @param {Recording} recording */
   tell(recording) {
-    const { kind, node, entry } = this.details, stages = part("stages", HTMLElement), told = part("told", HTMLElement)
+    const { kind, node, entry, subject } = this.details, stages = part("stages", HTMLElement), told = part("told", HTMLElement)
     for (const [id, one] of /** @type {const} */ ([["showKeys", "keys"], ["showWhy", "why"], ["showWay", "way"]])) {
       part(id, HTMLElement).setAttribute("aria-pressed", String(kind === one))
-      part(id, HTMLElement).hidden = (one === "why" && !node) || (one === "way" && !entry)
+      part(id, HTMLElement).hidden = (one === "why" && !node && !subject) || (one === "way" && !entry)
     }
     const hint = part("hint", HTMLElement)
     if (kind === "keys") {
@@ -198,7 +220,8 @@ class Page {
       hint.textContent = answer.keys.length === 0 ? `${say("none")} ${say("hint")}` : this.session.values ? say("hint") : say("noValues")
       return
     }
-    const answer = kind === "why" ? recording.whyNode(this.at, node ?? "") : recording.writeAt(this.at, entry ?? 0)
+    const answer = kind === "way" ? recording.writeAt(this.at, entry ?? 0)
+      : subject ? recording.whySelection(this.at) : recording.whyNode(this.at, node ?? "")
     told.textContent = answer ? answer.text : ""
     stages.replaceChildren(...stageRows(answer?.stages ?? [], this.at, at => this.go(at)))
     hint.textContent = answer ? "" : say("unknown")
@@ -249,7 +272,8 @@ class Page {
     part("made", HTMLElement).replaceChildren(`${say("madeWith")} `, made("b", "Raftarium"))
     for (const id of ["origin", "language", "link", "save"]) part(id, HTMLElement).textContent = say(id)
     for (const [id, word] of [["showKeys", "keys"], ["showWhy", "why"], ["showWay", "way"]]) part(id, HTMLElement).textContent = say(word)
-    for (const [id, word] of [["back", "back"], ["next", "next"], ["scrub", "scrub"], ["speeds", "speed"]]) part(id, HTMLElement).setAttribute("aria-label", say(word))
+    for (const [id, word] of [["back", "back"], ["next", "next"], ["scrub", "scrub"], ["speeds", "speed"], ["viewButtons", "view"], ["viewMenu", "view"]])
+      part(id, HTMLElement).setAttribute("aria-label", say(word))
     this.sayPlay()
     this.list()
   }

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 "use strict"
 
-// This script draws the output of player/scene.cpp. The shape kinds match gui/theme/shape_list.h.
+// This script draws the output of player/drawing_data.cpp. The shape kinds match gui/theme/shape_list.h.
 
 const DISC = 0, ARC = 1, POLYLINE = 2, TRAIL = 3, CONVEX = 4, RECT = 5
 const SANS = 'system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans SC", "PingFang SC", sans-serif'

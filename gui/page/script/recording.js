@@ -32,6 +32,7 @@ class Recording {
   constructor(player) {
     this.player = player
     this.whole = false
+    this.chosenView = ""  // as last passed to the player
   }
 
   /** @param {SessionData} session */
@@ -70,7 +71,7 @@ class Recording {
   }
   /** Texts of the player are in the page's language from now on. */
   speak() {
-    const table = new TextEncoder().encode(language === "en" ? "" : document.getElementById("translations")?.textContent ?? "")
+    const table = new TextEncoder().encode(document.getElementById(`translations-${language}`)?.textContent ?? "")
     this.player._speak(this.copied(table), table.length)
   }
 
@@ -80,29 +81,49 @@ class Recording {
     return this.player.HEAPF64.slice(first, first + this.player._stepCount())
   }
 
-  /** @param {HTMLCanvasElement} canvas @param {number} at @param {{width: number, height: number, sharpness: number, speed: number, dark: boolean, still: boolean, values: boolean}} view */
+  /** @returns {{name: string, title: string}[]} */
+  views() { return JSON.parse(this.player.UTF8ToString(this.player._views())) }
+  /** @param {ViewChoice} choice */
+  chooseView({ view, node = "", layers = [], accent = "", pendingRequest = "", keys = [] }) {
+    const lines = [view, node, layers.join(" "), accent, pendingRequest, ...keys].map(line => line.replace(/\n/g, " ")).join("\n")
+    if (lines === this.chosenView) return
+    this.chosenView = lines
+    this.withText(lines, address => this.player._chooseView(address))
+  }
+
+  /** @param {HTMLCanvasElement} canvas @param {number} at @param {Viewport} view */
   draw(canvas, at, view) {
     const unit = Math.min(1.25, Math.max(0.62, Math.min(view.width / 940, view.height / 552))), letters = Math.round(Math.max(13, 16 * unit))
-    const first = this.player._draw(at, view.width, view.height, unit, letters, view.speed, Number(view.dark), Number(view.still), Number(view.values)) / 4
+    const first = this.player._draw(at, view.width, view.height, view.corner.width, view.corner.height, unit, letters, view.speed,
+      Number(view.playing), Number(view.dark), Number(view.still), Number(view.values)) / 4
     const count = this.player._shapeNumbers()
-    /** @type {DrawnText[]} */
-    const texts = JSON.parse(this.player.UTF8ToString(this.player._drawnTexts()))
+    const texts = this.drawnTexts()
     // Read the memory last, because it may have moved.
     paint(canvas, view.width, view.height, view.sharpness, this.player.HEAPF32.subarray(first, first + count), texts)
   }
 
-  /** @param {number} x @param {number} y @returns {{node?: string, entry?: number} | null} */
-  thingAt(x, y) { return JSON.parse(this.player.UTF8ToString(this.player._thingAt(x, y))) }
+  // --- queries about the last drawing ---
+  /** @returns {DrawnText[]} */
+  drawnTexts() { return JSON.parse(this.player.UTF8ToString(this.player._drawnTexts())) }
+  description() { return this.player.UTF8ToString(this.player._description()) }
+  isMoving() { return this.player._isMoving() !== 0 }
+  /** @param {number} x @param {number} y */
+  tooltipAt(x, y) { return this.player.UTF8ToString(this.player._tooltipAt(x, y)) }
+  /** @param {number} x @param {number} y @returns {{node?: string, entry?: number, subject?: boolean}} */
+  clickAt(x, y) { return JSON.parse(this.player.UTF8ToString(this.player._clickAt(x, y))) }
+  clearSelection() { this.player._clearSelection() }
+
+  // --- queries about the session ---
   /** @param {number} at */
   stateAt(at) { return JSON.parse(this.player.UTF8ToString(this.player._stateAt(at))) }
-  /** @param {number} at */
-  describedAt(at) { return this.player.UTF8ToString(this.player._describedAt(at)) }
   /** @returns {Happened[]} */
   happened() { return JSON.parse(this.player.UTF8ToString(this.player._happened())) }
   /** @param {number} at @returns {KeysAnswer} */
   keysAt(at) { return JSON.parse(this.player.UTF8ToString(this.player._keysAt(at))) }
   /** @param {number} at @param {number} index @returns {Answer | null} */
   writeAt(at, index) { return JSON.parse(this.player.UTF8ToString(this.player._writeAt(at, index))) }
+  /** @param {number} at @returns {Answer | null} */
+  whySelection(at) { return JSON.parse(this.player.UTF8ToString(this.player._whySelection(at))) }
   /** @param {number} at @param {string} id @returns {Answer | null} */
   whyNode(at, id) {
     return JSON.parse(this.player.UTF8ToString(this.withText(id, address => this.player._whyNode(at, address))))

@@ -13,19 +13,26 @@ interface PlayerModule {
   _readOn(events: number): number
   _whatIsWrong(): number
   _speak(table: number, size: number): void
-  _draw(at: number, width: number, height: number, unit: number, letters: number, speed: number, dark: number, still: number, values: number): number
+  _views(): number
+  _chooseView(lines: number): void
+  _draw(at: number, width: number, height: number, cornerWidth: number, cornerHeight: number, unit: number, textPixels: number,
+    speed: number, playing: number, dark: number, reducedMotion: number, values: number): number
   _shapeNumbers(): number
   _drawnTexts(): number
-  _thingAt(x: number, y: number): number
+  _description(): number
+  _isMoving(): number
+  _tooltipAt(x: number, y: number): number
+  _clickAt(x: number, y: number): number
+  _clearSelection(): void
   _lasts(): number
   _steps(): number
   _stepCount(): number
   _messageNs(): number
   _stateAt(at: number): number
   _happened(): number
-  _describedAt(at: number): number
   _keysAt(at: number): number
   _writeAt(at: number, index: number): number
+  _whySelection(at: number): number
   _whyNode(at: number, id: number): number
 }
 declare function Player(options: { wasmBinary: Uint8Array }): Promise<PlayerModule>
@@ -57,9 +64,32 @@ interface Caption {
   at: number
   text: Said
   question?: Question
+  view?: ViewChoice
+}
+/** See cluster/observe/view_names.h. Keys are escaped as the app displays them. */
+interface ViewChoice {
+  view: string
+  node?: string
+  layers?: string[]
+  accent?: string
+  keys?: string[]
+  pendingRequest?: string
 }
 
-/** A text of a drawing (player/scene.cpp); places in quarters of a pixel. */
+/** See player/scene.h. `sharpness` is the number of device pixels per CSS pixel. */
+interface Viewport {
+  width: number
+  height: number
+  corner: { width: number; height: number }
+  sharpness: number
+  speed: number
+  playing: boolean
+  dark: boolean
+  still: boolean
+  values: boolean
+}
+
+/** A text of a drawing (player/drawing_data.cpp); places in quarters of a pixel. */
 interface DrawnText {
   x: number
   y: number

@@ -15,7 +15,7 @@ const WORDS = {
     hint: "Click a node to see why it has its current role, or click a log entry to trace its path.",
     unknown: "Nothing was recorded about this item.", reading: "Loading the recording…",
     old: "This browser is too old to play the recording. Use a browser from 2023 or later.", broken: "The recording cannot be read: ",
-    rest: "Skipped an idle period.", start: "The recording begins.",
+    rest: "Skipped an idle period.", start: "The recording begins.", view: "View", follow: "Follow lesson",
   },
   zh: {
     language: "English", madeWith: "制作工具：", origin: "录自真实运行的进程", of: "/", play: "播放", pause: "暂停",
@@ -25,7 +25,7 @@ const WORDS = {
     hint: "点击节点查看它为什么是这个角色，或点击日志条目追踪它的路径。",
     unknown: "没有关于它的记录。", reading: "正在读取录像……",
     old: "这个浏览器太旧，无法播放录像：请使用 2023 年或以后的版本。", broken: "无法读取录像：",
-    rest: "一段时间内没有变化，已跳过。", start: "录像开始。",
+    rest: "一段时间内没有变化，已跳过。", start: "录像开始。", view: "视图", follow: "跟随课程",
   },
 }
 

@@ -29,6 +29,11 @@ std::string utf8Of(char32_t code) {
     return out;
 }
 
+void replaceAll(std::string& text, std::string_view placeholder, const std::string& value) {
+    for (std::size_t at = text.find(placeholder); at != std::string::npos; at = text.find(placeholder, at))
+        text.replace(at, placeholder.size(), value);
+}
+
 }  // namespace
 
 void raftarium::page::setTranslations(std::string_view lines) {
@@ -47,8 +52,10 @@ QString QCoreApplication::translate(const char* context, const char* text, const
     if (number >= 0) {
         const std::size_t one = said.find(kForms);
         if (one != std::string::npos) said = number == 1 ? said.substr(0, one) : said.substr(one + 1);
-        for (std::size_t at = said.find("%n"); at != std::string::npos; at = said.find("%n", at))
-            said.replace(at, 2, std::to_string(number));
+        std::string grouped = std::to_string(number);
+        for (std::size_t end = grouped.size(); end > 3; end -= 3) grouped.insert(end - 3, ",");
+        replaceAll(said, "%Ln", grouped);
+        replaceAll(said, "%n", std::to_string(number));
     }
     return QString::fromStdString(said);
 }

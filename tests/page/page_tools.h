@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions run an exported page in a browser, and the player's code natively.
+#pragma once
+
+#include <QByteArrayList>
+#include <QJsonObject>
+#include <QStringList>
+
+#include <cstdint>
+#include <string>
+
+namespace raftarium::test {
+
+bool saveFile(const QString& path, const std::string& bytes);
+bool hasBrowser();
+// Evaluates these expressions in a browser that has no network access. browse.py describes the result.
+QJsonObject browse(const QString& page, const QStringList& expressions, const QString& size = "1440x900");
+// Runs answer_states on a recording and returns its lines, or nothing if it fails.
+QByteArrayList nativeAnswers(const QString& recording, std::int64_t beginNs, const QByteArray& queries);
+
+}  // namespace raftarium::test

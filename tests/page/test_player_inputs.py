@@ -1,0 +1,68 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Checks that the player's checksum changes with each kind of input, and with nothing else. Works on a copy."""
+import shutil
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "gui/page"))
+import player_inputs  # noqa: E402
+
+CHINESE = "resources/translations/raftarium_zh_CN.ts"
+
+
+class PlayerInputsTest(unittest.TestCase):
+    root: Path
+    original: str
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.root = Path(tempfile.mkdtemp()).resolve()
+        cls.addClassCleanup(shutil.rmtree, cls.root)
+        for folder in ("cluster", "gui", "proto", "resources/translations"):
+            shutil.copytree(ROOT / folder, cls.root / folder)
+        cls.original = player_inputs.checksum(cls.root)
+
+    def changes_checksum(self, name: str, old: str, new: str) -> bool:
+        path = self.root / name
+        text = path.read_text("utf-8")
+        self.assertIn(old, text)
+        path.write_text(text.replace(old, new), "utf-8")
+        try:
+            return player_inputs.checksum(self.root) != self.original
+        finally:
+            path.write_text(text, "utf-8")
+
+    def test_translation_that_the_player_uses(self) -> None:
+        self.assertTrue(self.changes_checksum(CHINESE, ">等待提交<", ">等待<"))
+
+    def test_english_plural(self) -> None:
+        catalog = "resources/translations/raftarium_en.ts"
+        self.assertTrue(self.changes_checksum(catalog, "%n client is watching", "One client is watching"))
+
+    def test_standin_header_without_extension(self) -> None:
+        self.assertTrue(self.changes_checksum("gui/page/standin/QObject", "Q_GADGET", "Q_GADGET public:"))
+
+    def test_header_that_is_only_included(self) -> None:
+        self.assertTrue(self.changes_checksum("gui/theme/lettering.h", "pixels = 15", "pixels = 16"))
+
+    def test_proto(self) -> None:
+        self.assertTrue(self.changes_checksum("proto/raftarium/trace.proto", "accent = 4", "accent = 14"))
+
+    def test_space_in_a_string(self) -> None:
+        self.assertTrue(self.changes_checksum("gui/stage/ring_watchers.cpp", '" = "', '"="'))
+
+    def test_comment(self) -> None:
+        self.assertFalse(self.changes_checksum("gui/stage/ring_view.h", "// The Ring view", "//  This view"))
+
+    def test_code_that_only_the_app_uses(self) -> None:
+        self.assertFalse(self.changes_checksum("gui/stage/stage_notes.cpp", "kLinksMost = 4", "kLinksMost = 5"))
+
+    def test_translation_that_only_the_app_uses(self) -> None:
+        self.assertFalse(self.changes_checksum(CHINESE, "<source>Watch in slow motion<", "<source>Slow motion<"))
+
+
+if __name__ == "__main__":
+    unittest.main()
