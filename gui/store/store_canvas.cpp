@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/store/store_canvas.h"
+
+#include <cmath>
+
+namespace raftarium::gui::storeview {
+
+Lettering Canvas::label(const QColor& color, qreal size, int weight) const {
+    const int pixels = std::max(minTextPixels(input), static_cast<int>(em * size));
+    return {.color = color, .pixels = pixels, .weight = weight, .isData = false};
+}
+
+Lettering Canvas::data(const QColor& color, qreal size, int weight) const {
+    Lettering look = label(color, size, weight);
+    look.isData = true;
+    return look;
+}
+
+Lettering Canvas::code(const QColor& color, qreal size) const {
+    Lettering look = data(color, size, QFont::DemiBold);
+    look.fixed = true;
+    return look;
+}
+
+qreal Canvas::text(const QRectF& box, std::initializer_list<QString> choices, Lettering look) const {
+    const int smallest = std::max(minTextPixels(input), look.pixels * 6 / 10);
+    for (const QString& choice : choices) {
+        const qreal width = textWidth(choice, look);
+        if (width <= 0) continue;
+        const int pixels = width <= box.width() ? look.pixels : static_cast<int>(look.pixels * box.width() / width);
+        if (pixels < smallest) continue;
+        look.pixels = pixels;
+        shapes.text(box, choice, look);
+        return std::min(width, box.width());
+    }
+    return 0;
+}
+
+void Canvas::elidedText(const QRectF& box, const QString& whole, const Lettering& look) const {
+    if (text(box, {whole}, look) > 0 || whole.isEmpty()) return;
+    Lettering small = look;
+    small.pixels = std::max(minTextPixels(input), look.pixels * 7 / 10);
+    std::string bytes = whole.toStdString();
+    while (!bytes.empty()) {
+        const qreal share = box.width() / textWidth(QString::fromStdString(bytes + "…"), small);
+        if (share >= 1) break;
+        auto end = static_cast<std::size_t>(std::max<qreal>(0, share) * static_cast<qreal>(bytes.size()));
+        while (end > 0 && (static_cast<unsigned char>(bytes[end]) & 0xc0U) == 0x80) --end;  // inside a UTF-8 sequence
+        bytes.resize(end);
+    }
+    text(box, {QString::fromStdString(bytes + "…")}, small);
+}
+
+qreal Canvas::progress(observe::TimeNs atNs, int durationMs, int delayMs) const {
+    const qreal share = atNs == 0 ? 1 : animationProgress(input, atNs, durationMs, delayMs);
+    if (share < 1) output.moving = true;
+    return share;
+}
+
+void Canvas::addHitArea(HitArea area) const {
+    if (area.subject.index() != 0 && input.isSelected(area.subject)) {
+        const qreal gap = 0.2 * em;
+        shapes.roundFrame(area.rect.adjusted(-gap, -gap, gap, gap), 0.5 * em, 0.16 * em, palette.text);
+    }
+    output.hitAreas.push_back(std::move(area));
+}
+
+void Canvas::panel(const QRectF& rect, bool accented) const {
+    drawBox(shapes, rect,
+            {.fill = palette.sunken,
+             .edge = accented ? palette.accent : QColor(Qt::transparent),
+             .edgeWidth = 0.12 * em,
+             .radius = 0.5 * em});
+}
+
+void Canvas::heading(const QRectF& box, const QString& title, const QString& note) const {
+    const qreal used = text(box, {title}, leftAligned(label(palette.text, 1.25, QFont::Bold)));
+    text(box.adjusted(used + 0.5 * em, 0, 0, 0), {note}, leftAligned(label(palette.dim)));
+}
+
+void Canvas::countdown(QPointF center, qreal radius, qreal share, const QColor& color) const {
+    shapes.ring(center, radius, radius / 2.5, palette.ringTrack);
+    // Whole steps keep most frames identical, which makes them free to render.
+    const qreal sweep = 3 * std::ceil(120 * std::clamp(share, 0.0, 1.0));
+    if (sweep > 0) shapes.arc(center, radius, radius / 2.5, 0, sweep, color);
+}
+
+Lettering leftAligned(Lettering look) {
+    look.across = Qt::AlignLeft;
+    return look;
+}
+
+qreal widthInEm(const QString& text, qreal size, bool fixed) {
+    constexpr int kPixels = 100;
+    return size * textWidth(text, {.color = {}, .pixels = kPixels, .weight = QFont::Bold, .fixed = fixed}) / kPixels;
+}
+
+qreal eased(qreal progress) { return progress * progress * (3 - 2 * progress); }
+
+}  // namespace raftarium::gui::storeview

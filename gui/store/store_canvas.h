@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// Canvas is what the parts of the Store view draw on. It scales their text and keeps it inside its boxes.
+#pragma once
+
+#include "cluster/observe/storage/store_model.h"
+#include "gui/view/view_metrics.h"
+#include "gui/view/view_shapes.h"
+
+#include <QCoreApplication>
+
+#include <initializer_list>
+
+namespace raftarium::gui::storeview {
+
+inline constexpr qreal kLarge = 1.3;  // the size of a cell's first line, in em
+
+struct Canvas {
+    const ViewInput& input;
+    const Palette& palette;
+    ShapeList& shapes;
+    ViewOutput& output;
+    qreal em;  // the size of ordinary text in pixels, and the unit of all distances
+
+    Canvas scaled(qreal factor) const { return {input, palette, shapes, output, em * factor}; }
+    bool accents(std::string_view layer) const { return input.options.accent == layer; }
+
+    // `label` is for translated text, and `data` and `code` are for keys, values and commands.
+    Lettering label(const QColor& color, qreal size = 1, int weight = QFont::Normal) const;
+    Lettering data(const QColor& color, qreal size = 1, int weight = QFont::Bold) const;
+    Lettering code(const QColor& color, qreal size = 1) const;
+
+    // Draws the first of `choices` that fits, smaller if necessary, and returns its width, or 0 if none fits.
+    qreal text(const QRectF& box, std::initializer_list<QString> choices, Lettering look) const;
+    // Cuts the end off a text that does not fit.
+    void elidedText(const QRectF& box, const QString& text, const Lettering& look) const;
+    // Like animationProgress(), and it requests another frame until the animation is over. A time of 0 is long ago.
+    qreal progress(observe::TimeNs atNs, int durationMs, int delayMs = 0) const;
+    // Adds a hit area, and outlines it if its subject is selected.
+    void addHitArea(HitArea area) const;
+    // Draws the background of the key index or the backend.
+    void panel(const QRectF& rect, bool accented) const;
+    void heading(const QRectF& box, const QString& title, const QString& note) const;
+    // Draws a ring that is filled clockwise to `share`.
+    void countdown(QPointF center, qreal radius, qreal share, const QColor& color) const;
+};
+
+Lettering leftAligned(Lettering look);
+// The width of a text in em, at `size` em.
+qreal widthInEm(const QString& text, qreal size = 1, bool fixed = false);
+qreal eased(qreal progress);
+
+}  // namespace raftarium::gui::storeview
