@@ -70,8 +70,8 @@ void Canvas::addHitArea(HitArea area) const {
 void Canvas::panel(const QRectF& rect, bool accented) const {
     drawBox(shapes, rect,
             {.fill = palette.sunken,
-             .edge = accented ? palette.accent : QColor(Qt::transparent),
-             .edgeWidth = 0.12 * em,
+             .edge = accented ? palette.accent : palette.line,
+             .edgeWidth = (accented ? 0.12 : 0.05) * em,
              .radius = 0.5 * em});
 }
 

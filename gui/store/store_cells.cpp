@@ -88,7 +88,10 @@ qreal cellWidth(const Scene& scene, std::string_view key, const Cell& cell, bool
     if (!cell.row) return cell.kind == Cell::Kind::unknown ? widthInEm(gapText(key, cell)) + 1 : 0;
     const qreal first =
         cell.row->deleted ? widthInEm(tombstoneText(key), 1.05) : widthInEm(assignmentText(*cell.row), kLarge);
-    const qreal second = twoLines ? widthInEm(cellDetail(scene, cell)) : 0;
+    // A cell that starts a new generation has that generation's label under it.
+    const bool labeled =
+        scene.layers.generations && cell.row->version == 1 && cell.row->firstSeen != cell.row->revision;
+    const qreal second = std::max(twoLines ? widthInEm(cellDetail(scene, cell)) : 0, labeled ? 6.6 : 0);
     return std::max(first, second) + 1.3 + (cell.last == scene.revision ? 0.6 : 0) +
            (leaseOf(scene, cell) ? kLeaseTagWidth + 0.4 : 0);
 }

@@ -153,18 +153,22 @@ void drawTransactionLinks(const Canvas& canvas, const Scene& scene, const Layout
         }
 }
 
-void drawGeneration(const Canvas& canvas, const QRectF& area, const QString& text, bool ended) {
+void drawGeneration(const Canvas& canvas, const QRectF& area, const QString& text, bool ended, qreal linkX) {
     const bool accented = canvas.accents("generations");
     const QColor color = accented ? canvas.palette.accent : canvas.palette.dim;
     const qreal em = canvas.em, y = area.center().y(), width = (accented ? 0.12 : 0.06) * em;
-    const qreal half = canvas.text(area.adjusted(0.5 * em, 0, -0.3 * em, 0), {text},
-                                   canvas.label(color, 1, accented ? QFont::Bold : QFont::Normal)) /
-                       2;
-    const qreal gap = half > 0 ? std::min(half + 0.3 * em, area.width() / 2) : 0;
-    canvas.shapes.polyline(std::array{QPointF(area.left(), y - 0.5 * em), QPointF(area.left(), y),
-                                      QPointF(area.center().x() - gap + 0.1, y)},
-                           width, color);
-    canvas.shapes.line({area.center().x() + gap, y}, {area.right(), y}, width, color);
+    // The label keeps to the wider side of a transaction's link.
+    QRectF box = area.adjusted(0.5 * em, 0, -0.3 * em, 0);
+    if (linkX > box.center().x())
+        box.setRight(linkX - 0.3 * em);
+    else if (linkX > box.left())
+        box.setLeft(linkX + 0.3 * em);
+    const qreal half = canvas.text(box, {text}, canvas.label(color, 1, accented ? QFont::Bold : QFont::Normal)) / 2;
+    const qreal gap = half > 0 ? half + 0.2 * em : 0;
+    canvas.shapes.polyline(
+        std::array{QPointF(area.left(), y - 0.5 * em), QPointF(area.left(), y), QPointF(box.center().x() - gap, y)},
+        width, color);
+    canvas.shapes.line({box.center().x() + gap, y}, {area.right(), y}, width, color);
     if (ended) canvas.shapes.line({area.right(), y}, {area.right(), y - 0.5 * em}, width, color);
 }
 
@@ -182,11 +186,15 @@ void drawGenerations(const Canvas& canvas, const Scene& scene, const Layout& lay
             ++last;
         const QRectF rect = cellRect(layout, row, {Cell::Kind::value, first->first, last->last});
         ++number;
+        const auto linked =
+            std::find_if(first, last + 1, [&](const Cell& cell) { return sharesRevision(scene, *cell.row); });
+        const qreal linkX =
+            scene.layers.transactions && linked <= last ? layout.leftOf(linked->first) + 0.9 * canvas.em : 0;
         if (rect.width() > canvas.em)
             drawGeneration(canvas, {rect.left(), rect.bottom(), rect.width(), layout.rowGap},
                            numbered ? QCoreApplication::translate("StoreView", "generation %1").arg(number)
                                     : QCoreApplication::translate("StoreView", "one generation"),
-                           isTombstone(*last));
+                           isTombstone(*last), linkX);
         first = last;
     }
 }

@@ -96,7 +96,7 @@ void drawBackendRow(const Canvas& canvas, const Scene& scene, const observe::Sto
     const qreal third = rect.height() / 3;
     const QRectF line(rect.left() + 0.2 * em, rect.top(), rect.width() - 0.4 * em, third);
     const qreal width = canvas.text(line, {revisionText(row.revision)}, canvas.code(style.ink, 1.15));
-    if (style.box.dashed) strikeThrough(canvas, line.center() - QPointF(width / 2, 0), width);
+    if (style.box.dashed) strikeThrough(canvas, line.center() - QPointF(0.54 * width, 0), 1.2 * width);
     canvas.shapes.line(line.bottomLeft() + QPointF(0.3 * em, 0), line.bottomRight() - QPointF(0.3 * em, 0), 0.05 * em,
                        withAlpha(style.dim, 0.4F));
     canvas.elidedText(line.translated(0, 1.02 * third), keyText(row.key.view()),

@@ -44,12 +44,14 @@ std::vector<KnownKey> rankKeys(const ViewInput& input, const Scene& scene) {
     }
     std::stable_sort(keys.begin(), keys.end(), [](const KnownKey& a, const KnownKey& b) {
         if (a.priority != b.priority) return a.priority < b.priority;
+        // The latest changes come first. An open fold shows the other end, which was hidden.
+        if (a.priority == 1) return a.newest->revision < b.newest->revision;
         return a.priority == 2 && a.newest->revision > b.newest->revision;
     });
     return keys;
 }
 
-std::vector<KeyFold> foldsOf(const Scene& scene, const std::vector<KeyRow>& shown) {
+std::vector<KeyFold> foldsOf(const ViewInput& input, const Scene& scene, const std::vector<KeyRow>& shown) {
     constexpr std::size_t kMaxPrefixFolds = 2;
     const observe::StoreRows& store = scene.model.store;
     std::map<std::string_view, std::int64_t> liveShown;
@@ -62,7 +64,9 @@ std::vector<KeyFold> foldsOf(const Scene& scene, const std::vector<KeyRow>& show
     std::vector<KeyFold> folds;
     for (const observe::KeyPrefix& each : store.prefixes) {
         const std::int64_t hidden = each.keys - liveShown[each.prefix];
-        if (each.keys < kMinKeysToFold || hidden <= 0 || folds.size() == kMaxPrefixFolds) continue;
+        // An open fold stays, so that it can be closed again.
+        const bool folded = each.keys >= kMinKeysToFold && hidden > 0;
+        if (!(folded || isUnfolded(input, each.prefix)) || folds.size() == kMaxPrefixFolds) continue;
         const QString prefix = keyText(each.prefix);
         folds.push_back({std::string(kKeysFold) + each.prefix,
                          store.prefixesExact ? QCoreApplication::translate("StoreView", "%1 · %2 keys in all")
@@ -70,7 +74,7 @@ std::vector<KeyFold> foldsOf(const Scene& scene, const std::vector<KeyRow>& show
                                              : QCoreApplication::translate("StoreView", "%1 · more keys").arg(prefix)});
         others -= hidden;
     }
-    if (store.keys && others > 0 && (store.prefixesExact || folds.empty()))
+    if (store.keys && (others > 0 || isUnfolded(input, {})) && (store.prefixesExact || folds.empty()))
         folds.push_back(
             {std::string(kKeysFold), QCoreApplication::translate("StoreView", "other keys: %1").arg(others)});
     else if (!store.keys && folds.empty())
@@ -123,7 +127,7 @@ Rows chooseRows(const ViewInput& input, const Scene& scene, std::size_t maxKeys)
     std::stable_sort(keys.begin(), keys.end(), [&](auto a, auto b) { return firstSeen(a) < firstSeen(b); });
     Rows rows;
     for (const std::string_view key : keys) rows.keys.push_back(keyRowOf(scene, key));
-    rows.folds = foldsOf(scene, rows.keys);
+    rows.folds = foldsOf(input, scene, rows.keys);
     return rows;
 }
 

@@ -7,6 +7,7 @@
 #include "gui/store/store_text.h"
 
 #include <cmath>
+#include <utility>
 
 namespace raftarium::gui::storeview {
 namespace {
@@ -14,6 +15,9 @@ namespace {
 constexpr qreal kMaxGrowth = 1.9;    // of all text, relative to the smallest size
 constexpr qreal kAccentScale = 1.4;  // of the panel that the caption is about
 constexpr qreal kLaneHeight = 1.2;   // above the backend, for the path of a read
+
+constexpr qreal kRequestHeight = 3;  // between the index and the client
+constexpr qreal kSizeWidth = 34;
 
 // A layout in em, before it is scaled.
 struct Plan {
@@ -70,10 +74,10 @@ void measure(const Canvas& canvas, const Scene& scene, Plan& plan) {
         chips = std::max(chips, chipsWidth(row));
     }
     plan.indexWidth = layout.layers.index
-                          ? std::max(layout.hasReadCircuit() ? 16.0 : 11.0, layout.keyWidth + chips + 2) + kPanelGap
+                          ? std::max(layout.hasReadCircuit() ? 16.0 : 11.0, layout.keyWidth + chips + 2.4) + kPanelGap
                           : 0;
-    layout.cellHeight = layout.twoLines ? 3.1 : 2.2;
-    layout.rowGap = layout.spacious ? 1.5 : 0.5;
+    layout.cellHeight = layout.twoLines ? 3.1 : layout.tight ? 1.9 : 2.2;
+    layout.rowGap = layout.spacious ? 1.5 : 0.4;
 }
 
 qreal rowsHeight(const Layout& layout) {
@@ -94,12 +98,17 @@ qreal stackPanels(Layout& layout) {
         return QRectF(0, top - height, 1, height);
     };
     const bool circuit = layout.hasReadCircuit();
-    layout.chart = next(rowsHeight(layout) > 0, rowsHeight(layout));
-    layout.backend = next(layout.layers.backend, kBackendHeight * layout.backendScale, circuit ? kLaneHeight : 0);
-    layout.read = next(layout.layers.read, kReadHeight * layout.readScale,
-                       circuit                 ? -0.5
-                       : layout.layers.backend ? 0
-                                               : 0.7);
+    const qreal backendHeight = (layout.tight ? 6.4 : 6.9) * layout.backendScale;
+    const qreal readHeight = (layout.tight ? 2.7 : 3) * layout.readScale;
+    if (layout.isSideBySide()) {
+        layout.chart = next(true, std::max(rowsHeight(layout), backendHeight + 2));
+        layout.backend = {0, top - backendHeight, 1, backendHeight};
+        layout.read = next(layout.layers.read, readHeight, kRequestHeight);
+    } else {
+        layout.chart = next(rowsHeight(layout) > 0, rowsHeight(layout));
+        layout.backend = next(layout.layers.backend, backendHeight, circuit ? kLaneHeight : 0);
+        layout.read = next(layout.layers.read, readHeight, circuit ? -0.5 : layout.layers.backend ? 0 : 0.7);
+    }
     layout.size = next(layout.layers.size, kSizeHeight * layout.sizeScale);
     layout.cardArea = next(!layout.cards.empty(), cardsSize(layout.cards).height() * layout.cardScale);
     return top;
@@ -110,6 +119,14 @@ qreal widthNeeded(const Plan& plan) {
     const Layers& layers = layout.layers;
     const qreal columns = layers.chart || layers.backend ? plan.columnsWidth : 0;
     return std::max(plan.indexWidth + columns, 1.0);
+}
+
+// The rest must not grow larger than the accented panel can, so that panel's width limits the scale.
+qreal accentWidth(const Canvas& canvas, const Scene& scene, Layout& layout) {
+    const qreal* scale = accentedScale(canvas, layout);
+    if (scale == &layout.cardScale) return 1.15 * cardsSize(layout.cards).width();
+    if (scale == &layout.readScale) return readLineWidth(canvas, scene);
+    return scale == &layout.sizeScale ? 1.15 * kSizeWidth : 1;
 }
 
 // Gives up the least important thing that takes height, and returns false if nothing is left.
@@ -126,10 +143,11 @@ bool saveHeight(const Canvas& canvas, Plan& plan) {
         return accentedScale(canvas, layout) != &layout.cardScale && !std::exchange(layout.cards, {}).empty();
     };
     const bool automatic = canvas.input.options.layers.empty();
-    if (dropRow(4) || (automatic && dropLayer(layout.layers.size, "size"))) return true;
+    if (dropRow(4) || (automatic && (dropLayer(layout.layers.size, "size") || dropCards()))) return true;
     if (!canvas.accents("generations") && drop(layout.spacious)) return true;
     if (!canvas.accents("versions") && drop(layout.twoLines)) return true;
-    if (dropRow(3) || (automatic && (dropLayer(layout.layers.backend, "backend") || dropCards()))) return true;
+    if (!std::exchange(layout.tight, true)) return true;
+    if (dropRow(3) || (automatic && dropLayer(layout.layers.backend, "backend"))) return true;
     if (plan.accentScale > 1) {
         plan.accentScale = std::max(1.0, plan.accentScale - 0.2);
         return true;
@@ -168,7 +186,7 @@ Plan firstPlan(const Canvas& canvas, const Scene& scene, const QRectF& body) {
 }
 
 // The accented panel gets any height that is left, as far as its text still fits the width.
-void growAccent(const Canvas& canvas, Layout& layout, const QRectF& body) {
+void growAccent(const Canvas& canvas, const Scene& scene, Layout& layout, const QRectF& body) {
     const qreal widthEm = body.width() / layout.em;
     qreal* scale = accentedScale(canvas, layout);
     if (scale && scale != &layout.backendScale) {
@@ -184,15 +202,17 @@ void growAccent(const Canvas& canvas, Layout& layout, const QRectF& body) {
     const qreal smallest = canvas.em / layout.em;
     if (!layout.cards.empty())
         layout.cardScale = std::max(smallest, std::min(layout.cardScale, widthEm / cardsSize(layout.cards).width()));
-    layout.sizeScale = std::max(smallest, std::min(layout.sizeScale, widthEm / 34));
-    layout.readScale = std::max(smallest, std::min(layout.readScale, widthEm / 36));
+    layout.sizeScale = std::max(smallest, std::min(layout.sizeScale, widthEm / kSizeWidth));
+    layout.readScale = std::max(smallest, std::min(layout.readScale, widthEm / readLineWidth(canvas, scene)));
 }
 
 void place(const Canvas& canvas, const Scene& scene, Plan& plan, const QRectF& body) {
     Layout& layout = plan.layout;
     const qreal em = layout.em;
     const qreal spare = std::max(0.0, body.height() / em - stackPanels(layout));
-    layout.cellHeight += std::min(1.0, spare / static_cast<qreal>(std::max<std::size_t>(layout.rows.keys.size(), 1)));
+    if (layout.layers.chart)
+        layout.cellHeight +=
+            std::min(1.0, spare / static_cast<qreal>(std::max<std::size_t>(layout.rows.keys.size(), 1)));
     const qreal top = body.top() + std::max(0.0, body.height() - stackPanels(layout) * em) / 2;
     for (QRectF* rect : {&layout.chart, &layout.backend, &layout.read, &layout.size, &layout.cardArea})
         *rect = {body.left(), top + rect->top() * em, body.width(), rect->height() * em};
@@ -200,10 +220,10 @@ void place(const Canvas& canvas, const Scene& scene, Plan& plan, const QRectF& b
 
     const qreal indexWidth = std::min(plan.indexWidth * em, 0.45 * body.width());
     layout.index = layout.chart;
-    if (layout.layers.chart) layout.index.setWidth(std::max(0.0, indexWidth - kPanelGap * em));
+    if (layout.layers.chart || layout.layers.backend) layout.index.setWidth(std::max(0.0, indexWidth - kPanelGap * em));
     layout.keyWidth = std::min(layout.keyWidth, 0.45 * layout.index.width());
     layout.chart.setLeft(body.left() + indexWidth);
-    if (layout.layers.chart || layout.hasReadCircuit()) layout.backend.setLeft(layout.chart.left());
+    layout.backend.setLeft(layout.chart.left());
 
     const qreal opening = layout.columns.back().width * (1 - writeProgress(canvas, scene));
     if (layout.columns.size() > 1) layout.columns.back().width -= opening;
@@ -261,10 +281,12 @@ Layout layOut(const Canvas& canvas, const Scene& scene, const QRectF& body) {
         const qreal byWidth = body.width() / widthNeeded(plan);
         if (byHeight < canvas.em && saveHeight(canvas, plan)) continue;
         if (byWidth < canvas.em && saveWidth(canvas, plan)) continue;
-        plan.layout.em = std::floor(std::clamp(std::min(byHeight, byWidth), canvas.em, kMaxGrowth * canvas.em));
+        const qreal byAccent = body.width() / accentWidth(canvas, scene, plan.layout);
+        plan.layout.em =
+            std::floor(std::clamp(std::min({byHeight, byWidth, byAccent}), canvas.em, kMaxGrowth * canvas.em));
         break;
     }
-    growAccent(canvas, plan.layout, body);
+    growAccent(canvas, scene, plan.layout, body);
     place(canvas, scene, plan, body);
     return std::move(plan.layout);
 }

@@ -59,13 +59,14 @@ const observe::StoreRow* backendRowToShow(const Scene& scene, const KeyRow& row)
 
 }  // namespace
 
-void drawNarrow(const Canvas& canvas, const Scene& scene, const QRectF& body) {
-    const qreal em = canvas.em;
+void drawNarrow(const Canvas& smallest, const Scene& scene, const QRectF& body) {
     const Layers& layers = scene.layers;
+    const Canvas canvas = smallest.scaled(layers.chart && (layers.index || layers.backend) ? 1 : 1.25);
+    const qreal em = canvas.em;
     const Rows rows = chooseRows(canvas.input, scene, 1);
     const std::vector<Card> cards = cardsOf(canvas.input, scene, 1);
     const bool showsChart = layers.chart || (cards.empty() && !layers.size && !layers.index && !layers.backend);
-    // The panels are stacked from the bottom up, and the key's history keeps room for at least one cell.
+    // Under the key's history, which keeps room for at least one cell, the panels are stacked from the bottom up.
     QRectF rest = body;
     const auto take = [&](bool wanted, qreal height) {
         if (!wanted || rest.height() < (height + kNarrowGap + (showsChart ? 5.1 : 0)) * em) return QRectF();
@@ -92,14 +93,15 @@ void drawNarrow(const Canvas& canvas, const Scene& scene, const QRectF& body) {
         return;
     }
     const KeyRow& row = rows.keys.front();
-    if (const observe::StoreRow* change = backendRowToShow(scene, row))
-        if (const QRectF rect = take(layers.backend, 5); !rect.isEmpty())
-            drawBackendRow(
-                canvas, scene, *change,
-                drawNarrowPanel(canvas, rect, "backend", QCoreApplication::translate("StoreView", "Backend")));
-    if (const QRectF rect = take(layers.index, 2.6); !rect.isEmpty())
+    const observe::StoreRow* change = backendRowToShow(scene, row);
+    QRectF index = take(layers.index && !showsChart, 2.6);
+    if (const QRectF rect = take(layers.backend && change, 5); change && !rect.isEmpty())
+        drawBackendRow(canvas, scene, *change,
+                       drawNarrowPanel(canvas, rect, "backend", QCoreApplication::translate("StoreView", "Backend")));
+    if (showsChart) index = take(layers.index, 2.6);
+    if (!index.isEmpty())
         drawChips(canvas, scene, row,
-                  drawNarrowPanel(canvas, rect, "index", QCoreApplication::translate("StoreView", "Key index")));
+                  drawNarrowPanel(canvas, index, "index", QCoreApplication::translate("StoreView", "Key index")));
     if (!showsChart) return;
     if (const QRectF rect = take(!rows.folds.empty(), kFoldHeight); !rect.isEmpty())
         drawFolds(canvas, {rows.folds.front()}, rect);

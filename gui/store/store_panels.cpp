@@ -53,14 +53,12 @@ void drawSizeHeading(const Canvas& canvas, const Scene& scene, QRectF line) {
 void drawIndex(const Canvas& canvas, const Scene& scene, const Layout& layout, ReadStops& stops) {
     const Palette& palette = canvas.palette;
     const qreal em = canvas.em;
-    const QRectF inner = layout.index.adjusted(1.2 * em, 0, -0.5 * em, 0);
+    const QRectF inner = layout.index.adjusted(1.6 * em, 0, -0.5 * em, 0);
     canvas.panel(layout.index, canvas.accents("index"));
     canvas.heading({inner.left(), inner.top() + 0.3 * em, inner.width(), 1.7 * em},
                    QCoreApplication::translate("StoreView", "Key index"), {});
-    canvas.text({inner.left(), inner.top() + 1.9 * em, inner.width(), 1.3 * em},
-                {QCoreApplication::translate("StoreView", "in memory · key → revisions"),
-                 QCoreApplication::translate("StoreView", "in memory")},
-                leftAligned(canvas.label(palette.dim)));
+    const QRectF note(inner.left(), inner.top() + 1.9 * em, inner.width(), 1.4 * em);
+    bool noteReplaced = false;
     canvas.shapes.rect({inner.left(), inner.top() + kHeaderHeight * em, inner.width(), 1}, palette.line);
     for (std::size_t i = 0; i < layout.rows.keys.size(); ++i) {
         const KeyRow& row = layout.rows.keys[i];
@@ -77,14 +75,20 @@ void drawIndex(const Canvas& canvas, const Scene& scene, const Layout& layout, R
         if (!isRead) continue;
         stops.key = key;
         stops.chip = chip;
-        if (!layout.spacious || !lit) continue;
-        const QRectF label(line.left(), line.top() - 1.6 * em, line.width(), 1.5 * em);
+        if (!lit) continue;
+        noteReplaced = !layout.spacious;
+        const QRectF label = noteReplaced ? note : QRectF(line.left(), line.top() - 1.5 * em, line.width(), 1.4 * em);
         drawStepNumber(canvas.shapes, {label.left() + 0.7 * em, label.center().y()}, 1, static_cast<int>(em),
                        palette.accent, palette.onAccent);
         canvas.text(label.adjusted(1.7 * em, 0, 0, 0),
                     {QCoreApplication::translate("StoreView", "newest at or below %1").arg(revisionRead(*scene.read))},
                     leftAligned(canvas.label(palette.accent, 1, QFont::Bold)));
     }
+    if (!noteReplaced)
+        canvas.text(note,
+                    {QCoreApplication::translate("StoreView", "in memory · key → revisions"),
+                     QCoreApplication::translate("StoreView", "in memory")},
+                    leftAligned(canvas.label(palette.dim)));
     if (!layout.layers.chart)
         drawFolds(canvas, layout.rows.folds,
                   {inner.left(), layout.rowTop(std::max<std::size_t>(layout.rows.keys.size(), 1)), inner.width(),
@@ -96,11 +100,12 @@ void drawBackend(const Canvas& canvas, const Scene& scene, const Layout& layout,
     const QRectF& area = layout.backend;
     canvas.panel(area, canvas.accents("backend"));
     for (const Column& column : layout.columns)
-        drawBackendColumn(canvas, scene, column, {column.left, area.top() + 2.1 * em, column.width, 4.4 * em}, stops);
+        drawBackendColumn(canvas, scene, column,
+                          {column.left, area.top() + 2.1 * em, column.width, area.height() - 2.5 * em}, stops);
     // The heading moves out of the way of the read's arrow.
     QRectF heading(area.left() + 0.7 * em, area.top() + 0.2 * em, area.width() - 1.4 * em, 1.7 * em);
     if (const qreal x = stops.backendRow.center().x(); layout.hasReadCircuit() && !stops.backendRow.isEmpty()) {
-        if (x < heading.center().x())
+        if (x < std::min(heading.center().x(), heading.left() + 24 * em))
             heading.setLeft(x + em);
         else
             heading.setRight(x - em);

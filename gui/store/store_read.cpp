@@ -31,13 +31,17 @@ qreal responseWidth(const Canvas& canvas, const Scene& scene) {
 
 // Returns the client's outline.
 QRectF drawClient(const Canvas& canvas, const QRectF& lane) {
-    const Lettering look = canvas.label(canvas.palette.accent, 1, QFont::Bold);
+    const Lettering look = canvas.label(canvas.palette.accent, 0.8, QFont::Bold);
     const QRectF rect(
         lane.left(), lane.top(),
-        std::max(lane.height(), textWidth(QCoreApplication::translate("StoreView", "client"), look) + 0.6 * canvas.em),
+        std::max(lane.height(), textWidth(QCoreApplication::translate("StoreView", "client"), look) + 0.3 * canvas.em),
         lane.height());
-    drawTag(canvas.shapes, rect, QCoreApplication::translate("StoreView", "client"), look,
-            {canvas.palette.stage, canvas.palette.accent, 0.14 * canvas.em, lane.height() / 2});
+    const qreal edge = 0.14 * canvas.em;
+    if (rect.width() > rect.height())
+        canvas.shapes.roundFrame(rect, rect.height() / 2, edge, canvas.palette.accent);
+    else
+        canvas.shapes.ring(rect.center(), (rect.height() - edge) / 2, edge, canvas.palette.accent);
+    canvas.shapes.text(rect, QCoreApplication::translate("StoreView", "client"), look);
     return rect;
 }
 
@@ -58,14 +62,19 @@ void drawBeatLabel(const Canvas& canvas, int number, const QString& text, const 
     canvas.text(box.adjusted(2 * canvas.em, 0, 0, 0), {text}, look);
 }
 
+bool isInLastRow(const Layout& layout, const QRectF& rect) {
+    return rect.center().y() > layout.rowTop(layout.rows.keys.size() - 1) &&
+           (layout.layers.chart || layout.rows.folds.empty());
+}
+
 // Leads from the request to the key in the index, along the panel's left edge so that it crosses no other key.
 void drawPathToKey(const Canvas& canvas, const Scene& scene, const Layout& layout, QPointF from, const QRectF& key) {
-    const qreal x = layout.index.left() + 0.3 * layout.em, y = layout.index.bottom() + 0.4 * layout.em;
+    const qreal x = layout.index.left() + 0.6 * layout.em, y = layout.index.bottom() + 0.4 * layout.em;
     const qreal progress = std::min(1.0, readBeat(canvas, scene, 0) / 0.6);
     const Canvas thin = canvas.scaled(layout.em / canvas.em);
     if (key.isEmpty())
         drawPath(thin, scene, {from, {from.x(), layout.index.bottom()}}, progress);
-    else if (key.bottom() + layout.cellHeight + layout.rowGap > layout.index.bottom())
+    else if (isInLastRow(layout, key) && layout.hasReadCircuit())
         drawPath(thin, scene, {{key.center().x(), from.y()}, {key.center().x(), key.bottom()}}, progress);
     else
         drawPath(thin, scene, {from, {from.x(), y}, {x, y}, {x, key.center().y()}, {key.left(), key.center().y()}},
@@ -76,21 +85,20 @@ void drawReadCircuit(const Canvas& canvas, const Scene& scene, const Layout& lay
     const qreal em = canvas.em;
     const QRectF& lane = layout.read;
     const QRectF client = drawClient(canvas, lane);
-    const QRectF request(lane.left(), layout.backend.center().y() - 1.2 * em,
-                         std::min(requestWidth(canvas, scene), layout.backend.left() - lane.left() - 1.2 * em),
-                         2.4 * em);
+    const QRectF request(lane.left(), (layout.index.bottom() + lane.top()) / 2 - (layout.isSideBySide() ? 1 : 1.2) * em,
+                         std::min(requestWidth(canvas, scene), layout.index.width() - 1.4 * em), 2.4 * em);
     const qreal y = lane.center().y();
     const QRectF response(client.right() + 1.8 * em, y - 1.3 * em,
                           std::min(responseWidth(canvas, scene), lane.width() - client.width() - 4 * em), 2.6 * em);
     canvas.shapes.line({client.center().x(), client.top()}, {client.center().x(), request.bottom()}, kPathWidth * em,
                        canvas.palette.accent);
     if (scene.read) {
-        drawPathToKey(canvas, scene, layout, {client.center().x(), request.top()}, stops.key);
+        drawPathToKey(canvas, scene, layout, {layout.index.left() + 0.6 * em, request.top()}, stops.key);
         const qreal fetchY = layout.backend.top() - 0.95 * em;
         const QRectF &chip = stops.chip, &row = stops.backendRow;
         const bool fetches = !chip.isEmpty() && !row.isEmpty();
         if (fetches) {
-            const bool lastRow = chip.bottom() + layout.cellHeight + layout.rowGap > layout.index.bottom();
+            const bool lastRow = isInLastRow(layout, chip) && !layout.isSideBySide();
             const qreal below = chip.bottom() + 0.3 * em;
             const qreal x = lastRow ? chip.center().x() : std::min(layout.index.right() + 0.35 * em, lane.right());
             drawPath(canvas, scene,
@@ -111,7 +119,7 @@ void drawReadCircuit(const Canvas& canvas, const Scene& scene, const Layout& lay
                 drawBeatLabel(canvas, 2, text, {left, fetchY, lane.right() - left, 0});
         }
         // Without a row to fetch, the index answers.
-        const QPointF start = row.isEmpty() ? QPointF(layout.backend.left() - 0.7 * em, layout.index.bottom())
+        const QPointF start = row.isEmpty() ? QPointF(layout.index.right() - 0.8 * em, layout.index.bottom())
                                             : QPointF(row.center().x(), row.bottom());
         drawPath(canvas, scene, {start, {start.x(), y}, {client.right(), y}}, readBeat(canvas, scene, 2));
         if (fetches && readBeat(canvas, scene, 2) >= 1)
@@ -150,6 +158,10 @@ void drawReadLine(const Canvas& canvas, const Scene& scene, const Layout& layout
 }
 
 }  // namespace
+
+qreal readLineWidth(const Canvas& canvas, const Scene& scene) {
+    return 7.4 + (requestWidth(canvas, scene) + responseWidth(canvas, scene)) / canvas.em;
+}
 
 void drawReadRequest(const Canvas& canvas, const Scene& scene, const QRectF& rect) {
     const qreal em = canvas.em;

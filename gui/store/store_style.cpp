@@ -45,7 +45,8 @@ bool readLandsOn(const Scene& scene, const observe::StoreRow& row) {
 }
 
 void strikeThrough(const Canvas& canvas, QPointF left, qreal width) {
-    if (width > 0) canvas.shapes.line(left, left + QPointF(width, 0), 0.08 * canvas.em, canvas.palette.dim);
+    // The width is an estimate on the wide side.
+    if (width > 0) canvas.shapes.line(left, left + QPointF(0.9 * width, 0), 0.08 * canvas.em, canvas.palette.dim);
 }
 
 QString gapText(std::string_view key, const Cell& cell) {

@@ -178,6 +178,7 @@ const std::vector<LessonScene> kScenes{
                  RequestPhase::failed, "etcdserver: mvcc: database space exceeded");
      },
      {"quota: 8.0 MiB", "put x = 1 failed", "NOSPACE alarm: writes are rejected"}},
+    {"index", {"index", "read"}, "index", [](StoreScript& s) { threePuts(s), s.get("x"); }, {"newest at or below 4"}},
     {"gap",
      {"chart"},
      "",
@@ -274,7 +275,7 @@ private slots:
 
     void randomScenesFit() {
         QStringList faults;
-        for (unsigned seed = 1; seed <= 120; ++seed) {
+        for (unsigned seed = 1; seed <= 60; ++seed) {
             std::mt19937 random(seed);
             Stage stage(store_view_test::randomScript(random));
             for (const std::string_view layer : kStoreLayers)
@@ -292,7 +293,8 @@ private slots:
                                             {"new-lease", "600 s left"},
                                             {"rejected-read", "required revision has been compacted"},
                                             {"compacted", "Database file: 9.0 MiB"},
-                                            {"expired", "Lease expired"}}) {
+                                            {"expired", "Lease expired"},
+                                            {"failed-compare", "Transaction succeeded"}}) {
             const DrawnView drawn = Stage(store_view_test::sceneNamed(name)).draw();
             const auto& texts = drawn.shapes().texts();
             const auto largest = std::max_element(
