@@ -31,7 +31,9 @@ void reducePart(ClusterState&, NodeState& node, const Event&, const WatcherMoved
 
 void reducePart(ClusterState&, NodeState& node, const Event&, const WatchDelivered& delivered) {
     const std::pair key{delivered.stream, delivered.watcher};
-    if (!node.watchers.contains(key)) return;
+    const auto found = node.watchers.find(key);
+    // A synced watcher is at the head by definition. Editing it here would clone the whole map for every checkpoint.
+    if (found == node.watchers.end() || found->second.group == WatcherGroup::synced) return;
     Watcher& watcher = node.watchers.edit()[key];
     watcher.nextRevision = std::max(watcher.nextRevision, delivered.lastRevision + 1);
 }
