@@ -30,13 +30,16 @@ void drawDrop(const Painter& painter, const Layout& layout) {
     for (const Row& row : layout.rows)
         if (row.lane->receivedHead) bottom = std::max(bottom, row.y);
     if (layout.columns.empty() || bottom <= layout.cellBottom || painter.scene.drop <= 0) return;
-    const qreal x = layout.columns.back().center();
+    const qreal x = layout.headX();
     const qreal tip = mix(layout.cellBottom, bottom, painter.scene.drop);
     for (const Row& row : layout.rows)
         if (!row.lane->receivedHead && row.y < tip && row.lane->group == kSynced)
             painter.shapes.rect(centeredRect({x, row.y}, 0.8 * row.size, 0.2 * row.size),
                                 painter.scene.showsGroups ? painter.palette.panel : painter.palette.stage);
     painter.shapes.line({x, layout.cellBottom}, {x, tip}, layout.size / 5, painter.palette.accent);
+    for (const Row& row : layout.rows)
+        if (row.lane->receivedHead && painter.scene.isBusy())
+            painter.shapes.disc({x, row.y}, 0.33 * row.size, painter.palette.accent);
 }
 
 void drawPath(const Painter& painter, const Layout& layout, const Row& row) {
@@ -46,8 +49,8 @@ void drawPath(const Painter& painter, const Layout& layout, const Row& row) {
     const bool active = message.kind == MessageKind::newEvents || message.kind == MessageKind::catchUp;
     const bool fromHead = lane.receivedHead && !layout.columns.empty();
     const qreal joinX = layout.queueLeft - (0.3 + 0.15 * static_cast<qreal>(row.owner % 3)) * layout.size;
-    const qreal startX = lane.cursor > painter.scene.head ? layout.nextLeft : layout.nextLeft + 0.3 * layout.size;
-    std::vector<QPointF> path{{fromHead ? layout.columns.back().center() : startX, row.y}};
+
+    std::vector<QPointF> path{{fromHead ? layout.headX() : layout.nextLeft, row.y}};
     if (&owner != &row) path.insert(path.end(), {QPointF(joinX, row.y), QPointF(joinX, owner.y)});
     const bool open = carriesEvents(clientMessage(layout, row.owner));
     const qreal clientLeft = layout.clientX - clientEm(*owner.lane) * owner.size / 2 - 2;
@@ -75,11 +78,10 @@ void drawMessage(const Painter& painter, const Layout& layout, const Row& row, c
                             size / 5, color);
     const bool filled = message.kind == MessageKind::newEvents;
     if (carriesEvents(message))
-        drawBox(painter.shapes, rect,
-                {.fill = withAlpha(filled ? color : palette.panel, opacity),
-                 .edge = withAlpha(color, opacity),
-                 .edgeWidth = size / 12,
-                 .radius = 0.8 * size});
+        painter.pill(rect, {.fill = withAlpha(filled ? color : palette.panel, opacity),
+                            .edge = withAlpha(color, opacity),
+                            .edgeWidth = size / 12,
+                            .radius = 0.8 * size});
     const bool quiet = message.kind == MessageKind::status || message.kind == MessageKind::oldEvents;
     painter.lines(rect.center(), message.lines,
                   {size, withAlpha(filled ? palette.onAccent : color, opacity), quiet ? QFont::Normal : QFont::Bold});
@@ -107,8 +109,8 @@ void drawClients(const Painter& painter, const Layout& layout) {
             const QRectF rect = centeredRect({(layout.queueLeft + layout.queueRight) / 2, row.y},
                                              layout.queueRight - layout.queueLeft, 1.5 * size);
             painter.queue(rect, lane, size);
-            if (row.height >= 3.45 * size)
-                painter.text({rect.center().x(), row.y + 1.3 * size}, lane.queueCaption,
+            if (row.height >= 3.45 * size && (lane.queueFull || lane.tracked->queue))
+                painter.text({rect.center().x(), row.y - 1.3 * size}, lane.queueCaption,
                              {size, lane.queueFull ? painter.palette.warning : painter.palette.dim, QFont::DemiBold});
         }
         // Another lane's message has room here only at that lane's size.

@@ -28,7 +28,7 @@ void drawFooter(const Painter& painter, const Layout& layout, const QRectF& body
         if (x + (label.em + 1.9) * size > right) return;
         drawSymbol(QPointF(x + 0.7 * size, layout.footerY));
         painter.text({x + 1.8 * size, layout.footerY}, label, {size, palette.dim, QFont::Normal, Qt::AlignLeft});
-        x += (label.em + 2.2) * size;
+        x += (label.em + 2.6) * size;
     };
     const auto anyLane = [&](const auto& test) {
         return std::ranges::any_of(layout.rows, [&](const Row& row) { return test(*row.lane); });

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file draws the groups and, for each watcher, its name, its keys, its dots and its cursor.
+#include "cluster/observe/store_events.h"
 #include "gui/watch/watch_painter.h"
 
 #include <QCoreApplication>
@@ -26,7 +27,8 @@ void drawGroupTitle(const Painter& painter, const Layout& layout, Group group) {
     } else if (summary.count == 0) {
         painter.text(second, proseLabel(QCoreApplication::translate("WatchStage", "no watchers")), plain);
     } else {
-        const bool hasRoom = second.x() + summary.explanation.em * layout.size < box.rect.right();
+        const bool hasRoom = second.x() + summary.explanation.em * layout.size <
+                             (painter.scene.showsCompaction ? layout.streamLeft : box.rect.right());
         painter.text(second, inOneRow && hasRoom ? summary.explanation : summary.subtitle, plain);
     }
     const bool folds = box.folded > 0 || painter.scene.lanesUnfolded;
@@ -64,9 +66,8 @@ void drawFoldDots(const Painter& painter, const Layout& layout, const Row& row, 
     if (lane.cursor > column.last || lane.group == kCanceled) return;
     qreal pending = 0;
     for (const observe::StreamChange& change : painter.scene.node->storage.watch->changes) {
-        const Revision single{.main = change.main, .changes = {&change, 1}, .number = {}, .lines = {}};
         if (change.main >= std::max(lane.cursor, column.first) && change.main <= column.last &&
-            single.match(*lane.watcher))
+            observe::isWatched(*lane.watcher, std::string(change.key.view())))
             ++pending;
     }
     spread(std::max(lane.cursor, column.first), column.last, pending, false);
@@ -115,8 +116,9 @@ void drawCursor(const Painter& painter, const Layout& layout, const Row& row, qr
         painter.shapes.line(post, {x, row.y + 0.4 * row.size}, row.size / 5, color);
     if (lane.group == kVictim) painter.pauseSign({x - 0.85 * row.size, row.y}, row.size);
     const qreal noteY = row.y + 1.05 * row.size;
+    if (lane.stepProgress < 1 && lane.previousGroup != lane.group) return;
     if (lane.group == kSynced || lane.group == kCanceled)
-        painter.text({layout.boundaryX + 0.4 * row.size, lane.group == kSynced ? noteY : row.y}, lane.note,
+        painter.text({layout.boundaryX + 0.4 * row.size, x < layout.boundaryX ? row.y : noteY}, lane.note,
                      {row.size, lane.group == kSynced ? painter.palette.text : color, QFont::Medium, Qt::AlignLeft});
     else
         painter.text(
@@ -133,7 +135,7 @@ void drawTrack(const Painter& painter, const Layout& layout, const Row& row) {
     const std::int64_t start = reported != 0 ? reported : lane.tracked->firstSentRevision;
     const qreal startX = start != 0 ? std::min(layout.xOf(start), x) : x;
     if (startX < x) {
-        const qreal end = lane.receivedHead && !layout.columns.empty() ? layout.columns.back().center() : x;
+        const qreal end = lane.receivedHead ? layout.headX() : x;
         painter.shapes.line({startX, row.y}, {std::max(startX, end), row.y}, width, color);
         painter.shapes.line({startX, row.y - 0.3 * row.size}, {startX, row.y + 0.3 * row.size}, width, color);
     }

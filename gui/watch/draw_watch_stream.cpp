@@ -126,11 +126,13 @@ void drawStream(const Painter& painter, const Layout& layout, const QRectF& body
                           QPointF(layout.nextRight, layout.cellBottom)});
         const Label head = proseLabel(QCoreApplication::translate("WatchStage", "head"));
         if (!layout.columns.empty())
-            headings.add({layout.columns.back().center(), layout.tagY}, scene.isBusy() ? scene.rate : head,
+            headings.add({layout.headX(), layout.tagY}, scene.isBusy() ? scene.rate : head,
                          {layout.size, palette.onAccent, QFont::Bold}, palette.accent);
-        const qreal headLeft = layout.columns.empty() ? layout.nextRight : layout.columns.back().left;
-        headings.add({mix(layout.boundaryX, headLeft, scene.showsCompaction ? 0.62 : 0.5), layout.tagY},
-                     proseLabel(QCoreApplication::translate("WatchStage", "Revision stream")), heading);
+        const qreal titleX = layout.columns.empty() ? (layout.nextLeft + layout.nextRight) / 2
+                                                    : mix(layout.boundaryX, layout.headX() - 2 * layout.size,
+                                                          scene.showsCompaction ? 0.62 : 0.45);
+        headings.add({titleX, layout.tagY}, proseLabel(QCoreApplication::translate("WatchStage", "Revision stream")),
+                     heading);
     }
     if (layout.rows.empty()) return;
     headings.add({layout.clientX, y}, proseLabel(QCoreApplication::translate("WatchStage", "Client")), heading);

@@ -65,8 +65,7 @@ std::vector<Column> streamColumns(const Scene& scene, const Plan& plan, const La
         columns.push_back({*edge, last, nullptr, label, 0, em * layout.size});
     }
     for (const Revision& revision : open) {
-        // Under load, every cell gets the full width, so that the layout does not change with every key.
-        const qreal text = scene.isBusy() ? 6.6 : std::max(widestEm(revision.lines), 2.6);
+        const qreal text = std::max(widestEm(revision.lines), 2.6);
         columns.push_back({revision.main, revision.main, &revision, revision.number, 0,
                            (std::max(text, revision.number.em) + 0.8) * layout.streamSize});
     }
@@ -81,7 +80,7 @@ void placeStream(const Scene& scene, const Plan& plan, qreal extraWidth, Layout&
     layout.boundaryX = layout.streamLeft + std::max(compactedFlags, scene.showsCompaction ? 1.4 * layout.size : 0);
     layout.columns = streamColumns(scene, plan, layout);
     const qreal flags = widestOfRows(layout, [](const Lane& lane, qreal size) { return flagEm(lane.flag) * size; });
-    const qreal next = std::max(flags, (std::max(numberLabel(scene.head + 1).em, 2.4) + 0.8) * layout.streamSize);
+    const qreal next = std::max(flags, (std::max(numberLabel(scene.head + 1).em, 3.0) + 0.8) * layout.streamSize);
     const qreal notes = widestOfRows(layout, [](const Lane& lane, qreal size) { return (lane.note.em + 0.6) * size; });
     qreal natural = 0;
     for (const Column& column : layout.columns) natural += column.right;
@@ -121,7 +120,7 @@ void placeColumns(const Scene& scene, const Plan& plan, Layout& layout) {
     layout.queueLeft = layout.queueRight = layout.nextRight + 0.9 * size;
     if (scene.showsQueues)
         layout.queueRight += layout.queueSize * widestOfRows(layout, [](const Lane& lane, qreal) {
-                                 return std::max(3.4, lane.queueCaption.em - 0.6);
+                                 return std::max(3.4, lane.queueCaption.em + (lane.tracked->queue ? -0.6 : 0.1));
                              });
     const qreal messages = widestOfRows(layout, [&](const Lane& lane, qreal rowSize) {
         return (widestEm(lane.message.lines) + 1.2) * rowSize * layout.messageScale;

@@ -66,7 +66,7 @@ Message laneMessage(const ViewInput& input, const Scene& scene, const Lane& lane
     if (tracked.lastBatch.events > 0) return batchMessage(input, scene, lane);
     if (lane.group == kUnsynced && tracked.countIsExact)
         return textMessage(MessageKind::status, QCoreApplication::translate("WatchStage", "nothing yet"));
-    if (lane.group != kSynced || scene.isBusy() || scene.revisions.empty()) return {};
+    if (lane.group != kSynced || scene.revisions.empty()) return {};
     const Revision& head = scene.revisions.back();
     const std::int64_t start = tracked.countIsExact && !tracked.steps->empty() ? tracked.steps->front().nextRevision
                                                                                : lane.watcher->startRevision;

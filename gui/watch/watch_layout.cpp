@@ -91,6 +91,11 @@ qreal Layout::xOf(std::int64_t revision) const {
     return streamLeft + (boundaryX > streamLeft ? 0.6 : 0.2) * size;
 }
 
+qreal Layout::headX() const {
+    if (columns.empty()) return nextLeft;
+    return columns.back().revision ? columns.back().center() : nextLeft - 0.9 * size;
+}
+
 std::optional<Layout> fitLayout(const Scene& scene, const QRectF& body, int minPixels) {
     Plan base;
     // Two lanes are the minimum, because with less room a list of cards says more.

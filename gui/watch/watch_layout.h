@@ -50,6 +50,8 @@ struct Layout {
 
     // The left edge of a revision. Compacted revisions lie left of the boundary.
     qreal xOf(std::int64_t revision) const;
+    // Where the line drops from the newest revision.
+    qreal headX() const;
 };
 
 // Returns nothing if even the simplest layout is too large.

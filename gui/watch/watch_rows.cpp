@@ -12,7 +12,7 @@ namespace {
 qreal rowHeight(const Scene& scene, const Layout& layout, const Row& row, Group group) {
     const Lane& lane = *row.lane;
     const bool isTall = group != kSynced || !lane.note.empty();
-    qreal height = std::max((isTall ? 3.5 : 2.5) * row.size, 2.1 * layout.keySize);
+    qreal height = std::max((isTall ? 3.6 : 2.5) * row.size, 2.1 * layout.keySize);
     if (lane.message.lines.size() > 1) height = std::max(height, 3 * row.size * layout.messageScale);
     if (scene.accent == "queues") height = std::max(height, 4 * layout.queueSize);
     return height;
@@ -22,7 +22,8 @@ qreal rowHeight(const Scene& scene, const Layout& layout, const Row& row, Group 
 qreal stackGroups(const Scene& scene, Group Lane::*member, qreal stretch, Layout& layout) {
     std::vector<Row*> order;
     for (Row& row : layout.rows) order.push_back(&row);
-    std::ranges::sort(order, {}, [](const Row* row) { return row->lane->name.number; });
+    std::ranges::sort(order, {},
+                      [](const Row* row) { return std::pair(row->lane->name.client, row->lane->name.number); });
     qreal y = layout.lanesTop;
     for (const Group group : kGroups) {
         GroupBox& box = layout.groups[group];
@@ -33,12 +34,12 @@ qreal stackGroups(const Scene& scene, Group Lane::*member, qreal stretch, Layout
         if (box.rows == 0 && (!scene.groups[group].visible || !scene.showsGroups)) continue;
         const qreal top = y;
         const bool hasTitleRow = scene.showsGroups && (layout.titlesOnTop || box.rows == 0);
-        box.titleY = top + (hasTitleRow ? 0.95 : 0.85) * box.size;
+        box.titleY = top + (hasTitleRow ? 0.95 : 1.05) * box.size;
         y += hasTitleRow ? (box.rows == 0 ? 1.8 : 1.6) * box.size : 0.1 * layout.size;
         for (Row* row : order) {
             if (row->lane->*member != group) continue;
             row->height = rowHeight(scene, layout, *row, group) * stretch;
-            row->y = y + row->height / 2;
+            row->y = y + row->height / 2 + (group == kSynced ? 0 : 0.2 * row->size);  // leaves room for a raised flag
             y += row->height;
         }
         y += 0.1 * layout.size;

@@ -43,7 +43,7 @@ void addRevisions(Scene& scene) {
         revision.changes = found;
         revision.complete = !found.empty() && main > model.lossyThrough && found.back().sub == std::ssize(found) - 1;
         revision.number = numberLabel(main);
-        revision.lines = revisionLines(revision, scene.accent == "stream" && !scene.isBusy() ? 3 : 2);
+        revision.lines = revisionLines(revision, scene.accent == "stream" ? 3 : 2);
     }
 }
 
@@ -70,14 +70,14 @@ void addTiming(const ViewInput& input, Scene& scene) {
 void addKeyColumns(const ViewInput& input, Scene& scene) {
     if (!input.options.keys.empty())
         scene.litKeys = {input.options.keys.front()};
-    else if (!scene.revisions.empty() && !scene.isBusy())
+    else if (!scene.revisions.empty())
         for (const auto& change : scene.revisions.back().changes) scene.litKeys.emplace_back(change.key.view());
     const bool named = input.options.names("keys") || scene.accent == "keys";
     if (!named && (!input.options.layers.empty() || input.size.width() < 1500)) return;
     std::set<std::string> keys(input.options.keys.begin(), input.options.keys.end());
     for (const Lane& lane : scene.lanes)
         if (lane.watcher->rangeEnd.empty()) keys.insert(lane.watcher->key);
-    for (auto revision = scene.revisions.rbegin(); revision != scene.revisions.rend() && !scene.isBusy(); ++revision)
+    for (auto revision = scene.revisions.rbegin(); revision != scene.revisions.rend(); ++revision)
         for (const observe::StreamChange& change : revision->changes)
             if (keys.size() < kMaxKeyColumns - 2) keys.emplace(change.key.view());
     for (const Lane& lane : scene.lanes) {
@@ -153,7 +153,7 @@ Scene buildScene(const ViewInput& input, const observe::NodeState& node) {
         scene.hold = proseLabel(QCoreApplication::translate("WatchStage", "catch-up is paused"));
     if (!options.pendingRequest.empty()) scene.request = shortKeyLabel(options.pendingRequest, 22);
     addTiming(input, scene);
-    addRevisions(scene);
+    if (!scene.isBusy()) addRevisions(scene);
     nameGroups(scene);
     chooseLanes(input, scene);
     scene.showsQueues = options.names("queues");

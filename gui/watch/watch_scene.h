@@ -68,7 +68,7 @@ struct GroupSummary {
 struct Scene {
     const observe::NodeState* node = nullptr;
     std::int64_t head = 0, first = 0;  // `first` is the oldest revision that a watcher can still receive
-    std::vector<Revision> revisions;   // the newest, ascending and without gaps
+    std::vector<Revision> revisions;   // the newest, ascending and without gaps; none while busy
     std::vector<Lane> lanes;           // the most important first
     std::array<GroupSummary, kGroups.size()> groups;
     std::vector<std::string> keys;  // sorted; empty if there are no key columns

@@ -89,7 +89,7 @@ private slots:
         ++full.incarnation;
         script.report(Shared<FullState>(full));
         QCOMPARE(script.node().storage.watch->findName(2, 2)->number, 4U);
-        QVERIFY(script.node().storage.watch->findTracked(2, 2)->queue->blocked);
+        QVERIFY(script.node().storage.watch->findTracked(2, 2)->queue.value_or(WatchQueue{}).blocked);
     }
 
     void deliveriesToAThousandWatchersCloneNoMap() {
