@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/disk/disk_canvas.h"
+
+#include "gui/view/view_metrics.h"
+
+#include <cmath>
+
+namespace raftarium::gui::diskview {
+namespace {
+
+Lettering letteringOf(const TextStyle& style, qreal pixels) {
+    return {.color = style.color,
+            .pixels = static_cast<int>(pixels),
+            .weight = style.bold ? QFont::Bold : QFont::Normal,
+            .fixed = style.fixed,
+            .across = style.align,
+            .isData = style.isData};
+}
+
+}  // namespace
+
+qreal Canvas::widthOf(const QString& text, const TextStyle& style) const {
+    return textWidth(text, letteringOf(style, std::max(style.pixels, minPixels)));
+}
+
+qreal Canvas::label(const QRectF& box, std::initializer_list<QString> texts, const TextStyle& style) const {
+    if (box.height() < minPixels || box.width() <= 0) return 0;
+    for (const QString& text : texts) {
+        if (text.isEmpty()) continue;
+        Lettering look = letteringOf(style, std::max(minPixels, std::min(style.pixels, box.height() / 1.1)));
+        const qreal width = textWidth(text, look);
+        if (width > box.width() + 0.01) look.pixels = static_cast<int>(look.pixels * (box.width() + 1) / width);
+        if (look.pixels < minPixels) continue;
+        shapes.text(box, text, look);
+        return std::min(box.width(), textWidth(text, look));
+    }
+    return 0;
+}
+
+void Canvas::labelPair(const QRectF& box, const QString& name, const QString& detail, const TextStyle& style) const {
+    TextStyle first = style;
+    first.bold = true;
+    const TextStyle second{.color = palette.dim, .pixels = 0.9 * style.pixels, .align = Qt::AlignLeft};
+    const qreal nameWidth = widthOf(name, first);
+    const qreal gap = 0.35 * style.pixels;
+    const qreal total = nameWidth + gap + widthOf(detail, second);
+    if (detail.isEmpty() || total > box.width() + 0.01) {
+        label(box, {name}, first);
+        return;
+    }
+    const qreal left = style.align == Qt::AlignLeft ? box.left() : box.center().x() - total / 2;
+    label({left, box.top(), nameWidth, box.height()}, {name}, first);
+    label({left + nameWidth + gap, box.top(), total - nameWidth - gap, box.height()}, {detail}, second);
+}
+
+void Canvas::step(const QRectF& box, int number, const QString& name, const TextStyle& style) const {
+    QRectF rest = box;
+    if (layers.request && layers.entry) {
+        const qreal pixels = std::max(minPixels, std::min(style.pixels, box.height() / 1.45));
+        drawStepNumber(shapes, {box.left() + 0.7 * pixels, box.center().y()}, number, static_cast<int>(pixels),
+                       style.color, palette.stage);
+        rest.setLeft(box.left() + 1.8 * pixels);
+    }
+    label(rest, {name}, {.color = style.color, .pixels = style.pixels, .bold = true, .align = Qt::AlignLeft});
+}
+
+void Canvas::arrow(std::initializer_list<QPointF> path, const QColor& color, qreal progress) const {
+    drawArrow(shapes, std::span(path.begin(), path.size()), 1.2 * lineWidth(), color, progress);
+}
+
+void Canvas::selectionFrame(const QRectF& rect) const {
+    const qreal gap = 1.6 * lineWidth();
+    drawBox(shapes, inset(rect, -gap, -gap),
+            {.edge = palette.accent, .edgeWidth = 1.6 * lineWidth(), .radius = 0.6 * minPixels});
+}
+
+qreal Canvas::animate(observe::TimeNs atNs, int durationMs, int delayMs) const {
+    const qreal progress = atNs == 0 ? 1 : animationProgress(input, atNs, durationMs, delayMs);
+    output.moving |= progress < 1;
+    return progress;
+}
+
+QRectF band(const QRectF& rect, qreal from, qreal to) {
+    return {rect.left(), rect.top() + from * rect.height(), rect.width(), (to - from) * rect.height()};
+}
+
+QRectF inset(const QRectF& rect, qreal horizontal, qreal vertical) {
+    return rect.adjusted(horizontal, vertical, -horizontal, -vertical);
+}
+
+qreal eased(qreal from, qreal to, qreal progress) {
+    return from + (to - from) * progress * progress * (3 - 2 * progress);
+}
+
+QRectF eased(const QRectF& from, const QRectF& to, qreal progress) {
+    return {eased(from.left(), to.left(), progress), eased(from.top(), to.top(), progress),
+            eased(from.width(), to.width(), progress), eased(from.height(), to.height(), progress)};
+}
+
+}  // namespace raftarium::gui::diskview

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/disk/disk_view.h"
+
+#include "gui/disk/disk_sections.h"
+#include "gui/disk/disk_text.h"
+#include "gui/view/node_strip.h"
+#include "gui/view/view_metrics.h"
+
+namespace raftarium::gui {
+namespace diskview {
+namespace {
+
+QString durableStat(const observe::NodeState& node) {
+    return QCoreApplication::translate("DiskView", "durable %1").arg(node.log.durableIndex);
+}
+
+QString descriptionOf(const Canvas& canvas, const observe::NodeState& node) {
+    QString text = QCoreApplication::translate(
+                       "DiskView", "The log of %1 ends at index %2. It is durable up to %3 and committed up to %4.")
+                       .arg(nodeName(canvas, node.id), QString::number(node.log.lastIndex),
+                            QString::number(node.log.durableIndex), QString::number(node.log.commitIndex));
+    const auto replay = canvas.layers.restart ? observe::predictedReplay(node) : std::nullopt;
+    if (!replay || replay->commitIndex <= replay->consistentIndex) return text;
+    return text + QStringLiteral(" ") +
+           QCoreApplication::translate("DiskView", "A restart would replay the WAL from index %1 to %2.")
+               .arg(QString::number(replay->consistentIndex + 1), QString::number(replay->commitIndex));
+}
+
+void drawEmptyState(const Canvas& canvas, const QRectF& body, const QString& state, const QString& advice) {
+    const qreal unit = canvas.minPixels;
+    const QRectF line(body.left(), body.center().y() - 2.4 * unit, body.width(), 2.4 * unit);
+    canvas.label(line, {state}, {.color = canvas.palette.text, .pixels = 1.6 * unit, .bold = true});
+    canvas.label(line.translated(0, line.height()), {advice}, {.color = canvas.palette.dim, .pixels = 1.2 * unit});
+    canvas.output.description = state + QStringLiteral(" ") + advice;
+}
+
+void drawSections(Canvas& canvas, const observe::NodeState& node, const QRectF& body) {
+    const Sections sections = arrangeSections(canvas, node, body);
+    const DiskMotion motion = diskMotion(canvas, node);
+    DrawnTape tape;
+    if (!sections.tape.isEmpty() && isNarrow(canvas.input))
+        drawTapeColumn(canvas, motion.now, sections.tape);
+    else if (!sections.tape.isEmpty())
+        tape = drawTapeRow(canvas, motion, sections.tape);
+    if (!sections.nodes.isEmpty()) drawNodeTapes(canvas, sections.nodes);
+    canvas.shapes.beginPart();
+    if (!sections.record.isEmpty()) drawRecordPanel(canvas, motion.now, sections.record, tape);
+    if (!sections.snapshot.isEmpty()) drawSnapshotRow(canvas, motion.now, sections.snapshot, tape);
+    canvas.shapes.beginPart();
+    if (!sections.request.isEmpty())
+        drawRequestRow(canvas, motion.now, sections.request, sections.snapshot.isEmpty() ? tape : DrawnTape(),
+                       sections.tape.top());
+    canvas.shapes.beginPart();
+    if (!sections.stores.isEmpty()) drawStores(canvas, motion, sections.stores, tape);
+    canvas.output.description = descriptionOf(canvas, node);
+}
+
+class DiskView final : public StageView {
+public:
+    ViewOutput draw(const ViewInput& input, ShapeList& shapes) override {
+        ViewOutput output;
+        Canvas canvas{input, *input.palette, shapes, output, static_cast<qreal>(minTextPixels(input))};
+        const QRectF body = drawNodeStrip(input, durableStat, shapes, output);
+        if (body.isEmpty()) return output;
+        const observe::NodeState* node = shownNode(input);
+        if (node == nullptr)
+            drawEmptyState(canvas, body, QCoreApplication::translate("DiskView", "No node has reported yet."),
+                           QCoreApplication::translate("DiskView", "Start a cluster to see its WAL."));
+        else if (node->log.lastIndex == 0 && node->storage.disk->records.empty() && !input.options.names("nodes"))
+            drawEmptyState(
+                canvas, body,
+                QCoreApplication::translate("DiskView", "%1 has not reported its log.").arg(nodeName(canvas, node->id)),
+                node->process == observe::ProcessState::stopped
+                    ? QCoreApplication::translate("DiskView", "Start the node to see its WAL.")
+                    : QCoreApplication::translate("DiskView", "Select another node to see a WAL."));
+        else
+            drawSections(canvas, *node, body);
+        return output;
+    }
+};
+
+}  // namespace
+}  // namespace diskview
+
+std::unique_ptr<StageView> makeDiskView() { return std::make_unique<diskview::DiskView>(); }
+
+}  // namespace raftarium::gui

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file draws one short tape per node. Equal indexes share a column, so the disks can be compared at a glance.
+#include "gui/disk/disk_sections.h"
+#include "gui/disk/disk_text.h"
+#include "gui/disk/tape_shapes.h"
+#include "gui/view/view_metrics.h"
+
+#include <array>
+
+namespace raftarium::gui::diskview {
+namespace {
+
+// Column 0 sums up the entries before `firstIndex`, and each further column holds one entry.
+struct NodeColumns {
+    qreal left = 0, width = 0;
+    std::uint64_t firstIndex = 1, count = 0;
+    qreal unit = 0;
+
+    qreal rightOf(std::uint64_t index) const {
+        return left + width * static_cast<qreal>(index < firstIndex ? 1 : std::min(count, index - firstIndex + 1) + 1);
+    }
+};
+
+void drawNodeStatus(const Canvas& canvas, const DiskMoment& moment, const QRectF& box, qreal unit) {
+    const Palette& palette = canvas.palette;
+    const observe::NodeState& node = *moment.node;
+    const bool twoLines = box.height() >= 2.8 * canvas.minPixels;
+    const QRectF nameBox =
+        twoLines ? band(box, 0.04, 0.52) : QRectF(box.topLeft(), QSizeF(0.42 * box.width(), box.height()));
+    const QRectF statusBox = twoLines ? band(box, 0.54, 0.94) : QRectF(nameBox.topRight(), box.bottomRight());
+    const bool leads = !moment.down && node.id == canvas.input.state->leader;
+    canvas.labelPair(nameBox, clippedLabel(canvas, node.name, 0.9 * nameBox.width()),
+                     leads ? QCoreApplication::translate("DiskView", "leader") : QString(),
+                     {.color = moment.down ? palette.dim : palette.text,
+                      .pixels = std::min(1.3 * unit, nameBox.height() / 1.2),
+                      .align = Qt::AlignLeft,
+                      .isData = true});
+    canvas.output.hitAreas.push_back({.rect = box, .node = node.id, .tooltip = nodeName(canvas, node.id)});
+    const SyncStatus status = moment.down ? SyncStatus{QCoreApplication::translate("DiskView", "not running"), {}}
+                                          : syncStatus(canvas, moment);
+    if (!status.text.isEmpty()) {
+        drawBox(canvas.shapes, statusBox, {.fill = palette.danger, .radius = 0.25 * unit});
+        canvas.label(inset(statusBox, 0.3 * unit), {status.text, status.shortText},
+                     {.color = palette.onDanger, .pixels = 1.1 * unit, .bold = true});
+    } else if (node.lastSyncNs != 0) {
+        const QString milliseconds = QString::number(static_cast<double>(node.lastSync.durationNs) / 1e6, 'f', 1);
+        canvas.label(statusBox, {QCoreApplication::translate("DiskView", "last fsync: %1 ms").arg(milliseconds)},
+                     {.color = palette.dim, .pixels = unit, .align = Qt::AlignLeft});
+    }
+}
+
+// Shows which part of the log lies before the columns, or the snapshot that has replaced it.
+void drawEarlierEntries(const Canvas& canvas, const DiskMoment& moment, const NodeColumns& columns,
+                        const QRectF& rect) {
+    const std::uint64_t first = std::max<std::uint64_t>(1, moment.node->log.firstIndex);
+    const std::uint64_t last = std::min(moment.lastIndex, columns.firstIndex - 1);
+    const std::size_t hitAreas = canvas.output.hitAreas.size();
+    if (first <= last) {
+        drawTapeItem(canvas, moment, {.kind = TapeItem::Kind::run, .first = first, .last = last, .rect = rect});
+        canvas.output.hitAreas.resize(hitAreas);  // the columns are shared, so one node's fold cannot open
+    } else if (const auto& snapshot = moment.disk->snapshot) {
+        drawTapeItem(canvas, moment,
+                     {.kind = TapeItem::Kind::snapshot, .term = snapshot->term, .record = &*snapshot, .rect = rect});
+    }
+}
+
+void drawNodeTape(const Canvas& canvas, const DiskMotion& motion, const NodeColumns& columns, const QRectF& row) {
+    const DiskMoment& moment = motion.now;
+    const auto edge = [&](std::uint64_t DiskMoment::*index) {
+        return eased(columns.rightOf(motion.before.*index), columns.rightOf(moment.*index), motion.progress);
+    };
+    const auto between = [&](qreal left, qreal right) { return QRectF(left, row.top(), right - left, row.height()); };
+    const qreal boundary = edge(&DiskMoment::durableIndex);
+    const qreal written = std::max(boundary, edge(&DiskMoment::writtenIndex));
+    drawPlace(canvas, Place::disk, between(columns.left, boundary));
+    drawPlace(canvas, Place::cache, between(boundary, written));
+    drawPlace(canvas, moment.disk->reported ? Place::process : Place::unsynced,
+              between(written, edge(&DiskMoment::lastIndex)));
+    const auto cellAt = [&](qreal right) {
+        return inset(between(right - columns.width, right), 0.4 * columns.unit, 0.07 * row.height());
+    };
+    drawEarlierEntries(canvas, moment, columns, cellAt(columns.left + columns.width));
+    for (std::uint64_t column = 0; column < columns.count; ++column) {
+        const std::uint64_t index = columns.firstIndex + column;
+        TapeItem item = entryItem(canvas, moment, index);
+        item.rect = cellAt(columns.rightOf(index));
+        if (index > moment.lastIndex) {
+            drawBox(canvas.shapes, item.rect,
+                    {.edge = canvas.palette.line,
+                     .edgeWidth = canvas.lineWidth(),
+                     .radius = 0.4 * columns.unit,
+                     .dashed = true});
+        } else if (index < moment.node->log.firstIndex) {
+            drawHatching(canvas.shapes, item.rect, 0.7 * canvas.minPixels, canvas.palette.line);
+            canvas.label(item.rect, {QCoreApplication::translate("DiskView", "compacted")},
+                         {.color = canvas.palette.dim, .pixels = columns.unit});
+        } else {
+            const QString verdict = verdictText(item);
+            drawTapeItem(canvas, moment, item, index > motion.before.lastIndex ? motion.progress : 1,
+                         verdict.isEmpty() ? placeText(item.place).shortTitle : verdict);
+        }
+    }
+    const bool slow = !syncStatus(canvas, moment).text.isEmpty();
+    canvas.shapes.line({boundary, row.top()}, {boundary, row.bottom()}, 0.3 * columns.unit,
+                       slow ? canvas.palette.danger : canvas.palette.text);
+}
+
+// The line marks the highest commit index that any node knows. Each node's cells show what that node knows.
+void drawSharedCommitLine(const Canvas& canvas, const std::vector<DiskMotion>& motions, const NodeColumns& columns,
+                          const QRectF& header, const std::vector<QRectF>& tapes) {
+    std::uint64_t before = 0, now = 0;
+    for (const DiskMotion& motion : motions) {
+        before = std::max(before, motion.before.commitIndex);
+        now = std::max(now, motion.now.commitIndex);
+    }
+    if (now == 0) return;
+    const qreal x =
+        eased(columns.rightOf(before), columns.rightOf(now), motions.front().progress) + 0.25 * columns.unit;
+    const QColor color = canvas.palette.accent;
+    const qreal width = 1.8 * canvas.lineWidth();
+    for (const QRectF& tape : tapes)
+        canvas.shapes.line({x, isNarrow(canvas.input) ? tape.top() : header.top()}, {x, tape.bottom()}, width, color);
+    const bool toLeft = x > header.center().x();
+    const QRectF box = toLeft ? QRectF(header.topLeft(), QPointF(x, header.bottom()))
+                              : QRectF(QPointF(x, header.top()), header.bottomRight());
+    canvas.label(
+        inset(box, 0.4 * columns.unit),
+        {QCoreApplication::translate("DiskView", "Commit: a majority has entry %1").arg(now),
+         QCoreApplication::translate("DiskView", "Commit: %1").arg(now)},
+        {.color = color, .pixels = 1.1 * columns.unit, .bold = true, .align = toLeft ? Qt::AlignRight : Qt::AlignLeft});
+}
+
+}  // namespace
+
+void drawNodeTapes(const Canvas& canvas, const QRectF& area) {
+    const bool narrow = isNarrow(canvas.input);
+    const qreal minPixels = canvas.minPixels;
+    const auto maxRows =
+        static_cast<std::size_t>(std::max(1.0, (area.height() / minPixels - 1.6) / (narrow ? 3.4 : 1.7)));
+    std::vector<DiskMotion> motions;
+    std::uint64_t lastIndex = 0;
+    for (const ViewNode& each : canvas.input.nodes) {
+        const observe::NodeState* node = canvas.input.state->node(each.id);
+        if (node == nullptr || motions.size() == maxRows) continue;
+        motions.push_back(diskMotion(canvas, *node));
+        lastIndex = std::max(lastIndex, node->log.lastIndex);
+    }
+    if (motions.empty()) return;
+    const auto rows = static_cast<qreal>(motions.size());
+    NodeColumns columns;
+    columns.unit = std::max(minPixels, std::min(area.height() / (1.6 + 5.6 * rows), area.width() / 50));
+    const qreal unit = columns.unit;
+    const qreal statusWidth = narrow ? 0 : std::min(13.5 * unit, 0.28 * area.width());
+    const qreal available = area.width() - statusWidth - 0.4 * unit;
+    columns.count = std::min(lastIndex, static_cast<std::uint64_t>(std::clamp(available / (8 * unit) - 1, 2.0, 6.0)));
+    columns.firstIndex = lastIndex - columns.count + 1;
+    columns.left = area.left() + statusWidth;
+    columns.width = std::min(12 * unit, available / static_cast<qreal>(columns.count + 1));
+    const QRectF header(area.topLeft(), QSizeF(area.width(), 1.6 * unit));
+    const qreal pitch = (area.height() - header.height()) / rows;
+    std::vector<QRectF> tapes;
+    for (const DiskMotion& motion : motions) {
+        const QRectF row(area.left(), header.bottom() + pitch * (static_cast<qreal>(tapes.size()) + 0.06), area.width(),
+                         0.9 * pitch);
+        const qreal statusHeight = narrow ? 1.4 * minPixels : 0;
+        drawNodeStatus(canvas, motion.now,
+                       {row.topLeft(), narrow ? QSizeF(row.width(), statusHeight - 2)
+                                              : QSizeF(statusWidth - 0.6 * unit, row.height())},
+                       unit);
+        tapes.push_back(row.adjusted(statusWidth, statusHeight, 0, 0));
+        drawNodeTape(canvas, motion, columns, tapes.back());
+        canvas.shapes.beginPart();
+    }
+    drawSharedCommitLine(canvas, motions, columns, header, tapes);
+}
+
+}  // namespace raftarium::gui::diskview

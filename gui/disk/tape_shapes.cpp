@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/disk/tape_shapes.h"
+
+#include "cluster/telemetry/operation_text.h"
+#include "gui/disk/disk_text.h"
+#include "gui/glyphs/entry_cell.h"
+
+#include <array>
+
+namespace raftarium::gui::diskview {
+namespace {
+
+struct CellText {
+    QString title, shortTitle;
+    QString main, shortMain;
+    QString detail, shortDetail;
+    bool mainIsData = false;
+};
+
+const observe::LogEntry* logEntryOf(const DiskMoment& moment, const TapeItem& item) {
+    const observe::LogEntry* entry = item.kind == TapeItem::Kind::entry ? moment.node->log.find(item.first) : nullptr;
+    return entry != nullptr && entry->term == item.term ? entry : nullptr;
+}
+
+CellText cellText(const Canvas& canvas, const DiskMoment& moment, const TapeItem& item, qreal width) {
+    CellText text;
+    if (item.term != 0)
+        text.detail = text.shortDetail = QCoreApplication::translate("DiskView", "term %1").arg(item.term);
+    if (item.kind == TapeItem::Kind::run) {
+        const bool single = item.first == item.last;
+        return {single ? QCoreApplication::translate("DiskView", "Entry")
+                       : QCoreApplication::translate("DiskView", "Entries"),
+                {},
+                rangeText(item.first, item.last),
+                QStringLiteral("…") + QString::number(item.last),
+                {},
+                {},
+                true};
+    }
+    if (item.kind == TapeItem::Kind::entry) {
+        text.title = QCoreApplication::translate("DiskView", "Entry %1").arg(item.first);
+        text.shortTitle = QString::number(item.first);
+        const observe::LogEntry* entry = logEntryOf(moment, item);
+        text.main = entry != nullptr ? operationLabel(canvas, *entry->operation, width) : QStringLiteral("…");
+        text.mainIsData = true;
+        return text;
+    }
+    text.shortMain = QString::number(item.record->index);
+    if (item.kind == TapeItem::Kind::hardState) {
+        text.title = QCoreApplication::translate("DiskView", "HardState");
+        text.main = QCoreApplication::translate("DiskView", "commit %1").arg(item.record->index);
+        if (item.record->vote != 0)
+            text.detail = QCoreApplication::translate("DiskView", "term %1, vote %2")
+                              .arg(QString::number(item.term), nodeName(canvas, item.record->vote));
+    } else if (item.kind == TapeItem::Kind::snapshot) {
+        text.title = QCoreApplication::translate("DiskView", "Snapshot");
+        text.main = QCoreApplication::translate("DiskView", "index %1").arg(item.record->index);
+    } else {
+        text.title = QCoreApplication::translate("DiskView", "Segment");
+        text.main = QCoreApplication::translate("DiskView", "header");
+    }
+    return text;
+}
+
+// Returns the color for the text on top.
+QColor drawCellBody(const Canvas& canvas, const TapeItem& item, float opacity) {
+    const Palette& palette = canvas.palette;
+    const QRectF& rect = item.rect;
+    const qreal line = 0.8 * canvas.lineWidth();
+    if (item.kind == TapeItem::Kind::entry && !item.overwritten) {
+        const bool durable = item.place == Place::disk;
+        const EntryState state = item.committed ? (durable ? EntryState::committed : EntryState::committedElsewhere)
+                                                : (durable ? EntryState::onDisk : EntryState::inLog);
+        drawBox(canvas.shapes, rect,
+                {.fill = withAlpha(palette.stage, opacity), .radius = 0.16 * std::min(rect.width(), rect.height())});
+        drawEntry(canvas.shapes, {.state = state, .term = item.term}, rect, palette, opacity);
+        return isFilled(state) ? palette.termText(item.term) : palette.text;
+    }
+    const bool snapshot = item.kind == TapeItem::Kind::snapshot;
+    const bool accented = snapshot && canvas.accents("snapshot");
+    drawBox(canvas.shapes, rect,
+            {.fill = withAlpha(accented   ? palette.selection
+                               : snapshot ? palette.stopped
+                                          : palette.stage,
+                               opacity),
+             .edge = withAlpha(accented ? palette.accent : palette.strongLine, opacity),
+             .edgeWidth = snapshot ? 2 * line : line,
+             .radius = item.hasEntries() ? 0.4 * canvas.minPixels : 0,
+             .dashed = item.overwritten});
+    if (item.kind == TapeItem::Kind::run)
+        drawHatching(canvas.shapes, inset(rect, line, line), 0.7 * canvas.minPixels,
+                     withAlpha(palette.line, 0.6F * opacity));
+    return item.overwritten ? palette.dim : palette.text;
+}
+
+void drawCellText(const Canvas& canvas, const CellText& text, const QRectF& box, const QColor& ink, bool large) {
+    const qreal lines = box.height() / canvas.minPixels;
+    const qreal unit = std::min(box.height() / (lines >= 3.4 ? 3.8 : 2.5), box.width() / 5);
+    const TextStyle title{.color = ink, .pixels = 0.9 * unit, .bold = true};
+    const TextStyle main{.color = ink, .pixels = (large ? 1.4 : 1.05) * unit, .bold = true, .isData = text.mainIsData};
+    if (lines >= 3.4) {
+        canvas.label(band(box, 0, 0.3), {text.title, text.shortTitle}, title);
+        canvas.label(band(box, 0.3, 0.7), {text.main, text.shortMain}, main);
+        canvas.label(band(box, 0.7, 1), {text.detail, text.shortDetail}, {.color = ink, .pixels = 0.9 * unit});
+    } else if (lines >= 2.2) {
+        canvas.label(band(box, 0, 0.46), {text.title, text.shortTitle}, title);
+        canvas.label(band(box, 0.46, 1), {text.main, text.shortMain}, main);
+    } else {
+        const QString gap = QStringLiteral("  ");
+        canvas.label(box, {text.title + gap + text.main, text.shortTitle + gap + text.main, text.main, text.shortTitle},
+                     {.color = ink, .bold = true, .isData = text.mainIsData});
+    }
+}
+
+QString tooltipOf(const Canvas& canvas, const DiskMoment& moment, const TapeItem& item) {
+    QString text;
+    if (item.kind == TapeItem::Kind::entry) {
+        text = QCoreApplication::translate("DiskView", "Entry %1").arg(item.first);
+        if (const observe::LogEntry* entry = logEntryOf(moment, item))
+            text = QCoreApplication::translate("DiskView", "Entry %1: %2")
+                       .arg(QString::number(item.first), QString::fromStdString(observe::summaryOf(*entry->operation)));
+    } else if (item.kind == TapeItem::Kind::hardState) {
+        text = QCoreApplication::translate("DiskView", "The term, vote and commit index that %1 restores on restart")
+                   .arg(nodeName(canvas, moment.node->id));
+    } else if (item.kind == TapeItem::Kind::snapshot) {
+        text = QCoreApplication::translate(
+            "DiskView", "A restart reads the WAL from this snapshot record. The keys are in the backend.");
+    } else {
+        text = QCoreApplication::translate("DiskView", "A record that starts a WAL segment");
+    }
+    if (item.record == nullptr || item.record->size == 0) return text;
+    return text + QStringLiteral("\n") +
+           QCoreApplication::translate("DiskView", "%1 bytes at offset 0x%2 of segment %3")
+               .arg(QString::number(item.record->size), QString::number(item.record->offset, 16),
+                    QString::number(item.record->segment));
+}
+
+void addItemHitArea(const Canvas& canvas, const DiskMoment& moment, const TapeItem& item) {
+    if (item.kind == TapeItem::Kind::run || item.kind == TapeItem::Kind::gap) {
+        canvas.output.hitAreas.push_back({.rect = item.rect,
+                                          .fold = foldName(item.last),
+                                          .tooltip = QCoreApplication::translate("DiskView", "Show these records")});
+        return;
+    }
+    const observe::Subject entry =
+        item.hasEntries() ? observe::Subject(observe::EntryRef{item.first, item.term}) : observe::Subject();
+    observe::Subject subject = entry;
+    if (item.record != nullptr && item.record->size > 0)
+        subject = observe::WalRecordRef{moment.node->id, item.record->segment, item.record->offset};
+    if (canvas.input.isSelected(subject) || canvas.input.isSelected(entry)) canvas.selectionFrame(item.rect);
+    canvas.output.hitAreas.push_back(
+        {.rect = item.rect, .node = moment.node->id, .subject = subject, .tooltip = tooltipOf(canvas, moment, item)});
+    if (!item.unfolded) return;
+    const qreal radius = 0.42 * canvas.minPixels;
+    const QPointF corner = item.rect.topLeft() + QPointF(0.4 * radius, 0);
+    canvas.shapes.disc(corner, radius, canvas.palette.dim);
+    canvas.shapes.line(corner - QPointF(0.55 * radius, 0), corner + QPointF(0.55 * radius, 0), canvas.lineWidth(),
+                       canvas.palette.stage);
+    canvas.output.hitAreas.push_back({.rect = inset({corner, corner}, -1.5 * radius, -1.5 * radius),
+                                      .fold = openFoldName(canvas.input.options),
+                                      .tooltip = QCoreApplication::translate("DiskView", "Fold these records")});
+}
+
+QString verdictTooltip(observe::RestartVerdict verdict) {
+    switch (verdict) {
+        case observe::RestartVerdict::skipped:
+            return QCoreApplication::translate("DiskView",
+                                               "The backend already has these entries, so they aren’t applied again.");
+        case observe::RestartVerdict::replayed:
+            return QCoreApplication::translate(
+                "DiskView",
+                "These entries are after the consistent index, and the last HardState says that they are committed.");
+        case observe::RestartVerdict::kept:
+            return QCoreApplication::translate("DiskView",
+                                               "The last HardState doesn’t cover these entries, so they wait for a "
+                                               "leader to commit or overwrite them.");
+        case observe::RestartVerdict::lost:
+            return QCoreApplication::translate(
+                "DiskView", "These entries are not in this node’s WAL. Another node may have a copy.");
+        case observe::RestartVerdict::unknown:
+            break;
+    }
+    return QCoreApplication::translate("DiskView", "Later records replace these entries.");
+}
+
+}  // namespace
+
+PlaceText placeText(Place place) {
+    switch (place) {
+        case Place::disk:
+            return {QCoreApplication::translate("DiskView", "WAL on disk"),
+                    QCoreApplication::translate("DiskView", "on disk"),
+                    QCoreApplication::translate("DiskView", "survives kill -9 and a power failure"),
+                    QCoreApplication::translate("DiskView", "survives both")};
+        case Place::cache:
+            return {QCoreApplication::translate("DiskView", "In the page cache"),
+                    QCoreApplication::translate("DiskView", "page cache"),
+                    QCoreApplication::translate("DiskView", "survives kill -9, not a power failure"),
+                    QCoreApplication::translate("DiskView", "survives kill -9")};
+        case Place::process:
+            return {QCoreApplication::translate("DiskView", "In the process"),
+                    QCoreApplication::translate("DiskView", "in process"),
+                    QCoreApplication::translate("DiskView", "survives neither"),
+                    QCoreApplication::translate("DiskView", "volatile")};
+        case Place::unsynced:
+            break;
+    }
+    return {QCoreApplication::translate("DiskView", "Not yet synced"),
+            QCoreApplication::translate("DiskView", "not synced"),
+            {},
+            {}};
+}
+
+void drawPlace(const Canvas& canvas, Place place, const QRectF& rect) {
+    const Palette& palette = canvas.palette;
+    BoxStyle style{.edgeWidth = canvas.lineWidth(), .radius = 0.45 * canvas.minPixels};
+    if (place == Place::disk) style.fill = palette.sunken;
+    if (place != Place::disk) style.edge = place == Place::process ? palette.danger : palette.strongLine;
+    style.dashed = place == Place::process;
+    if ((place == Place::disk && canvas.accents("tape")) || (place == Place::cache && canvas.accents("cache"))) {
+        style.edge = palette.accent;
+        style.edgeWidth *= 2;
+    }
+    drawBox(canvas.shapes, rect, style);
+}
+
+void drawTapeItem(const Canvas& canvas, const DiskMoment& moment, const TapeItem& item, qreal opacity,
+                  const QString& note) {
+    const QRectF& rect = item.rect;
+    if (item.kind == TapeItem::Kind::gap) {
+        const qreal spacing = std::min(0.3 * canvas.minPixels, rect.width() / 3);
+        for (const qreal side : {-1.0, 0.0, 1.0})
+            canvas.shapes.disc(rect.center() + QPointF(side * spacing, 0), spacing / 3.2, canvas.palette.dim);
+        addItemHitArea(canvas, moment, item);
+        return;
+    }
+    if (moment.down && moment.disk->reported && item.hasEntries() && item.record == nullptr &&
+        item.first > moment.writtenIndex) {
+        opacity *= moment.memory;
+        if (opacity <= 0) {
+            drawCross(canvas.shapes, rect.center(), std::min(0.3 * rect.height(), 0.7 * canvas.minPixels),
+                      canvas.palette.danger);
+            canvas.output.hitAreas.push_back({.rect = rect, .tooltip = verdictTooltip(observe::RestartVerdict::lost)});
+            return;
+        }
+    }
+    const QColor ink = withAlpha(drawCellBody(canvas, item, static_cast<float>(opacity)), static_cast<float>(opacity));
+    const qreal border = 0.07 * std::min(rect.width(), rect.height());
+    const QRectF box = inset(rect, 1.3 * border + 1, border);
+    CellText text = cellText(canvas, moment, item, box.width());
+    if (!note.isEmpty()) text.detail = note;
+    drawCellText(canvas, text, box, ink, item.kind == TapeItem::Kind::entry);
+    addItemHitArea(canvas, moment, item);
+}
+
+QString verdictText(const TapeItem& item) {
+    switch (item.verdict) {
+        case observe::RestartVerdict::skipped:
+            return QCoreApplication::translate("DiskView", "skipped");
+        case observe::RestartVerdict::replayed:
+            return QCoreApplication::translate("DiskView", "replayed");
+        case observe::RestartVerdict::kept:
+            return QCoreApplication::translate("DiskView", "kept");
+        case observe::RestartVerdict::lost:
+            return QCoreApplication::translate("DiskView", "lost");
+        case observe::RestartVerdict::unknown:
+            break;
+    }
+    return item.overwritten ? QCoreApplication::translate("DiskView", "overwritten") : QString();
+}
+
+void drawVerdict(const Canvas& canvas, const TapeItem& item, const QRectF& rect) {
+    const Palette& palette = canvas.palette;
+    const bool replayed = item.verdict == observe::RestartVerdict::replayed;
+    const bool lost = item.verdict == observe::RestartVerdict::lost;
+    const QColor fill = replayed ? palette.accent : lost ? palette.danger : palette.stage;
+    const QColor ink = replayed                    ? palette.onAccent
+                       : lost                      ? palette.onDanger
+                       : canvas.accents("restart") ? palette.accent
+                                                   : palette.dim;
+    drawBox(canvas.shapes, rect,
+            {.fill = fill,
+             .edge = replayed || lost ? fill : ink,
+             .edgeWidth = 0.8 * canvas.lineWidth(),
+             .radius = rect.height() / 2});
+    QString longText;
+    if (item.verdict == observe::RestartVerdict::kept)
+        longText = QCoreApplication::translate("DiskView", "kept, waits for a leader");
+    canvas.label(inset(rect, 0.15 * rect.height()), {longText, verdictText(item)},
+                 {.color = ink, .pixels = 0.6 * rect.height(), .bold = true});
+    canvas.output.hitAreas.push_back({.rect = rect, .tooltip = verdictTooltip(item.verdict)});
+}
+
+}  // namespace raftarium::gui::diskview
