@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions find the files of a member's data directory, Raftarium's or etcd's.
+#pragma once
+
+#include "cluster/base/result.h"
+
+#include <string>
+#include <vector>
+
+namespace raftarium::inspect {
+
+// A path is empty if the file or directory does not exist.
+struct MemberFiles {
+    std::string dataDirectory;  // the parent of `member`; empty if only a database file was given
+    std::string walDirectory, snapDirectory, database;
+    bool inUse = false;  // a process holds a lock on the WAL. Locks held on another machine may be invisible
+};
+
+// `path` is a data directory, its `member`, `member/wal` or `member/snap` folder, or a database file.
+base::Result<MemberFiles> findMemberFiles(const std::string& path);
+
+// Returns `path` if it is a data directory, and otherwise the data directories up to two levels below it. The paths
+// are absolute and sorted.
+std::vector<std::string> findDataDirectories(const std::string& path);
+
+}  // namespace raftarium::inspect

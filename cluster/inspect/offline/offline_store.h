@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// OfflineStore reads a data directory or a snapshot file, Raftarium's or etcd's, without starting a node. It never
+// creates, changes or locks a file there, so read-only media work.
+//
+// Loading has two steps. open() indexes the database, after which keys can be read. replay() then applies the WAL on
+// top with the node's own code. Replayed values beyond the first 64 MiB go to an unnamed file in $TMPDIR or /var/tmp.
+// All methods are thread-safe, so one thread can read while another replays.
+#pragma once
+
+#include "cluster/base/result.h"
+#include "cluster/inspect/offline/load_progress.h"
+#include "cluster/inspect/offline/offline_values.h"
+
+#include <cstdint>
+#include <limits>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace raftarium::inspect {
+
+struct OfflineOptions {
+    // Replays the log from index 1 over an empty store, so that the entries in the database get outcomes too. replay()
+    // fails with Errc::outOfRange if the WAL no longer starts there, or if the cluster was restored from a snapshot.
+    bool wholeLog = false;
+    std::uint64_t lastIndex = std::numeric_limits<std::uint64_t>::max();  // replay() stops after this entry
+};
+
+class OfflineStore {
+public:
+    // `path` is a data directory, its `member` folder, a database file or a snapshot file.
+    static base::Result<std::unique_ptr<OfflineStore>> open(const std::string& path, const OfflineOptions& options = {},
+                                                            const ProgressCallback& progress = {});
+    // Calls open() and replay().
+    static base::Result<std::unique_ptr<OfflineStore>> load(const std::string& path, const OfflineOptions& options = {},
+                                                            const ProgressCallback& progress = {});
+    ~OfflineStore();
+
+    // Does nothing for a file. A damaged WAL is replayed up to the damage and adds a warning to info(). After a
+    // cancellation the store stays readable, and another call continues the replay.
+    base::Status replay(const ProgressCallback& progress = {});
+
+    OfflineInfo info() const;
+    // Returns keys in ascending order. For the next page, pass the last key plus '\0' and the page's revision. A
+    // revision that is compacted or in the future is Errc::outOfRange.
+    base::Result<KeyPage> range(const RangeQuery& query) const;
+    base::Result<std::int64_t> count(const RangeQuery& query) const;  // ignores the limit
+    // Returns the versions of a key below `beforeRevision` (0 for all), newest first, including deletions.
+    base::Result<KeyPage> history(std::string_view key, std::int64_t beforeRevision = 0, std::size_t limit = 100) const;
+    std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const;  // as granted; nullopt if it was revoked
+
+    // Returns nullopt for an entry that was not replayed. The outcome is that of the entry in the final log, not of an
+    // earlier record with the same index that was overwritten.
+    std::optional<EntryOutcome> outcome(std::uint64_t index) const;
+
+    // Writes the current state to a new file in etcd's snapshot format.
+    base::Status writeSnapshot(const std::string& path) const;
+
+private:
+    struct State;
+    explicit OfflineStore(std::unique_ptr<State> state);
+
+    std::unique_ptr<State> m_state;
+};
+
+}  // namespace raftarium::inspect

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These plain values describe a store that was opened from files (see offline_store.h).
+#pragma once
+
+#include "cluster/base/text.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace raftarium::inspect {
+
+enum class DatabaseFormat : std::uint8_t { none, lmdb, bbolt };  // Raftarium uses LMDB, and etcd uses bbolt
+
+// Where a change is stored. An entry beyond the recorded commit may still have been committed and acknowledged,
+// because a member does not fsync its commit index.
+enum class ChangeOrigin : std::uint8_t { database, walCommitted, walBeyondCommit };
+
+struct OfflineInfo {
+    std::string databasePath;  // empty if the directory has no database
+    std::string walDirectory;  // empty if only a file was opened, or the directory has no WAL
+    DatabaseFormat format = DatabaseFormat::none;
+    bool inUse = false;                         // a process is running on the directory
+    std::uint64_t clusterId = 0, memberId = 0;  // known once replay() has read the WAL, as are the next two
+    std::uint64_t commit = 0;                   // the last commit index that the WAL records
+    std::uint64_t lastIndex = 0;
+    std::uint64_t consistentIndex = 0;  // the last entry that the database contains
+    std::uint64_t replayedIndex = 0;    // the last entry that reads can see
+    std::int64_t databaseRevision = 0;
+    std::int64_t commitRevision = 0;  // later revisions come from entries beyond the recorded commit
+    std::int64_t revision = 0;
+    std::int64_t compactRevision = 0;  // 0 if the store was never compacted
+    std::uint64_t liveKeys = 0;
+    std::uint64_t leases = 0;
+    std::vector<base::Text> warnings;  // reasons why the store may be incomplete
+};
+
+// One version of a key. A deletion has version 0 and no value.
+struct KeyVersion {
+    std::string key, value;
+    std::int64_t createRevision = 0, modRevision = 0, version = 0, lease = 0;
+    ChangeOrigin origin = ChangeOrigin::database;
+    std::uint64_t entryIndex = 0;  // the log entry that made the change; 0 if that entry was not replayed
+};
+
+struct RangeQuery {
+    std::string key;
+    std::string rangeEnd{};     // as in etcd's API: empty for one key, and "\0" for all keys from `key` on
+    std::int64_t revision = 0;  // 0 for the latest
+    std::size_t limit = 1000;   // a page also ends after 16 MiB of values
+    bool keysOnly = false;
+};
+
+struct KeyPage {
+    std::vector<KeyVersion> versions;
+    std::int64_t revision = 0;  // at which the page was read
+    bool more = false;
+};
+
+enum class TxnBranch : std::uint8_t { none, success, failure };
+
+struct EntryOutcome {
+    std::uint64_t index = 0;
+    std::int64_t revision = 0;  // of the store after the entry
+    bool changedKeys = false;   // the entry created `revision`
+    TxnBranch branch = TxnBranch::none;
+    std::string error;  // etcd's message if the request failed, such as "etcdserver: permission denied"
+    ChangeOrigin origin = ChangeOrigin::database;
+};
+
+}  // namespace raftarium::inspect

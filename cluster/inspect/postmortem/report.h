@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// A PostMortemReport holds what the data directories of a stopped cluster show, as plain values (see postmortem.h).
+// A field of type MemberPosition is an index into PostMortemReport::members.
+#pragma once
+
+#include "cluster/base/text.h"
+#include "cluster/inspect/offline/offline_values.h"
+#include "cluster/telemetry/operation.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace raftarium::inspect {
+
+using MemberPosition = std::size_t;
+
+// Both ends are included. The default range is empty.
+struct IndexRange {
+    std::uint64_t first = 1, last = 0;
+    std::uint64_t size() const { return last < first ? 0 : last - first + 1; }
+    friend bool operator==(const IndexRange&, const IndexRange&) = default;
+};
+
+struct TermRange {
+    std::uint64_t term = 0;
+    IndexRange entries;
+};
+
+// A torn WAL ends in an incomplete write. It counts as intact, because a member repairs it at startup.
+enum class WalHealth : std::uint8_t { intact, torn, damaged, missing };
+
+struct MemberReport {
+    std::string name;       // as recorded, so display it with base::byteText(); the folder if no name is recorded
+    std::string directory;  // absolute
+    std::string folder;     // relative to PostMortemReport::workingDirectory
+    std::uint64_t id = 0, clusterId = 0;  // 0 if unknown
+    std::vector<std::string> peerUrls, clientUrls;
+    bool learner = false;
+    bool inUse = false;
+    bool excluded = false;  // belongs to another cluster, was removed, or is an older copy of another directory
+    bool usable = false;    // is not excluded, and a node can start from it
+
+    WalHealth walHealth = WalHealth::missing;
+    // These describe the log up to the first damage. Entries before `firstIndex` were replaced by a snapshot.
+    std::uint64_t firstIndex = 0, lastTerm = 0, lastIndex = 0, commit = 0;
+    std::vector<TermRange> terms;
+    std::uint64_t divergesAt = 0;  // the first index that conflicts with the newest log; 0 if there is none
+
+    DatabaseFormat format = DatabaseFormat::none;  // none if the database is missing or unreadable
+    std::string databasePath;
+    std::uint64_t consistentIndex = 0;
+    std::int64_t revision = 0;
+
+    base::Text walStatus;  // "CRC valid"
+    base::Text remark;     // "1516 entries behind"
+
+    std::uint64_t termAt(std::uint64_t index) const;  // 0 if the WAL does not have the entry
+};
+
+enum class WarningKind : std::uint8_t {
+    differentClusters,
+    inUse,
+    missingMember,
+    damagedWal,
+    damagedDatabase,
+    duplicateMember,
+    removedMember,
+    splitHistory,
+    unknownMembership,
+    membershipChange,
+    conflictingTail,
+    tornWal,
+    learner,
+};
+
+struct ReportWarning {
+    WarningKind kind = WarningKind::missingMember;
+    base::Text text;
+    bool precedesVerdict() const { return kind <= WarningKind::unknownMembership; }
+};
+
+struct RecordedVote {
+    std::string voter, candidate;
+};
+
+struct TermReport {
+    std::uint64_t term = 0;
+    IndexRange entries;  // in the newest log; empty if that log has no entries of this term
+    bool bootstrap = false;
+    std::string leader;  // empty unless the recorded votes show a majority
+    std::vector<RecordedVote> votes;
+};
+
+enum class WriteStatus : std::uint8_t {
+    committed,          // a member has recorded a commit index at or beyond the entry
+    maybeAcknowledged,  // the entry is, or may be, on a majority of disks
+    minority,           // too few disks have the entry for it to have been committed
+    conflicting,        // the newest log has a different entry at this index
+};
+
+struct WalOnlyWrite {
+    std::uint64_t index = 0, term = 0;
+    telemetry::Operation operation;
+    std::vector<MemberPosition> storedOn;
+    WriteStatus status = WriteStatus::committed;
+    std::optional<EntryOutcome> outcome;
+};
+
+enum class RecoveryKind : std::uint8_t {
+    quorum,           // restart enough members to form a quorum
+    forceNewCluster,  // restart one member with --force-new-cluster
+    replay,           // restore a snapshot made from a database and its WAL; offered if the other options lose more
+    databaseOnly,     // restore a database file
+};
+
+struct RecoveryStep {
+    base::Text title;
+    std::vector<std::string> commands;  // lines for /bin/sh, to be run in PostMortemReport::workingDirectory
+    bool startsServers = false;         // each command keeps running, so each needs its own terminal
+};
+
+struct RecoveryOption {
+    RecoveryKind kind = RecoveryKind::quorum;
+    base::Text title;                     // "etcd-3 alone"
+    std::vector<MemberPosition> members;  // the first member's data is the result
+    std::uint64_t upToIndex = 0;
+    std::optional<std::int64_t> revision;  // right after recovery; nullopt if it cannot be known, and a note says why
+    IndexRange lostEntries;                // of the newest log
+    std::uint64_t lostWrites = 0, lostCommittedWrites = 0;
+    base::Text loses;  // "nothing", "2 writes"
+    std::vector<RecoveryStep> steps;
+    std::vector<base::Text> notes;
+};
+
+struct PostMortemReport {
+    std::string workingDirectory;             // the closest common parent of the directories
+    std::uint64_t clusterId = 0;              // 0 if the directories do not show which cluster to examine
+    std::string clusterVersion;               // "3.5.0"; empty if unknown
+    std::vector<MemberReport> members;        // sorted by name
+    std::vector<std::string> missingMembers;  // members of the cluster whose directories were not given
+    std::size_t voters = 0;                   // 0 if unknown
+
+    std::optional<MemberPosition> recommended;
+    base::Text verdict;                   // "Recover from etcd-3."
+    base::Text reason;                    // "It has the most up-to-date log."
+    std::vector<base::Text> findings;     // the sentences below the verdict
+    std::vector<ReportWarning> warnings;  // sorted by kind
+
+    std::uint64_t commit = 0;           // the highest commit index that any member has recorded
+    std::uint64_t consistentIndex = 0;  // the highest in any database
+    std::uint64_t divergesAt = 0;       // the first index at which two logs differ; 0 if they agree
+    base::Text divergence;
+    std::vector<IndexRange> stretches;  // the columns worth showing: around the ends of the logs and their conflicts
+    std::vector<TermReport> terms;      // ascending
+
+    std::vector<WalOnlyWrite> walOnlyWrites;  // at most the last kWalOnlyWritesMax of each log
+    std::uint64_t walOnlyWriteCount = 0;
+
+    RecoveryStep backup;                  // comes before the steps of any option
+    std::vector<RecoveryOption> options;  // the first option loses the least; empty while a directory is in use
+};
+
+inline constexpr std::size_t kWalOnlyWritesMax = 1000;
+
+}  // namespace raftarium::inspect
