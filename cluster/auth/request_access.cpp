@@ -75,4 +75,13 @@ base::Status checkRequest(const UserStore& users, const Caller& caller, const mv
     return {};  // who may ask for the others is decided where they are asked
 }
 
+base::Result<mvcc::Response> applyIfPermitted(const UserStore& users, const Caller& caller,
+                                              const mvcc::Request& request, std::uint64_t index, std::uint64_t term,
+                                              mvcc::Store& store) {
+    const base::Status allowed = checkRequest(users, caller, request, store);
+    if (allowed) return store.apply(index, term, request);
+    store.setConsistent(index, term);
+    return allowed.error();
+}
+
 }  // namespace raftarium::auth

@@ -20,4 +20,10 @@ base::Status checkTxn(const UserStore& users, const Caller& caller, const mvcc::
 base::Status checkLease(const UserStore& users, const Caller& caller, Access access, std::int64_t lease,
                         const mvcc::Store& store);
 
+// Applies a committed request to the store if the caller is permitted. A rejected request only advances the consistent
+// index.
+base::Result<mvcc::Response> applyIfPermitted(const UserStore& users, const Caller& caller,
+                                              const mvcc::Request& request, std::uint64_t index, std::uint64_t term,
+                                              mvcc::Store& store);
+
 }  // namespace raftarium::auth

@@ -6,9 +6,9 @@
 #include "cluster/base/clock.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/join/join.h"
+#include "cluster/control/snapshot_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/observe/trace/without_values.h"
-#include "gui/app/opening/restored_cluster.h"
 #include "gui/models/text/say.h"
 
 #include <QFileInfo>
@@ -145,8 +145,8 @@ base::Result<std::shared_ptr<control::Cluster>> ClusterLink::start(const OpenReq
             tr("Creating data directories and reserving ports for a %1-node cluster").arg(request.create.nodes));
         control::CreateOptions create = request.create;
         create.name = request.name;
-        const auto made =
-            request.snapshot.empty() ? control::createCluster(create) : createFromSnapshot(create, request.snapshot);
+        const auto made = request.snapshot.empty() ? control::createCluster(create)
+                                                   : control::createClusterFromSnapshot(create, request.snapshot);
         if (!made.ok()) return made.error();
     }
     say(request.name, tr("Starting the nodes"));

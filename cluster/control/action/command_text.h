@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/base/result.h"
+#include "cluster/base/shell_word.h"
 #include "cluster/client/credentials.h"
 #include "cluster/control/spec/cluster_spec.h"
 
@@ -17,9 +18,7 @@
 
 namespace raftarium::control {
 
-// One word that /bin/sh reads back as exactly these bytes: bare, in single quotes, or as "$(printf '...')" where a
-// terminal would take some of them for commands of its own. Not for bytes with a NUL, which no argument can hold.
-std::string shellWord(std::string_view bytes);
+using base::shellWord;
 
 // The words of a line, as /bin/sh would make them of what shellWord() writes and of plain or quoted words. The error
 // names what only a real shell can read: variables, pipes, redirections.

@@ -105,15 +105,8 @@ void Loop::applyNormal(const raft::Entry& entry) {
 void Loop::applyStoreRequest(const raft::Entry& entry, const wire::DecodedRequest& request) {
     // A received store may be ahead of its snapshot's index: what it answered to this request is not known here.
     const bool done = entry.index <= m_store.consistentIndex();
-    base::Result<mvcc::Response> response = mvcc::Response{};
     if (listening()) m_store.setKeyTracing(m_telemetry.admitsKeysOf(request.requestId));
-    const base::Status allowed = auth::checkRequest(m_users, request.caller, request.store, m_store);
-    if (allowed) {
-        response = m_store.apply(entry.index, entry.term, request.store);
-    } else {
-        m_store.setConsistent(entry.index, entry.term);
-        response = allowed.error();
-    }
+    auto response = auth::applyIfPermitted(m_users, request.caller, request.store, entry.index, entry.term, m_store);
     // The request began when the one before it had ended: one look at the clock for each.
     const base::Nanoseconds took = m_parts.clock->monotonicNow() - m_appliedAtNs;
     m_appliedAtNs += took;

@@ -7,6 +7,7 @@
 #include "cluster/base/member_id.h"
 #include "cluster/base/result.h"
 #include "cluster/base/version.h"
+#include "cluster/wire/members/member.h"
 
 #include <cstdint>
 #include <map>
@@ -17,30 +18,13 @@
 
 namespace raftarium::node {
 
-struct Member {
-    std::uint64_t id = 0;
-    std::string name;  // empty until it has published itself
-    std::vector<std::string> peerUrls;
-    std::vector<std::string> clientUrls;
-    bool learner = false;
-
-    friend bool operator==(const Member&, const Member&) = default;
-};
-
 using base::clusterId;
 using base::memberId;
+using wire::Member;
+using wire::Membership;
 
 // Why a member that others know must not start without its data.
 std::string alreadyBootstrapped(std::uint64_t id);
-
-// The cluster as one member knows it.
-struct Membership {
-    std::uint64_t clusterId = 0;
-    std::map<std::uint64_t, Member> members;
-    std::set<std::uint64_t> removed;
-    std::string clusterVersion;   // "3.5.0"; empty = not decided
-    std::string downgradeTarget;  // "3.5.0" while the cluster is on its way down to it; empty: it is not
-};
 
 // The member with exactly these peer URLs, in any order; null if there is none.
 const Member* memberWithPeerUrls(const Membership& membership, std::vector<std::string> peerUrls);

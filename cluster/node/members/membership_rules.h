@@ -14,6 +14,7 @@
 #include "cluster/node/members/membership.h"
 #include "cluster/node/members/membership_json.h"
 #include "cluster/raft/types.h"
+#include "cluster/wire/members/change_check.h"
 
 #include <cstdint>
 #include <functional>
@@ -21,10 +22,7 @@
 namespace raftarium::node {
 
 // --- At apply, and before a proposal ---------------------------------------------------------------------------------
-// An id that was removed never comes back. A member is added once, and no two share a peer URL. There are at most
-// `learnersMax` learners (--max-learners). Only a learner is promoted. The last voter stays.
-base::Status checkChange(const Membership& membership, const raft::ConfChange& change, const ConfChangeContext& context,
-                         int learnersMax = 1);
+using wire::checkChange;
 // With how many a member starts that knows so many already: the flag may have become smaller since they joined, and the
 // entries that added them are applied again.
 int learnersMaxAtStart(const Membership& known, int flag);

@@ -3,7 +3,7 @@
 
 #include "cluster/node/start/open_log.h"
 
-#include "cluster/node/members/snapshot_membership.h"
+#include "cluster/node/members/membership_json.h"
 #include "cluster/node/start/force_new_cluster.h"
 #include "cluster/node/start/start_checks.h"
 #include "cluster/node/start/start_plan.h"

@@ -7,7 +7,6 @@
 #include "cluster/mvcc/index/row_key.h"
 #include "cluster/node/config/config.h"
 #include "cluster/node/members/membership_json.h"
-#include "cluster/node/members/snapshot_membership.h"
 #include "cluster/node/start/adoption.h"
 #include "cluster/node/start/member_paths.h"
 #include "cluster/raft/raw_node.h"

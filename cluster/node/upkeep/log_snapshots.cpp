@@ -4,7 +4,7 @@
 #include "cluster/node/upkeep/log_snapshots.h"
 
 #include "cluster/base/coding.h"
-#include "cluster/node/members/snapshot_membership.h"
+#include "cluster/node/members/membership_json.h"
 #include "cluster/node/start/member_paths.h"
 #include "cluster/node/start/start_checks.h"
 #include "cluster/node/telemetry/telemetry_values.h"

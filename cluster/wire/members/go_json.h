@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace raftarium::node {
+namespace raftarium::wire {
 
 using Json = nlohmann::ordered_json;
 
@@ -31,4 +31,4 @@ bool getStrings(const Json& json, const char* name, std::vector<std::string>& ou
 bool getString(const Json& json, const char* name, std::string& out);
 bool getBool(const Json& json, const char* name, bool& out);
 
-}  // namespace raftarium::node
+}  // namespace raftarium::wire

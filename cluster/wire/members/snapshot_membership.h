@@ -5,14 +5,14 @@
 #pragma once
 
 #include "cluster/base/result.h"
-#include "cluster/node/members/membership.h"
+#include "cluster/wire/members/member.h"
 
 #include <string>
 #include <string_view>
 
-namespace raftarium::node {
+namespace raftarium::wire {
 
 std::string membershipToV2Json(const Membership& membership);
 base::Result<Membership> membershipFromV2Json(std::string_view json);  // Errc::corruption
 
-}  // namespace raftarium::node
+}  // namespace raftarium::wire

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/node/members/membership_json.h"
+#include "cluster/wire/members/membership_json.h"
 
 #include "cluster/base/coding.h"
 #include "cluster/base/json_limits.h"
-#include "cluster/node/members/go_json.h"
+#include "cluster/wire/members/go_json.h"
 
-namespace raftarium::node {
+namespace raftarium::wire {
 namespace {
 
 constexpr std::string_view kMembersPrefix = "/0/members/";
@@ -142,4 +142,4 @@ std::string attributesPath(std::uint64_t id) {
     return std::string(kMembersPrefix) + base::hexId(id) + std::string(kAttributesSuffix);
 }
 
-}  // namespace raftarium::node
+}  // namespace raftarium::wire

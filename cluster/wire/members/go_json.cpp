@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/node/members/go_json.h"
+#include "cluster/wire/members/go_json.h"
 
 #include "cluster/base/json_limits.h"
 
-namespace raftarium::node {
+namespace raftarium::wire {
 
 std::string toGoJson(const Json& json) {
     const std::string plain = json.dump(-1, ' ', false, Json::error_handler_t::replace);
@@ -71,4 +71,4 @@ bool getBool(const Json& json, const char* name, bool& out) {
     return true;
 }
 
-}  // namespace raftarium::node
+}  // namespace raftarium::wire

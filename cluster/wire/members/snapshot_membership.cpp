@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/node/members/snapshot_membership.h"
+#include "cluster/wire/members/snapshot_membership.h"
 
 #include "cluster/base/coding.h"
-#include "cluster/node/members/go_json.h"
-#include "cluster/node/members/membership_json.h"
+#include "cluster/wire/members/go_json.h"
+#include "cluster/wire/members/membership_json.h"
 
 #include <map>
 
-namespace raftarium::node {
+namespace raftarium::wire {
 namespace {
 
 constexpr const char* kNoExpiry = "0001-01-01T00:00:00Z";
@@ -155,4 +155,4 @@ base::Result<Membership> membershipFromV2Json(std::string_view text) {
     return out;
 }
 
-}  // namespace raftarium::node
+}  // namespace raftarium::wire

@@ -8,11 +8,11 @@
 
 #include <string>
 
-namespace raftarium::gui {
+namespace raftarium::control {
 
 // Works like createCluster() followed by `raftariumctl snapshot restore` for each node. The cluster is created
 // completely or not at all. This call blocks, and writes the snapshot once per node.
-base::Result<control::ClusterSpec> createFromSnapshot(const control::CreateOptions& options,
-                                                      const std::string& snapshot);
+base::Result<ClusterSpec> createClusterFromSnapshot(const CreateOptions& options, const std::string& snapshot,
+                                                    const std::string& nodeProgram = {});
 
-}  // namespace raftarium::gui
+}  // namespace raftarium::control
