@@ -172,4 +172,22 @@ std::vector<KeyValue> Store::history(std::string_view key) const {
     return versions;
 }
 
+base::Result<bool> Store::historyBefore(std::string_view key, std::int64_t beforeRevision, KeyValueSink& sink) const {
+    const StoreCore& core = m_impl->core;
+    const KeyHistory* history = core.index.find(key);
+    if (history == nullptr) return false;
+    const auto view = core.backend.readView();
+    const Rows rows(*view);
+    const std::int64_t oldest = std::max<std::int64_t>(history->indexAt(core.compactRevision), 0);
+    for (std::int64_t i = history->indexAt(beforeRevision - 1); i >= oldest; --i) {
+        const Change& change = history->change(static_cast<std::uint32_t>(i));
+        if (change.tombstone && change.main < core.compactRevision) continue;
+        if (sink.full()) return true;
+        const auto kv = change.tombstone ? KeyValueView{key, {}, 0, change.main, 0, 0} : rows.record(change);
+        if (!kv) return kv.error();
+        sink.add(*kv);
+    }
+    return false;
+}
+
 }  // namespace raftarium::mvcc

@@ -130,6 +130,8 @@ public:
 
     // All stored revisions of one key, ascending; tombstones have version 0. For the app's key panel.
     std::vector<KeyValue> history(std::string_view key) const;
+    // Passes the versions below `beforeRevision` to the sink, newest first. Returns true if the sink became full first.
+    base::Result<bool> historyBefore(std::string_view key, std::int64_t beforeRevision, KeyValueSink& sink) const;
 
 private:
     friend class StoreScanner;

@@ -23,6 +23,7 @@ inline constexpr std::size_t kPageHeaderBytes = 16;
 inline constexpr std::size_t kElementBytes = 16;
 inline constexpr std::size_t kMetaBytes = 64;
 inline constexpr std::size_t kBucketHeaderBytes = 16;
+inline constexpr int kDepthMax = 64;  // enough for a tree of 2^64 pages with two keys each
 
 inline constexpr std::uint16_t kBranchPage = 0x01;
 inline constexpr std::uint16_t kLeafPage = 0x02;

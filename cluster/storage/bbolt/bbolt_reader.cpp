@@ -16,7 +16,6 @@ namespace {
 using base::readFixed32Le;
 using base::readFixed64Le;
 
-constexpr int kDepthMax = 64;  // enough for a tree of 2^64 pages with two keys each
 constexpr std::uint32_t kPageBytesMin = 1024, kPageBytesMax = 65536;
 
 std::uint16_t readFixed16Le(const char* p) {
@@ -112,7 +111,7 @@ base::Result<std::string> BboltReader::readPage(std::uint64_t id) {
 }
 
 base::Status BboltReader::walk(std::uint64_t id, int depth, const ElementVisitor& visit) {
-    if (depth > kDepthMax) return damage(id, "the tree is too deep");
+    if (depth > bbolt::kDepthMax) return damage(id, "the tree is too deep");
     const auto page = readPage(id);
     if (!page) return page.error();
     return visitPage(*page, id, depth, visit);

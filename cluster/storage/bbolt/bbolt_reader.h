@@ -32,6 +32,8 @@ public:
     std::uint64_t bytes() const { return m_pages * m_pageBytes; }  // up to the high-water mark; the file may be longer
 
 private:
+    friend class BboltView;
+
     explicit BboltReader(std::string path) : m_path(std::move(path)) {}
 
     struct Element {

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/offline/database_file.h"
+
+#include "cluster/base/coding.h"
+#include "cluster/mvcc/index/row_key.h"
+#include "cluster/storage/backend/layered_view.h"
+#include "cluster/storage/bbolt/bbolt_view.h"
+#include "cluster/storage/files/posix_file_system.h"
+
+#include <algorithm>
+
+namespace raftarium::inspect {
+namespace {
+
+// Both formats commit by rewriting one of two meta pages at the start of the file, and a transaction never overwrites
+// the pages of the last commit. A copy is therefore consistent if the start of the file is the same before and after.
+base::Result<std::unique_ptr<TemporaryFile>> copyBetweenCommits(const base::File& source, const std::string& path) {
+    constexpr int kAttempts = 20;
+    constexpr std::size_t kHeadBytes = 128 << 10, kPieceBytes = 1 << 20;
+    auto copy = TemporaryFile::create();
+    if (!copy) return copy;
+    const auto target = storage::posixFileSystem().open((*copy)->path(), base::OpenMode::readWrite);
+    if (!target) return target.error();
+    for (int attempt = 0; attempt < kAttempts; ++attempt) {
+        const auto before = source.readAt(0, kHeadBytes);
+        if (!before) return before.error();
+        std::string piece;
+        bool unchanged = true;
+        for (std::uint64_t offset = 0; unchanged; offset += piece.size()) {
+            if (auto read = source.readInto(offset, kPieceBytes, piece); !read) return read.error();
+            if (piece.empty()) return copy;
+            if (auto written = (*target)->writeAt(offset, piece); !written) return written.error();
+            const auto after = source.readAt(0, kHeadBytes);
+            if (!after) return after.error();
+            unchanged = *after == *before;
+        }
+    }
+    return base::sayError(base::Errc::unavailable,
+                          {RAFTARIUM_TEXT("Offline",
+                                          "{0} is in use and changes too often to be read; stop the member, or save a "
+                                          "snapshot and open that"),
+                           {path}});
+}
+
+}  // namespace
+
+base::Result<std::unique_ptr<DatabaseFile>> DatabaseFile::open(const std::string& path, bool inUse) {
+    const auto source = storage::posixFileSystem().open(path, base::OpenMode::read);
+    if (!source) return source.error();
+    const auto size = (*source)->size();
+    if (!size) return size.error();
+    std::unique_ptr<DatabaseFile> file(new DatabaseFile());
+    file->m_path = path;
+    file->m_fileBytes = *size;
+    if (inUse) {
+        auto copy = copyBetweenCommits(**source, path);
+        if (!copy) return copy.error();
+        file->m_copy = std::move(*copy);
+    }
+    if (auto opened = file->openView(inUse ? file->m_copy->path() : path); !opened) return opened.error();
+    return file;
+}
+
+base::Status DatabaseFile::openView(const std::string& path) {
+    auto lmdb = storage::LmdbEnvironment::openWithoutLock(path);
+    if (lmdb) {
+        const auto transaction = (*lmdb)->beginRead();
+        if (!transaction) return transaction.error();
+        m_lmdb = lmdb->get();
+        m_view = std::make_unique<storage::LayeredView>(std::vector<storage::Layer>(), *lmdb, *transaction, nullptr);
+        return {};
+    }
+    if (lmdb.error().code != base::Errc::corruption) return lmdb.error();
+    auto bbolt = storage::BboltView::open(path);
+    if (!bbolt)
+        return base::sayError(bbolt.error().code,
+                              {RAFTARIUM_TEXT("Offline", "{0} is not a readable database or snapshot ({1}; {2})"),
+                               {m_path, lmdb.error().text, bbolt.error().text}});
+    m_bbolt = bbolt->get();
+    m_view = std::move(*bbolt);
+    return {};
+}
+
+void DatabaseFile::noteRead(std::size_t bytes) {
+    if (!m_budget.spend(bytes)) return;
+    if (m_bbolt != nullptr) {
+        m_bbolt->releasePages();
+    } else {
+        m_lmdb->releasePages();
+    }
+}
+
+std::optional<std::string_view> DatabaseFile::get(mvcc::Bucket bucket, std::string_view key) {
+    const auto value = m_view->get(bucket, key);
+    noteRead(ResidentBudget::kPointReadBytes + (value ? value->size() : 0));
+    return value;
+}
+
+void DatabaseFile::scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) {
+    constexpr std::uint64_t kRowsPerReport = 4096;
+    if (m_canceled) return;
+    m_view->scan(bucket, from, to, [&](std::string_view key, std::string_view value) {
+        noteRead(key.size() + value.size());
+        m_scannedBytes += key.size() + value.size();
+        if (m_progress != nullptr && m_scannedRows++ % kRowsPerReport == 0)
+            m_canceled =
+                !(*m_progress)({LoadPhase::readingDatabase, std::min(m_scannedBytes, m_fileBytes), m_fileBytes});
+        return !m_canceled && visit(key, value);
+    });
+}
+
+base::Status DatabaseFile::status() const {
+    return m_bbolt != nullptr && m_bbolt->error() ? base::Status(*m_bbolt->error()) : base::Status();
+}
+
+std::uint64_t DatabaseFile::counter(std::string_view name) {
+    const auto value = get(mvcc::Bucket::meta, name);
+    return value && value->size() == 8 ? base::readFixed64Be(value->data()) : 0;
+}
+
+base::Status DatabaseFile::withProgress(const ProgressCallback& progress, const std::function<base::Status()>& work) {
+    m_progress = progress ? &progress : nullptr;
+    m_scannedBytes = m_scannedRows = 0;
+    const base::Status done = work();
+    m_progress = nullptr;
+    if (m_canceled) return loadCanceled();
+    if (auto damage = status(); !damage) return damage;
+    if (done) return {};
+    return base::Error{done.error().code, m_path + ": " + done.error().text};
+}
+
+base::Result<std::int64_t> DatabaseFile::readRevision(const ProgressCallback& progress) {
+    std::int64_t revision = 1;
+    const auto raiseTo = [&](std::string_view rowKey) {
+        if (const auto row = mvcc::decodeRevision(rowKey)) revision = std::max(revision, row->revision.main);
+    };
+    const auto scanned = withProgress(progress, [&] {
+        scan(mvcc::Bucket::key, {}, {}, [&](std::string_view key, std::string_view) { return raiseTo(key), true; });
+        // A compaction may have removed the newest rows.
+        for (const char* name : {"scheduledCompactRev", "finishedCompactRev"})
+            raiseTo(get(mvcc::Bucket::meta, name).value_or(std::string_view()));
+        return base::Status();
+    });
+    if (!scanned) return scanned.error();
+    return revision;
+}
+
+}  // namespace raftarium::inspect

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// DatabaseFile reads an LMDB or bbolt file without locking it or creating a lock file. Keys and values stay valid as
+// long as the object, but only a bounded part of the file stays in memory.
+#pragma once
+
+#include "cluster/base/result.h"
+#include "cluster/inspect/offline/load_progress.h"
+#include "cluster/inspect/offline/offline_values.h"
+#include "cluster/inspect/offline/temporary_file.h"
+#include "cluster/mvcc/backend/backend.h"
+
+#include <memory>
+#include <string>
+
+namespace raftarium::storage {
+class BboltView;
+class LmdbEnvironment;
+}  // namespace raftarium::storage
+
+namespace raftarium::inspect {
+
+// Decides when to release mapped pages. A point read can map far more than the row that it reads.
+class ResidentBudget {
+public:
+    static constexpr std::size_t kPointReadBytes = 128 << 10;
+    // Returns true if the caller should release its pages now.
+    bool spend(std::size_t bytes) {
+        m_bytes += bytes;
+        if (m_bytes < kLimitBytes) return false;
+        m_bytes = 0;
+        return true;
+    }
+
+private:
+    static constexpr std::size_t kLimitBytes = 32 << 20;
+    std::size_t m_bytes = 0;
+};
+
+class DatabaseFile final : public mvcc::ReadView {
+public:
+    // If `inUse` is set, reads a private copy, because the owner reuses pages without regard for a reader that has no
+    // lock. Fails with Errc::unavailable if the file changes too often to be copied.
+    static base::Result<std::unique_ptr<DatabaseFile>> open(const std::string& path, bool inUse);
+
+    std::optional<std::string_view> get(mvcc::Bucket bucket, std::string_view key) override;
+    void scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) override;
+    base::Status status() const;  // fails once a read has found damage
+
+    const std::string& path() const { return m_path; }
+    DatabaseFormat format() const { return m_bbolt != nullptr ? DatabaseFormat::bbolt : DatabaseFormat::lmdb; }
+    std::uint64_t consistentIndex() { return counter("consistent_index"); }
+    std::uint64_t consistentTerm() { return counter("term"); }  // 0 for etcd 3.4
+    // Scans all rows, but needs no key index.
+    base::Result<std::int64_t> readRevision(const ProgressCallback& progress);
+
+    // Runs `work`, which scans this file, and reports its progress. After a cancellation all scans end at once.
+    base::Status withProgress(const ProgressCallback& progress, const std::function<base::Status()>& work);
+
+private:
+    DatabaseFile() = default;
+    base::Status openView(const std::string& path);
+    std::uint64_t counter(std::string_view name);
+    void noteRead(std::size_t bytes);
+
+    std::string m_path;
+    std::uint64_t m_fileBytes = 0;
+    std::unique_ptr<TemporaryFile> m_copy;
+    std::unique_ptr<mvcc::ReadView> m_view;
+    storage::BboltView* m_bbolt = nullptr;  // exactly one of these two points into m_view
+    storage::LmdbEnvironment* m_lmdb = nullptr;
+    ResidentBudget m_budget;
+    const ProgressCallback* m_progress = nullptr;
+    std::uint64_t m_scannedBytes = 0, m_scannedRows = 0;
+    bool m_canceled = false;
+};
+
+}  // namespace raftarium::inspect

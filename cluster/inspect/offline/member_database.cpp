@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/offline/member_database.h"
+
+#include "cluster/base/coding.h"
+#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/storage/snapshot/snapshot_files.h"
+
+namespace raftarium::inspect {
+
+base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles& files) {
+    if (files.database.empty())
+        return base::sayError(base::Errc::notFound,
+                              {RAFTARIUM_TEXT("Offline", "{0} has no database in member/snap"), {files.dataDirectory}});
+    auto database = DatabaseFile::open(files.database, files.inUse);
+    if (!database || files.snapDirectory.empty() || files.walDirectory.empty() || files.inUse) return database;
+    base::FileSystem& fs = storage::posixFileSystem();
+    const auto newest = storage::newestSnapshotFile(fs, files.snapDirectory);
+    if (!newest || !*newest || (*newest)->index <= (*database)->consistentIndex()) return database;
+    const raft::Index index = (*newest)->index;
+    const std::string received = files.snapDirectory + "/" + base::hexDigits(index, 16) + ".snap.db";
+    if (!fs.exists(received)) return database;
+    // The files arrive before the WAL records the snapshot, and they count only if it did.
+    const auto log = MemberLog::read(files.walDirectory, index, {});
+    if (!log || log->snapshotIndex != index) return database;
+    return DatabaseFile::open(received, false);
+}
+
+std::optional<base::Text> logMismatch(const MemberLog& log, raft::Index consistentIndex, raft::Term consistentTerm) {
+    if (consistentIndex + 1 < log.firstIndex)
+        return base::Text{RAFTARIUM_TEXT("Offline", "the database ends at index {0}, but the log starts at index {1}"),
+                          {consistentIndex, log.firstIndex}};
+    // A database that came from the leader can be ahead of its snapshot.
+    if (consistentIndex > log.lastIndex && log.snapshotIndex == 0)
+        return base::Text{RAFTARIUM_TEXT("Offline", "the database is at index {0}, but the log ends at index {1}"),
+                          {consistentIndex, log.lastIndex}};
+    const raft::Term logged = log.termAt(consistentIndex);
+    if (logged == 0 || consistentTerm == 0 || logged == consistentTerm) return std::nullopt;
+    return base::Text{RAFTARIUM_TEXT("Offline", "entry {0} has term {1} in the database, but term {2} in the log"),
+                      {consistentIndex, consistentTerm, logged}};
+}
+
+}  // namespace raftarium::inspect

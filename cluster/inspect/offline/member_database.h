@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions choose the database that a member would start from, and check that the log continues it.
+#pragma once
+
+#include "cluster/inspect/offline/database_file.h"
+#include "cluster/inspect/offline/member_files.h"
+#include "cluster/inspect/offline/member_log.h"
+
+#include <memory>
+#include <optional>
+
+namespace raftarium::inspect {
+
+// Opens `files.database`. If the member crashed while installing a snapshot from the leader, opens the database that
+// came with that snapshot instead, as etcd does.
+base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles& files);
+
+// Returns why the log cannot be applied to a database at this index and term, or nullopt if it can.
+std::optional<base::Text> logMismatch(const MemberLog& log, raft::Index consistentIndex, raft::Term consistentTerm);
+
+}  // namespace raftarium::inspect

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/offline/member_log.h"
+
+#include "cluster/base/coding.h"
+#include "cluster/inspect/wal_files.h"
+#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/storage/wal/wal_hole.h"
+#include "cluster/wire/requests.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace raftarium::inspect {
+namespace {
+
+constexpr std::size_t kAllWalRecords = std::numeric_limits<std::size_t>::max();
+
+base::Text problemAt(const std::string& segment, std::uint64_t offset, base::Text problem) {
+    return {RAFTARIUM_TEXT("Offline", "{0} at offset 0x{1}: {2}"), {segment, base::hexId(offset), std::move(problem)}};
+}
+
+// A segment's name has the index that followed the end of the log when the segment was started.
+std::vector<storage::WalSegment> segmentsFrom(const std::vector<storage::WalSegment>& all, raft::Index index) {
+    auto first = all.begin();
+    for (auto segment = all.begin(); segment != all.end(); ++segment) {
+        if (index > 0 && segment->name.index <= index) first = segment;
+    }
+    return {first, all.end()};
+}
+
+class MemberLogBuilder {
+public:
+    explicit MemberLogBuilder(MemberLog& log) : m_log(log) {}
+
+    void add(const WalSeen& seen) {
+        const storage::WalFrame& frame = seen.frame;
+        const bool chained = frame.hasData ? seen.crcComputed == frame.crc : !m_crc || *m_crc == frame.crc;
+        m_crc = frame.crc;
+        if (!m_stoppedAt && chained && addRecord(frame, {seen.sequence, frame.offset})) {
+            m_log.end = {seen.sequence, frame.end()};
+            return;
+        }
+        if (!m_stoppedAt) m_stoppedAt.emplace(seen.sequence, frame.offset);
+        if (!chained || frame.type != static_cast<std::int64_t>(storage::WalRecordType::entry)) return;
+        if (const auto entry = storage::decodeWalEntry(frame.data)) m_log.lastIndexAfterDamage = entry->index;
+    }
+    const std::optional<WalOverwrites::Place>& stoppedAt() const { return m_stoppedAt; }
+
+private:
+    bool addRecord(const storage::WalFrame& frame, const WalOverwrites::Place& place) {
+        switch (static_cast<storage::WalRecordType>(frame.type)) {
+            case storage::WalRecordType::metadata: {
+                const auto metadata = storage::decodeWalMetadata(frame.data);
+                if (!metadata || (m_log.metadata.nodeId != 0 && m_log.metadata.nodeId != metadata->nodeId))
+                    return false;
+                m_log.metadata = *metadata;
+                return true;
+            }
+            case storage::WalRecordType::entry: {
+                const auto entry = storage::decodeWalEntry(frame.data);
+                return entry && addEntry(*entry, place);
+            }
+            case storage::WalRecordType::state: {
+                const auto state = storage::decodeWalState(frame.data);
+                if (!state) return false;
+                m_log.state = *state;
+                if (state->vote != raft::kNone) m_log.votes[state->term] = state->vote;
+                break;
+            }
+            case storage::WalRecordType::snapshot: {
+                const auto mark = storage::decodeWalSnapshotMark(frame.data);
+                if (!mark) return false;
+                m_log.restored |= mark->term == 1;
+                // A member's own snapshot matches its log. Any other snapshot came from the leader.
+                if (mark->index >= m_log.firstIndex && m_log.termAt(mark->index) != mark->term) m_received = *mark;
+                break;
+            }
+            case storage::WalRecordType::crc:
+                break;
+        }
+        // As in etcd, a snapshot counts only once the commit index has reached it.
+        if (m_received && m_received->index <= m_log.state.commit) installReceived();
+        return true;
+    }
+
+    void installReceived() {
+        if (m_log.termAt(m_received->index) != m_received->term) {
+            m_log.snapshotIndex = m_log.lastIndex = m_received->index;
+            m_log.firstIndex = m_received->index + 1;
+            m_log.termStarts = {{m_received->index, m_received->term}};
+            m_log.memberEntries.clear();
+        }
+        m_received.reset();
+    }
+
+    bool addEntry(const raft::Entry& entry, const WalOverwrites::Place& place) {
+        if (m_received && entry.index == m_received->index + 1) installReceived();
+        if (entry.index == 0 || entry.term == 0) return false;
+        if (m_log.termStarts.empty() || entry.index < m_log.firstIndex) {
+            m_log.firstIndex = entry.index;
+        } else if (entry.index > m_log.lastIndex + 1) {
+            return false;
+        }
+        if (entry.index <= m_log.lastIndex) {
+            m_log.termStarts.erase(m_log.termStarts.lower_bound(entry.index), m_log.termStarts.end());
+            while (!m_log.memberEntries.empty() && m_log.memberEntries.back().index >= entry.index)
+                m_log.memberEntries.pop_back();
+        }
+        if (m_log.termStarts.empty() || m_log.termStarts.rbegin()->second != entry.term)
+            m_log.termStarts[entry.index] = entry.term;
+        m_log.lastIndex = entry.index;
+        m_log.overwrites.add(place, entry.index);
+        if (concernsMembers(entry)) m_log.memberEntries.push_back(entry);
+        return true;
+    }
+
+    bool concernsMembers(const raft::Entry& entry) {
+        using Kind = wire::DecodedRequest::Kind;
+        if (entry.type != raft::EntryType::normal) return true;
+        const wire::DecodedRequest& request = m_decoder.decode(entry.data.view());
+        return request.kind == Kind::memberAttributes || request.kind == Kind::clusterVersion ||
+               (request.kind == Kind::v2Put && request.path.starts_with("/0/"));
+    }
+
+    MemberLog& m_log;
+    wire::RequestDecoder m_decoder;
+    std::optional<std::uint32_t> m_crc;
+    std::optional<storage::WalSnapshotMark> m_received;
+    std::optional<WalOverwrites::Place> m_stoppedAt;
+};
+
+// Sets `damage` and `tornTail` after the walk.
+base::Status judgeLogEnd(MemberLog& log, const WalWalked& walked,
+                         const std::optional<WalOverwrites::Place>& stoppedAt) {
+    const WalProblem* first = walked.problems.empty() ? nullptr : &walked.problems.front();
+    if (stoppedAt && (first == nullptr || *stoppedAt < WalOverwrites::Place(first->sequence, first->offset))) {
+        const auto segment = std::find_if(log.segments.begin(), log.segments.end(),
+                                          [&](const auto& each) { return each.name.sequence == stoppedAt->first; });
+        log.damage = problemAt(storage::walSegmentName(segment->name), stoppedAt->second,
+                               {RAFTARIUM_TEXT("Offline", "the record is invalid or does not continue the log"), {}});
+    } else if (first != nullptr) {
+        (first->unfinished ? log.tornTail : log.damage) = problemAt(first->segment, first->offset, first->text);
+    }
+    if (log.damage) return {};
+    if (log.metadata.nodeId == 0) {
+        log.damage = {RAFTARIUM_TEXT("Offline", "the WAL has no metadata record"), {}};
+    } else if (log.state.commit > log.lastIndex) {
+        log.damage = {RAFTARIUM_TEXT("Offline", "the commit index is {0}, but the entries end at index {1}"),
+                      {log.state.commit, log.lastIndex}};
+    }
+    const storage::WalSegment& last = log.segments.back();
+    const auto file = storage::posixFileSystem().open(last.path, base::OpenMode::read);
+    if (!file) return file.error();
+    const auto beyond = storage::findRecordsBeyond(**file, walked.next.offset);
+    if (!beyond) return beyond.error();
+    if (!*beyond) return {};
+    log.lastIndexAfterDamage = (*beyond)->lastIndex;
+    log.tornTail = problemAt(storage::walSegmentName(last.name), walked.next.offset,
+                             {RAFTARIUM_TEXT("Offline", "the log has a gap, and {0}"), {storage::textOf(**beyond)}});
+    return {};
+}
+
+}  // namespace
+
+base::Result<MemberLog> MemberLog::read(const std::string& directory, raft::Index fromIndex,
+                                        const ProgressCallback& progress) {
+    constexpr std::uint64_t kBytesPerReport = 1 << 20;
+    base::FileSystem& fs = storage::posixFileSystem();
+    const auto all = storage::listWalSegments(fs, directory);
+    if (!all) return all.error();
+    const auto files = listWalFiles(fs, directory);
+    if (!files) return files.error();
+    if (all->empty()) return findWalDirectory(fs, directory).error();
+    MemberLog log;
+    log.segments = segmentsFrom(*all, fromIndex);
+    log.firstIndex = std::max<raft::Index>(log.segments.front().name.index, 1);
+    log.lastIndex = log.firstIndex - 1;
+    LoadProgress state{LoadPhase::readingWal, 0, 0};
+    for (const WalSegmentInfo& file : *files) {
+        if (!file.reserved && file.sequence >= log.segments.front().name.sequence) state.total += file.bytes;
+    }
+    MemberLogBuilder builder(log);
+    std::uint64_t nextReport = 0;
+    const auto walked =
+        walkSegments(fs, log.segments, {}, kAllWalRecords, [&](const WalSeen& seen) -> base::Result<WalNext> {
+            if (progress && state.done >= nextReport) {
+                nextReport = state.done + kBytesPerReport;
+                if (!progress(state)) return loadCanceled();
+            }
+            state.done = std::min(state.total, state.done + seen.frame.end() - seen.frame.offset);
+            builder.add(seen);
+            return WalNext::goOn;
+        });
+    if (!walked) return walked.error();
+    if (auto judged = judgeLogEnd(log, *walked, builder.stoppedAt()); !judged) return judged.error();
+    // A crash can leave the commit index behind the snapshot that was installed after it.
+    log.state.commit = std::max(log.state.commit, log.snapshotIndex);
+    return log;
+}
+
+raft::Term MemberLog::termAt(raft::Index index) const {
+    const auto next = termStarts.upper_bound(index);
+    return index > lastIndex || next == termStarts.begin() ? 0 : std::prev(next)->second;
+}
+
+base::Status MemberLog::visitEntries(raft::Index first, raft::Index last,
+                                     const std::function<bool(const raft::Entry&)>& visit) const {
+    raft::Index next = std::max(first, firstIndex);
+    last = std::min(last, lastIndex);
+    if (next > last) return {};
+    bool stopped = false;
+    const auto visitRecord = [&](const WalSeen& seen) -> base::Result<WalNext> {
+        const WalOverwrites::Place place{seen.sequence, seen.frame.offset};
+        if (place >= end || seen.crcComputed != seen.frame.crc) return WalNext::stop;
+        if (seen.frame.type != static_cast<std::int64_t>(storage::WalRecordType::entry)) return WalNext::goOn;
+        const auto entry = storage::decodeWalEntry(seen.frame.data);
+        if (!entry || entry->index != next || overwrites.isOverwritten(place, next)) return WalNext::goOn;
+        stopped = !visit(*entry) || next++ == last;
+        return stopped ? WalNext::stop : WalNext::goOn;
+    };
+    const auto walked =
+        walkSegments(storage::posixFileSystem(), segmentsFrom(segments, next), {}, kAllWalRecords, visitRecord);
+    if (!walked) return walked.error();
+    if (stopped) return {};
+    return base::sayError(base::Errc::unavailable,
+                          {RAFTARIUM_TEXT("Wal", "the log changed while it was being read; try again"), {}});
+}
+
+}  // namespace raftarium::inspect

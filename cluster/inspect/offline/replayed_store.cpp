@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/offline/replayed_store.h"
+
+#include "cluster/auth/request_access.h"
+#include "cluster/base/api_error.h"
+
+#include <algorithm>
+
+namespace raftarium::inspect {
+namespace {
+
+constexpr auto kInvalidRequestOutcome = static_cast<std::uint8_t>(base::ApiError::count_);
+
+mvcc::StoreOptions replayStoreOptions() {
+    mvcc::StoreOptions options;
+    options.quotaBytes = -1;  // a quota changes only responses; the NOSPACE alarm in the log is what rejects writes
+    return options;
+}
+
+}  // namespace
+
+ReplayedStore::ReplayedStore(mvcc::ReadView* database)
+    : m_backend(database), m_store(m_backend, replayStoreOptions()), m_users(m_backend, {}) {}
+
+base::Status ReplayedStore::open() {
+    if (auto opened = m_store.open(); !opened) return opened;
+    m_startIndex = m_store.consistentIndex();
+    m_startRevision = m_store.revision();
+    return m_users.open();
+}
+
+base::Result<mvcc::Response> ReplayedStore::applyRequest(const raft::Entry& entry,
+                                                         const wire::DecodedRequest& request) {
+    using Kind = wire::DecodedRequest::Kind;
+    if (request.kind == Kind::store)
+        return auth::applyIfPermitted(m_users, request.caller, request.store, entry.index, entry.term, m_store);
+    if (request.kind == Kind::unsupported)
+        return base::sayError(
+            base::Errc::unimplemented,
+            {RAFTARIUM_TEXT("Offline", "entry {0} has a request type from a later version of etcd"), {entry.index}});
+    if (request.kind == Kind::users) {
+        if (auto done = m_users.apply(request.users, request.caller, {entry.index, 0}); !done) return done.error();
+    }
+    return mvcc::Response();
+}
+
+base::Status ReplayedStore::apply(const raft::Entry& entry) {
+    if (!m_backend.status()) return m_backend.status();
+    StoredOutcome outcome;
+    if (entry.type == raft::EntryType::normal) {
+        const auto response = applyRequest(entry, m_decoder.decode(entry.data.view()));
+        if (!response) {
+            const base::Error& error = response.error();
+            if (error.api == 0 && error.code != base::Errc::invalidArgument) return error;
+            outcome.error = error.api != 0 ? static_cast<std::uint8_t>(error.api) : kInvalidRequestOutcome;
+        } else if (const auto* txn = std::get_if<mvcc::TxnResult>(&*response)) {
+            outcome.branch = txn->succeeded ? TxnBranch::success : TxnBranch::failure;
+        }
+    }
+    m_store.setConsistent(entry.index, entry.term);
+    outcome.newRevisions = static_cast<std::uint32_t>(m_store.revision() - m_startRevision);
+    m_outcomes.push_back(outcome);
+    return m_backend.status();
+}
+
+std::int64_t ReplayedStore::revisionAfter(raft::Index index) const {
+    if (index <= m_startIndex || m_outcomes.empty()) return m_startRevision;
+    return m_startRevision +
+           m_outcomes[std::min<std::size_t>(index - m_startIndex, m_outcomes.size()) - 1].newRevisions;
+}
+
+std::optional<EntryOutcome> ReplayedStore::outcome(raft::Index index) const {
+    if (index <= m_startIndex || index - m_startIndex > m_outcomes.size()) return std::nullopt;
+    const StoredOutcome& stored = m_outcomes[index - m_startIndex - 1];
+    EntryOutcome outcome;
+    outcome.index = index;
+    outcome.revision = revisionAfter(index);
+    outcome.changedKeys = outcome.revision != revisionAfter(index - 1);
+    outcome.branch = stored.branch;
+    if (stored.error == kInvalidRequestOutcome) {
+        outcome.error = "invalid request";
+    } else if (stored.error != 0) {
+        outcome.error = base::apiErrorText(static_cast<base::ApiError>(stored.error));
+    }
+    return outcome;
+}
+
+raft::Index ReplayedStore::entryOfRevision(std::int64_t revision) const {
+    if (revision <= m_startRevision) return 0;
+    const auto found = std::partition_point(m_outcomes.begin(), m_outcomes.end(), [&](const StoredOutcome& outcome) {
+        return m_startRevision + outcome.newRevisions < revision;
+    });
+    return found == m_outcomes.end() ? 0 : m_startIndex + 1 + static_cast<raft::Index>(found - m_outcomes.begin());
+}
+
+}  // namespace raftarium::inspect

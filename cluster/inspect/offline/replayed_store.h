@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ReplayedStore applies log entries on top of a database, as a node would, and remembers the outcome of each entry.
+// It does not remove compacted rows, because reads already ignore them. The class is not thread-safe.
+#pragma once
+
+#include "cluster/auth/user_store.h"
+#include "cluster/inspect/offline/offline_values.h"
+#include "cluster/inspect/offline/overlay_backend.h"
+#include "cluster/mvcc/store.h"
+#include "cluster/raft/types.h"
+#include "cluster/wire/requests.h"
+
+#include <deque>
+#include <optional>
+
+namespace raftarium::inspect {
+
+class ReplayedStore {
+public:
+    explicit ReplayedStore(mvcc::ReadView* database);  // null for an empty database
+
+    base::Status open();
+    // The entry must follow store().consistentIndex(). A request that fails is an outcome, not an error.
+    // Errc::unimplemented means that the request comes from a later version of etcd.
+    base::Status apply(const raft::Entry& entry);
+
+    const mvcc::Store& store() const { return m_store; }
+    OverlayBackend& backend() { return m_backend; }
+
+    std::optional<EntryOutcome> outcome(raft::Index index) const;  // does not set `origin`
+    std::int64_t revisionAfter(raft::Index index) const;           // clamps the index to the replayed range
+    raft::Index entryOfRevision(std::int64_t revision) const;      // 0 if no replayed entry created the revision
+
+private:
+    struct StoredOutcome {
+        std::uint32_t newRevisions = 0;  // since the start of the replay
+        std::uint8_t error = 0;          // a base::ApiError
+        TxnBranch branch = TxnBranch::none;
+    };
+
+    base::Result<mvcc::Response> applyRequest(const raft::Entry& entry, const wire::DecodedRequest& request);
+
+    OverlayBackend m_backend;
+    mvcc::Store m_store;
+    auth::UserStore m_users;
+    wire::RequestDecoder m_decoder;
+    raft::Index m_startIndex = 0;
+    std::int64_t m_startRevision = 1;
+    std::deque<StoredOutcome> m_outcomes;
+};
+
+}  // namespace raftarium::inspect

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/storage/bbolt/bbolt_view.h"
+
+#include "cluster/base/coding.h"
+#include "cluster/storage/bbolt/bbolt_format.h"
+#include "cluster/storage/files/posix_file_system.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+namespace raftarium::storage {
+
+struct BboltView::Scan {
+    std::string_view from, to;
+    const Visitor& visit;
+    std::uint64_t pagesLeft = 0;  // bounds the work if the pages form a cycle
+    std::optional<std::string_view> lastKey;
+};
+
+base::Result<std::unique_ptr<BboltView>> BboltView::open(const std::string& path) {
+    auto reader = BboltReader::open(posixFileSystem(), path);
+    if (!reader) return reader.error();
+    const std::size_t bytes = (*reader)->bytes();
+    const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    void* map = descriptor < 0 ? MAP_FAILED : ::mmap(nullptr, bytes, PROT_READ, MAP_SHARED, descriptor, 0);
+    const int reason = errno;
+    if (descriptor >= 0) ::close(descriptor);
+    if (map == MAP_FAILED) return base::Error{base::Errc::ioError, "cannot map " + path + ": " + std::strerror(reason)};
+    return std::unique_ptr<BboltView>(new BboltView(std::move(*reader), {static_cast<const char*>(map), bytes}));
+}
+
+BboltView::~BboltView() { ::munmap(const_cast<char*>(m_map.data()), m_map.size()); }
+
+void BboltView::releasePages() { ::madvise(const_cast<char*>(m_map.data()), m_map.size(), MADV_DONTNEED); }
+
+bool BboltView::fail(base::Error error) {
+    if (!m_error) m_error = std::move(error);
+    return false;
+}
+
+std::optional<std::string_view> BboltView::get(mvcc::Bucket bucket, std::string_view key) {
+    std::optional<std::string_view> found;
+    scan(bucket, key, {}, [&](std::string_view first, std::string_view value) {
+        if (first == key) found = value;
+        return false;
+    });
+    return found;
+}
+
+void BboltView::scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) {
+    const std::vector<std::string>& names = m_reader->buckets();
+    const auto name = std::find(names.begin(), names.end(), mvcc::bucketName(bucket));
+    if (name == names.end()) return;
+    const std::string_view header = m_reader->m_values[static_cast<std::size_t>(name - names.begin())];
+    Scan state{from, to, visit, m_reader->m_pages, std::nullopt};
+    if (const std::uint64_t root = base::readFixed64Le(header.data()); root != 0) {
+        scanPageAt(root, 0, state);
+    } else if (header.size() >= bbolt::kBucketHeaderBytes + bbolt::kPageHeaderBytes) {
+        scanPage(header.substr(bbolt::kBucketHeaderBytes), m_reader->m_root, 0, state);
+    } else {
+        fail(m_reader->damage(m_reader->m_root, "an inline bucket is truncated"));
+    }
+}
+
+bool BboltView::scanPageAt(std::uint64_t id, int depth, Scan& scan) {
+    const std::uint64_t pages = m_reader->m_pages, pageBytes = m_reader->pageBytes();
+    if (id < 2 || id >= pages) return fail(m_reader->damage(id, "the page is outside the file"));
+    if (depth > bbolt::kDepthMax || scan.pagesLeft-- == 0) return fail(m_reader->damage(id, "the pages form a cycle"));
+    const char* page = m_map.data() + id * pageBytes;
+    const std::uint64_t overflow = base::readFixed32Le(page + 12);
+    if (base::readFixed64Le(page) != id || overflow >= pages - id)
+        return fail(m_reader->damage(id, "the page header is invalid"));
+    return scanPage({page, (overflow + 1) * pageBytes}, id, depth, scan);
+}
+
+bool BboltView::scanPage(std::string_view page, std::uint64_t id, int depth, Scan& scan) {
+    const std::uint32_t flagsAndCount = base::readFixed32Le(page.data() + 8);
+    const std::uint32_t flags = flagsAndCount & 0xffff, count = flagsAndCount >> 16;
+    const bool branch = flags == bbolt::kBranchPage;
+    if (branch ? count == 0 : flags != bbolt::kLeafPage)
+        return fail(m_reader->damage(id, "the page is neither a branch nor a leaf"));
+    const auto elementAt = [&](std::uint32_t i) {
+        return m_reader->element(page, id, static_cast<std::uint16_t>(i), branch);
+    };
+    // Finds the first key at or after `from`. In a branch, the child before it may contain `from`.
+    std::uint32_t first = 0;
+    for (std::uint32_t end = scan.lastKey ? 0 : count; first < end;) {
+        const std::uint32_t middle = (first + end) / 2;
+        const auto element = elementAt(middle);
+        if (!element) return fail(element.error());
+        if (element->key < scan.from || (branch && element->key == scan.from)) {
+            first = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    for (std::uint32_t i = branch && first > 0 ? first - 1 : first; i < count; ++i) {
+        const auto element = elementAt(i);
+        if (!element) return fail(element.error());
+        if (branch) {
+            if (!scanPageAt(element->child, depth + 1, scan)) return false;
+            continue;
+        }
+        if (scan.lastKey ? element->key <= *scan.lastKey : element->key < scan.from)
+            return fail(m_reader->damage(id, "keys are out of order"));
+        scan.lastKey = element->key;
+        if (!scan.to.empty() && element->key >= scan.to) return false;
+        if (!scan.visit(element->key, element->value)) return false;
+    }
+    return true;
+}
+
+}  // namespace raftarium::storage
