@@ -59,6 +59,13 @@ base::Result<Format> Commands::format() const {
                  Exit::unsupported);
 }
 
+base::Result<bool> Commands::wantsJson(const std::string& command) const {
+    const auto chosen = format();
+    if (!chosen) return chosen.error();
+    if (*chosen == Format::simple || *chosen == Format::json) return *chosen == Format::json;
+    return usage(command + " supports only text output and -w json");
+}
+
 base::Result<Formatter> Commands::formatter() const {
     const auto chosen = format();
     if (!chosen) return chosen.error();

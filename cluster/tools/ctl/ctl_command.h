@@ -61,6 +61,8 @@ public:
 
     base::Result<Format> format() const;
     base::Result<Formatter> formatter() const;
+    // Fails if the format is neither text nor JSON, naming `command` in the error.
+    base::Result<bool> wantsJson(const std::string& command) const;
     // --endpoints, else the members of --cluster or of the only cluster that runs, else etcd's own default (under the
     // name etcdctl always that). With the members of a cluster come its files; those that are given on the command line
     // replace them.
@@ -162,6 +164,8 @@ void addDowngradeCommands(Commands& commands);
 void addFileCommands(Commands& commands);  // etcdutl's on files, but for those of `snapshot`
 void addSnapshotCommands(Commands& commands);
 void addWalCommands(Commands& commands);
+void addOfflineStoreCommands(Commands& commands, CLI::App& database);
+void addPostMortemCommand(Commands& commands);
 void addTraceCommands(Commands& commands);
 void addBenchCommands(Commands& commands);
 void addLessonCommands(Commands& commands);

@@ -92,6 +92,7 @@ void addClient(Commands& commands) {
 void addOwn(Commands& commands) {
     addClusterCommands(commands);
     addWalCommands(commands);
+    addPostMortemCommand(commands);
     addTraceCommands(commands);
     addBenchCommands(commands);
     addLessonCommands(commands);

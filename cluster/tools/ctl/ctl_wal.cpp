@@ -32,15 +32,14 @@ void addDatabaseCommands(Commands& commands) {
     auto* dump = database->add_subcommand(
         "dump",
         "Prints a store's keys in revision order, followed by its leases and members (use -w json for JSON output)");
+    addOfflineStoreCommands(commands, *database);
     addDamage(commands, *database);
     auto path = std::make_shared<std::string>();
     dump->add_option("directory", *path, "Path to a data directory or database file")->required();
     commands.onRun(dump, [&commands, path]() -> base::Status {
-        const auto format = commands.format();
-        if (!format) return format.error();
-        if (*format != Format::simple && *format != Format::json)
-            return usage("db dump supports only text output and -w json");
-        return inspect::dumpDatabase(*path, {.json = *format == Format::json},
+        const auto json = commands.wantsJson("db dump");
+        if (!json) return json.error();
+        return inspect::dumpDatabase(*path, {.json = *json},
                                      [](std::string_view part) { return print(std::string(part)); });
     });
 }

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file decides which directories belong to the examined cluster, names their members, and ranks them.
+#include "cluster/base/coding.h"
+#include "cluster/inspect/postmortem/examination.h"
+#include "cluster/inspect/postmortem/phrases.h"
+
+#include <algorithm>
+#include <numeric>
+#include <tuple>
+
+namespace raftarium::inspect {
+namespace {
+
+using KnownMembers = std::map<std::uint64_t, wire::Member>;
+
+// The rule for the verdict: last term, then last index, then consistent index. A voter wins a tie with a learner.
+bool ranksHigher(const MemberEvidence& a, const MemberEvidence& b) {
+    const auto rank = [](const MemberEvidence& each) {
+        return std::tuple(each.report.usable, each.logEnd(), each.report.consistentIndex, !each.report.learner);
+    };
+    return rank(a) > rank(b);
+}
+
+// A member that is behind may not know its own name, so the members of a cluster pool what they know.
+std::map<std::uint64_t, KnownMembers> nameMembers(std::vector<MemberEvidence>& members) {
+    std::map<std::uint64_t, KnownMembers> clusters;
+    std::stable_sort(members.begin(), members.end(),
+                     [](const auto& a, const auto& b) { return a.logEnd() < b.logEnd(); });
+    for (const MemberEvidence& member : members) {
+        for (const auto& [id, known] : member.history.known) updateMember(clusters[member.report.clusterId][id], known);
+    }
+    for (MemberEvidence& member : members) {
+        MemberReport& report = member.report;
+        const wire::Member known = report.id != 0 ? clusters[report.clusterId][report.id] : wire::Member();
+        report.name = known.name.empty() ? report.folder : known.name;
+        report.peerUrls = known.peerUrls;
+        report.clientUrls = known.clientUrls;
+    }
+    std::sort(members.begin(), members.end(), [](const auto& a, const auto& b) {
+        return std::tie(a.report.name, a.report.folder) < std::tie(b.report.name, b.report.folder);
+    });
+    return clusters;
+}
+
+void exclude(MemberEvidence& member, base::Text remark) {
+    member.report.excluded = true;
+    member.report.usable = false;
+    member.report.remark = std::move(remark);
+}
+
+// Returns the cluster that most members belong to, 0 if no WAL names a cluster, or nullopt if there is a tie.
+std::optional<std::uint64_t> largestCluster(const std::vector<MemberEvidence>& members) {
+    std::map<std::uint64_t, MemberIds> clusters;
+    for (const MemberEvidence& member : members) {
+        if (member.report.clusterId != 0) clusters[member.report.clusterId].insert(member.report.id);
+    }
+    std::optional<std::uint64_t> largest = 0;
+    std::size_t size = 0;
+    for (const auto& [id, ids] : clusters) {
+        if (ids.size() >= size) largest = ids.size() > size ? std::optional(id) : std::nullopt;
+        size = std::max(size, ids.size());
+    }
+    return largest;
+}
+
+// Without a WAL there is no cluster ID, so the member IDs in the database decide.
+bool belongsToCluster(const MemberEvidence& member, const Examination& exam) {
+    if (member.report.clusterId != 0) return member.report.clusterId == exam.report.clusterId;
+    const KnownMembers& own = member.history.known;
+    return own.empty() ||
+           std::any_of(own.begin(), own.end(), [&](const auto& each) { return exam.known.contains(each.first); });
+}
+
+void excludeOtherClusters(Examination& exam, bool tie) {
+    std::map<std::uint64_t, std::vector<std::string>> folders;
+    for (MemberEvidence& member : exam.members) {
+        if (!tie && belongsToCluster(member, exam)) continue;
+        exclude(member, {RAFTARIUM_TEXT("PostMortem", "Different cluster"), {}});
+        folders[member.report.clusterId].push_back(member.report.folder);
+    }
+    for (const auto& [id, names] : folders) {
+        const std::string cluster = id != 0 ? base::hexId(id) : "?";
+        exam.warn(WarningKind::differentClusters,
+                  tie ? base::Text{RAFTARIUM_TEXT("PostMortem", "Cluster {0} has its data in {1}."),
+                                   {cluster, nameListText(names)}}
+                      : base::Text{RAFTARIUM_TEXT("PostMortem",
+                                                  "The data in {0} is from a different cluster ({1}) and was ignored."),
+                                   {nameListText(names), cluster}});
+    }
+}
+
+void rankMembers(Examination& exam) {
+    exam.ranked.resize(exam.members.size());
+    std::iota(exam.ranked.begin(), exam.ranked.end(), MemberPosition{0});
+    std::erase_if(exam.ranked, [&](MemberPosition each) { return exam.members[each].report.excluded; });
+    std::stable_sort(exam.ranked.begin(), exam.ranked.end(),
+                     [&](MemberPosition a, MemberPosition b) { return ranksHigher(exam.members[a], exam.members[b]); });
+    if (exam.ranked.empty()) return;
+    exam.newest = *std::max_element(exam.ranked.begin(), exam.ranked.end(), [&](MemberPosition a, MemberPosition b) {
+        return exam.members[a].logEnd() < exam.members[b].logEnd();
+    });
+    exam.report.commit = exam.report.consistentIndex = 0;
+    for (const MemberPosition position : exam.ranked) {
+        const MemberReport& member = exam.members[position].report;
+        exam.report.commit = std::max(exam.report.commit, member.commit);
+        exam.report.consistentIndex = std::max(exam.report.consistentIndex, member.consistentIndex);
+    }
+    exam.configurations = exam.newestMember().history.from(std::max(exam.report.commit, exam.report.consistentIndex));
+}
+
+void applyMembership(Examination& exam) {
+    const wire::Membership membership =
+        exam.configurations.empty() ? wire::Membership() : exam.configurations.front().membership;
+    std::map<std::uint64_t, MemberPosition> best;
+    for (const MemberPosition position : exam.ranked) {
+        MemberEvidence& member = exam.members[position];
+        const std::uint64_t id = member.report.id;
+        member.report.learner = membership.members.contains(id) && membership.members.at(id).learner;
+        if (id != 0 && !best.try_emplace(id, position).second) {
+            exclude(member, {RAFTARIUM_TEXT("PostMortem", "Duplicate directory"), {}});
+            exam.warn(WarningKind::duplicateMember,
+                      {RAFTARIUM_TEXT("PostMortem", "{0} and {1} both contain the data of {2}, so {1} was ignored."),
+                       {base::byteText(exam.members[best[id]].report.folder), base::byteText(member.report.folder),
+                        exam.nameOf(position)}});
+        } else if (membership.removed.contains(id)) {
+            exclude(member, {RAFTARIUM_TEXT("PostMortem", "Removed from the cluster"), {}});
+            exam.warn(WarningKind::removedMember,
+                      {RAFTARIUM_TEXT("PostMortem", "{0} was removed from the cluster, so its directory was ignored."),
+                       {exam.nameOf(position)}});
+        }
+    }
+}
+
+}  // namespace
+
+void selectMembers(Examination& exam) {
+    auto clusters = nameMembers(exam.members);
+    const auto cluster = largestCluster(exam.members);
+    exam.report.clusterId = cluster.value_or(0);
+    exam.known = exam.report.clusterId != 0 ? clusters[exam.report.clusterId] : exam.members.front().history.known;
+    excludeOtherClusters(exam, !cluster);
+    rankMembers(exam);
+    // The newest log shows who was removed and who is a learner, and both change the ranking.
+    applyMembership(exam);
+    rankMembers(exam);
+    if (exam.ranked.empty()) return;
+    exam.report.clusterVersion = exam.newestMember().history.clusterVersion;
+    if (exam.configurations.empty()) return;
+    MemberIds present, intact;
+    for (const MemberPosition position : exam.ranked) {
+        const MemberEvidence& member = exam.members[position];
+        present.insert(member.report.id);
+        if (member.hasIntactWal()) intact.insert(member.report.id);
+    }
+    for (const auto& [id, member] : exam.configurations.front().membership.members) {
+        if (!present.contains(id)) exam.report.missingMembers.push_back(exam.nameOfId(id));
+    }
+    std::sort(exam.report.missingMembers.begin(), exam.report.missingMembers.end());
+    exam.report.voters = exam.configurations.front().voters().size();
+    exam.hasQuorum = std::all_of(exam.configurations.begin(), exam.configurations.end(),
+                                 [&](const Configuration& each) { return each.hasQuorum(intact); });
+}
+
+}  // namespace raftarium::inspect

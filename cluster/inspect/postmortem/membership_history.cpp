@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/postmortem/membership_history.h"
+
+#include "cluster/raft/conf/conf_change_codec.h"
+#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/storage/snapshot/snapshot_files.h"
+#include "cluster/wire/members/change_check.h"
+#include "cluster/wire/members/snapshot_membership.h"
+#include "cluster/wire/requests.h"
+
+#include <algorithm>
+#include <limits>
+#include <optional>
+
+namespace raftarium::inspect {
+namespace {
+
+bool isMajorityOf(const MemberIds& voters, const MemberIds& ids) {
+    const auto present = std::count_if(voters.begin(), voters.end(), [&](auto id) { return ids.contains(id); });
+    return 2 * static_cast<std::size_t>(present) > voters.size();
+}
+
+// Returns the configuration in the oldest .snap file that the log continues.
+std::optional<Configuration> snapshotConfiguration(const MemberLog& log, const std::string& snapDirectory) {
+    base::FileSystem& fs = storage::posixFileSystem();
+    const auto names = fs.list(snapDirectory);
+    if (!names) return std::nullopt;
+    for (const std::string& name : *names) {
+        if (!name.ends_with(".snap")) continue;
+        const auto snapshot = storage::readSnapshotFile(fs, snapDirectory + "/" + name);
+        if (!snapshot || snapshot->metadata.index + 1 < log.firstIndex || snapshot->metadata.index > log.lastIndex)
+            continue;
+        const auto membership = wire::membershipFromV2Json(snapshot->data.view());
+        if (!membership || membership->members.empty()) continue;
+        const auto& outgoing = snapshot->metadata.confState.votersOutgoing;
+        return Configuration{snapshot->metadata.index, *membership, {outgoing.begin(), outgoing.end()}};
+    }
+    return std::nullopt;
+}
+
+std::optional<Configuration> firstConfiguration(const MemberLog& log, const std::string& snapDirectory,
+                                                const wire::Membership& stored, raft::Index consistentIndex) {
+    if (log.firstIndex == 1 && log.lastIndex > 0) return Configuration();
+    auto first = snapshotConfiguration(log, snapDirectory);
+    if (!first && !stored.members.empty() && consistentIndex + 1 >= log.firstIndex)
+        first = Configuration{consistentIndex, stored, {}};
+    if (!first) return first;
+    // The configuration has been in force since the last change before it.
+    raft::Index since = log.firstIndex - 1;
+    for (const raft::Entry& entry : log.memberEntries) {
+        if (entry.type != raft::EntryType::normal && entry.index <= first->index) since = entry.index;
+    }
+    first->index = since;
+    return first;
+}
+
+void changeRole(wire::Membership& membership, raft::ConfChangeType type, std::uint64_t id) {
+    if (type == raft::ConfChangeType::removeNode) {
+        membership.members.erase(id);
+        membership.removed.insert(id);
+        return;
+    }
+    wire::Member& member = membership.members[id];
+    member.id = id;
+    if (type != raft::ConfChangeType::updateNode) member.learner = type == raft::ConfChangeType::addLearnerNode;
+}
+
+// Returns false if every member rejects the change.
+bool applyJointChange(Configuration& configuration, const raft::Entry& entry) {
+    const auto change = raft::decodeConfChangeV2(entry.data.view());
+    if (!change) return false;
+    const bool joint = change->changes.size() > 1 ||
+                       (!change->changes.empty() && change->transition != raft::ConfChangeTransition::automatic);
+    configuration.outgoingVoters = joint ? configuration.voters() : MemberIds();
+    for (const auto& single : change->changes) changeRole(configuration.membership, single.type, single.nodeId);
+    return true;
+}
+
+bool applyMemberChange(Configuration& configuration, const raft::Entry& entry, const wire::Membership& stored) {
+    if (entry.type == raft::EntryType::confChangeV2) return applyJointChange(configuration, entry);
+    const auto change = raft::decodeConfChange(entry.data.view());
+    if (!change) return false;
+    const auto context =
+        change->context.empty() ? wire::ConfChangeContext() : wire::confChangeContextFromJson(change->context.view());
+    if (!context) return false;
+    // The files do not record --max-learners, but the database shows which learners were accepted.
+    const bool accepted = stored.members.contains(change->nodeId) || stored.removed.contains(change->nodeId);
+    if (!wire::checkChange(configuration.membership, *change, *context, accepted ? std::numeric_limits<int>::max() : 1))
+        return false;
+    changeRole(configuration.membership, change->type, change->nodeId);
+    if (change->type != raft::ConfChangeType::removeNode)
+        updateMember(configuration.membership.members[change->nodeId], context->member);
+    return true;
+}
+
+void notePublication(MembershipHistory& history, const wire::DecodedRequest& request) {
+    using Kind = wire::DecodedRequest::Kind;
+    if (request.kind == Kind::clusterVersion) {
+        history.clusterVersion = request.clusterVersion;
+    } else if (request.kind == Kind::memberAttributes) {
+        updateMember(history.known[request.memberId], {0, std::string(request.memberName), {}, request.clientUrls});
+    } else if (request.path == wire::kClusterVersionPath) {
+        history.clusterVersion = request.value;
+    } else if (const auto id = wire::attributesPathMember(request.path)) {
+        if (const auto attributes = wire::attributesFromJson(request.value))
+            updateMember(history.known[*id], {0, attributes->name, {}, attributes->clientUrls});
+    }
+}
+
+}  // namespace
+
+void updateMember(wire::Member& member, const wire::Member& newer) {
+    if (!newer.name.empty()) member.name = newer.name;
+    if (!newer.peerUrls.empty()) member.peerUrls = newer.peerUrls;
+    if (!newer.clientUrls.empty()) member.clientUrls = newer.clientUrls;
+}
+
+MemberIds Configuration::voters() const {
+    MemberIds ids;
+    for (const auto& [id, member] : membership.members) {
+        if (!member.learner) ids.insert(id);
+    }
+    return ids;
+}
+
+bool Configuration::hasQuorum(const MemberIds& ids) const {
+    return isMajorityOf(voters(), ids) && (outgoingVoters.empty() || isMajorityOf(outgoingVoters, ids));
+}
+
+MembershipHistory MembershipHistory::read(const MemberLog& log, const std::string& snapDirectory,
+                                          const wire::Membership& stored, raft::Index consistentIndex) {
+    MembershipHistory history;
+    history.known = stored.members;
+    history.clusterVersion = stored.clusterVersion;
+    if (auto first = firstConfiguration(log, snapDirectory, stored, consistentIndex)) {
+        for (const auto& [id, member] : first->membership.members) history.known.try_emplace(id, member);
+        history.configurations.push_back(std::move(*first));
+    }
+    wire::RequestDecoder decoder;
+    for (const raft::Entry& entry : log.memberEntries) {
+        if (entry.type == raft::EntryType::normal) {
+            notePublication(history, decoder.decode(entry.data.view()));
+        } else if (!history.configurations.empty() && entry.index > history.configurations.back().index) {
+            Configuration next = history.configurations.back();
+            next.index = entry.index;
+            if (!applyMemberChange(next, entry, stored)) continue;
+            for (const auto& [id, member] : next.membership.members) {
+                wire::Member& known = history.known[id];
+                if (known.name.empty()) known.name = member.name;
+                known.peerUrls = member.peerUrls;
+            }
+            history.configurations.push_back(std::move(next));
+        }
+    }
+    return history;
+}
+
+const Configuration* MembershipHistory::at(raft::Index index) const {
+    const auto found = std::find_if(configurations.rbegin(), configurations.rend(),
+                                    [&](const Configuration& each) { return each.index <= index; });
+    return found == configurations.rend() || found->membership.members.empty() ? nullptr : &*found;
+}
+
+std::vector<Configuration> MembershipHistory::from(raft::Index index) const {
+    const Configuration* first = at(index);
+    if (first == nullptr) return {};
+    return {configurations.begin() + (first - configurations.data()), configurations.end()};
+}
+
+}  // namespace raftarium::inspect

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// MembershipHistory reconstructs the configurations of a cluster from one member's snapshots, log and database.
+#pragma once
+
+#include "cluster/inspect/offline/member_log.h"
+#include "cluster/wire/members/member.h"
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace raftarium::inspect {
+
+using MemberIds = std::set<std::uint64_t>;
+
+struct Configuration {
+    raft::Index index = 0;  // the configuration is in force once this entry is applied
+    wire::Membership membership;
+    MemberIds outgoingVoters;  // empty unless this is a joint configuration
+
+    MemberIds voters() const;  // without the outgoing voters
+    bool isVoter(std::uint64_t id) const { return voters().contains(id) || outgoingVoters.contains(id); }
+    bool hasQuorum(const MemberIds& ids) const;
+};
+
+struct MembershipHistory {
+    // `stored` is the membership in the database at `consistentIndex`. It is the starting point only if the log has no
+    // other, because etcd 3.4 leaves the old cluster's members in a restored database.
+    static MembershipHistory read(const MemberLog& log, const std::string& snapDirectory,
+                                  const wire::Membership& stored, raft::Index consistentIndex);
+
+    const Configuration* at(raft::Index index) const;  // null if unknown
+    // Returns the configuration at `index` and all later ones, or nothing if the first is unknown.
+    std::vector<Configuration> from(raft::Index index) const;
+
+    std::vector<Configuration> configurations;    // ascending, up to the end of the log
+    std::map<std::uint64_t, wire::Member> known;  // the latest name and URLs of every member, past or present
+    std::string clusterVersion;
+};
+
+// Copies the name and the URLs that `newer` has.
+void updateMember(wire::Member& member, const wire::Member& newer);
+
+}  // namespace raftarium::inspect

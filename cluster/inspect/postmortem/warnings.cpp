@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file adds the warnings about single members and about what the directories cannot show.
+#include "cluster/inspect/postmortem/examination.h"
+#include "cluster/inspect/postmortem/phrases.h"
+
+namespace raftarium::inspect {
+namespace {
+
+void warnAboutFiles(Examination& exam, MemberPosition position) {
+    const MemberEvidence& member = exam.members[position];
+    const MemberLog& log = member.log;
+    const base::TextValue name = exam.nameOf(position);
+    if (member.report.inUse)
+        exam.warn(
+            WarningKind::inUse,
+            {RAFTARIUM_TEXT(
+                 "PostMortem",
+                 "{0} is still running, so its files can change. Stop the member and examine the directories again."),
+             {name}});
+    if (log.damage) {
+        exam.warn(
+            WarningKind::damagedWal,
+            {RAFTARIUM_TEXT("PostMortem",
+                            "The WAL of {0} is damaged after index {1} ({2}). Where its log really ended is unknown."),
+             {name, log.lastIndex, *log.damage}});
+    } else if (member.report.walHealth == WalHealth::missing) {
+        exam.warn(WarningKind::damagedWal,
+                  {RAFTARIUM_TEXT(
+                       "PostMortem",
+                       "{0} has no WAL in member/wal, so its log and its member ID are unknown. If the member used "
+                       "--wal-dir, link that directory to member/wal in a copy."),
+                   {name}});
+    } else if (member.report.walHealth == WalHealth::torn) {
+        exam.warn(
+            WarningKind::tornWal,
+            {RAFTARIUM_TEXT(
+                 "PostMortem",
+                 "The WAL of {0} ends in a torn write after index {1} ({2}). A restart discards the incomplete part."),
+             {name, log.lastIndex, *log.tornTail}});
+    }
+    if (log.lastIndexAfterDamage > log.lastIndex && !member.report.inUse)
+        exam.warn(
+            WarningKind::damagedWal,
+            {RAFTARIUM_TEXT(
+                 "PostMortem",
+                 "Beyond the unreadable part, the WAL of {0} has entries up to index {1}. No recovery option uses "
+                 "these records, and whether they were acknowledged is unknown."),
+             {name, log.lastIndexAfterDamage}});
+    if (member.databaseProblem)
+        exam.warn(WarningKind::damagedDatabase,
+                  {RAFTARIUM_TEXT("PostMortem", "{0} cannot restart with its database ({1})."),
+                   {name, *member.databaseProblem}});
+}
+
+void warnAboutLog(Examination& exam, MemberPosition position) {
+    const MemberEvidence& member = exam.members[position];
+    const MemberReport& report = member.report;
+    const base::TextValue name = exam.nameOf(position);
+    if (report.divergesAt != 0 && report.divergesAt <= member.knownCommit()) {
+        exam.warn(WarningKind::splitHistory,
+                  {RAFTARIUM_TEXT(
+                       "PostMortem",
+                       "{0} and {1} disagree about committed entry {2}. This happens if a member was restarted with "
+                       "--force-new-cluster. The files cannot show which history to keep."),
+                   {name, exam.nameOf(exam.newest), report.divergesAt}});
+    } else if (report.divergesAt != 0) {
+        const IndexRange tail{report.divergesAt, report.lastIndex};
+        exam.warn(WarningKind::conflictingTail, {RAFTARIUM_TEXT("PostMortem",
+                                                                "{0} has {1} ({2}) in conflict with the newest log. "
+                                                                "The next leader will overwrite that part of the log."),
+                                                 {name, entryCountText(tail.size()), indexRangeText(tail)}});
+    }
+    if (report.learner)
+        exam.warn(
+            WarningKind::learner,
+            {RAFTARIUM_TEXT("PostMortem",
+                            "{0} is a learner, so it does not count toward a quorum and cannot become the leader."),
+             {name}});
+}
+
+void warnAboutMembership(Examination& exam) {
+    const PostMortemReport& report = exam.report;
+    if (exam.configurations.empty()) {
+        exam.warn(
+            WarningKind::unknownMembership,
+            {RAFTARIUM_TEXT("PostMortem",
+                            "The files do not show the cluster's membership, so other members may have newer writes."),
+             {}});
+        return;
+    }
+    if (!report.missingMembers.empty())
+        exam.warn(WarningKind::missingMember, {RAFTARIUM_TEXT("PostMortem", "No data directory was found for {0}."),
+                                               {nameListText(report.missingMembers)}});
+    if (!exam.hasQuorum)
+        exam.warn(WarningKind::missingMember,
+                  {RAFTARIUM_TEXT("PostMortem",
+                                  "The intact WALs do not form a quorum, so the cluster may have committed writes that "
+                                  "are not in these directories."),
+                   {}});
+    for (std::size_t i = 1; i < exam.configurations.size(); ++i) {
+        const Configuration& next = exam.configurations[i];
+        std::vector<std::string> voters;
+        for (const std::uint64_t id : next.voters()) voters.push_back(exam.nameOfId(id));
+        exam.warn(WarningKind::membershipChange,
+                  {RAFTARIUM_TEXT("PostMortem",
+                                  "A membership change was in flight at index {0}, and whether it was committed is "
+                                  "unknown. Voters after the change: {1}."),
+                   {next.index, nameListText(voters)}});
+    }
+    if (!exam.configurations.back().outgoingVoters.empty())
+        exam.warn(WarningKind::membershipChange,
+                  {RAFTARIUM_TEXT("PostMortem",
+                                  "The cluster is in a joint configuration, so a quorum needs a majority of both the "
+                                  "old and the new voters."),
+                   {}});
+}
+
+}  // namespace
+
+void addWarnings(Examination& exam) {
+    for (MemberPosition position = 0; position < exam.members.size(); ++position) {
+        if (exam.members[position].report.excluded) continue;
+        warnAboutFiles(exam, position);
+        warnAboutLog(exam, position);
+    }
+    warnAboutMembership(exam);
+}
+
+}  // namespace raftarium::inspect
