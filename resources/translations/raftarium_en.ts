@@ -257,6 +257,51 @@
     </message>
 </context>
 <context>
+    <name>Ring</name>
+    <message numerus="yes">
+        <source>%n victims</source>
+        <translation>
+            <numerusform>%n victim</numerusform>
+            <numerusform>%n victims</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n internal entries and older writes</source>
+        <translation>
+            <numerusform>%n internal entry or older write</numerusform>
+            <numerusform>%n internal entries and older writes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients are watching.</source>
+        <translation>
+            <numerusform>%n client is watching.</numerusform>
+            <numerusform>%n clients are watching.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients</source>
+        <translation>
+            <numerusform>%n client</numerusform>
+            <numerusform>%n clients</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n watchers</source>
+        <translation>
+            <numerusform>%n watcher</numerusform>
+            <numerusform>%n watchers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n watchers are victims because of a slow client.</source>
+        <translation>
+            <numerusform>%n watcher is a victim because of a slow client.</numerusform>
+            <numerusform>%n watchers are victims because of a slow client.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Size</name>
     <message numerus="yes">
         <source>%n bytes</source>
@@ -341,6 +386,16 @@
         <translation>
             <numerusform>and %n more</numerusform>
             <numerusform>and %n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>WatchStage</name>
+    <message numerus="yes">
+        <source>%n events</source>
+        <translation>
+            <numerusform>%n event</numerusform>
+            <numerusform>%n events</numerusform>
         </translation>
     </message>
 </context>
@@ -490,16 +545,6 @@
         <translation>
             <numerusform>%n effect</numerusform>
             <numerusform>%n effects</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>raftarium::gui::StageItem</name>
-    <message numerus="yes">
-        <source>%n internal entries and older writes</source>
-        <translation>
-            <numerusform>%n internal entry or older write</numerusform>
-            <numerusform>%n internal entries and older writes</numerusform>
         </translation>
     </message>
 </context>

@@ -1812,6 +1812,509 @@
     </message>
 </context>
 <context>
+    <name>DiskView</name>
+    <message>
+        <source>not recorded</source>
+        <translation>未记录</translation>
+    </message>
+    <message>
+        <source>fsync running for %1 s</source>
+        <translation>fsync 已进行 %1 秒</translation>
+    </message>
+    <message>
+        <source>fsync: %1 s</source>
+        <translation>fsync：%1 秒</translation>
+    </message>
+    <message>
+        <source>The disk is stalled</source>
+        <translation>磁盘卡住了</translation>
+    </message>
+    <message>
+        <source>stalled</source>
+        <translation>卡住</translation>
+    </message>
+    <message>
+        <source>Slow disk: +%1 ms</source>
+        <translation>慢磁盘：+%1 毫秒</translation>
+    </message>
+    <message>
+        <source>slow disk</source>
+        <translation>慢磁盘</translation>
+    </message>
+    <message>
+        <source>durable %1</source>
+        <translation>已落盘 %1</translation>
+    </message>
+    <message>
+        <source>The log of %1 ends at index %2. It is durable up to %3 and committed up to %4.</source>
+        <translation>%1 的日志到索引 %2 为止，已落盘到 %3，已提交到 %4。</translation>
+    </message>
+    <message>
+        <source>A restart would replay the WAL from index %1 to %2.</source>
+        <translation>重启时将重放 WAL 中索引 %1 到 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>No node has reported yet.</source>
+        <translation>还没有节点上报状态。</translation>
+    </message>
+    <message>
+        <source>Start a cluster to see its WAL.</source>
+        <translation>启动集群即可查看它的 WAL。</translation>
+    </message>
+    <message>
+        <source>%1 has not reported its log.</source>
+        <translation>%1 尚未上报日志。</translation>
+    </message>
+    <message>
+        <source>Start the node to see its WAL.</source>
+        <translation>启动该节点即可查看它的 WAL。</translation>
+    </message>
+    <message>
+        <source>Select another node to see a WAL.</source>
+        <translation>请选择其他节点来查看 WAL。</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>not running</source>
+        <translation>未运行</translation>
+    </message>
+    <message>
+        <source>last fsync: %1 ms</source>
+        <translation>上次 fsync：%1 毫秒</translation>
+    </message>
+    <message>
+        <source>compacted</source>
+        <translation>已压缩</translation>
+    </message>
+    <message>
+        <source>Commit: a majority has entry %1</source>
+        <translation>提交：多数派已有条目 %1</translation>
+    </message>
+    <message>
+        <source>Commit: %1</source>
+        <translation>提交：%1</translation>
+    </message>
+    <message>
+        <source>data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>%1 bytes</source>
+        <translation>%1 字节</translation>
+    </message>
+    <message>
+        <source>type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>node ID</source>
+        <translation>节点 ID</translation>
+    </message>
+    <message>
+        <source>cluster ID</source>
+        <translation>集群 ID</translation>
+    </message>
+    <message>
+        <source>The remaining bytes were not recorded.</source>
+        <translation>其余字节未记录。</translation>
+    </message>
+    <message>
+        <source>0x%1 is “%2”, 0x%3 is “%4”</source>
+        <translation>0x%1 是“%2”，0x%3 是“%4”</translation>
+    </message>
+    <message>
+        <source>length</source>
+        <translation>长度</translation>
+    </message>
+    <message>
+        <source>CRC</source>
+        <translation>CRC 校验</translation>
+    </message>
+    <message>
+        <source>CRC mismatch</source>
+        <translation>CRC 不匹配</translation>
+    </message>
+    <message>
+        <source>pad</source>
+        <translation>填充</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Inside the record of entry %1</source>
+        <translation>条目 %1 的记录内部</translation>
+    </message>
+    <message>
+        <source>Inside a HardState record</source>
+        <translation>HardState 记录内部</translation>
+    </message>
+    <message>
+        <source>Inside a snapshot record</source>
+        <translation>快照记录内部</translation>
+    </message>
+    <message>
+        <source>Inside a segment header</source>
+        <translation>段文件头内部</translation>
+    </message>
+    <message>
+        <source>This entry has not been written yet.</source>
+        <translation>这个条目尚未写入。</translation>
+    </message>
+    <message>
+        <source>This record’s bytes were not recorded.</source>
+        <translation>没有采集到这条记录的字节。</translation>
+    </message>
+    <message>
+        <source>Bold bytes carry values. The CRC covers the data and continues from the previous record.</source>
+        <translation>粗体字节是字段的值。CRC 校验数据部分，并接着上一条记录的 CRC 计算。</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2</source>
+        <translation>条目 %1：%2</translation>
+    </message>
+    <message>
+        <source>Log entry</source>
+        <translation>日志条目</translation>
+    </message>
+    <message>
+        <source>Append to the WAL</source>
+        <translation>追加到 WAL</translation>
+    </message>
+    <message>
+        <source>No snapshot yet</source>
+        <translation>还没有快照</translation>
+    </message>
+    <message>
+        <source>Snapshot file of %1</source>
+        <translation>%1 的快照文件</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>index %1</source>
+        <translation>索引 %1</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>the keys are in the backend</source>
+        <translation>键保存在后端</translation>
+    </message>
+    <message>
+        <source>Log of %1 in memory</source>
+        <translation>%1 内存中的日志</translation>
+    </message>
+    <message>
+        <source>compacted: %1</source>
+        <translation>已压缩：%1</translation>
+    </message>
+    <message>
+        <source>no entries</source>
+        <translation>没有条目</translation>
+    </message>
+    <message>
+        <source>entries %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message>
+        <source>Sending snapshot %1 failed</source>
+        <translation>快照 %1 发送失败</translation>
+    </message>
+    <message>
+        <source>Sending snapshot %1</source>
+        <translation>正在发送快照 %1</translation>
+    </message>
+    <message>
+        <source>Snapshot %1 installed</source>
+        <translation>快照 %1 已安装</translation>
+    </message>
+    <message>
+        <source>Snapshot %1 received</source>
+        <translation>已收到快照 %1</translation>
+    </message>
+    <message>
+        <source>Revision %1</source>
+        <translation>修订版本 %1</translation>
+    </message>
+    <message>
+        <source>saving</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>saved</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>in batches</source>
+        <translation>分批进行</translation>
+    </message>
+    <message>
+        <source>Backend on disk</source>
+        <translation>磁盘上的后端</translation>
+    </message>
+    <message>
+        <source>Backend</source>
+        <translation>后端</translation>
+    </message>
+    <message>
+        <source>lags behind the WAL</source>
+        <translation>落后于 WAL</translation>
+    </message>
+    <message>
+        <source>consistent index</source>
+        <translation>一致性索引</translation>
+    </message>
+    <message>
+        <source>Store in the process</source>
+        <translation>进程中的存储</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>存储</translation>
+    </message>
+    <message>
+        <source>lost with the process</source>
+        <translation>随进程一起丢失</translation>
+    </message>
+    <message>
+        <source>rebuilt by replay</source>
+        <translation>通过重放重建</translation>
+    </message>
+    <message>
+        <source>applied index</source>
+        <translation>已应用索引</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>Last restart</source>
+        <translation>上次重启</translation>
+    </message>
+    <message>
+        <source>On restart</source>
+        <translation>重启时</translation>
+    </message>
+    <message>
+        <source>fsync boundary</source>
+        <translation>fsync 边界</translation>
+    </message>
+    <message>
+        <source>fsync</source>
+        <translation>落盘点</translation>
+    </message>
+    <message>
+        <source>fsync has made every record before this line durable.</source>
+        <translation>fsync 已使这条线之前的所有记录落盘。</translation>
+    </message>
+    <message>
+        <source>only entries were recorded</source>
+        <translation>只记录了条目</translation>
+    </message>
+    <message>
+        <source>Entry</source>
+        <translation>条目</translation>
+    </message>
+    <message>
+        <source>Entries</source>
+        <translation>条目</translation>
+    </message>
+    <message>
+        <source>Entry %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message>
+        <source>HardState</source>
+        <translation>硬状态</translation>
+    </message>
+    <message>
+        <source>commit %1</source>
+        <translation>提交 %1</translation>
+    </message>
+    <message>
+        <source>term %1, vote %2</source>
+        <translation>任期 %1，投给 %2</translation>
+    </message>
+    <message>
+        <source>Segment</source>
+        <translation>段文件</translation>
+    </message>
+    <message>
+        <source>header</source>
+        <translation>文件头</translation>
+    </message>
+    <message>
+        <source>The term, vote and commit index that %1 restores on restart</source>
+        <translation>%1 重启时恢复的任期、选票和提交索引</translation>
+    </message>
+    <message>
+        <source>A restart reads the WAL from this snapshot record. The keys are in the backend.</source>
+        <translation>重启时从这条快照记录开始读取 WAL。键保存在后端。</translation>
+    </message>
+    <message>
+        <source>A record that starts a WAL segment</source>
+        <translation>WAL 段文件开头的记录</translation>
+    </message>
+    <message>
+        <source>%1 bytes at offset 0x%2 of segment %3</source>
+        <translation>%1 字节，位于段文件 %3 的偏移 0x%2 处</translation>
+    </message>
+    <message>
+        <source>Show these records</source>
+        <translation>展开这些记录</translation>
+    </message>
+    <message>
+        <source>Fold these records</source>
+        <translation>折叠这些记录</translation>
+    </message>
+    <message>
+        <source>The backend already has these entries, so they aren’t applied again.</source>
+        <translation>后端已经包含这些条目，所以不会再次应用。</translation>
+    </message>
+    <message>
+        <source>These entries are after the consistent index, and the last HardState says that they are committed.</source>
+        <translation>这些条目在一致性索引之后，而且最后一条 HardState 表明它们已提交。</translation>
+    </message>
+    <message>
+        <source>The last HardState doesn’t cover these entries, so they wait for a leader to commit or overwrite them.</source>
+        <translation>最后一条 HardState 没有覆盖到这些条目，所以它们要等领导者来提交或覆盖。</translation>
+    </message>
+    <message>
+        <source>These entries are not in this node’s WAL. Another node may have a copy.</source>
+        <translation>这些条目不在此节点的 WAL 中。其他节点可能有副本。</translation>
+    </message>
+    <message>
+        <source>Later records replace these entries.</source>
+        <translation>后面的记录取代了这些条目。</translation>
+    </message>
+    <message>
+        <source>WAL on disk</source>
+        <translation>磁盘上的 WAL</translation>
+    </message>
+    <message>
+        <source>on disk</source>
+        <translation>已落盘</translation>
+    </message>
+    <message>
+        <source>survives kill -9 and a power failure</source>
+        <translation>kill -9 和断电都不会丢失</translation>
+    </message>
+    <message>
+        <source>survives both</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In the page cache</source>
+        <translation>页缓存中</translation>
+    </message>
+    <message>
+        <source>page cache</source>
+        <translation>页缓存</translation>
+    </message>
+    <message>
+        <source>survives kill -9, not a power failure</source>
+        <translation>kill -9 不会丢失，断电会丢失</translation>
+    </message>
+    <message>
+        <source>survives kill -9</source>
+        <translation>kill -9 不会丢失</translation>
+    </message>
+    <message>
+        <source>In the process</source>
+        <translation>进程中</translation>
+    </message>
+    <message>
+        <source>in process</source>
+        <translation>进程中</translation>
+    </message>
+    <message>
+        <source>survives neither</source>
+        <translation>两种情况都会丢失</translation>
+    </message>
+    <message>
+        <source>volatile</source>
+        <translation>易失</translation>
+    </message>
+    <message>
+        <source>Not yet synced</source>
+        <translation>尚未落盘</translation>
+    </message>
+    <message>
+        <source>not synced</source>
+        <translation>未落盘</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>跳过</translation>
+    </message>
+    <message>
+        <source>replayed</source>
+        <translation>重放</translation>
+    </message>
+    <message>
+        <source>kept</source>
+        <translation>保留</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>被覆盖</translation>
+    </message>
+    <message>
+        <source>kept, waits for a leader</source>
+        <translation>保留，等待领导者</translation>
+    </message>
+</context>
+<context>
     <name>EntryDetail</name>
     <message>
         <source>Entry %1, term %2</source>
@@ -2401,6 +2904,22 @@
         <source>Manual action failed ({0}): {1}</source>
         <translation>尝试手动操作：{0}；失败了：{1}</translation>
     </message>
+    <message>
+        <source>{0}&apos;s backend commits are stalled, so its consistent index on disk stays behind</source>
+        <translation>{0} 的后端提交已暂停，磁盘上的 consistent index 会落后</translation>
+    </message>
+    <message>
+        <source>Watcher catch-up is stalled on {0}, so unsynced watchers stay unsynced</source>
+        <translation>{0} 已暂停 watcher 追赶，unsynced watcher 会保持未同步</translation>
+    </message>
+    <message>
+        <source>Compaction is stalled on {0}, so compacted rows stay in the backend</source>
+        <translation>{0} 已暂停压缩，被压缩的行仍留在后端</translation>
+    </message>
+    <message>
+        <source>{0} resumes the background work that was stalled</source>
+        <translation>{0} 恢复了暂停的后台工作</translation>
+    </message>
 </context>
 <context>
     <name>FindBar</name>
@@ -2548,10 +3067,6 @@
         <translation>安全检查显示 Raft 的各项保证是否成立。右侧的按钮打开控制、检查器和“发生了什么”。课程在 ☰ 菜单里。</translation>
     </message>
     <message>
-        <source>Three views</source>
-        <translation>三种视图</translation>
-    </message>
-    <message>
         <source>Each circle is a real process, colored by its term. The leader has a double ring and a crown. Messages travel between the nodes. Click a node or link for actions.</source>
         <translation>每个圆盘都是一个真实的进程。颜色表示任期；带皇冠的双环是领导者。消息在它们之间飞行。点击节点或链路，看看可以对它做什么。</translation>
     </message>
@@ -2560,8 +3075,12 @@
         <translation>每个事件都会先在这里说明，再播放动画。上课时，课程的文字显示在这里。</translation>
     </message>
     <message>
-        <source>Press V to switch between three views: the ring, the logs side by side, and a space-time diagram that draws each message as an arrow. Ctrl+K finds any command, and F1 explains the term under the pointer.</source>
-        <translation>按 V 切换画面：环形、并排的日志、时空。在时空中，每条消息是一个箭头。按 Ctrl+K 查找其他一切，按 F1 解释指针下的词语。</translation>
+        <source>Views</source>
+        <translation>视图</translation>
+    </message>
+    <message>
+        <source>Press V to switch views. Ring, Logs and Space-time show Raft across the cluster. Store, Watch and Disk show the inside of one node. Ctrl+K finds any command, and F1 explains the term under the pointer.</source>
+        <translation>按 V 切换视图。环形、日志和时空展示整个集群的 Raft；存储、监听和磁盘展示单个节点的内部。按 Ctrl+K 查找任何命令，按 F1 解释指针下的术语。</translation>
     </message>
 </context>
 <context>
@@ -4024,6 +4543,18 @@
         <source>pre-vote request</source>
         <translation>预投票请求</translation>
     </message>
+    <message>
+        <source>victim</source>
+        <translation>阻塞（victim）</translation>
+    </message>
+    <message>
+        <source>watcher</source>
+        <translation>监听者</translation>
+    </message>
+    <message>
+        <source>event</source>
+        <translation>事件</translation>
+    </message>
 </context>
 <context>
     <name>LessonAbout</name>
@@ -4714,6 +5245,13 @@
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>LogsView</name>
+    <message>
+        <source>Index %1, term %2: %3 (%4)</source>
+        <translation>索引 %1，任期 %2：%3（%4）</translation>
     </message>
 </context>
 <context>
@@ -5905,6 +6443,17 @@
     </message>
 </context>
 <context>
+    <name>NodeStrip</name>
+    <message>
+        <source>down</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Show %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>Notice</name>
     <message>
         <source>Done</source>
@@ -6190,6 +6739,109 @@
     </message>
 </context>
 <context>
+    <name>Offline</name>
+    <message>
+        <source>{0} is in use and changes too often to be read; stop the member, or save a snapshot and open that</source>
+        <translation>{0} 正在使用中，变化太频繁而无法读取；请停止该成员，或保存快照后打开快照</translation>
+    </message>
+    <message>
+        <source>{0} is not a readable database or snapshot ({1}; {2})</source>
+        <translation>{0} 不是可读取的数据库或快照（{1}；{2}）</translation>
+    </message>
+    <message>
+        <source>loading was canceled</source>
+        <translation>加载已取消</translation>
+    </message>
+    <message>
+        <source>{0} has no database in member/snap</source>
+        <translation>{0} 的 member/snap 中没有数据库</translation>
+    </message>
+    <message>
+        <source>the database ends at index {0}, but the log starts at index {1}</source>
+        <translation>数据库止于索引 {0}，但日志从索引 {1} 开始</translation>
+    </message>
+    <message>
+        <source>the database is at index {0}, but the log ends at index {1}</source>
+        <translation>数据库位于索引 {0}，但日志止于索引 {1}</translation>
+    </message>
+    <message>
+        <source>entry {0} has term {1} in the database, but term {2} in the log</source>
+        <translation>条目 {0} 在数据库中的任期是 {1}，在日志中却是 {2}</translation>
+    </message>
+    <message>
+        <source>cannot open {0}: {1}</source>
+        <translation>无法打开 {0}：{1}</translation>
+    </message>
+    <message>
+        <source>{0} is not a data directory: it has no WAL in member/wal and no database in member/snap</source>
+        <translation>{0} 不是数据目录：member/wal 中没有 WAL，member/snap 中也没有数据库</translation>
+    </message>
+    <message>
+        <source>{0} at offset 0x{1}: {2}</source>
+        <translation>{0} 的偏移量 0x{1} 处：{2}</translation>
+    </message>
+    <message>
+        <source>the record is invalid or does not continue the log</source>
+        <translation>该记录无效，或与前面的日志不连续</translation>
+    </message>
+    <message>
+        <source>the WAL has no metadata record</source>
+        <translation>WAL 中没有元数据记录</translation>
+    </message>
+    <message>
+        <source>the commit index is {0}, but the entries end at index {1}</source>
+        <translation>提交索引是 {0}，但条目在索引 {1} 处结束</translation>
+    </message>
+    <message>
+        <source>the log has a gap, and {0}</source>
+        <translation>日志中有缺口，随后：{0}</translation>
+    </message>
+    <message>
+        <source>revision {0} is a future revision; the latest revision is {1}</source>
+        <translation>修订版本 {0} 尚不存在；最新的修订版本是 {1}</translation>
+    </message>
+    <message>
+        <source>revision {0} has been compacted; the oldest available revision is {1}</source>
+        <translation>修订版本 {0} 已被压缩；可用的最早修订版本是 {1}</translation>
+    </message>
+    <message>
+        <source>cannot rebuild the store from the WAL of {0} alone, because the log does not go back to an empty store</source>
+        <translation>无法仅凭 {0} 的 WAL 重建存储，因为日志没有追溯到空的存储</translation>
+    </message>
+    <message>
+        <source>The database is missing, so all keys come from the WAL.</source>
+        <translation>数据库缺失，因此所有键都来自 WAL。</translation>
+    </message>
+    <message>
+        <source>A member is running on these files, so newer writes may be missing.</source>
+        <translation>有成员正在使用这些文件，因此可能缺少较新的写入。</translation>
+    </message>
+    <message>
+        <source>There is no WAL in member/wal, so the latest writes may be missing.</source>
+        <translation>member/wal 中没有 WAL，因此可能缺少最新的写入。</translation>
+    </message>
+    <message>
+        <source>The WAL is readable only up to index {0} ({1}).</source>
+        <translation>WAL 只能读到索引 {0}（{1}）。</translation>
+    </message>
+    <message>
+        <source>The WAL was not replayed, because {0}.</source>
+        <translation>没有重放 WAL，原因：{0}。</translation>
+    </message>
+    <message>
+        <source>The replay stopped early, because {0}.</source>
+        <translation>重放提前停止，原因：{0}。</translation>
+    </message>
+    <message>
+        <source>entry {0} has a request type from a later version of etcd</source>
+        <translation>条目 {0} 的请求类型来自更新版本的 etcd</translation>
+    </message>
+    <message>
+        <source>cannot write a temporary file in {0}: {1}; set TMPDIR to a directory with free space</source>
+        <translation>无法在 {0} 中写入临时文件：{1}；请把 TMPDIR 设为有剩余空间的目录</translation>
+    </message>
+</context>
+<context>
     <name>OpenDialog</name>
     <message>
         <source>Choose a cluster.</source>
@@ -6313,10 +6965,6 @@
         <translation>0.7 到 2 之间的数</translation>
     </message>
     <message>
-        <source>ring, logs or space-time</source>
-        <translation>ring、logs 或 space-time</translation>
-    </message>
-    <message>
         <source>a number from 0.001 to 1</source>
         <translation>0.001 到 1 之间的数</translation>
     </message>
@@ -6367,10 +7015,6 @@
     <message>
         <source>Scale factor for text and controls, from 0.7 to 2 (default 1).</source>
         <translation>文字和控件的缩放比例，0.7 到 2（默认 1）。</translation>
-    </message>
-    <message>
-        <source>View to show: ring, logs or space-time.</source>
-        <translation>要显示的视图：ring、logs 或 space-time。</translation>
     </message>
     <message>
         <source>Node to select.</source>
@@ -6503,6 +7147,14 @@
     <message>
         <source>Private key for the peer certificate (with --join).</source>
         <translation>用于 --join：成员证书的私钥。</translation>
+    </message>
+    <message>
+        <source>View to show: %1.</source>
+        <translation>要显示的视图：%1。</translation>
+    </message>
+    <message>
+        <source>--view {0}: expected one of {1}</source>
+        <translation>--view {0}：应为 {1} 之一</translation>
     </message>
 </context>
 <context>
@@ -6751,16 +7403,12 @@
 <context>
     <name>Pictures</name>
     <message>
-        <source>Ring</source>
-        <translation>环形</translation>
+        <source>Why?</source>
+        <translation>为什么？</translation>
     </message>
     <message>
-        <source>Logs</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>Space-time</source>
-        <translation>时空</translation>
+        <source>Explain the selection (W), or right-click any item</source>
+        <translation>解释所选内容（W），也可以右键单击任意一项</translation>
     </message>
 </context>
 <context>
@@ -6790,6 +7438,353 @@
     <message>
         <source>Messages over time</source>
         <translation>随时间展开的消息</translation>
+    </message>
+</context>
+<context>
+    <name>PostMortem</name>
+    <message>
+        <source>cannot read the files: {0}</source>
+        <translation>无法读取文件：{0}</translation>
+    </message>
+    <message>
+        <source>Damaged</source>
+        <translation>已损坏</translation>
+    </message>
+    <message>
+        <source>No WAL</source>
+        <translation>没有 WAL</translation>
+    </message>
+    <message>
+        <source>Torn tail</source>
+        <translation>尾部不完整</translation>
+    </message>
+    <message>
+        <source>CRC valid</source>
+        <translation>CRC 有效</translation>
+    </message>
+    <message>
+        <source>The logs diverge at index {0}.</source>
+        <translation>各日志在索引 {0} 处出现分歧。</translation>
+    </message>
+    <message>
+        <source>No divergence: the logs agree wherever they overlap.</source>
+        <translation>没有分歧：各日志在重叠的部分完全一致。</translation>
+    </message>
+    <message>
+        <source>There are no overlapping logs to compare.</source>
+        <translation>没有相互重叠的日志可供比较。</translation>
+    </message>
+    <message>
+        <source>Different cluster</source>
+        <translation>属于其他集群</translation>
+    </message>
+    <message>
+        <source>Cluster {0} has its data in {1}.</source>
+        <translation>集群 {0} 的数据位于 {1}。</translation>
+    </message>
+    <message>
+        <source>The data in {0} is from a different cluster ({1}) and was ignored.</source>
+        <translation>{0} 中的数据来自另一个集群（{1}），已被忽略。</translation>
+    </message>
+    <message>
+        <source>Duplicate directory</source>
+        <translation>重复的目录</translation>
+    </message>
+    <message>
+        <source>{0} and {1} both contain the data of {2}, so {1} was ignored.</source>
+        <translation>{0} 和 {1} 都包含 {2} 的数据，因此忽略了 {1}。</translation>
+    </message>
+    <message>
+        <source>Removed from the cluster</source>
+        <translation>已从集群中移除</translation>
+    </message>
+    <message>
+        <source>{0} was removed from the cluster, so its directory was ignored.</source>
+        <translation>{0} 已从集群中移除，因此忽略了它的目录。</translation>
+    </message>
+    <message>
+        <source>1 entry</source>
+        <translation>1 个条目</translation>
+    </message>
+    <message>
+        <source>{0} entries</source>
+        <translation>{0} 个条目</translation>
+    </message>
+    <message>
+        <source>1 write</source>
+        <translation>1 次写入</translation>
+    </message>
+    <message>
+        <source>{0} writes</source>
+        <translation>{0} 次写入</translation>
+    </message>
+    <message>
+        <source>{0} and {1}</source>
+        <translation>{0} 和 {1}</translation>
+    </message>
+    <message>
+        <source>{0} contains no data directory; specify the directories that contain member/wal, or their parent</source>
+        <translation>{0} 中没有数据目录；请指定包含 member/wal 的目录或它们的父目录</translation>
+    </message>
+    <message>
+        <source>specify at least one data directory</source>
+        <translation>请至少指定一个数据目录</translation>
+    </message>
+    <message>
+        <source>the data in {0} reaches index {1} instead of {2}; examine the directories again</source>
+        <translation>{0} 中的数据到达索引 {1}，而不是 {2}；请重新检查这些目录</translation>
+    </message>
+    <message>
+        <source>Work on a copy, never the original</source>
+        <translation>只操作副本，不要动原件</translation>
+    </message>
+    <message>
+        <source>Start the copy as a one-member cluster</source>
+        <translation>把副本作为单成员集群启动</translation>
+    </message>
+    <message>
+        <source>Start each copy on its member’s original host</source>
+        <translation>在各成员原来的主机上启动其副本</translation>
+    </message>
+    <message>
+        <source>Restore into a new data directory</source>
+        <translation>恢复到新的数据目录</translation>
+    </message>
+    <message>
+        <source>Start the restored member</source>
+        <translation>启动恢复后的成员</translation>
+    </message>
+    <message>
+        <source>This discards {0} ({1}). To keep more, choose “{2}”.</source>
+        <translation>这会丢弃 {0}（{1}）。要保留更多数据，请选择“{2}”。</translation>
+    </message>
+    <message>
+        <source>This discards {0} ({1}).</source>
+        <translation>这会丢弃 {0}（{1}）。</translation>
+    </message>
+    <message>
+        <source>Keep the other members stopped, and add them back later with empty data directories.</source>
+        <translation>让其他成员保持停止，之后再用空的数据目录把它们加回集群。</translation>
+    </message>
+    <message>
+        <source>Start the remaining members only after a leader is elected, because a member with an older log could otherwise win.</source>
+        <translation>请在选出领导者之后再启动其余成员，否则日志较旧的成员可能当选。</translation>
+    </message>
+    <message>
+        <source>The database is ahead of the recorded commit, so etcd will skip new entries up to index {0}. Restoring the database is safer.</source>
+        <translation>数据库领先于记录的提交索引，因此 etcd 会跳过索引 {0} 及之前的新条目。从数据库恢复更安全。</translation>
+    </message>
+    <message>
+        <source>This applies every entry in the WAL, including writes that no client saw succeed.</source>
+        <translation>这会应用 WAL 中的所有条目，包括没有客户端看到成功的写入。</translation>
+    </message>
+    <message>
+        <source>The revision will rise when leases that have keys expire.</source>
+        <translation>带有键的租约过期时，修订版本会增加。</translation>
+    </message>
+    <message>
+        <source>Add your TLS flags, because a data directory does not record them.</source>
+        <translation>请补上你的 TLS 参数，因为数据目录不记录这些参数。</translation>
+    </message>
+    <message>
+        <source>Back up all the directories first</source>
+        <translation>先备份所有目录</translation>
+    </message>
+    <message>
+        <source>Restart {0}</source>
+        <translation>重启 {0}</translation>
+    </message>
+    <message>
+        <source>The revision cannot be predicted, because members with different logs can win the election. The loss shown is the worst case, in which {0} wins.</source>
+        <translation>无法预测修订版本，因为日志不同的成员都可能当选。显示的损失是最坏情况，即 {0} 当选。</translation>
+    </message>
+    <message>
+        <source>{0} alone</source>
+        <translation>仅 {0}</translation>
+    </message>
+    <message>
+        <source>{0}’s database file only</source>
+        <translation>仅 {0} 的数据库文件</translation>
+    </message>
+    <message>
+        <source>{0}’s database with its WAL replayed</source>
+        <translation>{0} 的数据库加上重放的 WAL</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>no known writes</source>
+        <translation>没有已知的写入</translation>
+    </message>
+    <message>
+        <source>at least {0}</source>
+        <translation>至少 {0}</translation>
+    </message>
+    <message>
+        <source>The revision cannot be predicted, because the replay failed: {0}</source>
+        <translation>无法预测修订版本，因为重放失败：{0}</translation>
+    </message>
+    <message>
+        <source>Committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>No commit recorded; may have been acknowledged</source>
+        <translation>未记录提交；可能已被确认</translation>
+    </message>
+    <message>
+        <source>On a minority of disks; not acknowledged</source>
+        <translation>只在少数磁盘上；未被确认</translation>
+    </message>
+    <message>
+        <source>Conflicts with the newest log</source>
+        <translation>与最新的日志冲突</translation>
+    </message>
+    <message>
+        <source>It is the most up-to-date member with intact files, but {0} has a newer log.</source>
+        <translation>在文件完好的成员中它最新，但 {0} 的日志更新。</translation>
+    </message>
+    <message>
+        <source>It is the only member here with intact files.</source>
+        <translation>它是这里唯一文件完好的成员。</translation>
+    </message>
+    <message>
+        <source>It has the most up-to-date log.</source>
+        <translation>它的日志最新。</translation>
+    </message>
+    <message>
+        <source>It ties with {0} for the most up-to-date log and has the newest database.</source>
+        <translation>它与 {0} 的日志并列最新，而且它的数据库最新。</translation>
+    </message>
+    <message>
+        <source>It ties with {0} for the most up-to-date log, and no database among them is newer.</source>
+        <translation>它与 {0} 的日志并列最新，而且其中没有更新的数据库。</translation>
+    </message>
+    <message>
+        <source>Still running</source>
+        <translation>仍在运行</translation>
+    </message>
+    <message>
+        <source>Cannot restart</source>
+        <translation>无法重启</translation>
+    </message>
+    <message>
+        <source>Recover from this one</source>
+        <translation>从这个成员恢复</translation>
+    </message>
+    <message>
+        <source>Diverges at index {0}</source>
+        <translation>在索引 {0} 处分歧</translation>
+    </message>
+    <message>
+        <source>{0} behind</source>
+        <translation>落后 {0}</translation>
+    </message>
+    <message>
+        <source>Older last term</source>
+        <translation>最后任期较旧</translation>
+    </message>
+    <message>
+        <source>Same log, older database</source>
+        <translation>日志相同，数据库较旧</translation>
+    </message>
+    <message>
+        <source>Same log and database</source>
+        <translation>日志和数据库都相同</translation>
+    </message>
+    <message>
+        <source>A majority of disks has {0} ({1}) beyond the last recorded commit, {2}. Clients may have seen these writes succeed.</source>
+        <translation>多数派的磁盘上有 {0}（{1}）超出最后记录的提交索引 {2}。客户端可能已看到这些写入成功。</translation>
+    </message>
+    <message>
+        <source>For {0} ({1}) beyond the last recorded commit, {2}, the files cannot show whether a majority was reached. Clients may have seen these writes succeed.</source>
+        <translation>有 {0}（{1}）超出最后记录的提交索引 {2}，无法从文件判断它们是否到达了多数派。客户端可能已看到这些写入成功。</translation>
+    </message>
+    <message>
+        <source>Only a minority of disks has {0} ({1}) beyond the last recorded commit, {2}. No client saw these writes succeed.</source>
+        <translation>只有少数磁盘上有 {0}（{1}）超出最后记录的提交索引 {2}。没有客户端看到这些写入成功。</translation>
+    </message>
+    <message>
+        <source>Restoring from {0}’s database file alone would lose {1} ({2}), including {3} recorded as committed.</source>
+        <translation>仅从 {0} 的数据库文件恢复会丢失 {1}（{2}），其中 {3} 次已记录为已提交。</translation>
+    </message>
+    <message>
+        <source>No member can be recommended.</source>
+        <translation>无法推荐任何成员。</translation>
+    </message>
+    <message>
+        <source>The directories belong to different clusters. Examine one cluster at a time.</source>
+        <translation>这些目录属于不同的集群。请一次只检查一个集群。</translation>
+    </message>
+    <message>
+        <source>None of the directories belongs to a current member.</source>
+        <translation>这些目录都不属于当前的成员。</translation>
+    </message>
+    <message>
+        <source>Recover from {0}.</source>
+        <translation>从 {0} 恢复。</translation>
+    </message>
+    <message>
+        <source>No directory has both an intact WAL and a database that matches it.</source>
+        <translation>没有任何目录同时具备完好的 WAL 和与之匹配的数据库。</translation>
+    </message>
+    <message>
+        <source>{0} is still running, so its files can change. Stop the member and examine the directories again.</source>
+        <translation>{0} 仍在运行，其文件可能变化。请停止该成员后重新检查这些目录。</translation>
+    </message>
+    <message>
+        <source>The WAL of {0} is damaged after index {1} ({2}). Where its log really ended is unknown.</source>
+        <translation>{0} 的 WAL 在索引 {1} 之后已损坏（{2}）。无法得知其日志实际在何处结束。</translation>
+    </message>
+    <message>
+        <source>{0} has no WAL in member/wal, so its log and its member ID are unknown. If the member used --wal-dir, link that directory to member/wal in a copy.</source>
+        <translation>{0} 的 member/wal 中没有 WAL，因此无法得知其日志和成员 ID。如果该成员使用了 --wal-dir，请在副本中把那个目录链接到 member/wal。</translation>
+    </message>
+    <message>
+        <source>The WAL of {0} ends in a torn write after index {1} ({2}). A restart discards the incomplete part.</source>
+        <translation>{0} 的 WAL 在索引 {1} 之后以一次不完整的写入结束（{2}）。重启时会丢弃不完整的部分。</translation>
+    </message>
+    <message>
+        <source>Beyond the unreadable part, the WAL of {0} has entries up to index {1}. No recovery option uses these records, and whether they were acknowledged is unknown.</source>
+        <translation>在无法读取的部分之后，{0} 的 WAL 还有直到索引 {1} 的条目。所有恢复方案都不使用这些记录，也无法得知它们是否已被确认。</translation>
+    </message>
+    <message>
+        <source>{0} cannot restart with its database ({1}).</source>
+        <translation>{0} 无法用其数据库重启（{1}）。</translation>
+    </message>
+    <message>
+        <source>{0} and {1} disagree about committed entry {2}. This happens if a member was restarted with --force-new-cluster. The files cannot show which history to keep.</source>
+        <translation>{0} 和 {1} 的已提交条目 {2} 不一致。如果某个成员曾用 --force-new-cluster 重启，就会出现这种情况。无法从文件判断应保留哪一段历史。</translation>
+    </message>
+    <message>
+        <source>{0} has {1} ({2}) in conflict with the newest log. The next leader will overwrite that part of the log.</source>
+        <translation>{0} 有 {1}（{2}）与最新的日志冲突。下一任领导者会覆盖这部分日志。</translation>
+    </message>
+    <message>
+        <source>{0} is a learner, so it does not count toward a quorum and cannot become the leader.</source>
+        <translation>{0} 是 learner，因此不计入法定人数，也不能成为领导者。</translation>
+    </message>
+    <message>
+        <source>The files do not show the cluster&apos;s membership, so other members may have newer writes.</source>
+        <translation>无法从文件得知集群的成员，因此其他成员可能有更新的写入。</translation>
+    </message>
+    <message>
+        <source>No data directory was found for {0}.</source>
+        <translation>未找到 {0} 的数据目录。</translation>
+    </message>
+    <message>
+        <source>The intact WALs do not form a quorum, so the cluster may have committed writes that are not in these directories.</source>
+        <translation>完好的 WAL 不足法定人数，因此集群可能提交过这些目录中没有的写入。</translation>
+    </message>
+    <message>
+        <source>A membership change was in flight at index {0}, and whether it was committed is unknown. Voters after the change: {1}.</source>
+        <translation>索引 {0} 处有一项进行中的成员变更，无法得知它是否已提交。变更后的投票成员：{1}。</translation>
+    </message>
+    <message>
+        <source>The cluster is in a joint configuration, so a quorum needs a majority of both the old and the new voters.</source>
+        <translation>集群处于联合配置中，因此法定人数同时需要新旧两组投票成员的多数派。</translation>
     </message>
 </context>
 <context>
@@ -7166,6 +8161,121 @@
     <message>
         <source>Revision %1</source>
         <translation>修订版本&#xa0;%1</translation>
+    </message>
+</context>
+<context>
+    <name>Ring</name>
+    <message>
+        <source>victim</source>
+        <translation>阻塞（victim）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n victims</source>
+        <translation>
+            <numerusform>%n 个 victim</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>revision %1</source>
+        <translation>修订版本 %1</translation>
+    </message>
+    <message>
+        <source>index %1: not on %2 yet</source>
+        <translation>索引 %1：%2 上还没有</translation>
+    </message>
+    <message>
+        <source>index %1: compacted</source>
+        <translation>索引&#xa0;%1：已被压缩</translation>
+    </message>
+    <message>
+        <source>index %1</source>
+        <translation>索引 %1</translation>
+    </message>
+    <message>
+        <source>index %1, term %2: %3 (committed and applied)</source>
+        <translation>索引&#xa0;%1，任期&#xa0;%2：%3（已提交并应用）</translation>
+    </message>
+    <message>
+        <source>index %1, term %2: %3 (committed)</source>
+        <translation>索引&#xa0;%1，任期&#xa0;%2：%3（已提交）</translation>
+    </message>
+    <message>
+        <source>index %1, term %2: %3 (on disk, not committed)</source>
+        <translation>索引&#xa0;%1，任期&#xa0;%2：%3（已落盘，未提交）</translation>
+    </message>
+    <message>
+        <source>index %1, term %2: %3 (in the log, not on disk yet)</source>
+        <translation>索引&#xa0;%1，任期&#xa0;%2：%3（已入日志，未落盘）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n internal entries and older writes</source>
+        <translation>
+            <numerusform>%n 个条目：集群自己写的，以及较早的写入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is stopped: %2</source>
+        <translation>%1 已停止：%2</translation>
+    </message>
+    <message>
+        <source>%1 rejects writes because %2 raised an alarm.</source>
+        <translation>%1 拒绝写入：%2 触发了告警。</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>尚未启动</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>terminated by signal %1</source>
+        <translation>被信号 %1 终止</translation>
+    </message>
+    <message>
+        <source>Node %1: %2.</source>
+        <translation>节点 %1：%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients are watching.</source>
+        <translation>
+            <numerusform>%n 个客户端正在监听。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 已删除</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients</source>
+        <translation>
+            <numerusform>%n 个客户端</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n watchers</source>
+        <translation>
+            <numerusform>%n 个 watcher</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>watch %1</source>
+        <translation>监听 %1</translation>
+    </message>
+    <message>
+        <source>Watching on %1: %2</source>
+        <translation>%1 上的监听：%2</translation>
+    </message>
+    <message>
+        <source>Last delivery: %1, at revision %2</source>
+        <translation>最近一次推送：%1（修订版本 %2）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n watchers are victims because of a slow client.</source>
+        <translation>
+            <numerusform>%n 个 watcher 因客户端太慢而成为 victim。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8828,6 +9938,313 @@
     </message>
 </context>
 <context>
+    <name>StoreView</name>
+    <message>
+        <source>Transaction succeeded</source>
+        <translation>事务成功</translation>
+    </message>
+    <message>
+        <source>Compare failed: nothing changed</source>
+        <translation>比较失败：没有任何改动</translation>
+    </message>
+    <message>
+        <source>Compare failed</source>
+        <translation>比较失败</translation>
+    </message>
+    <message>
+        <source>%1 · TTL %2 s</source>
+        <translation>%1 · TTL %2 秒</translation>
+    </message>
+    <message>
+        <source>only the leader counts down</source>
+        <translation>只有领导者倒计时</translation>
+    </message>
+    <message>
+        <source>renewed by a keepalive</source>
+        <translation>已通过 keepalive 续约</translation>
+    </message>
+    <message>
+        <source>restarted by the new leader</source>
+        <translation>新领导者重新开始计时</translation>
+    </message>
+    <message>
+        <source>keys: %1</source>
+        <translation>键：%1</translation>
+    </message>
+    <message>
+        <source>no keys attached</source>
+        <translation>没有绑定任何键</translation>
+    </message>
+    <message>
+        <source>keys not recorded</source>
+        <translation>绑定的键未记录</translation>
+    </message>
+    <message>
+        <source>Lease expired</source>
+        <translation>租约已过期</translation>
+    </message>
+    <message>
+        <source>Lease revoked</source>
+        <translation>租约已撤销</translation>
+    </message>
+    <message>
+        <source>keys deleted at revision %1: %2</source>
+        <translation>修订版本 %1 删除了 %2 个键</translation>
+    </message>
+    <message>
+        <source>other leases: %1</source>
+        <translation>其他租约：%1 个</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 失败</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 已删除</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>已清除</translation>
+    </message>
+    <message>
+        <source>tombstone</source>
+        <translation>墓碑</translation>
+    </message>
+    <message>
+        <source>kept</source>
+        <translation>保留</translation>
+    </message>
+    <message>
+        <source>sub-revision %1</source>
+        <translation>子版本 %1</translation>
+    </message>
+    <message>
+        <source>Revision %1</source>
+        <translation>修订版本 %1</translation>
+    </message>
+    <message>
+        <source>Show more of revisions %1</source>
+        <translation>展开修订版本 %1</translation>
+    </message>
+    <message>
+        <source>Revision 1 is the empty store</source>
+        <translation>修订版本 1 是空存储</translation>
+    </message>
+    <message>
+        <source>compacted at %1</source>
+        <translation>已压缩到 %1</translation>
+    </message>
+    <message>
+        <source>compacting at %1</source>
+        <translation>正在压缩到 %1</translation>
+    </message>
+    <message>
+        <source>current</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>one transaction</source>
+        <translation>同一个事务</translation>
+    </message>
+    <message>
+        <source>generation %1</source>
+        <translation>第 %1 代</translation>
+    </message>
+    <message>
+        <source>one generation</source>
+        <translation>同一代</translation>
+    </message>
+    <message>
+        <source>Show or hide these keys</source>
+        <translation>显示或隐藏这些键</translation>
+    </message>
+    <message>
+        <source>The store is empty. Put a key to create revision 2.</source>
+        <translation>存储是空的。写入一个键就会产生修订版本 2。</translation>
+    </message>
+    <message>
+        <source>The store has no keys.</source>
+        <translation>存储中没有键。</translation>
+    </message>
+    <message>
+        <source>This node’s changes were not recorded.</source>
+        <translation>此节点的变更未被记录。</translation>
+    </message>
+    <message>
+        <source>%1 · %2 keys in all</source>
+        <translation>%1 · 共 %2 个键</translation>
+    </message>
+    <message>
+        <source>%1 · more keys</source>
+        <translation>%1 · 更多键</translation>
+    </message>
+    <message>
+        <source>other keys: %1</source>
+        <translation>其他键：%1 个</translation>
+    </message>
+    <message>
+        <source>other keys: count not recorded</source>
+        <translation>其他键：数量未记录</translation>
+    </message>
+    <message>
+        <source>Backend</source>
+        <translation>后端</translation>
+    </message>
+    <message>
+        <source>Key index</source>
+        <translation>键索引</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>未记录</translation>
+    </message>
+    <message>
+        <source>NOSPACE alarm: writes are rejected</source>
+        <translation>NOSPACE 告警：写入被拒绝</translation>
+    </message>
+    <message>
+        <source>NOSPACE alarm</source>
+        <translation>NOSPACE 告警</translation>
+    </message>
+    <message>
+        <source>Database file: %1</source>
+        <translation>数据库文件：%1</translation>
+    </message>
+    <message>
+        <source>Database file: size not recorded</source>
+        <translation>数据库文件：大小未记录</translation>
+    </message>
+    <message>
+        <source>newest at or below %1</source>
+        <translation>不晚于 %1 的最新一条</translation>
+    </message>
+    <message>
+        <source>in memory · key → revisions</source>
+        <translation>内存中 · 键 → 修订版本</translation>
+    </message>
+    <message>
+        <source>in memory</source>
+        <translation>内存中</translation>
+    </message>
+    <message>
+        <source>on disk · revision → key and value</source>
+        <translation>磁盘上 · 修订版本 → 键和值</translation>
+    </message>
+    <message>
+        <source>released: %1</source>
+        <translation>已释放：%1</translation>
+    </message>
+    <message>
+        <source>in use: %1</source>
+        <translation>使用中：%1</translation>
+    </message>
+    <message>
+        <source>quota: %1</source>
+        <translation>配额：%1</translation>
+    </message>
+    <message>
+        <source>free pages: %1</source>
+        <translation>空闲页：%1</translation>
+    </message>
+    <message>
+        <source>Compaction frees pages inside the file. Defragmentation shrinks the file.</source>
+        <translation>压缩会腾出文件内部的页，整理碎片才会缩小文件。</translation>
+    </message>
+    <message>
+        <source>client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>fetch row %1</source>
+        <translation>读取行 %1</translation>
+    </message>
+    <message>
+        <source>respond</source>
+        <translation>返回结果</translation>
+    </message>
+    <message>
+        <source>no %1</source>
+        <translation>没有 %1</translation>
+    </message>
+    <message>
+        <source>%1: not recorded</source>
+        <translation>%1：未记录</translation>
+    </message>
+    <message>
+        <source>Compaction removed revision %1 of %2</source>
+        <translation>压缩删除了 %2 的修订版本 %1</translation>
+    </message>
+    <message>
+        <source>Revision %1 deleted %2</source>
+        <translation>修订版本 %1 删除了 %2</translation>
+    </message>
+    <message>
+        <source>Revision %1 wrote %2</source>
+        <translation>修订版本 %1 写入了 %2</translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation>租约 %1</translation>
+    </message>
+    <message>
+        <source>keys found: %1</source>
+        <translation>找到 %1 个键</translation>
+    </message>
+    <message>
+        <source>no such key</source>
+        <translation>没有这个键</translation>
+    </message>
+    <message>
+        <source>required revision has been compacted</source>
+        <translation>请求的修订版本已被压缩</translation>
+    </message>
+    <message>
+        <source>required revision is a future revision</source>
+        <translation>请求的修订版本尚不存在</translation>
+    </message>
+    <message>
+        <source>TTL %1 s</source>
+        <translation>TTL %1 秒</translation>
+    </message>
+    <message>
+        <source>%1 s left</source>
+        <translation>剩余 %1 秒</translation>
+    </message>
+    <message>
+        <source>revision %1</source>
+        <translation>修订版本 %1</translation>
+    </message>
+    <message>
+        <source>The store of %1 is at revision %2.</source>
+        <translation>%1 的存储处于修订版本 %2。</translation>
+    </message>
+    <message>
+        <source>Revisions before %1 are compacted.</source>
+        <translation>%1 之前的修订版本已被压缩。</translation>
+    </message>
+    <message>
+        <source>The response to %1 is: %2.</source>
+        <translation>%1 的响应是：%2。</translation>
+    </message>
+    <message>
+        <source>This node has not reported its store.</source>
+        <translation>此节点尚未报告它的存储。</translation>
+    </message>
+    <message>
+        <source>Start a node to see its store.</source>
+        <translation>启动一个节点即可查看它的存储。</translation>
+    </message>
+    <message>
+        <source>This node is down. This is its last known state.</source>
+        <translation>此节点已宕机。这是它最后已知的状态。</translation>
+    </message>
+</context>
+<context>
     <name>TabStrip</name>
     <message numerus="yes">
         <source>%n more ▾</source>
@@ -9506,6 +10923,40 @@
     </message>
 </context>
 <context>
+    <name>ViewSwitch</name>
+    <message>
+        <source>Choose a view (V)</source>
+        <translation>选择视图（V）</translation>
+    </message>
+</context>
+<context>
+    <name>Views</name>
+    <message>
+        <source>Ring</source>
+        <translation>环形</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Space-time</source>
+        <translation>时空</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>存储</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>磁盘</translation>
+    </message>
+</context>
+<context>
     <name>VoterDisc</name>
     <message>
         <source>Entry %1 is on this node’s disk</source>
@@ -9885,6 +11336,267 @@
     </message>
 </context>
 <context>
+    <name>WatchStage</name>
+    <message>
+        <source>compacted at %1</source>
+        <translation>已压缩到 %1</translation>
+    </message>
+    <message>
+        <source>next revision</source>
+        <translation>下一个修订版本</translation>
+    </message>
+    <message>
+        <source>sent</source>
+        <translation>已发送</translation>
+    </message>
+    <message>
+        <source>still to come</source>
+        <translation>待发送</translation>
+    </message>
+    <message>
+        <source>held until the queue has room</source>
+        <translation>暂存，直到队列有空位</translation>
+    </message>
+    <message>
+        <source>compacted: no watch can start here</source>
+        <translation>已压缩：不能从这里开始监听</translation>
+    </message>
+    <message>
+        <source>no watchers</source>
+        <translation>没有 watcher</translation>
+    </message>
+    <message>
+        <source>Revision %1 was sent to %2</source>
+        <translation>修订版本 %1 已发送给 %2</translation>
+    </message>
+    <message>
+        <source>Revision %1 has not been sent to %2 yet</source>
+        <translation>修订版本 %1 尚未发送给 %2</translation>
+    </message>
+    <message>
+        <source>Revisions %1. Click to show more or fewer.</source>
+        <translation>修订版本 %1。点击可展开或收起。</translation>
+    </message>
+    <message>
+        <source>Show fewer revisions</source>
+        <translation>收起修订版本</translation>
+    </message>
+    <message>
+        <source>next</source>
+        <translation>下一个</translation>
+    </message>
+    <message>
+        <source>head</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>Revision stream</source>
+        <translation>修订版本流</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>队列</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Watched keys</source>
+        <translation>监听的键</translation>
+    </message>
+    <message>
+        <source>Watchers</source>
+        <translation>监听者</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>all keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>prefix</source>
+        <translation>前缀</translation>
+    </message>
+    <message>
+        <source>range</source>
+        <translation>范围</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n events</source>
+        <translation>
+            <numerusform>%n 个事件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>rev. %1</source>
+        <translation>修订 %1</translation>
+    </message>
+    <message>
+        <source>canceled:</source>
+        <translation>已取消：</translation>
+    </message>
+    <message>
+        <source>compacted</source>
+        <translation>已压缩</translation>
+    </message>
+    <message>
+        <source>not reading</source>
+        <translation>不再读取</translation>
+    </message>
+    <message>
+        <source>too slow</source>
+        <translation>太慢</translation>
+    </message>
+    <message>
+        <source>past events</source>
+        <translation>历史事件</translation>
+    </message>
+    <message>
+        <source>new events</source>
+        <translation>新事件</translation>
+    </message>
+    <message>
+        <source>nothing yet</source>
+        <translation>尚无事件</translation>
+    </message>
+    <message>
+        <source>no match</source>
+        <translation>不匹配</translation>
+    </message>
+    <message>
+        <source>revision %1 is gone</source>
+        <translation>修订版本 %1 已不存在</translation>
+    </message>
+    <message>
+        <source>caught up</source>
+        <translation>已追上</translation>
+    </message>
+    <message>
+        <source>full</source>
+        <translation>已满</translation>
+    </message>
+    <message>
+        <source>has room</source>
+        <translation>未满</translation>
+    </message>
+    <message>
+        <source>%1 (%2) watches %3 for client %4. Next revision: %5</source>
+        <translation>%1（%2）为客户端 %4 监听 %3。下一个修订版本：%5</translation>
+    </message>
+    <message>
+        <source>Revision %1</source>
+        <translation>修订版本 %1</translation>
+    </message>
+    <message>
+        <source>Queue of client %1: %2 of %3 slots are in use</source>
+        <translation>客户端 %1 的队列：已用 %2，容量 %3</translation>
+    </message>
+    <message>
+        <source>+%1 more</source>
+        <translation>另有 %1 个</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>未记录</translation>
+    </message>
+    <message>
+        <source>%1 revisions/s</source>
+        <translation>每秒 %1 个修订版本</translation>
+    </message>
+    <message>
+        <source>Synced</source>
+        <translation>synced 组</translation>
+    </message>
+    <message>
+        <source>up to date</source>
+        <translation>已同步</translation>
+    </message>
+    <message>
+        <source>receives events as they happen</source>
+        <translation>变更一发生就收到事件</translation>
+    </message>
+    <message>
+        <source>Unsynced</source>
+        <translation>unsynced 组</translation>
+    </message>
+    <message>
+        <source>reads the past</source>
+        <translation>追赶历史</translation>
+    </message>
+    <message>
+        <source>reads past events from the store</source>
+        <translation>从存储中读取历史事件</translation>
+    </message>
+    <message>
+        <source>Victim</source>
+        <translation>victim 组</translation>
+    </message>
+    <message>
+        <source>client too slow</source>
+        <translation>客户端太慢</translation>
+    </message>
+    <message>
+        <source>is blocked because its client is too slow</source>
+        <translation>因客户端太慢而阻塞</translation>
+    </message>
+    <message>
+        <source>Canceled</source>
+        <translation>已取消</translation>
+    </message>
+    <message>
+        <source>too far behind</source>
+        <translation>落后太多</translation>
+    </message>
+    <message>
+        <source>needed a revision that has been compacted</source>
+        <translation>所需的修订版本已被压缩</translation>
+    </message>
+    <message>
+        <source>This node is down, so its watchers are gone.</source>
+        <translation>此节点已宕机，其 watcher 已不存在。</translation>
+    </message>
+    <message>
+        <source>This node is not reporting its watchers.</source>
+        <translation>此节点没有上报 watcher。</translation>
+    </message>
+    <message>
+        <source>No watcher is in the groups shown here.</source>
+        <translation>所显示的组中没有 watcher。</translation>
+    </message>
+    <message>
+        <source>No watchers here. Select another node.</source>
+        <translation>这里没有 watcher，请选择其他节点。</translation>
+    </message>
+    <message>
+        <source>No client is watching this node yet.</source>
+        <translation>还没有客户端在此节点上监听。</translation>
+    </message>
+    <message>
+        <source>catch-up is paused</source>
+        <translation>追赶已暂停</translation>
+    </message>
+    <message>
+        <source>%1 is at revision %2. Its watchers: %3 synced, %4 unsynced, %5 victim.</source>
+        <translation>%1 的修订版本是 %2。它的 watcher：%3 个 synced，%4 个 unsynced，%5 个 victim。</translation>
+    </message>
+    <message>
+        <source>No node has reported yet.</source>
+        <translation>还没有节点上报状态。</translation>
+    </message>
+</context>
+<context>
     <name>WatchStreams</name>
     <message>
         <source>Streams</source>
@@ -10095,6 +11807,126 @@
     <message>
         <source>Entry {0} is not committed because only {1} of {2} voters have it (quorum: {3})</source>
         <translation>条目&#xa0;{0} 没有提交：{2}&#xa0;个投票成员中有&#xa0;{1}&#xa0;个拥有它，需要&#xa0;{3}&#xa0;个</translation>
+    </message>
+    <message>
+        <source>{0} applies entry {1}, which deletes {2} and leaves a tombstone at revision {3}</source>
+        <translation>{0} 应用条目 {1}，删除 {2}，并在修订版本 {3} 留下墓碑</translation>
+    </message>
+    <message>
+        <source>{0} applies entry {1}, which writes version {2} of {3} at revision {4}</source>
+        <translation>{0} 应用条目 {1}，在修订版本 {4} 写入 {3} 的版本 {2}</translation>
+    </message>
+    <message>
+        <source>{0} reads the range from {1} at revision {2}, and the first key is in backend row {3}.{4}</source>
+        <translation>{0} 在修订版本 {2} 读取从 {1} 开始的范围，第一个键位于后端的第 {3}.{4} 行</translation>
+    </message>
+    <message>
+        <source>{0} returns backend row {1}.{2} because it is the newest change to {3} at or before revision {4}</source>
+        <translation>{0} 返回后端的第 {1}.{2} 行，因为它是修订版本 {4} 及之前对 {3} 的最后一次修改</translation>
+    </message>
+    <message>
+        <source>{0} returns nothing for {1} because no matching key exists at revision {2}</source>
+        <translation>{0} 读取 {1} 没有结果，因为修订版本 {2} 中没有匹配的键</translation>
+    </message>
+    <message>
+        <source>{0} rejects the read of {1} because revision {2} has been compacted</source>
+        <translation>{0} 拒绝读取 {1}，因为修订版本 {2} 已被压缩</translation>
+    </message>
+    <message>
+        <source>{0} rejects the read of {1} at revision {2} because its store is only at revision {3}</source>
+        <translation>{0} 拒绝在修订版本 {2} 读取 {1}，因为它的存储只到修订版本 {3}</translation>
+    </message>
+    <message>
+        <source>{0} calls fsync, which makes its WAL durable up to entry {1}</source>
+        <translation>{0} 调用 fsync，WAL 中直到条目 {1} 的内容都已落盘</translation>
+    </message>
+    <message>
+        <source>{0} saves its backend with consistent index {1}, so a restart replays only the later entries</source>
+        <translation>{0} 保存后端，一致性索引为 {1}，因此重启时只需重放之后的条目</translation>
+    </message>
+    <message>
+        <source>{0} finishes the compaction at revision {1} and removes obsolete backend rows ({2} in total)</source>
+        <translation>{0} 完成修订版本 {1} 的压缩，删除了后端中过时的行（共 {2} 行）</translation>
+    </message>
+    <message>
+        <source>{0} compacts its store at revision {1}, so earlier revisions can no longer be read or watched</source>
+        <translation>{0} 将存储压缩到修订版本 {1}，更早的修订版本不能再读取或监听</translation>
+    </message>
+    <message>
+        <source>{0} sends revision {1} to watcher {2} because it changed a key that the watcher covers</source>
+        <translation>{0} 把修订版本 {1} 发给 watcher {2}，因为它修改了该 watcher 监听的键</translation>
+    </message>
+    <message>
+        <source>Unsynced watcher {1} on {0} has read a batch of history and continues at revision {2}</source>
+        <translation>{0} 上的 unsynced watcher {1} 读完了一批历史，将从修订版本 {2} 继续</translation>
+    </message>
+    <message>
+        <source>Flow control blocks stream {1} on {0} because the client is not reading (queue: {2} of {3})</source>
+        <translation>客户端没有读取，流量控制阻塞了 {0} 上的流 {1}（队列：{2}/{3}）</translation>
+    </message>
+    <message>
+        <source>Stream {1} on {0} is not blocked, so events leave its queue (queue: {2} of {3})</source>
+        <translation>{0} 上的流 {1} 没有阻塞，事件正常离开队列（队列：{2}/{3}）</translation>
+    </message>
+    <message>
+        <source>Watcher {1} on {0} is canceled ({2})</source>
+        <translation>{0} 上的 watcher {1} 被取消（{2}）</translation>
+    </message>
+    <message>
+        <source>Watcher {1} on {0} is synced, so it gets each change as it is applied ({2})</source>
+        <translation>{0} 上的 watcher {1} 处于 synced 状态，每次修改一应用就会收到（{2}）</translation>
+    </message>
+    <message>
+        <source>Watcher {1} on {0} is unsynced, so it must first read the revisions that it missed ({2})</source>
+        <translation>{0} 上的 watcher {1} 处于 unsynced 状态，必须先读取错过的修订版本（{2}）</translation>
+    </message>
+    <message>
+        <source>Watcher {1} on {0} is a victim, so it holds its events until its stream has room ({2})</source>
+        <translation>{0} 上的 watcher {1} 成为 victim，它会保留事件，直到所在的流有空位（{2}）</translation>
+    </message>
+    <message>
+        <source>{0} writes entry {1} of term {2} to its WAL because only durable copies count toward the quorum</source>
+        <translation>{0} 把任期 {2} 的条目 {1} 写入 WAL，因为只有已落盘的副本才计入多数派</translation>
+    </message>
+    <message>
+        <source>{0} writes a HardState record so that its term ({1}), vote and commit index ({2}) survive a restart</source>
+        <translation>{0} 写入 HardState 记录，使任期（{1}）、投票和提交索引（{2}）在重启后得以保留</translation>
+    </message>
+    <message>
+        <source>{0} writes a snapshot record so that a restart needs only the entries after index {1}</source>
+        <translation>{0} 写入快照记录，这样重启时只需要索引 {1} 之后的条目</translation>
+    </message>
+    <message>
+        <source>{0} starts each WAL segment with its member ID and cluster ID</source>
+        <translation>{0} 在每个 WAL 段的开头写入成员 ID 和集群 ID</translation>
+    </message>
+    <message>
+        <source>{0} starts each WAL segment with a CRC record, which continues the checksum of the previous segment</source>
+        <translation>{0} 在每个 WAL 段的开头写入 CRC 记录，用来延续上一段的校验和</translation>
+    </message>
+    <message>
+        <source>{0} wrote a WAL record of an unknown type</source>
+        <translation>{0} 写入了一条未知类型的 WAL 记录</translation>
+    </message>
+    <message>
+        <source>Entry {0} is committed, but its commit was not recorded</source>
+        <translation>条目 {0} 已提交，但提交的过程没有被记录</translation>
+    </message>
+    <message>
+        <source>The write that created revision {0} was not recorded</source>
+        <translation>产生修订版本 {0} 的写入没有被记录</translation>
+    </message>
+    <message>
+        <source>{0} has not sent revision {1} to watcher {2} because the queue of its stream is full</source>
+        <translation>{0} 还没有把修订版本 {1} 发给 watcher {2}，因为所在流的队列已满</translation>
+    </message>
+    <message>
+        <source>{0} has not sent revision {1} to watcher {2} because the watcher is still catching up</source>
+        <translation>{0} 还没有把修订版本 {1} 发给 watcher {2}，因为该 watcher 仍在追赶</translation>
+    </message>
+    <message>
+        <source>{0} has not reported sending revision {1} to watcher {2}</source>
+        <translation>{0} 没有报告已把修订版本 {1} 发给 watcher {2}</translation>
     </message>
 </context>
 <context>
@@ -10623,6 +12455,10 @@
     <message>
         <source>No message was needed because the cluster has only one member.</source>
         <translation>它不需要消息：集群只有一个成员。</translation>
+    </message>
+    <message>
+        <source>This record does not hold a log entry.</source>
+        <translation>这条记录不包含日志条目。</translation>
     </message>
 </context>
 <context>
@@ -11417,50 +13253,8 @@
 <context>
     <name>raftarium::gui::StageItem</name>
     <message>
-        <source>index %1</source>
-        <translation>索引&#xa0;%1</translation>
-    </message>
-    <message>
-        <source>index %1, term %2: %3 (committed and applied)</source>
-        <translation>索引&#xa0;%1，任期&#xa0;%2：%3（已提交并应用）</translation>
-    </message>
-    <message>
-        <source>index %1, term %2: %3 (committed)</source>
-        <translation>索引&#xa0;%1，任期&#xa0;%2：%3（已提交）</translation>
-    </message>
-    <message>
-        <source>index %1, term %2: %3 (on disk, not committed)</source>
-        <translation>索引&#xa0;%1，任期&#xa0;%2：%3（已落盘，未提交）</translation>
-    </message>
-    <message>
-        <source>index %1, term %2: %3 (in the log, not on disk yet)</source>
-        <translation>索引&#xa0;%1，任期&#xa0;%2：%3（已入日志，未落盘）</translation>
-    </message>
-    <message>
-        <source>%1 %2 → %3</source>
-        <translation>%1 %2 → %3</translation>
-    </message>
-    <message>
-        <source>%1 is stopped: %2</source>
-        <translation>%1 已停止：%2</translation>
-    </message>
-    <message>
-        <source>index %1: compacted</source>
-        <translation>索引&#xa0;%1：已被压缩</translation>
-    </message>
-    <message>
-        <source>%1 rejects writes because %2 raised an alarm. See the Storage tab.</source>
-        <translation>%1 拒绝写入：%2 触发了告警。见“存储”标签页。</translation>
-    </message>
-    <message>
-        <source>index %1: not on %2 yet</source>
-        <translation>索引 %1：%2 上还没有</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n internal entries and older writes</source>
-        <translation>
-            <numerusform>%n 个条目：集群自己写的，以及较早的写入</numerusform>
-        </translation>
+        <source>%1 See the Storage tab.</source>
+        <translation>%1 见“存储”标签页。</translation>
     </message>
 </context>
 <context>
@@ -11470,20 +13264,8 @@
         <translation>%1，%2，%3</translation>
     </message>
     <message>
-        <source>Not started</source>
-        <translation>尚未启动</translation>
-    </message>
-    <message>
-        <source>term %1</source>
-        <translation>任期&#xa0;%1</translation>
-    </message>
-    <message>
         <source>%1 is stopped: %2</source>
         <translation>%1 已停止：%2</translation>
-    </message>
-    <message>
-        <source>terminated by signal %1</source>
-        <translation>被信号 %1 终止</translation>
     </message>
 </context>
 <context>
