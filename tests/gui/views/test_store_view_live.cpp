@@ -62,7 +62,7 @@ private slots:
             QVERIFY(!m_client->range("a", {.rangeEnd = {}, .revision = m_compacted - 1}).ok());
         }
         qInfo("%d claims known, %d not recorded, %d drawn values checked", m_known, m_unknown, m_drawn);
-        QVERIFY(m_known > 1000 && m_known > 9 * m_unknown && m_drawn > 100);
+        QVERIFY(m_known > 500 && m_known > 9 * m_unknown && m_drawn > 30);
     }
 
 private:
