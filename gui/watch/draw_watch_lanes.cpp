@@ -144,7 +144,7 @@ void drawTrack(const Painter& painter, const Layout& layout, const Row& row) {
     for (const Column& column : layout.columns) {
         if (column.revision)
             drawRevisionDot(painter, row, column, x);
-        else
+        else if (!painter.scene.isBusy() || !lane.receivedHead)
             drawFoldDots(painter, layout, row, column);
     }
     drawCursor(painter, layout, row, x);

@@ -38,8 +38,10 @@ Message batchMessage(const ViewInput& input, const Scene& scene, const Lane& lan
                                         .arg(revisionRange(batch.firstRevision, batch.lastRevision)))};
     }
     message.subject = observe::WatchEventRef{scene.node->id, lane.name.stream, lane.name.id, last};
-    message.travel =
-        batch.catchUp ? lane.stepProgress : animationProgress(input, batch.atNs, kTravelMs, kAppearMs + kDropMs);
+    if (!batch.catchUp)
+        message.travel = animationProgress(input, batch.atNs, kTravelMs, kAppearMs + kDropMs);
+    else if (lane.previousCursor != lane.cursor)  // the events stay where they are while the lane changes groups
+        message.travel = lane.stepProgress;
     return message;
 }
 

@@ -73,7 +73,7 @@ void addKeyColumns(const ViewInput& input, Scene& scene) {
     else if (!scene.revisions.empty())
         for (const auto& change : scene.revisions.back().changes) scene.litKeys.emplace_back(change.key.view());
     const bool named = input.options.names("keys") || scene.accent == "keys";
-    if (!named && (!input.options.layers.empty() || input.size.width() < 1500)) return;
+    if (!named && (!input.options.layers.empty() || scene.isBusy() || input.size.width() < 1500)) return;
     std::set<std::string> keys(input.options.keys.begin(), input.options.keys.end());
     for (const Lane& lane : scene.lanes)
         if (lane.watcher->rangeEnd.empty()) keys.insert(lane.watcher->key);
@@ -149,7 +149,7 @@ Scene buildScene(const ViewInput& input, const observe::NodeState& node) {
     scene.showsCompaction = node.compactRevision > 0 && (automatic || options.names("compaction"));
     scene.revisionsUnfolded = std::ranges::count(options.unfolded, kRevisionsFold) > 0;
     scene.lanesUnfolded = std::ranges::count(options.unfolded, kLanesFold) > 0;
-    if (node.storage.holds.watchCatchUp)
+    if (node.storage.holds.watchCatchUp && !isDown(&node))
         scene.hold = proseLabel(QCoreApplication::translate("WatchStage", "catch-up is paused"));
     if (!options.pendingRequest.empty()) scene.request = shortKeyLabel(options.pendingRequest, 22);
     addTiming(input, scene);

@@ -60,7 +60,7 @@ private slots:
         const TrackedWatcher& watcher = *script.node().storage.watch->findTracked(1, 1);
         std::vector<std::int64_t> cursors;
         for (const WatcherStep& step : *watcher.steps) cursors.push_back(step.nextRevision);
-        QCOMPARE(cursors, (std::vector<std::int64_t>{2, 1002, 2001}));
+        QCOMPARE(cursors, (std::vector<std::int64_t>{2, 1002, 2001, 2001}));
         QVERIFY(watcher.countIsExact && watcher.sentEvents == 1999);
         script.report(Lost{5, true});
         QVERIFY(!script.node().storage.watch->findTracked(1, 1)->countIsExact);

@@ -78,10 +78,8 @@ public:
         observe::Watcher& watcher = watchers.at(id);
         report(observe::WatchDelivered{watcher.stream, id, watcher.nextRevision, through, events, 0});
         watcher.nextRevision = through + 1;
-        if (through == head)
-            move(id, Group::synced, Cause::caughtUp);
-        else
-            report(observe::WatcherAdvanced{watcher.stream, id, through + 1});
+        report(observe::WatcherAdvanced{watcher.stream, id, through + 1});
+        if (through == head) move(id, Group::synced, Cause::caughtUp);
     }
 
     observe::History& history() {

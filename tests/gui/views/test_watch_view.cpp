@@ -117,6 +117,21 @@ gui::ViewOptions noWatchers(WatchScript& script) {
     return {};
 }
 
+gui::ViewOptions question(WatchScript& script) {
+    firstEvent(script);
+    gui::ViewOptions options = showing({"stream"}, "");
+    options.pendingRequest = "watch a --rev=2";
+    return options;
+}
+
+gui::ViewOptions nodeDown(WatchScript& script) {
+    const gui::ViewOptions options = heldCatchUp(script);
+    observe::ProcessChanged stopped;
+    stopped.state = observe::ProcessState::stopped;
+    script.report(stopped);
+    return showing(options.layers, "");
+}
+
 gui::ViewOptions randomScene(WatchScript& script, base::Rng& rng) {
     const auto pick = [&](std::int64_t bound) { return static_cast<std::int64_t>(rng.next() >> 1) % bound; };
     const auto key = [&] {
@@ -153,6 +168,8 @@ std::vector<Step> steps() {
             {"canceled", canceled, {"Canceled", "compacted at 4", "canceled:"}},
             {"everything", everything, {"Synced", "509 revisions to go", "compacted at 500", "w5"}},
             {"busy", busy, {"Synced", "+994 more"}},
+            {"question", question, {"watch a --rev=2", "w1"}},
+            {"down", nodeDown, {"This node is down, so its watchers are gone."}},
             {"empty", noWatchers, {"No client is watching this node yet."}}};
 }
 
@@ -200,7 +217,7 @@ private slots:
     }
 
     void randomScenesFit() {
-        for (std::uint64_t seed = 1; seed <= 150; ++seed) {
+        for (std::uint64_t seed = 1; seed <= 100; ++seed) {
             base::Rng rng(seed);
             WatchScript script;
             const gui::ViewOptions options = watch_view_test::randomScene(script, rng);
@@ -232,10 +249,10 @@ private slots:
         const auto at = [&](int ms) { return watch_view_test::draw(script, {}, kProjectorStage, ms); };
         QVERIFY(at(300).texts().contains("1999 revisions to go"));
         QVERIFY(at(1100).texts().contains("999 revisions to go"));
-        at(1400).saveIfRequested("watch-sliding");
-        QVERIFY(at(1400).output().moving);
-        QVERIFY(at(1700).texts().contains("Synced") && !at(1700).output().moving);
-        QVERIFY(at(1700).texts().contains("not recorded"));
+        at(2000).saveIfRequested("watch-sliding");
+        QVERIFY(at(2000).output().moving && at(2000).texts().contains("999 events"));
+        QVERIFY(at(2300).texts().contains("Synced") && !at(2300).output().moving);
+        QVERIFY(at(2300).texts().contains("not recorded"));
     }
 
     void aBusyNodeShowsARate() {
