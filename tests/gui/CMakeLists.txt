@@ -8,6 +8,11 @@ qt_add_executable(show_synthetic show_synthetic.cpp)
 set_target_properties(show_synthetic PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 target_link_libraries(show_synthetic PRIVATE raftarium_gui raftarium_synthetic raftarium_warnings)
 
+# It is built next to the app, where it finds raftarium-node.
+qt_add_executable(show_lesson show_lesson.cpp views/drawn_view.cpp)
+target_link_libraries(show_lesson PRIVATE raftarium_gui Qt6::Test raftarium_test_flags raftarium_warnings)
+add_dependencies(show_lesson raftarium-node)
+
 add_library(raftarium_test_gui STATIC ${RAFTARIUM_EMPTY_SOURCE})
 target_link_libraries(raftarium_test_gui PRIVATE Qt6::Quick Qt6::Test raftarium_test_flags raftarium_warnings)
 target_precompile_headers(raftarium_test_gui PRIVATE ${TEST_HEADERS} <QGuiApplication> <QJsonDocument> <QJsonObject> <QQmlEngine> <QQuickItem>

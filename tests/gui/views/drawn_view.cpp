@@ -35,19 +35,19 @@ QStringList DrawnView::texts() const {
     return all;
 }
 
-QStringList DrawnView::layoutFaults() const {
+QStringList layoutFaultsOf(const gui::ShapeList& shapes, const gui::ViewInput& input) {
     QStringList faults;
     std::vector<std::pair<QRectF, QString>> placed;
-    for (const gui::LetteredText& text : m_shapes.texts()) {
+    for (const gui::LetteredText& text : shapes.texts()) {
         if (text.text.isEmpty() || text.look.color.alpha() == 0) continue;
         const gui::FittedText fitted = gui::fitted(text);
         const qreal leading = 0.18 * fitted.letters.height();
         const QRectF ink = fitted.letters.adjusted(0.5, leading, -0.5, -leading);
         const auto report = [&](const QString& fault) { faults.append('"' + text.text + "\" " + fault); };
         if (fitted.text != text.text) report("is elided");
-        if (fitted.font.pixelSize() < gui::minTextPixels(m_input)) report("is too small");
-        if (!QRectF({0, 0}, m_input.size).contains(ink)) report("leaves the view");
-        if (QRectF({0, 0}, m_input.corner).intersects(ink)) report("covers the view switch");
+        if (fitted.font.pixelSize() < gui::minTextPixels(input)) report("is too small");
+        if (!QRectF({0, 0}, input.size).contains(ink)) report("leaves the view");
+        if (QRectF({0, 0}, input.corner).intersects(ink)) report("covers the view switch");
         for (const auto& [other, otherText] : placed)
             if (other.intersects(ink)) report("overlaps \"" + otherText + '"');
         placed.emplace_back(ink, text.text);
