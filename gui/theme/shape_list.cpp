@@ -15,8 +15,8 @@ QPointF polar(QPointF centre, qreal radius, qreal degrees) {
     return {centre.x() + radius * std::cos(radians), centre.y() + radius * std::sin(radians)};
 }
 
-std::array<QPointF, 20> roundRectOutline(const QRectF& rect, qreal radius) {
-    constexpr std::size_t steps = 4;  // of a corner
+std::array<QPointF, 32> roundRectOutline(const QRectF& rect, qreal radius) {
+    constexpr std::size_t steps = 7;  // of a corner
     static const auto kCorner = [] {
         std::array<QPointF, steps + 1> points;
         for (std::size_t i = 0; i < points.size(); ++i)
@@ -29,9 +29,9 @@ std::array<QPointF, 20> roundRectOutline(const QRectF& rect, qreal radius) {
     for (std::size_t i = 0; i <= steps; ++i) {
         const qreal x = kCorner[i].x() * r, y = kCorner[i].y() * r;
         points[i] = {right + x, top + y};
-        points[i + 5] = {right - y, bottom + x};
-        points[i + 10] = {left - x, bottom - y};
-        points[i + 15] = {left + y, top - x};
+        points[i + 8] = {right - y, bottom + x};
+        points[i + 16] = {left - x, bottom - y};
+        points[i + 24] = {left + y, top - x};
     }
     return points;
 }

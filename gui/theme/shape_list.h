@@ -94,7 +94,7 @@ private:
 };
 
 // Clockwise from the middle of the right edge's upper corner.
-std::array<QPointF, 20> roundRectOutline(const QRectF& rect, qreal radius);
+std::array<QPointF, 32> roundRectOutline(const QRectF& rect, qreal radius);
 QPointF polar(QPointF centre, qreal radius, qreal degrees);
 
 }  // namespace raftarium::gui
