@@ -129,7 +129,7 @@ void addLeaseCards(const ViewInput& input, const Scene& scene, std::size_t maxCa
          updates.back().change.kind == observe::LeaseChange::revoked))
         cards.push_back(endedLeaseCard(updates.back()));
     // Lease IDs grow, so the newest leases come last.
-    const auto& leases = scene.node.leases.read();
+    const auto& leases = scene.node.leases;
     std::size_t shown = 0;
     for (auto lease = leases.rbegin(); lease != leases.rend() && cards.size() < maxCards; ++lease, ++shown)
         cards.push_back(leaseCard(input, scene, lease->second));

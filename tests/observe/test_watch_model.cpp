@@ -97,7 +97,7 @@ private slots:
         for (int id = 1; id <= 1000; ++id) script.watch(id, "k");
         const NodeState checkpoint = script.node();
         script.put("k", "v");
-        QCOMPARE(&script.node().watchers.read(), &checkpoint.watchers.read());
+        QCOMPARE(&*script.node().watchers.begin(), &*checkpoint.watchers.begin());
         QVERIFY(script.node().storage.watch->names.sharesValueWith(checkpoint.storage.watch->names));
         script.block(500, "k");
         const WatchModel& model = *script.node().storage.watch;

@@ -78,9 +78,9 @@ void reducePart(ClusterState& state, NodeState& node, const Event& event, const 
     node.pace = full.pace;
     node.disk = full.disk;
     node.watchers.clear();
-    for (const auto& watcher : full.watchers) node.watchers.edit()[{watcher.stream, watcher.id}] = watcher;
+    for (const auto& watcher : full.watchers) node.watchers.edit({watcher.stream, watcher.id}) = watcher;
     node.leases.clear();
-    for (const auto& lease : full.leases) node.leases.edit()[lease.id] = lease;
+    for (const auto& lease : full.leases) node.leases.edit(lease.id) = lease;
     node.alarms = full.alarms;
     node.ready = node.leader != 0;
     state.commitIndex = std::max(state.commitIndex, full.commitIndex);
@@ -182,7 +182,7 @@ void reducePart(ClusterState&, NodeState& node, const Event&, const DiskChanged&
 
 void reducePart(ClusterState&, NodeState& node, const Event& event, const RuleFired& fired) {
     if (fired.rule == Rule::unknown) return;  // of a newer node
-    node.rules.edit()[fired.rule] = {fired.values, event.atNs, event.sequence, event.cause};
+    node.rules.edit(fired.rule) = {fired.values, event.atNs, event.sequence, event.cause};
 }
 
 }  // namespace raftarium::observe

@@ -17,10 +17,10 @@ void reducePart(ClusterState& state, NodeState& node, const Event&, const KeyCha
 void reducePart(ClusterState&, NodeState& node, const Event&, const WatcherMoved& moved) {
     const std::pair key{moved.watcher.stream, moved.watcher.id};
     if (moved.watcher.group == WatcherGroup::none) {
-        if (node.watchers.contains(key)) node.watchers.edit().erase(key);
+        node.watchers.erase(key);
         return;
     }
-    Watcher& watcher = node.watchers.edit()[key];
+    Watcher& watcher = node.watchers.edit(key);
     const std::string keyText = watcher.key, rangeEnd = watcher.rangeEnd;
     watcher = moved.watcher;
     if (watcher.key.empty() && watcher.rangeEnd.empty()) {
@@ -34,23 +34,23 @@ void reducePart(ClusterState&, NodeState& node, const Event&, const WatchDeliver
     const auto found = node.watchers.find(key);
     // A synced watcher is at the head by definition. Editing it here would clone the whole map for every checkpoint.
     if (found == node.watchers.end() || found->second.group == WatcherGroup::synced) return;
-    Watcher& watcher = node.watchers.edit()[key];
+    Watcher& watcher = node.watchers.edit(key);
     watcher.nextRevision = std::max(watcher.nextRevision, delivered.lastRevision + 1);
 }
 
 void reducePart(ClusterState&, NodeState& node, const Event&, const WatcherAdvanced& advanced) {
     const std::pair key{advanced.stream, advanced.watcher};
-    if (node.watchers.contains(key)) node.watchers.edit()[key].nextRevision = advanced.nextRevision;
+    if (node.watchers.contains(key)) node.watchers.edit(key).nextRevision = advanced.nextRevision;
 }
 
 void reducePart(ClusterState&, NodeState& node, const Event&, const LeaseChanged& change) {
     if (change.kind == LeaseChange::revoked || change.kind == LeaseChange::expired) {
-        if (node.leases.contains(change.lease.id)) node.leases.edit().erase(change.lease.id);
+        node.leases.erase(change.lease.id);
         return;
     }
     // A checkpoint moves nothing here: it notes the remaining time for the next leader.
     if (change.kind == LeaseChange::checkpoint) return;
-    Lease& lease = node.leases.edit()[change.lease.id];
+    Lease& lease = node.leases.edit(change.lease.id);
     const Lease before = lease;
     lease = change.lease;
     if (lease.ttlSeconds == 0) lease.ttlSeconds = before.ttlSeconds;
