@@ -78,10 +78,11 @@ void drawMessage(const Painter& painter, const Layout& layout, const Row& row, c
                             size / 5, color);
     const bool filled = message.kind == MessageKind::newEvents;
     if (carriesEvents(message))
-        painter.pill(rect, {.fill = withAlpha(filled ? color : palette.panel, opacity),
-                            .edge = withAlpha(color, opacity),
-                            .edgeWidth = size / 12,
-                            .radius = 0.8 * size});
+        drawBox(painter.shapes, rect,
+                {.fill = withAlpha(filled ? color : palette.panel, opacity),
+                 .edge = withAlpha(color, opacity),
+                 .edgeWidth = size / 12,
+                 .radius = 0.8 * size});
     const bool quiet = message.kind == MessageKind::status || message.kind == MessageKind::oldEvents;
     painter.lines(rect.center(), message.lines,
                   {size, withAlpha(filled ? palette.onAccent : color, opacity), quiet ? QFont::Normal : QFont::Bold});

@@ -56,20 +56,6 @@ QColor Painter::messageColor(const Message& message) const {
     return message.kind == MessageKind::canceled ? palette.danger : palette.dim;
 }
 
-void Painter::pill(const QRectF& rect, const BoxStyle& style) const {
-    const qreal radius = std::min({style.radius, rect.width() / 2, rect.height() / 2}) - 0.25;
-    const QRectF centers = rect.adjusted(radius, radius, -radius, -radius);
-    std::vector<QPointF> outline;
-    int quarter = 0;
-    for (const QPointF center : {centers.topRight(), centers.bottomRight(), centers.bottomLeft(), centers.topLeft()}) {
-        for (int degrees = 0; degrees <= 90; degrees += 10) outline.push_back(polar(center, radius, quarter + degrees));
-        quarter += 90;
-    }
-    if (style.fill.alpha() > 0) shapes.convex(outline, style.fill);
-    outline.push_back(outline.front());
-    if (style.edge.alpha() > 0) shapes.polyline(outline, style.edgeWidth, style.edge);
-}
-
 void Painter::groupFrame(const QRectF& rect, Group group, qreal size) const {
     const bool accented = scene.accents(group);
     const bool colored = accented || (group >= kVictim && scene.groups[group].count > 0);
@@ -111,7 +97,7 @@ void Painter::watchedKeys(const QRectF& rect, const Lane& lane, qreal size) cons
     if (isRange)
         drawBox(shapes, rect, {.fill = fill, .edge = edge, .edgeWidth = size / 12});
     else
-        pill(rect, {.fill = fill, .edge = edge, .edgeWidth = size / 12, .radius = rect.height() / 2});
+        drawBox(shapes, rect, {.fill = fill, .edge = edge, .edgeWidth = size / 12, .radius = rect.height() / 2});
     for (const qreal x : {rect.left(), rect.right()})
         if (isRange) shapes.line({x, rect.top() - 0.22 * size}, {x, rect.bottom() + 0.22 * size}, size / 7, edge);
     text(rect.center(), lane.keys, {size, lit ? palette.onAccent : palette.text, QFont::DemiBold});
@@ -174,8 +160,8 @@ void Painter::queue(const QRectF& rect, const Lane& lane, qreal size) const {
 }
 
 void Painter::client(QPointF center, const Lane& lane, qreal size, const QColor& color) const {
-    pill(centeredRect(center, clientEm(lane) * size, 1.9 * size),
-         {.fill = palette.panel, .edge = color, .edgeWidth = size / 9, .radius = 0.95 * size});
+    drawBox(shapes, centeredRect(center, clientEm(lane) * size, 1.9 * size),
+            {.fill = palette.panel, .edge = color, .edgeWidth = size / 9, .radius = 0.95 * size});
     text(center, lane.client, {size, color, QFont::Bold});
 }
 

@@ -34,8 +34,6 @@ struct Painter {
     QColor laneColor(const Lane& lane) const;
     QColor messageColor(const Message& message) const;
 
-    // Like drawBox(), but smooth at the large radii of an accented lane.
-    void pill(const QRectF& rect, const BoxStyle& style) const;
     void groupFrame(const QRectF& rect, Group group, qreal size) const;
     void cell(const QRectF& rect, const Revision& revision, qreal size) const;
     void watchedKeys(const QRectF& rect, const Lane& lane, qreal size) const;
