@@ -22,19 +22,23 @@ Lettering letteringOf(const TextStyle& style, qreal pixels) {
 }  // namespace
 
 qreal Canvas::widthOf(const QString& text, const TextStyle& style) const {
-    return textWidth(text, letteringOf(style, std::max(style.pixels, minPixels)));
+    // A bold W is wider than textWidth() assumes.
+    const std::string bytes = text.toStdString();
+    const Lettering look = letteringOf(style, std::max(style.pixels, minPixels));
+    return textWidth(text, look) + 0.12 * look.pixels * static_cast<qreal>(std::count(bytes.begin(), bytes.end(), 'W'));
 }
 
 qreal Canvas::label(const QRectF& box, std::initializer_list<QString> texts, const TextStyle& style) const {
     if (box.height() < minPixels || box.width() <= 0) return 0;
     for (const QString& text : texts) {
         if (text.isEmpty()) continue;
-        Lettering look = letteringOf(style, std::max(minPixels, std::min(style.pixels, box.height() / 1.1)));
-        const qreal width = textWidth(text, look);
-        if (width > box.width() + 0.01) look.pixels = static_cast<int>(look.pixels * (box.width() + 1) / width);
-        if (look.pixels < minPixels) continue;
-        shapes.text(box, text, look);
-        return std::min(box.width(), textWidth(text, look));
+        TextStyle sized = style;
+        sized.pixels = std::floor(std::max(minPixels, std::min(style.pixels, box.height() / 1.1)));
+        const qreal width = widthOf(text, sized);
+        if (width > box.width() + 0.01) sized.pixels = std::floor(sized.pixels * box.width() / width);
+        if (sized.pixels < minPixels) continue;
+        shapes.text(box, text, letteringOf(sized, sized.pixels));
+        return std::min(box.width(), widthOf(text, sized));
     }
     return 0;
 }

@@ -53,7 +53,7 @@ std::vector<SectionRow> sectionRows(const Canvas& canvas, Sections& sections, qr
     if (layers.snapshot) rows.push_back({&sections.snapshot, narrow ? 12 : 7.6, 22, accents({"snapshot"})});
     if (layers.tape) {
         const qreal lines = tapeLines(layers);
-        rows.push_back({&sections.tape, narrow ? 16 : lines, narrow ? 40 : 2.2 * lines,
+        rows.push_back({&sections.tape, narrow ? 16 : lines, narrow ? 40 : 2.6 * lines,
                         accents({"tape", "commit", "cache", "restart"})});
     }
     if (layers.nodes) {
@@ -68,7 +68,7 @@ std::vector<SectionRow> sectionRows(const Canvas& canvas, Sections& sections, qr
                                      : 10.6,
                         32, accents({"record"}) || (layers.stores && accents({"stores"}))});
     else if (layers.stores)
-        rows.push_back({&sections.stores, narrow ? 7 : 5.4, 20, accents({"stores"})});
+        rows.push_back({&sections.stores, narrow ? 7.7 : 5.4, 20, accents({"stores"})});
     return rows;
 }
 

@@ -28,10 +28,9 @@ QString assignmentLabel(const Canvas& canvas, std::string_view key, std::string_
 }  // namespace
 
 QString clippedLabel(const Canvas& canvas, std::string text, qreal width) {
-    const Lettering look = smallestBold(canvas);
     QString label = QString::fromStdString(text);
     while (!text.empty()) {
-        const qreal needed = textWidth(label, look);
+        const qreal needed = canvas.widthOf(label, {.color = {}, .bold = true});
         if (needed <= width) break;
         auto size = static_cast<std::size_t>(static_cast<qreal>(text.size()) * std::max<qreal>(0, width) / needed);
         size = std::min(size, text.size() - 1);

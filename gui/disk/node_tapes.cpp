@@ -150,11 +150,11 @@ void drawNodeTapes(const Canvas& canvas, const QRectF& area) {
     if (motions.empty()) return;
     const auto rows = static_cast<qreal>(motions.size());
     NodeColumns columns;
-    columns.unit = std::max(minPixels, std::min(area.height() / (1.6 + 5.6 * rows), area.width() / 50));
+    columns.unit = std::max(minPixels, std::min(area.height() / (1.6 + 5.6 * rows), area.width() / 56));
     const qreal unit = columns.unit;
-    const qreal statusWidth = narrow ? 0 : std::min(13.5 * unit, 0.28 * area.width());
+    const qreal statusWidth = narrow ? 0 : std::min(13 * unit, 0.28 * area.width());
     const qreal available = area.width() - statusWidth - 0.4 * unit;
-    columns.count = std::min(lastIndex, static_cast<std::uint64_t>(std::clamp(available / (8 * unit) - 1, 2.0, 6.0)));
+    columns.count = std::min(lastIndex, static_cast<std::uint64_t>(std::clamp(available / (7.6 * unit) - 1, 2.0, 6.0)));
     columns.firstIndex = lastIndex - columns.count + 1;
     columns.left = area.left() + statusWidth;
     columns.width = std::min(12 * unit, available / static_cast<qreal>(columns.count + 1));

@@ -83,7 +83,7 @@ QString noteFor(const observe::WalRecord& record, const observe::RecordBytes& by
     const auto text = [&](const RecordField& field) {
         return QString::fromStdString(base::byteText(head.substr(field.valueBegin, 1)));
     };
-    return QCoreApplication::translate("DiskView", "0x%1 is “%2”, 0x%3 is “%4”")
+    return QCoreApplication::translate("DiskView", "%1 is “%2”, %3 is “%4”")
         .arg(hex(*bytes.key), text(*bytes.key), hex(*bytes.value), text(*bytes.value));
 }
 
@@ -103,8 +103,7 @@ RecordGroups recordGroups(const Canvas& canvas, const DiskMoment& moment, const 
         groups.frame.push_back({QCoreApplication::translate("DiskView", "type"), recordTypeName(record.type),
                                 fieldBytes(head, *bytes.type, bytes.type->end, maxBytes)});
     if (bytes.crc) {
-        ByteGroup crc{QCoreApplication::translate("DiskView", "CRC"),
-                      QStringLiteral("0x") + hexText(bytes.crc->value, 8),
+        ByteGroup crc{QCoreApplication::translate("DiskView", "CRC"), hexText(bytes.crc->value, 8),
                       fieldBytes(head, *bytes.crc, bytes.crc->end, maxBytes)};
         if (isDamaged(*moment.disk, record))
             crc = {QCoreApplication::translate("DiskView", "CRC mismatch"), {}, crc.bytes, ByteGroup::Style::damaged};
@@ -138,8 +137,9 @@ RecordGroups recordGroups(const Canvas& canvas, const DiskMoment& moment, const 
         const QString operation = operationLabel(canvas, *entry->operation, 10 * canvas.minPixels);
         const bool isPut = entry->operation->kind == observe::OperationKind::put && !entry->operation->ignoreValue;
         if (!operation.isEmpty())
-            group.value = QCoreApplication::translate("DiskView", "%1 (%2)")
-                              .arg(isPut ? QStringLiteral("put ") + operation : operation, group.value);
+            group.value =
+                QCoreApplication::translate("DiskView", "%1, %2 bytes")
+                    .arg(isPut ? QStringLiteral("put ") + operation : operation, QString::number(field.value));
     }
     return groups;
 }

@@ -78,13 +78,13 @@ bool fitsPanel(const PanelLayout& layout, const QRectF& area) {
     return layout.data.bottom + 0.9 * layout.unit <= area.bottom();
 }
 
-// Prefers the largest text at which the frame stays on one line.
+// Prefers the largest text at which the frame and the data each stay on one line.
 PanelLayout largestPanelLayout(const Canvas& canvas, const RecordGroups& groups, const QRectF& area) {
     const auto smallest = static_cast<int>(canvas.minPixels);
     for (auto pixels = static_cast<int>(std::min({2.3 * canvas.minPixels, area.height() / 10, area.width() / 30}));
          pixels > smallest; --pixels) {
         PanelLayout layout = panelLayout(canvas, groups, area, pixels);
-        if (!layout.frame.wraps && fitsPanel(layout, area)) return layout;
+        if (!layout.frame.wraps && !layout.data.wraps && fitsPanel(layout, area)) return layout;
     }
     return panelLayout(canvas, groups, area, smallest);
 }

@@ -120,7 +120,7 @@ void drawRequest(const Canvas& canvas, const ShownWrite& write, const RequestLay
     canvas.step(layout.requestStep, 1, QCoreApplication::translate("DiskView", "Request"),
                 {.color = canvas.inkOf("request"), .pixels = 1.1 * unit});
     if (!layout.client.isEmpty()) {
-        drawBox(canvas.shapes, layout.client, {.edge = palette.client, .edgeWidth = unit / 8, .radius = 2 * unit});
+        canvas.shapes.ring(layout.client.center(), layout.client.width() / 2 - unit / 10, unit / 8, palette.client);
         canvas.label(inset(layout.client, 0.2 * unit), {QCoreApplication::translate("DiskView", "client")},
                      {.color = palette.client, .pixels = unit, .bold = true});
         const qreal y = layout.client.center().y();
@@ -155,7 +155,7 @@ void drawEntryFields(const Canvas& canvas, const ShownWrite& write, const QRectF
     const QColor edge = canvas.accents("entry") ? palette.accent
                         : entry == nullptr      ? palette.strongLine
                                                 : palette.termEdge(entry->term);
-    const std::array<qreal, 5> edges{0, 0.27, 0.43, 0.62, 1};
+    const std::array<qreal, 5> edges{0, 0.29, 0.44, 0.62, 1};
     const std::array names{
         QCoreApplication::translate("DiskView", "type"), QCoreApplication::translate("DiskView", "term"),
         QCoreApplication::translate("DiskView", "index"), QCoreApplication::translate("DiskView", "data")};

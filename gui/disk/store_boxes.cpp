@@ -35,10 +35,10 @@ std::vector<const observe::KeyChanged*> changesIn(const DiskMoment& moment, Plac
 }
 
 void drawChanges(const Canvas& canvas, const StoreBox& store, const QRectF& area, qreal unit) {
-    const auto slots = static_cast<std::size_t>(std::clamp(area.width() / (6.2 * unit), 1.0, 3.0));
-    const std::size_t count = std::min(slots, store.changes.size());
+    const auto capacity = static_cast<std::size_t>(std::clamp(area.width() / (6.2 * unit), 1.0, 3.0));
+    const std::size_t count = std::min(capacity, store.changes.size());
     const qreal pitch =
-        (area.width() + 0.4 * unit) / static_cast<qreal>(std::max(count, std::min<std::size_t>(slots, 2)));
+        (area.width() + 0.4 * unit) / static_cast<qreal>(std::max(count, std::min<std::size_t>(capacity, 2)));
     const QColor ink = withAlpha(canvas.palette.text, static_cast<float>(store.opacity));
     for (std::size_t i = 0; i < count && store.opacity > 0; ++i) {
         const observe::KeyChanged& change = *store.changes[count - 1 - i];
@@ -65,7 +65,7 @@ void drawStoreBox(const Canvas& canvas, const StoreBox& store, const QRectF& rec
     const bool durable = store.place == Place::disk;
     drawBox(canvas.shapes, rect,
             {.fill = durable ? palette.sunken : palette.stage,
-             .edge = durable ? QColor(Qt::transparent) : palette.danger,
+             .edge = durable ? palette.line : palette.danger,
              .edgeWidth = canvas.lineWidth(),
              .radius = 0.45 * canvas.minPixels,
              .dashed = !durable});
@@ -74,13 +74,17 @@ void drawStoreBox(const Canvas& canvas, const StoreBox& store, const QRectF& rec
     const QRectF inner = inset(rect, 0.6 * unit, 0.05 * rect.height());
     const TextStyle title{.color = palette.text, .pixels = 1.15 * unit, .bold = true, .align = Qt::AlignLeft};
     canvas.label(band(inner, 0, tall ? 0.19 : 0.27), {store.title, store.shortTitle}, title);
+    // On a phone, the name of the index needs a line of its own.
+    const bool narrow = isNarrow(canvas.input);
     if (tall)
-        canvas.label(band(inner, 0.19, 0.35), {store.note},
+        canvas.label(band(inner, 0.19, 0.35), {narrow ? store.indexName : store.note},
                      {.color = durable ? palette.dim : palette.danger, .pixels = 0.9 * unit, .align = Qt::AlignLeft});
     QRectF index = tall ? band(inner, 0.36, 0.7) : band(inner, 0.27, 0.66);
     const QColor ink = durable ? canvas.inkOf("stores") : palette.text;
     const qreal nameWidth =
-        std::min(0.8 * index.width(), canvas.widthOf(store.indexName, {.color = ink, .pixels = unit, .bold = true}));
+        narrow ? 0
+               : std::min(0.8 * index.width(),
+                          canvas.widthOf(store.indexName, {.color = ink, .pixels = unit, .bold = true}));
     canvas.label({index.topLeft(), QSizeF(nameWidth, index.height())}, {store.indexName},
                  {.color = ink, .pixels = unit, .bold = true, .align = Qt::AlignLeft});
     index.setLeft(index.left() + nameWidth + 0.2 * unit);
@@ -93,18 +97,33 @@ void drawSaveArrow(const Canvas& canvas, const DiskMotion& motion, const QRectF&
     const bool held = motion.now.node->storage.holds.backendCommit && !motion.now.down;
     const bool saving = motion.before.consistentIndex != motion.now.consistentIndex;
     const QColor ink = held ? canvas.palette.danger : saving ? canvas.palette.accent : canvas.palette.dim;
-    const qreal unit = std::clamp(gap.width() / 6, canvas.minPixels, 1.5 * canvas.minPixels), y = gap.center().y();
+    const qreal unit =
+                    std::clamp(std::min(gap.width() / 6, gap.height() / 9), canvas.minPixels, 1.5 * canvas.minPixels),
+                y = gap.center().y();
     canvas.arrow({{gap.right(), y}, {gap.left(), y}}, ink, saving ? motion.progress : 1);
     if (held) drawCross(canvas.shapes, gap.center(), 0.35 * unit, ink);
     const TextStyle style{.color = ink, .pixels = unit, .bold = held};
-    canvas.label(
-        {gap.left(), y - 1.8 * unit, gap.width(), 1.3 * unit},
-        {held ? QCoreApplication::translate("DiskView", "saving") : QCoreApplication::translate("DiskView", "saved")},
-        style);
+    canvas.label({gap.left(), y - 1.8 * unit, gap.width(), 1.3 * unit},
+                 {QCoreApplication::translate("DiskView", "saving")}, style);
     canvas.label({gap.left(), y + 0.5 * unit, gap.width(), 1.3 * unit},
                  {held ? QCoreApplication::translate("DiskView", "paused")
                        : QCoreApplication::translate("DiskView", "in batches")},
                  style);
+}
+
+// The arrow starts below the last applied entry.
+void drawApplyStep(const Canvas& canvas, const DiskMoment& moment, const DrawnTape& tape, qreal top,
+                   const QRectF& store) {
+    const qreal unit = canvas.minPixels;
+    qreal source = tape.items.front().rect.center().x();
+    for (const TapeItem& item : tape.items)
+        if (item.committed && item.first <= moment.appliedIndex) source = item.rect.center().x();
+    const qreal x = std::clamp(source, store.left() + unit, store.right() - unit), y = top - 0.25 * unit;
+    const QColor ink = moment.down ? canvas.palette.dim : canvas.palette.text;
+    canvas.arrow({{source, top - 0.6 * unit}, {source, y}, {x, y}, {x, store.top() - 1}}, ink);
+    const qreal left = x > store.center().x() ? x - 6.5 * unit : x + 0.8 * unit;
+    canvas.step({left, top, 6 * unit, 1.6 * unit}, 5, QCoreApplication::translate("DiskView", "Apply"),
+                {.color = ink, .pixels = 1.1 * unit});
 }
 
 // A copy of the entry travels from the tape to the store.
@@ -157,13 +176,7 @@ void drawStores(const Canvas& canvas, const DiskMotion& motion, const QRectF& ar
                   changesIn(moment, Place::process), moment.memory},
                  process);
     drawSaveArrow(canvas, motion, inset({backend.topRight(), process.bottomLeft()}, 0.15 * minPixels));
-    if (showsStep) {
-        const qreal x = process.left() + std::min(8 * minPixels, 0.6 * boxWidth);
-        const QColor ink = moment.down ? canvas.palette.dim : canvas.palette.text;
-        canvas.step({process.left(), area.top(), x - process.left() - minPixels, 1.6 * minPixels}, 5,
-                    QCoreApplication::translate("DiskView", "Apply"), {.color = ink, .pixels = 1.1 * minPixels});
-        canvas.arrow({{x, area.top() - 0.3 * minPixels}, {x, process.top() - 1}}, ink);
-    }
+    if (showsStep) drawApplyStep(canvas, moment, tape, area.top(), process);
     canvas.shapes.beginPart();
     drawAppliedCopy(canvas, motion, tape, process);
 }

@@ -124,12 +124,13 @@ std::vector<int> prioritiesOf(const Canvas& canvas, const DiskMoment& moment, Ta
         };
         priority = item.kind == ItemKind::header ? -1 : static_cast<int>(i) + (item.hasEntries() ? 4 : 0);
         if (item.kind == ItemKind::entry) {
-            pin(nextEntry == nullptr || nextEntry->place != item.place, 6);
-            pin(nextEntry != nullptr && nextEntry->verdict != item.verdict && !moment.restarted, 3);
+            pin(nextEntry == nullptr || nextEntry->place != item.place, moment.restarted ? 0 : 6);
+            pin(canvas.layers.restart && moment.replay && item.first == moment.replay->consistentIndex, 3);
             pin(item.verdict == RestartVerdict::replayed && item.first + 2 > moment.replay->commitIndex, 7);
+            // While the marker reads on, the entries ahead of it stay where they are.
             pin(moment.restarted && canvas.layers.restart && item.first + 2 > moment.replay->commitIndex &&
                     item.first <= moment.replay->lastIndex,
-                5);
+                8);
             pin(canvas.layers.commit && item.first - moment.commitIndex <= 1, 2);
             pin(focus != nullptr && item.first == focus->index && item.term == focus->term, 10);
         } else if (item.kind == ItemKind::hardState && !foundHardState && moment.replay &&
@@ -149,14 +150,34 @@ std::vector<int> prioritiesOf(const Canvas& canvas, const DiskMoment& moment, Ta
     return priorities;
 }
 
+// Nothing more happens to these entries, even on restart.
+bool isSettled(const TapeItem& item) {
+    return item.place == Place::disk && item.committed && item.verdict <= RestartVerdict::skipped;
+}
+
 bool canJoin(const TapeItem& fold, const TapeItem& item) {
     if (fold.place != item.place) return false;
     if (!fold.hasEntries() || !item.hasEntries()) return true;
     return fold.verdict == item.verdict && fold.committed == item.committed && fold.overwritten == item.overwritten;
 }
 
-// A fold with a single entry and nothing else would take the same room as the entry, so it stays open.
-void fold(const TapeItems& items, const std::vector<char>& open, TapeItems& folded) {
+// A fold around a single entry would take the same room as the entry, so the entry is opened instead. The oldest fold
+// is exempt, because it can shrink to an ellipsis.
+void openLoneEntries(const TapeItems& items, std::vector<char>& open) {
+    for (std::size_t begin = 0, end = 0; begin < items.size(); begin = std::max(end, begin + 1)) {
+        std::size_t entries = 0, lone = begin;
+        for (end = begin; end < items.size() && open[end] == 0 && canJoin(items[lone], items[end]); ++end) {
+            if (!items[end].hasEntries()) continue;
+            lone = end;
+            ++entries;
+        }
+        if (entries == 1 && items[lone].kind == ItemKind::entry && (begin > 0 || !isSettled(items[lone])))
+            open[lone] = 1;
+    }
+}
+
+void fold(const TapeItems& items, std::vector<char> open, TapeItems& folded) {
+    openLoneEntries(items, open);
     folded.clear();
     bool inFold = false;
     for (std::size_t i = 0; i < items.size(); ++i) {
@@ -177,9 +198,7 @@ void fold(const TapeItems& items, const std::vector<char>& open, TapeItems& fold
     }
     if (folded.size() < 2) return;
     TapeItem& oldest = folded.front();
-    if (oldest.kind == ItemKind::run && oldest.place == Place::disk && oldest.committed &&
-        oldest.verdict <= RestartVerdict::skipped)
-        oldest = {.kind = ItemKind::gap, .last = oldest.last};
+    if (oldest.kind == ItemKind::run && isSettled(oldest)) oldest = {.kind = ItemKind::gap, .last = oldest.last};
 }
 
 }  // namespace
@@ -206,13 +225,14 @@ TapeItems foldedTape(const Canvas& canvas, const DiskMoment& moment,
                      [&](std::size_t a, std::size_t b) { return priorities[a] > priorities[b]; });
     std::vector<char> open(items.size());
     TapeItems folded;
+    bool full = false;
     for (const std::size_t i : order) {
-        if (priorities[i] < 0) break;
+        if (priorities[i] < (full ? kPinned : 0)) break;
         open[i] = 1;
         fold(items, open, folded);
         if (i == order.front() || fits(folded)) continue;
         open[i] = 0;
-        if (priorities[i] < kPinned) break;
+        full = true;
     }
     fold(items, open, folded);
     return folded;

@@ -26,7 +26,7 @@ struct TapeLayout {
 TapeStrips stripsOf(const Canvas& canvas, const QRectF& area) {
     const qreal line = area.height() / tapeLines(canvas.layers);
     TapeStrips strips;
-    strips.unit = std::max(canvas.minPixels, std::min(line, area.width() / 50));
+    strips.unit = std::max(canvas.minPixels, std::min(line, area.width() / (canvas.layers.restart ? 66 : 50)));
     strips.places = area;
     if (canvas.layers.restart) strips.places.setBottom(area.bottom() - 2.3 * line);
     strips.verdicts = {QPointF(area.left(), strips.places.bottom() + 0.45 * line), area.bottomRight()};
@@ -41,7 +41,8 @@ qreal itemWidth(const TapeItem& item, qreal unit) {
     if (item.kind == TapeItem::Kind::gap) return 1.5 * unit;
     const auto digits = static_cast<qreal>(std::to_string(item.last).size());
     if (item.kind == TapeItem::Kind::run) return std::clamp(1.4 * digits + 2.6, 6.0, 12.0) * unit;
-    return (std::max(0.0, std::min(digits, 8.0) - 3) * 0.6 + (item.kind == TapeItem::Kind::hardState ? 8.6 : 7)) * unit;
+    return (std::max(0.0, std::min(digits, 8.0) - 3) * 0.6 + (item.kind == TapeItem::Kind::hardState ? 8.2 : 6.4)) *
+           unit;
 }
 
 qreal headingWidth(const Canvas& canvas) { return canvas.layers.restart ? 6.8 * canvas.minPixels : 0; }
@@ -66,8 +67,10 @@ std::array<qreal, 4> placeWidths(const Canvas& canvas, const DiskMoment& moment,
     };
     reserve(Place::disk, 0.3 * total);
     if (canvas.layers.cache && moment.disk->reported) {
-        reserve(Place::cache, canvas.accents("cache") ? 0.36 * total : std::min(0.23 * total, 19 * strips.unit));
-        reserve(Place::process, std::max(0.125 * total, 8.6 * strips.unit));
+        // The verdicts need more records in view, so the page cache then gets only the room for its subtitle.
+        const qreal share = !canvas.layers.restart ? 0.27 : total < 80 * canvas.minPixels ? 0.2 : 0.225;
+        reserve(Place::cache, (canvas.accents("cache") ? 0.36 : share) * total);
+        reserve(Place::process, std::max(0.125 * total, std::min(10 * canvas.minPixels, 0.17 * total)));
     } else if (canvas.layers.cache) {
         reserve(Place::unsynced, 0.2 * total);
     }

@@ -6,6 +6,7 @@
 #include "cluster/telemetry/operation_text.h"
 #include "gui/disk/disk_text.h"
 #include "gui/glyphs/entry_cell.h"
+#include "gui/glyphs/term_color.h"
 
 #include <array>
 
@@ -64,6 +65,23 @@ CellText cellText(const Canvas& canvas, const DiskMoment& moment, const TapeItem
     return text;
 }
 
+// drawEntry() scales the outline with the cell, which at this size would hide the inner ring and crowd the text.
+void drawLargeEntry(const Canvas& canvas, EntryState state, const TapeItem& item, float opacity) {
+    const Palette& palette = canvas.palette;
+    if (state == EntryState::committed) {
+        drawEntry(canvas.shapes, {.state = state, .term = item.term}, item.rect, palette, opacity);
+        return;
+    }
+    const qreal size = std::min(item.rect.width(), item.rect.height()), line = std::max(1.5, 0.028 * size);
+    const QColor edge = withAlpha(palette.termEdge(item.term), opacity);
+    drawBox(canvas.shapes, item.rect,
+            {.fill = withAlpha(palette.stage, opacity), .edge = edge, .edgeWidth = line, .radius = 0.16 * size});
+    BoxStyle inner{.edgeWidth = 0.7 * line, .radius = 0.16 * size - 2 * line};
+    if (state == EntryState::onDisk) inner.edge = edge;
+    if (state == EntryState::committedElsewhere) inner.fill = withAlpha(termBodyColor(palette, item.term), opacity);
+    drawBox(canvas.shapes, inset(item.rect, 2 * line, 2 * line), inner);
+}
+
 // Returns the color for the text on top.
 QColor drawCellBody(const Canvas& canvas, const TapeItem& item, float opacity) {
     const Palette& palette = canvas.palette;
@@ -73,9 +91,7 @@ QColor drawCellBody(const Canvas& canvas, const TapeItem& item, float opacity) {
         const bool durable = item.place == Place::disk;
         const EntryState state = item.committed ? (durable ? EntryState::committed : EntryState::committedElsewhere)
                                                 : (durable ? EntryState::onDisk : EntryState::inLog);
-        drawBox(canvas.shapes, rect,
-                {.fill = withAlpha(palette.stage, opacity), .radius = 0.16 * std::min(rect.width(), rect.height())});
-        drawEntry(canvas.shapes, {.state = state, .term = item.term}, rect, palette, opacity);
+        drawLargeEntry(canvas, state, item, opacity);
         return isFilled(state) ? palette.termText(item.term) : palette.text;
     }
     const bool snapshot = item.kind == TapeItem::Kind::snapshot;
@@ -163,28 +179,6 @@ void addItemHitArea(const Canvas& canvas, const DiskMoment& moment, const TapeIt
                                       .tooltip = QCoreApplication::translate("DiskView", "Fold these records")});
 }
 
-QString verdictTooltip(observe::RestartVerdict verdict) {
-    switch (verdict) {
-        case observe::RestartVerdict::skipped:
-            return QCoreApplication::translate("DiskView",
-                                               "The backend already has these entries, so they aren’t applied again.");
-        case observe::RestartVerdict::replayed:
-            return QCoreApplication::translate(
-                "DiskView",
-                "These entries are after the consistent index, and the last HardState says that they are committed.");
-        case observe::RestartVerdict::kept:
-            return QCoreApplication::translate("DiskView",
-                                               "The last HardState doesn’t cover these entries, so they wait for a "
-                                               "leader to commit or overwrite them.");
-        case observe::RestartVerdict::lost:
-            return QCoreApplication::translate(
-                "DiskView", "These entries are not in this node’s WAL. Another node may have a copy.");
-        case observe::RestartVerdict::unknown:
-            break;
-    }
-    return QCoreApplication::translate("DiskView", "Later records replace these entries.");
-}
-
 }  // namespace
 
 PlaceText placeText(Place place) {
@@ -193,12 +187,12 @@ PlaceText placeText(Place place) {
             return {QCoreApplication::translate("DiskView", "WAL on disk"),
                     QCoreApplication::translate("DiskView", "on disk"),
                     QCoreApplication::translate("DiskView", "survives kill -9 and a power failure"),
-                    QCoreApplication::translate("DiskView", "survives both")};
+                    QCoreApplication::translate("DiskView", "always survives")};
         case Place::cache:
             return {QCoreApplication::translate("DiskView", "In the page cache"),
                     QCoreApplication::translate("DiskView", "page cache"),
                     QCoreApplication::translate("DiskView", "survives kill -9, not a power failure"),
-                    QCoreApplication::translate("DiskView", "survives kill -9")};
+                    QCoreApplication::translate("DiskView", "survives only kill -9")};
         case Place::process:
             return {QCoreApplication::translate("DiskView", "In the process"),
                     QCoreApplication::translate("DiskView", "in process"),
@@ -217,7 +211,7 @@ void drawPlace(const Canvas& canvas, Place place, const QRectF& rect) {
     const Palette& palette = canvas.palette;
     BoxStyle style{.edgeWidth = canvas.lineWidth(), .radius = 0.45 * canvas.minPixels};
     if (place == Place::disk) style.fill = palette.sunken;
-    if (place != Place::disk) style.edge = place == Place::process ? palette.danger : palette.strongLine;
+    style.edge = place == Place::disk ? palette.line : place == Place::process ? palette.danger : palette.strongLine;
     style.dashed = place == Place::process;
     if ((place == Place::disk && canvas.accents("tape")) || (place == Place::cache && canvas.accents("cache"))) {
         style.edge = palette.accent;
@@ -253,44 +247,6 @@ void drawTapeItem(const Canvas& canvas, const DiskMoment& moment, const TapeItem
     if (!note.isEmpty()) text.detail = note;
     drawCellText(canvas, text, box, ink, item.kind == TapeItem::Kind::entry);
     addItemHitArea(canvas, moment, item);
-}
-
-QString verdictText(const TapeItem& item) {
-    switch (item.verdict) {
-        case observe::RestartVerdict::skipped:
-            return QCoreApplication::translate("DiskView", "skipped");
-        case observe::RestartVerdict::replayed:
-            return QCoreApplication::translate("DiskView", "replayed");
-        case observe::RestartVerdict::kept:
-            return QCoreApplication::translate("DiskView", "kept");
-        case observe::RestartVerdict::lost:
-            return QCoreApplication::translate("DiskView", "lost");
-        case observe::RestartVerdict::unknown:
-            break;
-    }
-    return item.overwritten ? QCoreApplication::translate("DiskView", "overwritten") : QString();
-}
-
-void drawVerdict(const Canvas& canvas, const TapeItem& item, const QRectF& rect) {
-    const Palette& palette = canvas.palette;
-    const bool replayed = item.verdict == observe::RestartVerdict::replayed;
-    const bool lost = item.verdict == observe::RestartVerdict::lost;
-    const QColor fill = replayed ? palette.accent : lost ? palette.danger : palette.stage;
-    const QColor ink = replayed                    ? palette.onAccent
-                       : lost                      ? palette.onDanger
-                       : canvas.accents("restart") ? palette.accent
-                                                   : palette.dim;
-    drawBox(canvas.shapes, rect,
-            {.fill = fill,
-             .edge = replayed || lost ? fill : ink,
-             .edgeWidth = 0.8 * canvas.lineWidth(),
-             .radius = rect.height() / 2});
-    QString longText;
-    if (item.verdict == observe::RestartVerdict::kept)
-        longText = QCoreApplication::translate("DiskView", "kept, waits for a leader");
-    canvas.label(inset(rect, 0.15 * rect.height()), {longText, verdictText(item)},
-                 {.color = ink, .pixels = 0.6 * rect.height(), .bold = true});
-    canvas.output.hitAreas.push_back({.rect = rect, .tooltip = verdictTooltip(item.verdict)});
 }
 
 }  // namespace raftarium::gui::diskview

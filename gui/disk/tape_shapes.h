@@ -22,6 +22,7 @@ void drawTapeItem(const Canvas& canvas, const DiskMoment& moment, const TapeItem
 
 // One word, or an empty string if the item has no verdict.
 QString verdictText(const TapeItem& item);
+QString verdictTooltip(observe::RestartVerdict verdict);
 void drawVerdict(const Canvas& canvas, const TapeItem& item, const QRectF& rect);
 
 }  // namespace raftarium::gui::diskview

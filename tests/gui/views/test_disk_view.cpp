@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests draw the Disk view for scripted nodes and check its text, hit areas, motion and layout.
+#include "gui/disk/disk_view.h"
+#include "gui/models/text/language.h"
+#include "tests/gui/views/drawn_view.h"
+#include "tests/observe/disk_script.h"
+#include "tests/runner/test_class.h"
+
+#include <QTest>
+
+#include <random>
+
+using namespace raftarium;
+
+class TestDiskView : public QObject {
+    Q_OBJECT
+    using Script = test::DiskScript;
+
+private slots:
+    void showsEveryPlaceAndVerdict() {
+        load(stalledCluster());
+        const test::DrawnView drawn(*m_view, input());
+        for (const char* text : {"put z = 9", "In the page cache", "skipped", "replayed", "lost", "commit 13",
+                                 "Inside the record of entry 15", "fsync running for 5.0 s"})
+            QVERIFY2(drawn.texts().contains(QLatin1String(text)), text);
+        const observe::WalRecordRef record{1, 0, m_history->live().node(1)->storage.disk->records.back().offset};
+        QVERIFY(std::ranges::any_of(drawn.output().hitAreas, [&](const gui::HitArea& area) {
+            return area.subject == observe::Subject(record);
+        }));
+        QVERIFY(!drawn.output().moving);
+        QVERIFY(test::DrawnView(*gui::makeDiskView(), input()).shapes().texts() == drawn.shapes().texts());
+    }
+
+    void aWriteMovesOneStepAtATime() {
+        Script script;
+        script.put(1, "x", "4");
+        script.wait(5000);
+        script.put(1, "y", "5");
+        script.save(1);
+        load(script);
+        const auto textsAt = [&](int milliseconds) { return play(script.now(), milliseconds, "write"); };
+        QVERIFY(!textsAt(600).contains("Entry 12"));
+        QVERIFY(textsAt(1000).contains("lost"));
+        QVERIFY(!textsAt(1400).contains("lost"));
+        QVERIFY(textsAt(1800).contains("Commit: a majority has entry 11"));
+        QVERIFY(textsAt(2600).contains("Commit: a majority has entry 12"));
+    }
+
+    void aRestartRevealsItsVerdictsInOrder() {
+        Script script = stalledCluster();
+        script.kill(1);
+        script.restart(1, {10, 11, 13, 15});
+        load(script);
+        QVERIFY(!play(script.now(), 300, "restart").contains("replayed"));
+        QVERIFY(play(script.now(), 1400, "restart").contains("replayed"));
+        QVERIFY(play(script.now(), 9000, "restart").contains("Last restart"));
+    }
+
+    void foldsOpen() {
+        Script script;
+        for (int i = 0; i < 400; ++i) script.put(1, "x", "1");
+        load(script);
+        gui::ViewInput opened = input();
+        const test::DrawnView folded(*m_view, opened);
+        const auto fold =
+            std::ranges::find_if(folded.output().hitAreas, [](const gui::HitArea& area) { return !area.fold.empty(); });
+        QVERIFY(fold != folded.output().hitAreas.end());
+        const QString entry = "Entry " + QString::fromStdString(fold->fold.substr(5));
+        opened.options.unfolded = {fold->fold};
+        QVERIFY(!folded.texts().contains(entry));
+        QVERIFY(test::DrawnView(*m_view, opened).texts().contains(entry));
+    }
+
+    void anOldRecordingGetsNoVerdicts() {
+        Script script = stalledCluster();
+        observe::FullState full = observe::fullStateOf(script.node());
+        full.wal.reset();
+        full.backend.reset();
+        script.send(1, observe::Shared<observe::FullState>(full));
+        load(script);
+        const QStringList texts = test::DrawnView(*m_view, input()).texts();
+        QVERIFY(texts.contains("Not yet synced") && texts.contains("not recorded") && !texts.contains("lost"));
+    }
+
+    void lessonScenesFit_data() {
+        QTest::addColumn<QString>("name");
+        QTest::newRow("en") << "en";
+        QTest::newRow("zh_CN") << "zh_CN";
+    }
+    void lessonScenesFit() {
+        QFETCH(QString, name);
+        gui::Language language;
+        language.use(name);
+        Script script = stalledCluster();
+        load(script);
+        checkLayout(name + "-all", {});
+        checkLayout(name + "-entry", {"entry", "request", "tape"});
+        checkLayout(name + "-cache", {"cache"});
+        checkLayout(name + "-restart", {"restart", "cache", "commit", "stores"});
+        checkLayout(name + "-stores", {"stores", "restart"});
+        checkLayout(name + "-record", {"record"});
+        checkLayout(name + "-nodes", {"nodes"});
+        script.send(1, observe::SnapshotProgress{observe::SnapshotPhase::sending, 13, 2, 3, 600, 1000});
+        load(script);
+        checkLayout(name + "-snapshot", {"snapshot", "tape"});
+        for (const observe::NodeId id : {1U, 2U, 3U}) script.kill(id);
+        load(script);
+        checkLayout(name + "-killed", {"nodes"});
+    }
+
+    void randomScenesFit() {
+        for (unsigned seed = 1; seed <= 12; ++seed) {
+            std::mt19937 random(seed);
+            Script script(1 + random() % 7, seed % 3 == 0 ? 123'456'789'012 : 1 + random() % 2000);
+            for (auto steps = random() % 60; steps > 0; --steps) {
+                script.append(1, std::string(1 + random() % 90, 'W'), std::string(random() % 300, 'm'));
+                if (random() % 2 == 0) script.write(1);
+                if (random() % 3 == 0) script.sync(1);
+                if (random() % 4 == 0) script.commit(1, script.node().log.lastIndex);
+                if (random() % 9 == 0) script.save(1);
+            }
+            load(script);
+            std::vector<std::string> layers;
+            for (const char* layer :
+                 {"record", "request", "entry", "commit", "cache", "restart", "stores", "snapshot", "nodes"})
+                if (random() % 3 == 0) layers.emplace_back(layer);
+            checkLayout("random-" + QString::number(seed), layers);
+        }
+    }
+
+private:
+    static Script stalledCluster() {
+        Script script(3);
+        for (const observe::NodeId id : {1U, 2U, 3U}) script.fillEveryPlace(id);
+        script.sync(2);
+        script.wait(5000);
+        script.send(1, observe::Holds{});
+        return script;
+    }
+    void load(const Script& script) {
+        m_history = std::make_unique<observe::History>();
+        m_history->append(script.events());
+    }
+    gui::ViewInput input(QSizeF size = test::kProjectorStage) { return test::viewInputAtEnd(*m_history, size); }
+    QStringList play(observe::TimeNs fromNs, int milliseconds, const QString& name) {
+        gui::ViewInput playing = input();
+        playing.playing = true;
+        playing.now = fromNs + observe::TimeNs{milliseconds} * 1'000'000;
+        playing.palette = &gui::Palette::night();
+        const test::DrawnView drawn(*m_view, playing);
+        drawn.saveIfRequested("disk-" + name + '-' + QString::number(milliseconds));
+        return drawn.texts();
+    }
+    // The first layer is the accent.
+    void checkLayout(const QString& name, const std::vector<std::string>& layers) {
+        QStringList faults;
+        for (const QSizeF size : {test::kProjectorStage, test::kLaptopStage, test::kSmallStage, test::kPhoneStage}) {
+            gui::ViewInput scene = input(size);
+            scene.options.layers = layers;
+            if (!layers.empty()) scene.options.accent = layers.front();
+            const test::DrawnView drawn(*m_view, scene);
+            const QString fullName = "disk-" + name + '-' + QString::number(size.width());
+            if (!name.startsWith("random")) drawn.saveIfRequested(fullName);
+            for (const QString& fault : drawn.layoutFaults()) faults.append(fullName + ": " + fault);
+        }
+        QVERIFY2(faults.isEmpty(), qPrintable(faults.join('\n')));
+    }
+
+    std::unique_ptr<observe::History> m_history;
+    std::unique_ptr<gui::StageView> m_view = gui::makeDiskView();
+};
+
+RAFTARIUM_TEST_CLASS(TestDiskView)
+#include "test_disk_view.moc"
