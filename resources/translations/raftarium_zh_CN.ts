@@ -1946,10 +1946,6 @@
         <translation>其余字节未记录。</translation>
     </message>
     <message>
-        <source>0x%1 is “%2”, 0x%3 is “%4”</source>
-        <translation>0x%1 是“%2”，0x%3 是“%4”</translation>
-    </message>
-    <message>
         <source>length</source>
         <translation>长度</translation>
     </message>
@@ -1964,10 +1960,6 @@
     <message>
         <source>pad</source>
         <translation>填充</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>Inside the record of entry %1</source>
@@ -2080,10 +2072,6 @@
     <message>
         <source>saving</source>
         <translation>保存</translation>
-    </message>
-    <message>
-        <source>saved</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>paused</source>
@@ -2246,10 +2234,6 @@
         <translation>kill -9 和断电都不会丢失</translation>
     </message>
     <message>
-        <source>survives both</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
         <source>In the page cache</source>
         <translation>页缓存中</translation>
     </message>
@@ -2260,10 +2244,6 @@
     <message>
         <source>survives kill -9, not a power failure</source>
         <translation>kill -9 不会丢失，断电会丢失</translation>
-    </message>
-    <message>
-        <source>survives kill -9</source>
-        <translation>kill -9 不会丢失</translation>
     </message>
     <message>
         <source>In the process</source>
@@ -2312,6 +2292,22 @@
     <message>
         <source>kept, waits for a leader</source>
         <translation>保留，等待领导者</translation>
+    </message>
+    <message>
+        <source>%1 is “%2”, %3 is “%4”</source>
+        <translation>%1 是“%2”，%3 是“%4”</translation>
+    </message>
+    <message>
+        <source>%1, %2 bytes</source>
+        <translation>%1，%2 字节</translation>
+    </message>
+    <message>
+        <source>always survives</source>
+        <translation>不会丢失</translation>
+    </message>
+    <message>
+        <source>survives only kill -9</source>
+        <translation>断电会丢失</translation>
     </message>
 </context>
 <context>
@@ -6446,11 +6442,11 @@
     <name>NodeStrip</name>
     <message>
         <source>down</source>
-        <translation type="unfinished"></translation>
+        <translation>已停止</translation>
     </message>
     <message>
         <source>Show %1</source>
-        <translation type="unfinished"></translation>
+        <translation>显示 %1</translation>
     </message>
 </context>
 <context>
