@@ -9,8 +9,8 @@ namespace raftarium::observe {
 
 namespace {
 // The answer was lost or sampled away, or will never come.
-constexpr TimeNs kCallLife = 20'000'000'000;
-constexpr std::size_t kOpenMax = 4096;
+constexpr TimeNs kLaneCallTimeoutNs = 20'000'000'000;
+constexpr std::size_t kMaxLaneCalls = 4096;
 }  // namespace
 
 ClientLane::Slot& ClientLane::slotAt(TimeNs at) {
@@ -48,11 +48,11 @@ void ClientLane::add(TimeNs at, const ClientRequest& request) {
     if (request.phase != RequestPhase::answered && request.phase != RequestPhase::failed) {
         if (open != m_open.end()) return;
         std::erase_if(m_open, [&](const auto& one) {
-            const bool gone = at - one.second > kCallLife;
-            if (gone) ended(one.second, one.second + kCallLife);
+            const bool gone = at - one.second > kLaneCallTimeoutNs;
+            if (gone) ended(one.second, one.second + kLaneCallTimeoutNs);
             return gone;
         });
-        if (m_open.size() >= kOpenMax) m_open.erase(m_open.begin());
+        if (m_open.size() >= kMaxLaneCalls) m_open.erase(m_open.begin());
         m_open.emplace(request.requestId, at);
         return;
     }
