@@ -19,7 +19,7 @@ public:
     CrashLoad(const NodeCluster& cluster, unsigned seed) {
         // Each writer uses one member, so that an isolated leader still receives requests.
         for (int i = 0; i < 2 * cluster.size(); ++i) {
-            const client::ClientOptions options{{cluster.endpoint(i / 2).toStdString()}, 300, 300};
+            const client::ClientOptions options{{cluster.endpoint(i / 2).toStdString()}, 300, 3000};
             m_writers.emplace_back([this, options, own = seed * 100 + static_cast<unsigned>(i)](
                                        const std::stop_token& stop) { write(options, own, stop); });
         }
