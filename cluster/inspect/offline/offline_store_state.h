@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This is the private state of an OfflineStore, shared by offline_store.cpp (loading) and offline_reads.cpp.
+// This is the private state of an OfflineStore, shared by offline_loading.cpp and offline_reads.cpp.
 #pragma once
 
 #include "cluster/inspect/offline/database_file.h"
