@@ -74,10 +74,12 @@ void Canvas::arrow(std::initializer_list<QPointF> path, const QColor& color, qre
     drawArrow(shapes, std::span(path.begin(), path.size()), 1.2 * lineWidth(), color, progress);
 }
 
-void Canvas::selectionFrame(const QRectF& rect) const {
-    const qreal gap = 1.6 * lineWidth();
+void Canvas::selectionFrame(const QRectF& rect, qreal radius) const {
+    const qreal gap = std::max(1.6 * lineWidth(), 0.2 * radius);
     drawBox(shapes, inset(rect, -gap, -gap),
-            {.edge = palette.accent, .edgeWidth = 1.6 * lineWidth(), .radius = 0.6 * minPixels});
+            {.edge = palette.accent,
+             .edgeWidth = std::max(1.6 * lineWidth(), 0.14 * radius),
+             .radius = std::max(0.6 * minPixels, radius + gap)});
 }
 
 qreal Canvas::animate(observe::TimeNs atNs, int durationMs, int delayMs) const {

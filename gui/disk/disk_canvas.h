@@ -35,6 +35,7 @@ struct Canvas {
     qreal minPixels = 0;
     Layers layers{};
 
+    bool isLessonStep() const { return !input.options.layers.empty(); }
     bool accents(std::string_view layer) const { return input.options.accent == layer; }
     // The accent color if the caption is about `layer`, and otherwise the text color.
     QColor inkOf(std::string_view layer) const { return accents(layer) ? palette.accent : palette.text; }
@@ -49,7 +50,8 @@ struct Canvas {
     // the first steps too.
     void step(const QRectF& box, int number, const QString& name, const TextStyle& style) const;
     void arrow(std::initializer_list<QPointF> path, const QColor& color, qreal progress = 1) const;
-    void selectionFrame(const QRectF& rect) const;
+    // `radius` is that of the corners of `rect`, if they are very round.
+    void selectionFrame(const QRectF& rect, qreal radius = 0) const;
     // Like animationProgress(), and marks the output as moving until the animation ends.
     qreal animate(observe::TimeNs atNs, int durationMs, int delayMs = 0) const;
 };

@@ -24,6 +24,13 @@ qreal ageMs(const ViewInput& input, observe::TimeNs atNs) {
     return static_cast<qreal>(input.now - atNs) / 1e6 / input.speed;
 }
 
+// A lesson step that shows neither the request nor the entry does not wait for their animations.
+qreal writeAgeMs(const ViewInput& input, const observe::TimedIndex& append) {
+    const ViewOptions& options = input.options;
+    const bool showsFirstSteps = options.layers.empty() || options.names("request") || options.names("entry");
+    return ageMs(input, append.atNs) + (showsFirstSteps ? 0 : delayOf(WriteStep::appended));
+}
+
 // Single writes cannot be followed under load, so the view then shows the node's state without delay.
 bool revealsSteps(const ViewInput& input, const observe::DiskModel& disk) {
     return disk.appends.size() < observe::DiskModel::kMaxAppends ||
@@ -34,7 +41,7 @@ bool revealsSteps(const ViewInput& input, const observe::DiskModel& disk) {
 std::uint64_t limitOf(const ViewInput& input, const observe::DiskModel& disk, WriteStep step, qreal agoMs) {
     if (!revealsSteps(input, disk)) return kNoLimit;
     for (const observe::TimedIndex& append : disk.appends)
-        if (ageMs(input, append.atNs) - agoMs < delayOf(step)) return std::max<std::uint64_t>(append.index, 1) - 1;
+        if (writeAgeMs(input, append) - agoMs < delayOf(step)) return std::max<std::uint64_t>(append.index, 1) - 1;
     return kNoLimit;
 }
 
@@ -133,7 +140,7 @@ DiskMotion diskMotion(const Canvas& canvas, const observe::NodeState& node) {
     if (!revealsSteps(canvas.input, disk)) return motion;
     qreal sinceChangeMs = std::min(ageMs(canvas.input, disk.syncedNs), ageMs(canvas.input, disk.lastApply.atNs));
     for (const observe::TimedIndex& append : disk.appends) {
-        const qreal age = ageMs(canvas.input, append.atNs);
+        const qreal age = writeAgeMs(canvas.input, append);
         if (age < delayOf(WriteStep::done)) sinceChangeMs = std::min(sinceChangeMs, std::fmod(age, kStepMs));
     }
     if (sinceChangeMs >= kStepMs) return motion;

@@ -50,7 +50,8 @@ std::vector<SectionRow> sectionRows(const Canvas& canvas, Sections& sections, qr
     std::vector<SectionRow> rows;
     if (layers.request || layers.entry)
         rows.push_back({&sections.request, narrow ? 5.6 : 3.2, 13, accents({"request", "entry"})});
-    if (layers.snapshot) rows.push_back({&sections.snapshot, narrow ? 12 : 7.6, 22, accents({"snapshot"})});
+    if (layers.snapshot)
+        rows.push_back({&sections.snapshot, narrow ? 12 : 7.6, narrow ? 22.0 : 18.0, accents({"snapshot"})});
     if (layers.tape) {
         const qreal lines = tapeLines(layers);
         rows.push_back({&sections.tape, narrow ? 16 : lines, narrow ? 40 : 2.6 * lines,
@@ -85,7 +86,7 @@ bool dropOneLayer(Canvas& canvas, bool recordIsWanted) {
     const bool flowIsAccented = canvas.accents("request") || canvas.accents("entry");
     const bool tapeIsAccented =
         canvas.accents("tape") || canvas.accents("commit") || canvas.accents("cache") || canvas.accents("restart");
-    if (drop(layers.snapshot, !canvas.input.options.layers.empty()) || drop(layers.record, recordIsWanted)) return true;
+    if (drop(layers.snapshot, canvas.isLessonStep()) || drop(layers.record, recordIsWanted)) return true;
     if (!flowIsAccented && (layers.request || layers.entry)) {
         layers.request = layers.entry = false;
         return true;
@@ -102,7 +103,7 @@ void growRows(std::vector<SectionRow>& rows, qreal available) {
     for (const bool accented : {true, false}) {
         const auto roomOf = [&](const SectionRow& row) {
             if (row.accented != accented) return 0.0;
-            return anyAccent && !accented ? 0.3 * row.height : row.maxHeight - row.height;
+            return anyAccent && !accented ? 0.6 * row.height : row.maxHeight - row.height;
         };
         qreal room = 0;
         for (const SectionRow& row : rows) room += roomOf(row);

@@ -4,24 +4,12 @@
 // This file draws one short tape per node. Equal indexes share a column, so the disks can be compared at a glance.
 #include "gui/disk/disk_sections.h"
 #include "gui/disk/disk_text.h"
+#include "gui/disk/node_columns.h"
 #include "gui/disk/tape_shapes.h"
 #include "gui/view/view_metrics.h"
 
-#include <array>
-
 namespace raftarium::gui::diskview {
 namespace {
-
-// Column 0 sums up the entries before `firstIndex`, and each further column holds one entry.
-struct NodeColumns {
-    qreal left = 0, width = 0;
-    std::uint64_t firstIndex = 1, count = 0;
-    qreal unit = 0;
-
-    qreal rightOf(std::uint64_t index) const {
-        return left + width * static_cast<qreal>(index < firstIndex ? 1 : std::min(count, index - firstIndex + 1) + 1);
-    }
-};
 
 void drawNodeStatus(const Canvas& canvas, const DiskMoment& moment, const QRectF& box, qreal unit) {
     const Palette& palette = canvas.palette;
@@ -51,19 +39,56 @@ void drawNodeStatus(const Canvas& canvas, const DiskMoment& moment, const QRectF
     }
 }
 
-// Shows which part of the log lies before the columns, or the snapshot that has replaced it.
-void drawEarlierEntries(const Canvas& canvas, const DiskMoment& moment, const NodeColumns& columns,
-                        const QRectF& rect) {
+QRectF cellOfRange(const NodeColumns& columns, const QRectF& row, std::uint64_t first, std::uint64_t last) {
+    return inset({QPointF(columns.rightOf(first - 1), row.top()), QPointF(columns.rightOf(last), row.bottom())},
+                 0.4 * columns.unit, 0.07 * row.height());
+}
+
+// The range is left out if the box is low.
+void drawRangeText(const Canvas& canvas, const QRectF& rect, const QString& title, const QString& range,
+                   const QColor& ink) {
+    const QRectF box = inset(rect, 0.3 * canvas.minPixels, 0.1 * rect.height());
+    const bool twoLines = box.height() >= 2.6 * canvas.minPixels && !range.isEmpty();
+    const TextStyle style{.color = ink, .pixels = 0.32 * box.height(), .bold = true};
+    canvas.label(twoLines ? band(box, 0, 0.5) : box, {twoLines ? title : title + QStringLiteral(" ") + range, title},
+                 style);
+    if (twoLines) canvas.label(band(box, 0.5, 1), {range}, style);
+}
+
+void drawAbsentRange(const Canvas& canvas, const QRectF& rect, const QString& title, const QString& range,
+                     const QColor& ink) {
+    drawBox(canvas.shapes, rect,
+            {.edge = ink, .edgeWidth = canvas.lineWidth(), .radius = 0.4 * canvas.minPixels, .dashed = true});
+    drawRangeText(canvas, rect, title, range, ink);
+}
+
+// Draws what the node has discarded, and what it has and lacks of the entries before the single-entry columns.
+void drawRanges(const Canvas& canvas, const DiskMoment& moment, const NodeColumns& columns, const QRectF& row) {
     const std::uint64_t first = std::max<std::uint64_t>(1, moment.node->log.firstIndex);
-    const std::uint64_t last = std::min(moment.lastIndex, columns.firstIndex - 1);
-    const std::size_t hitAreas = canvas.output.hitAreas.size();
-    if (first <= last) {
-        drawTapeItem(canvas, moment, {.kind = TapeItem::Kind::run, .first = first, .last = last, .rect = rect});
-        canvas.output.hitAreas.resize(hitAreas);  // the columns are shared, so one node's fold cannot open
-    } else if (const auto& snapshot = moment.disk->snapshot) {
-        drawTapeItem(canvas, moment,
-                     {.kind = TapeItem::Kind::snapshot, .term = snapshot->term, .record = &*snapshot, .rect = rect});
+    const std::uint64_t end = columns.firstIndex - 1, last = std::min(moment.node->log.lastIndex, end);
+    if (first > 1) {
+        const QRectF rect = cellOfRange(columns, row, 1, first - 1);
+        drawHatching(canvas.shapes, rect, 0.7 * canvas.minPixels, canvas.palette.line);
+        drawAbsentRange(canvas, rect, QCoreApplication::translate("DiskView", "compacted"), rangeText(1, first - 1),
+                        canvas.inkOf("nodes"));
     }
+    if (first <= last) {
+        const QRectF rect = cellOfRange(columns, row, first, last);
+        drawBox(canvas.shapes, rect,
+                {.fill = canvas.palette.stage,
+                 .edge = canvas.palette.strongLine,
+                 .edgeWidth = canvas.lineWidth(),
+                 .radius = 0.4 * canvas.minPixels});
+        drawRangeText(canvas, rect,
+                      first == last ? QCoreApplication::translate("DiskView", "Entry")
+                                    : QCoreApplication::translate("DiskView", "Entries"),
+                      rangeText(first, last), canvas.palette.text);
+    }
+    if (last < end)
+        drawAbsentRange(canvas, cellOfRange(columns, row, last + 1, columns.lastIndex()),
+                        last > 0 ? QCoreApplication::translate("DiskView", "missing") : notRecordedText(),
+                        rangeText(last + 1, columns.lastIndex()),
+                        last > 0 ? canvas.palette.danger : canvas.palette.dim);
 }
 
 void drawNodeTape(const Canvas& canvas, const DiskMotion& motion, const NodeColumns& columns, const QRectF& row) {
@@ -78,24 +103,17 @@ void drawNodeTape(const Canvas& canvas, const DiskMotion& motion, const NodeColu
     drawPlace(canvas, Place::cache, between(boundary, written));
     drawPlace(canvas, moment.disk->reported ? Place::process : Place::unsynced,
               between(written, edge(&DiskMoment::lastIndex)));
-    const auto cellAt = [&](qreal right) {
-        return inset(between(right - columns.width, right), 0.4 * columns.unit, 0.07 * row.height());
-    };
-    drawEarlierEntries(canvas, moment, columns, cellAt(columns.left + columns.width));
-    for (std::uint64_t column = 0; column < columns.count; ++column) {
-        const std::uint64_t index = columns.firstIndex + column;
+    drawRanges(canvas, moment, columns, row);
+    const bool farBehind = moment.node->log.lastIndex + 1 < columns.firstIndex;
+    for (std::uint64_t index = std::max(columns.firstIndex, moment.node->log.firstIndex);
+         index <= columns.lastIndex() && !farBehind; ++index) {
         TapeItem item = entryItem(canvas, moment, index);
-        item.rect = cellAt(columns.rightOf(index));
+        item.rect = cellOfRange(columns, row, index, index);
         if (index > moment.lastIndex) {
-            drawBox(canvas.shapes, item.rect,
-                    {.edge = canvas.palette.line,
-                     .edgeWidth = canvas.lineWidth(),
-                     .radius = 0.4 * columns.unit,
-                     .dashed = true});
-        } else if (index < moment.node->log.firstIndex) {
-            drawHatching(canvas.shapes, item.rect, 0.7 * canvas.minPixels, canvas.palette.line);
-            canvas.label(item.rect, {QCoreApplication::translate("DiskView", "compacted")},
-                         {.color = canvas.palette.dim, .pixels = columns.unit});
+            // A running node is about to receive the entry.
+            drawAbsentRange(canvas, item.rect,
+                            moment.down ? QCoreApplication::translate("DiskView", "missing") : QString(), {},
+                            moment.down ? canvas.palette.danger : canvas.palette.strongLine);
         } else {
             const QString verdict = verdictText(item);
             drawTapeItem(canvas, moment, item, index > motion.before.lastIndex ? motion.progress : 1,
@@ -118,18 +136,20 @@ void drawSharedCommitLine(const Canvas& canvas, const std::vector<DiskMotion>& m
     if (now == 0) return;
     const qreal x =
         eased(columns.rightOf(before), columns.rightOf(now), motions.front().progress) + 0.25 * columns.unit;
-    const QColor color = canvas.palette.accent;
+    const QColor color = canvas.accents("commit") ? canvas.palette.accent : canvas.palette.dim;
     const qreal width = 1.8 * canvas.lineWidth();
     for (const QRectF& tape : tapes)
         canvas.shapes.line({x, isNarrow(canvas.input) ? tape.top() : header.top()}, {x, tape.bottom()}, width, color);
-    const bool toLeft = x > header.center().x();
+    const bool toLeft = x > header.left() + 0.45 * header.width();
     const QRectF box = toLeft ? QRectF(header.topLeft(), QPointF(x, header.bottom()))
                               : QRectF(QPointF(x, header.top()), header.bottomRight());
-    canvas.label(
-        inset(box, 0.4 * columns.unit),
-        {QCoreApplication::translate("DiskView", "Commit: a majority has entry %1").arg(now),
-         QCoreApplication::translate("DiskView", "Commit: %1").arg(now)},
-        {.color = color, .pixels = 1.1 * columns.unit, .bold = true, .align = toLeft ? Qt::AlignRight : Qt::AlignLeft});
+    canvas.label(inset(box, 0.4 * columns.unit),
+                 {QCoreApplication::translate("DiskView", "Commit: a majority has entry %1").arg(now),
+                  QCoreApplication::translate("DiskView", "Commit: %1").arg(now)},
+                 {.color = color,
+                  .pixels = 0.7 * header.height(),
+                  .bold = true,
+                  .align = toLeft ? Qt::AlignRight : Qt::AlignLeft});
 }
 
 }  // namespace
@@ -140,25 +160,17 @@ void drawNodeTapes(const Canvas& canvas, const QRectF& area) {
     const auto maxRows =
         static_cast<std::size_t>(std::max(1.0, (area.height() / minPixels - 1.6) / (narrow ? 3.4 : 1.7)));
     std::vector<DiskMotion> motions;
-    std::uint64_t lastIndex = 0;
     for (const ViewNode& each : canvas.input.nodes) {
         const observe::NodeState* node = canvas.input.state->node(each.id);
         if (node == nullptr || motions.size() == maxRows) continue;
         motions.push_back(diskMotion(canvas, *node));
-        lastIndex = std::max(lastIndex, node->log.lastIndex);
     }
     if (motions.empty()) return;
     const auto rows = static_cast<qreal>(motions.size());
-    NodeColumns columns;
-    columns.unit = std::max(minPixels, std::min(area.height() / (1.6 + 5.6 * rows), area.width() / 56));
-    const qreal unit = columns.unit;
+    const qreal unit = std::max(minPixels, std::min(area.height() / (1.6 + 5.6 * rows), area.width() / 56));
     const qreal statusWidth = narrow ? 0 : std::min(13 * unit, 0.28 * area.width());
-    const qreal available = area.width() - statusWidth - 0.4 * unit;
-    columns.count = std::min(lastIndex, static_cast<std::uint64_t>(std::clamp(available / (7.6 * unit) - 1, 2.0, 6.0)));
-    columns.firstIndex = lastIndex - columns.count + 1;
-    columns.left = area.left() + statusWidth;
-    columns.width = std::min(12 * unit, available / static_cast<qreal>(columns.count + 1));
-    const QRectF header(area.topLeft(), QSizeF(area.width(), 1.6 * unit));
+    const NodeColumns columns = nodeColumns(motions, area.adjusted(statusWidth, 0, -0.4 * unit, 0), unit);
+    const QRectF header(area.topLeft(), QSizeF(area.width(), (canvas.accents("commit") && !narrow ? 2.6 : 1.6) * unit));
     const qreal pitch = (area.height() - header.height()) / rows;
     std::vector<QRectF> tapes;
     for (const DiskMotion& motion : motions) {

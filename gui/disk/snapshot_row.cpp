@@ -102,6 +102,7 @@ void drawLogBar(const Canvas& canvas, const DiskMoment& moment, const QRectF& ar
     const QString range = first <= last ? rangeText(first, last) : QString();
     canvas.label(inset(kept, 0.3 * unit),
                  {range.isEmpty() ? QCoreApplication::translate("DiskView", "no entries")
+                  : first == last ? QCoreApplication::translate("DiskView", "Entry %1").arg(range)
                                   : QCoreApplication::translate("DiskView", "entries %1").arg(range),
                   range},
                  {.color = palette.termText(term), .pixels = style.pixels, .bold = true});

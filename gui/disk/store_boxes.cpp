@@ -34,6 +34,19 @@ std::vector<const observe::KeyChanged*> changesIn(const DiskMoment& moment, Plac
     return found;
 }
 
+QString backendNote(const DiskMoment& moment) {
+    if (!moment.consistentIndex) return {};
+    return *moment.consistentIndex < moment.writtenIndex
+               ? QCoreApplication::translate("DiskView", "lags behind the WAL")
+               : QCoreApplication::translate("DiskView", "has caught up with the WAL");
+}
+
+QString storeNote(const DiskMoment& moment) {
+    if (moment.down) return QCoreApplication::translate("DiskView", "lost with the process");
+    return moment.consistentIndex >= moment.appliedIndex ? QCoreApplication::translate("DiskView", "no unsaved changes")
+                                                         : QCoreApplication::translate("DiskView", "in memory only");
+}
+
 void drawChanges(const Canvas& canvas, const StoreBox& store, const QRectF& area, qreal unit) {
     const auto capacity = static_cast<std::size_t>(std::clamp(area.width() / (6.2 * unit), 1.0, 3.0));
     const std::size_t count = std::min(capacity, store.changes.size());
@@ -94,7 +107,7 @@ void drawStoreBox(const Canvas& canvas, const StoreBox& store, const QRectF& rec
 }
 
 void drawSaveArrow(const Canvas& canvas, const DiskMotion& motion, const QRectF& gap) {
-    const bool held = motion.now.node->storage.holds.backendCommit && !motion.now.down;
+    const bool held = motion.now.node->storage.holds.backendCommit;
     const bool saving = motion.before.consistentIndex != motion.now.consistentIndex;
     const QColor ink = held ? canvas.palette.danger : saving ? canvas.palette.accent : canvas.palette.dim;
     const qreal unit =
@@ -119,7 +132,7 @@ void drawApplyStep(const Canvas& canvas, const DiskMoment& moment, const DrawnTa
     for (const TapeItem& item : tape.items)
         if (item.committed && item.first <= moment.appliedIndex) source = item.rect.center().x();
     const qreal x = std::clamp(source, store.left() + unit, store.right() - unit), y = top - 0.25 * unit;
-    const QColor ink = moment.down ? canvas.palette.dim : canvas.palette.text;
+    const QColor ink = canvas.palette.text;
     canvas.arrow({{source, top - 0.6 * unit}, {source, y}, {x, y}, {x, store.top() - 1}}, ink);
     const qreal left = x > store.center().x() ? x - 6.5 * unit : x + 0.8 * unit;
     canvas.step({left, top, 6 * unit, 1.6 * unit}, 5, QCoreApplication::translate("DiskView", "Apply"),
@@ -160,21 +173,19 @@ void drawStores(const Canvas& canvas, const DiskMotion& motion, const QRectF& ar
     const QRectF process(boxes.right() - boxWidth, boxes.top(), boxWidth, boxes.height());
     drawStoreBox(canvas,
                  {Place::disk, QCoreApplication::translate("DiskView", "Backend on disk"),
-                  QCoreApplication::translate("DiskView", "Backend"),
-                  QCoreApplication::translate("DiskView", "lags behind the WAL"),
+                  QCoreApplication::translate("DiskView", "Backend"), backendNote(moment),
                   QCoreApplication::translate("DiskView", "consistent index"),
                   moment.consistentIndex ? QString::number(*moment.consistentIndex) : notRecordedText(),
                   changesIn(moment, Place::disk)},
                  backend);
     drawStoreBox(canvas,
                  {Place::process, QCoreApplication::translate("DiskView", "Store in the process"),
-                  QCoreApplication::translate("DiskView", "Store"),
-                  moment.down ? QCoreApplication::translate("DiskView", "lost with the process")
-                              : QCoreApplication::translate("DiskView", "rebuilt by replay"),
+                  QCoreApplication::translate("DiskView", "Store"), storeNote(moment),
                   QCoreApplication::translate("DiskView", "applied index"),
                   moment.memory > 0 ? QString::number(moment.appliedIndex) : QStringLiteral("–"),
                   changesIn(moment, Place::process), moment.memory},
                  process);
+    if (moment.down) return;
     drawSaveArrow(canvas, motion, inset({backend.topRight(), process.bottomLeft()}, 0.15 * minPixels));
     if (showsStep) drawApplyStep(canvas, moment, tape, area.top(), process);
     canvas.shapes.beginPart();

@@ -109,6 +109,18 @@ TapeItems allItems(const Canvas& canvas, const DiskMoment& moment) {
     return items;
 }
 
+// A lesson step folds what its caption is not about: the cluster's own entries, and the HardStates next to them.
+bool isBackground(const Canvas& canvas, const DiskMoment& moment, const TapeItem& item, const TapeItem* nextEntry) {
+    if (!canvas.isLessonStep() || item.kind == ItemKind::snapshot) return false;
+    const auto isClientWrite = [&moment](std::uint64_t index) {
+        const observe::LogEntry* entry = moment.node->log.find(index);
+        return entry != nullptr && observe::isClientWrite(*entry->operation);
+    };
+    if (item.hasEntries()) return !isClientWrite(item.first);
+    return canvas.layers.snapshot || !isClientWrite(item.last) ||
+           (nextEntry != nullptr && !isClientWrite(nextEntry->first));
+}
+
 std::vector<int> prioritiesOf(const Canvas& canvas, const DiskMoment& moment, TapeItems& items) {
     const observe::LogEntry* focus = focusedEntry(canvas.input, moment);
     const observe::WalRecord* opened = focusedRecord(canvas.input, moment);
@@ -122,8 +134,9 @@ std::vector<int> prioritiesOf(const Canvas& canvas, const DiskMoment& moment, Ta
         const auto pin = [&priority](bool condition, int rank) {
             if (condition) priority = std::max(priority, kPinned + rank);
         };
-        priority = item.kind == ItemKind::header ? -1 : static_cast<int>(i) + (item.hasEntries() ? 4 : 0);
-        if (item.kind == ItemKind::entry) {
+        const bool background = item.kind == ItemKind::header || isBackground(canvas, moment, item, nextEntry);
+        priority = background ? -1 : static_cast<int>(i) + (item.hasEntries() ? 4 : 0);
+        if (item.kind == ItemKind::entry && !background) {
             pin(nextEntry == nullptr || nextEntry->place != item.place, moment.restarted ? 0 : 6);
             pin(canvas.layers.restart && moment.replay && item.first == moment.replay->consistentIndex, 3);
             pin(item.verdict == RestartVerdict::replayed && item.first + 2 > moment.replay->commitIndex, 7);
@@ -132,15 +145,16 @@ std::vector<int> prioritiesOf(const Canvas& canvas, const DiskMoment& moment, Ta
                     item.first <= moment.replay->lastIndex,
                 8);
             pin(canvas.layers.commit && item.first - moment.commitIndex <= 1, 2);
-            pin(focus != nullptr && item.first == focus->index && item.term == focus->term, 10);
         } else if (item.kind == ItemKind::hardState && !foundHardState && moment.replay &&
                    item.record->index == moment.replay->commitIndex) {
             foundHardState = true;
-            pin(canvas.layers.restart, 4);
+            pin(canvas.layers.restart, canvas.accents("restart") ? 9 : 4);
         } else if (item.kind == ItemKind::snapshot && !foundSnapshot) {
             foundSnapshot = true;
             pin(true, canvas.layers.snapshot ? 11 : 1);
         }
+        pin(item.kind == ItemKind::entry && focus != nullptr && item.first == focus->index && item.term == focus->term,
+            10);
         pin(opened != nullptr && item.record == opened && !canvas.input.selection.empty(), 12);
         item.unfolded = unfolded != 0 && item.kind != ItemKind::run && unfolded - item.last < kUnfoldedEntries;
         pin(item.unfolded, item.hasEntries() ? 14 : 13);
@@ -176,7 +190,7 @@ void openLoneEntries(const TapeItems& items, std::vector<char>& open) {
     }
 }
 
-void fold(const TapeItems& items, std::vector<char> open, TapeItems& folded) {
+void fold(const Canvas& canvas, const TapeItems& items, std::vector<char> open, TapeItems& folded) {
     openLoneEntries(items, open);
     folded.clear();
     bool inFold = false;
@@ -196,7 +210,7 @@ void fold(const TapeItems& items, std::vector<char> open, TapeItems& folded) {
         run.record = nullptr;
         run.unfolded = false;
     }
-    if (folded.size() < 2) return;
+    if (folded.size() < 2 || (canvas.isLessonStep() && folded.front().first == 1)) return;
     TapeItem& oldest = folded.front();
     if (oldest.kind == ItemKind::run && isSettled(oldest)) oldest = {.kind = ItemKind::gap, .last = oldest.last};
 }
@@ -229,12 +243,12 @@ TapeItems foldedTape(const Canvas& canvas, const DiskMoment& moment,
     for (const std::size_t i : order) {
         if (priorities[i] < (full ? kPinned : 0)) break;
         open[i] = 1;
-        fold(items, open, folded);
+        fold(canvas, items, open, folded);
         if (i == order.front() || fits(folded)) continue;
         open[i] = 0;
         full = true;
     }
-    fold(items, open, folded);
+    fold(canvas, items, open, folded);
     return folded;
 }
 

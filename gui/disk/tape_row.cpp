@@ -26,7 +26,9 @@ struct TapeLayout {
 TapeStrips stripsOf(const Canvas& canvas, const QRectF& area) {
     const qreal line = area.height() / tapeLines(canvas.layers);
     TapeStrips strips;
-    strips.unit = std::max(canvas.minPixels, std::min(line, area.width() / (canvas.layers.restart ? 66 : 50)));
+    // A lesson step shows fewer records, so that they can be read from the back row.
+    const qreal unitsAcross = (canvas.layers.restart ? 66 : 50) * (canvas.isLessonStep() ? 0.76 : 1);
+    strips.unit = std::max(canvas.minPixels, std::min(line, area.width() / unitsAcross));
     strips.places = area;
     if (canvas.layers.restart) strips.places.setBottom(area.bottom() - 2.3 * line);
     strips.verdicts = {QPointF(area.left(), strips.places.bottom() + 0.45 * line), area.bottomRight()};
@@ -79,6 +81,12 @@ std::array<qreal, 4> placeWidths(const Canvas& canvas, const DiskMoment& moment,
 
 qreal sumOf(const std::array<qreal, 4>& widths) { return widths[0] + widths[1] + widths[2] + widths[3]; }
 
+// The oldest run takes the spare room, so that the WAL does not look as if it began with a hole.
+void widenOldestRun(TapeItems& items, qreal left) {
+    if (items.empty() || items.front().kind != TapeItem::Kind::run || items.front().place != Place::disk) return;
+    items.front().rect.setLeft(std::min(items.front().rect.left(), left));
+}
+
 TapeLayout layOutTape(const Canvas& canvas, const DiskMoment& moment, const TapeStrips& strips) {
     const qreal total = strips.places.width();
     TapeLayout layout;
@@ -108,6 +116,7 @@ TapeLayout layOutTape(const Canvas& canvas, const DiskMoment& moment, const Tape
             x += itemWidth(item, unit);
         }
     }
+    widenOldestRun(layout.items, strips.places.left() + std::max(0.6 * strips.unit, headingWidth(canvas)));
     const std::size_t committed = committedItems(layout.items);
     if (!layout.items.empty())
         layout.commitX = committed > 0 ? layout.items[committed - 1].rect.right() + 0.2 * strips.unit

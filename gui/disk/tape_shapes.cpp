@@ -153,6 +153,28 @@ QString tooltipOf(const Canvas& canvas, const DiskMoment& moment, const TapeItem
                     QString::number(item.record->segment));
 }
 
+void drawLostEntry(const Canvas& canvas, const DiskMoment& moment, const TapeItem& item) {
+    const QRectF& rect = item.rect;
+    const bool labeled = rect.height() >= 2.8 * canvas.minPixels;
+    const QRectF cross = labeled ? band(rect, 0.1, 0.6) : rect;
+    drawCross(canvas.shapes, cross.center(), 0.3 * std::min(cross.width(), cross.height()), canvas.palette.danger);
+    if (labeled)
+        canvas.label(band(rect, 0.6, 1), {cellText(canvas, moment, item, rect.width()).main},
+                     {.color = canvas.palette.danger, .pixels = 0.26 * rect.height(), .bold = true, .isData = true});
+    canvas.output.hitAreas.push_back({.rect = rect, .tooltip = verdictTooltip(observe::RestartVerdict::lost)});
+}
+
+// The lesson step is about writes to its first key, or about the HardState at which a replay stops.
+bool isEmphasized(const Canvas& canvas, const DiskMoment& moment, const TapeItem& item) {
+    const std::vector<std::string>& keys = canvas.input.options.keys;
+    if (item.kind == TapeItem::Kind::hardState)
+        return keys.empty() && canvas.accents("restart") && moment.replay &&
+               item.record->index == moment.replay->commitIndex;
+    const observe::LogEntry* entry = logEntryOf(moment, item);
+    // Around an outlined entry, a frame would look like the inner ring that means "on disk".
+    return entry != nullptr && item.committed && !keys.empty() && entry->operation->key == keys.front();
+}
+
 void addItemHitArea(const Canvas& canvas, const DiskMoment& moment, const TapeItem& item) {
     if (item.kind == TapeItem::Kind::run || item.kind == TapeItem::Kind::gap) {
         canvas.output.hitAreas.push_back({.rect = item.rect,
@@ -165,7 +187,9 @@ void addItemHitArea(const Canvas& canvas, const DiskMoment& moment, const TapeIt
     observe::Subject subject = entry;
     if (item.record != nullptr && item.record->size > 0)
         subject = observe::WalRecordRef{moment.node->id, item.record->segment, item.record->offset};
-    if (canvas.input.isSelected(subject) || canvas.input.isSelected(entry)) canvas.selectionFrame(item.rect);
+    if (canvas.input.isSelected(subject) || canvas.input.isSelected(entry) || isEmphasized(canvas, moment, item))
+        canvas.selectionFrame(item.rect,
+                              item.hasEntries() ? 0.16 * std::min(item.rect.width(), item.rect.height()) : 0);
     canvas.output.hitAreas.push_back(
         {.rect = item.rect, .node = moment.node->id, .subject = subject, .tooltip = tooltipOf(canvas, moment, item)});
     if (!item.unfolded) return;
@@ -224,7 +248,7 @@ void drawTapeItem(const Canvas& canvas, const DiskMoment& moment, const TapeItem
                   const QString& note) {
     const QRectF& rect = item.rect;
     if (item.kind == TapeItem::Kind::gap) {
-        const qreal spacing = std::min(0.3 * canvas.minPixels, rect.width() / 3);
+        const qreal spacing = std::min(0.6 * canvas.minPixels, rect.width() / 3.4);
         for (const qreal side : {-1.0, 0.0, 1.0})
             canvas.shapes.disc(rect.center() + QPointF(side * spacing, 0), spacing / 3.2, canvas.palette.dim);
         addItemHitArea(canvas, moment, item);
@@ -234,9 +258,7 @@ void drawTapeItem(const Canvas& canvas, const DiskMoment& moment, const TapeItem
         item.first > moment.writtenIndex) {
         opacity *= moment.memory;
         if (opacity <= 0) {
-            drawCross(canvas.shapes, rect.center(), std::min(0.3 * rect.height(), 0.7 * canvas.minPixels),
-                      canvas.palette.danger);
-            canvas.output.hitAreas.push_back({.rect = rect, .tooltip = verdictTooltip(observe::RestartVerdict::lost)});
+            drawLostEntry(canvas, moment, item);
             return;
         }
     }
@@ -244,7 +266,7 @@ void drawTapeItem(const Canvas& canvas, const DiskMoment& moment, const TapeItem
     const qreal border = 0.07 * std::min(rect.width(), rect.height());
     const QRectF box = inset(rect, 1.3 * border + 1, border);
     CellText text = cellText(canvas, moment, item, box.width());
-    if (!note.isEmpty()) text.detail = note;
+    if (!note.isEmpty()) text.detail = text.shortDetail = note;
     drawCellText(canvas, text, box, ink, item.kind == TapeItem::Kind::entry);
     addItemHitArea(canvas, moment, item);
 }

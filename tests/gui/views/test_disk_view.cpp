@@ -84,6 +84,43 @@ private slots:
         QVERIFY(texts.contains("Not yet synced") && texts.contains("not recorded") && !texts.contains("lost"));
     }
 
+    void nodeTapesShowTheGapBeforeACompactedLog() {
+        Script script(2);
+        for (const observe::NodeId id : {1U, 2U}) script.put(id, "x", "1");
+        script.kill(2);
+        for (int i = 0; i < 30; ++i) script.put(1, "y", "2");
+        observe::FullState full = observe::fullStateOf(script.node());
+        full.firstIndex = 31;
+        std::erase_if(full.tail, [](const observe::LogEntry& entry) { return entry.index < 31; });
+        script.send(1, observe::Shared<observe::FullState>(full));
+        load(script);
+        const QStringList texts = textsOfLayer("nodes");
+        for (const char* text : {"compacted", "1–30", "missing", "12–41", "Entry 41"})
+            QVERIFY2(texts.contains(QString::fromUtf8(text)), text);
+        checkLayout("gap", {"nodes"});
+    }
+
+    void aLessonStepFoldsTheClustersOwnEntries() {
+        Script script(1, 0);
+        const observe::Operation noop({.kind = observe::OperationKind::noop});
+        for (const std::uint64_t index : {1U, 2U})
+            script.send(1, observe::LogAppended{{{index, 2, 0, noop, 0, 0}}, index, index, 2});
+        script.append(1, "x", "5");
+        load(script);
+        QVERIFY(test::DrawnView(*m_view, input()).texts().contains("Entry 2"));
+        const QStringList texts = textsOfLayer("tape");
+        QVERIFY(texts.contains("1–2") && texts.contains("x = 5") && !texts.contains("Entry 2"));
+    }
+
+    void aKilledNodeNamesItsLostEntryAndSavesNothing() {
+        Script script = stalledCluster();
+        script.kill(1);
+        load(script);
+        QVERIFY(textsOfLayer("cache").contains("z = 9"));
+        QVERIFY(!textsOfLayer("cache").contains("Entry 16"));
+        QVERIFY(!textsOfLayer("stores").contains("saving"));
+    }
+
     void lessonScenesFit_data() {
         QTest::addColumn<QString>("name");
         QTest::newRow("en") << "en";
@@ -144,6 +181,11 @@ private:
         m_history->append(script.events());
     }
     gui::ViewInput input(QSizeF size = test::kProjectorStage) { return test::viewInputAtEnd(*m_history, size); }
+    QStringList textsOfLayer(const std::string& layer) {
+        gui::ViewInput scene = input();
+        scene.options.layers = {layer};
+        return test::DrawnView(*m_view, scene).texts();
+    }
     QStringList play(observe::TimeNs fromNs, int milliseconds, const QString& name) {
         gui::ViewInput playing = input();
         playing.playing = true;
