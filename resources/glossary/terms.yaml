@@ -385,7 +385,7 @@
   says:
     en: "The files in which a node saves its log, term and vote. The node writes to them before it acknowledges anything, and replays them when it restarts."
     zh_CN: "节点保存日志、任期和选票的文件。先写入它们，再作应答；下次启动时重新读取。"
-  see: [fsync, record, hard-state]
+  see: [fsync, record, hard-state, replay]
   lesson: write-ahead-log
 - id: record
   name: {en: "record", zh_CN: "记录"}
@@ -412,14 +412,36 @@
     zh_CN: "节点不能忘记的内容：任期、选票，以及它所知道的日志提交到哪里。"
   see: [term, vote, wal]
   lesson: write-ahead-log
+- id: consistent-index
+  name: {en: "consistent index", zh_CN: "一致性索引"}
+  says:
+    en: "The index of the last entry whose changes the backend contains. It is saved in the same transaction as those changes, so a restart knows which entries to skip."
+    zh_CN: "后端已经保存到了哪个条目。它和这些变更在同一个事务里保存，所以重启时节点知道该跳过哪些条目。"
+  see: [replay, applied]
+  lesson: write-ahead-log
+- id: replay
+  name: {en: "WAL replay", zh_CN: "重放"}
+  also: ["replayed"]
+  says:
+    en: "On restart, a node reads its WAL and applies the entries after the consistent index, up to the commit index in the last HardState. Later entries wait for a leader."
+    zh_CN: "节点重启时读取 WAL，应用一致性索引之后的条目，直到最后一条 HardState 里的提交索引为止。更靠后的条目要等领导者来确认。"
+  see: [wal, consistent-index, hard-state]
+  lesson: write-ahead-log
 - id: fsync
   name: {en: "fsync", zh_CN: "fsync"}
   also: ["sync", "synced", "同步", "同步到磁盘"]
   says:
     en: "The system call that flushes written data from memory to disk, making it durable. Write latency depends on how quickly a majority of the nodes can complete an fsync."
     zh_CN: "把写入的数据从内存刷到磁盘的系统调用，完成之后数据才真正落盘。写入有多快，取决于多数派完成 fsync 有多快。"
-  see: [on-disk, wal, latency]
+  see: [on-disk, wal, page-cache, latency]
   lesson: slow-disk
+- id: page-cache
+  name: {en: "page cache", zh_CN: "页缓存"}
+  says:
+    en: "The memory in which the operating system keeps file data until it reaches the disk. Data in the page cache survives kill -9, but not a power failure."
+    zh_CN: "操作系统用来暂存文件内容的内存。还没落盘的数据留在页缓存里，kill -9 不会使它丢失，断电却会。"
+  see: [fsync, on-disk]
+  lesson: write-ahead-log
 - id: latency
   name: {en: "latency", zh_CN: "延迟"}
   also: ["slow", "缓慢"]

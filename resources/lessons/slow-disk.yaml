@@ -7,13 +7,15 @@ about:
 minutes: 6
 cluster: {nodes: 3}
 steps:
-  - wait: "calm"
+  - do: [{until: "calm"}, "put x 0"]
+    wait: "disks_with('put x = 0') == 3 and calm"
     say:
-      en: "Every node calls fsync to make each entry durable on its disk, and every fsync takes time."
-      zh_CN: "每个节点都要调用 fsync 让条目落盘，而每次 fsync 都需要时间。"
+      en: "Each row is one node’s WAL. All three nodes called fsync to make x = 0 durable, and every fsync takes time."
+      zh_CN: "每一行是一个节点的 WAL。三个节点都调用了 fsync 让 x = 0 落盘，而每次 fsync 都需要时间。"
     term: {en: "fsync", zh_CN: "fsync"}
+    show: {picture: "disk", layers: ["nodes"], accent: "nodes"}
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
-    ask: {en: "{boss} is the leader, and its disk hangs. Can a write still be committed?", zh_CN: "领导者 {boss} 的磁盘卡住了。写入还能提交吗？"}
+    ask: {en: "We are about to stall the disk of {boss}, the leader. Can a write still be committed?", zh_CN: "我们马上要卡住领导者 {boss} 的磁盘。写入还能提交吗？"}
     choices:
       - {en: "No, the leader must store it first.", zh_CN: "不能：领导者必须先存下它。", right: "commit(boss) < entry(boss, 'put x = 1')"}
       - {en: "Yes, the two followers form a quorum.", zh_CN: "能：两个跟随者就是多数派。", right: "commit(boss) >= entry(boss, 'put x = 1')"}
@@ -23,31 +25,38 @@ steps:
     say:
       en: "Both followers have x = 1 on disk, so Raft commits it. An etcd leader would wait for its own disk and soon lose leadership."
       zh_CN: "两个跟随者都已落盘，按 Raft 就提交了 x = 1。etcd 的领导者却要等自己的磁盘，很快就会下台。"
-    show: {picture: "logs", select: "{boss}"}
-  - ask: {en: "Now {a}’s disk hangs too. What happens to the next write?", zh_CN: "现在 {a} 的磁盘也卡住了。写入会怎样？"}
+    show: {select: "{boss}"}
+  - ask: {en: "Now we stall {a}’s disk too. What happens to the next write?", zh_CN: "现在再卡住 {a} 的磁盘。下一次写入会怎样？"}
     choices:
       - {en: "It waits, because only {b} can store it.", zh_CN: "它会等待：只有 {b} 能存下它。", right: "commit(boss) < entry(boss, 'put x = 2')"}
       - {en: "It succeeds, because one disk is enough.", zh_CN: "会成功：一块磁盘就够了。", right: "commit(boss) >= entry(boss, 'put x = 2')"}
     do: ["disk slow {a} 24h", {background: "at {boss} put x 2"}]
     hold: timers
-    wait: "entry(boss, 'put x = 2') > 0 and durable(b) >= entry(boss, 'put x = 2') and waiting > 0"
+    wait: "entry(boss, 'put x = 2') > 0 and durable(b) >= entry(boss, 'put x = 2') and written(a) >= entry(boss, 'put x = 2') and waiting > 0"
     say:
-      en: "The write can’t be committed while two of the three disks are stalled. No node has crashed, yet latency has turned into an outage."
-      zh_CN: "三块磁盘里有两块卡住了，写入就得一直等。没有节点宕机，延迟却变成了停机。"
+      en: "Only {b} has x = 2 on disk, so the write can’t be committed. No node has crashed, yet latency has turned into an outage."
+      zh_CN: "只有 {b} 让 x = 2 落了盘，所以它无法提交。没有节点宕机，延迟却变成了停机。"
     term: {en: "latency", zh_CN: "延迟"}
   - do: ["hold '*' timers --off"]
   - task:
-      en: "Unblock the write. One more healthy disk is all it takes."
-      zh_CN: "让写入成功：再有一块正常的磁盘就够了。"
+      en: "Get x = 2 committed. One more healthy disk is all it takes."
+      zh_CN: "让 x = 2 提交。再有一块正常的磁盘就够了。"
     hints:
       - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring a node back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
-      - {en: "Choose “Clear disk faults” from {a}’s or {boss}’s menu.", zh_CN: "在 {a} 或 {boss} 的菜单里选择“修复它的磁盘”。"}
+      - {en: "Select {a} or {boss}. In the panel on the right, click “Actions ▾” and choose “Clear disk faults”.", zh_CN: "选中 {a} 或 {boss}，在右侧面板里点击“操作 ▾”，再选择“修复它的磁盘”。"}
     solution: ["disk heal {a}"]
     wait: "leader != '' and entry(leader, 'put x = 2') > 0 and commit(leader) >= entry(leader, 'put x = 2')"
     say:
-      en: "x = 2 is now on two of the three disks, so it is committed, even if the client has already given up waiting."
-      zh_CN: "三块磁盘里有两块存下了 x = 2：它已提交，哪怕客户端早已不再等待。"
-  - do: ["disk heal {boss}", "disk heal {a}"]
+      en: "A majority now has x = 2 on disk, so it is committed, even if the client has already given up waiting."
+      zh_CN: "多数派已经让 x = 2 落盘，所以它提交了，哪怕客户端早已不再等待。"
+    show: {layers: ["nodes"], tab: "node", select: "{a}"}
+  - first: {en: "We clear all remaining disk faults.", zh_CN: "我们修好其余的磁盘。"}
+    do: ["disk heal {boss}", "disk heal {a}", "disk heal {b}", "heal", "start"]
+    wait: "hanging == 0 and disks_with('put x = 2') == 3"
+    say:
+      en: "The last disk has caught up, but the commit didn’t wait for it. A write is as fast as the fastest majority of the disks."
+      zh_CN: "最后一块磁盘也跟上了，不过提交并没有等它。写入有多快，取决于最快的那个多数派。"
+    show: {layers: ["nodes"]}
 review:
   - ask: {en: "In a five-node cluster, how many followers can have slow disks without clients noticing?", zh_CN: "五个节点的集群里，最多几个跟随者的磁盘变慢，客户端也察觉不到？"}
     choices:

@@ -9,12 +9,12 @@ minutes: 7
 cluster: {nodes: 3, snapshot-count: 10}
 steps:
   - wait: "calm"
+    show: {picture: "disk", layers: ["nodes"], accent: "nodes"}
   - do: ["put x 1"]
-    wait: "leader != '' and entry(leader, 'put x = 1') > 0 and calm"
+    wait: "disks_with('put x = 1') == 3 and calm"
     say:
       en: "All three logs still go back to their very first entry, but they can’t keep growing forever."
       zh_CN: "三份日志都还保留着第一个条目。但它们不能无限增长。"
-    show: {picture: "logs"}
   - remember: {boss: "leader", away: "follower(1)", b: "follower(2)"}
     first: {en: "{away} crashes. Then a client writes y = 7.", zh_CN: "{away} 宕机了。然后一个客户端写入 y = 7。"}
     do: ["kill {away}", "put y 7"]
@@ -22,57 +22,63 @@ steps:
     say:
       en: "{away} has missed y = 7. Its log ends at index {last(away)}."
       zh_CN: "{away} 错过了 y = 7：它的日志停在索引 {last(away)}。"
-    show: {entry: "entry(boss, 'put y = 7')"}
   - remember: {end: "last(away)"}
     ask: {en: "Clients make 40 more writes. Will {boss} keep every entry until {away} is back?", zh_CN: "接着又写入 40 次。{boss} 会把每个条目都留到 {away} 回来吗？"}
     choices:
       - {en: "Yes, a follower still needs them.", zh_CN: "会：还有节点需要它们。", right: "first(boss) <= end + 1"}
-      - {en: "No, it saves its store and discards old entries.", zh_CN: "不会：它保存自己的存储，然后忘掉旧条目。", right: "first(boss) > end + 1"}
-    do: ["at {boss} fill data/ 40 20"]
-    wait: "first(boss) > end + 1"
+      - {en: "No, it saves its store and discards old entries.", zh_CN: "不会：它保存自己的存储，然后丢弃旧条目。", right: "first(boss) > end + 1"}
+    do: ["at {boss} fill data/ 40 3"]
+    wait: "first(boss) > end + 1 and calm and applied(boss) - wal_snapshot(boss) <= 10"
     say:
-      en: "The leader took a snapshot (a copy of its store) and discarded old entries. Its log now starts at index {first(boss)}."
-      zh_CN: "领导者保存了一份快照（存储的副本），并丢弃了旧条目。它的日志现在从索引 {first(boss)} 开始。"
+      en: "{boss} has compacted its log by discarding the old entries, including entry {end + 1}, which {away} needs next."
+      zh_CN: "{boss} 压缩了日志，丢弃了旧条目，其中就有 {away} 接下来需要的条目 {end + 1}。"
+  - say:
+      en: "That is safe because {boss} first took a snapshot: it saved its store, wrote this file, and marked index {wal_snapshot(boss)} with a record in the WAL."
+      zh_CN: "这样做是安全的，因为 {boss} 先做了快照：保存存储，写下这个文件，再用一条 WAL 记录标出索引 {wal_snapshot(boss)}。"
     term: {en: "snapshot", zh_CN: "快照"}
-    show: {picture: "logs"}
+    show: {select: "{boss}", layers: ["snapshot", "tape"], accent: "snapshot"}
   - say:
       en: "For this lesson, nodes take a snapshot every 10 entries. etcd’s default is every 10,000 (100,000 before version 3.6)."
-      zh_CN: "这是特意安排的：这里满十个条目就做快照。etcd 要满 10,000 个；3.6 版之前是 100,000 个。"
+      zh_CN: "在这一课里，节点每 10 个条目就做一次快照。etcd 默认每 10,000 个做一次（3.6 版之前是 100,000 个）。"
+    show: {layers: ["snapshot"]}
   - ask: {en: "{away} comes back, but the entries after index {end} are gone. How does it catch up?", zh_CN: "{away} 重新启动。索引 {end} 之后的条目已经没有了。它怎样追上？"}
     choices:
       - {en: "It can’t.", zh_CN: "追不上。", right: "last(away) < first(boss)"}
       - {en: "{boss} sends it the snapshot.", zh_CN: "{boss} 把快照发给它。", right: "last(away) >= first(boss)"}
       - {en: "Clients repeat their writes.", zh_CN: "客户端重新写入。"}
     do: ["start --node {away}"]
-    wait: "process(away) == 'running' and last(away) >= last(boss) and calm"
+    wait: "process(away) == 'running' and last(away) >= last(boss) and wal_snapshot(away) > end and calm"
     say:
-      en: "{away} replaced its data with the snapshot (InstallSnapshot in the paper). Normal replication continues from there."
-      zh_CN: "{away} 用快照换掉了原来的数据（论文里的 InstallSnapshot），再从那里起继续复制日志。"
-    show: {picture: "ring"}
+      en: "{away} received a fresh snapshot with a copy of the whole store (InstallSnapshot in the paper). Normal replication continues from there."
+      zh_CN: "{away} 收到了一份新快照，附带整个存储的副本（论文里的 InstallSnapshot）。之后的日志照常复制。"
+    show: {select: "{away}", layers: ["snapshot", "tape"]}
   - first: {en: "A client reads y directly from {away}.", zh_CN: "一个客户端直接向 {away} 读 y。"}
     do: ["at {away} get y --serializable as seen"]
     say:
       en: "{away} returns y = {seen}, even though the entry for that write never reached its log."
       zh_CN: "{away} 应答 y = {seen}，尽管写入它的那个条目从未到过它的日志。"
+    show: {picture: "store", select: "{away}", layers: ["chart", "read"], accent: "read", keys: ["y"]}
   - task:
       en: "Make {b} fall so far behind that it needs a snapshot to catch up."
-      zh_CN: "让 {b} 落后到只有快照才能帮它。"
+      zh_CN: "让 {b} 落后到只能靠快照才能追上。"
     hints:
-      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring back a node other than {b}.", zh_CN: "三个里要有两个在运行，否则什么也写不进去。让 {b} 以外的节点回来。"}
-      - {en: "The other nodes keep only the last 10 to 20 entries, so make the follower miss more than 20 writes.", zh_CN: "它错过的条目要比其他节点保留的多：十到二十个。"}
-      - {en: "Choose “Kill” from {b}’s menu. Then use “Load” in the controls (C) to write lots of keys.", zh_CN: "在 {b} 的菜单里选择“杀死”。然后写很多键：控制栏（C）里有“负载”。"}
-    solution: ["kill {b}", "at {boss} fill more/ 40 20"]
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. In the “Ring” view, start a node other than {b}.", zh_CN: "三个里要有两个在运行才能写入。在“环形”视图里启动 {b} 以外的节点。"}
+      - {en: "The other nodes keep only the last 10 to 20 entries, so make {b} miss more than 20 writes.", zh_CN: "其他节点只保留最近 10 到 20 个条目，所以要让 {b} 错过 20 次以上的写入。"}
+      - {en: "Select {b} and press K to kill it. Then use “Load” in the controls (C) to write lots of keys.", zh_CN: "选中 {b}，按 K 杀死它。然后用控制栏（C）里的“负载”写入很多键。"}
+    solution: ["kill {b}", "at {boss} fill more/ 40 3"]
     wait: "leader != '' and leader != b and first(leader) > last(b) + 1"
     say:
-      en: "{b}’s log ends at index {last(b)}, and {leader}’s starts well after that, leaving a gap between them."
-      zh_CN: "{b} 的日志停在 {last(b)}，{leader} 的日志从更后面才开始：两者已经接不上了。"
-    show: {picture: "logs"}
-  - first: {en: "{b} comes back.", zh_CN: "{b} 回来了。"}
+      en: "{b}’s log ends at index {last(b)}, and {leader} has already discarded the entry that comes next."
+      zh_CN: "{b} 的日志停在索引 {last(b)}，而紧接着的那个条目，{leader} 已经丢弃了。"
+    show: {picture: "disk", select: "{b}", layers: ["nodes"], accent: "nodes"}
+  - remember: {behind: "last(b)"}
+    first: {en: "{b} comes back.", zh_CN: "{b} 回来了。"}
     do: ["heal", "start --node {b}"]
-    wait: "running == 3 and calm"
+    wait: "running == 3 and wal_snapshot(b) > behind and calm"
     say:
-      en: "A snapshot has closed the gap, and the two logs line up again."
-      zh_CN: "传过一份快照，缺口就补上了：两份日志又接上了。"
+      en: "{b} has installed a snapshot in place of the entries it missed, and has caught up with the leader."
+      zh_CN: "{b} 安装了一份快照，用它代替错过的条目，追上了领导者。"
+    show: {select: "{b}", layers: ["snapshot", "tape"], accent: "snapshot"}
 review:
   - ask: {en: "What does a snapshot contain?", zh_CN: "快照里有什么？"}
     choices:

@@ -4,59 +4,133 @@ title: {en: "kill -9: what the disk remembers", zh_CN: "kill -9：磁盘记得�
 about:
   en: "Every node is killed in the middle of a write. What survives the restart, and why?"
   zh_CN: "写到一半，所有节点同时被杀死。重新启动后还剩下什么？为什么？"
-minutes: 8
+minutes: 14
 looks: cells
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
+    show: {picture: "disk", layers: ["tape"]}
   - remember: {boss: "leader"}
-    first: {en: "A client writes x = 5.", zh_CN: "一个客户端写入 x = 5。"}
-    do: ["put x 5"]
-    wait: "entry(boss, 'put x = 5') > 0 and durable(boss) >= entry(boss, 'put x = 5')"
+    first: {en: "A client writes x = 5. Let’s follow this request all the way to the disk.", zh_CN: "一个客户端写入 x = 5。我们跟着这个请求，一直走到磁盘。"}
+    do: ["stall backend {boss}", {until: "stalled(boss, 'backend') and saved(boss) == applied(boss)"}, "at {boss} put x 5"]
+    wait: "disks_with('put x = 5') == 3 and calm"
     say:
-      en: "The write was acknowledged only after at least two nodes had saved x = 5 to a file called the write-ahead log (WAL)."
-      zh_CN: "x = 5 先写进了至少两个节点的文件，客户端才得到应答：这个文件就是预写日志（WAL）。"
+      en: "{boss} has turned the request into a log entry, which holds the command, the current term and the next free index."
+      zh_CN: "{boss} 把请求变成了一个日志条目，里面有这条命令、当前任期和下一个可用的索引。"
+    show: {select: "{boss}", layers: ["request", "entry"], accent: "entry", keys: ["x"]}
+  - say:
+      en: "Before {boss} touches any key, it appends the entry to a file called the write-ahead log (WAL)."
+      zh_CN: "{boss} 在修改任何键之前，先把条目追加到一个文件的末尾。这个文件就是预写日志（WAL）。"
     term: {en: "write-ahead log", zh_CN: "预写日志"}
-    show: {tab: "wal", select: "{boss}", entry: "entry(boss, 'put x = 5')"}
-  - ask: {en: "We kill all three nodes at once and restart them. What survives?", zh_CN: "三个节点同时被杀死，然后重新启动。还剩下什么？"}
-    choices:
-      - {en: "Nothing, because their memory is gone.", zh_CN: "什么也没有：内存没有了。", right: "entry(n1, 'put x = 5') == 0"}
-      - {en: "Every acknowledged write.", zh_CN: "所有得到过应答的写入。", right: "entry(n1, 'put x = 5') > 0"}
-    do: ["kill n1", "kill n2", "kill n3", "start"]
-    wait: "running == 3 and calm"
-    say:
-      en: "Each node replayed its WAL record by record, and applied the entries that weren’t in its store yet."
-      zh_CN: "每个节点都逐条记录地重放了自己的 WAL，并应用了存储里还没有的条目。"
+    show: {layers: ["request", "entry", "tape"], accent: "tape"}
+  - say:
+      en: "In the file, the entry is one record: a length, a type, a CRC checksum that detects damage, and the data. These are its real bytes."
+      zh_CN: "在文件里，这个条目是一条记录：长度、类型、用来发现损坏的 CRC 校验和，以及数据。这些就是它真实的字节。"
     term: {en: "record", zh_CN: "记录"}
-  - first: {en: "Now we stall all three disks.", zh_CN: "现在让三块磁盘都卡住。"}
-    do: ["disk slow n1 24h", "disk slow n2 24h", "disk slow n3 24h"]
-    say:
-      en: "We have stalled every fsync, the system call that flushes data to disk. Data is only durable once fsync completes."
-      zh_CN: "我们卡住了所有 fsync（把数据刷到磁盘的系统调用）。fsync 完成，数据才真正落盘。"
+    show: {layers: ["record"], accent: "record"}
+  - say:
+      en: "Each node calls fsync to flush the record to its disk. Once a majority has done so, the entry is committed."
+      zh_CN: "每个节点都调用 fsync，让这条记录落盘。多数派都落盘以后，条目就提交了。"
     term: {en: "fsync", zh_CN: "fsync"}
-  - remember: {now: "leader"}
-    ask: {en: "A client writes y = 6. We kill and restart all nodes before any fsync completes. Does y = 6 survive?", zh_CN: "写入 y = 6，fsync 还没完成，三个节点就全被杀死并重启。y = 6 还在吗？"}
-    choices:
-      - {en: "No, it was never fsynced.", zh_CN: "不在：fsync 从未完成。", right: "entry(n1, 'put y = 6') == 0"}
-      - {en: "Yes, the operating system already had it.", zh_CN: "在：操作系统已经拿到了它。", right: "entry(n1, 'put y = 6') > 0"}
-    do: [{background: "put y 6"}, {until: "entry(n1, 'put y = 6') > 0 and entry(n2, 'put y = 6') > 0 and entry(n3, 'put y = 6') > 0 and durable(now) < entry(now, 'put y = 6')"}, "kill n1", "kill n2", "kill n3", "disk heal n1", "disk heal n2", "disk heal n3", "start"]
-    wait: "running == 3 and calm"
+    show: {layers: ["nodes", "commit"], accent: "commit"}
+  - say:
+      en: "Then {boss} applies the entry to its store, in memory, and responds. The store is saved to a file, the backend, only later. We have paused that."
+      zh_CN: "接着，{boss} 把条目应用到内存中的存储，并应答客户端。存储稍后才保存到后端（backend）文件，我们暂停了这一步。"
+    show: {layers: ["commit", "stores"], accent: "stores"}
+  - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
+    do: ["at {boss} put a 1"]
+    wait: "disks_with('put a = 1') == 3 and calm"
     say:
-      en: "kill -9 stops the process, not the machine, so the operating system still wrote the data out. A power failure could have lost it."
-      zh_CN: "kill -9 结束的是进程，不是机器：操作系统仍会写下已经交给它的内容。要是断电，就可能丢了。"
+      en: "The consistent index is the last entry that the backend contains. It usually catches up within 100 ms, but we have stalled it at {saved(boss)}."
+      zh_CN: "一致性索引（consistent index）标明后端保存到了哪个条目。它通常在 100 毫秒内就会跟上，但我们让它停在了 {saved(boss)}。"
+    term: {en: "consistent index", zh_CN: "一致性索引"}
+    show: {layers: ["stores"]}
+  - remember: {base: "saved(boss)"}
+    ask: {en: "x = 5 and a = 1 were both acknowledged. Now we kill all three nodes with kill -9. What survives?", zh_CN: "x = 5 和 a = 1 都已得到应答。现在用 kill -9 杀死全部三个节点。还剩下什么？"}
+    choices:
+      - {en: "Nothing, because their memory is gone.", zh_CN: "什么也不剩，因为内存没有了。", right: "disks_with('put a = 1') == 0"}
+      - {en: "Every acknowledged write.", zh_CN: "所有得到过应答的写入。", right: "disks_with('put a = 1') > 0"}
+    do: ["kill n1", "kill n2", "kill n3"]
+    wait: "stopped == 3"
+    say:
+      en: "All three processes are gone, and so is everything they held in memory. Both writes are still in all three WALs."
+      zh_CN: "三个进程都没有了，它们内存里的一切也随之消失。但两次写入都还在三份 WAL 里。"
+    show: {picture: "disk", layers: ["nodes"], accent: "nodes"}
+  - say:
+      en: "{boss} has lost its store, and its backend ends at index {base}. On this node, x = 5 and a = 1 now exist only in the WAL."
+      zh_CN: "{boss} 内存中的存储丢了，后端又只保存到索引 {base}。在这个节点上，x = 5 和 a = 1 现在只存在于 WAL 里。"
+    show: {select: "{boss}", layers: ["tape", "stores"], accent: "stores"}
+  - first: {en: "We restart only {boss}, so it can’t get any help from the other nodes.", zh_CN: "我们只重启 {boss}，这样它得不到其他节点的任何帮助。"}
+    do: ["start --node {boss}"]
+    wait: "replayed(boss) > 0 and saved(boss) >= entry(boss, 'put x = 5')"
+    say:
+      en: "{boss} skipped the entries up to {base}, its old consistent index, and replayed x = 5: it read the entry from the WAL and applied it again."
+      zh_CN: "{boss} 跳过了原来的一致性索引 {base} 及之前的条目，然后重放了 x = 5：从 WAL 读出这个条目，再应用一次。"
+    term: {en: "replayed", zh_CN: "重放"}
+    show: {layers: ["restart", "stores"], accent: "restart", keys: ["x"]}
+  - say:
+      en: "Replay stops at the commit index in the last HardState record. That index is only saved along with the next write, so a = 1 waits for a leader."
+      zh_CN: "重放到最后一条硬状态（HardState）记录里的提交索引为止。提交索引要随下一次写入才保存，所以 a = 1 得等领导者来确认。"
+    term: {en: "HardState", zh_CN: "硬状态"}
+    show: {layers: ["restart"], keys: []}
+  - first: {en: "Now we restart the other two nodes.", zh_CN: "现在重启另外两个节点。"}
+    do: ["start"]
+    wait: "running == 3 and calm and saved(boss) >= entry(boss, 'put a = 1')"
+    say:
+      en: "The nodes have elected a leader, and {boss} has applied a = 1 too. No acknowledged write was lost."
+      zh_CN: "节点们选出了领导者，{boss} 也应用了 a = 1。得到过应答的写入一个也没有丢。"
+    show: {layers: ["tape", "stores"], accent: "stores", keys: ["a"]}
+  - remember: {now: "leader"}
+    first: {en: "Now we stall all three disks, and clients write y = 6 and z = 7.", zh_CN: "现在让三块磁盘都卡住，然后客户端写入 y = 6 和 z = 7。"}
+    do:
+      - {until: "calm and durable(n1) == last(now) and durable(n2) == last(now) and durable(n3) == last(now)"}
+      - "disk slow n1 24h"
+      - "disk slow n2 24h"
+      - "disk slow n3 24h"
+      - {background: "at {now} put y 6"}
+      - {until: "logs_with('put y = 6') == 3 and written(n1) == last(n1) and written(n2) == last(n2) and written(n3) == last(n3)"}
+      - {background: "at {now} put z 7"}
+    hold: timers
+    wait: "logs_with('put y = 6') == 3 and logs_with('put z = 7') == 3 and disks_with('put y = 6') == 0"
+    say:
+      en: "We have stalled every fsync. {now} has written y = 6 and is waiting for its fsync, and z = 7 is queued behind it. Neither is acknowledged."
+      zh_CN: "我们卡住了所有 fsync。{now} 已经写出 y = 6，正在等 fsync 完成，z = 7 排在它后面。两次写入都没有得到应答。"
+    show: {picture: "disk", select: "{now}", layers: ["tape"], keys: ["y"]}
+  - ask: {en: "We kill all three nodes again, before any fsync completes. Does y = 6 survive?", zh_CN: "fsync 还没完成，我们就再次杀死全部三个节点。y = 6 还在吗？"}
+    choices:
+      - {en: "No, it was never fsynced.", zh_CN: "不在，因为 fsync 从未完成。", right: "written(now) < entry(now, 'put y = 6')"}
+      - {en: "Yes, the operating system already had it.", zh_CN: "在，因为操作系统已经拿到了它。", right: "written(now) >= entry(now, 'put y = 6')"}
+    do: ["kill n1", "kill n2", "kill n3"]
+    wait: "stopped == 3"
+    say:
+      en: "kill -9 ends the process, not the machine. The operating system still has y = 6, but z = 7 never left the process and is gone."
+      zh_CN: "kill -9 结束的是进程，不是机器。y = 6 还在操作系统手里；z = 7 从未离开进程，所以丢了。"
+  - say:
+      en: "y = 6 is in the page cache, the operating system’s memory for file data. A power failure would erase it, so nodes acknowledge only after fsync."
+      zh_CN: "y = 6 在页缓存（page cache）里，那是操作系统存放文件内容的内存。断电会把它抹掉，所以节点要等 fsync 完成才确认。"
+    term: {en: "page cache", zh_CN: "页缓存"}
+    show: {layers: ["cache"], accent: "cache"}
+  - first: {en: "We fix the disks and restart all three nodes.", zh_CN: "我们修好磁盘，重启全部三个节点。"}
+    do: ["disk heal n1", "disk heal n2", "disk heal n3", "start"]
+    wait: "running == 3 and calm and disks_with('put y = 6') == 3 and logs_with('put z = 7') == 0"
+    say:
+      en: "y = 6 is now committed, and z = 7 is gone. A client that gets no response can’t tell which of these two things happened to its write."
+      zh_CN: "y = 6 现在提交了，z = 7 则不见了。客户端没有收到应答时，无法知道自己的写入是哪一种结局。"
+    show: {layers: ["commit"], accent: "commit"}
   - remember: {last_one: "revision"}
     task:
-      en: "These are the records in one node’s WAL. Write a key, then find its record."
-      zh_CN: "这些是一个节点的 WAL 记录。写一个键，然后找到它的记录。"
+      en: "Press C to open the controls, and write k = 9. Then look for your key and value among the bytes of the new record."
+      zh_CN: "按 C 打开控制栏，写入 k = 9。然后在新记录的字节里找出你的键和值。"
     hints:
       - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring a node back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
-      - {en: "Press C to open the controls, and write a key. Its record is near the end, before the commit record.", zh_CN: "按 C 打开控制栏，在那里写一个键。它的记录靠近末尾，后面还有一条记录提交的。"}
-    solution: ["put z 7"]
-    wait: "revision > last_one and calm"
+      - {when: "revision > last_one and logs_with('put k = 9') == 0", en: "That was a different write. Use the key k and the value 9.", zh_CN: "刚才写入的不是它。键要填 k，值要填 9。"}
+      - {en: "In the controls, enter the key k and the value 9, and click “Put”.", zh_CN: "在控制栏里输入键 k 和值 9，然后点击“写入”。"}
+    solution: ["put k 9"]
+    wait: "leader != '' and entry(leader, 'put k = 9') > 0 and calm"
     say:
-      en: "Each record has a length, a checksum and a payload. Every entry this node has acknowledged and every vote it has cast is here."
-      zh_CN: "每条记录都有长度、校验和与内容。这个节点确认过的条目和投出的选票都写在这里。"
-    show: {tab: "wal"}
+      en: "0x6b is the key k, and 0x39 is the value 9. Nothing in the record says “committed”, because it was written before the entry was committed."
+      zh_CN: "0x6b 是键 k，0x39 是值 9。记录里没有“已提交”的标记，因为写下它的时候，条目还没有提交。"
+    show: {layers: ["record"], accent: "record", keys: ["k"]}
 review:
   - ask: {en: "When can a follower acknowledge an entry?", zh_CN: "跟随者什么时候可以确认一个条目？"}
     choices:
