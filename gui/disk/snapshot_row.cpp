@@ -75,10 +75,10 @@ void drawLogBar(const Canvas& canvas, const DiskMoment& moment, const QRectF& ar
     const Palette& palette = canvas.palette;
     const observe::LogView& log = moment.node->log;
     const std::uint64_t first = std::max<std::uint64_t>(log.firstIndex, 1), last = std::max(log.lastIndex, first - 1);
-    canvas.label(
-        band(area, 0, 0.38),
-        {QCoreApplication::translate("DiskView", "Log of %1 in memory").arg(nodeName(canvas, moment.node->id))},
-        {.color = palette.text, .pixels = 1.1 * unit, .bold = true, .align = Qt::AlignLeft});
+    const QString title = moment.down ? QCoreApplication::translate("DiskView", "Log of %1 when it stopped")
+                                      : QCoreApplication::translate("DiskView", "Log of %1 in memory");
+    canvas.label(band(area, 0, 0.38), {title.arg(nodeName(canvas, moment.node->id))},
+                 {.color = palette.text, .pixels = 1.1 * unit, .bold = true, .align = Qt::AlignLeft});
     QRectF kept = band(area, 0.42, 1);
     const TextStyle style{.color = palette.text, .pixels = 1.3 * unit, .bold = true};
     if (first > 1) {

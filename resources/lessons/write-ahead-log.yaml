@@ -36,7 +36,7 @@ steps:
   - say:
       en: "Then {boss} applies the entry to its store, in memory, and responds. The store is saved to a file, the backend, only later. We have paused that."
       zh_CN: "接着，{boss} 把条目应用到内存中的存储，并应答客户端。存储稍后才保存到后端（backend）文件，我们暂停了这一步。"
-    show: {layers: ["commit", "stores"], accent: "stores"}
+    show: {layers: ["tape", "stores"], accent: "stores"}
   - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
     do: ["at {boss} put a 1"]
     wait: "disks_with('put a = 1') == 3 and calm"
@@ -46,15 +46,15 @@ steps:
     term: {en: "consistent index", zh_CN: "一致性索引"}
     show: {layers: ["stores"]}
   - remember: {base: "saved(boss)"}
-    ask: {en: "x = 5 and a = 1 were both acknowledged. Now we kill all three nodes with kill -9. What survives?", zh_CN: "x = 5 和 a = 1 都已得到应答。现在用 kill -9 杀死全部三个节点。还剩下什么？"}
+    ask: {en: "Both writes were acknowledged. We kill all three nodes. What survives?", zh_CN: "两次写入都已得到应答。现在杀死全部三个节点，还剩下什么？"}
     choices:
       - {en: "Nothing, because their memory is gone.", zh_CN: "什么也不剩，因为内存没有了。", right: "disks_with('put a = 1') == 0"}
       - {en: "Every acknowledged write.", zh_CN: "所有得到过应答的写入。", right: "disks_with('put a = 1') > 0"}
     do: ["kill n1", "kill n2", "kill n3"]
     wait: "stopped == 3"
     say:
-      en: "All three processes are gone, and so is everything they held in memory. Both writes are still in all three WALs."
-      zh_CN: "三个进程都没有了，它们内存里的一切也随之消失。但两次写入都还在三份 WAL 里。"
+      en: "kill -9 has ended all three processes, and everything they held in memory is gone. Both writes are still in all three WALs."
+      zh_CN: "kill -9 结束了三个进程，它们内存里的一切也随之消失。但两次写入都还在三份 WAL 里。"
     show: {picture: "disk", layers: ["nodes"], accent: "nodes"}
   - say:
       en: "{boss} has lost its store, and its backend ends at index {base}. On this node, x = 5 and a = 1 now exist only in the WAL."
