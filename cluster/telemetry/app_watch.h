@@ -14,6 +14,11 @@ inline constexpr std::int64_t kAppWatchMark = std::int64_t{0x5261} << 48;  // th
 // A request with this gRPC metadata key is likewise made only to fill the app's panels. Nodes do not report its read.
 inline constexpr char kBackgroundMetadata[] = "raftarium-background";
 
+// This bit is set in the id of a watch that the user created in the Watches tab.
+inline constexpr std::int64_t kUserWatchBit = 0x80'0000;
+
 inline bool isAppWatch(std::int64_t id) { return id >> 48 == kAppWatchMark >> 48; }
+// An internal watch only keeps the app's panels up to date, so the views and the lessons ignore it.
+inline bool isInternalWatch(std::int64_t id) { return isAppWatch(id) && (id & kUserWatchBit) == 0; }
 
 }  // namespace raftarium::telemetry

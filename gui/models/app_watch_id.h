@@ -13,16 +13,13 @@
 namespace raftarium::gui {
 
 using telemetry::isAppWatch;
-
-inline constexpr std::int64_t kPersonsWatch = 0x80'0000;
+using telemetry::isInternalWatch;
 
 // After the mark the process, then whether a person made it, in the Watches tab, then a count.
 inline std::int64_t newAppWatchId(bool persons = false) {
     static std::atomic<std::uint32_t> count{0};
     return telemetry::kAppWatchMark | (static_cast<std::int64_t>(::getpid()) & 0xff'ffff) << 24 |
-           static_cast<std::int64_t>(++count & 0x7f'ffff) | (persons ? kPersonsWatch : 0);
+           static_cast<std::int64_t>(++count & 0x7f'ffff) | (persons ? telemetry::kUserWatchBit : 0);
 }
-// By such a watch the app only keeps its own lists up to date.
-inline bool isInternalWatch(std::int64_t id) { return isAppWatch(id) && (id & kPersonsWatch) == 0; }
 
 }  // namespace raftarium::gui

@@ -37,7 +37,7 @@ void visitWatchers(const observe::NodeState* node, Visit visit) {
     std::size_t visited = 0;
     for (const auto& [key, watcher] : node->watchers) {
         if (++visited > kMaxWatchersVisited) return;
-        if (!telemetry::isAppWatch(watcher.id) && !visit(watcher)) return;
+        if (!telemetry::isInternalWatch(watcher.id) && !visit(watcher)) return;
     }
 }
 
@@ -85,7 +85,7 @@ private:
     };
 
     void addDelivery(const observe::Event& event, const observe::WatchDelivered& delivered) {
-        if (delivered.events == 0 || telemetry::isAppWatch(delivered.watcher)) return;
+        if (delivered.events == 0 || telemetry::isInternalWatch(delivered.watcher)) return;
         const auto client = std::find_if(m_clients.rbegin(), m_clients.rend(), [&](const RingWatchClient& candidate) {
             return m_input.nodes[candidate.place].id == event.node && candidate.firstStream <= delivered.stream;
         });

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These functions find the watching clients that the ring shows, and the events that those clients receive. A client is
-// a watch stream. The app's own watches are left out.
+// a watch stream. The app's internal watches are left out.
 #pragma once
 
 #include "gui/stage/stage_layout.h"

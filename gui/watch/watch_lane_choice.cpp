@@ -70,7 +70,7 @@ std::vector<Lane> laneCandidates(const ViewInput& input, Scene& scene, std::size
     std::vector<Lane> lanes;
     std::size_t named = 0;
     for (const auto& [key, watcher] : scene.node->watchers) {
-        if (telemetry::isAppWatch(watcher.id) || watcher.group == observe::WatcherGroup::none) continue;
+        if (telemetry::isInternalWatch(watcher.id) || watcher.group == observe::WatcherGroup::none) continue;
         const bool isEarly = scene.groups[groupOf(watcher.group)].count++ < limit;
         if (!isEarly && (named >= limit || !coversNamedKey(input, watcher))) continue;
         if (!isEarly) ++named;

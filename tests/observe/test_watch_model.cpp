@@ -31,6 +31,15 @@ private slots:
         QCOMPARE(script.node().storage.watch->tracked.size(), 3U);
     }
 
+    void aWatchFromTheWatchesTabIsTracked() {
+        constexpr std::int64_t kId = kAppWatchMark | kUserWatchBit | 1;
+        WatchScript script;
+        script.watch(kId, "a", "", 0, 1);
+        script.put("a", "1");
+        const TrackedWatcher* const watcher = script.node().storage.watch->findTracked(1, kId);
+        QVERIFY(watcher != nullptr && watcher->wasSent(2));
+    }
+
     void theLastBatchOutlivesTheRecentChanges() {
         WatchScript script;
         script.watch(1, "job/", "job0");

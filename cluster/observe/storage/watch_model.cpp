@@ -59,7 +59,7 @@ void reduceWatchModel(NodeState& node, const Event& event) {
     } else if (const auto* delivered = std::get_if<WatchDelivered>(&event.kind)) {
         watch_updates::addDelivery(node, *delivered, event.atNs);
     } else if (const auto* moved = std::get_if<WatcherMoved>(&event.kind)) {
-        if (!isAppWatch(moved->watcher.id)) watch_updates::moveWatcher(model.edit(), *moved, event.atNs);
+        if (!isInternalWatch(moved->watcher.id)) watch_updates::moveWatcher(model.edit(), *moved, event.atNs);
     } else if (const auto* advanced = std::get_if<WatcherAdvanced>(&event.kind)) {
         watch_updates::advanceWatcher(node, *advanced, event.atNs);
     } else if (const auto* queue = std::get_if<WatchQueue>(&event.kind)) {

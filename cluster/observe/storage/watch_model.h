@@ -85,7 +85,7 @@ struct WatchModel {
     std::int64_t lossyThrough = 0;              // revisions up to this one may have had changes that were not reported
     std::array<RevisionSample, 2> rateSamples;  // the first is up to a second older than the newest change
 
-    CopyOnWrite<std::vector<WatcherName>> names;  // sorted by stream and id; the app's own watches have none
+    CopyOnWrite<std::vector<WatcherName>> names;  // sorted by stream and id; internal watches have none
     std::vector<TrackedWatcher> tracked;
     std::uint32_t watchersNamed = 0, clientsNamed = 0;
     std::uint64_t incarnation = 0;

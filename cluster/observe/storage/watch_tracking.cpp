@@ -123,7 +123,7 @@ void advanceWatcher(NodeState& node, const WatcherAdvanced& advanced, TimeNs atN
 }
 
 void addDelivery(NodeState& node, const WatchDelivered& delivered, TimeNs atNs) {
-    if (delivered.events == 0 || isAppWatch(delivered.watcher)) return;
+    if (delivered.events == 0 || isInternalWatch(delivered.watcher)) return;
     const WatchModel& before = *node.storage.watch;
     if (!before.findTracked(delivered.stream, delivered.watcher) && before.tracked.size() >= WatchModel::kMaxTracked) {
         const auto [behind, activeNs] = trackingPriority(*leastImportant(before));
@@ -170,7 +170,7 @@ void restoreWatchers(NodeState& node, const FullState& full) {
         each.queue.reset();
     }
     for (const auto& [key, watcher] : node.watchers) {
-        if (isAppWatch(watcher.id) || watcher.group == WatcherGroup::none) continue;
+        if (isInternalWatch(watcher.id) || watcher.group == WatcherGroup::none) continue;
         nameWatcher(model, watcher.stream, watcher.id);
         const bool needsNoEviction =
             model.tracked.size() < WatchModel::kMaxTracked || model.findTracked(watcher.stream, watcher.id);

@@ -204,7 +204,7 @@ void WatchStream::create(const etcdserverpb::WatchCreateRequest& request) {
     watch.rangeEnd = request.range_end();
     watch.startRevision = request.start_revision();
     watch.id = request.watch_id();
-    watch.ignoresHold = telemetry::isAppWatch(watch.id);  // the app's panels must keep working during a lesson
+    watch.ignoresHold = telemetry::isInternalWatch(watch.id);  // the app's panels must work during a lesson
     watch.prevKv = request.prev_kv();
     watch.fragment = request.fragment();
     watch.progressNotify = request.progress_notify();
