@@ -6,6 +6,8 @@
 #include "cluster/base/coding.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/observe/storage/storage_models.h"
+#include "cluster/observe/storage/watch_model.h"
+#include "cluster/telemetry/app_watch.h"
 #include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
@@ -180,7 +182,10 @@ Value progressState(const ClusterState& state, Arguments arguments) {
 Value watchersIn(const ClusterState& state, Arguments arguments) {
     return ofMember(state, arguments[0], [&](const NodeState& node) {
         std::int64_t found = 0;
+        if (arguments.size() > 1 && textOf(arguments[1]) == "canceled")
+            found = std::ranges::count_if(node.storage.watch->tracked, &observe::TrackedWatcher::isCanceled);
         for (const auto& [key, watcher] : node.watchers) {
+            if (telemetry::isInternalWatch(watcher.id)) continue;
             const char* const group = watcher.group == observe::WatcherGroup::synced     ? "synced"
                                       : watcher.group == observe::WatcherGroup::unsynced ? "unsynced"
                                       : watcher.group == observe::WatcherGroup::victim   ? "victim"
@@ -189,6 +194,13 @@ Value watchersIn(const ClusterState& state, Arguments arguments) {
         }
         return Value(found);
     });
+}
+
+std::int64_t newestDeliveredRevision(const NodeState& node) {
+    std::int64_t newest = 0;
+    for (const observe::TrackedWatcher& watcher : node.storage.watch->tracked)
+        newest = std::max(newest, watcher.lastBatch.lastRevision);
+    return newest;
 }
 
 // Seconds that the leader gives the lease still, rounded up; 0: there is no such lease.
@@ -473,8 +485,11 @@ constexpr std::array kFacts{
          "true if background work is stalled on the node, optionally only 'backend', 'catch-up' or 'compaction'",
          isStalled, true},
     Fact{"watchers", 1, 2, "watchers(NODE, 'unsynced')",
-         "number of watchers on the node, optionally counting only 'synced', 'unsynced' or 'victim' watchers",
+         "number of watchers on the node, optionally only 'synced', 'unsynced' or 'victim' ones; 'canceled' counts "
+         "the watchers that compaction canceled, up to two",
          watchersIn},
+    Fact{"delivered", 1, 1, "delivered(NODE)", "the newest revision that the node has sent to its current watchers",
+         [](S s, A a) { return ofMember(s, a[0], newestDeliveredRevision); }, true},
     Fact{"leases", 1, 1, "leases(NODE)", "number of leases on the node",
          [](S s, A a) { return ofMember(s, a[0], [](auto& n) { return count(n.leases.size()); }); }},
     Fact{"left", 1, 1, "left(LEASE)", "seconds until the lease expires, as tracked by the leader", leaseLeft},

@@ -6,7 +6,9 @@
 #include "cluster/lesson/expression.h"
 #include "cluster/lesson/facts.h"
 #include "cluster/lesson/placeholders.h"
+#include "cluster/telemetry/app_watch.h"
 #include "tests/lesson/model_cluster.h"
+#include "tests/observe/watch_script.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>
@@ -141,6 +143,21 @@ private slots:
         const auto text = fillIn("{saved(n1) + saved} {stalled(n1, 'compaction')} {stalled(n1, 'backend')}", state,
                                  {{"saved", std::int64_t{30}}});
         QCOMPARE(text, std::string("37 1 0"));
+    }
+
+    void watchFactsIgnoreInternalWatches() {
+        test::WatchScript script;
+        const auto facts = [&script] {
+            return fillIn("{watchers(n1)} {watchers(n1, 'canceled')} {delivered(n1)}", script.history().live(), {});
+        };
+        script.watch(telemetry::kAppWatchMark + 1, "b");
+        script.watch(1, "a");
+        script.put("b", "1");
+        QCOMPARE(facts(), std::string("1 0 0"));
+        script.put("a", "1");
+        script.watch(2, "a", "", 2);
+        script.move(2, observe::WatcherGroup::none, observe::WatcherCause::revisionCompacted);
+        QCOMPARE(facts(), std::string("1 1 3"));
     }
 
     void deeds_data() {
