@@ -5,6 +5,7 @@
 #include "gui/glyphs/watch_glyphs.h"
 #include "gui/stage/flight_path.h"
 #include "gui/stage/stage_frame.h"
+#include "gui/stage/watch_slots.h"
 #include "gui/view/view_metrics.h"
 
 #include <QCoreApplication>
@@ -15,10 +16,15 @@ namespace raftarium::gui {
 
 namespace {
 
+int watchSlotTextSize(const StageFrame& frame, const WatchSlot& slot) {
+    return std::max(frame.bodySize, static_cast<int>(slot.label.height() / kWatchLabelHeight));
+}
+
 void drawWatchSlotLabel(ShapeList& shapes, const StageFrame& frame, const RingWatchClient& client) {
     const WatchSlot& slot = frame.slotOf(client);
     const Palette& palette = *frame.palette;
-    Lettering look{.color = palette.text, .pixels = frame.bodySize, .isData = false, .halo = palette.stage};
+    const int pixels = watchSlotTextSize(frame, slot);
+    Lettering look{.color = palette.text, .pixels = pixels, .isData = false, .halo = palette.stage};
     if (slot.label.isNull()) return;
     look.across = slot.label.x() < slot.icon.x() ? Qt::AlignRight : Qt::AlignLeft;
     const QRectF line(slot.label.topLeft(), QSizeF(slot.label.width(), slot.label.height() / 2));
@@ -47,12 +53,13 @@ void drawWatchSlotLabel(ShapeList& shapes, const StageFrame& frame, const RingWa
 // The oldest event in flight carries its text if there is room. The others are diamonds.
 void drawWatchSlotEvents(ShapeList& shapes, const StageFrame& frame, const RingWatchClient& client) {
     const WatchSlot& slot = frame.slotOf(client);
-    const Lettering look{.color = frame.palette->onAccent, .pixels = frame.bodySize, .weight = QFont::DemiBold};
+    const int pixels = watchSlotTextSize(frame, slot);
+    const Lettering look{.color = frame.palette->onAccent, .pixels = pixels, .weight = QFont::DemiBold};
     for (std::size_t i = 0; i < client.events.size() && client.events[i].progress < 1; ++i) {
         const RingWatchEvent& event = client.events[i];
         const QPointF at = slot.from + (slot.to - slot.from) * event.progress;
         const bool isOldest = i + 1 == client.events.size() || client.events[i + 1].progress >= 1;
-        const QSizeF size(textWidth(event.text, look) + 0.9 * frame.bodySize, slot.tag.height());
+        const QSizeF size(textWidth(event.text, look) + 0.9 * pixels, slot.tag.height());
         if (!isOldest || size.width() > slot.tag.width()) {
             drawEventDiamond(shapes, at, 7 * frame.layout->unit, *frame.palette);
             continue;

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -24,7 +25,13 @@ struct SlotShape {
     qreal travel = 0;
     bool mayCoverLinks = false;
     qreal iconScale = 1;
+    qreal zoom = 1;  // of the whole slot, including its text
 };
+// These are tried first if the cluster has only one watching client.
+constexpr SlotShape kLargeSlotShapes[] = {{5.5, 4.2, 2, false, 1, 2},
+                                          {5.5, 4.2, 1, false, 1, 2},
+                                          {5.5, 4.2, 1, false, 1, 1.7},
+                                          {5.5, 4.2, 1, false, 1, 1.35}};
 // From the most to the least generous.
 constexpr SlotShape kSlotShapes[] = {{9, 6, 3},
                                      {7, 4.2, 2},
@@ -57,9 +64,9 @@ public:
                 m_lines.emplace_back(layout.places[a].centre, layout.places[b].centre);
     }
 
-    std::optional<WatchSlot> take(const NodePlace& node) {
+    std::optional<WatchSlot> take(const NodePlace& node, std::span<const SlotShape> shapes) {
         const qreal outward = m_layout.places.size() == 1 ? 270 : node.degrees;
-        for (const SlotShape& shape : kSlotShapes)
+        for (const SlotShape& shape : shapes)
             for (int turn = 0; turn < 36; ++turn) {
                 const int tens = (turn % 2 == 0 ? -1 : 1) * ((turn + 1) / 2);  // 0, 1, -1, 2, -2 and so on
                 const WatchSlot slot = slotAt(node.centre, outward + 10 * tens, shape);
@@ -74,7 +81,8 @@ public:
 
 private:
     WatchSlot slotAt(QPointF node, qreal degrees, const SlotShape& shape) const {
-        const qreal text = m_layout.text, radius = m_layout.clientRadius * shape.iconScale, gap = 5 * m_layout.unit;
+        const qreal text = m_layout.text * shape.zoom, gap = 5 * m_layout.unit;
+        const qreal radius = m_layout.clientRadius * shape.iconScale * shape.zoom;
         const QPointF direction(std::sin(qDegreesToRadians(degrees)), -std::cos(qDegreesToRadians(degrees)));
         const auto extent = [direction](QSizeF size) {
             return (std::abs(direction.x()) * size.width() + std::abs(direction.y()) * size.height()) / 2;
@@ -86,7 +94,7 @@ private:
         slot.to = slot.from + direction * (shape.travel * text);
         const QPointF center = slot.to + direction * (extent(slot.tag) + gap + extent(icon));
         slot.icon = {center - QPointF(radius, radius), icon};
-        const QSizeF label = QSizeF(shape.labelWidth, 2.6) * text;
+        const QSizeF label = QSizeF(shape.labelWidth, kWatchLabelHeight) * text;
         const qreal left = direction.x() < 0 ? slot.icon.left() - 2 * gap - label.width() : slot.icon.right() + 2 * gap;
         if (shape.labelWidth > 0) slot.label = {QPointF(left, center.y() - label.height() / 2), label};
         return slot;
@@ -135,12 +143,15 @@ private:
 void placeWatchSlots(StageLayout& layout, std::span<const std::size_t> wanted) {
     for (NodePlace& place : layout.places) place.watchSlots.clear();
     SlotFinder finder(layout);
+    const bool isOnlyClient = std::reduce(wanted.begin(), wanted.end()) == 1;
     // Every node gets its first slot before any node gets a second.
     const std::size_t rounds = wanted.empty() ? 0 : *std::max_element(wanted.begin(), wanted.end());
     for (std::size_t round = 0; round < rounds; ++round)
         for (std::size_t place = 0; place < std::min(wanted.size(), layout.places.size()); ++place) {
             if (round >= wanted[place]) continue;
-            if (const auto slot = finder.take(layout.places[place])) layout.places[place].watchSlots.push_back(*slot);
+            auto slot = isOnlyClient ? finder.take(layout.places[place], kLargeSlotShapes) : std::nullopt;
+            if (!slot) slot = finder.take(layout.places[place], kSlotShapes);
+            if (slot) layout.places[place].watchSlots.push_back(*slot);
         }
 }
 

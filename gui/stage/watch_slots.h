@@ -11,6 +11,9 @@
 
 namespace raftarium::gui {
 
+// The height of a slot's label, as a multiple of the size of its text.
+inline constexpr qreal kWatchLabelHeight = 2.6;
+
 // Replaces NodePlace::watchSlots with up to `wanted[place]` slots. A crowded stage has fewer, or has no labels.
 void placeWatchSlots(StageLayout& layout, std::span<const std::size_t> wanted);
 
