@@ -97,8 +97,11 @@ std::vector<Lane> laneCandidates(const ViewInput& input, Scene& scene, std::size
 void chooseGroups(const ViewOptions& options, Scene& scene) {
     const std::array named{options.names("synced"), options.names("unsynced"), options.names("victim"), false};
     const bool showsAll = options.layers.empty() || !scene.showsGroups;
+    // An empty group would give away the answer to an open question.
+    const bool showsEmpty = scene.request.empty();
     for (const Group group : kGroups)
-        scene.groups[group].visible = named[group] || (showsAll && scene.groups[group].count > 0);
+        scene.groups[group].visible =
+            scene.groups[group].count > 0 ? named[group] || showsAll : named[group] && showsEmpty;
     scene.groups[kCanceled].visible =
         scene.groups[kCanceled].count > 0 && (options.layers.empty() || options.names("compaction"));
 }

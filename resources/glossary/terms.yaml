@@ -618,7 +618,15 @@
   says:
     en: "A client’s subscription to a key or a range of keys. The client is notified of every change, in order and with no gaps. A watcher can start from any past revision that hasn’t been compacted."
     zh_CN: "客户端在节点上登记的监听（watcher）：某个键或某个范围一有变更，就按顺序通知客户端，一个不漏。它也可以从过去开始，只要那时的内容还没有被压缩。"
-  see: [event, watcher-synced, revision]
+  see: [event, range-watcher, watcher-synced, revision]
+  lesson: watch
+- id: range-watcher
+  name: {en: "range watcher", zh_CN: "范围 watcher"}
+  also: ["range watchers", "prefix watcher"]
+  says:
+    en: "A watcher that covers every key from a start key up to, but not including, an end key. A prefix is a range too: job/ means [job/, job0), because 0 is the character after /."
+    zh_CN: "监听一个键范围的 watcher：包含起始键，不包含结束键。前缀也是范围：job/ 就是 [job/, job0)，因为 / 的下一个字符是 0。"
+  see: [watcher, event]
   lesson: watch
 - id: event
   name: {en: "event", zh_CN: "事件"}

@@ -4,60 +4,142 @@ title: {en: "Synced and unsynced watchers", zh_CN: "监听：synced 与 unsynced
 about:
   en: "A watch notifies a client of every change, in order and with no gaps. What happens when a client can’t keep up?"
   zh_CN: "监听（watch）让客户端按顺序得知每一次变更，一个不漏。客户端跟不上时会怎样？"
-minutes: 8
-cluster: {nodes: 1}
+minutes: 12
+# At the classroom pace, the slow client's 2,000 writes would take minutes.
+cluster: {nodes: 3, pace: etcd}
 steps:
   - wait: "calm"
-  - do: ["put a 1", "put a 2", "put a 3", "at n1 watch a as w"]
-    wait: "watchers(n1, 'synced') >= 1"
+  # The leader applies at most 8 of a fill's writes together, which guarantees enough batches to fill a queue.
+  - remember: {node: "leader"}
+    do: ["put a 1", "put a 2", "put a 3", {until: "calm"}, "at {node} watch a as w"]
+    wait: "watchers(node, 'synced') >= 1"
     say:
-      en: "A client starts watching the key “a”. Its watcher hasn’t missed any changes, so it is in the synced group."
-      zh_CN: "一个客户端从现在起监听键 a。它没有落下任何变更，所以这个 watcher（监听者）位于 synced 组。"
+      en: "A client starts watching the key a. Its watcher is synced: it hasn’t missed anything, and it is waiting for the next revision."
+      zh_CN: "一个客户端开始监听键 a。它的 watcher（监听者）位于 synced 组：没有落下任何变更，正在等待下一个修订版本（revision）。"
     term: {en: "synced", zh_CN: "synced"}
-    show: {tab: "watches"}
+    show: {picture: watch, select: "{node}", layers: [stream, synced], accent: synced}
   - first: {en: "Another client writes a = 4.", zh_CN: "另一个客户端写入 a = 4。"}
-    do: ["put a 4", "at n1 await w 1 as events"]
+    do: ["put a 4", "at {node} await w 1 as events"]
     say:
-      en: "The watching client was notified right away. It received {events} event as soon as the change was applied."
-      zh_CN: "监听的客户端马上得到通知：变更一应用，就发出了 {events} 个事件。"
+      en: "As soon as the node applied the write, it sent the event a = 4 to the watching client. The client didn’t have to poll."
+      zh_CN: "节点一应用这次写入，就把事件 a = 4 发给了正在监听的客户端。客户端不必轮询。"
     term: {en: "event", zh_CN: "事件"}
-  - ask: {en: "Another client watches “a” starting from revision 2. What does it receive?", zh_CN: "另一个客户端从修订版本（revision）2 开始监听 a。它会得到什么？"}
+    show: {accent: stream}
+  - ask: {en: "Another client watches the key a, starting from revision 2. What will it receive?", zh_CN: "另一个客户端从修订版本 2 开始监听键 a。它会收到什么？"}
     choices:
-      - {en: "Only future changes", zh_CN: "只有今后的变更", right: "old_events == 0"}
-      - {en: "The past changes first, then new ones", zh_CN: "先收到历史事件，再收到新事件", right: "old_events >= 4"}
-    do: ["at n1 watch a --from 2 as past", "put b 1", "at n1 await past 4 as old_events"]
-    wait: "watchers(n1, 'synced') >= 2"
+      - {en: "Only future changes", zh_CN: "只收到今后的变更", right: "watchers(node, 'unsynced') == 0"}
+      - {en: "The past changes first, then new ones", zh_CN: "先收到过去的变更，再收到新的变更", right: "watchers(node, 'unsynced') >= 1"}
+    do: ["stall catch-up {node}", "at {node} watch a --from 2 as past"]
+    wait: "watchers(node) >= 2"
     say:
-      en: "This watcher started out in the unsynced group while the node read the past events from the store. Then it caught up."
-      zh_CN: "它先进入 unsynced 组，追赶历史事件：节点从存储里替它读出旧的变更。"
+      en: "The new watcher is unsynced, because it needs the past changes first. Catching up usually takes milliseconds, so we’ve paused it."
+      zh_CN: "新的 watcher 要先收到过去的变更，所以位于 unsynced 组。追赶通常只要几毫秒，因此我们把它暂停了。"
     term: {en: "unsynced", zh_CN: "unsynced"}
-  - first: {en: "A third client watches 2,000 keys but stops reading its events. Then all of those keys change.", zh_CN: "第三个客户端监听 2000 个键，却不再读取。然后这些键全都变了。"}
-    do: ["at n1 watch 'data/*' as slow", "at n1 hold slow", "at n1 fill data/ 2000 1000"]
-    wait: "watchers(n1, 'victim') >= 1"
+    show: {layers: [stream, synced, unsynced], accent: unsynced, pending: "watch a --rev=2"}
+  - first: {en: "Now we let the watcher catch up.", zh_CN: "现在让这个 watcher 追赶。"}
+    do: ["unstall {node}", "at {node} await past 4 as old_events"]
+    wait: "watchers(node, 'unsynced') == 0"
     say:
-      en: "The slow client’s events are piling up on the node. etcd calls a blocked watcher like this a victim."
-      zh_CN: "它的事件积压在节点上。etcd 把这样阻塞的 watcher 叫做 victim。"
+      en: "The node read {old_events} past events from its store and sent them in order. The watcher has caught up, so it has joined the synced group."
+      zh_CN: "节点从存储中读出 {old_events} 个历史事件，按顺序发给了客户端。这个 watcher 已经追上，于是进入 synced 组。"
+    show: {accent: synced}
+  - first: {en: "That client leaves, and two new clients start watching.", zh_CN: "这个客户端离开了，又有两个客户端开始监听。"}
+    do:
+      - "at {node} cancel past"
+      - {until: "watchers(node) <= 1"}
+      - "at {node} watch job/2 as one"
+      - {until: "watchers(node) >= 2"}
+      - "at {node} watch 'job/*' as jobs"
+    wait: "watchers(node) >= 3"
+    say:
+      en: "Two of these watchers cover a single key each. The third is a range watcher, which covers every key with the prefix job/."
+      zh_CN: "有两个 watcher 各自只监听一个键。第三个是范围 watcher，监听所有以 job/ 为前缀的键。"
+    term: {en: "range watcher", zh_CN: "范围 watcher"}
+    show: {layers: [keys], accent: keys, keys: ["job/2", "job/1"]}
+  - first: {en: "Another client writes job/2 = go.", zh_CN: "另一个客户端写入 job/2 = go。"}
+    do: ["put job/2 go", "at {node} await one 1 as events", "at {node} await jobs 1 as before"]
+    say:
+      en: "One change fans out to every watcher that covers its key. Two clients received job/2 = go, and the client watching a did not."
+      zh_CN: "一次变更会分发给所有监听这个键的 watcher。两个客户端收到了 job/2 = go，监听 a 的客户端没有收到。"
+    show: {layers: [stream, keys], accent: stream, keys: ["job/2"]}
+  # The large values fill the connection's buffers. These 120 writes can't fill the queue, which holds 130 batches.
+  - first: {en: "The range watcher’s client stops reading, but its keys keep changing.", zh_CN: "范围 watcher 的客户端不再读取，但它监听的键还在不断变更。"}
+    do:
+      - "at {node} cancel one"
+      - "at {node} hold jobs"
+      - "at {node} put job/0 x"
+      - "at {node} fill job/ 19 20000"
+      - {until: "blocked(node) >= 1"}
+      - "at {node} fill job/ 100 1"
+    wait: "queued(node) > 0 and watchers(node, 'victim') == 0"
+    say:
+      en: "The slow client’s events are piling up in its queue on the node. Its watcher stays synced as long as the queue has room."
+      zh_CN: "慢客户端的事件积压在节点上的队列里。只要队列还有空位，它的 watcher 就留在 synced 组。"
+    show: {layers: [stream, synced, queues], accent: queues, keys: []}
+  - first: {en: "The changes keep coming, 2,000 in all.", zh_CN: "变更还在继续，一共 2000 次。"}
+    do: ["at {node} fill job/ 1880 1", "put a 5", "at {node} await w 2 as events"]
+    wait: "watchers(node, 'victim') >= 1"
+    say:
+      en: "The queue is full, so the watcher is blocked. etcd calls it a victim. It holds up neither the writes nor the other watcher."
+      zh_CN: "队列满了，这个 watcher 被阻塞，etcd 称它为 victim。它不会拖慢写入，也不影响另一个 watcher。"
     term: {en: "victim", zh_CN: "victim"}
-  - ask: {en: "The slow client starts reading again. How many of the 2,000 events has it lost?", zh_CN: "慢的客户端又开始读取。2000 个事件里，它丢了多少？"}
+    show: {layers: [stream, synced, victim, queues], accent: victim}
+  - ask: {en: "The slow client starts reading again. How many of the 2,000 events has it lost?", zh_CN: "慢客户端又开始读取。2000 个事件里，它丢了多少？"}
     choices:
-      - {en: "The ones that didn’t fit in the buffer", zh_CN: "放不下的那些", right: "all_events < 2000"}
-      - {en: "None", zh_CN: "一个也没丢", right: "all_events >= 2000"}
-    do: ["at n1 read slow", "at n1 await slow 2000 as all_events"]
-    wait: "watchers(n1, 'victim') == 0"
+      - {en: "The ones that didn’t fit in the queue", zh_CN: "丢了队列里放不下的那些", right: "all_events - before < 2000"}
+      - {en: "None", zh_CN: "一个也没丢", right: "all_events - before >= 2000"}
+    do: ["at {node} read jobs", "at {node} await jobs {before + 2000} as all_events"]
+    wait: "watchers(node, 'victim') + watchers(node, 'unsynced') + queued(node) + blocked(node) == 0"
     say:
-      en: "All {all_events} events arrived in order: first the queued ones, then the rest from the store."
-      zh_CN: "{all_events} 个事件全都按顺序到达：先是等待中的，其余从存储中读出。"
-  - remember: {now: "watchers(n1)"}
+      en: "The queue has drained, and no event was lost. The queued events went first, and then the node read the rest from its store."
+      zh_CN: "队列排空了，事件一个也没丢。节点先发出队列里的事件，再从存储中读出其余的事件。"
+    show: {accent: queues}
+  - remember: {boundary: "revision(node)"}
+    do: ["at {node} cancel jobs", "put a 6", "at {node} compact {boundary}"]
+    wait: "compacted(node) == boundary and watchers(node, 'synced') >= 1"
+    show: {layers: [stream, compaction], accent: compaction}
+  - ask:
+      en: "We’ve compacted the history before revision {boundary}. What happens if a client watches from revision 2 now?"
+      zh_CN: "我们压缩了修订版本 {boundary} 之前的历史。现在有客户端从修订版本 2 开始监听，会怎样？"
+    choices:
+      - {en: "It receives the changes that are left", zh_CN: "它会收到剩下的那些变更", right: "watchers(node, 'canceled') == 0"}
+      - {en: "Its watch is canceled with an error", zh_CN: "它的监听会被取消，并收到错误", right: "watchers(node, 'canceled') >= 1"}
+    do: ["at {node} watch a --from 2 as late"]
+    wait: "watchers(node, 'canceled') >= 1"
+    say:
+      en: "The node canceled the watcher rather than skip changes. The client must read the current value, then watch from the next revision."
+      zh_CN: "节点不会跳过变更，而是取消了这个 watcher。客户端要先读取当前的值，再从下一个修订版本开始监听。"
+    show: {pending: "watch a --rev=2"}
+  - remember: {replica: "follower"}
+    do: ["at {node} cancel w", {until: "calm"}, "at {replica} watch a as nearby", "pace classroom"]
+    wait: "watchers(replica) >= 1"
+    show: {picture: ring, select: "{replica}"}
+  - first:
+      en: "Now a client watches a on the follower {replica}. We slow down the network, and another client writes a = 7."
+      zh_CN: "现在有个客户端在跟随者 {replica} 上监听 a。我们放慢网络，另一个客户端写入 a = 7。"
+    do: ["at {leader} put a 7", "at {replica} await nearby 1 as events"]
+    say:
+      en: "{replica} sent the event only after the entry was committed and applied. A watching client never sees an uncommitted write."
+      zh_CN: "条目提交并应用之后，{replica} 才发出事件。监听的客户端绝不会看到未提交的写入。"
+    show: {entry: "entry(replica, 'put a = 7')"}
+  # The Watches tab connects to the first node that is up.
+  - do: ["at {replica} cancel nearby", "pace etcd"]
+    wait: "calm"
+  - remember: {mark: "revision"}
     task:
-      en: "Create your own watch in the “Watches” tab, then change the key it is watching."
-      zh_CN: "在“监听”标签页中自己建一个监听，然后修改被监听的键。"
+      en: "Create your own watch in the “Watches” tab, then change a key that it covers."
+      zh_CN: "在“监听”标签页中自己创建一个监听，然后修改它监听的键。"
     hints:
-      - {en: "Enter a key or prefix in the tab’s text field, then choose “Watch”.", zh_CN: "标签页里有键或前缀的输入框。输入一个，然后选择“监听”。"}
-    solution: ["at n1 watch mine as mine", "put mine 1"]
-    wait: "watchers(n1) > now"
+      - when: "watchers(n1) + watchers(n2) + watchers(n3) > 0"
+        en: "Your watcher is waiting for a change. Press C to open the controls, and write a key that it covers."
+        zh_CN: "你的 watcher 正在等待变更。按 C 打开控制栏，写入一个它监听的键。"
+      - {en: "Enter a key or prefix in the tab’s text field, then choose “Watch”.", zh_CN: "在标签页的输入框中输入一个键或前缀，然后选择“监听”。"}
+    solution: ["at n1 watch mine as mine", {until: "watchers(n1) >= 1"}, "put mine 1"]
+    wait: "delivered(n1) > mark or delivered(n2) > mark or delivered(n3) > mark"
     say:
-      en: "The node has one more watcher, which is notified of each change as soon as it is applied."
-      zh_CN: "多了一个 watcher。变更一经应用，就会到达它那里。"
+      en: "The change matched your watcher, so the node sent the event to your client."
+      zh_CN: "这次变更与你的 watcher 匹配，所以节点把事件发给了你的客户端。"
+    show: {picture: watch, tab: watches, select: n1, layers: [stream], accent: stream}
 review:
   - ask: {en: "Which changes can a watcher miss if it disconnects and resumes?", zh_CN: "watcher 断开后再恢复，可能漏掉哪些变更？"}
     choices:
@@ -77,8 +159,8 @@ review:
 plan:
   - {minutes: 5, en: "Ask the class when polling is better than push notifications, and vice versa.", zh_CN: "反复询问，还是等待通知？各适合什么时候？"}
   - {minutes: 20, en: "Run the lesson. Keep an eye on the three watcher groups: synced, unsynced and victim.", zh_CN: "上这一课；观察 synced、unsynced 和 victim 三组 watcher。"}
-  - {minutes: 10, en: "Kill the node serving a watch and see where the watch resumes.", zh_CN: "杀死一个监听所在的节点，看它在哪里继续。"}
+  - {minutes: 10, en: "Kill the node serving a watch and see where the watch resumes.", zh_CN: "杀死正在处理监听的节点，看监听在哪个节点上恢复。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A slow client loses events.", zh_CN: "慢的客户端会丢失事件。"}
-    right: {en: "Its events are queued on the node and sent later. The store still has all of them.", zh_CN: "它们在节点上等待，稍后再发；存储里全都有。"}
+    right: {en: "Its events are queued on the node and sent later. The store keeps all of them until they are compacted.", zh_CN: "事件先在节点上排队，稍后再发。只要没有被压缩，存储里就都还在。"}
