@@ -28,6 +28,7 @@ void drawWatchSlotLabel(ShapeList& shapes, const StageFrame& frame, const RingWa
     if (slot.label.isNull()) return;
     look.across = slot.label.x() < slot.icon.x() ? Qt::AlignRight : Qt::AlignLeft;
     const QRectF line(slot.label.topLeft(), QSizeF(slot.label.width(), slot.label.height() / 2));
+    look.shrinks = pixels > frame.bodySize;
     shapes.text(line, ringWatchTitle(client), look);
 
     const auto arrived = std::find_if(client.events.begin(), client.events.end(),

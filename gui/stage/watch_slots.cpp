@@ -27,11 +27,10 @@ struct SlotShape {
     qreal iconScale = 1;
     qreal zoom = 1;  // of the whole slot, including its text
 };
-// These are tried first if the cluster has only one watching client.
-constexpr SlotShape kLargeSlotShapes[] = {{5.5, 4.2, 2, false, 1, 2},
-                                          {5.5, 4.2, 1, false, 1, 2},
-                                          {5.5, 4.2, 1, false, 1, 1.7},
-                                          {5.5, 4.2, 1, false, 1, 1.35}};
+// These are tried first if the cluster has only one watching client. Their text shrinks if it is long.
+constexpr SlotShape kLargeSlotShapes[] = {
+    {4.5, 3.6, 2, false, 1, 2}, {4.5, 3.6, 0.6, false, 1, 2}, {4.5, 3.6, 0.6, false, 1, 1.6}, {4.5, 0, 2, false, 1, 2},
+    {4.5, 0, 4, false, 1, 2},   {4.5, 0, 6, false, 1, 1.6},   {4.5, 0, 4, false, 1, 1.3}};
 // From the most to the least generous.
 constexpr SlotShape kSlotShapes[] = {{9, 6, 3},
                                      {7, 4.2, 2},

@@ -112,7 +112,7 @@ void drawClients(const Painter& painter, const Layout& layout) {
             painter.queue(rect, lane, size);
             if (row.height >= 3.45 * size && (lane.queueFull || lane.tracked->queue))
                 painter.text({rect.center().x(), row.y - 1.3 * size}, lane.queueCaption,
-                             {size, lane.queueFull ? painter.palette.warning : painter.palette.dim, QFont::DemiBold});
+                             {size, lane.queueFull ? painter.palette.warning : painter.palette.text, QFont::DemiBold});
         }
         // Another lane's message has room here only at that lane's size.
         const qreal size = &message == &lane.message ? row.size * layout.messageScale : layout.size;

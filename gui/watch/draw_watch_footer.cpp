@@ -36,17 +36,18 @@ void drawFooter(const Painter& painter, const Layout& layout, const QRectF& body
     if (!layout.rows.empty())
         add(QCoreApplication::translate("WatchStage", "next revision"),
             [&](QPointF at) { painter.flag(at - QPointF(0.6 * size, 0), {}, 0.9 * size, palette.text); });
-    if (anyLane([](const Lane& lane) { return lane.tracked->sentEvents > 0; }))
+    if (scene.showsStream && anyLane([](const Lane& lane) { return lane.tracked->sentEvents > 0; }))
         add(QCoreApplication::translate("WatchStage", "sent"),
             [&](QPointF at) { painter.dot(at, 0.33 * size, true, palette.dim); });
-    if (anyLane([&](const Lane& lane) { return lane.group != kCanceled && lane.cursor <= scene.head; }))
+    if (scene.showsStream &&
+        anyLane([&](const Lane& lane) { return lane.group != kCanceled && lane.cursor <= scene.head; }))
         add(QCoreApplication::translate("WatchStage", "still to come"),
             [&](QPointF at) { painter.dot(at, 0.33 * size, false, palette.text); });
     if (anyLane([](const Lane& lane) { return lane.group == kVictim; }))
         add(QCoreApplication::translate("WatchStage", "held until the queue has room"),
             [&](QPointF at) { painter.pauseSign(at, 0.85 * size); });
     if (!scene.showsCompaction) return;
-    add(QCoreApplication::translate("WatchStage", "compacted: no watch can start here"), [&](QPointF at) {
+    add(QCoreApplication::translate("WatchStage", "compacted"), [&](QPointF at) {
         const QRectF rect = centeredRect(at, 1.3 * size, size);
         drawHatching(painter.shapes, rect, 0.5 * size, palette.dim);
         drawBox(painter.shapes, rect, {.edge = palette.dim, .edgeWidth = size / 16, .radius = 0.15 * size});

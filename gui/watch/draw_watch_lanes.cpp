@@ -25,10 +25,14 @@ void drawGroupTitle(const Painter& painter, const Layout& layout, Group group) {
         const Label more = foldedLabel(box.folded);
         painter.text(second, more, {layout.size, painter.palette.text, QFont::DemiBold, Qt::AlignLeft});
     } else if (summary.count == 0) {
-        painter.text(second, proseLabel(QCoreApplication::translate("WatchStage", "no watchers")), plain);
+        // A lane that is still sliding out of the group would cross the text.
+        if (std::ranges::count(painter.scene.lanes, group, &Lane::previousGroup) == 0)
+            painter.text(second, proseLabel(QCoreApplication::translate("WatchStage", "no watchers")), plain);
     } else {
+        // The compaction boundary and the line from the head must not cross the text.
+        const qreal limit = group == kSynced && !layout.columns.empty() ? layout.headX() : box.rect.right();
         const bool hasRoom = second.x() + summary.explanation.em * layout.size <
-                             (painter.scene.showsCompaction ? layout.streamLeft : box.rect.right());
+                             (painter.scene.showsCompaction ? layout.streamLeft : limit);
         painter.text(second, inOneRow && hasRoom ? summary.explanation : summary.subtitle, plain);
     }
     const bool folds = box.folded > 0 || painter.scene.lanesUnfolded;
@@ -115,7 +119,7 @@ void drawCursor(const Painter& painter, const Layout& layout, const Row& row, qr
     else
         painter.shapes.line(post, {x, row.y + 0.4 * row.size}, row.size / 5, color);
     if (lane.group == kVictim) painter.pauseSign({x - 0.85 * row.size, row.y}, row.size);
-    const qreal noteY = row.y + 1.05 * row.size;
+    const qreal noteY = row.y + (lane.group == kSynced ? 1.3 : 1.05) * row.size;
     if (lane.stepProgress < 1 && lane.previousGroup != lane.group) return;
     if (lane.group == kSynced || lane.group == kCanceled)
         painter.text({layout.boundaryX + 0.4 * row.size, x < layout.boundaryX ? row.y : noteY}, lane.note,

@@ -144,7 +144,7 @@ void drawStream(const Painter& painter, const Layout& layout, const QRectF& body
     if (layout.keyEdges.empty())
         headings.add({keysX, y}, proseLabel(QCoreApplication::translate("WatchStage", "Keys")), heading);
     else
-        headings.add({keysX, y - 1.55 * layout.keySize},
+        headings.add({keysX, y - 0.75 * layout.keySize - 0.8 * layout.size},
                      proseLabel(QCoreApplication::translate("WatchStage", "Watched keys")), heading);
     headings.add({body.left(), y}, proseLabel(QCoreApplication::translate("WatchStage", "Watchers")), heading);
 }

@@ -31,9 +31,9 @@ qreal titleColumnWidth(const Scene& scene, const Layout& layout) {
     return width;
 }
 
-void placeKeys(const Scene& scene, const Plan& plan, Layout& layout) {
+void placeKeys(const Scene& scene, const Plan& plan, qreal extraWidth, Layout& layout) {
     const auto labelWidth = [&](const Lane& lane, qreal) { return (std::max(lane.keys.em, 1.2) + 1) * layout.keySize; };
-    layout.keysRight = layout.keysLeft + widestOfRows(layout, labelWidth);
+    layout.keysRight = layout.keysLeft + widestOfRows(layout, labelWidth) + extraWidth;
     if (!plan.keyColumns) return;
     std::vector<qreal> widths;
     for (const Label& key : scene.keyLabels) widths.push_back((std::max(key.em, 1.4) + 0.8) * layout.keySize);
@@ -45,7 +45,8 @@ void placeKeys(const Scene& scene, const Plan& plan, Layout& layout) {
             widths[i] += missing / static_cast<qreal>(last - first + 1);
     }
     layout.keyEdges = {layout.keysLeft};
-    for (const qreal width : widths) layout.keyEdges.push_back(layout.keyEdges.back() + width);
+    for (const qreal width : widths)
+        layout.keyEdges.push_back(layout.keyEdges.back() + width + extraWidth / static_cast<qreal>(widths.size()));
     layout.keysRight = layout.keyEdges.back();
 }
 
@@ -78,7 +79,7 @@ void placeStream(const Scene& scene, const Plan& plan, qreal extraWidth, Layout&
     });
     layout.streamLeft = layout.keysRight + 0.6 * layout.size;
     layout.boundaryX = layout.streamLeft + std::max(compactedFlags, scene.showsCompaction ? 1.4 * layout.size : 0);
-    layout.columns = streamColumns(scene, plan, layout);
+    if (scene.showsStream) layout.columns = streamColumns(scene, plan, layout);
     const qreal flags = widestOfRows(layout, [](const Lane& lane, qreal size) { return flagEm(lane.flag) * size; });
     const qreal next = std::max(flags, (std::max(numberLabel(scene.head + 1).em, 3.0) + 0.8) * layout.streamSize);
     const qreal notes = widestOfRows(layout, [](const Lane& lane, qreal size) { return (lane.note.em + 0.6) * size; });
@@ -114,8 +115,9 @@ void placeColumns(const Scene& scene, const Plan& plan, Layout& layout) {
     const qreal nameLeft = plan.origin.x() + 0.6 * size + titleColumnWidth(scene, layout);
     layout.nameX = nameLeft + names / 2 + 0.2 * size;
     layout.keysLeft = nameLeft + names + 0.8 * size;
-    placeKeys(scene, plan, layout);
-    placeStream(scene, plan, 0.7 * plan.spareWidth, layout);
+    const qreal spare = 0.7 * plan.spareWidth;
+    placeKeys(scene, plan, scene.showsStream ? 0 : spare, layout);
+    placeStream(scene, plan, scene.showsStream ? spare : 0, layout);
 
     layout.queueLeft = layout.queueRight = layout.nextRight + 0.9 * size;
     if (scene.showsQueues)

@@ -42,7 +42,7 @@ std::vector<RatedPlan> widthPlans(const Scene& scene, const Plan& base, qreal bo
 
 // Returns the plan with the best balance of text size and detail among those that vary `base` in width.
 std::optional<RatedPlan> bestWidthPlan(const Scene& scene, const Plan& base, const QRectF& body, int minPixels) {
-    const qreal maxSize = 2.3 * minPixels / base.emphasis;
+    const qreal maxSize = std::max(2.3, 1.5 * base.emphasis) * minPixels / base.emphasis;
     // Without an accent, detail matters more than size.
     const qreal enoughSize = (scene.accent.empty() ? 1.1 : 1.5) * minPixels;
     std::optional<RatedPlan> best;
@@ -63,7 +63,7 @@ std::optional<RatedPlan> bestWidthPlan(const Scene& scene, const Plan& base, con
     return best;
 }
 
-std::optional<Plan> bestPlan(const Scene& scene, Plan base, const QRectF& body, int minPixels) {
+std::optional<RatedPlan> bestPlan(const Scene& scene, Plan base, const QRectF& body, int minPixels) {
     for (const bool footer : {true, false}) {
         if (!footer && !scene.request.empty()) break;
         std::optional<RatedPlan> best;
@@ -73,9 +73,27 @@ std::optional<Plan> bestPlan(const Scene& scene, Plan base, const QRectF& body, 
             const auto rated = bestWidthPlan(scene, base, body, minPixels);
             if (rated && (!best || rated->detail > best->detail)) best = rated;
         }
-        if (best) return best->plan;
+        if (best) return best;
     }
     return std::nullopt;
+}
+
+// Enlarges the accented layer as far as possible without giving up too much size or detail elsewhere.
+std::optional<RatedPlan> bestEmphasis(const Scene& scene, Plan base, const QRectF& body, int minPixels) {
+    const auto withEmphasis = [&](qreal emphasis) {
+        base.emphasis = emphasis;
+        auto rated = bestPlan(scene, base, body, minPixels);
+        if (rated) rated->detail *= emphasis;
+        return rated;
+    };
+    if (scene.accent.empty()) return withEmphasis(1);
+    auto best = withEmphasis(1.45);
+    if (!best) return withEmphasis(1.2);
+    // Queues and keys take up little of the stage, so they need more emphasis than a group or the stream.
+    if (scene.accent != "queues" && scene.accent != "keys") return best;
+    for (const qreal emphasis : {1.9, 2.4})
+        if (const auto rated = withEmphasis(emphasis); rated && rated->detail > best->detail) best = rated;
+    return best;
 }
 
 }  // namespace
@@ -102,14 +120,10 @@ std::optional<Layout> fitLayout(const Scene& scene, const QRectF& body, int minP
     const std::size_t fewest = std::min<std::size_t>(scene.lanes.size(), 2);
     for (std::size_t dropped = 0; dropped + fewest <= scene.lanes.size(); ++dropped) {
         base.lanes = scene.lanes.size() - dropped;
-        for (const qreal emphasis : {1.45, 1.2}) {
-            base.emphasis = scene.accent.empty() ? 1 : emphasis;
-            if (const auto plan = bestPlan(scene, base, body, minPixels)) {
-                Layout layout = placeRows(scene, *plan);
-                placeColumns(scene, *plan, layout);
-                return layout;
-            }
-            if (scene.accent.empty()) break;
+        if (const auto rated = bestEmphasis(scene, base, body, minPixels)) {
+            Layout layout = placeRows(scene, rated->plan);
+            placeColumns(scene, rated->plan, layout);
+            return layout;
         }
     }
     return std::nullopt;

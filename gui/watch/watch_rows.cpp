@@ -11,10 +11,10 @@ namespace {
 
 qreal rowHeight(const Scene& scene, const Layout& layout, const Row& row, Group group) {
     const Lane& lane = *row.lane;
-    const bool isTall = group != kSynced || !lane.note.empty();
-    qreal height = std::max((isTall ? 3.6 : 2.5) * row.size, 2.1 * layout.keySize);
+    const qreal syncedEm = lane.note.empty() ? 2.5 : 4;
+    qreal height = std::max((group == kSynced ? syncedEm : 3.6) * row.size, 2.1 * layout.keySize);
     if (lane.message.lines.size() > 1) height = std::max(height, 3 * row.size * layout.messageScale);
-    if (scene.accent == "queues") height = std::max(height, 4 * layout.queueSize);
+    if (scene.accent == "queues") height = std::max(height, (lane.queueCaption.empty() ? 1.9 : 3.9) * layout.queueSize);
     return height;
 }
 
@@ -84,6 +84,7 @@ void placeHeader(const Scene& scene, const Plan& plan, qreal top, Layout& layout
     layout.cellBottom =
         layout.cellTop +
         (scene.showsStream ? (1.15 * static_cast<qreal>(lines) + 0.3) * layout.streamSize : 1.6 * layout.keySize);
+    layout.cellBottom = std::max(layout.cellBottom, top + tagHeight + 1.6 * layout.keySize);
     layout.lanesTop = layout.cellBottom + 0.4 * layout.size;
 }
 

@@ -11,31 +11,31 @@ steps:
   - wait: "calm"
   # The leader applies at most 8 of a fill's writes together, which guarantees enough batches to fill a queue.
   - remember: {node: "leader"}
-    do: ["put a 1", "put a 2", "put a 3", {until: "calm"}, "at {node} watch a as w"]
+    do: ["put x 1", "put x 2", "put x 3", {until: "calm"}, "at {node} watch x as w"]
     wait: "watchers(node, 'synced') >= 1"
     say:
-      en: "A client starts watching the key a. Its watcher is synced: it hasn’t missed anything, and it is waiting for the next revision."
-      zh_CN: "一个客户端开始监听键 a。它的 watcher（监听者）位于 synced 组：没有落下任何变更，正在等待下一个修订版本（revision）。"
+      en: "A client starts watching x. Its watcher is synced: it hasn’t missed anything, and it is waiting for the next revision."
+      zh_CN: "一个客户端开始监听键 x。它的 watcher（监听者）位于 synced 组：没有落下任何变更，正在等待下一个修订版本（revision）。"
     term: {en: "synced", zh_CN: "synced"}
     show: {picture: watch, select: "{node}", layers: [stream, synced], accent: synced}
-  - first: {en: "Another client writes a = 4.", zh_CN: "另一个客户端写入 a = 4。"}
-    do: ["put a 4", "at {node} await w 1 as events"]
+  - first: {en: "Another client writes x = 4.", zh_CN: "另一个客户端写入 x = 4。"}
+    do: ["put x 4", "at {node} await w 1 as events"]
     say:
-      en: "As soon as the node applied the write, it sent the event a = 4 to the watching client. The client didn’t have to poll."
-      zh_CN: "节点一应用这次写入，就把事件 a = 4 发给了正在监听的客户端。客户端不必轮询。"
+      en: "As soon as the node applied the write, it sent the event x = 4 to the watching client. The client didn’t have to poll."
+      zh_CN: "节点一应用这次写入，就把事件 x = 4 发给了正在监听的客户端。客户端不必轮询。"
     term: {en: "event", zh_CN: "事件"}
     show: {accent: stream}
-  - ask: {en: "Another client watches the key a, starting from revision 2. What will it receive?", zh_CN: "另一个客户端从修订版本 2 开始监听键 a。它会收到什么？"}
+  - ask: {en: "Another client watches x, starting from revision 2. What will it receive?", zh_CN: "另一个客户端从修订版本 2 开始监听键 x。它会收到什么？"}
     choices:
       - {en: "Only future changes", zh_CN: "只收到今后的变更", right: "watchers(node, 'unsynced') == 0"}
       - {en: "The past changes first, then new ones", zh_CN: "先收到过去的变更，再收到新的变更", right: "watchers(node, 'unsynced') >= 1"}
-    do: ["stall catch-up {node}", "at {node} watch a --from 2 as past"]
+    do: ["stall catch-up {node}", "at {node} watch x --from 2 as past"]
     wait: "watchers(node) >= 2"
     say:
       en: "The new watcher is unsynced, because it needs the past changes first. Catching up usually takes milliseconds, so we’ve paused it."
       zh_CN: "新的 watcher 要先收到过去的变更，所以位于 unsynced 组。追赶通常只要几毫秒，因此我们把它暂停了。"
     term: {en: "unsynced", zh_CN: "unsynced"}
-    show: {layers: [stream, synced, unsynced], accent: unsynced, pending: "watch a --rev=2"}
+    show: {layers: [stream, synced, unsynced], accent: unsynced, pending: "watch x --rev=2"}
   - first: {en: "Now we let the watcher catch up.", zh_CN: "现在让这个 watcher 追赶。"}
     do: ["unstall {node}", "at {node} await past 4 as old_events"]
     wait: "watchers(node, 'unsynced') == 0"
@@ -43,31 +43,33 @@ steps:
       en: "The node read {old_events} past events from its store and sent them in order. The watcher has caught up, so it has joined the synced group."
       zh_CN: "节点从存储中读出 {old_events} 个历史事件，按顺序发给了客户端。这个 watcher 已经追上，于是进入 synced 组。"
     show: {accent: synced}
-  - first: {en: "That client leaves, and two new clients start watching.", zh_CN: "这个客户端离开了，又有两个客户端开始监听。"}
+  - first: {en: "That client leaves, and two new clients start watching. Then another client writes job/1 = ok.", zh_CN: "这个客户端离开了，又有两个客户端开始监听。然后另一个客户端写入 job/1 = ok。"}
     do:
       - "at {node} cancel past"
       - {until: "watchers(node) <= 1"}
       - "at {node} watch job/2 as one"
       - {until: "watchers(node) >= 2"}
       - "at {node} watch 'job/*' as jobs"
-    wait: "watchers(node) >= 3"
+      - {until: "watchers(node) >= 3"}
+      - "put job/1 ok"
+      - "at {node} await jobs 1 as events"
     say:
-      en: "Two of these watchers cover a single key each. The third is a range watcher, which covers every key with the prefix job/."
-      zh_CN: "有两个 watcher 各自只监听一个键。第三个是范围 watcher，监听所有以 job/ 为前缀的键。"
+      en: "A key watcher covers a single key. The range watcher covers every key with the prefix job/, so only its client received job/1 = ok."
+      zh_CN: "单键 watcher 只监听一个键。范围 watcher 监听所有以 job/ 为前缀的键，所以只有它的客户端收到了 job/1 = ok。"
     term: {en: "range watcher", zh_CN: "范围 watcher"}
-    show: {layers: [keys], accent: keys, keys: ["job/2", "job/1"]}
+    show: {layers: [keys], accent: keys}
   - first: {en: "Another client writes job/2 = go.", zh_CN: "另一个客户端写入 job/2 = go。"}
-    do: ["put job/2 go", "at {node} await one 1 as events", "at {node} await jobs 1 as before"]
+    do: ["put job/2 go", "at {node} await one 1 as events", "at {node} await jobs 2 as events"]
     say:
-      en: "One change fans out to every watcher that covers its key. Two clients received job/2 = go, and the client watching a did not."
-      zh_CN: "一次变更会分发给所有监听这个键的 watcher。两个客户端收到了 job/2 = go，监听 a 的客户端没有收到。"
-    show: {layers: [stream, keys], accent: stream, keys: ["job/2"]}
+      en: "One change fans out to every watcher that covers its key. Two clients received job/2 = go, and the client watching x did not."
+      zh_CN: "一次变更会分发给所有监听这个键的 watcher。两个客户端收到了 job/2 = go，监听 x 的客户端没有收到。"
+    show: {layers: [stream, keys], accent: stream}
   # The large values fill the connection's buffers. These 120 writes can't fill the queue, which holds 130 batches.
   - first: {en: "The range watcher’s client stops reading, but its keys keep changing.", zh_CN: "范围 watcher 的客户端不再读取，但它监听的键还在不断变更。"}
     do:
       - "at {node} cancel one"
       - "at {node} hold jobs"
-      - "at {node} put job/0 x"
+      - "at {node} put job/0 go"
       - "at {node} fill job/ 19 20000"
       - {until: "blocked(node) >= 1"}
       - "at {node} fill job/ 100 1"
@@ -75,55 +77,56 @@ steps:
     say:
       en: "The slow client’s events are piling up in its queue on the node. Its watcher stays synced as long as the queue has room."
       zh_CN: "慢客户端的事件积压在节点上的队列里。只要队列还有空位，它的 watcher 就留在 synced 组。"
-    show: {layers: [stream, synced, queues], accent: queues, keys: []}
-  - first: {en: "The changes keep coming, 2,000 in all.", zh_CN: "变更还在继续，一共 2000 次。"}
-    do: ["at {node} fill job/ 1880 1", "put a 5", "at {node} await w 2 as events"]
+    show: {layers: [synced, queues], accent: queues}
+  - first: {en: "The changes keep coming, until this watcher’s keys have changed 2,000 times.", zh_CN: "变更还在继续，直到这个 watcher 监听的键一共变更了 2000 次。"}
+    do: ["at {node} fill job/ 1878 1", "put x 5", "at {node} await w 2 as events"]
     wait: "watchers(node, 'victim') >= 1"
     say:
-      en: "The queue is full, so the watcher is blocked. etcd calls it a victim. It holds up neither the writes nor the other watcher."
-      zh_CN: "队列满了，这个 watcher 被阻塞，etcd 称它为 victim。它不会拖慢写入，也不影响另一个 watcher。"
+      en: "The queue is full, so the watcher is blocked. etcd calls it a victim. Writes continue, and the other watcher still gets its events."
+      zh_CN: "队列满了，这个 watcher 被阻塞，etcd 称它为 victim。写入照常进行，另一个 watcher 也照常收到事件。"
     term: {en: "victim", zh_CN: "victim"}
     show: {layers: [stream, synced, victim, queues], accent: victim}
-  - ask: {en: "The slow client starts reading again. How many of the 2,000 events has it lost?", zh_CN: "慢客户端又开始读取。2000 个事件里，它丢了多少？"}
+  - ask: {en: "The slow client reads again. How many of the 2,000 events are lost?", zh_CN: "慢客户端又开始读取。2000 个事件里，它丢了多少？"}
     choices:
-      - {en: "The ones that didn’t fit in the queue", zh_CN: "丢了队列里放不下的那些", right: "all_events - before < 2000"}
-      - {en: "None", zh_CN: "一个也没丢", right: "all_events - before >= 2000"}
-    do: ["at {node} read jobs", "at {node} await jobs {before + 2000} as all_events"]
+      - {en: "The ones that didn’t fit in the queue", zh_CN: "丢了队列里放不下的那些", right: "all_events < 2000"}
+      - {en: "None", zh_CN: "一个也没丢", right: "all_events >= 2000"}
+    do: ["at {node} read jobs", "at {node} await jobs 2000 as all_events"]
     wait: "watchers(node, 'victim') + watchers(node, 'unsynced') + queued(node) + blocked(node) == 0"
     say:
       en: "The queue has drained, and no event was lost. The queued events went first, and then the node read the rest from its store."
       zh_CN: "队列排空了，事件一个也没丢。节点先发出队列里的事件，再从存储中读出其余的事件。"
-    show: {accent: queues}
+    show: {layers: [synced, victim, queues], accent: queues}
   - remember: {boundary: "revision(node)"}
-    do: ["at {node} cancel jobs", "put a 6", "at {node} compact {boundary}"]
+    do: ["at {node} cancel jobs", "put x 6", "at {node} compact {boundary}"]
     wait: "compacted(node) == boundary and watchers(node, 'synced') >= 1"
+    say:
+      en: "The slow client has left, and we’ve compacted the store at revision {boundary}. The history before that revision is gone."
+      zh_CN: "慢客户端离开了。我们把存储压缩到了修订版本 {boundary}，在它之前的历史已被删除。"
     show: {layers: [stream, compaction], accent: compaction}
-  - ask:
-      en: "We’ve compacted the history before revision {boundary}. What happens if a client watches from revision 2 now?"
-      zh_CN: "我们压缩了修订版本 {boundary} 之前的历史。现在有客户端从修订版本 2 开始监听，会怎样？"
+  - ask: {en: "A client watches x from revision 2. What happens?", zh_CN: "有客户端从修订版本 2 开始监听 x，会怎样？"}
     choices:
-      - {en: "It receives the changes that are left", zh_CN: "它会收到剩下的那些变更", right: "watchers(node, 'canceled') == 0"}
-      - {en: "Its watch is canceled with an error", zh_CN: "它的监听会被取消，并收到错误", right: "watchers(node, 'canceled') >= 1"}
-    do: ["at {node} watch a --from 2 as late"]
+      - {en: "It gets the remaining changes", zh_CN: "它会收到剩下的那些变更", right: "watchers(node, 'canceled') == 0"}
+      - {en: "Its watch is canceled", zh_CN: "它的监听会被取消", right: "watchers(node, 'canceled') >= 1"}
+    do: ["at {node} watch x --from 2 as late"]
     wait: "watchers(node, 'canceled') >= 1"
     say:
-      en: "The node canceled the watcher rather than skip changes. The client must read the current value, then watch from the next revision."
-      zh_CN: "节点不会跳过变更，而是取消了这个 watcher。客户端要先读取当前的值，再从下一个修订版本开始监听。"
-    show: {pending: "watch a --rev=2"}
-  - remember: {replica: "follower"}
-    do: ["at {node} cancel w", {until: "calm"}, "at {replica} watch a as nearby", "pace classroom"]
-    wait: "watchers(replica) >= 1"
-    show: {picture: ring, select: "{replica}"}
+      en: "The node canceled the watcher with an error rather than skip changes. The client must read the current value, then watch from there."
+      zh_CN: "节点不会跳过变更，而是取消这个 watcher 并返回错误。客户端要先读取当前的值，再从那里继续监听。"
+    show: {pending: "watch x --rev=2"}
+  # The transfer makes n1 a follower. At the top of the ring, it has the most room for its client.
+  - remember: {successor: "follower(2)"}
+    do: ["at {node} cancel w", "transfer {successor}", {until: "calm and leader != n1"}, "at n1 watch x as nearby", "pace classroom"]
+    wait: "watchers(n1) >= 1"
+    show: {picture: ring, select: n1}
   - first:
-      en: "Now a client watches a on the follower {replica}. We slow down the network, and another client writes a = 7."
-      zh_CN: "现在有个客户端在跟随者 {replica} 上监听 a。我们放慢网络，另一个客户端写入 a = 7。"
-    do: ["at {leader} put a 7", "at {replica} await nearby 1 as events"]
+      en: "Now a client watches x on the follower n1. We slow down the network, and another client writes x = 7."
+      zh_CN: "现在有个客户端在跟随者 n1 上监听 x。我们放慢网络，另一个客户端写入 x = 7。"
+    do: ["at {leader} put x 7", "at n1 await nearby 1 as events"]
     say:
-      en: "{replica} sent the event only after the entry was committed and applied. A watching client never sees an uncommitted write."
-      zh_CN: "条目提交并应用之后，{replica} 才发出事件。监听的客户端绝不会看到未提交的写入。"
-    show: {entry: "entry(replica, 'put a = 7')"}
+      en: "n1 sent the event only after the entry was committed and applied. A watching client never sees an uncommitted write."
+      zh_CN: "条目提交并应用之后，n1 才发出事件。监听的客户端绝不会看到未提交的写入。"
   # The Watches tab connects to the first node that is up.
-  - do: ["at {replica} cancel nearby", "pace etcd"]
+  - do: ["at n1 cancel nearby", "pace etcd"]
     wait: "calm"
   - remember: {mark: "revision"}
     task:

@@ -60,6 +60,21 @@ gui::ViewOptions ranges(WatchScript& script) {
     return showing({"stream", "keys", "synced"}, "keys");
 }
 
+gui::ViewOptions keysAlone(WatchScript& script) {
+    ranges(script);
+    script.put("job/1", "ok");
+    return showing({"keys"}, "keys");
+}
+
+gui::ViewOptions fillingQueue(WatchScript& script) {
+    firstEvent(script);
+    script.watch(2, "job/", "job0");
+    for (int i = 0; i < 100; ++i) script.put("job/" + std::to_string(i), "x");
+    script.report(observe::WatchQueue{1, 0, 130, false, 5});
+    script.report(observe::WatchQueue{2, 40, 130, true, 20});
+    return showing({"stream", "synced", "queues"}, "queues");
+}
+
 gui::ViewOptions transaction(WatchScript& script) {
     ranges(script);
     script.transaction({{"job/1", "a"}, {"job/2", "b"}});
@@ -163,6 +178,8 @@ std::vector<Step> steps() {
             {"held", heldCatchUp, {"Unsynced", "4 revisions to go", "catch-up is paused"}},
             {"caught-up", caughtUp, {"Synced", "caught up: 4 events sent", "rev. 2–5"}},
             {"ranges", ranges, {"[job/, job0)", "prefix", "job/2 = go"}},
+            {"keys", keysAlone, {"[job/, job0)", "job/1 = ok"}},
+            {"queue", fillingQueue, {"40/130", "not reading"}},
             {"transaction", transaction, {"job/1 = a", "job/2 = b"}},
             {"victim", victim, {"Victim", "2000 revisions to go", "not reading", "full"}},
             {"canceled", canceled, {"Canceled", "compacted at 4", "canceled:"}},
@@ -228,6 +245,15 @@ private slots:
                 QVERIFY2(faults.isEmpty(), qPrintable(QString("seed %1: ").arg(seed) + faults.join('\n')));
             }
         }
+    }
+
+    void anOpenQuestionHidesEmptyGroups() {
+        WatchScript script;
+        gui::ViewOptions options = watch_view_test::question(script);
+        options.layers = {"stream", "synced", "unsynced"};
+        QVERIFY(!watch_view_test::draw(script, options).texts().contains("Unsynced"));
+        options.pendingRequest.clear();
+        QVERIFY(watch_view_test::draw(script, options).texts().contains("Unsynced"));
     }
 
     void anEventTravelsAndThenStaysAtItsClient() {
