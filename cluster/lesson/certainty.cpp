@@ -13,8 +13,8 @@ namespace raftarium::lesson {
 namespace {
 
 // These name somebody, or nobody: ''. All others are numbers, and 0 where there is nothing.
-constexpr std::array<std::string_view, 8> kTextFacts{"leader", "follower", "candidate", "newest",
-                                                     "vote",   "role",     "process",   "progress"};
+constexpr std::array<std::string_view, 9> kTextFacts{"leader", "follower", "candidate", "newest", "vote",
+                                                     "role",   "process",  "progress",  "value"};
 constexpr std::array<std::string_view, 6> kMayBeMissing{"leader", "follower", "candidate", "vote", "entry", "left"};
 
 bool isAmong(const auto& words, std::string_view word) {

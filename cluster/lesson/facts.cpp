@@ -6,6 +6,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/observe/storage/storage_models.h"
+#include "cluster/observe/storage/store_model.h"
 #include "cluster/observe/storage/watch_model.h"
 #include "cluster/telemetry/app_watch.h"
 #include "cluster/telemetry/operation_text.h"
@@ -311,6 +312,14 @@ Value isStalled(const ClusterState& state, Arguments arguments) {
     });
 }
 
+// Returns the key's latest version or tombstone, or null if the key never existed or its state was not recorded.
+const observe::StoreRow* currentRowOf(const ClusterState& state, Arguments arguments) {
+    const NodeState* const node = member(state, arguments[0]);
+    if (node == nullptr) return nullptr;
+    const observe::StoreRows& store = node->storage.store->store;
+    return store.lookUp(textOf(arguments[1]), store.revision).row;
+}
+
 using S = const ClusterState&;
 using A = Arguments;
 
@@ -437,6 +446,18 @@ constexpr std::array kFacts{
          [](S s, A a) {
              return ofStorage(s, a[0],
                               [](const observe::FullState& f) { return f.recentChanges ? f.recentChanges->keys : 0; });
+         },
+         true},
+    Fact{"value", 2, 2, "value(NODE, 'x')", "the current value of a recently written key, or '' if it has none",
+         [](S s, A a) -> Value {
+             const observe::StoreRow* row = currentRowOf(s, a);
+             return std::string(row == nullptr ? std::string_view() : row->value.view());
+         },
+         true},
+    Fact{"deleted", 2, 2, "deleted(NODE, 'x')", "the revision of a recently deleted key's tombstone, or 0",
+         [](S s, A a) {
+             const observe::StoreRow* row = currentRowOf(s, a);
+             return number(row != nullptr && row->deleted ? row->revision.main : 0);
          },
          true},
     Fact{"saved", 1, 1, "saved(NODE)", "the consistent index that the node's backend has saved to disk",

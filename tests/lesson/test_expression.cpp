@@ -6,8 +6,10 @@
 #include "cluster/lesson/expression.h"
 #include "cluster/lesson/facts.h"
 #include "cluster/lesson/placeholders.h"
+#include "cluster/observe/history.h"
 #include "cluster/telemetry/app_watch.h"
 #include "tests/lesson/model_cluster.h"
+#include "tests/observe/store_script.h"
 #include "tests/observe/watch_script.h"
 #include "tests/runner/test_class.h"
 
@@ -158,6 +160,24 @@ private slots:
         script.watch(2, "a", "", 2);
         script.move(2, observe::WatcherGroup::none, observe::WatcherCause::revisionCompacted);
         QCOMPARE(facts(), std::string("1 1 3"));
+    }
+
+    void keyFactsFollowEachKey() {
+        test::StoreScript script;
+        const auto facts = [&script] {
+            observe::History history;
+            history.append(script.events);
+            return fillIn("{value(n1, 'x')} {deleted(n1, 'x')}, {value(n1, 'y')} {deleted(n1, 'y')}", history.live(),
+                          {});
+        };
+        script.put("x", "a");
+        QCOMPARE(facts(), std::string("a 0,  0"));
+        script.put("y", "1");
+        script.remove("y");
+        QCOMPARE(facts(), std::string("a 0,  4"));
+        script.remove("x");
+        script.put("y", "2");
+        QCOMPARE(facts(), std::string(" 5, 2 0"));
     }
 
     void deeds_data() {
