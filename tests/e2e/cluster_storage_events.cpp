@@ -5,6 +5,7 @@
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/live_feed.h"
 #include "cluster/observe/cluster_state.h"
+#include "cluster/observe/storage/store_model.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal_reader.h"
 #include "cluster/telemetry/hanging_disk.h"
@@ -20,7 +21,8 @@ class ClusterStorageEvents : public QObject {
 private slots:
     void init() {
         m_fixture = std::make_unique<e2e::ClusterFixture>();
-        VERIFY_EMPTY(m_fixture->start(1));
+        VERIFY_EMPTY(m_fixture->start(
+            {.name = "demo", .nodes = 1, .pace = control::PacePreset::etcd, .quotaBytes = kQuotaBytes}));
         auto joined = control::joinCluster("demo");
         VERIFY_OK(joined);
         m_order.emplace();
@@ -155,7 +157,18 @@ private slots:
         QCOMPARE(std::ranges::count_if(m_events, isRead), 4);
     }
 
+    void aWriteThatExceedsTheQuotaIsReported() {
+        const auto put = m_client->put("large", std::string(kQuotaBytes, 'v'));
+        QVERIFY(!put.ok());
+        const auto rejected = [&]() -> const auto& { return node().storage.store->rejectedWrite; };
+        QVERIFY(seen([&] { return rejected().has_value(); }));
+        QCOMPARE(std::string(rejected()->operation->key), std::string("large"));
+        QCOMPARE(rejected()->error, put.error().text);
+    }
+
 private:
+    static constexpr std::int64_t kQuotaBytes = 1 << 20;
+
     base::Result<control::ActionOutcome> apply(const control::Action& action) {
         return m_fixture->cluster->apply(action);
     }

@@ -5,6 +5,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/rpc/api/response_encoding.h"
+#include "cluster/wire/request_operation.h"
 #include "cluster/wire/responses.h"
 
 #include <google/protobuf/arena.h>
@@ -142,6 +143,26 @@ void ApiContext::propose(UnaryCall& call, wire::RequestField field,
 void ApiContext::propose(UnaryCall& call, wire::RequestField field, const google::protobuf::MessageLite& request,
                          node::ProposalDone done) const {
     proposeAs(call.info(), field, request, std::move(done));
+}
+
+// A write that is rejected here never reaches the Raft loop, which reports all other writes to telemetry.
+void ApiContext::rejectWrite(UnaryCall& call, wire::RequestField field, const base::Error& error) const {
+    constexpr base::Nanoseconds kMinReportGapNs = base::kSecond / 100;
+    const base::Nanoseconds now = monotonicNow();
+    if (m_node.telemetry().hasSubscriber() && now >= m_nextRejectionReportNs) {
+        m_nextRejectionReportNs = now + kMinReportGapNs;
+        telemetry::ClientRequest received;
+        received.requestId = m_node.nextRequestId();
+        telemetry::ClientRequest failed = received;
+        received.operation = wire::operationOfRequest(wire::wrapRequest(field, call.request(), received.requestId));
+        failed.phase = telemetry::RequestPhase::failed;
+        failed.error = error.text;
+        std::vector<telemetry::Event> events;
+        events.push_back({now, 0, 0, std::move(received)});
+        events.push_back({now, 0, 0, std::move(failed)});
+        m_node.telemetry().publish(events);
+    }
+    call.fail(error);
 }
 
 void ApiContext::run(UnaryCall& call) const {

@@ -64,14 +64,15 @@ public:
     // For methods with Quota::adds, before they propose: false, and the call has failed, if `op` does not fit into the
     // store. `bytes` is at least what it adds. Edge thread.
     template <typename Op>
-    bool admitAdding(UnaryCall& call, const Op& op, std::int64_t bytes) const {
+    bool admitAdding(UnaryCall& call, wire::RequestField field, const Op& op, std::int64_t bytes) const {
         const base::Status fits = m_admission.admit(op, bytes);
-        if (!fits) call.fail(fits.error());
+        if (!fits) rejectWrite(call, field, fits.error());
         return fits.ok();
     }
 
 private:
     static void answer(const ApiContext& context, UnaryCall& call, base::Result<node::Applied> applied);
+    void rejectWrite(UnaryCall& call, wire::RequestField field, const base::Error& error) const;
     void runIfAdmitted(UnaryCall& call) const;
     template <typename Request>
     void proposeAs(const CallInfo& info, wire::RequestField field, const Request& request,
@@ -83,7 +84,8 @@ private:
     const Callers m_callers;
     std::uint64_t m_memberId;
     std::uint64_t m_clusterId;
-    mutable node::WriteAdmission m_admission;  // edge thread
+    mutable node::WriteAdmission m_admission;               // edge thread
+    mutable base::Nanoseconds m_nextRejectionReportNs = 0;  // edge thread
 };
 
 // `work` for a call that takes long; not begun if the caller has left, or `thread` has stopped. The call is answered in

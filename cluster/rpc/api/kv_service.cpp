@@ -200,7 +200,8 @@ void KvService::put(UnaryCall& call) {
     mvcc::PutOp op;
     if (!readValid(call, op)) return;
     const auto cost = kPutOverheadBytes + static_cast<std::int64_t>(op.key.size() + op.value.size());
-    if (m_context.admitAdding(call, op, cost)) m_context.proposeRead(call, wire::RequestField::put);
+    if (m_context.admitAdding(call, wire::RequestField::put, op, cost))
+        m_context.proposeRead(call, wire::RequestField::put);
 }
 
 void KvService::deleteRange(UnaryCall& call) {
@@ -223,7 +224,8 @@ void KvService::txn(UnaryCall& call) {
     if (isReadOnly(txn)) return whenReadable(call, isSerializable(txn), &KvService::readTxn);
     // The encoded size stands for what the puts of either branch would add.
     const auto cost = kPutOverheadBytes + static_cast<std::int64_t>(call.request().size());
-    if (m_context.admitAdding(call, request, cost)) m_context.proposeRead(call, wire::RequestField::txn);
+    if (m_context.admitAdding(call, wire::RequestField::txn, request, cost))
+        m_context.proposeRead(call, wire::RequestField::txn);
 }
 
 void KvService::readTxn(UnaryCall& call) {

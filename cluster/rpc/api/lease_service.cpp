@@ -113,7 +113,8 @@ void LeaseService::finishAll() {
 void LeaseService::grant(UnaryCall& call) {
     pb::LeaseGrantRequest request;
     if (!call.parse(request)) return;
-    if (!m_context.admitAdding(call, mvcc::LeaseGrantOp{request.id(), request.ttl()}, kLeaseBytes)) return;
+    const mvcc::LeaseGrantOp op{request.id(), request.ttl()};
+    if (!m_context.admitAdding(call, wire::RequestField::leaseGrant, op, kLeaseBytes)) return;
     // This member chooses the id before it proposes, so that all members apply the same id.
     while (request.id() == 0) {
         request.set_id(static_cast<std::int64_t>(m_context.node().nextRequestId() &
