@@ -55,9 +55,8 @@ Card transactionCard(const observe::StoreRequest& request) {
                            transaction.failureCount == transaction.failure.size() &&
                            std::none_of(transaction.failure.begin(), transaction.failure.end(), writes);
     Card card{.icon = failed ? Card::Icon::cross : Card::Icon::check,
-              .headline = !failed     ? QCoreApplication::translate("StoreView", "Transaction succeeded")
-                          : unchanged ? QCoreApplication::translate("StoreView", "Compare failed: nothing changed")
-                                      : QCoreApplication::translate("StoreView", "Compare failed"),
+              .headline = failed ? QCoreApplication::translate("StoreView", "Compare failed")
+                                 : QCoreApplication::translate("StoreView", "Transaction succeeded"),
               .lines = {},
               .layer = "transactions",
               .subject = observe::RequestRef{request.id},
@@ -65,6 +64,7 @@ Card transactionCard(const observe::StoreRequest& request) {
     addTransactionLine(card, "if   ", transaction.compares, transaction.compareCount, compareText, false);
     addTransactionLine(card, "then ", transaction.success, transaction.successCount, operationText, failed);
     addTransactionLine(card, "else ", transaction.failure, transaction.failureCount, operationText, !failed);
+    if (failed && unchanged) card.lines.push_back({QCoreApplication::translate("StoreView", "nothing changed")});
     return card;
 }
 
@@ -115,9 +115,10 @@ Card endedLeaseCard(const observe::LeaseUpdate& update) {
               .layer = "leases",
               .changedNs = update.atNs};
     if (const std::uint32_t keys = update.change.lease.keys; keys > 0)
-        card.lines.push_back({QCoreApplication::translate("StoreView", "keys deleted at revision %1: %2")
-                                  .arg(update.revision)
-                                  .arg(keys)});
+        card.lines.push_back({(keys == 1 ? QCoreApplication::translate("StoreView", "%1 key deleted at revision %2")
+                                         : QCoreApplication::translate("StoreView", "%1 keys deleted at revision %2"))
+                                  .arg(keys)
+                                  .arg(update.revision)});
     return card;
 }
 
@@ -161,12 +162,12 @@ void drawCardIcon(const Canvas& canvas, const Card& card, QPointF center, const 
 std::vector<Card> cardsOf(const ViewInput& input, const Scene& scene, std::size_t maxCards) {
     std::vector<Card> cards;
     const observe::StoreModel& model = scene.model;
-    if (model.rejectedWrite && (scene.layers.size || input.options.layers.empty()))
+    if (model.rejectedWrite && (input.options.names("read") || input.options.layers.empty()))
         cards.push_back({.icon = Card::Icon::cross,
                          .headline = QCoreApplication::translate("StoreView", "%1 failed")
                                          .arg(operationText(*model.rejectedWrite->operation)),
                          .lines = {{QString::fromStdString(model.rejectedWrite->error), false, true}},
-                         .layer = "size",
+                         .layer = "read",
                          .subject = observe::RequestRef{model.rejectedWrite->id},
                          .changedNs = model.rejectedWrite->atNs});
     if (scene.layers.transactions)

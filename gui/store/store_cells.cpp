@@ -75,7 +75,8 @@ QString cellDetail(const Scene& scene, const Cell& cell) {
         parts.append(QCoreApplication::translate("StoreView", "removed"));
     else if (row.deleted)
         parts.append(QCoreApplication::translate("StoreView", "tombstone"));
-    else if (scene.layers.compaction && cell.first <= scene.compacted && cell.last >= scene.compacted)
+    else if (scene.layers.compaction && scene.model.compaction.finished >= scene.compacted &&
+             cell.first <= scene.compacted && cell.last >= scene.compacted)
         parts.append(QCoreApplication::translate("StoreView", "kept"));
     else if (scene.layers.leases && row.lease != 0)
         parts.append(leaseName(row.lease));

@@ -25,7 +25,7 @@ bool isUnfolded(const ViewInput& input, std::string_view prefix) {
     return std::find(unfolded.begin(), unfolded.end(), std::string(kKeysFold).append(prefix)) != unfolded.end();
 }
 
-// Returns the keys in order of importance. Of a large prefix, only the first two keys serve as examples.
+// Returns the keys in order of importance. A large prefix shows two examples, unless the step names its keys.
 std::vector<KnownKey> rankKeys(const ViewInput& input, const Scene& scene) {
     constexpr int kFolded = 4;
     std::map<observe::RevisionRef, KnownKey> byAge;
@@ -33,11 +33,12 @@ std::vector<KnownKey> rankKeys(const ViewInput& input, const Scene& scene) {
         if (scene.shows(row)) byAge[row.firstSeen].newest = &row;
     std::map<std::string_view, std::int64_t> total, seen;
     for (const auto& [age, key] : byAge) ++total[observe::keyPrefixOf(key.newest->key.view())];
+    const std::int64_t examples = input.options.keys.empty() ? 2 : 0;
     std::vector<KnownKey> keys;
     for (auto& [age, key] : byAge) {
         const std::string_view prefix = observe::keyPrefixOf(key.newest->key.view());
         const bool folds = !prefix.empty() && total[prefix] >= kMinKeysToFold;
-        key.priority = !folds ? 2 : seen[prefix]++ < 2 ? 3 : kFolded;
+        key.priority = !folds ? 2 : seen[prefix]++ < examples ? 3 : kFolded;
         if (isUnfolded(input, folds ? prefix : std::string_view())) key.priority = 1;
         if (input.isSelected(key.newest->revision) || scene.isFound(*key.newest)) key.priority = 0;
         if (key.priority != kFolded) keys.push_back(key);

@@ -12,7 +12,7 @@
 namespace raftarium::gui::storeview {
 namespace {
 
-constexpr qreal kMaxGrowth = 1.9;  // of all text, relative to the smallest size
+constexpr qreal kMaxGrowth = 2.4;  // of all text, relative to the smallest size
 constexpr qreal kSizeWidth = 34;
 
 // The rest must not grow larger than the accented panel can, so that panel's width limits the scale.
@@ -70,7 +70,7 @@ Plan firstPlan(const Canvas& canvas, const Scene& scene, const QRectF& body) {
     // A step about something that has not happened yet shows the chart instead of an empty stage.
     const Layers& layers = layout.layers;
     if (layout.cards.empty() && !layers.index && !layers.backend && !layers.size) layout.layers.chart = true;
-    layout.spacious = (layers.chart && layers.generations) || (layers.index && scene.read);
+    layout.spacious = (layers.chart && layers.generations) || (layers.index && scene.read && !layout.isSideBySide());
     for (const KeyRow& row : chooseRows(canvas.input, scene, plan.maxKeys).keys)
         for (const Cell& cell : row.cells) {
             layout.twoLines |= layers.chart && !cellDetail(scene, cell).isEmpty();
@@ -107,6 +107,8 @@ void place(const Canvas& canvas, const Scene& scene, Plan& plan, const QRectF& b
     if (layout.layers.chart)
         layout.cellHeight +=
             std::min(1.0, spare / static_cast<qreal>(std::max<std::size_t>(layout.rows.keys.size(), 1)));
+    else if (canvas.accents("size"))
+        layout.sizeHeight += std::min(2.0, spare / layout.sizeScale);
     const qreal top = body.top() + std::max(0.0, body.height() - stackPanels(layout) * em) / 2;
     for (QRectF* rect : {&layout.chart, &layout.backend, &layout.read, &layout.size, &layout.cardArea})
         *rect = {body.left(), top + rect->top() * em, body.width(), rect->height() * em};

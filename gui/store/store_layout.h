@@ -27,6 +27,7 @@ struct Layout {
     bool tight = false;  // rows and panels have their smallest height
 
     qreal em = 0;
+    qreal sizeHeight = kSizeHeight;  // in the size panel's own em
     qreal cellHeight = 0, rowGap = 0, keyWidth = 0;
     QRectF chart, index, backend, read, cardArea, size;  // the chart has a place even if it is hidden
     qreal readScale = 1, cardScale = 1, sizeScale = 1, backendScale = 1;

@@ -32,13 +32,13 @@ void drawSizeHeading(const Canvas& canvas, const Scene& scene, QRectF line) {
     const auto& alarms = scene.node.alarms;
     const auto isNoSpace = [](const observe::Alarm& alarm) { return alarm.type == observe::AlarmType::noSpace; };
     if (std::any_of(alarms.begin(), alarms.end(), isNoSpace)) {
-        const Lettering look = canvas.label(canvas.palette.onDanger, 1, QFont::Bold);
-        QString text = QCoreApplication::translate("StoreView", "NOSPACE alarm: writes are rejected");
-        if (tagSize(text, look).width() > 0.6 * line.width())
-            text = QCoreApplication::translate("StoreView", "NOSPACE alarm");
+        const QString text = QCoreApplication::translate("StoreView", "NOSPACE alarm");
+        const Lettering look = canvas.label(canvas.palette.onDanger, isNarrow(canvas.input) ? 1 : kLarge, QFont::Bold);
         const qreal width = tagSize(text, look).width();
-        drawTag(canvas.shapes, {line.right() - width, line.top(), width, line.height()}, text, look,
-                {.fill = canvas.palette.danger, .radius = 0.3 * canvas.em});
+        const QRectF tag(line.right() - width, line.top(), width, line.height());
+        drawTag(canvas.shapes, tag, text, look, {.fill = canvas.palette.danger, .radius = 0.3 * canvas.em});
+        canvas.addHitArea(
+            {.rect = tag, .tooltip = QCoreApplication::translate("StoreView", "NOSPACE alarm: writes are rejected")});
         line.setRight(line.right() - width - 0.5 * canvas.em);
     }
     const auto& backend = scene.node.storage.backend;
@@ -128,7 +128,7 @@ void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area) {
     const qreal perByte =
         (area.width() - 0.2 * em) / static_cast<qreal>(std::max(largest, quotaFits ? backend.quota : 0));
     const qreal share = sizes.previousSize == 0 ? 1 : eased(canvas.progress(sizes.changedNs, 600));
-    const QRectF track(area.left(), area.top() + 2.1 * em, area.width() - 0.2 * em, 2.6 * em);
+    const QRectF track(area.left(), area.top() + 2.1 * em, area.width() - 0.2 * em, area.height() - 3.8 * em);
     const auto bar = [&](std::uint64_t before, std::uint64_t now) {
         const qreal bytes = static_cast<qreal>(before) * (1 - share) + static_cast<qreal>(now) * share;
         return QRectF(track.left(), track.top(), std::clamp(bytes * perByte, 2.0, track.width()), track.height());
@@ -155,7 +155,8 @@ void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area) {
         legend.left() + em +
         canvas.text(legend, {QCoreApplication::translate("StoreView", "in use: %1").arg(sizeText(backend.sizeInUse))},
                     leftAligned(canvas.label(color, 1, QFont::Bold))));
-    if (backend.quota > 0) {
+    // A lesson leaves out a quota that is off the scale, because its label could be mistaken for the end of the bar.
+    if (quotaFits || (backend.quota > 0 && canvas.input.options.layers.empty())) {
         Lettering look = canvas.label(quotaFits ? palette.danger : palette.dim, 1, QFont::Bold);
         look.across = Qt::AlignRight;
         const QString text = QCoreApplication::translate("StoreView", "quota: %1").arg(sizeText(backend.quota));

@@ -70,7 +70,8 @@ void measure(const Canvas& canvas, const Scene& scene, Plan& plan) {
     layout.rows = chooseRows(canvas.input, scene, plan.maxKeys);
     layout.columns = chooseColumns(canvas.input, scene, layout.rows, plan.maxColumns);
     for (Column& column : layout.columns) {
-        column.width = widthInEm(columnText(column), 1.2) + 1.4;
+        // Revision 1 has no backend row, so it needs room only in the chart.
+        column.width = column.last == 1 && !layout.layers.chart ? 0.4 : widthInEm(columnText(column), 1.2) + 1.4;
         qreal rows = 0;
         if (layout.layers.backend)
             for (const observe::StoreRow* row : backendRowsOf(scene, column)) rows += backendRowWidth(*row);
@@ -112,7 +113,7 @@ qreal stackPanels(Layout& layout) {
         layout.backend = next(layout.layers.backend, backendHeight, circuit ? kLaneHeight : 0);
         layout.read = next(layout.layers.read, readHeight, circuit ? -0.5 : layout.layers.backend ? 0 : 0.7);
     }
-    layout.size = next(layout.layers.size, kSizeHeight * layout.sizeScale);
+    layout.size = next(layout.layers.size, layout.sizeHeight * layout.sizeScale);
     layout.cardArea = next(!layout.cards.empty(), cardsSize(layout.cards).height() * layout.cardScale);
     return top;
 }

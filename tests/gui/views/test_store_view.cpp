@@ -132,7 +132,7 @@ const std::vector<LessonScene> kScenes{
          request(s, sellTicket(), RequestPhase::answered, "");
          request(s, sellTicket(), RequestPhase::answered, kCompareFailed);
      },
-     {"Transaction succeeded", "Compare failed: nothing changed", "if   mod(tickets) = 3", "then put tickets = 8"}},
+     {"Transaction succeeded", "nothing changed", "if   mod(tickets) = 3", "then put tickets = 8"}},
     {"new-lease", {"leases"}, "leases", [](StoreScript& s) { grant(s, 600); }, {"600 s left", "no keys attached"}},
     {"lease",
      {"chart", "leases"},
@@ -150,7 +150,7 @@ const std::vector<LessonScene> kScenes{
          s.remove("worker/2");
          s.add(LeaseChanged{LeaseChange::revoked, {kLease, 0, 0, 1}});
      },
-     {"Lease expired", "keys deleted at revision 3: 1", "worker/2 deleted"}},
+     {"Lease expired", "1 key deleted at revision 3", "worker/2 deleted"}},
     {"compacted",
      {"chart", "compaction", "size"},
      "size",
@@ -169,15 +169,15 @@ const std::vector<LessonScene> kScenes{
      },
      {"Database file: 3.0 MiB", "released: 6.0 MiB"}},
     {"quota",
-     {"size"},
-     "size",
+     {"size", "read"},
+     "read",
      [](StoreScript& s) {
          s.add(BackendSaved{0, 0, 8 * kMiB + 300'000, 8 * kMiB, 8 * kMiB});
          s.add(AlarmChanged{{1, AlarmType::noSpace}, true});
          request(s, Operation({.kind = OperationKind::put, .valueSize = 1, .key = "x", .value = "1"}),
                  RequestPhase::failed, "etcdserver: mvcc: database space exceeded");
      },
-     {"quota: 8.0 MiB", "put x = 1 failed", "NOSPACE alarm: writes are rejected"}},
+     {"quota: 8.0 MiB", "put x = 1 failed", "NOSPACE alarm"}},
     {"index", {"index", "read"}, "index", [](StoreScript& s) { threePuts(s), s.get("x"); }, {"newest at or below 4"}},
     {"gap",
      {"chart"},
@@ -294,6 +294,7 @@ private slots:
                                             {"rejected-read", "required revision has been compacted"},
                                             {"compacted", "Database file: 9.0 MiB"},
                                             {"expired", "Lease expired"},
+                                            {"quota", "put x = 1 failed"},
                                             {"failed-compare", "Transaction succeeded"}}) {
             const DrawnView drawn = Stage(store_view_test::sceneNamed(name)).draw();
             const auto& texts = drawn.shapes().texts();
@@ -364,6 +365,24 @@ private slots:
             if (!area.fold.empty()) stage.options.unfolded.push_back(area.fold);
         const QStringList texts = stage.draw().texts();
         QVERIFY(texts.contains("data/3 = v") && texts.contains("30"));
+    }
+
+    void namedKeysReplaceTheExamplesOfAFold() {
+        StoreScript script;
+        script.fill("data/", 30);
+        script.put("x", "1");
+        Stage stage(script);
+        stage.options.keys = {"x"};
+        QCOMPARE(stage.draw().texts().filter(" = "), QStringList("x = 1"));
+    }
+
+    void nothingIsKeptOrRemovedUntilACompactionFinishes() {
+        StoreScript script;
+        store_view_test::threePuts(script);
+        script.add(Compacted{4, false, 0});
+        const QStringList texts = Stage(script).draw().texts();
+        QVERIFY(texts.contains("compacting at 4") && texts.contains("x = a"));
+        QCOMPARE(texts.filter("kept") + texts.filter("removed"), QStringList());
     }
 
     void rowsKeepTheirOrder() {
