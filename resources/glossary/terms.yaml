@@ -515,7 +515,7 @@
   says:
     en: "The lifetime of a key from its creation to its deletion. Recreating a deleted key starts a new generation."
     zh_CN: "一个键从创建到删除的一生。重新出现的键开始新的一代。"
-  see: [version, tombstone]
+  see: [version, tombstone, key-index]
   lesson: revisions
 - id: tombstone
   name: {en: "tombstone", zh_CN: "墓碑"}
@@ -524,6 +524,13 @@
     zh_CN: "删除在存储中留下的标记，有自己的修订版本。在压缩之前，这个键较早的版本仍能读到。"
   see: [generation, compaction]
   lesson: revisions
+- id: key-index
+  name: {en: "key index", zh_CN: "键索引"}
+  says:
+    en: "An in-memory tree that maps each key to its revisions (treeIndex in etcd). A node rebuilds it from the database file at startup."
+    zh_CN: "内存中的一棵树，记录每个键有哪些修订版本（etcd 中叫 treeIndex）。节点启动时根据数据库文件重建它。"
+  see: [key, revision, generation]
+  lesson: find-a-key
 - id: compaction
   name: {en: "compaction", zh_CN: "压缩"}
   also: ["compact", "compacted", "compacted to", "已压缩", "压缩到"]

@@ -4,53 +4,82 @@ title: {en: "Compaction and defragmentation", zh_CN: "压缩与碎片整理"}
 about:
   en: "Old versions fill up the disk. Compaction removes them, but it takes a separate step, defragmentation, to release the space."
   zh_CN: "旧版本会占满磁盘。压缩（compaction）负责删掉旧版本，碎片整理才把空间还给磁盘：这是两回事。"
-minutes: 8
+minutes: 10
 cluster: {nodes: 1}
 steps:
   - wait: "calm"
-  - first: {en: "A client writes 200 keys, three times each.", zh_CN: "一个客户端写入 200 个键，每个写三次。"}
-    do: ["at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000", "at n1 size as full"]
+    show: {picture: "store", layers: ["chart"], select: "n1"}
+  - first: {en: "A client writes x three times and y twice.", zh_CN: "一个客户端把 x 写了三次，把 y 写了两次。"}
+    do: ["put x a", "put y 1", "put x b", "put y 2", "put x c"]
+    wait: "calm and revision == 6"
     say:
-      en: "The 600 versions of these 200 keys take up {full / 1024} KiB on disk."
-      zh_CN: "这 200 个键的 600 个版本，在磁盘上占 {full / 1024} KiB。"
-    show: {tab: "storage"}
-  - ask: {en: "Compaction removes all the old versions. How big is the file afterward?", zh_CN: "压缩会删掉所有旧版本。删完之后，文件有多大？"}
+      en: "The store has only two keys, but its database file, the backend, holds five rows. Every write adds another."
+      zh_CN: "存储里只有两个键，数据库文件（后端）里却有五行。每写一次，就多一行。"
+    show: {layers: ["chart", "backend"], accent: "backend"}
+  - first: {en: "A client requests a compaction at revision 5.", zh_CN: "一个客户端请求压缩到修订版本（revision）5。"}
+    do: ["stall compaction n1", "at n1 compact 5"]
+    wait: "compacted(n1) == 5 and purged(n1) < 5"
+    say:
+      en: "A compaction first sets a boundary, here at revision 5. We’ve paused it at that point, so all five rows are still on disk."
+      zh_CN: "压缩（compaction）先划出一条边界，这里是修订版本 5。我们让它暂停在这一步，所以五行都还在磁盘上。"
+    term: {en: "compaction", zh_CN: "压缩"}
+    show: {layers: ["chart", "compaction", "backend"], accent: "compaction"}
+  - first: {en: "A client tries to read x at revision 2.", zh_CN: "一个客户端试着在修订版本 2 读取 x。"}
+    do: [{refused: "at n1 get x --revision 2 as never"}]
+    say:
+      en: "The read fails, even though x = a hasn’t been removed yet. Revisions before the boundary count as compacted right away."
+      zh_CN: "x = a 还没有清除，读取却失败了。边界一旦划定，在它之前的修订版本就算已压缩。"
+    show: {layers: ["chart", "read"], accent: "read"}
+  - first: {en: "We let the compaction continue.", zh_CN: "我们让压缩继续进行。"}
+    do: ["unstall n1"]
+    wait: "purged(n1) == 5"
+    say:
+      en: "The compaction removed x = a and y = 1. It kept x = b, because a read at revision 5 still needs that value."
+      zh_CN: "压缩清除了 x = a 和 y = 1。x = b 得以保留，因为在修订版本 5 读取时还要用到它。"
+    show: {layers: ["chart", "compaction", "backend"], accent: "compaction"}
+  - first: {en: "Now a client writes 200 large keys, three times each.", zh_CN: "现在，一个客户端写入 200 个很大的键，每个写三次。"}
+    do: ["at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000"]
+    wait: "calm and saved(n1) == applied(n1)"
+    say:
+      en: "The database file now holds 600 versions of these 200 keys, so two thirds of its data is old versions."
+      zh_CN: "数据库文件里现在有这 200 个键的 600 个版本，其中三分之二是旧版本。"
+    show: {layers: ["size"], accent: "size"}
+  - remember: {full: "db_size(n1)", top: "revision"}
+    ask: {en: "Another compaction removes all the old versions. How big is the file afterward?", zh_CN: "再压缩一次，清除所有旧版本。之后文件有多大？"}
     choices:
-      - {en: "A third of its previous size", zh_CN: "原来的三分之一", right: "size_now * 2 < full"}
-      - {en: "The same size as before", zh_CN: "和以前一样大", right: "size_now * 2 >= full"}
-    do: ["compact", "at n1 size as size_now", "at n1 used as used_now"]
-    wait: "compacted(n1) > 1"
+      - {en: "A third of its previous size", zh_CN: "只有原来的三分之一", right: "db_size(n1) * 2 < full"}
+      - {en: "About the same size as before", zh_CN: "和原来差不多大", right: "db_size(n1) * 2 >= full"}
+    do: ["compact"]
+    wait: "purged(n1) >= top and db_used(n1) * 2 < full"
     say:
-      en: "The file didn’t shrink. It is {size_now / 1024} KiB, but only {used_now / 1024} KiB of that is in use."
-      zh_CN: "文件没有变小：有 {size_now / 1024} KiB，其中只有 {used_now / 1024} KiB 在使用。"
-    term: {en: "in use", zh_CN: "在使用"}
-  - first: {en: "A client tries to read a key at revision 2.", zh_CN: "一个客户端要读一个键在修订版本（revision）2 的值。"}
-    do: [{refused: "at n1 get data/1 --revision 2 as never"}]
-    say:
-      en: "The read fails. Once a revision has been compacted, it can no longer be read."
-      zh_CN: "读取被拒绝了：压缩掉的内容再也读不到。"
-    term: {en: "compacted", zh_CN: "压缩"}
-  - ask: {en: "What happens to the free pages in the file?", zh_CN: "文件里的空闲页会怎样？"}
-    choices:
-      - {en: "They are wasted.", zh_CN: "白白浪费了。", right: "size_more * 4 > size_now * 5"}
-      - {en: "They are reused, so the file doesn’t have to grow.", zh_CN: "放新数据：文件不必变大。", right: "size_more * 4 <= size_now * 5"}
-    do: ["at n1 fill more/ 100 10000", "at n1 size as size_more"]
-    say:
-      en: "After 100 more keys, the file is {size_more / 1024} KiB. The new data went into free pages."
-      zh_CN: "又写了 100 个键，文件是 {size_more / 1024} KiB：它们用了空闲页。"
+      en: "The file didn’t shrink. Only about a third of it is in use, and the rest has become free pages."
+      zh_CN: "文件没有变小。只有大约三分之一还在使用，其余都成了空闲页。"
     term: {en: "free pages", zh_CN: "空闲页"}
-  - task:
-      en: "Compact up to the current revision, then release the free space to the file system."
-      zh_CN: "先压缩到当前的修订版本，再把空闲的空间还给磁盘。"
-    hints:
-      - {en: "In the “Storage” tab, use “Compact…” and then “Defragment”.", zh_CN: "“存储”标签页里有“压缩…”和“整理碎片”。"}
-    solution: ["compact", "defragment n1"]
-    wait: "compacted(n1) > 601"
-  - do: ["defragment n1", "at n1 size as small"]
+  - remember: {before: "db_size(n1)"}
+    ask: {en: "A client updates 100 of the keys. What happens to the free pages?", zh_CN: "一个客户端更新其中 100 个键。空闲页会怎样？"}
+    choices:
+      - {en: "They stay empty, so the file grows.", zh_CN: "仍然空着，所以文件会变大。", right: "db_size(n1) * 10 > before * 11"}
+      - {en: "They are reused, so the file doesn’t have to grow.", zh_CN: "会被重新使用，所以文件不必变大。", right: "db_size(n1) * 10 <= before * 11"}
+    do: ["at n1 fill data/ 100 10000"]
+    wait: "calm and saved(n1) == applied(n1)"
     say:
-      en: "Defragmentation copied the live data into a new file, which is only {small / 1024} KiB."
-      zh_CN: "碎片整理把在用的内容写进一个新文件：{small / 1024} KiB。"
+      en: "The 100 new versions went into free pages, so more of the file is in use and it didn’t have to grow."
+      zh_CN: "100 个新版本写进了空闲页，所以使用中的部分变多了，文件却不必变大。"
+  - remember: {mark: "revision"}
+    task:
+      en: "In the “Storage” tab, compact up to the current revision, then release the free space to the file system."
+      zh_CN: "在“存储”标签页中，先压缩到当前的修订版本，再把空闲的空间还给文件系统。"
+    hints:
+      - {en: "The compaction is done. To shrink the file, click n1 under “Defragment one node at a time”.", zh_CN: "压缩完成了。要缩小文件，请点击“逐个节点整理碎片”下面的 n1。", when: "purged(n1) >= mark"}
+      - {en: "Start with “Compact…”, which removes the old versions.", zh_CN: "先选择“压缩…”，清除旧版本。"}
+    solution: ["compact", "defragment n1"]
+    wait: "purged(n1) >= mark and db_size(n1) * 12 < full * 5"
+    show: {tab: "storage", layers: ["size"], accent: "size"}
+  - say:
+      en: "Defragmentation copied the data in use to a new, smaller file, and released the rest of the space to the file system."
+      zh_CN: "碎片整理（defragmentation）把使用中的数据复制到一个更小的新文件，其余的空间还给了文件系统。"
     term: {en: "Defragmentation", zh_CN: "碎片整理"}
+    show: {layers: ["size"]}
 review:
   - ask: {en: "Does compaction remove the latest version of a key?", zh_CN: "压缩会删除键的最新版本吗？"}
     choices:
@@ -69,7 +98,7 @@ review:
     say: {en: "Defragment one node at a time, and do the leader last.", zh_CN: "一个接一个，领导者放在最后。"}
 plan:
   - {minutes: 5, en: "Ask the class what happens to the space when you delete a file from a full disk.", zh_CN: "从满的磁盘上删除一个文件：空间到哪里去了？"}
-  - {minutes: 20, en: "Run the lesson. Write the four file sizes on the board.", zh_CN: "上这一课；把四个大小写在黑板上。"}
+  - {minutes: 20, en: "Run the lesson. Write the file size and the size in use on the board at each step.", zh_CN: "上这一课，把每一步的文件大小和使用量写在黑板上。"}
   - {minutes: 10, en: "Plan a maintenance schedule for a cluster. How often should each step run, and in what order?", zh_CN: "为集群制订维护计划：多久一次，按什么顺序？"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:

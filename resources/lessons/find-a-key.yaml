@@ -7,47 +7,58 @@ minutes: 6
 cluster: {nodes: 1}
 steps:
   - wait: "calm"
+    show: {picture: "store", layers: ["backend"], accent: "backend", select: "n1"}
   - first: {en: "A client writes x = a, y = 1 and x = b.", zh_CN: "一个客户端依次写入 x = a、y = 1 和 x = b。"}
     do: ["put x a", "put y 1", "put x b"]
     wait: "calm and revision == 4"
     say:
-      en: "Each write adds a new row to the database file, stored under its revision: 2, 3 and 4."
-      zh_CN: "每次写入都是文件里新的一行，按修订版本存放：2、3、4。"
-    show: {tab: "storage", select: "n1"}
-  - first: {en: "A client reads x.", zh_CN: "一个客户端读 x。"}
+      en: "Each write adds a row to the database file, or backend. The rows are sorted by revision and sub-revision: 2.0, 3.0 and 4.0."
+      zh_CN: "每次写入都在数据库文件里新增一行，这个文件也叫后端（backend）。各行按修订版本和子版本排序：2.0、3.0、4.0。"
+  - first: {en: "A client reads x.", zh_CN: "一个客户端读取 x。"}
     do: ["at n1 get x as newest_x"]
     say:
-      en: "The in-memory key index shows that x changed at revisions 2 and 4. Row 4 holds its current value, “{newest_x}”."
-      zh_CN: "内存里的键索引记着：x 在 2 和 4 变更过。值在文件的第 4 号行里：{newest_x}。"
-  - ask: {en: "Revision 3 changed y. What do you get if you read x at revision 3?", zh_CN: "修订版本 3 写的是 y。在修订版本 3 读 x，会得到什么？"}
+      en: "The in-memory key index lists the revisions of x: 2.0 and 4.0. The store picks the newest and fetches “{newest_x}” from that row."
+      zh_CN: "内存中的键索引（key index）记着 x 的修订版本：2.0 和 4.0。存储选出其中最新的一个，再到后端的那一行取出 x 的值 {newest_x}。"
+    term: {en: "key index", zh_CN: "键索引"}
+    show: {layers: ["index", "backend", "read"], accent: "index"}
+  - ask: {en: "What do you get if you read x at revision 3?", zh_CN: "在修订版本 3 读 x，会得到什么？"}
     choices:
-      - {en: "Nothing, because x has no row 3.", zh_CN: "什么也没有：x 没有 3 号行。", right: "seen == ''"}
-      - {en: "“a”, from row 2.", zh_CN: "a，来自 2 号行。", right: "seen == 'a'"}
-      - {en: "“b”, from row 4.", zh_CN: "b，来自 4 号行。", right: "seen == 'b'"}
+      - {en: "Nothing: row 3.0 is y’s.", zh_CN: "得不到值，3.0 属于 y。", right: "seen == ''"}
+      - {en: "“a”, from row 2.0.", zh_CN: "得到 a，来自 2.0 这一行。", right: "seen == 'a'"}
+      - {en: "“b”, from row 4.0.", zh_CN: "得到 b，来自 4.0 这一行。", right: "seen == 'b'"}
     do: ["at n1 get x --revision 3 as seen"]
     say:
-      en: "You get “{seen}”. The index finds the last change to x at or before revision 3."
-      zh_CN: "得到 {seen}：索引选出 x 不晚于 3 的最后一次变更。"
-  - ask: {en: "n1 restarts and loses everything in memory. Can it still find the old value of x?", zh_CN: "n1 重启，内存没有了。它还找得到旧的 x 吗？"}
+      en: "The key index finds the last change to x at or before revision 3. That’s 2.0, so you get “{seen}”."
+      zh_CN: "键索引找出 x 不晚于修订版本 3 的最后一次变更，也就是 2.0，所以得到 {seen}。"
+    show: {pending: "get x --rev=3"}
+  - ask: {en: "n1 restarts and loses its key index. Can it still find the old value of x?", zh_CN: "n1 重启，内存中的键索引没有了。它还找得到 x 的旧值吗？"}
     choices:
-      - {en: "No, only the latest value.", zh_CN: "找不到，只剩最新的。", right: "again != 'a'"}
-      - {en: "Yes.", zh_CN: "找得到。", right: "again == 'a'"}
+      - {en: "No, it can find only the latest value.", zh_CN: "找不到，只能找到最新的值。", right: "again != 'a'"}
+      - {en: "Yes, it can find every version.", zh_CN: "找得到，每个版本都能找到。", right: "again == 'a'"}
     do: ["restart n1", {until: "calm"}, "at n1 get x --revision 3 as again"]
     say:
-      en: "It finds “{again}”. Each row also contains its key, so a node rebuilds the index at startup by scanning all the rows."
-      zh_CN: "它找到了 {again}。每一行里也存着键：节点启动时读遍所有行，重建索引。"
-  - task:
-      en: "Add a row to the database file."
-      zh_CN: "给文件添一行。"
+      en: "n1 finds “{again}”. Each row also contains its key, so a node rebuilds the key index at startup by scanning all the rows."
+      zh_CN: "n1 找到了 {again}。每一行里也存着键，所以节点启动时扫描所有行，就能重建键索引。"
+    show: {pending: "get x --rev=3"}
+  - remember: {mark: "revision"}
+    task:
+      en: "Use the “Keys” tab to add a row to the backend."
+      zh_CN: "通过“键”标签页给后端添一行。"
     hints:
-      - {en: "n1 must be running. Click it and bring it back.", zh_CN: "n1 必须在运行：点击它，让它回来。", when: "running == 0"}
-      - {en: "In the “Keys” tab, choose “New Key…”. Deleting a key also adds a row.", zh_CN: "“键”标签页里有“新建键…”。删除也会添一行。"}
-    show: {tab: "keys"}
+      - {en: "n1 is down. Switch to the “Ring” view, click n1 and start it.", zh_CN: "n1 已宕机。请切换到“环形”视图，点击 n1 并启动它。", when: "running == 0"}
+      - {en: "Choose “New Key…”. Changing or deleting a key also adds a row.", zh_CN: "选择“新建键…”。修改或删除一个键也会添一行。"}
     solution: ["put x c"]
-    wait: "calm and revision > 4"
+    wait: "calm and revision > mark"
     say:
-      en: "The store is at revision {revision}. No row was overwritten, and the index points to both the old rows and the new one."
-      zh_CN: "存储到了修订版本 {revision}。没有哪一行被覆盖：旧行和新行都能通过索引找到。"
+      en: "The new row went to the end of the backend. None of the earlier rows was overwritten."
+      zh_CN: "新的一行排在后端的末尾，原有的行都没有被覆盖。"
+    show: {tab: "keys", layers: ["backend"], accent: "backend"}
+  - first: {en: "A client deletes y and then tries to read it.", zh_CN: "一个客户端删除 y，然后试着读取它。"}
+    do: ["at n1 del y", "at n1 get y as gone"]
+    say:
+      en: "The newest revision of y in the key index is a tombstone, so the store responds without fetching a row."
+      zh_CN: "在键索引里，y 最新的修订版本是墓碑，所以存储不必读取任何一行就能应答。"
+    show: {layers: ["index", "backend", "read"], accent: "index"}
 review:
   - ask: {en: "Why is a node with many old versions slow to start?", zh_CN: "旧版本很多的节点，为什么启动得慢？"}
     choices:
@@ -56,6 +67,7 @@ review:
     say:
       en: "Compaction speeds up startup and shrinks the index."
       zh_CN: "压缩之后，启动更快，索引也更小。"
+    show: {layers: ["index", "backend"], accent: "backend"}
   - ask: {en: "Who benefits from the database file being sorted by revision?", zh_CN: "文件按修订版本排序，对谁有好处？"}
     choices:
       - {en: "An unsynced watcher that is catching up", zh_CN: "正在追赶的 watcher", right: true}
@@ -63,6 +75,7 @@ review:
     say:
       en: "All the changes after a given revision are stored next to each other."
       zh_CN: "某个修订版本之后的所有变更，都挨在一起。"
+    show: {layers: ["backend"]}
   - ask: {en: "Can a client store a 10 MiB file under one key?", zh_CN: "客户端能把 10 MiB 的文件存进一个键吗？"}
     choices:
       - {en: "Yes, as long as it fits in the quota.", zh_CN: "能，只要不超过配额。"}

@@ -8,59 +8,66 @@ minutes: 7
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
-  # The TTL is long enough for a class to discuss the question.
-  - do: ["at {leader} grant 600 as lease", "attach {lease} worker/1 alive", "renew {lease}"]
-    wait: "leader != '' and leases(leader) == 1 and left(lease) > 0"
+    show: {picture: "store", layers: ["chart", "leases"], accent: "leases"}
+  # The TTL is longer than a class, so the lease cannot expire during a discussion.
+  - first: {en: "A worker requests a lease and attaches the key worker/1 to it.", zh_CN: "一个工作进程申请了租约，并把键 worker/1 绑定在上面。"}
+    do: ["at {leader} grant 3600 as lease", "attach {lease} worker/1 alive"]
+    wait: "calm and leases(leader) == 1 and left(lease) > 0"
     say:
-      en: "A worker holds a lease with a ten-minute time to live (TTL), and the key worker/1 is attached to it. The clock is ticking."
-      zh_CN: "一个工作进程持有生存时间（TTL）为十分钟的租约，键 worker/1 绑定在上面。倒计时已经开始。"
+      en: "The lease has a time to live (TTL) of 3600 seconds, and the countdown has begun. The key worker/1 lasts only as long as the lease."
+      zh_CN: "这个租约（lease）的生存时间（TTL）是 3600 秒，倒计时已经开始。租约一结束，键 worker/1 就会被删除。"
     term: {en: "lease", zh_CN: "租约"}
-    show: {tab: "leases"}
+    show: {select: "{leader}"}
   - remember: {boss: "leader"}
-    ask: {en: "The leader, {boss}, crashes before the TTL runs out. What happens to the lease?", zh_CN: "计时过程中，领导者 {boss} 宕机了。租约会怎样？"}
+    ask: {en: "The leader, {boss}, crashes. What happens to the lease?", zh_CN: "倒计时还没结束，领导者 {boss} 宕机了。租约会怎样？"}
     choices:
-      - {en: "It expires, because {boss} was timing it.", zh_CN: "它结束了：时钟在 {boss} 那里。", right: "leases(leader) == 0"}
-      - {en: "It survives, and the next leader takes over the countdown.", zh_CN: "它还在：由下一个领导者计时。", right: "leases(leader) == 1"}
+      - {en: "It expires, because {boss} was timing it.", zh_CN: "会到期，因为计时的是 {boss}。", right: "leases(leader) == 0"}
+      - {en: "It survives, and the next leader times it.", zh_CN: "会保留，由新领导者计时。", right: "leases(leader) == 1"}
     do: ["kill {boss}"]
     wait: "leader != '' and leader != boss and left(lease) > 0"
     say:
-      en: "{leader} restarts the ten-minute countdown. A leader change can extend a lease beyond its TTL, but never cuts it short."
-      zh_CN: "{leader} 从头开始计这十分钟：换了领导者，租约可能比约定的长，绝不会短。"
+      en: "{leader} restarted the countdown from 3600 seconds. A leader change can extend a lease beyond its TTL, but never cuts it short."
+      zh_CN: "{leader} 从 3600 秒重新开始倒计时。更换领导者可能让租约超出 TTL，但绝不会让它提前到期。"
+    show: {select: "{leader}"}
   - first: {en: "The worker shuts down cleanly and gives up its lease.", zh_CN: "工作进程正常退出，并交还租约。"}
-    do: ["revoke {lease}", "at {leader} get worker/1 as seen"]
-    wait: "leader != '' and leases(leader) == 0"
+    do: ["revoke {lease}"]
+    wait: "leader != '' and leases(leader) == 0 and deleted(leader, 'worker/1') > 0"
     say:
       en: "The lease was revoked, and the key worker/1 was deleted along with it."
-      zh_CN: "租约被撤销了，键 worker/1 也随之消失。"
+      zh_CN: "租约被撤销了，键 worker/1 也随之删除。"
     term: {en: "revoked", zh_CN: "撤销"}
-  - ask: {en: "Another worker crashes without warning. Who deletes its key?", zh_CN: "另一个工作进程一声不响地宕机了。谁来删除它的键？"}
+    show: {select: "{leader}"}
+  - ask: {en: "Another worker, with a 5-second lease, crashes. Who deletes its key?", zh_CN: "另一个工作进程持有 5 秒的租约，却宕机了。谁来删除它的键？"}
     choices:
-      - {en: "No one", zh_CN: "没有人", right: "leases(leader) == 1"}
-      - {en: "The leader, once the lease expires", zh_CN: "租约到期时，由领导者发起删除", right: "leases(leader) == 0"}
+      - {en: "No one", zh_CN: "没有人删除", right: "deleted(leader, 'worker/2') == 0"}
+      - {en: "The leader, once the lease expires", zh_CN: "到期后由领导者删除", right: "deleted(leader, 'worker/2') > 0"}
     do: ["at {leader} grant 5 as short", "attach {short} worker/2 alive"]
-    wait: "leader != '' and leases(leader) == 0"
+    wait: "calm and leases(leader) == 0 and deleted(leader, 'worker/2') > 0"
     within: 60s
     say:
-      en: "No one renewed the lease, so it expired. The leader revoked it through the log, and every node deleted the key."
-      zh_CN: "没有人续约，租约到期了：领导者通过日志撤销它，所有节点都删除了这个键。"
+      en: "No one renewed the lease, so it expired. The leader revoked it through the log, and every running node deleted worker/2."
+      zh_CN: "没有人续约，租约到期了。领导者通过日志撤销它，运行中的节点都删除了 worker/2。"
     term: {en: "expired", zh_CN: "到期"}
+    show: {select: "{leader}"}
   - do: ["start --node {boss}"]
   - task:
       en: "Grant a lease of your own in the “Leases” tab."
       zh_CN: "在“租约”标签页中自己授予一个租约。"
     hints:
       - {en: "Enter a TTL in seconds, then choose “Grant a lease”.", zh_CN: "输入秒数，然后选择“授予租约”。"}
-    solution: ["grant --ttl 60"]
+    solution: ["grant --ttl 3600"]
     wait: "leader != '' and leases(leader) > 0"
     say:
-      en: "You can renew the lease or let it expire. Services keep renewing a lease to show that they are still alive."
-      zh_CN: "给它续约，或任它到期：服务就是这样表明自己还活着的。"
+      en: "A lease expires unless someone renews it. A service keeps renewing its lease to show that it is still alive."
+      zh_CN: "没有人续约，租约就会到期。服务靠不断续约来表明自己还在。"
+    show: {tab: "leases", layers: ["leases"], select: "{leader}"}
 review:
   - ask: {en: "Who keeps track of a lease’s remaining time?", zh_CN: "谁来计算租约的时间？"}
     choices:
       - {en: "Every node, using its own clock", zh_CN: "每个节点用自己的时钟"}
       - {en: "Only the leader", zh_CN: "只有领导者", right: true}
-    say: {en: "The followers know about the lease, but they wait for the leader to revoke it through the log.", zh_CN: "其他节点知道有这个租约，但等日志中领导者的决定。"}
+    say: {en: "The followers know about the lease, but they wait for the leader to revoke it through the log.", zh_CN: "跟随者知道有这个租约，但要等领导者通过日志撤销它。"}
+    show: {layers: ["leases"]}
   - ask: {en: "Is it safe for a worker to keep working after its lease expires?", zh_CN: "租约到期的工作进程可以继续工作吗？"}
     choices:
       - {en: "No, another worker may have taken over.", zh_CN: "不可以：别的进程可能已经接替了它。", right: true}

@@ -8,61 +8,70 @@ minutes: 7
 cluster: {nodes: 1, quota: 8388608}
 steps:
   - wait: "calm"
+    show: {picture: "store", layers: ["size"], accent: "size", select: "n1"}
   - first: {en: "A client writes 50 large keys.", zh_CN: "一个客户端写入 50 个很大的键。"}
-    do: ["at n1 fill data/ 50 20000", "at n1 size as bytes"]
+    do: ["at n1 fill data/ 50 20000"]
+    wait: "calm and saved(n1) == applied(n1)"
     say:
-      en: "The store uses {bytes / 1024} KiB. Its size limit, called the quota, is 8 MiB in this cluster."
-      zh_CN: "存储占了 {bytes / 1024} KiB。这里最多允许占 8 MiB：这就是配额。"
+      en: "The database file has grown to about 1 MiB. Its size limit, called the quota, is 8 MiB in this cluster."
+      zh_CN: "数据库文件增长到了大约 1 MiB。它的大小上限叫做配额（quota），在这个集群里是 8 MiB。"
     term: {en: "quota", zh_CN: "配额"}
-    show: {tab: "storage"}
-  - ask: {en: "A client tries to write another 11 MiB. What does the node do?", zh_CN: "有人还要写入 11 MiB。节点会怎么做？"}
+  - ask: {en: "A client writes 11 MiB more. What does the node do?", zh_CN: "客户端还要写入 11 MiB。节点会怎么做？"}
     choices:
       - {en: "It deletes the oldest keys.", zh_CN: "删除最旧的键。"}
-      - {en: "It rejects writes once it hits the quota.", zh_CN: "到达上限后拒绝写入。", right: "alarms == 1"}
-      - {en: "It keeps growing and slows down.", zh_CN: "继续变大，并且变慢。", right: "alarms == 0"}
+      - {en: "It rejects writes.", zh_CN: "达到配额后拒绝写入。", right: "alarms == 1"}
+      - {en: "It grows and slows down.", zh_CN: "继续变大，并且变慢。", right: "alarms == 0"}
     do: [{refused: "at n1 fill more/ 600 20000"}]
-    wait: "alarms == 1"
+    wait: "alarms == 1 and saved(n1) == applied(n1)"
     say:
-      en: "The node has raised the NOSPACE alarm. From now on, every node in the cluster rejects new data."
-      zh_CN: "触发了 NOSPACE 告警：从现在起，集群的每个节点都拒绝写入新内容。"
+      en: "The file reached the quota, so the node raised the NOSPACE alarm. From now on, the whole cluster rejects new data."
+      zh_CN: "文件达到了配额，节点于是发出 NOSPACE 告警。从现在起，整个集群都拒绝写入新数据。"
     term: {en: "alarm", zh_CN: "告警"}
   - first: {en: "A client tries to write one tiny key, x = 1.", zh_CN: "一个客户端试着写入一个很小的键 x = 1。"}
-    do: [{refused: "at n1 put x 1"}, "at n1 get nothing as seen"]
-    say:
-      en: "Even that write is rejected. Reads and deletes still work."
-      zh_CN: "再小的键也写不进去。读取和删除仍然可以。"
-  - task:
-      en: "Free up space. Delete the keys that start with more/, then compact and defragment."
-      zh_CN: "腾出空间：删除以 more/ 开头的键，然后压缩并整理碎片。"
-    hints:
-      - {en: "You can delete a whole folder in the “Keys” tab. “Compact…” and “Defragment” are in the “Storage” tab.", zh_CN: "“键”标签页可以删除整个文件夹；“压缩…”和“整理碎片”在“存储”标签页。"}
-    solution: ["delete-keys 'more/*'", "compact", "defragment n1"]
-    wait: "compacted(n1) > 51"
-  - do: ["defragment n1", "at n1 size as small"]
-    say:
-      en: "The file is back down to {small / 1024} KiB."
-      zh_CN: "文件又只占 {small / 1024} KiB 了。"
-  - ask: {en: "There is free space now. Will a write be accepted?", zh_CN: "现在有空间了。写入会被接受吗？"}
-    choices:
-      - {en: "Yes.", zh_CN: "会", right: "alarms == 0"}
-      - {en: "No, someone has to disarm the alarm first.", zh_CN: "不会：必须有人解除告警。", right: "alarms == 1"}
     do: [{refused: "at n1 put x 1"}]
     say:
-      en: "The alarm stays active until an operator disarms it, so that a full store never goes unnoticed."
-      zh_CN: "告警会一直保持到有人解除它：存储满了，必须让人注意到。"
+      en: "Even that write is rejected. Reads and deletes still work."
+      zh_CN: "这么小的写入也被拒绝了。读取和删除不受影响。"
+    show: {layers: ["size", "read"], accent: "read"}
+  - remember: {mark: "revision"}
+    task:
+      en: "Free up space. Delete the more/ folder in the “Keys” tab, then compact and defragment in the “Storage” tab."
+      zh_CN: "腾出空间：先在“键”标签页中删除 more/ 文件夹，再到“存储”标签页压缩并整理碎片。"
+    hints:
+      - {en: "The pages are free, but the file is still large. In the “Storage” tab, click n1 under “Defragment one node at a time”.", zh_CN: "页已经空出来了，但文件还是很大。请在“存储”标签页中点击“逐个节点整理碎片”下面的 n1。", when: "db_used(n1) < 2097152"}
+      - {en: "Deleted keys take up space until you compact. In the “Storage” tab, choose “Compact…”.", zh_CN: "删除的键在压缩之前仍然占用空间。请在“存储”标签页中选择“压缩…”。", when: "revision > mark and keys(n1) <= 50"}
+      - {en: "Select the more/ folder in the “Keys” tab to delete all its keys at once.", zh_CN: "在“键”标签页中选中 more/ 文件夹，就能一次删除其中所有的键。"}
+    solution: ["delete-keys 'more/*'", "compact", "defragment n1"]
+    wait: "purged(n1) > mark and db_size(n1) < 2097152"
+    show: {tab: "keys", layers: ["size"], accent: "size"}
+  - say:
+      en: "Compaction freed the pages of the deleted keys, and defragmentation shrank the file. It’s now far below the quota."
+      zh_CN: "压缩腾出了已删除的键所占的页，碎片整理又缩小了文件。现在文件远小于配额。"
+    show: {layers: ["size"]}
+  - ask: {en: "There is space now. Will the next write succeed and clear the alarm?", zh_CN: "现在空间很充足。下一次写入会成功并让告警消失吗？"}
+    choices:
+      - {en: "Yes, because the file is below the quota.", zh_CN: "会，因为文件已经小于配额。", right: "alarms == 0"}
+      - {en: "No, someone has to disarm the alarm first.", zh_CN: "不会，必须先有人解除告警。", right: "alarms == 1"}
+    do: [{refused: "at n1 put x 1"}]
+    say:
+      en: "The write is rejected again. The alarm stays active until an operator disarms it, so that a full store never goes unnoticed."
+      zh_CN: "写入又被拒绝了。告警会一直保持到运维人员解除它，这样存储写满的事就不会没人发现。"
     term: {en: "disarms", zh_CN: "解除"}
-  - first: {en: "We disarm the alarm, and the client tries x = 1 again.", zh_CN: "解除告警。客户端再试一次 x = 1。"}
+    show: {layers: ["size", "read"], accent: "read"}
+  - first: {en: "We disarm the alarm, and the client tries x = 1 again.", zh_CN: "我们解除告警，客户端再试一次 x = 1。"}
     do: ["disarm", "at n1 put x 1"]
-    wait: "alarms == 0"
+    wait: "alarms == 0 and value(n1, 'x') == '1'"
     say:
       en: "The write x = 1 succeeds. Next time, compact before the store fills up."
-      zh_CN: "x = 1 写进去了。下次要在存储满之前压缩。"
+      zh_CN: "x = 1 写入成功了。下次要在存储写满之前压缩。"
+    show: {layers: ["chart", "size"], accent: "chart", keys: ["x"]}
 review:
   - ask: {en: "What is etcd’s default storage quota?", zh_CN: "etcd 的默认配额是多少？"}
     choices:
       - {en: "2 GiB", zh_CN: "2 GiB", right: true}
       - {en: "The size of the disk", zh_CN: "和磁盘一样大"}
     say: {en: "The default is 2 GiB, and the recommended maximum is 8 GiB.", zh_CN: "默认 2 GiB；不建议超过 8 GiB。"}
+    show: {layers: ["size"], accent: "size"}
   - ask: {en: "Only one of three nodes has a full store. Which nodes reject writes?", zh_CN: "三个节点中只有一个满了。谁拒绝写入？"}
     choices:
       - {en: "Just that one", zh_CN: "那一个"}

@@ -8,71 +8,87 @@ minutes: 7
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
+    show: {picture: "store", layers: ["chart"], accent: "chart"}
   - first: {en: "A client writes x = a to the empty store.", zh_CN: "一个客户端向空的存储写入 x = a。"}
-    do: ["put x a", "at {leader} get x as begun"]
+    do: ["put x a"]
+    wait: "calm and revision == 2"
     say:
-      en: "x = {begun} is the first change. An empty store starts at revision 1, so this write creates revision 2."
-      zh_CN: "x = {begun} 是第一次变更。空的存储处于修订版本（revision）1，所以这次写入产生修订版本 2。"
+      en: "x = a is the first change. An empty store starts at revision 1, so this write creates revision 2."
+      zh_CN: "x = a 是第一次变更。空的存储处于修订版本（revision）1，所以这次写入产生了修订版本 2。"
     term: {en: "revision", zh_CN: "修订版本"}
-    show: {tab: "keys"}
   - remember: {then: "revision"}
-    ask: {en: "A client writes x = b and then y = 1. What is the store’s revision now?", zh_CN: "x 变成 b，然后 y 变成 1。存储的修订版本是多少？"}
+    ask: {en: "A client writes x = b and then y = 1. What will the store’s revision be?", zh_CN: "客户端先写入 x = b，再写入 y = 1。存储的修订版本会是多少？"}
     choices:
-      - {en: "{then + 1}, because each key has its own counter.", zh_CN: "{then + 1}：x 和 y 各数各的。", right: "revision == then + 1"}
-      - {en: "{then + 2}, because all keys share one counter.", zh_CN: "{then + 2}：所有键共用一个编号。", right: "revision == then + 2"}
+      - {en: "{then + 1}, because each key has its own counter.", zh_CN: "是 {then + 1}，因为每个键各有一个计数器。", right: "revision == then + 1"}
+      - {en: "{then + 2}, because all keys share one counter.", zh_CN: "是 {then + 2}，因为所有键共用一个计数器。", right: "revision == then + 2"}
     do: ["put x b", "put y 1"]
     wait: "calm and revision > then + 1"
     say:
       en: "It’s {revision}. The revision is a single counter for the whole store, like the page numbers in a diary."
-      zh_CN: "是 {revision}：修订版本是全局计数器，每次变更加 1，就像日记的页码。"
+      zh_CN: "是 {revision}。修订版本是整个存储共用的计数器，每次变更加 1，就像日记的页码。"
   - ask: {en: "x used to be “a” and is now “b”. Can a client still read the old value?", zh_CN: "x 以前是 a，现在是 b。客户端还能读到 a 吗？"}
     choices:
-      - {en: "No, it has been overwritten.", zh_CN: "不能，b 取代了它。", right: "seen == 'b'"}
-      - {en: "Yes, by reading at revision {then}.", zh_CN: "能：在修订版本 {then}。", right: "seen == 'a'"}
+      - {en: "No, it has been overwritten.", zh_CN: "不能，a 已经被覆盖了。", right: "seen == 'b'"}
+      - {en: "Yes, by reading at revision {then}.", zh_CN: "能，指定修订版本 {then} 就能读到。", right: "seen == 'a'"}
     do: ["at {leader} get x --revision {then} as seen"]
     say:
-      en: "At revision {then}, x is “{seen}”. Every version of a key is kept until the store is compacted."
-      zh_CN: "键的每个版本（version）都会保留，直到存储被压缩：x 在修订版本 {then} 是 {seen}。"
+      en: "The read at revision {then} returns “{seen}”. Every version of a key (v1, v2 and so on) is kept until the store is compacted."
+      zh_CN: "键的每个版本（version）都会保留到存储被压缩为止，图中记作 v1、v2。所以在修订版本 {then} 读到的是 {seen}。"
     term: {en: "version", zh_CN: "版本"}
+    show: {layers: ["chart", "versions", "read"], accent: "read", pending: "get x --rev={then}", select: "{leader}"}
   - remember: {before: "revision"}
-    ask: {en: "A single transaction writes both x and y. How much does the revision increase?", zh_CN: "一个事务同时写 x 和 y。修订版本增加多少？"}
+    ask: {en: "A single transaction writes both x and y. How much does the revision increase?", zh_CN: "一个事务同时写入 x 和 y。修订版本会增加多少？"}
     choices:
-      - {en: "By one, because the two changes count as one.", zh_CN: "加一：两个变更算一次。", right: "revision == before + 1"}
-      - {en: "By two, one for each key.", zh_CN: "加二：每个键各算一次。", right: "revision == before + 2"}
+      - {en: "By one, because the two changes count as one.", zh_CN: "增加 1，因为两项变更只算一次。", right: "revision == before + 1"}
+      - {en: "By two, one for each key.", zh_CN: "增加 2，每个键各算一次。", right: "revision == before + 2"}
     do: ["at {leader} txn x=c y=2 as done"]
     wait: "calm and revision > before"
     say:
-      en: "It increases by one. The changes within revision {revision} are distinguished by a second number, the sub-revision."
-      zh_CN: "只加一。同在修订版本 {revision} 里的几次变更，靠第二个编号（子版本）区分。"
+      en: "It increases by one. Both changes belong to revision {revision}, and a second number, the sub-revision, tells them apart."
+      zh_CN: "只增加 1。两项变更都属于修订版本 {revision}，靠第二个编号区分，这就是子版本（sub-revision）。"
     term: {en: "sub-revision", zh_CN: "子版本"}
-  - remember: {mark: "revision", had: "last(leader)"}
-    task:
-      en: "Delete x, then look at its history in the “Keys” tab."
-      zh_CN: "删除 x，并在“键”标签页中查看它的历史。"
+    show: {layers: ["chart", "transactions"], accent: "chart"}
+  - task:
+      en: "Delete x in the “Keys” tab, and watch what happens to its history."
+      zh_CN: "在“键”标签页中删除 x，看看它的历史有什么变化。"
     hints:
-      - {en: "Select x in the “Keys” tab, then choose “Delete”.", zh_CN: "在“键”标签页中选择 x：它的页面上有“删除”。"}
+      - {en: "You deleted y, but x still exists. Select x, then choose “Delete”.", zh_CN: "删掉的是 y，x 还在。请选中 x，再选择“删除”。", when: "deleted(leader, 'y') > 0"}
+      - {en: "Select x in the “Keys” tab, then choose “Delete”.", zh_CN: "在“键”标签页中选中 x，再选择“删除”。"}
     solution: ["del x"]
-    # The app deletes a key with a transaction, which succeeds only if the key has not changed since it was displayed.
-    wait: "leader != '' and revision > mark and (entry(leader, 'delete x') > had or entry(leader, 'txn 1 op') > had or entry(leader, 'txn 2 ops') > had)"
+    wait: "leader != '' and deleted(leader, 'x') > 0"
     say:
-      en: "The store is at revision {revision}, because a delete is a change too. You can still read x’s earlier values."
-      zh_CN: "存储现在处于修订版本 {revision}：删除也是一次变更。x 以前的值仍然可以读到。"
+      en: "A delete is a change too. It adds a tombstone at revision {deleted(leader, 'x')}, and you can still read the earlier values of x."
+      zh_CN: "删除也是一次变更：它在修订版本 {deleted(leader, 'x')} 留下一个墓碑（tombstone）。x 以前的值仍然可以读到。"
+    term: {en: "tombstone", zh_CN: "墓碑"}
+    show: {tab: "keys", layers: ["chart"], accent: "chart", keys: ["x"]}
+  - say:
+      en: "The life of a key, from its first write to its tombstone, is called a generation."
+      zh_CN: "一个键从第一次写入到留下墓碑，这段历史叫做一代（generation）。"
+    term: {en: "generation", zh_CN: "generation"}
+    show: {layers: ["chart", "generations"], accent: "generations", keys: []}
 review:
   - ask: {en: "A put writes the same value that the key already has. What happens?", zh_CN: "写入的值与键现有的值相同。会发生什么？"}
     choices:
       - {en: "Nothing", zh_CN: "什么也不发生"}
       - {en: "It creates a new revision and a new version of the key", zh_CN: "产生新的修订版本和键的新版本", right: true}
-    say: {en: "Every put counts as a change, whatever value it writes.", zh_CN: "每次写入都算一次，不管写的是什么。"}
+    do: ["put y 2"]
+    wait: "calm"
+    say: {en: "We wrote y = 2 again. Every put counts as a change, whatever value it writes.", zh_CN: "我们又写了一次 y = 2。不管写的是什么值，每次写入都算一次变更。"}
+    show: {layers: ["chart", "versions"], accent: "versions"}
   - ask: {en: "A key is deleted and then written again. What is its version now?", zh_CN: "一个键被删除后又重新写入。这时它的版本是多少？"}
     choices:
       - {en: "1, because a new generation begins.", zh_CN: "1：新的一代开始了。", right: true}
       - {en: "One higher than before.", zh_CN: "比以前多一。"}
-    say: {en: "The version counts the writes to a key since it was last created.", zh_CN: "版本（version）是键最近一次创建以来的写入次数。"}
+    do: ["at {leader} del x", "put x d"]
+    wait: "calm"
+    say: {en: "x = d is version 1 of a new generation. The version counts the writes to a key since it was last created.", zh_CN: "x = d 是新一代的版本 1。版本（version）记录的是键最近一次创建以来的写入次数。"}
+    show: {layers: ["chart", "versions", "generations"], accent: "versions"}
   - ask: {en: "Do all nodes assign the same revision to the same change?", zh_CN: "各个节点给同一次变更的修订版本相同吗？"}
     choices:
       - {en: "Yes, they apply the same log in the same order.", zh_CN: "相同：它们按相同的顺序应用同一份日志。", right: true}
       - {en: "No, each node keeps its own count.", zh_CN: "不同，各数各的。"}
     say: {en: "That’s why a client can compare revisions that come from different nodes.", zh_CN: "所以客户端可以比较不同节点的修订版本。"}
+    show: {layers: ["chart"]}
 plan:
   - {minutes: 5, en: "Who here uses version control? How useful would it be without the history?", zh_CN: "谁用过版本控制？如果没有旧版本，它会是什么样？"}
   - {minutes: 20, en: "Run the lesson with etcdctl open in a terminal alongside it.", zh_CN: "上这一课，旁边的终端里打开 etcdctl。"}

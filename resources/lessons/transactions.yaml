@@ -8,61 +8,71 @@ minutes: 7
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
-  - first: {en: "There are ten tickets left. Alice and Bob both check the count.", zh_CN: "还剩十张票。Alice 和 Bob 都去看还有几张。"}
+    show: {picture: "store", layers: ["chart"]}
+  - first: {en: "There are ten tickets left. Alice and Bob both check the count.", zh_CN: "还剩十张票。Alice 和 Bob 都去查看余票。"}
     do: ["put tickets 10", "at {leader} get tickets as alice", "at {leader} get tickets as bob"]
     say:
       en: "They both read {alice}, and each wants to sell one ticket."
       zh_CN: "两人都读到 {alice}，都想卖出一张。"
-  - ask: {en: "Alice subtracts one and writes the result, and then Bob does the same. What count ends up in the store?", zh_CN: "两人先后写入自己算出的结果。存储里是几张票？"}
+    show: {layers: ["chart", "read"], accent: "read", select: "{leader}"}
+  - ask: {en: "Each subtracts one and writes the result. What is the final count?", zh_CN: "两人各自把读到的数减一，再先后写回。最后存储里是几张票？"}
     choices:
-      - {en: "8", zh_CN: "8", right: "left_over == '8'"}
-      - {en: "9, because one sale is lost", zh_CN: "9：丢了一次销售。", right: "left_over == '9'"}
+      - {en: "8: both sales count", zh_CN: "8 张，因为卖出了两张", right: "left_over == '8'"}
+      - {en: "9: one sale is lost", zh_CN: "9 张，因为漏记了一张", right: "left_over == '9'"}
     do: ["put tickets 9", "put tickets 9", "at {leader} get tickets as left_over"]
+    wait: "calm"
     say:
-      en: "The count is {left_over}, but two tickets were sold. This is a lost update: Bob’s write overwrote Alice’s."
-      zh_CN: "是 {left_over}，但卖出了两张：这是丢失更新。Bob 的写入覆盖了 Alice 的。"
+      en: "The count is {left_over}, but two tickets were sold. This is a lost update: Bob’s write at revision 4 overwrote Alice’s at revision 3."
+      zh_CN: "卖出了两张，余票却是 {left_over}。这就是丢失更新：Bob 在修订版本（revision）4 的写入，覆盖了 Alice 在修订版本 3 的写入。"
     term: {en: "lost update", zh_CN: "丢失更新"}
+    show: {layers: ["chart"], accent: "chart"}
   - remember: {then: "revision"}
+    do: ["at {leader} get tickets as alice", "at {leader} get tickets as bob"]
     say:
-      en: "They try again with a compare-and-swap: write 8, but only if tickets hasn’t changed since revision {then}."
-      zh_CN: "两人再试一次，这次用比较并交换（CAS）：写入 8，但仅当 tickets 在修订版本（revision）{then} 之后没有变过。"
+      en: "For the next sale, both read {alice} and use a compare-and-swap: write 8, but only if tickets was last modified at revision {then}."
+      zh_CN: "再卖票时，两人都读到 {alice}，并改用比较并交换（CAS）：仅当 tickets 的最后一次修改仍在修订版本 {then}，才写入 8。"
     term: {en: "compare-and-swap", zh_CN: "比较并交换"}
-  - ask: {en: "Alice goes first, and Bob follows with the same condition. What happens to his write?", zh_CN: "Alice 在先，然后 Bob 带着同样的条件到来。他的写入会怎样？"}
+  - ask: {en: "Alice’s compare-and-swap arrives first. What happens to Bob’s?", zh_CN: "Alice 的请求先到。Bob 的写入会怎样？"}
     choices:
-      - {en: "It succeeds too.", zh_CN: "也会执行。", right: "his == 1"}
-      - {en: "Nothing is written, because his condition fails.", zh_CN: "什么也不写：他的条件不成立。", right: "his == 0"}
+      - {en: "It succeeds too.", zh_CN: "也会成功。", right: "his == 1"}
+      - {en: "His compare fails, so nothing is written.", zh_CN: "什么也不会写入，因为他的条件不成立。", right: "his == 0"}
     do: ["at {leader} txn tickets=8 if tickets@{then} as hers", "at {leader} txn tickets=8 if tickets@{then} as his"]
+    wait: "calm"
     say:
-      en: "This is a transaction. The check and the write are one atomic step in the log, so nothing can come between them."
-      zh_CN: "这就是事务：检查和写入在日志中是同一步，没有人能插到中间。"
+      en: "Alice’s transaction succeeds and Bob’s writes nothing. The compare and the write are one atomic step, so nothing can come between them."
+      zh_CN: "Alice 的事务（transaction）成功了，Bob 的什么也没写。比较和写入是一个原子操作，中间插不进别的操作。"
     term: {en: "transaction", zh_CN: "事务"}
-  - first: {en: "Bob rereads the count and retries. Along with the sale, he writes a receipt, bob = 1.", zh_CN: "Bob 重新读取，再试一次。卖票的同时，他写下一张收据 bob = 1。"}
+    show: {layers: ["chart", "transactions"], accent: "transactions", pending: "if mod(tickets) = {then} then put tickets = 8", select: "{leader}"}
+  - first: {en: "Bob rereads the count and retries. Along with the sale, he writes a receipt, bob = 1.", zh_CN: "Bob 重新读取余票，再试一次。卖票的同时，他还写下一张收据 bob = 1。"}
     do: ["at {leader} get tickets as seen"]
     wait: "calm"
   - remember: {fresh: "revision"}
     do: ["at {leader} txn tickets=7 bob=1 if tickets@{fresh} as again"]
     wait: "calm and revision > fresh"
     say:
-      en: "Bob read {seen}. Then a single transaction wrote both tickets = 7 and his receipt."
-      zh_CN: "他读到 {seen}。然后一个事务同时写入了 tickets = 7 和他的收据。"
-  - remember: {mark: "revision", had: "last(leader)"}
+      en: "Bob read {seen} at revision {fresh}, so this time his compare succeeds. One transaction writes both tickets = 7 and his receipt."
+      zh_CN: "Bob 在修订版本 {fresh} 读到 {seen}，所以这次比较成功了。一个事务同时写入了 tickets = 7 和他的收据。"
+    show: {select: "{leader}"}
+  - remember: {mark: "revision"}
     task:
-      en: "Sell one more ticket by writing tickets = 6."
-      zh_CN: "再卖一张票：写入 tickets = 6。"
+      en: "Sell one more ticket by changing tickets to 6 in the “Keys” tab."
+      zh_CN: "再卖一张票：在“键”标签页中把 tickets 改为 6。"
     hints:
-      - {en: "Open the controls (C) and set the key tickets to 6.", zh_CN: "在控制栏（C）里，把键 tickets 写为 6。"}
+      - {en: "The store has changed, but tickets isn’t 6 yet. Select tickets and change its value to 6.", zh_CN: "存储有了变更，但 tickets 还不是 6。请选中 tickets，把它的值改为 6。", when: "revision > mark"}
+      - {en: "Select tickets, change its value to 6 and save it.", zh_CN: "选中 tickets，把它的值改为 6，然后保存。"}
     solution: ["put tickets 6"]
-    # Also accept an etcdctl transaction that reads the key if its condition fails.
-    wait: "leader != '' and revision > mark and (entry(leader, 'put tickets = 6') > had or entry(leader, 'txn 1 op') > had or entry(leader, 'txn 2 ops') > had)"
+    wait: "calm and value(leader, 'tickets') == '6'"
     say:
-      en: "The store is at revision {revision}. A transaction that still expects revision {mark} would now write nothing."
-      zh_CN: "存储现在处于修订版本 {revision}。谁还拿修订版本 {mark} 当条件，就什么也写不进去。"
+      en: "The count is now 6. A transaction that still expects revision {mark} would write nothing."
+      zh_CN: "余票现在是 6。如果有事务仍以修订版本 {mark} 为条件，它就什么也写不进去。"
+    show: {tab: "keys", layers: ["chart"], accent: "chart", keys: ["tickets"]}
 review:
   - ask: {en: "The leader crashes during a transaction that writes three keys. What could end up in the store?", zh_CN: "事务写三个键时领导者宕机了。存储里可能是什么？"}
     choices:
       - {en: "All three changes, or none", zh_CN: "三个都变了，或者都没变", right: true}
       - {en: "One or two of them", zh_CN: "只变了一两个"}
-    say: {en: "A transaction is a single log entry, so it is applied completely or not at all.", zh_CN: "它是日志里的一个条目：要么有，要么没有。"}
+    say: {en: "A transaction is a single log entry, so it is applied completely or not at all.", zh_CN: "事务是日志里的一个条目，所以要么全部生效，要么都不生效。"}
+    show: {layers: ["chart"], keys: []}
   - ask: {en: "In a condition, what does revision 0 mean?", zh_CN: "条件中的“修订版本 0”是什么意思？"}
     choices:
       - {en: "The key doesn’t exist.", zh_CN: "这个键不存在。", right: true}
