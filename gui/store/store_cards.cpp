@@ -62,7 +62,8 @@ Card transactionCard(const observe::StoreRequest& request) {
               .subject = observe::RequestRef{request.id},
               .changedNs = request.atNs};
     addTransactionLine(card, "if   ", transaction.compares, transaction.compareCount, compareText, false);
-    addTransactionLine(card, "then ", transaction.success, transaction.successCount, operationText, failed);
+    addTransactionLine(card, transaction.compares.empty() ? "" : "then ", transaction.success, transaction.successCount,
+                       operationText, failed);
     addTransactionLine(card, "else ", transaction.failure, transaction.failureCount, operationText, !failed);
     if (failed && unchanged) card.lines.push_back({QCoreApplication::translate("StoreView", "nothing changed")});
     return card;

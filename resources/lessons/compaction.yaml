@@ -36,7 +36,7 @@ steps:
     say:
       en: "The compaction removed x = a and y = 1. It kept x = b, because a read at revision 5 still needs that value."
       zh_CN: "压缩清除了 x = a 和 y = 1。x = b 得以保留，因为在修订版本 5 读取时还要用到它。"
-    show: {layers: ["chart", "compaction", "backend"], accent: "compaction"}
+    show: {layers: ["chart", "compaction"], accent: "compaction"}
   - first: {en: "Now a client writes 200 large keys, three times each.", zh_CN: "现在，一个客户端写入 200 个很大的键，每个写三次。"}
     do: ["at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000", "at n1 fill data/ 200 10000"]
     wait: "calm and saved(n1) == applied(n1)"
@@ -45,10 +45,10 @@ steps:
       zh_CN: "数据库文件里现在有这 200 个键的 600 个版本，其中三分之二是旧版本。"
     show: {layers: ["size"], accent: "size"}
   - remember: {full: "db_size(n1)", top: "revision"}
-    ask: {en: "Another compaction removes all the old versions. How big is the file afterward?", zh_CN: "再压缩一次，清除所有旧版本。之后文件有多大？"}
+    ask: {en: "We compact away all the old versions. How big is the file afterward?", zh_CN: "再压缩一次，清除所有旧版本。之后文件有多大？"}
     choices:
       - {en: "A third of its previous size", zh_CN: "只有原来的三分之一", right: "db_size(n1) * 2 < full"}
-      - {en: "About the same size as before", zh_CN: "和原来差不多大", right: "db_size(n1) * 2 >= full"}
+      - {en: "About the same size", zh_CN: "和原来差不多大", right: "db_size(n1) * 2 >= full"}
     do: ["compact"]
     wait: "purged(n1) >= top and db_used(n1) * 2 < full"
     say:

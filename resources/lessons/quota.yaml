@@ -48,9 +48,9 @@ steps:
       en: "Compaction freed the pages of the deleted keys, and defragmentation shrank the file. It’s now far below the quota."
       zh_CN: "压缩腾出了已删除的键所占的页，碎片整理又缩小了文件。现在文件远小于配额。"
     show: {layers: ["size"]}
-  - ask: {en: "There is space now. Will the next write succeed and clear the alarm?", zh_CN: "现在空间很充足。下一次写入会成功并让告警消失吗？"}
+  - ask: {en: "There is space now. Will the next write clear the alarm?", zh_CN: "现在有空间了。下一次写入会让告警消失吗？"}
     choices:
-      - {en: "Yes, because the file is below the quota.", zh_CN: "会，因为文件已经小于配额。", right: "alarms == 0"}
+      - {en: "Yes, and the write succeeds.", zh_CN: "会，写入也会成功。", right: "alarms == 0"}
       - {en: "No, someone has to disarm the alarm first.", zh_CN: "不会，必须先有人解除告警。", right: "alarms == 1"}
     do: [{refused: "at n1 put x 1"}]
     say:

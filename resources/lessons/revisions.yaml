@@ -29,7 +29,7 @@ steps:
   - ask: {en: "x used to be “a” and is now “b”. Can a client still read the old value?", zh_CN: "x 以前是 a，现在是 b。客户端还能读到 a 吗？"}
     choices:
       - {en: "No, it has been overwritten.", zh_CN: "不能，a 已经被覆盖了。", right: "seen == 'b'"}
-      - {en: "Yes, by reading at revision {then}.", zh_CN: "能，指定修订版本 {then} 就能读到。", right: "seen == 'a'"}
+      - {en: "Yes, at revision {then}.", zh_CN: "能，指定修订版本 {then} 就能读到。", right: "seen == 'a'"}
     do: ["at {leader} get x --revision {then} as seen"]
     say:
       en: "The read at revision {then} returns “{seen}”. Every version of a key (v1, v2 and so on) is kept until the store is compacted."
@@ -37,7 +37,7 @@ steps:
     term: {en: "version", zh_CN: "版本"}
     show: {layers: ["chart", "versions", "read"], accent: "read", pending: "get x --rev={then}", select: "{leader}"}
   - remember: {before: "revision"}
-    ask: {en: "A single transaction writes both x and y. How much does the revision increase?", zh_CN: "一个事务同时写入 x 和 y。修订版本会增加多少？"}
+    ask: {en: "One transaction writes x and y. How much does the revision increase?", zh_CN: "一个事务同时写入 x 和 y。修订版本会增加多少？"}
     choices:
       - {en: "By one, because the two changes count as one.", zh_CN: "增加 1，因为两项变更只算一次。", right: "revision == before + 1"}
       - {en: "By two, one for each key.", zh_CN: "增加 2，每个键各算一次。", right: "revision == before + 2"}
@@ -70,7 +70,7 @@ review:
   - ask: {en: "A put writes the same value that the key already has. What happens?", zh_CN: "写入的值与键现有的值相同。会发生什么？"}
     choices:
       - {en: "Nothing", zh_CN: "什么也不发生"}
-      - {en: "It creates a new revision and a new version of the key", zh_CN: "产生新的修订版本和键的新版本", right: true}
+      - {en: "It creates a new revision and a new version of the key", zh_CN: "存储的修订版本和键的版本都加 1", right: true}
     do: ["put y 2"]
     wait: "calm"
     say: {en: "We wrote y = 2 again. Every put counts as a change, whatever value it writes.", zh_CN: "我们又写了一次 y = 2。不管写的是什么值，每次写入都算一次变更。"}
