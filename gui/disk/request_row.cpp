@@ -162,7 +162,7 @@ void drawEntryFields(const Canvas& canvas, const ShownWrite& write, const QRectF
     for (std::size_t i = 0; i < names.size(); ++i) {
         const QRectF field(rect.left() + edges[i] * rect.width(), rect.top(), (edges[i + 1] - edges[i]) * rect.width(),
                            rect.height());
-        const bool colored = i == 1 && opacity > 0.5F;
+        const bool colored = i == 1 && entry != nullptr && opacity > 0.5F;
         if (i == 1 && entry != nullptr)
             canvas.shapes.rect(field, withAlpha(termBodyColor(palette, entry->term), opacity));
         if (i > 0) canvas.shapes.line(field.topLeft(), field.bottomLeft(), 0.7 * canvas.lineWidth(), edge);

@@ -155,7 +155,8 @@ void MatrixLabeler::cells(std::size_t place) {
     if (row.node && isSilent(*row.node)) return;
     const bool reads = row.node && wide && inView(*wide) && open(*wide);
     const ShownEntry shown = reads ? frame.cuts.shown(*row.node, wide->index) : ShownEntry{{}, 0};
-    if (shown.strength >= 0.5F && (shown.look.state != EntryState::missing || frame.view.isWanted(wide->index)))
+    if (reads && shown.strength >= 0.5F &&
+        (shown.look.state != EntryState::missing || frame.view.isWanted(wide->index)))
         content(row, frame.cell(place, *wide), shown.look, row.node->log.find(wide->index));
     if (!row.node) return;
     const Palette& palette = *frame.palette;
