@@ -103,12 +103,12 @@ private:
         const auto index = static_cast<std::size_t>(m_clients.rend() - client) - 1;
         if (recent) ++m_recentCounts[index];
         if (delivered.events == 1) m_missingTexts.push_back({index, events.size(), &watcher->second});
-        events.push_back(
-            {{event.node, delivered.stream, delivered.watcher, {delivered.lastRevision, 0}},
-             delivered.events == 1
-                 ? QCoreApplication::translate("Ring", "revision %1").arg(delivered.lastRevision)
-                 : QCoreApplication::translate("Ring", "%n events", nullptr, static_cast<int>(delivered.events)),
-             animationProgress(m_input, event.atNs, kTravelMs)});
+        const auto count = static_cast<int>(delivered.events);
+        events.push_back({{event.node, delivered.stream, delivered.watcher, {delivered.lastRevision, 0}},
+                          delivered.events == 1
+                              ? QCoreApplication::translate("Ring", "revision %1").arg(delivered.lastRevision)
+                              : QCoreApplication::translate("Ring", "%n events", nullptr, count),
+                          animationProgress(m_input, event.atNs, kTravelMs)});
     }
 
     void addText(observe::NodeId node, const observe::KeyChanged& change) {

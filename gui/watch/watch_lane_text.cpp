@@ -81,13 +81,15 @@ Message laneMessage(const ViewInput& input, const Scene& scene, const Lane& lane
 QString distanceText(const Scene& scene, const Lane& lane) {
     const std::int64_t behind = scene.head + 1 - std::clamp<std::int64_t>(lane.cursor, 2, scene.head + 1);
     if (!fitsPlural(behind)) return {};
-    return QCoreApplication::translate("WatchStage", "%n revisions to go", nullptr, static_cast<int>(behind));
+    const auto count = static_cast<int>(behind);  // lupdate skips a call that contains a cast
+    return QCoreApplication::translate("WatchStage", "%n revisions to go", nullptr, count);
 }
 
 QString heldText(const Lane& lane) {
     const std::uint32_t events = lane.watcher->held.events;
     if (lane.group != kVictim || !fitsPlural(events)) return {};
-    return QCoreApplication::translate("WatchStage", "%n events held", nullptr, static_cast<int>(events));
+    const auto count = static_cast<int>(events);
+    return QCoreApplication::translate("WatchStage", "%n events held", nullptr, count);
 }
 
 QString laneNote(const Scene& scene, const Lane& lane) {
@@ -101,8 +103,8 @@ QString laneNote(const Scene& scene, const Lane& lane) {
     if (lane.replaying || !tracked.lastBatch.catchUp) return {};
     if (!tracked.countIsExact || !fitsPlural(tracked.sentEvents))
         return QCoreApplication::translate("WatchStage", "caught up");
-    return QCoreApplication::translate("WatchStage", "caught up: %n events sent", nullptr,
-                                       static_cast<int>(tracked.sentEvents));
+    const auto count = static_cast<int>(tracked.sentEvents);
+    return QCoreApplication::translate("WatchStage", "caught up: %n events sent", nullptr, count);
 }
 
 }  // namespace

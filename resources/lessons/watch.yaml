@@ -113,20 +113,27 @@ steps:
       en: "The node canceled the watcher with an error rather than skip changes. The client must read the current value, then watch from there."
       zh_CN: "节点不会跳过变更，而是取消这个 watcher 并返回错误。客户端要先读取当前的值，再从那里继续监听。"
     show: {pending: "watch x --rev=2"}
-  # The transfer makes n1 a follower. At the top of the ring, it has the most room for its client.
+  # The ring has the most room for a client next to n2. Two transfers make n2 a follower, whichever node leads now.
   - remember: {successor: "follower(2)"}
-    do: ["at {node} cancel w", "transfer {successor}", {until: "calm and leader != n1"}, "at n1 watch x as nearby", "pace classroom"]
-    wait: "watchers(n1) >= 1"
-    show: {picture: ring, select: n1}
+    do:
+      - "at {node} cancel w"
+      - "transfer {successor}"
+      - {until: "calm and leader != n1"}
+      - "transfer n1"
+      - {until: "calm and leader != n2"}
+      - "at n2 watch x as nearby"
+      - "pace classroom"
+    wait: "watchers(n2) >= 1"
+    show: {picture: ring, select: n2}
   - first:
-      en: "Now a client watches x on the follower n1. We slow down the network, and another client writes x = 7."
-      zh_CN: "现在有个客户端在跟随者 n1 上监听 x。我们放慢网络，另一个客户端写入 x = 7。"
-    do: ["at {leader} put x 7", "at n1 await nearby 1 as events"]
+      en: "Now a client watches x on the follower n2. We slow down the network, and another client writes x = 7."
+      zh_CN: "现在有个客户端在跟随者 n2 上监听 x。我们放慢网络，另一个客户端写入 x = 7。"
+    do: ["at {leader} put x 7", "at n2 await nearby 1 as events"]
     say:
-      en: "n1 sent the event only after the entry was committed and applied. A watching client never sees an uncommitted write."
-      zh_CN: "条目提交并应用之后，n1 才发出事件。监听的客户端绝不会看到未提交的写入。"
+      en: "n2 sent the event only after the entry was committed and applied. A watching client never sees an uncommitted write."
+      zh_CN: "条目提交并应用之后，n2 才发出事件。监听的客户端绝不会看到未提交的写入。"
   # The Watches tab connects to the first node that is up.
-  - do: ["at n1 cancel nearby", "pace etcd"]
+  - do: ["at n2 cancel nearby", "pace etcd"]
     wait: "calm"
   - remember: {mark: "revision"}
     task:
