@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -25,12 +24,7 @@ struct SlotShape {
     qreal travel = 0;
     bool mayCoverLinks = false;
     qreal iconScale = 1;
-    qreal zoom = 1;  // of the whole slot, including its text
 };
-// These are tried first if the cluster has only one watching client. Their text shrinks if it is long.
-constexpr SlotShape kLargeSlotShapes[] = {
-    {4.5, 3.6, 2, false, 1, 2}, {4.5, 3.6, 0.6, false, 1, 2}, {4.5, 3.6, 0.6, false, 1, 1.6}, {4.5, 0, 2, false, 1, 2},
-    {4.5, 0, 4, false, 1, 2},   {4.5, 0, 6, false, 1, 1.6},   {4.5, 0, 4, false, 1, 1.3}};
 // From the most to the least generous.
 constexpr SlotShape kSlotShapes[] = {{9, 6, 3},
                                      {7, 4.2, 2},
@@ -40,7 +34,6 @@ constexpr SlotShape kSlotShapes[] = {{9, 6, 3},
                                      {7, 0, 6},
                                      {5, 0, 1.5},
                                      {0, 4.2, 2},
-                                     {4, 0, 0.8},
                                      {0, 0, 2},
                                      {0, 0, 0.8},
                                      {0, 0, 4},
@@ -64,9 +57,9 @@ public:
                 m_lines.emplace_back(layout.places[a].centre, layout.places[b].centre);
     }
 
-    std::optional<WatchSlot> take(const NodePlace& node, std::span<const SlotShape> shapes) {
+    std::optional<WatchSlot> take(const NodePlace& node) {
         const qreal outward = m_layout.places.size() == 1 ? 270 : node.degrees;
-        for (const SlotShape& shape : shapes)
+        for (const SlotShape& shape : kSlotShapes)
             for (int turn = 0; turn < 36; ++turn) {
                 const int tens = (turn % 2 == 0 ? -1 : 1) * ((turn + 1) / 2);  // 0, 1, -1, 2, -2 and so on
                 const WatchSlot slot = slotAt(node.centre, outward + 10 * tens, shape);
@@ -81,8 +74,7 @@ public:
 
 private:
     WatchSlot slotAt(QPointF node, qreal degrees, const SlotShape& shape) const {
-        const qreal text = m_layout.text * shape.zoom, gap = 5 * m_layout.unit;
-        const qreal radius = m_layout.clientRadius * shape.iconScale * shape.zoom;
+        const qreal text = m_layout.text, radius = m_layout.clientRadius * shape.iconScale, gap = 5 * m_layout.unit;
         const QPointF direction(std::sin(qDegreesToRadians(degrees)), -std::cos(qDegreesToRadians(degrees)));
         const auto extent = [direction](QSizeF size) {
             return (std::abs(direction.x()) * size.width() + std::abs(direction.y()) * size.height()) / 2;
@@ -94,7 +86,7 @@ private:
         slot.to = slot.from + direction * (shape.travel * text);
         const QPointF center = slot.to + direction * (extent(slot.tag) + gap + extent(icon));
         slot.icon = {center - QPointF(radius, radius), icon};
-        const QSizeF label = QSizeF(shape.labelWidth, kWatchLabelHeight) * text;
+        const QSizeF label = QSizeF(shape.labelWidth, 2.6) * text;
         const qreal left = direction.x() < 0 ? slot.icon.left() - 2 * gap - label.width() : slot.icon.right() + 2 * gap;
         if (shape.labelWidth > 0) slot.label = {QPointF(left, center.y() - label.height() / 2), label};
         return slot;
@@ -143,15 +135,12 @@ private:
 void placeWatchSlots(StageLayout& layout, std::span<const std::size_t> wanted) {
     for (NodePlace& place : layout.places) place.watchSlots.clear();
     SlotFinder finder(layout);
-    const bool isOnlyClient = std::reduce(wanted.begin(), wanted.end()) == 1;
     // Every node gets its first slot before any node gets a second.
     const std::size_t rounds = wanted.empty() ? 0 : *std::max_element(wanted.begin(), wanted.end());
     for (std::size_t round = 0; round < rounds; ++round)
         for (std::size_t place = 0; place < std::min(wanted.size(), layout.places.size()); ++place) {
             if (round >= wanted[place]) continue;
-            auto slot = isOnlyClient ? finder.take(layout.places[place], kLargeSlotShapes) : std::nullopt;
-            if (!slot) slot = finder.take(layout.places[place], kSlotShapes);
-            if (slot) layout.places[place].watchSlots.push_back(*slot);
+            if (const auto slot = finder.take(layout.places[place])) layout.places[place].watchSlots.push_back(*slot);
         }
 }
 
