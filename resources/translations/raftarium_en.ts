@@ -300,6 +300,13 @@
             <numerusform>%n watchers are victims because of a slow client.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n events</source>
+        <translation>
+            <numerusform>%n event</numerusform>
+            <numerusform>%n events</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Size</name>
@@ -396,6 +403,27 @@
         <translation>
             <numerusform>%n event</numerusform>
             <numerusform>%n events</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n revisions to go</source>
+        <translation>
+            <numerusform>%n revision to go</numerusform>
+            <numerusform>%n revisions to go</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n events held</source>
+        <translation>
+            <numerusform>%n event held</numerusform>
+            <numerusform>%n events held</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>caught up: %n events sent</source>
+        <translation>
+            <numerusform>caught up: %n event sent</numerusform>
+            <numerusform>caught up: %n events sent</numerusform>
         </translation>
     </message>
 </context>

@@ -2110,10 +2110,6 @@
         <translation>随进程一起丢失</translation>
     </message>
     <message>
-        <source>rebuilt by replay</source>
-        <translation>通过重放重建</translation>
-    </message>
-    <message>
         <source>applied index</source>
         <translation>已应用索引</translation>
     </message>
@@ -2308,6 +2304,26 @@
     <message>
         <source>survives only kill -9</source>
         <translation>断电会丢失</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>缺失</translation>
+    </message>
+    <message>
+        <source>Log of %1 when it stopped</source>
+        <translation>%1 停止时的日志</translation>
+    </message>
+    <message>
+        <source>has caught up with the WAL</source>
+        <translation>已跟上 WAL</translation>
+    </message>
+    <message>
+        <source>no unsaved changes</source>
+        <translation>没有未保存的变更</translation>
+    </message>
+    <message>
+        <source>in memory only</source>
+        <translation>只在内存中</translation>
     </message>
 </context>
 <context>
@@ -8273,6 +8289,12 @@
             <numerusform>%n 个 watcher 因客户端太慢而成为 victim。</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n events</source>
+        <translation>
+            <numerusform>%n 个事件</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Role</name>
@@ -9940,10 +9962,6 @@
         <translation>事务成功</translation>
     </message>
     <message>
-        <source>Compare failed: nothing changed</source>
-        <translation>比较失败：没有任何改动</translation>
-    </message>
-    <message>
         <source>Compare failed</source>
         <translation>比较失败</translation>
     </message>
@@ -9982,10 +10000,6 @@
     <message>
         <source>Lease revoked</source>
         <translation>租约已撤销</translation>
-    </message>
-    <message>
-        <source>keys deleted at revision %1: %2</source>
-        <translation>修订版本 %1 删除了 %2 个键</translation>
     </message>
     <message>
         <source>other leases: %1</source>
@@ -10238,6 +10252,18 @@
     <message>
         <source>This node is down. This is its last known state.</source>
         <translation>此节点已宕机。这是它最后已知的状态。</translation>
+    </message>
+    <message>
+        <source>nothing changed</source>
+        <translation>没有任何改动</translation>
+    </message>
+    <message>
+        <source>%1 key deleted at revision %2</source>
+        <translation>修订版本 %2 删除了 %1 个键</translation>
+    </message>
+    <message>
+        <source>%1 keys deleted at revision %2</source>
+        <translation>修订版本 %2 删除了 %1 个键</translation>
     </message>
 </context>
 <context>
@@ -11354,10 +11380,6 @@
         <translation>暂存，直到队列有空位</translation>
     </message>
     <message>
-        <source>compacted: no watch can start here</source>
-        <translation>已压缩：不能从这里开始监听</translation>
-    </message>
-    <message>
         <source>no watchers</source>
         <translation>没有 watcher</translation>
     </message>
@@ -11590,6 +11612,24 @@
     <message>
         <source>No node has reported yet.</source>
         <translation>还没有节点上报状态。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n revisions to go</source>
+        <translation>
+            <numerusform>还差 %n 个修订版本</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n events held</source>
+        <translation>
+            <numerusform>暂存 %n 个事件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>caught up: %n events sent</source>
+        <translation>
+            <numerusform>已追上：共发送 %n 个事件</numerusform>
+        </translation>
     </message>
 </context>
 <context>
