@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+using qreal = double;
 using qsizetype = std::ptrdiff_t;
 
 class QLatin1Char {
