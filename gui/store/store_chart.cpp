@@ -105,7 +105,9 @@ void drawHeader(const Canvas& canvas, const Scene& scene, const Layout& layout) 
         const bool finished = scene.model.compaction.finished >= scene.compacted;
         tags.add(x,
                  (finished ? QCoreApplication::translate("StoreView", "compacted at %1")
-                           : QCoreApplication::translate("StoreView", "compacting at %1"))
+                  : scene.node.storage.holds.compaction
+                      ? QCoreApplication::translate("StoreView", "compacting at %1 (stalled)")
+                      : QCoreApplication::translate("StoreView", "compacting at %1"))
                      .arg(scene.compacted),
                  canvas.label(palette.stage, 1, QFont::Bold), color, color);
     }

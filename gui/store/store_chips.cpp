@@ -92,7 +92,12 @@ void drawBackendRow(const Canvas& canvas, const Scene& scene, const observe::Sto
     const bool lit = scene.read ? scene.isFound(row) && readBeat(canvas, scene, 1) >= 1
                                 : canvas.accents("backend") && row.revision.main == scene.revision;
     const ChangeStyle style = changeStyle(canvas, scene, row, lit);
-    drawBox(canvas.shapes, rect, style.box);
+    // A healthy backend saves so soon that a mark would only flicker.
+    const auto& storage = scene.node.storage;
+    const bool unsaved =
+        storage.holds.backendCommit && storage.backend && row.revision.main > storage.backend->revision;
+    drawBox(canvas.shapes, rect,
+            unsaved ? BoxStyle{style.box.fill, canvas.palette.danger, 0.14 * em, style.box.radius, true} : style.box);
     const qreal third = rect.height() / 3;
     const QRectF line(rect.left() + 0.2 * em, rect.top(), rect.width() - 0.4 * em, third);
     const qreal width = canvas.text(line, {revisionText(row.revision)}, canvas.code(style.ink, 1.15));
@@ -110,7 +115,10 @@ void drawBackendRow(const Canvas& canvas, const Scene& scene, const observe::Sto
                     canvas.label(style.dim));
     else
         canvas.elidedText(last, valueText(row.value.view(), row.valueSize), canvas.data(style.ink, 1.15));
-    canvas.addHitArea({.rect = rect, .subject = row.revision, .tooltip = rowTooltip(row)});
+    const QString tooltip = unsaved
+                                ? QCoreApplication::translate("StoreView", "%1 (in memory only)").arg(rowTooltip(row))
+                                : rowTooltip(row);
+    canvas.addHitArea({.rect = rect, .subject = row.revision, .tooltip = tooltip});
 }
 
 }  // namespace raftarium::gui::storeview

@@ -110,8 +110,13 @@ void drawBackend(const Canvas& canvas, const Scene& scene, const Layout& layout,
         else
             heading.setRight(x - em);
     }
-    canvas.heading(heading, QCoreApplication::translate("StoreView", "Backend"),
-                   QCoreApplication::translate("StoreView", "on disk · revision → key and value"));
+    if (const auto& storage = scene.node.storage; storage.holds.backendCommit && storage.backend)
+        canvas.heading(
+            heading, QCoreApplication::translate("StoreView", "Backend (stalled)"),
+            QCoreApplication::translate("StoreView", "on disk only up to revision %1").arg(storage.backend->revision));
+    else
+        canvas.heading(heading, QCoreApplication::translate("StoreView", "Backend"),
+                       QCoreApplication::translate("StoreView", "on disk · revision → key and value"));
 }
 
 void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area) {

@@ -385,6 +385,22 @@ private slots:
         QCOMPARE(texts.filter("kept") + texts.filter("removed"), QStringList());
     }
 
+    void stalledWorkIsMarked() {
+        StoreScript script;
+        store_view_test::threePuts(script);
+        script.add(BackendSaved{0, 3, 0, 0, 0});
+        script.add(Holds{.backendCommit = true, .compaction = true});
+        script.add(Compacted{2, false, 0});
+        const DrawnView drawn = Stage(script).draw();
+        for (const char* text : {"Backend (stalled)", "on disk only up to revision 3", "compacting at 2 (stalled)"})
+            QVERIFY2(drawn.texts().contains(text), text);
+        QStringList tooltips;
+        for (const gui::HitArea& area : drawn.output().hitAreas) tooltips.append(area.tooltip);
+        QCOMPARE(tooltips.filter("in memory only"), QStringList("Revision 4.0 wrote x = b (in memory only)"));
+        for (const QSizeF size : store_view_test::kSizes)
+            QCOMPARE(Stage(script).draw(size).layoutFaults(), QStringList());
+    }
+
     void rowsKeepTheirOrder() {
         StoreScript script;
         for (const char* key : {"m", "z", "a", "z", "m"}) script.put(key, "1");
