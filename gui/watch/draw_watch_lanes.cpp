@@ -47,7 +47,25 @@ bool isHeld(const Lane& lane, std::int64_t revision) {
     return lane.group == kVictim && held.events > 0 && revision >= held.firstRevision && revision <= held.lastRevision;
 }
 
-// Dots under a fold only hint at how many events there are.
+// Returns the revisions in the range that change a watched key, or nothing if a change there was not recorded.
+std::optional<std::vector<std::int64_t>> watchedRevisions(const Scene& scene, const Lane& lane, std::int64_t first,
+                                                          std::int64_t last) {
+    const auto& changes = scene.node->storage.watch->changes;
+    if (first <= scene.node->storage.watch->lossyThrough) return std::nullopt;
+    std::vector<std::int64_t> revisions;
+    for (std::int64_t main = first; main <= last; ++main) {
+        const std::span found(std::ranges::lower_bound(changes, main, {}, &observe::StreamChange::main),
+                              std::ranges::upper_bound(changes, main, {}, &observe::StreamChange::main));
+        if (found.empty() || found.back().sub != std::ssize(found) - 1) return std::nullopt;
+        const auto isWatched = [&](const observe::StreamChange& change) {
+            return observe::isWatched(*lane.watcher, std::string(change.key.view()));
+        };
+        if (std::ranges::any_of(found, isWatched)) revisions.push_back(main);
+    }
+    return revisions;
+}
+
+// If a fold's revisions are too many or were not all recorded, its dots only hint at how many events there are.
 void drawFoldDots(const Painter& painter, const Layout& layout, const Row& row, const Column& column) {
     const Lane& lane = *row.lane;
     const observe::TrackedWatcher& tracked = *lane.tracked;
@@ -55,10 +73,19 @@ void drawFoldDots(const Painter& painter, const Layout& layout, const Row& row, 
     const auto spread = [&](std::int64_t first, std::int64_t last, qreal events, bool sent) {
         const qreal left = layout.xOf(first);
         const qreal width = (last == column.last ? column.right : layout.xOf(last + 1)) - left;
-        const int dots = static_cast<int>(std::clamp(std::ceil(events), 0.0, std::max(1.0, width / pitch)));
-        for (int dot = 0; dot < dots; ++dot)
-            painter.dot({left + width * (dot + 0.5) / dots, row.y}, 0.2 * row.size, sent,
+        const auto drawDot = [&](qreal share) {
+            painter.dot({left + width * share, row.y}, 0.2 * row.size, sent,
                         sent ? painter.palette.dim : painter.palette.text);
+        };
+        const qreal capacity = std::max(1.0, width / pitch);
+        const auto revisions = watchedRevisions(painter.scene, lane, first, last);
+        if (revisions && static_cast<qreal>(revisions->size()) <= 2 * capacity) {
+            for (const std::int64_t revision : *revisions)
+                drawDot((static_cast<qreal>(revision - first) + 0.5) / static_cast<qreal>(last - first + 1));
+            return;
+        }
+        const int dots = static_cast<int>(std::clamp(std::ceil(events), 0.0, capacity));
+        for (int dot = 0; dot < dots; ++dot) drawDot((dot + 0.5) / dots);
     };
     const std::int64_t lastSent = tracked.lastBatch.lastRevision;
     const std::int64_t first = std::max(column.first, tracked.firstSentRevision);

@@ -34,7 +34,8 @@ private:
 };
 
 void drawFold(const Painter& painter, const Layout& layout, const Column& column, const QRectF& rect) {
-    const int stripes = std::max(2, static_cast<int>(rect.width() / (0.42 * layout.size)));
+    const int room = std::max(2, static_cast<int>(rect.width() / (0.42 * layout.size)));
+    const auto stripes = static_cast<int>(std::clamp<std::int64_t>(column.last - column.first + 1, 1, room));
     const qreal pitch = rect.width() / stripes;
     for (int stripe = 0; stripe < stripes; ++stripe)
         painter.shapes.rect({rect.left() + (stripe + 0.2) * pitch, rect.top(), 0.6 * pitch, rect.height()},

@@ -247,6 +247,18 @@ private slots:
         }
     }
 
+    void dotsUnderAFoldFollowTheWatchedKey() {
+        const auto imageOf = [](std::initializer_list<const char*> foldedKeys) {
+            WatchScript script;
+            script.watch(1, "a");
+            for (const char* key : foldedKeys) script.put(key, "1");
+            for (int i = 0; i < 5; ++i) script.put("a", "2");
+            return watch_view_test::draw(script, watch_view_test::showing({"stream", "synced"}, "")).image();
+        };
+        QVERIFY(imageOf({"a", "a", "b", "a"}) != imageOf({"a", "b", "a", "a"}));
+        QVERIFY(imageOf({"a", "a", "b", "a"}) == imageOf({"a", "a", "c", "a"}));
+    }
+
     void anOpenQuestionHidesEmptyGroups() {
         WatchScript script;
         gui::ViewOptions options = watch_view_test::question(script);
