@@ -30,12 +30,14 @@ const observe::Lease* leaseOf(const Scene& scene, const Cell& cell) {
     return found == scene.node.leases.end() ? nullptr : &found->second;
 }
 
+// A narrow tag has only the countdown ring.
 void drawLeaseTag(const Canvas& canvas, const Scene& scene, const observe::Lease& lease, const QRectF& rect) {
     const LeaseTime time = leaseTime(canvas.input, scene.node, lease);
     canvas.output.moving |= time.counting && canvas.input.playing;
     drawBox(canvas.shapes, rect, {.fill = canvas.palette.sunken, .radius = rect.height() / 2});
     canvas.countdown({rect.left() + 0.95 * canvas.em, rect.center().y()}, 0.48 * canvas.em, time.share,
                      time.counting ? canvas.palette.text : canvas.palette.dim);
+    if (rect.width() < 3 * canvas.em) return;
     canvas.text(rect.adjusted(1.7 * canvas.em, 0, -0.4 * canvas.em, 0), {time.text},
                 canvas.label(canvas.palette.text, 1, QFont::Bold));
 }
@@ -103,7 +105,8 @@ void drawCell(const Canvas& canvas, const Scene& scene, std::string_view key, co
     if (!cell.row) {
         const bool unknown = cell.kind == Cell::Kind::unknown;
         if (unknown) drawBox(canvas.shapes, rect, {.fill = canvas.palette.sunken, .radius = 0.35 * em});
-        canvas.text(rect, {gapText(key, cell), unknown ? QStringLiteral("?") : QString()},
+        const QString absent = QCoreApplication::translate("StoreView", "%1 does not exist").arg(keyText(key));
+        canvas.text(rect, {unknown ? gapText(key, cell) : absent, unknown ? QStringLiteral("?") : gapText(key, cell)},
                     canvas.label(canvas.palette.dim));
         if (unknown) canvas.addHitArea({.rect = rect, .tooltip = gapText(key, cell)});
         return;
@@ -116,10 +119,12 @@ void drawCell(const Canvas& canvas, const Scene& scene, std::string_view key, co
     else
         drawBox(canvas.shapes, rect, style.box);
     QRectF inner = rect.adjusted(0.45 * em, 0, (pointed ? -0.9 : -0.35) * em, 0);
-    if (const observe::Lease* lease = leaseOf(scene, cell); lease && inner.width() > (kLeaseTagWidth + 4) * em) {
-        inner.setRight(inner.right() - (kLeaseTagWidth + 0.3) * em);
+    if (const observe::Lease* lease = leaseOf(scene, cell); lease && inner.width() > 3.5 * em) {
+        const qreal textWidth = std::min(4.0, widthInEm(assignmentText(row), kLarge));
+        const qreal tagWidth = inner.width() > (kLeaseTagWidth + textWidth) * em ? kLeaseTagWidth : 1.9;
+        inner.setRight(inner.right() - (tagWidth + 0.3) * em);
         drawLeaseTag(canvas, scene, *lease,
-                     {inner.right() + 0.3 * em, rect.center().y() - 0.85 * em, kLeaseTagWidth * em, 1.7 * em});
+                     {inner.right() + 0.3 * em, rect.center().y() - 0.85 * em, tagWidth * em, 1.7 * em});
     }
     const QString detail = twoLines ? cellDetail(scene, cell) : QString();
     const QRectF first = inner.translated(0, detail.isEmpty() ? 0 : -0.6 * em);

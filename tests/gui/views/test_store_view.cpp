@@ -401,6 +401,18 @@ private slots:
             QCOMPARE(Stage(script).draw(size).layoutFaults(), QStringList());
     }
 
+    void aShortLeasedKeyKeepsItsCountdown() {
+        StoreScript script;
+        for (const char* key : {"greeting", "room", "students", "greeting", "a", "a", "b", "a", "a"})
+            script.put(key, "hello");
+        store_view_test::grant(script, 60);
+        script.write({{"l", "x", store_view_test::kLease}});
+        script.get("a", 7);
+        const QStringList texts = Stage(script).draw().texts();
+        QVERIFY(texts.contains("l = x") && texts.contains("l does not exist"));
+        QVERIFY(!texts.filter(" s left").isEmpty());
+    }
+
     void rowsKeepTheirOrder() {
         StoreScript script;
         for (const char* key : {"m", "z", "a", "z", "m"}) script.put(key, "1");
