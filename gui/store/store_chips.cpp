@@ -89,7 +89,7 @@ qreal backendRowWidth(const observe::StoreRow& row) {
 
 void drawBackendRow(const Canvas& canvas, const Scene& scene, const observe::StoreRow& row, const QRectF& rect) {
     const qreal em = canvas.em;
-    const bool lit = scene.read ? scene.isFound(row) && readBeat(canvas, scene, 1) >= 1
+    const bool lit = scene.read ? !row.deleted && readLandsOn(scene, row) && readBeat(canvas, scene, 1) >= 1
                                 : canvas.accents("backend") && row.revision.main == scene.revision;
     const ChangeStyle style = changeStyle(canvas, scene, row, lit);
     // A healthy backend saves so soon that a mark would only flicker.

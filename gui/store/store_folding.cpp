@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "gui/store/store_content.h"
+#include "gui/store/store_style.h"
 #include "gui/store/store_text.h"
 
 #include <charconv>
@@ -39,7 +40,10 @@ std::vector<KnownKey> rankKeys(const ViewInput& input, const Scene& scene) {
         const std::string_view prefix = observe::keyPrefixOf(key.newest->key.view());
         const bool folds = !prefix.empty() && total[prefix] >= kMinKeysToFold;
         key.priority = !folds ? 2 : seen[prefix]++ < examples ? 3 : kFolded;
-        if (isUnfolded(input, folds ? prefix : std::string_view())) key.priority = 1;
+        // An open fold must not hide the newest write.
+        if (isUnfolded(input, folds ? prefix : std::string_view()))
+            key.priority = key.newest == &scene.model.store.rows.back() ? 0 : 1;
+        if (readLandsOn(scene, *key.newest)) key.priority = std::min(key.priority, folds ? 3 : 0);
         if (input.isSelected(key.newest->revision) || scene.isFound(*key.newest)) key.priority = 0;
         if (key.priority != kFolded) keys.push_back(key);
     }

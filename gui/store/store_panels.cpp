@@ -69,8 +69,8 @@ void drawIndex(const Canvas& canvas, const Scene& scene, const Layout& layout, R
         const bool isRead = scene.read && scene.read->key.view() == row.key && !isRejected(*scene.read);
         const bool lit = isRead && readBeat(canvas, scene, 0) > 0.6;
         if (lit) canvas.shapes.roundRect(key, 0.3 * em, palette.accent);
-        canvas.elidedText(key.adjusted(0.2 * em, 0, -0.2 * em, 0), keyText(row.key),
-                          canvas.data(lit ? palette.onAccent : palette.text, 1.15));
+        canvas.elidedText(key.adjusted(0.4 * em, 0, 0, 0), keyText(row.key),
+                          leftAligned(canvas.data(lit ? palette.onAccent : palette.text, 1.15)));
         const QRectF chip = drawChips(canvas, scene, row, line.adjusted(layout.keyWidth, 0, 0, 0));
         if (!isRead) continue;
         stops.key = key;

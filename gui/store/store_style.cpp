@@ -39,6 +39,12 @@ ChangeStyle changeStyle(const Canvas& canvas, const Scene& scene, const observe:
 
 bool readLandsOn(const Scene& scene, const observe::StoreRow& row) {
     const observe::KeyRead* read = scene.read;
+    if (read && read->outcome == observe::ReadOutcome::found && !read->rangeEnd.empty() && !scene.isFound(row)) {
+        const std::string_view key = row.key.view(), end = read->rangeEnd.view();
+        if (row.deleted || key < read->key.view() || (key >= end && end != std::string_view("\0", 1))) return false;
+        const auto current = scene.model.store.lookUp(key, revisionRead(*read));
+        return current.known && current.row == &row;
+    }
     if (!read || read->outcome != observe::ReadOutcome::absent) return scene.isFound(row);
     return row.deleted && read->rangeEnd.empty() &&
            scene.model.store.lookUp(read->key.view(), revisionRead(*read)).row == &row;

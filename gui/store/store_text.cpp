@@ -59,7 +59,11 @@ QString leaseName(std::int64_t id) {
 
 QString readRequestText(const observe::KeyRead& read) {
     QString text = QStringLiteral("get ") + keyText(read.key.view());
-    if (!read.rangeEnd.empty()) text += QStringLiteral(" ") + keyText(read.rangeEnd.view());
+    std::string prefixEnd(read.key.view());
+    if (!prefixEnd.empty()) prefixEnd.back() = static_cast<char>(prefixEnd.back() + 1);
+    if (!read.rangeEnd.empty())
+        text += prefixEnd == read.rangeEnd.view() ? QStringLiteral(" --prefix")
+                                                  : QStringLiteral(" ") + keyText(read.rangeEnd.view());
     if (read.requestedRevision > 0) text += QStringLiteral(" --rev=%1").arg(read.requestedRevision);
     return text;
 }

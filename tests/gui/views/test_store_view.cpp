@@ -413,6 +413,24 @@ private slots:
         QVERIFY(!texts.filter(" s left").isEmpty());
     }
 
+    void aPrefixReadLightsEveryKeyDespiteAnOpenFold() {
+        StoreScript script;
+        for (const char* key : {"a", "b", "c", "d", "e", "f", "t1", "t2", "u"}) script.put(key, "1");
+        script.get("t1");
+        KeyRead& read = std::get<KeyRead>(script.events.back().kind);
+        read.key = base::Bytes(std::string("t"));
+        read.rangeEnd = base::Bytes(std::string("u"));
+        read.count = 2;
+        Stage stage(script);
+        stage.options.unfolded = {"store-keys:"};
+        const DrawnView drawn = stage.draw();
+        QVERIFY(drawn.texts().contains("get t --prefix") && drawn.texts().contains("u = 1"));
+        QStringList lit;
+        for (const gui::LetteredText& text : drawn.shapes().texts())
+            if (text.look.color == stage.input().palette->onAccent) lit.append(text.text);
+        QCOMPARE(lit.filter(" = "), QStringList({"t1 = 1", "t2 = 1"}));
+    }
+
     void rowsKeepTheirOrder() {
         StoreScript script;
         for (const char* key : {"m", "z", "a", "z", "m"}) script.put(key, "1");
