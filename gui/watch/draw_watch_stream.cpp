@@ -92,6 +92,21 @@ void drawBoundary(const Painter& painter, const Layout& layout, Headings& headin
     painter.target(gone, {}, text);
 }
 
+// The band below a key is interrupted by the title line of each group.
+void drawKeyBand(const Painter& painter, const Layout& layout, const QRectF& key) {
+    const QColor color = withAlpha(painter.palette.accent, static_cast<float>(0.17 * painter.scene.appear));
+    qreal top = key.bottom();
+    const auto fillTo = [&](qreal bottom) {
+        if (bottom > top) painter.shapes.rect({key.left(), top, key.width(), bottom - top}, color);
+    };
+    for (const GroupBox& box : layout.groups) {
+        if (!painter.scene.showsGroups || box.rect.isEmpty() || (!layout.titlesOnTop && box.rows > 0)) continue;
+        fillTo(box.rect.top());
+        top = box.titleY + 0.7 * box.size;
+    }
+    fillTo(layout.lanesBottom);
+}
+
 void drawKeyColumns(const Painter& painter, const Layout& layout, qreal y, Headings& headings) {
     const Scene& scene = painter.scene;
     const Palette& palette = painter.palette;
@@ -100,8 +115,7 @@ void drawKeyColumns(const Painter& painter, const Layout& layout, qreal y, Headi
         const QRectF rect = centeredRect({layout.keyEdges[i] + 1 + width / 2, y}, width, 1.45 * layout.keySize);
         const bool lit = std::ranges::count(scene.litKeys, scene.keys[i]) > 0;
         if (lit) {
-            painter.shapes.rect({rect.bottomLeft(), QPointF(rect.right(), layout.lanesBottom)},
-                                withAlpha(palette.accent, static_cast<float>(0.17 * scene.appear)));
+            drawKeyBand(painter, layout, rect);
             painter.shapes.roundRect(rect, 0.25 * layout.keySize, palette.accent);
         }
         painter.text(rect.center(), scene.keyLabels[i],
@@ -142,11 +156,8 @@ void drawStream(const Painter& painter, const Layout& layout, const QRectF& body
                      proseLabel(QCoreApplication::translate("WatchStage", "Queue")),
                      {layout.size, scene.accent == "queues" ? palette.accent : palette.text, QFont::Bold});
     const qreal keysX = (layout.keysLeft + layout.keysRight) / 2;
-    if (layout.keyEdges.empty())
-        headings.add({keysX, y}, proseLabel(QCoreApplication::translate("WatchStage", "Keys")), heading);
-    else
-        headings.add({keysX, y - 0.75 * layout.keySize - 0.8 * layout.size},
-                     proseLabel(QCoreApplication::translate("WatchStage", "Watched keys")), heading);
+    const qreal keysY = layout.keyEdges.empty() ? y : y - 0.75 * layout.keySize - 0.8 * layout.size;
+    headings.add({keysX, keysY}, proseLabel(QCoreApplication::translate("WatchStage", "Keys")), heading);
     headings.add({body.left(), y}, proseLabel(QCoreApplication::translate("WatchStage", "Watchers")), heading);
 }
 

@@ -99,7 +99,7 @@ void nameGroups(Scene& scene) {
          QCoreApplication::translate("WatchStage", "up to date"),
          QCoreApplication::translate("WatchStage", "receives events as they happen"));
     name(kUnsynced, QCoreApplication::translate("WatchStage", "Unsynced"),
-         QCoreApplication::translate("WatchStage", "reads the past"),
+         QCoreApplication::translate("WatchStage", "catching up"),
          QCoreApplication::translate("WatchStage", "reads past events from the store"));
     name(kVictim, QCoreApplication::translate("WatchStage", "Victim"),
          QCoreApplication::translate("WatchStage", "client too slow"),
@@ -150,7 +150,7 @@ Scene buildScene(const ViewInput& input, const observe::NodeState& node) {
     scene.revisionsUnfolded = std::ranges::count(options.unfolded, kRevisionsFold) > 0;
     scene.lanesUnfolded = std::ranges::count(options.unfolded, kLanesFold) > 0;
     if (node.storage.holds.watchCatchUp && !isDown(&node))
-        scene.hold = proseLabel(QCoreApplication::translate("WatchStage", "catch-up is paused"));
+        scene.hold = proseLabel(QCoreApplication::translate("WatchStage", "catch-up is stalled"));
     if (!options.pendingRequest.empty()) scene.request = shortKeyLabel(options.pendingRequest, 22);
     addTiming(input, scene);
     if (!scene.isBusy()) addRevisions(scene);

@@ -175,9 +175,9 @@ struct Step {
 
 std::vector<Step> steps() {
     return {{"first", firstEvent, {"Synced", "a = 4", "w1", "A"}},
-            {"held", heldCatchUp, {"Unsynced", "4 revisions to go", "catch-up is paused"}},
+            {"held", heldCatchUp, {"Unsynced", "4 revisions to go", "catch-up is stalled"}},
             {"caught-up", caughtUp, {"Synced", "caught up: 4 events sent", "rev. 2–5"}},
-            {"ranges", ranges, {"[job/, job0)", "prefix", "job/2 = go"}},
+            {"ranges", ranges, {"[job/, job0)", "prefix", "job/2 = go", "Keys"}},
             {"keys", keysAlone, {"[job/, job0)", "job/1 = ok"}},
             {"queue", fillingQueue, {"40/130", "not reading"}},
             {"transaction", transaction, {"job/1 = a", "job/2 = b"}},
