@@ -39,6 +39,9 @@ void drawWatchSlotLabel(ShapeList& shapes, const StageFrame& frame, const RingWa
         status = client.watchers == 1 ? QCoreApplication::translate("Ring", "victim")
                                       : QCoreApplication::translate("Ring", "%n victims", nullptr, client.victims);
         look.color = palette.warning;
+    } else if (client.watchers == 1 && client.watcher->group == observe::WatcherGroup::unsynced) {
+        status = QCoreApplication::translate("Ring", "unsynced");
+        look.color = palette.warning;
     } else if (client.busy) {
         status = QCoreApplication::translate("Ring", "revision %1").arg(client.events.front().ref.revision.main);
         look.shrinks = true;

@@ -16,6 +16,19 @@ using observe::NodeState;
 using observe::ProcessState;
 using observe::Role;
 
+namespace {
+
+QString stalledNodeText(const observe::Holds& holds, const QString& role, bool full) {
+    const bool several =
+        holds.backendCommit ? holds.watchCatchUp || holds.compaction : holds.watchCatchUp && holds.compaction;
+    if (!full || several) return QCoreApplication::translate("StageModel", "%1 · stalled").arg(role);
+    if (holds.backendCommit) return QCoreApplication::translate("StageModel", "%1 · backend stalled").arg(role);
+    if (holds.watchCatchUp) return QCoreApplication::translate("StageModel", "%1 · catch-up stalled").arg(role);
+    return QCoreApplication::translate("StageModel", "%1 · compaction stalled").arg(role);
+}
+
+}  // namespace
+
 QString nodeStatusText(const NodeState& node, const observe::ClusterState& state, bool full) {
     if (node.process == ProcessState::stopped) return QCoreApplication::translate("StageModel", "Stopped");
     if (node.process == ProcessState::starting) return QCoreApplication::translate("StageModel", "Starting");
@@ -34,6 +47,7 @@ QString nodeStatusText(const NodeState& node, const observe::ClusterState& state
     if (node.disk.failNext) return QCoreApplication::translate("StageModel", "%1 · failing disk").arg(role);
     if (telemetry::hangs(node.disk)) return QCoreApplication::translate("StageModel", "%1 · disk frozen").arg(role);
     if (node.disk.syncDelayNs > 0) return QCoreApplication::translate("StageModel", "%1 · slow disk").arg(role);
+    if (node.storage.holds.any()) return stalledNodeText(node.storage.holds, role, full);
     if (!full || node.role == Role::leader) return role;
     if (const NodeState* leader = state.node(state.leader))
         for (const observe::Progress& progress : leader->progress)

@@ -50,6 +50,18 @@ QString changeText(const observe::KeyChanged& change) {
     return key + QString::fromStdString(" = " + value);
 }
 
+// Returns "x" for a key, "x*" for a prefix and "[a, c)" for any other range.
+std::string watchedKeysText(const observe::Watcher& watcher) {
+    std::string key = base::byteTextEnds(watcher.key, kPreviewBytes);
+    if (watcher.rangeEnd.empty()) return key;
+    const bool openEnded = watcher.rangeEnd == std::string_view("\0", 1);
+    if (openEnded && watcher.key <= watcher.rangeEnd) return "*";
+    std::string prefixEnd = watcher.key;
+    if (!prefixEnd.empty()) prefixEnd.back() = static_cast<char>(prefixEnd.back() + 1);
+    if (prefixEnd == watcher.rangeEnd) return key + "*";
+    return "[" + key + ", " + (openEnded ? "∞" : base::byteTextEnds(watcher.rangeEnd, kPreviewBytes)) + ")";
+}
+
 // DeliveryScan walks back through the history and fills in the events of the clients.
 class DeliveryScan {
 public:
@@ -178,9 +190,8 @@ std::vector<RingWatchClient> ringWatchClients(const ViewInput& input, const Stag
 QString ringWatchTitle(const RingWatchClient& client) {
     if (client.streams > 1) return QCoreApplication::translate("Ring", "%n clients", nullptr, client.streams);
     if (client.watchers > 1) return QCoreApplication::translate("Ring", "%n watchers", nullptr, client.watchers);
-    const std::string key = base::byteTextEnds(client.watcher->key, ring_watchers::kPreviewBytes);
     return QCoreApplication::translate("Ring", "watch %1")
-        .arg(QString::fromStdString(client.watcher->rangeEnd.empty() ? key : key + "…"));
+        .arg(QString::fromStdString(ring_watchers::watchedKeysText(*client.watcher)));
 }
 
 QString ringWatchTooltip(const RingWatchClient& client, const QString& nodeName) {

@@ -158,6 +158,17 @@ private slots:
         QVERIFY(DrawnView(*gui::makeRingView(), input).texts().contains("victim"));
     }
 
+    void stallsAndUnsyncedWatchersAreMarked() {
+        Cluster cluster(3);
+        cluster.add(0, kMs, Holds{.watchCatchUp = true});
+        cluster.add(
+            0, kMs,
+            WatcherMoved{{1, 0, WatcherGroup::unsynced, "a", "b", 2}, WatcherGroup::none, WatcherCause::created});
+        const QStringList texts = DrawnView(*gui::makeRingView(), cluster.playingAt(cluster.endNs())).texts();
+        QCOMPARE(texts.filter("catch-up stalled").size(), 1);
+        QVERIFY(texts.contains("unsynced") && texts.contains("watch a*"));
+    }
+
     void loadBecomesASteadyLine() {
         Cluster cluster(3);
         cluster.watch(0, 1);
