@@ -26,7 +26,9 @@ void drawWatchSlotLabel(ShapeList& shapes, const StageFrame& frame, const RingWa
     const int pixels = watchSlotTextSize(frame, slot);
     Lettering look{.color = palette.text, .pixels = pixels, .isData = false, .halo = palette.stage};
     if (slot.label.isNull()) return;
-    look.across = slot.label.x() < slot.icon.x() ? Qt::AlignRight : Qt::AlignLeft;
+    look.across = slot.label.right() < slot.icon.left()   ? Qt::AlignRight
+                  : slot.label.left() > slot.icon.right() ? Qt::AlignLeft
+                                                          : Qt::AlignHCenter;
     const QRectF line(slot.label.topLeft(), QSizeF(slot.label.width(), slot.label.height() / 2));
     look.shrinks = pixels > frame.bodySize;
     shapes.text(line, ringWatchTitle(client), look);

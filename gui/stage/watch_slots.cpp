@@ -30,9 +30,16 @@ constexpr SlotShape kSlotShapes[] = {{9, 6, 3},
                                      {7, 4.2, 2},
                                      {7, 4.2, 1},
                                      {5, 4.2, 1},
+                                     {4.5, 4.2, 1},
                                      {7, 0, 3},
                                      {7, 0, 6},
                                      {5, 0, 1.5},
+                                     {4.5, 0, 0.8},
+                                     {4.5, 0, 2.2},
+                                     {4.5, 0, 4},
+                                     {4.5, 0, 8},
+                                     {4.5, 0, 0.8, false, 0.65},
+                                     {4.5, 0, 2.2, false, 0.65},
                                      {0, 4.2, 2},
                                      {0, 0, 2},
                                      {0, 0, 0.8},
@@ -62,8 +69,8 @@ public:
         for (const SlotShape& shape : kSlotShapes)
             for (int turn = 0; turn < 36; ++turn) {
                 const int tens = (turn % 2 == 0 ? -1 : 1) * ((turn + 1) / 2);  // 0, 1, -1, 2, -2 and so on
-                const WatchSlot slot = slotAt(node.centre, outward + 10 * tens, shape);
-                if (!fits(slot, node.centre, shape)) continue;
+                WatchSlot slot = slotAt(node.centre, outward + 10 * tens, shape);
+                if (!fits(slot, node.centre, shape) && !moveLabel(slot, node.centre, shape)) continue;
                 for (const QRectF& area : slot.areas()) m_taken.push_back(area);
                 m_lines.insert(m_lines.begin(), {slot.icon.center(), node.centre});
                 ++m_clientLines;
@@ -86,10 +93,21 @@ private:
         slot.to = slot.from + direction * (shape.travel * text);
         const QPointF center = slot.to + direction * (extent(slot.tag) + gap + extent(icon));
         slot.icon = {center - QPointF(radius, radius), icon};
-        const QSizeF label = QSizeF(shape.labelWidth, 2.6) * text;
+        const QSizeF label = QSizeF(shape.labelWidth, kWatchLabelHeight) * text;
         const qreal left = direction.x() < 0 ? slot.icon.left() - 2 * gap - label.width() : slot.icon.right() + 2 * gap;
         if (shape.labelWidth > 0) slot.label = {QPointF(left, center.y() - label.height() / 2), label};
         return slot;
+    }
+
+    // Tries the label below and above the icon, and returns whether the slot fits then.
+    bool moveLabel(WatchSlot& slot, QPointF node, const SlotShape& shape) const {
+        if (slot.label.isNull()) return false;
+        const qreal offset = (slot.icon.height() + slot.label.height()) / 2 + 2 * m_layout.unit;
+        for (const qreal side : {1.0, -1.0}) {
+            slot.label.moveCenter(slot.icon.center() + QPointF(0, side * offset));
+            if (!touches(node, slot.icon.center(), slot.label) && fits(slot, node, shape)) return true;
+        }
+        return false;
     }
 
     // `ownNode` is the node at which the area starts, if any.

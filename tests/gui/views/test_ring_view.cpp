@@ -169,6 +169,19 @@ private slots:
         QVERIFY(texts.contains("unsynced") && texts.contains("watch a*"));
     }
 
+    void aClientKeepsItsLabelOnALaptop() {
+        for (std::size_t node = 0; node < 3; ++node) {
+            Cluster cluster(3);
+            cluster.watch(node, 1);
+            cluster.deliver(node, 1, "5");
+            const DrawnView drawn(*gui::makeRingView(),
+                                  cluster.playingAt(cluster.endNs() + 2000 * kMs, test::kLaptopStage));
+            drawn.saveIfRequested(QString("ring-label-%1").arg(node));
+            QVERIFY2(drawn.texts().contains("watch x") && drawn.texts().contains("x = 5"),
+                     qPrintable(QString::number(node)));
+        }
+    }
+
     void loadBecomesASteadyLine() {
         Cluster cluster(3);
         cluster.watch(0, 1);
