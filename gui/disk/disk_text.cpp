@@ -20,7 +20,9 @@ QString assignmentLabel(const Canvas& canvas, std::string_view key, std::string_
     const QString name = keyLabel(key, look, width);
     const QString left = name + QStringLiteral(" = ");
     const qreal rest = width - textWidth(left, look);
-    const QString whole = left + (redacted ? QStringLiteral("…") : valueLabel(value, look, rest));
+    const QString whole = left + (redacted        ? QStringLiteral("…")
+                                  : value.empty() ? QStringLiteral("\"\"")
+                                                  : valueLabel(value, look, rest));
     return clippedLabel(
         canvas, (rest < canvas.minPixels && textWidth(whole, look) > width ? name : whole).toStdString(), width);
 }
@@ -46,7 +48,7 @@ QString changeLabel(const Canvas& canvas, const observe::KeyChanged& change, qre
         return assignmentLabel(canvas, change.key.view(), change.value.view(),
                                change.valueSize > 0 && change.value.view().empty(), width);
     const QString key = keyLabel(change.key.view(), smallestBold(canvas), width / 2);
-    return clippedLabel(canvas, "delete " + key.toStdString(), width);
+    return clippedLabel(canvas, QCoreApplication::translate("DiskView", "%1 deleted").arg(key).toStdString(), width);
 }
 
 QString operationLabel(const Canvas& canvas, const observe::Operation& operation, qreal width) {

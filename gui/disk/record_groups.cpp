@@ -78,7 +78,7 @@ QString noteFor(const observe::WalRecord& record, const observe::RecordBytes& by
     };
     if (!isShort(bytes.key) || !isShort(bytes.value)) return {};
     const auto hex = [&](const RecordField& field) {
-        return hexText(static_cast<unsigned char>(head[field.valueBegin]), 2);
+        return QStringLiteral("0x") + hexText(static_cast<unsigned char>(head[field.valueBegin]), 2);
     };
     const auto text = [&](const RecordField& field) {
         return QString::fromStdString(base::byteText(head.substr(field.valueBegin, 1)));

@@ -222,6 +222,9 @@ void drawRequestRow(const Canvas& canvas, const DiskMoment& moment, const QRectF
     }
     const qreal x = std::max(tape.entranceX, left + unit);
     canvas.arrow({{left, y}, {x, y}, {x, tapeTop - 1}}, ink, appended);
+    // Without room for its name, the step keeps its number, so that the sequence has no gap.
+    if (layout.appendStep.isEmpty())
+        canvas.step({x - 0.7 * unit, y - 0.8 * unit, 1.8 * unit, 1.6 * unit}, 3, {}, {.color = ink, .pixels = unit});
 }
 
 }  // namespace raftarium::gui::diskview

@@ -16,6 +16,7 @@ struct StoreBox {
     QString indexName, index;
     std::vector<const observe::KeyChanged*> changes;  // the newest first
     qreal opacity = 1;
+    bool atRisk = false;  // the note is a warning
 };
 
 // Each key appears once in a box, with its newest change.
@@ -90,8 +91,9 @@ void drawStoreBox(const Canvas& canvas, const StoreBox& store, const QRectF& rec
     // On a phone, the name of the index needs a line of its own.
     const bool narrow = isNarrow(canvas.input);
     if (tall)
-        canvas.label(band(inner, 0.19, 0.35), {narrow ? store.indexName : store.note},
-                     {.color = durable ? palette.dim : palette.danger, .pixels = 0.9 * unit, .align = Qt::AlignLeft});
+        canvas.label(
+            band(inner, 0.19, 0.35), {narrow ? store.indexName : store.note},
+            {.color = store.atRisk ? palette.danger : palette.dim, .pixels = 0.9 * unit, .align = Qt::AlignLeft});
     QRectF index = tall ? band(inner, 0.36, 0.7) : band(inner, 0.27, 0.66);
     const QColor ink = durable ? canvas.inkOf("stores") : palette.text;
     const qreal nameWidth =
@@ -119,7 +121,7 @@ void drawSaveArrow(const Canvas& canvas, const DiskMotion& motion, const QRectF&
     canvas.label({gap.left(), y - 1.8 * unit, gap.width(), 1.3 * unit},
                  {QCoreApplication::translate("DiskView", "saving")}, style);
     canvas.label({gap.left(), y + 0.5 * unit, gap.width(), 1.3 * unit},
-                 {held ? QCoreApplication::translate("DiskView", "paused")
+                 {held ? QCoreApplication::translate("DiskView", "stalled")
                        : QCoreApplication::translate("DiskView", "in batches")},
                  style);
 }
@@ -178,13 +180,14 @@ void drawStores(const Canvas& canvas, const DiskMotion& motion, const QRectF& ar
                   moment.consistentIndex ? QString::number(*moment.consistentIndex) : notRecordedText(),
                   changesIn(moment, Place::disk)},
                  backend);
-    drawStoreBox(canvas,
-                 {Place::process, QCoreApplication::translate("DiskView", "Store in the process"),
-                  QCoreApplication::translate("DiskView", "Store"), storeNote(moment),
-                  QCoreApplication::translate("DiskView", "applied index"),
-                  moment.memory > 0 ? QString::number(moment.appliedIndex) : QStringLiteral("–"),
-                  changesIn(moment, Place::process), moment.memory},
-                 process);
+    drawStoreBox(
+        canvas,
+        {Place::process, QCoreApplication::translate("DiskView", "Store in the process"),
+         QCoreApplication::translate("DiskView", "Store"), storeNote(moment),
+         QCoreApplication::translate("DiskView", "applied index"),
+         moment.memory > 0 ? QString::number(moment.appliedIndex) : QStringLiteral("–"),
+         changesIn(moment, Place::process), moment.memory, moment.down || moment.consistentIndex < moment.appliedIndex},
+        process);
     if (moment.down) return;
     drawSaveArrow(canvas, motion, inset({backend.topRight(), process.bottomLeft()}, 0.15 * minPixels));
     if (showsStep) drawApplyStep(canvas, moment, tape, area.top(), process);

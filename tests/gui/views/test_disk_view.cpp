@@ -58,6 +58,24 @@ private slots:
         QVERIFY(play(script.now(), 9000, "restart").contains("Last restart"));
     }
 
+    void labelsAreCompleteAndUnambiguous() {
+        Script script;
+        script.put(1, "e", "");
+        script.put(1, "c", "2");
+        script.save(1);
+        script.send(1, observe::Holds{.backendCommit = true});
+        load(script);
+        const test::DrawnView drawn(*m_view, input());
+        for (const char* text : {"stalled", "no unsaved changes", "e = \"\"", "0x63 is “c”, 0x32 is “2”"})
+            QVERIFY2(drawn.texts().contains(QString::fromUtf8(text)), text);
+        for (const gui::LetteredText& text : drawn.shapes().texts())
+            if (text.text == "no unsaved changes") QVERIFY(text.look.color != input().palette->danger);
+        for (int width = 1000; width < 1900; width += 100) {
+            const QStringList texts = test::DrawnView(*m_view, input(QSizeF(width, 790))).texts();
+            QVERIFY(texts.contains("Log entry") && texts.contains("3"));
+        }
+    }
+
     void foldsOpen() {
         Script script;
         for (int i = 0; i < 400; ++i) script.put(1, "x", "1");
