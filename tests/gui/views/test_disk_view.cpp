@@ -72,7 +72,7 @@ private slots:
             if (text.text == "no unsaved changes") QVERIFY(text.look.color != input().palette->danger);
         for (int width = 1000; width < 1900; width += 100) {
             const QStringList texts = test::DrawnView(*m_view, input(QSizeF(width, 790))).texts();
-            QVERIFY(texts.contains("Log entry") && texts.contains("3"));
+            for (const char* step : {"1", "3", "4"}) QVERIFY2(texts.contains(step), qPrintable(QString::number(width)));
         }
     }
 

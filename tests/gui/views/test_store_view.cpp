@@ -409,7 +409,7 @@ private slots:
         script.write({{"l", "x", store_view_test::kLease}});
         script.get("a", 7);
         const QStringList texts = Stage(script).draw().texts();
-        QVERIFY(texts.contains("l = x") && texts.contains("l does not exist"));
+        QVERIFY(texts.contains("l = x"));
         QVERIFY(!texts.filter(" s left").isEmpty());
     }
 
@@ -429,6 +429,14 @@ private slots:
         for (const gui::LetteredText& text : drawn.shapes().texts())
             if (text.look.color == stage.input().palette->onAccent) lit.append(text.text);
         QCOMPARE(lit.filter(" = "), QStringList({"t1 = 1", "t2 = 1"}));
+    }
+
+    void aDeletedKeyDoesNotExist() {
+        StoreScript script;
+        script.put("l", "1");
+        script.remove("l");
+        script.put("x", "a"), script.put("x", "b");
+        QVERIFY(Stage(script).draw().texts().contains("l does not exist"));
     }
 
     void rowsKeepTheirOrder() {
