@@ -144,7 +144,7 @@ void drawSharedCommitLine(const Canvas& canvas, const std::vector<DiskMotion>& m
     const QRectF box = toLeft ? QRectF(header.topLeft(), QPointF(x, header.bottom()))
                               : QRectF(QPointF(x, header.top()), header.bottomRight());
     canvas.label(inset(box, 0.4 * columns.unit),
-                 {QCoreApplication::translate("DiskView", "Commit: a majority has entry %1").arg(now),
+                 {QCoreApplication::translate("DiskView", "Commit index: %1").arg(now),
                   QCoreApplication::translate("DiskView", "Commit: %1").arg(now)},
                  {.color = color,
                   .pixels = 0.7 * header.height(),

@@ -181,8 +181,7 @@ void drawCommitLine(const Canvas& canvas, const DiskMoment& moment, const TapeSt
     if (layout.items.empty() || moment.commitIndex == 0) return;
     const TextStyle style{
         .color = canvas.inkOf("commit"), .pixels = strips.unit * (canvas.accents("commit") ? 1.3 : 1), .bold = true};
-    const QString text =
-        QCoreApplication::translate("DiskView", "Commit: a majority has entry %1").arg(moment.commitIndex);
+    const QString text = QCoreApplication::translate("DiskView", "Commit index: %1").arg(moment.commitIndex);
     const qreal x = layout.commitX, y = strips.commit.center().y();
     const qreal arm = 0.8 * strips.unit;
     // The label stays on the disk's side of the fsync boundary, even if the line is beyond it.

@@ -44,8 +44,8 @@ private slots:
         QVERIFY(!textsAt(600).contains("Entry 12"));
         QVERIFY(textsAt(1000).contains("lost"));
         QVERIFY(!textsAt(1400).contains("lost"));
-        QVERIFY(textsAt(1800).contains("Commit: a majority has entry 11"));
-        QVERIFY(textsAt(2600).contains("Commit: a majority has entry 12"));
+        QVERIFY(textsAt(1800).contains("Commit index: 11"));
+        QVERIFY(textsAt(2600).contains("Commit index: 12"));
     }
 
     void aRestartRevealsItsVerdictsInOrder() {
