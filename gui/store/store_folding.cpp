@@ -85,6 +85,9 @@ std::vector<KeyFold> foldsOf(const ViewInput& input, const Scene& scene, const s
     else if (!store.keys && folds.empty())
         folds.push_back(
             {std::string(kKeysFold), QCoreApplication::translate("StoreView", "other keys: count not recorded")});
+    for (KeyFold& fold : folds)
+        if (isUnfolded(input, std::string_view(fold.id).substr(kKeysFold.size())))
+            fold.text = QCoreApplication::translate("StoreView", "%1 · click to go back").arg(fold.text);
     return folds;
 }
 

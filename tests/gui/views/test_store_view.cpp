@@ -365,6 +365,7 @@ private slots:
             if (!area.fold.empty()) stage.options.unfolded.push_back(area.fold);
         const QStringList texts = stage.draw().texts();
         QVERIFY(texts.contains("data/3 = v") && texts.contains("30"));
+        QVERIFY(!texts.filter("click to go back").isEmpty() && folded.texts().filter("click to go back").isEmpty());
     }
 
     void namedKeysReplaceTheExamplesOfAFold() {
