@@ -56,6 +56,22 @@ std::vector<KnownKey> rankKeys(const ViewInput& input, const Scene& scene) {
     return keys;
 }
 
+// The other folds count only keys that exist. This one opens the history of deleted keys.
+void addDeletedKeysFold(const Scene& scene, const std::vector<KeyRow>& shown, std::vector<KeyFold>& folds) {
+    std::map<std::string_view, bool> deleted;
+    for (const observe::StoreRow& row : scene.model.store.rows)
+        if (scene.shows(row)) deleted[row.key.view()] = row.deleted;
+    for (const auto& [key, isDeleted] : deleted) {
+        if (!isDeleted || std::ranges::count(shown, key, &KeyRow::key) > 0) continue;
+        const std::string_view prefix = observe::keyPrefixOf(key);
+        const auto hasPrefix = [prefix](const auto& each) { return observe::keyPrefixOf(each.first) == prefix; };
+        const bool byPrefix = std::ranges::count_if(deleted, hasPrefix) >= kMinKeysToFold;
+        folds.push_back({std::string(kKeysFold).append(byPrefix ? prefix : std::string_view()),
+                         QCoreApplication::translate("StoreView", "more deleted keys")});
+        return;
+    }
+}
+
 std::vector<KeyFold> foldsOf(const ViewInput& input, const Scene& scene, const std::vector<KeyRow>& shown) {
     constexpr std::size_t kMaxPrefixFolds = 2;
     const observe::StoreRows& store = scene.model.store;
@@ -85,6 +101,7 @@ std::vector<KeyFold> foldsOf(const ViewInput& input, const Scene& scene, const s
     else if (!store.keys && folds.empty())
         folds.push_back(
             {std::string(kKeysFold), QCoreApplication::translate("StoreView", "other keys: count not recorded")});
+    if (folds.empty()) addDeletedKeysFold(scene, shown, folds);
     for (KeyFold& fold : folds)
         if (isUnfolded(input, std::string_view(fold.id).substr(kKeysFold.size())))
             fold.text = QCoreApplication::translate("StoreView", "%1 · click to go back").arg(fold.text);

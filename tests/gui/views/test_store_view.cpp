@@ -440,6 +440,20 @@ private slots:
         QVERIFY(Stage(script).draw().texts().contains("l does not exist"));
     }
 
+    void deletedKeysKeepTheirFold() {
+        StoreScript script;
+        script.fill("data/", 12);
+        for (int i = 1; i <= 12; ++i) script.remove("data/" + std::to_string(i));
+        Stage stage(script);
+        const DrawnView folded = stage.draw();
+        QVERIFY(folded.texts().contains("more deleted keys"));
+        for (const gui::HitArea& area : folded.output().hitAreas)
+            if (area.fold.starts_with("store-keys:")) stage.options.unfolded.push_back(area.fold);
+        const auto tombstones = [](const DrawnView& drawn) { return drawn.texts().filter("data/").size(); };
+        QVERIFY(tombstones(stage.draw()) > tombstones(folded));
+        QVERIFY(!stage.draw().texts().filter("click to go back").isEmpty());
+    }
+
     void rowsKeepTheirOrder() {
         StoreScript script;
         for (const char* key : {"m", "z", "a", "z", "m"}) script.put(key, "1");
