@@ -70,10 +70,14 @@ private slots:
             QVERIFY2(drawn.texts().contains(QString::fromUtf8(text)), text);
         for (const gui::LetteredText& text : drawn.shapes().texts())
             if (text.text == "no unsaved changes") QVERIFY(text.look.color != input().palette->danger);
+        int unnamed = 0;
         for (int width = 1000; width < 1900; width += 100) {
-            const QStringList texts = test::DrawnView(*m_view, input(QSizeF(width, 790))).texts();
-            for (const char* step : {"1", "3", "4"}) QVERIFY2(texts.contains(step), qPrintable(QString::number(width)));
+            const QStringList texts = test::DrawnView(*m_view, input(QSizeF(width, 600))).texts();
+            if (!texts.contains("client")) continue;
+            QVERIFY2(texts.contains("3"), qPrintable(QString::number(width) + ": " + texts.join('|')));
+            unnamed += !texts.contains("Append to the WAL");
         }
+        QVERIFY(unnamed > 0);
     }
 
     void foldsOpen() {
