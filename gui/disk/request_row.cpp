@@ -77,7 +77,8 @@ RequestLayout requestLayout(const Canvas& canvas, const QRectF& area, bool point
     const bool above = area.height() >= 5 * minPixels;
     const qreal room = area.width() / minPixels;
     const qreal stepWidth = above ? 0 : room >= 62 ? 7.2 : 1.8;
-    const qreal appendWidth = !pointsAtTape ? 0 : !above && room >= 78 ? 18 : 5;
+    const bool numbersOnly = !pointsAtTape && layers.request && layers.entry && layers.tape;
+    const qreal appendWidth = numbersOnly ? 2.4 : !pointsAtTape ? 0 : !above && room >= 78 ? 18 : 5;
     const qreal needed = (layers.request ? 15.5 + stepWidth : 0) + (layers.entry ? 24 + stepWidth : 0) +
                          (layers.request && layers.entry ? 2 : 0) + appendWidth;
     RequestLayout layout;
@@ -209,7 +210,14 @@ void drawRequestRow(const Canvas& canvas, const DiskMoment& moment, const QRectF
     const qreal y = layout.entry.center().y();
     if (canvas.layers.request)
         canvas.arrow({{layout.request.right(), y}, {layout.request.right() + 1.8 * unit, y}}, ink, write.logged);
-    if (!pointsAtTape) return;
+    // Without room for its name, step 3 keeps its number, so that the sequence has no gap.
+    const auto drawAppendNumber = [&](qreal x) {
+        canvas.step({x - 0.7 * unit, y - 0.8 * unit, 1.8 * unit, 1.6 * unit}, 3, {}, {.color = ink, .pixels = unit});
+    };
+    if (!pointsAtTape) {
+        if (canvas.layers.tape) drawAppendNumber(layout.entry.right() + 1.3 * unit);
+        return;
+    }
     const qreal appended =
         write.entry == nullptr ? 0 : stepProgress(canvas, moment, write.entry->index, WriteStep::appended);
     qreal left = layout.entry.right();
@@ -222,9 +230,7 @@ void drawRequestRow(const Canvas& canvas, const DiskMoment& moment, const QRectF
     }
     const qreal x = std::max(tape.entranceX, left + unit);
     canvas.arrow({{left, y}, {x, y}, {x, tapeTop - 1}}, ink, appended);
-    // Without room for its name, the step keeps its number, so that the sequence has no gap.
-    if (layout.appendStep.isEmpty())
-        canvas.step({x - 0.7 * unit, y - 0.8 * unit, 1.8 * unit, 1.6 * unit}, 3, {}, {.color = ink, .pixels = unit});
+    if (layout.appendStep.isEmpty()) drawAppendNumber(x);
 }
 
 }  // namespace raftarium::gui::diskview
