@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check "Why?" and the cross-links for revisions, WAL records, watch events and other storage events.
+#include "cluster/observe/causes/causal_graph.h"
 #include "cluster/observe/causes/put_trail.h"
 #include "cluster/observe/causes/why.h"
 #include "tests/observe/synthetic_cluster.h"
@@ -79,6 +80,20 @@ private slots:
         QCOMPARE(whySubject(*m_history, RevisionRef{kRevision, 0}, m_history->endNs()).subject,
                  Subject(RevisionRef{kRevision, 0}));
         QVERIFY(hasInOrder(why(RevisionRef{9999, 0}), {"revision 9999 was not recorded"}));
+    }
+
+    void aCommitLongAfterTheElectionHasAQuorum() {
+        testing::SyntheticOptions model;
+        model.nodes = 3;
+        model.durationNs = CausalGraph::kBackNs + 10'000'000'000;
+        model.killLeaderNs = model.restartNs = model.partitionNs = model.healNs = 0;
+        History history;
+        history.append(testing::synthesize(model));
+        const ClusterState& state = history.live();
+        const Why found = whySubject(history, EntryRef{state.commitIndex, state.term}, history.endNs());
+        QStringList facts;
+        for (const WhyStep& step : found.steps) facts << QString::fromStdString(step.fact.english());
+        QVERIFY2(facts.contains("2 of 3 (need 2)"), qPrintable(facts.join('|')));
     }
 
     void anEntryAndItsRecordsAreLinked() {

@@ -69,6 +69,8 @@ CausalGraph::CausalGraph(const History& history, TimeNs middle, const std::vecto
     m_first = std::max(history.positionAt(middle - kBackNs), centre - std::min(centre, kEventsMax * 2 / 3));
     const std::size_t end = std::min(history.positionAt(middle + kAheadNs), m_first + kEventsMax);
     CauseFinder finder(voters);
+    const ClusterState start = history.stateBefore(m_first);
+    for (const auto& [id, node] : start.nodes) finder.setLeader(id, node.role == Role::leader ? id : node.leader);
     std::vector<Place> causes;
     m_complete.reserve(end - m_first);
     m_causes.begin.reserve(end - m_first + 1);

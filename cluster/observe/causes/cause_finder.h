@@ -40,6 +40,8 @@ public:
     using Place = std::uint32_t;
     // `voters`: at the first event; later ones come with ConfigurationChanged. May be empty.
     explicit CauseFinder(std::vector<NodeId> voters) : m_voters(std::move(voters)) {}
+    // Sets the leader that `node` knows before the first event, because the election may not be among the events read.
+    void setLeader(NodeId node, NodeId leader) { m_nodes[node].leader = leader; }
 
     // Appends the direct causes of `event` to `causes`, then remembers it. False: telemetry names a cause, or there
     // must be one, and it is not among the events read.

@@ -157,7 +157,8 @@ private:
         }
         if (!m_disks.nodes.empty()) {
             WhyStep& step = m_steps[m_disks.step];
-            step.line.text = {RAFTARIUM_TEXT("Why", "Entry {0} is on the disks of {1}"),
+            step.line.text = {m_disks.nodes.size() == 1 ? RAFTARIUM_TEXT("Why", "Entry {0} is on the disk of {1}")
+                                                        : RAFTARIUM_TEXT("Why", "Entry {0} is on the disks of {1}"),
                               {m_index, namesOf(state, m_disks.nodes)}};
             step.fact = count(m_disks.nodes.size());
         }
