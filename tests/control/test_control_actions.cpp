@@ -251,6 +251,9 @@ private slots:
         row("kill n1 --hard", "unknown option --hard");
         row("stop n1 n2", "usage: stop NODE");
         row("heal n1", "TO is missing; usage: heal FROM TO [--one-way]");
+        row("stall wal n1", "unexpected \"wal\"; the first argument must be one of: backend, catch-up, compaction");
+        row("stall n1 backend", "must be one of: backend, catch-up, compaction");
+        row("stall backend", "NODE is missing; usage: stall backend NODE");
         row("delay n1 n2", "TIME is missing");
         row("delay n1 n2 soon", "TIME soon: must be a duration");
         row("delay n1 n2 1.5ms", "whole milliseconds");

@@ -108,7 +108,7 @@ struct ActionReader {
     std::size_t next = 0;
     std::size_t flagsEnd = 0;  // words from here on stood after "--": they are no options
     std::optional<Text> problem;
-    bool otherKind = false;  // the words are those of another kind with this verb
+    std::string otherKeyword;  // set if the words are those of another kind with this verb: what this kind expects
 
     void fail(Text text) {
         if (!problem) problem = std::move(text);
@@ -152,7 +152,7 @@ struct ActionReader {
         if (options || problem) return;
         const auto given = takeWord("what");
         if (!given || *given == word) return;
-        otherKind = true;
+        otherKeyword = word;
         fail({RAFTARIUM_TEXT("Control", "unexpected \"{0}\""), {*given}});
     }
     void node(const char* name, const char*, std::string& field) {
@@ -329,6 +329,7 @@ base::Result<Action> readWords(const Words& words, std::size_t flagsEnd) {
     if (words.empty()) return refuse({RAFTARIUM_TEXT("Control", "an action starts with a verb, such as kill n2"), {}});
     base::Error error = unknownVerb(words.front());
     bool understood = false;  // the error is of the kind that was meant
+    Words keywords;           // of the kinds that were not meant
     for (Action& prototype : actionPrototypes()) {
         VerbOf each;
         if (walk(prototype, each).verb != words.front()) continue;
@@ -337,8 +338,15 @@ base::Result<Action> readWords(const Words& words, std::size_t flagsEnd) {
         reader.flagsEnd = flagsEnd - 1;
         std::optional<Text> problem;
         if (auto action = read(prototype, reader, problem)) return std::move(*action);
-        if (reader.otherKind && understood) continue;
-        understood = !reader.otherKind;
+        const bool otherKind = !reader.otherKeyword.empty();
+        if (otherKind && understood) continue;
+        understood = !otherKind;
+        if (otherKind) {
+            keywords.push_back(reader.otherKeyword);
+            error = refuse({RAFTARIUM_TEXT("Control", "{0}: {1}; the first argument must be one of: {2}"),
+                            {words.front(), std::move(*problem), absl::StrJoin(keywords, ", ")}});
+            continue;
+        }
         // Of two kinds with one verb ("stop", "stop n2") the one with more words says what is wrong.
         error = refuse({RAFTARIUM_TEXT("Control", "{0}: {1}; usage: {2}"),
                         {words.front(), std::move(*problem), usageOf(prototype)}});
