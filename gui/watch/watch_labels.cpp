@@ -3,6 +3,7 @@
 
 #include "gui/watch/watch_labels.h"
 
+#include "cluster/observe/storage/storage_names.h"
 #include "gui/view/view_metrics.h"
 
 #include <QCoreApplication>
@@ -39,11 +40,7 @@ QString revisionRange(std::int64_t first, std::int64_t last) {
     return first == last ? QString::number(first) : QStringLiteral("%1–%2").arg(first).arg(last);
 }
 
-Label clientLabel(std::uint32_t number) {
-    const std::uint32_t index = std::max(number, 1U) - 1;
-    const std::string letter(1, static_cast<char>('A' + index % 26));
-    return nameLabel(index < 26 ? letter : letter + std::to_string(index / 26 + 1));
-}
+Label clientLabel(std::uint32_t number) { return nameLabel(observe::watchClientName(number)); }
 
 Label shortKeyLabel(std::string_view key, qreal maxEm) {
     return codeLabel(keyLabel(key, measuringLook(true), maxEm * kMeasuringPixels));

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file writes the text of a lane: its names, how far behind it is, and what its client last received.
+#include "cluster/observe/storage/storage_names.h"
 #include "gui/view/view_metrics.h"
 #include "gui/watch/watch_scene.h"
 
@@ -116,7 +117,7 @@ void describeLane(const ViewInput& input, const Scene& scene, Lane& lane) {
                                          : batch.lastRevision == scene.head;
     lane.receivedHead = lane.group == kSynced && batch.events > 0 && !batch.catchUp && isRecent;
     lane.queueFull = lane.group == kVictim || (queue && queue->capacity > 0 && queue->length >= queue->capacity);
-    lane.title = nameLabel("w" + std::to_string(lane.name.number));
+    lane.title = nameLabel(observe::watcherName(lane.name.number));
     lane.kind = watcherKindLabel(*lane.watcher);
     lane.keys = watchedKeysLabel(*lane.watcher, 4.5);
     lane.client = clientLabel(lane.name.client);

@@ -199,6 +199,8 @@ private slots:
         QCOMPARE(view.watchers()->rowCount(), 3);
         QCOMPARE(view.catchingUp().count, 1);
         QCOMPARE(view.watchers()->rows()[1].note, QString("4 of 10"));
+        QCOMPARE(view.watchers()->rows()[0].stream, QString("w1"));  // as in the Watch view
+        QCOMPARE(view.streams()->rows()[0].whose, QString("client A"));
         QVERIFY(view.verdict().isEmpty());
         QCOMPARE(view.events()->rowCount(), 0);
 

@@ -4,6 +4,8 @@
 #include "gui/panels/watches/watch_view.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/observe/storage/storage_names.h"
+#include "cluster/observe/storage/watch_model.h"
 #include "gui/models/app_watch_id.h"
 #include "gui/models/text/byte_text.h"
 #include "gui/models/text/time_text.h"
@@ -28,6 +30,19 @@ constexpr TimeNs kToldWithinNs = 3 * base::kSecond;  // members report a commit 
 int poolOf(WatcherGroup group) { return group == WatcherGroup::victim ? 2 : group == WatcherGroup::unsynced ? 1 : 0; }
 
 QString streamName(std::uint64_t id) { return QStringLiteral("s%1").arg(id); }
+
+// The name in the Watch view, or the stream's name for an internal watch, which that view leaves out.
+QString watcherTitle(const observe::NodeState& node, std::uint64_t stream, std::int64_t id) {
+    const observe::WatcherName* name = node.storage.watch->findName(stream, id);
+    return name ? QString::fromStdString(observe::watcherName(name->number)) : streamName(stream);
+}
+
+QString watchClientTitle(const observe::NodeState& node, std::uint64_t stream) {
+    const auto& names = *node.storage.watch->names;
+    const auto name = std::ranges::lower_bound(names, stream, {}, &observe::WatcherName::stream);
+    if (name == names.end() || name->stream != stream) return WatchView::tr("a client");
+    return WatchView::tr("client %1").arg(QString::fromStdString(observe::watchClientName(name->client)));
+}
 
 }  // namespace
 
@@ -138,7 +153,7 @@ void WatchView::fillPools(const observe::NodeState& node) {
         for (const observe::Watcher* watcher : members) {
             WatcherRow row;
             row.id = {watcher->stream, watcher->id};
-            row.stream = streamName(watcher->stream);
+            row.stream = watcherTitle(node, watcher->stream, watcher->id);
             row.range = rangeText(watcher->key, watcher->rangeEnd);
             row.pool = pool;
             row.place = place++;
@@ -185,7 +200,7 @@ std::vector<WatchStreamRow> WatchView::streamRows(const observe::NodeState& node
         rows.push_back({streamName(id),
                         own          ? tr("you")
                         : stream.app ? tr("Raftarium")
-                                     : tr("a client"),
+                                     : watchClientTitle(node, id),
                         stream.watches, own && showsNow() ? stream.waiting : -1, stream.full,
                         own ? QString::number(own->id) : QString(), own && own->slow});
         if (stream.full) {
@@ -251,7 +266,7 @@ void WatchView::fillRecorded(const observe::NodeState& node) {
             WatchModel::Row row;
             row.watch = delivery->watcher;
             if (watcher != node.watchers.end())
-                row.heard = streamName(delivery->stream) + QLatin1Char(' ') +
+                row.heard = watcherTitle(node, delivery->stream, delivery->watcher) + QLatin1Char(' ') +
                             rangeText(watcher->second.key, watcher->second.rangeEnd);
             row.event.deleted = change->deleted;
             row.event.kv.key = change->key;
