@@ -85,6 +85,14 @@ private slots:
         verifyEqual();
     }
 
+    void statusListsStalls() {
+        const QString node = QString::fromStdString(m_follower);
+        ctl({"cluster", "stall", "catch-up", node});
+        QVERIFY(ctl({"cluster", "status"}).contains(node + " stalled: catch-up\n"));
+        ctl({"cluster", "unstall", node});
+        QVERIFY(!ctl({"cluster", "status"}).contains("stalled"));
+    }
+
     void withRaftariumctl() {
         QCOMPARE(ctl({"cluster", "held"}), QString("no messages are held\n"));
         const QString from = QString::fromStdString(m_leader), to = QString::fromStdString(m_follower);

@@ -177,6 +177,17 @@ private slots:
         QVERIFY2(keptFacts(node, {}).isEmpty(), "nothing is known of one that has not reported");
     }
 
+    void stallsAreListed() {
+        observe::NodeState node = fourMembers().nodes[1];
+        node.storage.holds = {true, false, true};
+        const auto lastFact = [&node] {
+            return keptFacts(node, [](observe::NodeId) { return QString(); }).last().toMap();
+        };
+        QCOMPARE(lastFact()["value"].toString(), QStringLiteral("backend, compaction"));
+        node.process = observe::ProcessState::stopped;
+        QVERIFY(lastFact()["label"].toString() != QStringLiteral("stalled"));
+    }
+
     // Following a cluster gives the same as looking at each instant anew.
     void latenciesOfTheLastMinute() {
         observe::History history;

@@ -9,6 +9,7 @@
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/store/node_access.h"
 #include "cluster/control/why_not.h"
+#include "cluster/observe/storage/storage_names.h"
 #include "cluster/telemetry/hanging_disk.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
@@ -87,6 +88,14 @@ std::string faultText(const observe::LinkFaults& link, const std::map<std::uint6
     return out;
 }
 
+// Only the node itself knows its stalls. The result is empty if it has none or does not respond.
+std::string stallText(const control::NodeSpec& node) {
+    if (node.engine != control::EngineKind::raftarium || node.isForeign()) return {};
+    const auto state = client::ControlClient::create("unix:" + node.adminSocket)->state();
+    if (!state || !state->holds.any()) return {};
+    return node.name + " stalled: " + observe::stalledWork(state->holds) + "\n";
+}
+
 std::string remarkOf(const control::NodeStatus& node) {
     if (node.disk.none()) return node.text;
     const std::string disk = telemetry::hangs(node.disk) ? "disk frozen"
@@ -133,9 +142,11 @@ std::string statusText(const ClusterStatus& status) {
                         control::etcdctlEndpoint(node.spec), base::hexId(node.spec.id), remarkOf(node)});
     }
     out += columns(rows);
-    for (const auto& link : status.faults)
-        out += (&link == &status.faults.front() ? "\n" : "") + faultText(link, names) + "\n";
-    return out;
+    std::string faults;
+    for (const auto& link : status.faults) faults += faultText(link, names) + "\n";
+    for (const auto& node : status.nodes)
+        if (answers.contains(node.spec.id)) faults += stallText(node.spec);
+    return faults.empty() ? out : out + "\n" + faults;
 }
 
 base::Status showStatus(const Commands& commands) {

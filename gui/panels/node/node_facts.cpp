@@ -3,6 +3,8 @@
 
 #include "gui/panels/node/node_facts.h"
 
+#include "cluster/observe/storage/storage_names.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -106,6 +108,9 @@ QVariantList keptFacts(const NodeState& node, const MemberNames& names) {
     out << keptFact(QT_TRANSLATE_NOOP("NodeFacts", "revision"), QString::number(node.revision), true);
     if (node.compactRevision > 0)
         out << keptFact(QT_TRANSLATE_NOOP("NodeFacts", "compacted to"), QString::number(node.compactRevision), true);
+    if (node.storage.holds.any() && !hasEnded(node))
+        out << keptFact(QT_TRANSLATE_NOOP("NodeFacts", "stalled"),
+                        QString::fromStdString(observe::stalledWork(node.storage.holds)), true);
     return out;
 }
 
