@@ -16,7 +16,7 @@ namespace {
 
 using observe::Subject;
 
-QString hexOffset(std::uint64_t offset) { return QString::number(offset, 16); }
+QString hexOffset(std::uint64_t offset) { return QStringLiteral("0x%1").arg(offset, 0, 16); }
 
 }  // namespace
 

@@ -150,7 +150,7 @@ void TestCrossLinks::onALivingCluster() {
         // Where the record stands exactly, the file knows.
         if (chip == RecordChip)
             QTRY_VERIFY_WITH_TIMEOUT(
-                chipOf(session, chip)[QStringLiteral("text")].toString().startsWith(QStringLiteral("record at")),
+                chipOf(session, chip)[QStringLiteral("text")].toString().startsWith(QStringLiteral("record at 0x")),
                 kWithinMs);
         session.links()->choose(chip);
         QVERIFY(isChosen(session, chip));
