@@ -45,6 +45,7 @@ T.Popup {
             ["H", qsTr("Heal all links"), "H"]]},
         {name: "Window", title: qsTr("Window"), keys: [
             ["V", qsTr("Next view"), "V"],
+            ["Shift + V", qsTr("Previous view"), "Shift+V"],
             ["F", qsTr("Hide panels"), "F"],
             ["G", qsTr("Filter messages in the ring view"), "G"],
             ["C", qsTr("Controls"), "C"],

@@ -101,7 +101,6 @@ Item {
         x: Theme.gapLarge
         y: Theme.gapLarge
         maxWidth: 0.62 * root.width
-        textPixels: Math.max(Theme.bodySize, root.showsStorage ? ViewList.minTextPixels(root.width, root.height) : 0)
         current: root.current
         onChosen: index => root.current = index
     }

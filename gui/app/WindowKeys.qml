@@ -37,8 +37,10 @@ Item {
             pictures.partitionTool = false
         else if (panes.stageAlone)
             panes.stageAlone = false
-        else
+        else {
+            session.why.close()
             session.selection.clear()
+        }
     }
 
     Shortcut { enabled: root.arrows; sequence: "Space"; onActivated: root.stepButtons.togglePlay() }
@@ -61,6 +63,11 @@ Item {
         enabled: root.letters
         sequence: "V"
         onActivated: root.pictures.current = (root.pictures.current + 1) % root.pictures.titles.length
+    }
+    Shortcut {
+        enabled: root.letters
+        sequence: "Shift+V"
+        onActivated: root.pictures.current = (root.pictures.current || root.pictures.titles.length) - 1
     }
     Shortcut { enabled: root.letters; sequence: "F"; onActivated: root.panes.stageAlone = !root.panes.stageAlone }
     Shortcut { enabled: root.letters && !root.asking; sequence: "C"; onActivated: root.panes.toggleControls() }

@@ -3,7 +3,6 @@
 
 #include "gui/views/view_list.h"
 
-#include "gui/view/view_metrics.h"
 #include "gui/views/view_registry.h"
 
 #include <QCoreApplication>
@@ -32,12 +31,6 @@ int ViewList::indexOf(const QString& name) const { return static_cast<int>(names
 bool ViewList::showsStorage(int index) const {
     return index >= 0 && std::cmp_less(index, stageViews().size()) &&
            stageViews()[static_cast<std::size_t>(index)].showsStorage;
-}
-
-int ViewList::minTextPixels(qreal width, qreal height) const {
-    ViewInput input;
-    input.size = {width, height};
-    return gui::minTextPixels(input);
 }
 
 bool ViewList::eventFilter(QObject* object, QEvent* event) {

@@ -24,8 +24,6 @@ public:
     static QStringList titles();
     Q_INVOKABLE int indexOf(const QString& name) const;  // -1 if there is no such view
     Q_INVOKABLE bool showsStorage(int index) const;
-    // The size of the smallest text in a storage view of this size.
-    Q_INVOKABLE int minTextPixels(qreal width, qreal height) const;
 
 signals:
     void titlesChanged();

@@ -38,6 +38,8 @@ private slots:
         }
         QTest::keyClick(window(), Qt::Key_V);
         QCOMPARE(m_session->views()->view(), ViewList::names().first());
+        QTest::keyClick(window(), Qt::Key_V, Qt::ShiftModifier);
+        QCOMPARE(m_session->views()->view(), ViewList::names().last());
         const auto unknown = parseOptions({"raftarium", "--view", "cake"});
         QVERIFY(!unknown.ok());
         QVERIFY(QString::fromStdString(unknown.error().text).contains(ViewList::names().join(", ")));
@@ -56,6 +58,18 @@ private slots:
         QCOMPARE(m_session->views()->view(), "disk");
         window()->resize(900, 600);
         QTRY_VERIFY(item("viewMenuButton")->isVisible());
+    }
+
+    void theSwitchStaysInPlace() {
+        window()->resize(1920, 1080);
+        QTRY_VERIFY(pane()->height() > 550);
+        const QQuickItem* viewSwitch = item("viewSwitch");
+        showView("ring");
+        const QRectF onRing = viewSwitch->mapRectToScene(viewSwitch->boundingRect());
+        for (const QString& name : ViewList::names()) {
+            showView(name);
+            QCOMPARE(viewSwitch->mapRectToScene(viewSwitch->boundingRect()), onRing);
+        }
     }
 
     void aClickSelectsANode() {
@@ -85,6 +99,8 @@ private slots:
         QVERIFY(std::holds_alternative<observe::RevisionRef>(m_session->selection()->subject()));
         click(item("viewWhy"), item("viewWhy")->boundingRect().center());
         QVERIFY2(m_session->why()->answer().contains("applies entry"), qPrintable(m_session->why()->answer()));
+        for (int i = 0; i < 3; ++i) QTest::keyClick(window(), Qt::Key_Escape);  // the first ones release the focus
+        QVERIFY(!m_session->why()->property("open").toBool());
     }
 
     void theFocusFollowsItsArea() {
