@@ -20,7 +20,7 @@ steps:
     do: ["stall compaction n1", "at n1 compact 5"]
     wait: "compacted(n1) == 5 and purged(n1) < 5"
     say:
-      en: "A compaction first sets a boundary, here at revision 5. We’ve paused it at that point, so all five rows are still on disk."
+      en: "A compaction first sets a boundary, here at revision 5. We’ve stalled it at that point, so all five rows are still on disk."
       zh_CN: "压缩（compaction）先划出一条边界，这里是修订版本 5。我们让它暂停在这一步，所以五行都还在磁盘上。"
     term: {en: "compaction", zh_CN: "压缩"}
     show: {layers: ["chart", "compaction", "backend"], accent: "compaction"}

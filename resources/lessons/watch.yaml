@@ -32,7 +32,7 @@ steps:
     do: ["stall catch-up {node}", "at {node} watch x --from 2 as past"]
     wait: "watchers(node) >= 2"
     say:
-      en: "The new watcher is unsynced, because it needs the past changes first. Catching up usually takes milliseconds, so we’ve paused it."
+      en: "The new watcher is unsynced, because it needs the past changes first. Catching up usually takes milliseconds, so we’ve stalled it."
       zh_CN: "新的 watcher 要先收到过去的变更，所以位于 unsynced 组。追赶通常只要几毫秒，因此我们把它暂停了。"
     term: {en: "unsynced", zh_CN: "unsynced"}
     show: {layers: [stream, synced, unsynced], accent: unsynced, pending: "watch x --rev=2"}

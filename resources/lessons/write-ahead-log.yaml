@@ -34,7 +34,7 @@ steps:
     term: {en: "fsync", zh_CN: "fsync"}
     show: {layers: ["nodes", "commit"], accent: "commit"}
   - say:
-      en: "Then {boss} applies the entry to its store, in memory, and responds. The store is saved to a file, the backend, only later. We have paused that."
+      en: "Then {boss} applies the entry to its store, in memory, and responds. The store is saved to a file, the backend, only later. We’ve stalled that."
       zh_CN: "接着，{boss} 把条目应用到内存中的存储，并应答客户端。存储稍后才保存到后端（backend）文件，我们暂停了这一步。"
     show: {layers: ["tape", "stores"], accent: "stores"}
   - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
