@@ -68,6 +68,12 @@ MaybeLine ended(const Event& event, const std::string& self, const ProcessChange
     return feedLine(event, Say::exited, {self, process.text}, 1);
 }
 
+base::Text unsyncedReason(WatcherCause cause) {
+    if (cause == WatcherCause::created) return {RAFTARIUM_TEXT("Cause", "the client asked for past revisions"), {}};
+    if (cause == WatcherCause::queueFull || cause == WatcherCause::storeReplaced) return textOf(cause);
+    return {RAFTARIUM_TEXT("Cause", "the watcher is behind the store"), {}};
+}
+
 }  // namespace
 
 MaybeLine sayPart(const Event& event, const ClusterState& before, const FullState& full) {
@@ -247,7 +253,7 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const WatcherM
         case WatcherGroup::victim:
             return feedLine(event, Say::watcherWaits, {self, keys, textOf(moved.cause)}, 1);
         case WatcherGroup::unsynced:
-            return feedLine(event, Say::watcherBehind, {self, keys, at, textOf(moved.cause)},
+            return feedLine(event, Say::watcherBehind, {self, keys, at, unsyncedReason(moved.cause)},
                             moved.from == WatcherGroup::synced ? 1 : 0);
         case WatcherGroup::synced:
             if (moved.from == WatcherGroup::none) return feedLine(event, Say::watcherMade, {self, keys, at});
