@@ -35,6 +35,10 @@ Item {
     signal wipeAsked(string node)
     signal removeAsked(string node)
 
+    function closeFolds() {
+        pane.closeFolds()
+    }
+
     Stage {
         id: ring
 
@@ -82,6 +86,8 @@ Item {
         }
         // Every view without a component of its own.
         ViewPane {
+            id: pane
+
             objectName: "viewPane"
             anchors.fill: parent
             visible: root.name !== "ring" && !logs.active && !spaceTime.active

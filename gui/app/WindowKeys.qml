@@ -38,6 +38,7 @@ Item {
         else if (panes.stageAlone)
             panes.stageAlone = false
         else {
+            pictures.closeFolds()
             session.why.close()
             session.selection.clear()
         }

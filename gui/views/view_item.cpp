@@ -126,6 +126,13 @@ void ViewItem::activate(const HitArea& area) {
     if (!target.fold.empty()) m_session->views()->toggleFold(m_name.toStdString(), target.fold);
 }
 
+void ViewItem::closeFolds() {
+    if (!m_session) return;
+    const std::string name = m_name.toStdString();
+    const ViewOptions options = m_session->views()->optionsOf(name);
+    for (const std::string& fold : options.unfolded) m_session->views()->toggleFold(name, fold);
+}
+
 void ViewItem::click(qreal x, qreal y) {
     if (const HitArea* area = m_output.hitAt({x, y}))
         activate(*area);

@@ -52,6 +52,7 @@ public:
     Q_INVOKABLE void moveFocusVertically(int direction);
     Q_INVOKABLE void clearAreaFocus();
     Q_INVOKABLE void activateFocused();
+    Q_INVOKABLE void closeFolds();
 
 signals:
     void inputChanged();
