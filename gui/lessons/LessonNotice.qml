@@ -45,6 +45,7 @@ Item {
         id: line
         anchors { right: parent.right; verticalCenter: parent.verticalCenter }
         width: Math.min(implicitWidth, parent.width)
+        visible: width >= Math.min(implicitWidth, 16 * Theme.bodySize)  // a shorter stub would say nothing
         quiet: true
         maximumLineCount: 1
     }
