@@ -56,6 +56,7 @@ CaptionFrame {
         font.family: Theme.sans
         font.pixelSize: root.letters
         font.weight: root.sheet ? Font.DemiBold : Font.Medium
+        font.preferShaping: !said.includes("0x")  // as in TextLabel
         wrapMode: Text.Wrap
         verticalAlignment: Text.AlignVCenter
         // What is too long for two lines gets smaller rather than losing its end.

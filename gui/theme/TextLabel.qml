@@ -13,7 +13,8 @@ Text {
 
     font.family: fixed ? Theme.mono : Theme.sans
     font.pixelSize: Theme.bodySize
-    font.preferShaping: !fixed  // else "!=" and "->" are drawn as one sign
+    // Shaping would draw "!=" and "->" as one symbol, and the x in "0x39" as a multiplication sign.
+    font.preferShaping: !fixed && !text.includes("0x")
     color: quiet ? Theme.color.dim : Theme.color.text
     elide: Text.ElideRight
     textFormat: Text.PlainText

@@ -3,6 +3,7 @@
 
 // These tests check the registered views in the main window: the switch, the pointer, the keyboard and "Why?".
 #include "gui/app/options.h"
+#include "gui/theme/lettering.h"
 #include "gui/views/view_item.h"
 #include "gui/views/view_list.h"
 #include "tests/gui/window_test.h"
@@ -72,6 +73,13 @@ private slots:
         }
     }
 
+    void escapeClosesFolds() {
+        showView("store");
+        m_session->views()->toggleFold("store", "a");
+        for (int i = 0; i < 3; ++i) QTest::keyClick(window(), Qt::Key_Escape);  // the first ones release the focus
+        QVERIFY(m_session->views()->optionsOf("store").unfolded.empty());
+    }
+
     void aClickSelectsANode() {
         showView("store");
         const auto areas = pane()->output().hitAreas;
@@ -101,6 +109,15 @@ private slots:
         QVERIFY2(m_session->why()->answer().contains("applies entry"), qPrintable(m_session->why()->answer()));
         for (int i = 0; i < 3; ++i) QTest::keyClick(window(), Qt::Key_Escape);  // the first ones release the focus
         QVERIFY(!m_session->why()->property("open").toBool());
+    }
+
+    void hexIsNotShaped() {
+        LetteredText text;
+        text.box = {0, 0, 1000, 40};
+        text.text = "0x39";
+        QVERIFY(fitted(text).font.styleStrategy() & QFont::PreferNoShaping);
+        text.text = "39";
+        QVERIFY(!(fitted(text).font.styleStrategy() & QFont::PreferNoShaping));
     }
 
     void theFocusFollowsItsArea() {
