@@ -193,9 +193,13 @@ bool Session::takeRecorded() {
     if (ended) m_recording.reset();
     m_feed.release(ended ? observe::FeedWriter::kEver : m_history->endNs(), m_history->live());
     if (first && came) {
+        // The player's signals call this function again. It must not finish reading there, because the lines below
+        // would undo what the receivers of recordingRead() do to the player.
+        auto unread = std::move(m_recording);
         m_player.advance(0, m_beginNs, m_edgeNs);
         m_player.seek(m_beginNs);
         m_player.togglePlay();
+        m_recording = std::move(unread);
     }
     emit readOn();
     if (ended) emit recordingRead(error);

@@ -50,6 +50,18 @@ private slots:
         QVERIFY(session.player()->edgeNs() >= m_model.startNs + m_model.durationNs - kSecond);
     }
 
+    // --seek pauses on recordingRead(), so that signal must not come from inside the start of playback.
+    void readingDoesNotContinueWhilePlaybackStarts() {
+        Session session([this] { return m_nowNs += kSecond; });
+        session.startReplay(QStringLiteral("lecture"), reader());
+        bool playing = true;
+        connect(&session, &Session::readOn, this, [&] {
+            playing = playing && (session.history().size() == 0 || session.player()->mode() == Player::Playing);
+        });
+        QTRY_VERIFY((session.advance(0.001), session.history().size() > 0));
+        QVERIFY(playing);
+    }
+
     void knowsTheTimeOfDay() {
         Session session([this] { return m_nowNs += kSecond; });
         QSignalSpy read(&session, &Session::recordingRead);
