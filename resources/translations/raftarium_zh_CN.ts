@@ -316,6 +316,14 @@
         <source>the revision that the watcher needs has been compacted</source>
         <translation>它需要的修订版本已被压缩</translation>
     </message>
+    <message>
+        <source>the client asked for past revisions</source>
+        <translation>客户端请求了历史修订版本</translation>
+    </message>
+    <message>
+        <source>the watcher is behind the store</source>
+        <translation>监听落后于存储</translation>
+    </message>
 </context>
 <context>
     <name>CertificateLines</name>
@@ -1627,6 +1635,10 @@
         <source>cluster {0} already has the maximum of {1} nodes: remove a node first</source>
         <translation>集群 {0} 有&#xa0;{1}&#xa0;个节点，已达上限：请先移除一个</translation>
     </message>
+    <message>
+        <source>{0}: {1}; the first argument must be one of: {2}</source>
+        <translation>{0}：{1}；第一个参数必须是以下之一：{2}</translation>
+    </message>
 </context>
 <context>
     <name>ControlGroup</name>
@@ -1890,10 +1902,6 @@
         <translation>已压缩</translation>
     </message>
     <message>
-        <source>Commit: a majority has entry %1</source>
-        <translation>提交：多数派已有条目 %1</translation>
-    </message>
-    <message>
         <source>Commit: %1</source>
         <translation>提交：%1</translation>
     </message>
@@ -2072,10 +2080,6 @@
     <message>
         <source>saving</source>
         <translation>保存</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
     </message>
     <message>
         <source>in batches</source>
@@ -2324,6 +2328,14 @@
     <message>
         <source>in memory only</source>
         <translation>只在内存中</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 已删除</translation>
+    </message>
+    <message>
+        <source>Commit index: %1</source>
+        <translation>提交索引：%1</translation>
     </message>
 </context>
 <context>
@@ -2885,10 +2897,6 @@
         <translation>{0} 上对 {1} 的监听已结束：{2}</translation>
     </message>
     <message>
-        <source>{0}&apos;s watcher for {1} is unsynced and must catch up from revision {2}: {3}</source>
-        <translation>{0} 上对 {1} 的监听落后了，从修订版本 {2} 开始：{3}</translation>
-    </message>
-    <message>
         <source>{0}&apos;s watcher for {1} is blocked by a slow client and moves to the victim group: {2}</source>
         <translation>{0} 上对 {1} 的监听在等待缓慢的客户端：{2}</translation>
     </message>
@@ -2931,6 +2939,10 @@
     <message>
         <source>{0} resumes the background work that was stalled</source>
         <translation>{0} 恢复了暂停的后台工作</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s watcher for {1} is unsynced and must catch up from revision {2} because {3}</source>
+        <translation>{0} 上对 {1} 的监听未同步，要从修订版本 {2} 开始追赶，原因：{3}</translation>
     </message>
 </context>
 <context>
@@ -3992,6 +4004,10 @@
     <message>
         <source>Leave a field, cancel a tool or clear the selection</source>
         <translation>退出输入框或工具，或取消选择</translation>
+    </message>
+    <message>
+        <source>Previous view</source>
+        <translation>上一个视图</translation>
     </message>
 </context>
 <context>
@@ -6324,6 +6340,10 @@
         <source>This node has %1 of the %2 votes it needs, with %3 against.</source>
         <translation>需要 %2 票，已得 %1 票，反对 %3 票。</translation>
     </message>
+    <message>
+        <source>stalled</source>
+        <translation>已暂停</translation>
+    </message>
 </context>
 <context>
     <name>NodeHead</name>
@@ -8295,6 +8315,10 @@
             <numerusform>%n 个事件</numerusform>
         </translation>
     </message>
+    <message>
+        <source>unsynced</source>
+        <translation>未同步</translation>
+    </message>
 </context>
 <context>
     <name>Role</name>
@@ -9722,6 +9746,22 @@
         <source>no request yet</source>
         <translation>尚未收到请求</translation>
     </message>
+    <message>
+        <source>%1 · stalled</source>
+        <translation>%1 · 已卡住</translation>
+    </message>
+    <message>
+        <source>%1 · backend stalled</source>
+        <translation>%1 · 后端卡住</translation>
+    </message>
+    <message>
+        <source>%1 · catch-up stalled</source>
+        <translation>%1 · 追赶卡住</translation>
+    </message>
+    <message>
+        <source>%1 · compaction stalled</source>
+        <translation>%1 · 压缩卡住</translation>
+    </message>
 </context>
 <context>
     <name>StageNotes</name>
@@ -10264,6 +10304,34 @@
     <message>
         <source>%1 keys deleted at revision %2</source>
         <translation>修订版本 %2 删除了 %1 个键</translation>
+    </message>
+    <message>
+        <source>%1 does not exist</source>
+        <translation>%1 不存在</translation>
+    </message>
+    <message>
+        <source>compacting at %1 (stalled)</source>
+        <translation>正在压缩到 %1（已卡住）</translation>
+    </message>
+    <message>
+        <source>%1 (in memory only)</source>
+        <translation>%1（仅在内存中）</translation>
+    </message>
+    <message>
+        <source>more deleted keys</source>
+        <translation>更多已删除的键</translation>
+    </message>
+    <message>
+        <source>%1 · click to go back</source>
+        <translation>%1 · 点击返回</translation>
+    </message>
+    <message>
+        <source>Backend (stalled)</source>
+        <translation>后端（已卡住）</translation>
+    </message>
+    <message>
+        <source>on disk only up to revision %1</source>
+        <translation>仅落盘到修订版本 %1</translation>
     </message>
 </context>
 <context>
@@ -11424,10 +11492,6 @@
         <translation>键</translation>
     </message>
     <message>
-        <source>Watched keys</source>
-        <translation>监听的键</translation>
-    </message>
-    <message>
         <source>Watchers</source>
         <translation>监听者</translation>
     </message>
@@ -11550,10 +11614,6 @@
         <translation>unsynced 组</translation>
     </message>
     <message>
-        <source>reads the past</source>
-        <translation>追赶历史</translation>
-    </message>
-    <message>
         <source>reads past events from the store</source>
         <translation>从存储中读取历史事件</translation>
     </message>
@@ -11602,10 +11662,6 @@
         <translation>还没有客户端在此节点上监听。</translation>
     </message>
     <message>
-        <source>catch-up is paused</source>
-        <translation>追赶已暂停</translation>
-    </message>
-    <message>
         <source>%1 is at revision %2. Its watchers: %3 synced, %4 unsynced, %5 victim.</source>
         <translation>%1 的修订版本是 %2。它的 watcher：%3 个 synced，%4 个 unsynced，%5 个 victim。</translation>
     </message>
@@ -11630,6 +11686,14 @@
         <translation>
             <numerusform>已追上：共发送 %n 个事件</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>catching up</source>
+        <translation>正在追赶</translation>
+    </message>
+    <message>
+        <source>catch-up is stalled</source>
+        <translation>追赶已卡住</translation>
     </message>
 </context>
 <context>
@@ -11963,6 +12027,10 @@
     <message>
         <source>{0} has not reported sending revision {1} to watcher {2}</source>
         <translation>{0} 没有报告已把修订版本 {1} 发给 watcher {2}</translation>
+    </message>
+    <message>
+        <source>Entry {0} is on the disk of {1}</source>
+        <translation>条目&#xa0;{0} 在 {1} 的磁盘上</translation>
     </message>
 </context>
 <context>
@@ -13784,6 +13852,10 @@
     <message>
         <source>%1 is not reading its responses, so they fill the network buffers and then a queue on %3 that holds up to %2 responses.</source>
         <translation>%1 没有读取。它的响应先积压在网络中，再积压在 %3 上容量为 %2 的队列中。</translation>
+    </message>
+    <message>
+        <source>client %1</source>
+        <translation>客户端 %1</translation>
     </message>
 </context>
 </TS>
