@@ -76,12 +76,14 @@ std::size_t watchers(const test::FakeApi& api) {
 class LoopHeld {
 public:
     explicit LoopHeld(test::FakeApi& api) {
-        std::promise<void> held;
-        api.node.post([this, &held](node::RaftLoop&) {
-            held.set_value();
-            m_go.get_future().wait();
+        // The task owns what it uses, because this object can be gone before the task starts to wait.
+        const auto held = std::make_shared<std::promise<void>>();
+        const std::future<void> started = held->get_future();
+        api.node.post([held, go = m_go.get_future().share()](node::RaftLoop&) {
+            held->set_value();
+            go.wait();
         });
-        held.get_future().wait();
+        started.wait();
     }
     ~LoopHeld() { m_go.set_value(); }
 
