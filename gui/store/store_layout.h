@@ -42,9 +42,6 @@ struct Layout {
     qreal leftOf(std::int64_t revision) const;
 };
 
-// Folds keys and revisions and drops details until everything fits, and then enlarges it to fill `body`.
-Layout layOut(const Canvas& canvas, const Scene& scene, const QRectF& body);
-
 // The backend rows that a column has room for. They include the row that the read found.
 std::vector<const observe::StoreRow*> backendRowsOf(const Scene& scene, const Column& column);
 QString columnText(const Column& column);

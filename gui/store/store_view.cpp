@@ -4,6 +4,7 @@
 #include "gui/store/store_view.h"
 
 #include "gui/glyphs/node_disc.h"
+#include "gui/store/store_fit.h"
 #include "gui/store/store_parts.h"
 #include "gui/store/store_text.h"
 #include "gui/view/node_strip.h"

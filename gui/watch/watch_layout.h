@@ -6,8 +6,6 @@
 
 #include "gui/watch/watch_scene.h"
 
-#include <optional>
-
 namespace raftarium::gui::watchview {
 
 // A column of the stream: one open revision, or a fold of several.
@@ -53,9 +51,6 @@ struct Layout {
     // Where the line drops from the newest revision.
     qreal headX() const;
 };
-
-// Returns nothing if even the simplest layout is too large.
-std::optional<Layout> fitLayout(const Scene& scene, const QRectF& body, int minPixels);
 
 // The first and last key column that a lane covers.
 std::pair<std::size_t, std::size_t> keySpan(const Scene& scene, const Lane& lane);

@@ -5,6 +5,7 @@
 
 #include "gui/view/node_strip.h"
 #include "gui/view/view_metrics.h"
+#include "gui/watch/watch_fit.h"
 #include "gui/watch/watch_painter.h"
 
 #include <QCoreApplication>
