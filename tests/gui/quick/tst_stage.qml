@@ -129,6 +129,7 @@ Item {
         }
 
         function test_clickOnACellSelectsTheEntry() {
+            bench.model(5)  // for 3 s after an election, ballots replace the logs
             let cell = null
             for (let x = 4; x < drawing.width && !cell; x += 8)
                 for (let y = 4; y < drawing.height && !cell; y += 8)
