@@ -129,11 +129,10 @@ Item {
         }
 
         function test_clickOnACellSelectsTheEntry() {
-            bench.model(5)  // for 3 s after an election, ballots replace the logs
             let cell = null
             for (let x = 4; x < drawing.width && !cell; x += 8)
                 for (let y = 4; y < drawing.height && !cell; y += 8)
-                    if (drawing.at(x, y).kind === "cell" && drawing.at(x, y).term > 0)
+                    if (drawing.at(x, y).kind === "cell" && drawing.at(x, y).text.includes(", term "))
                         cell = Qt.point(x, y)
             verify(cell !== null)
             mouseClick(drawing, cell.x, cell.y)
