@@ -118,12 +118,13 @@ int main(int argc, char** argv) {
     QGuiApplication::setOrganizationName(QStringLiteral("raftarium"));
     QStringList arguments = QGuiApplication::arguments();
     const QString folder = arguments.size() > 1 ? arguments.takeAt(1) : QString();
-    const auto options = gui::parseOptions(arguments);
+    auto options = gui::parseOptions(arguments);
     if (!options.ok()) return gui::complain(options.error());
     if (options->lesson.isEmpty() || !QDir().mkpath(folder)) {
         std::fputs("Usage: show_lesson FOLDER --lesson NAME [other options of raftarium]\n", stderr);
         return 2;
     }
+    options->size = QSize(1280, 720);  // otherwise the window is maximized and cannot be resized
     gui::Language language;
     gui::Application application(*options, language);
     if (application.window() == nullptr) return 1;
