@@ -99,7 +99,7 @@ T.Popup {
                                     id: line
                                     required property var modelData
                                     spacing: Theme.gap
-                                    TextLabel { width: 9.2 * Theme.bodySize; text: line.modelData[0]; isData: !/[a-z]{2}/.test(text.replace("Ctrl", "")); fixed: true; color: Theme.color.accent }
+                                    TextLabel { width: 9.2 * Theme.bodySize; text: line.modelData[0]; isData: !/[a-z]{2}/.test(text.replace(/Ctrl|Shift/, "")); fixed: true; color: Theme.color.accent }
                                     TextLabel { width: 17 * Theme.bodySize; text: line.modelData[1]; wrapMode: Text.Wrap }
                                 }
                             }

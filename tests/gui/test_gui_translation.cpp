@@ -347,7 +347,7 @@ void TestTranslation::everyPanelOfARealNode() {
     request.create.pace = control::PacePreset::etcd;
     link.open(request);
     QTRY_VERIFY_WITH_TIMEOUT(!m_session->summary()->leaderName().isEmpty(), kWithinMs);
-    const auto label = [this](const QString& text) {
+    const auto label = [this](const QString& text, QQuickItem* within = nullptr) {
         std::function<QQuickItem*(QQuickItem*)> find = [&](QQuickItem* from) -> QQuickItem* {
             if (!from->isVisible()) return nullptr;
             if (from->property("text").toString() == text) return from;
@@ -355,7 +355,7 @@ void TestTranslation::everyPanelOfARealNode() {
                 if (QQuickItem* found = find(child)) return found;
             return nullptr;
         };
-        return find(m_window->window()->contentItem());
+        return find(within ? within : m_window->window()->contentItem());
     };
     const auto click = [this](QQuickItem* item) {
         QTest::mouseClick(m_window->window(), Qt::LeftButton, {},
@@ -383,10 +383,12 @@ void TestTranslation::everyPanelOfARealNode() {
     verifyTranslated("the question before a delete");
     QTest::keyClick(m_window->window(), Qt::Key_Escape);
     openTab("watches");
-    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("Watch"))), kWithinMs);
+    auto* inspector = m_window->window()->findChild<QQuickItem*>("inspector");  // the view switch also says "Watch"
+    QVERIFY(inspector);
+    QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("Watch")), inspector), kWithinMs);
     verifyTranslated("Watches");
     awaitFrame();
-    click(label(testing::pseudo(QStringLiteral("Watch"))));
+    click(label(testing::pseudo(QStringLiteral("Watch")), inspector));
     QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("Waiting for a change"))), kWithinMs);
     m_session->actions()->put(QStringLiteral("key-1"), QStringLiteral("value-3"));
     QTRY_VERIFY_WITH_TIMEOUT(label(testing::pseudo(QStringLiteral("put"))), kWithinMs);
