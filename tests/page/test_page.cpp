@@ -15,6 +15,7 @@
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QRandomGenerator>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QtTest>
 
@@ -170,7 +171,9 @@ void TestPage::oversizedPageIsRejected() {
     for (char& byte : content.recording) byte = static_cast<char>(random.generate());
     const auto page = page::pageOf(content);
     QVERIFY(!page.ok());
-    QVERIFY2(page.error().text.find("54 MiB") != std::string::npos, page.error().text.c_str());
+    // The exact size depends on the player's.
+    QVERIFY2(QString::fromStdString(page.error().text).contains(QRegularExpression("would be 5[45] MiB")),
+             page.error().text.c_str());
 }
 
 void TestPage::browserMatchesNativeCode() {
