@@ -7,9 +7,11 @@
 // Whoever wants a tab opened says session.selection.openTab("wal"): the tab shows what is selected. Of two tabs the one that
 // asked stays. A panel that can show a recording says so: readonly property bool replays: true.
 import QtQuick
+import Raftarium.Keys
 import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Wal
 
 Item {
     id: root

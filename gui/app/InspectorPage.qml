@@ -4,7 +4,7 @@
 // The place of one panel. It is made when it is first seen.
 import QtQuick
 import Raftarium.Models
-import Raftarium.Panels
+import Raftarium.Widgets
 
 Item {
     id: root

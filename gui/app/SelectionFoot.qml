@@ -5,8 +5,8 @@
 // through the cluster. Its line stays without a selection: so nothing above it moves when one is made or ends.
 import QtQuick
 import Raftarium.Models
-import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Card {
     id: root

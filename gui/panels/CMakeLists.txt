@@ -1,3 +1,3 @@
 raftarium_gui_area(panels MODULE Raftarium.Panels
-  IMPORTS Raftarium.Files Raftarium.Glyphs Raftarium.Models Raftarium.Stage Raftarium.Theme
-  DEPS raftarium_gui_files raftarium_gui_glyphs raftarium_gui_models raftarium_gui_stage raftarium_gui_theme raftarium_client raftarium_control raftarium_inspect)
+  IMPORTS Raftarium.Files Raftarium.Glyphs Raftarium.Keys Raftarium.Models Raftarium.Stage Raftarium.Theme Raftarium.Widgets
+  DEPS raftarium_gui_files raftarium_gui_glyphs raftarium_gui_keys raftarium_gui_models raftarium_gui_stage raftarium_gui_theme raftarium_gui_widgets raftarium_client raftarium_control raftarium_inspect)

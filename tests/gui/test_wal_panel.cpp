@@ -9,11 +9,11 @@
 #include "cluster/telemetry/old_summaries.h"
 #include "gui/app/window.h"
 #include "gui/panels/log/log_model.h"
-#include "gui/panels/wal/disk_moment.h"
-#include "gui/panels/wal/record_bytes.h"
-#include "gui/panels/wal/record_search.h"
-#include "gui/panels/wal/state_plot.h"
-#include "gui/panels/wal/wal_model.h"
+#include "gui/wal/disk_moment.h"
+#include "gui/wal/record_bytes.h"
+#include "gui/wal/record_search.h"
+#include "gui/wal/state_plot.h"
+#include "gui/wal/wal_model.h"
 #include "tests/runner/test_class.h"
 
 #include <QAbstractItemModelTester>

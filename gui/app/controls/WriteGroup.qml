@@ -3,8 +3,8 @@
 
 import QtQuick
 import Raftarium.Models
-import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 ControlGroup {
     id: root

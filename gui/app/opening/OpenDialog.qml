@@ -10,8 +10,8 @@ import QtQuick.Controls.Basic as C
 import QtQuick.Templates as T
 import Raftarium.App
 import Raftarium.Files
-import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 T.Popup {
     id: root

@@ -6,7 +6,7 @@
 #include "cluster/observe/causes/why.h"
 #include "cluster/telemetry/operation_text.h"
 #include "gui/models/text/say.h"
-#include "gui/panels/shared/with_names.h"
+#include "gui/widgets/with_names.h"
 
 #include <algorithm>
 #include <vector>

@@ -4,7 +4,7 @@
 #include "gui/panels/log/log_model.h"
 
 #include "cluster/telemetry/operation_text.h"
-#include "gui/panels/shared/with_names.h"
+#include "gui/widgets/with_names.h"
 
 #include <algorithm>
 #include <iterator>

@@ -6,8 +6,8 @@ pragma ComponentBehavior: Bound
 
 import QtQuick
 import Raftarium.Models
-import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Item {
     id: root

@@ -6,6 +6,7 @@ import QtQuick
 import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Item {
     id: root

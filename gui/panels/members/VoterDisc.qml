@@ -5,7 +5,6 @@
 import QtQuick
 import Raftarium.Glyphs
 import Raftarium.Models
-import Raftarium.Panels
 import Raftarium.Theme
 
 Item {

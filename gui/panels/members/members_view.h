@@ -11,7 +11,7 @@
 #include "gui/panels/members/membership.h"
 #include "gui/panels/members/promotion.h"
 #include "gui/panels/node/last_heard.h"
-#include "gui/panels/shared/playhead_follower.h"
+#include "gui/widgets/playhead_follower.h"
 
 namespace raftarium::gui {
 

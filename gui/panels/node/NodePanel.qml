@@ -7,6 +7,7 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Raftarium.Models
 import Raftarium.Panels
+import Raftarium.Widgets
 
 Item {
     id: root

@@ -7,6 +7,7 @@ import QtQuick.Controls.Basic as C
 import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Column {
     id: root

@@ -6,7 +6,7 @@
 
 #include "gui/models/node_process.h"
 #include "gui/panels/node/last_heard.h"
-#include "gui/panels/shared/playhead_follower.h"
+#include "gui/widgets/playhead_follower.h"
 
 #include <QStringList>
 #include <QVariantList>

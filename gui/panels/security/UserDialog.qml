@@ -9,6 +9,7 @@ import QtQuick
 import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Dialog {
     id: root

@@ -9,7 +9,7 @@
 #include "cluster/client/users_client.h"
 #include "gui/models/row_model.h"
 #include "gui/panels/security/user_rows.h"
-#include "gui/panels/shared/playhead_follower.h"
+#include "gui/widgets/playhead_follower.h"
 
 #include <optional>
 #include <string>

@@ -7,6 +7,7 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Column {
     id: root

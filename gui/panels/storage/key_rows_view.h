@@ -7,8 +7,8 @@
 #pragma once
 
 #include "cluster/client/store_reader.h"
-#include "gui/panels/shared/playhead_follower.h"
 #include "gui/panels/storage/storage_rows.h"
+#include "gui/widgets/playhead_follower.h"
 
 #include <QElapsedTimer>
 

@@ -5,10 +5,10 @@
 // do not report them all the time; alarms and revisions are those at the playhead.
 #pragma once
 
-#include "gui/panels/shared/playhead_follower.h"
 #include "gui/panels/storage/storage_figures.h"
 #include "gui/panels/storage/storage_rows.h"
 #include "gui/panels/storage/store_poll.h"
+#include "gui/widgets/playhead_follower.h"
 
 #include <QTimer>
 

@@ -5,9 +5,11 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
+import Raftarium.Keys
 import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Column {
     id: root

@@ -9,6 +9,7 @@ import QtQuick.Controls.Basic as C
 import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Item {
     id: root

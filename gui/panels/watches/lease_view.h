@@ -6,8 +6,8 @@
 #pragma once
 
 #include "cluster/observe/store_events.h"
-#include "gui/panels/shared/playhead_follower.h"
 #include "gui/panels/watches/watch_rows.h"
+#include "gui/widgets/playhead_follower.h"
 
 #include <QElapsedTimer>
 

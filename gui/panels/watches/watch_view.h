@@ -6,9 +6,9 @@
 
 #include "cluster/observe/store_events.h"
 #include "gui/models/text/byte_text.h"
-#include "gui/panels/shared/playhead_follower.h"
 #include "gui/panels/watches/watch_model.h"
 #include "gui/panels/watches/watch_rows.h"
+#include "gui/widgets/playhead_follower.h"
 
 #include <array>
 #include <vector>

@@ -6,6 +6,7 @@ import QtTest
 import Raftarium.App
 import Raftarium.Models
 import Raftarium.Panels
+import Raftarium.Widgets
 import "find.js" as Find
 
 // The inspector's frame: its tabs, two side by side, heads of tables, the chips of what is selected, the console's keys.

@@ -3,8 +3,8 @@
 
 import QtQuick
 import QtTest
+import Raftarium.Keys
 import Raftarium.Models
-import Raftarium.Panels
 import "find.js" as Find
 
 // The Keys panel on three real nodes, as a person uses it.

@@ -5,6 +5,7 @@ import QtQuick
 import QtTest
 import Raftarium.Models
 import Raftarium.Panels
+import Raftarium.Wal
 import "find.js" as Find
 
 // The log of a real node, as what it reports and as its files: live, after it was killed, and damaged.

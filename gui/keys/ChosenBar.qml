@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// What can be done to the keys that are ticked. Each act that writes asks once, and says what it does.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import Raftarium.Files
+import Raftarium.Keys
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Widgets
+
+Rectangle {
+    id: root
+
+    required property Session session
+    required property KeyTree tree
+    required property KeyActs acts
+    required property real asOf    // 0: now
+    required property real newest  // revision
+    readonly property real count: tree.chosenKeys
+
+    implicitHeight: buttons.height + 2 * Theme.gapSmall
+    radius: Theme.radiusSmall + 2
+    color: Theme.color.hover
+    border.width: 1
+    border.color: Theme.color.strongLine
+
+    TextLabel {
+        id: number
+        x: Theme.gap
+        anchors.verticalCenter: parent.verticalCenter
+        text: qsTr("%Ln selected", "", root.count)
+        font.weight: Font.DemiBold
+    }
+    component Act: PushButton { width: contentItem.implicitWidth + 2 * Theme.gap }  // so that all stand in one row
+    Flow {
+        id: buttons
+        anchors { left: number.right; leftMargin: Theme.gap; right: none.left; rightMargin: Theme.gapSmall; verticalCenter: parent.verticalCenter }
+        layoutDirection: Qt.RightToLeft
+        spacing: Theme.gapSmall
+        WriteButton {
+            width: contentItem.implicitWidth + 2 * Theme.gap
+            session: root.session
+            text: qsTr("Delete %Ln…", "", root.count)
+            danger: true
+            available: root.session.api.reachable
+            onClicked: deleteDialog.ask()
+        }
+        WriteButton {
+            width: contentItem.implicitWidth + 2 * Theme.gap
+            session: root.session
+            visible: root.asOf > 0
+            text: qsTr("Restore to revision %1…").arg(String(root.asOf))
+            available: root.session.api.reachable
+            onClicked: backDialog.ask()
+        }
+        Act { text: qsTr("Copy to…"); onClicked: copyDialog.ask() }
+        Act { text: qsTr("Export…"); onClicked: exportDialog.ask() }
+    }
+    IconButton {
+        id: none
+        anchors { right: parent.right; rightMargin: 2; verticalCenter: parent.verticalCenter }
+        text: "✕"
+        hint: qsTr("Clear selection")
+        onClicked: root.tree.chooseNone()
+    }
+
+    Dialog {
+        id: deleteDialog
+        title: qsTr("Delete %Ln keys?", "", root.count)
+        yes: qsTr("Delete")
+        danger: true
+        concerned: root.count
+        onAccepted: {
+            root.acts.act()
+            root.tree.chooseNone()
+        }
+        function ask() {
+            body = qsTr("The keys are deleted atomically, and only if none of them has changed since revision %1. Their history remains readable until the store is compacted.").arg(String(root.newest))
+            command = root.acts.deleteChosen(root.tree, root.newest)
+            open()
+        }
+    }
+    Dialog {
+        id: backDialog
+        title: qsTr("Restore these keys to revision %1?").arg(String(root.asOf))
+        body: qsTr("Keys changed since then get their old values back, deleted keys are recreated, and keys created since then are deleted. Unchanged keys are left as they are.")
+        yes: qsTr("Restore")
+        danger: true
+        concerned: root.count
+        onAccepted: {
+            root.acts.act()
+            root.tree.chooseNone()
+        }
+        function ask() {
+            command = root.acts.putBackChosen(root.tree, root.asOf, root.newest)
+            open()
+        }
+    }
+    Dialog {
+        id: exportDialog
+        title: qsTr("Export %Ln keys", "", root.count)
+        body: root.asOf > 0 ? qsTr("Exports the keys as of revision %1, as JSON with one key per line.").arg(String(root.asOf)) : qsTr("Exports the keys as JSON, one key per line.")
+        yes: qsTr("Save")
+        ready: path.text.length > 0
+        onAccepted: {
+            root.acts.exportChosen(root.tree, root.asOf, path.text)
+            progress.open()
+        }
+        function ask() {
+            path.text = root.acts.suggestFile()
+            open()
+            path.forceActiveFocus()
+        }
+        PathField { id: path; width: parent.width; saves: true; placeholderText: qsTr("file"); onAccepted: exportDialog.accept() }
+    }
+    Dialog {
+        id: copyDialog
+        property string chosen
+        title: qsTr("Copy %Ln keys to another cluster", "", root.count)
+        body: root.acts.clusters.length === 0 ? qsTr("No other cluster is running. Start another cluster and try again.") : ""
+        yes: root.acts.clusters.length === 0 ? "" : qsTr("Copy")
+        ready: chosen.length > 0
+        onAccepted: {
+            root.acts.copyChosen(root.tree, root.asOf, chosen, overwrite.checked)
+            progress.open()
+        }
+        function ask() {
+            chosen = ""
+            overwrite.checked = false
+            open()
+            root.acts.findClusters()
+        }
+        Connections {
+            target: root.acts
+            function onClustersChanged() { if (root.acts.clusters.length === 1) copyDialog.chosen = root.acts.clusters[0] }
+        }
+        Repeater {
+            model: root.acts.clusters
+            PushButton {
+                required property string modelData
+                width: parent ? parent.width : 0
+                text: modelData
+                isData: true
+                checked: copyDialog.chosen === modelData
+                onClicked: copyDialog.chosen = modelData
+            }
+        }
+        OverwriteSwitch {
+            id: overwrite
+            width: parent.width
+            visible: root.acts.clusters.length > 0
+        }
+    }
+    Dialog {
+        id: progress
+        readonly property bool going: root.acts.exporting
+        title: qsTr("Reading… %Ln keys so far", "", root.acts.exported)
+        onGoingChanged: if (!going) {
+            answered = true
+            close()
+        }
+        onOpened: if (!going) {
+            answered = true
+            close()
+        }
+        onRejected: root.acts.cancelExport()
+    }
+}

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The history of a key on an axis of revisions. A click chooses B, Shift+click A; the flag is the revision at which the
+// whole tree is shown, and can be drawn.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import Raftarium.Keys
+import Raftarium.Theme
+
+Item {
+    id: root
+
+    required property KeyHistory history
+    property bool held: false
+    readonly property real middle: labels.height + badge + 14 * Theme.u
+    readonly property real badge: Theme.smallSize * 1.5
+    signal moved(real revision)  // the flag
+
+    // An argument is 0 if it is unknown, or if the key has not been deleted.
+    function generationLabel(number: int, created: real, deleted: real): string {
+        const from = String(created), to = String(deleted)
+        if (created === 0)
+            return deleted === 0 ? "" : qsTr("deleted at revision %1").arg(to)
+        if (number === 0)
+            return deleted === 0 ? qsTr("created at %1").arg(from) : qsTr("revisions %1 to %2").arg(from).arg(to)
+        return deleted === 0 ? qsTr("generation %1 · from %2").arg(number).arg(from)
+                             : qsTr("generation %1 · %2 to %3").arg(number).arg(from).arg(to)
+    }
+
+    implicitHeight: middle + 14 * Theme.u + Theme.smallSize * 1.7 + 6
+    activeFocusOnTab: true
+    Accessible.role: Accessible.Slider
+    Accessible.name: qsTr("History of %1").arg(history.keyText)
+    Keys.onLeftPressed: history.step(-1)
+    Keys.onRightPressed: history.step(1)
+
+    Binding { target: root.history; property: "width"; value: root.width }
+    Binding { target: root.history; property: "pitch"; value: 42 * Theme.u * Theme.smallSize / 13 }
+
+    Rectangle {  // the keyboard is here
+        anchors.fill: parent
+        visible: root.activeFocus
+        color: "transparent"
+        radius: Theme.radiusSmall
+        border.width: 1
+        border.color: Theme.color.accent
+    }
+    KeyAxisItem {
+        id: axis
+        anchors.fill: parent
+        clip: true
+        history: root.history
+        line: root.middle
+        size: 22 * Theme.u
+        digitWidth: Theme.smallSize * 0.62
+    }
+
+    Item {
+        id: labels
+        width: parent.width
+        height: Theme.smallSize * 1.4
+        TextLabel {
+            id: compacted
+            visible: root.history.horizon > 0
+            width: Math.min(implicitWidth, parent.width * 0.6)
+            x: Math.max(0, Math.min(root.history.horizon - width - Theme.gapSmall, parent.width - width))
+            text: qsTr("compacted at %1").arg(String(root.history.compactRevision))
+            color: Theme.color.warning
+            font.pixelSize: Theme.smallSize
+        }
+        Repeater {
+            model: root.history.bands
+            TextLabel {
+                id: band
+                required property int index
+                required property var modelData
+                readonly property real free: Math.max(compacted.visible ? compacted.x + compacted.width + Theme.gap : 0,
+                                                      (root.history.bands[index - 1]?.to ?? -Theme.gap) + Theme.gap)
+                // That of now may begin before its band, which is often short.
+                readonly property real least: modelData.last === 0 ? labels.width - implicitWidth - Theme.gapSmall : labels.width
+                x: Math.max(Math.min(band.modelData.from - 10 * Theme.u, least), free)
+                width: Math.max(0, band.modelData.to - x - Theme.gapSmall)
+                visible: width > 5 * Theme.smallSize
+                text: root.generationLabel(band.modelData.number, band.modelData.first, band.modelData.last)
+                quiet: band.modelData.last !== 0
+                font.pixelSize: Theme.smallSize
+            }
+        }
+    }
+
+    Repeater {
+        model: root.history.marks
+        Item {
+            id: mark
+            required property var modelData
+            readonly property string kind: modelData.kind
+            readonly property string side: kind !== "put" ? "" : modelData.revision === root.history.b ? "B" : modelData.revision === root.history.a ? "A" : ""
+            x: modelData.x - width / 2
+            width: 40 * Theme.u
+            y: labels.height
+            height: root.height - y
+            Accessible.role: Accessible.Button
+            Accessible.name: kind === "delete" ? qsTr("deleted at revision %1").arg(String(modelData.revision)) : qsTr("version %1, revision %2").arg(modelData.version).arg(String(modelData.revision))
+            Accessible.onPressAction: root.history.chooseB(modelData.revision)
+
+            Rectangle {
+                anchors.horizontalCenter: parent.horizontalCenter
+                visible: mark.side.length > 0
+                width: Theme.smallSize * 1.4
+                height: root.badge - 3
+                radius: height / 2
+                color: Theme.color.knob
+                TextLabel { anchors.centerIn: parent; text: mark.side; isData: true; color: Theme.color.window; font.pixelSize: Theme.smallSize; font.weight: Font.Bold }
+            }
+            TextLabel {
+                anchors.horizontalCenter: parent.horizontalCenter
+                y: root.middle - mark.y - height / 2
+                visible: mark.kind !== "delete"
+                text: mark.modelData.version
+                isData: true
+                fixed: true
+                color: mark.side === "B" ? Theme.color.onAccent : mark.kind === "gone" ? Theme.color.dim : Theme.color.text
+                font.pixelSize: Math.floor(Theme.smallSize * Math.min(1, axis.maxDigits / text.length))
+                font.weight: Font.DemiBold
+            }
+            TextLabel {
+                anchors.horizontalCenter: parent.horizontalCenter
+                y: root.middle - mark.y + 13 * Theme.u
+                text: mark.modelData.revision
+                isData: true
+                fixed: true
+                quiet: mark.kind !== "delete" && mark.side.length === 0
+                color: mark.kind === "delete" ? Theme.color.danger : quiet ? Theme.color.dim : Theme.color.text
+                font.pixelSize: Theme.smallSize
+            }
+            HoverHandler { id: hover; cursorShape: mark.kind === "put" ? Qt.PointingHandCursor : Qt.ArrowCursor }
+            Hint {
+                text: mark.kind === "gone" ? qsTr("This version was written at revision %1 and later removed by compaction.").arg(String(mark.modelData.revision))
+                    : mark.modelData.kept ? qsTr("Compaction kept this version because it was the key’s current version at revision %1.").arg(String(root.history.compactRevision))
+                    : mark.kind === "delete" ? qsTr("Deleted at revision %1").arg(String(mark.modelData.revision))
+                    : qsTr("Click to show this value. Shift+click to compare it with the version marked B.")
+                shown: hover.hovered
+            }
+            TapHandler { acceptedModifiers: Qt.NoModifier; onTapped: root.history.chooseB(mark.modelData.revision) }
+            TapHandler { acceptedModifiers: Qt.ShiftModifier; onTapped: root.history.chooseA(mark.modelData.revision) }
+        }
+    }
+
+    Item {  // the flag: its pole stands at its left, so that the mark before it can be read
+        id: flag
+        visible: root.history.flag >= 0 && root.history.marks.length > 0
+        x: Math.min(root.history.flag, root.width - width)
+        y: labels.height
+        width: Math.max(flagText.implicitWidth + 2 * Theme.gap, 20)
+        height: parent.height - y
+        Rectangle { x: root.history.flag - flag.x; y: root.badge / 2; width: 2; height: parent.height - y - Theme.smallSize; color: Theme.color.knob }
+        Rectangle {
+            width: parent.width
+            height: root.badge
+            radius: height / 2
+            color: Theme.color.knob
+            TextLabel { id: flagText; anchors.centerIn: parent; text: qsTr("as of %1").arg(String(root.history.asOf)); color: Theme.color.window; font.pixelSize: Theme.smallSize; font.weight: Font.DemiBold }
+        }
+        MouseArea {
+            anchors.fill: parent
+            cursorShape: Qt.SizeHorCursor
+            onPositionChanged: event => root.moved(Math.max(1, root.history.revisionAt(mapToItem(root, event.x, 0).x)))
+        }
+    }
+
+    Row {  // what does not fit
+        anchors { right: parent.right; top: parent.top }
+        visible: root.history.older > 0 || root.history.shift > 0
+        IconButton {
+            size: Theme.smallSize * 1.6
+            text: "‹"
+            enabled: root.history.older > 0
+            hint: root.history.truncated ? qsTr("Show older changes. Only the most recent history is loaded.")
+                                         : qsTr("%Ln older changes", "", root.history.older)
+            onClicked: root.history.scroll(5)
+        }
+        IconButton { size: Theme.smallSize * 1.6; text: "›"; enabled: root.history.shift > 0; hint: qsTr("%Ln newer changes", "", root.history.shift); onClicked: root.history.scroll(-5) }
+    }
+    WheelHandler { onWheel: event => root.history.scroll(event.angleDelta.y > 0 ? 1 : -1) }
+}

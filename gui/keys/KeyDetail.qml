@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The chosen key: what it is, its history, its value, and what can be done to it.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import Raftarium.Keys
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Widgets
+
+Item {
+    id: root
+
+    required property Session session
+    required property KeySource source
+    required property KeyHistory history
+    required property KeyActs acts
+    property bool held: false
+    readonly property alias shownValue: value.value
+    readonly property bool writes: session.phase !== Session.Replay
+    // The version that would come back: A, or B where that is an old one.
+    readonly property real restorable: history.a > 0 && history.a !== history.newest ? history.a : history.b !== history.newest ? history.b : 0
+    signal moved(real revision)
+    signal edit()
+
+    Item {
+        id: head
+        width: parent.width
+        height: Theme.controlHeight
+        TextLabel {
+            id: name
+            width: Math.min(implicitWidth, parent.width - buttons.width - Theme.gap)
+            height: parent.height
+            text: root.history.keyText
+            isData: true
+            fixed: true
+            font.pixelSize: Theme.titleSize
+            font.weight: Font.DemiBold
+            elide: Text.ElideMiddle
+            HoverHandler { id: nameHover }
+            Hint { text: root.history.keyText; isData: true; shown: nameHover.hovered && name.truncated }
+        }
+        Row {
+            id: buttons
+            anchors.right: parent.right
+            spacing: Theme.gapSmall
+            visible: root.writes
+            WriteButton {
+                session: root.session
+                text: qsTr("Edit")
+                available: root.source.ready && (value.editable || root.history.b === 0)
+                purpose: root.history.b > 0 && !value.editable && !value.reading ? qsTr("This value is too long to edit here. To replace it, import a file.") : ""
+                onClicked: root.edit()
+            }
+            WriteButton {
+                session: root.session
+                text: qsTr("Delete")
+                danger: true
+                available: root.source.ready && root.history.newest > 0
+                onClicked: deleteDialog.ask()
+            }
+        }
+    }
+    Row {
+        id: facts
+        anchors { top: head.bottom; left: parent.left; right: parent.right }
+        height: Theme.bodySize * 1.5
+        spacing: Theme.gap
+        TextLabel {
+            text: root.history.loading ? qsTr("Loading history…")
+                : !root.history.written ? ""
+                : root.history.exists ? (root.history.asOf > 0 ? qsTr("At revision %4: version %1 · created %2 · modified %3").arg(root.history.version).arg(String(root.history.created)).arg(String(root.history.modified)).arg(String(root.history.asOf))
+                                                             : qsTr("Now: version %1 · created %2 · modified %3").arg(root.history.version).arg(String(root.history.created)).arg(String(root.history.modified)))
+                : root.history.modified > 0 ? qsTr("Deleted at revision %1").arg(String(root.history.modified))
+                : root.history.truncated ? qsTr("Revision %1 is older than the loaded history").arg(String(root.history.asOf))
+                : qsTr("Did not exist at revision %1").arg(String(root.history.asOf))
+            quiet: true
+            font.pixelSize: Theme.smallSize
+            anchors.verticalCenter: parent.verticalCenter
+        }
+        LeaseRing { anchors.verticalCenter: parent.verticalCenter; visible: root.history.lease.length > 0 && root.history.asOf === 0; width: 14 * Theme.u; height: width; share: lease.share }
+        TextLabel {
+            anchors.verticalCenter: parent.verticalCenter
+            visible: root.history.lease.length > 0 && root.history.asOf === 0
+            text: lease.seconds >= 0 ? qsTr("%1 s").arg(lease.seconds) : qsTr("lease %1").arg(root.history.lease)
+            color: Theme.color.vote
+            font.pixelSize: Theme.smallSize
+        }
+    }
+    LeaseClock { id: lease; session: root.visible ? root.session : null; lease: root.history.lease }
+
+    KeyAxisView {
+        id: axis
+        anchors { top: facts.bottom; topMargin: Theme.gapSmall; left: parent.left; right: parent.right }
+        visible: root.history.written
+        height: visible ? implicitHeight : 0
+        history: root.history
+        held: root.held
+        onMoved: revision => root.moved(revision)
+    }
+    ValueView {
+        id: value
+        anchors { top: axis.bottom; topMargin: Theme.gapSmall; left: parent.left; right: parent.right; bottom: acts.top; bottomMargin: acts.visible ? Theme.gap : 0 }
+        visible: root.history.written && height > 60 * Theme.u
+        source: root.source
+        history: root.history
+        active: root.visible
+    }
+    Column {
+        id: acts
+        anchors { left: parent.left; right: parent.right; bottom: parent.bottom }
+        visible: root.writes && root.history.written
+        height: visible ? implicitHeight : 0
+        spacing: Theme.gapSmall
+        Row {
+            width: parent.width
+            spacing: Theme.gap
+            visible: root.restorable > 0
+            WriteButton {
+                id: restore
+                session: root.session
+                text: qsTr("Restore %1").arg(root.restorable)
+                available: root.source.ready
+                onClicked: {
+                    // What a compaction kept is found at its revision.
+                    root.acts.restore(root.history.key, Math.max(root.restorable, root.history.compactRevision), root.history.lastChange)
+                    root.acts.act()
+                }
+            }
+            TextLabel {
+                width: parent.width - restore.width - Theme.gap
+                anchors.verticalCenter: parent.verticalCenter
+                text: root.history.newest > 0 ? qsTr("Restores the value from revision %1, but only if the key is unchanged since revision %2.").arg(root.restorable).arg(root.history.lastChange)
+                                              : qsTr("Recreates the key with the value from revision %1, unless another client has already recreated the key.").arg(root.restorable)
+                quiet: true
+                wrapMode: Text.Wrap
+                font.pixelSize: Theme.smallSize
+            }
+        }
+        KeepVersions {  // in a low window the value has its room
+            width: parent.width
+            history: root.history
+            acts: root.acts
+            enabled: !root.session.api.readOnly
+            visible: root.history.newest > 0 && root.history.keepVersions >= 0 && root.height > 330 * Theme.u
+        }
+    }
+    Column {
+        anchors { verticalCenter: parent.verticalCenter; left: parent.left; right: parent.right }
+        visible: !root.history.written && !root.history.loading && root.history.error.length === 0
+        spacing: Theme.gapLarge
+        EmptyState { title: qsTr("Never written"); text: qsTr("No version of this key is stored.") }
+        WriteButton {
+            anchors.horizontalCenter: parent.horizontalCenter
+            session: root.session
+            visible: root.writes
+            text: qsTr("Put")
+            primary: true
+            onClicked: root.edit()
+        }
+    }
+    ErrorBox {
+        anchors { left: parent.left; right: parent.right; top: facts.bottom }
+        visible: root.history.error.length > 0 && !root.history.written  // what is known stays, and is read again
+        text: qsTr("The key’s history could not be read.")
+        server: root.history.error
+        onAgain: root.history.refresh()
+    }
+
+    // Deletes the key and revision that were on the screen when Delete was pressed, also if the list has changed since.
+    Dialog {
+        id: deleteDialog
+        property var key
+        property var revision: 0
+        yes: qsTr("Delete")
+        danger: true
+        onAccepted: root.session.actions.deleteKey(key, revision)
+
+        function ask() {
+            key = root.history.key
+            revision = root.history.newest
+            title = qsTr("Delete %1?").arg(root.history.shortText)
+            body = qsTr("The key is deleted only if it is unchanged since revision %1. Its history remains readable until the store is compacted.").arg(String(revision))
+            command = root.session.actions.deleteCommand(key, revision)
+            open()
+        }
+    }
+}

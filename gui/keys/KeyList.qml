@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The tree of keys with its heads, and what stands in its place while there is none. Arrow keys walk through it, Right
+// and Left open and close branches, Space ticks.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import QtQuick.Controls.Basic as C
+import Raftarium.Keys
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Widgets
+
+Item {
+    id: root
+
+    required property Session session
+    required property KeyTree tree
+    required property bool ready       // somebody can be asked
+    property string chosenKey          // as fullName
+    readonly property real rowHeight: Math.round(Theme.bodySize * 1.8)
+    signal picked(var key)
+    signal goTo(real revision)
+
+    function show(row: int) {
+        list.currentIndex = row
+        list.positionViewAtIndex(row, ListView.Contain)
+    }
+    function pick(row: int) {
+        list.currentIndex = row
+        const item = list.itemAtIndex(row) as KeyRow
+        if (!item)
+            return
+        if (item.branch)
+            tree.toggle(row)
+        else if (item.kind === KeyTree.Key)
+            picked(item.keyBytes)
+    }
+    function walk(to: int) {
+        if (list.count === 0)
+            return
+        const row = Math.max(0, Math.min(list.count - 1, to))
+        list.currentIndex = row
+        list.positionViewAtIndex(row, ListView.Contain)
+        const item = list.itemAtIndex(row) as KeyRow
+        if (item && item.kind === KeyTree.Key)
+            picked(item.keyBytes)
+    }
+    function seen() {
+        if (list.count > 0 && list.visible)
+            tree.show(Math.floor((list.contentY - list.originY) / rowHeight), Math.ceil((list.contentY - list.originY + list.height) / rowHeight))
+    }
+
+    TableHead {
+        id: head
+        width: parent.width
+        inset: Theme.gapSmall
+        columns: [
+            {title: qsTr("Key")},
+            {title: qsTr("Value"), width: Math.max(90, width / Theme.u * 0.32)},
+            {title: qsTr("Version"), width: 56, right: true, from: 500},
+            {title: qsTr("Modified at"), width: 86, right: true, from: 330},
+            {title: "", width: 12}  // what has changed later; and the scroll bar
+        ]
+    }
+
+    ListView {
+        id: list
+        anchors { left: parent.left; right: parent.right; top: head.bottom; topMargin: 2; bottom: parent.bottom }
+        cacheBuffer: 0  // see WatchesPanel
+        clip: true
+        model: root.tree
+        reuseItems: true
+        boundsBehavior: Flickable.StopAtBounds
+        currentIndex: -1
+        highlightFollowsCurrentItem: false
+        keyNavigationEnabled: false
+        activeFocusOnTab: true
+        C.ScrollBar.vertical: C.ScrollBar {}
+        onContentYChanged: moved.ask()
+        onCountChanged: moved.ask()
+        onHeightChanged: moved.ask()
+        onVisibleChanged: moved.ask()
+        Later { id: moved; onDue: root.seen() }
+        Accessible.role: Accessible.Tree
+        Accessible.name: qsTr("Keys")
+
+        Keys.onUpPressed: root.walk(currentIndex - 1)
+        Keys.onDownPressed: root.walk(currentIndex + 1)
+        Keys.onRightPressed: {
+            const item = itemAtIndex(currentIndex) as KeyRow
+            if (item && item.branch && !item.open)
+                root.tree.toggle(currentIndex)
+            else
+                root.walk(currentIndex + 1)
+        }
+        Keys.onLeftPressed: {
+            const item = itemAtIndex(currentIndex) as KeyRow
+            if (item && item.branch && item.open)
+                root.tree.toggle(currentIndex)
+            else if (root.tree.parentRow(currentIndex) >= 0)
+                root.walk(root.tree.parentRow(currentIndex))
+        }
+        Keys.onPressed: event => {
+            const page = Math.max(1, Math.floor(height / root.rowHeight) - 1)
+            const to = {[Qt.Key_PageUp]: currentIndex - page, [Qt.Key_PageDown]: currentIndex + page,
+                        [Qt.Key_Home]: 0, [Qt.Key_End]: count - 1}[event.key]
+            event.accepted = to !== undefined
+            if (event.accepted)
+                root.walk(to)
+        }
+        Keys.onReturnPressed: root.pick(currentIndex)
+        Keys.onSpacePressed: root.tree.choose(currentIndex)
+
+        delegate: KeyRow {
+            width: ListView.view.width
+            height: root.rowHeight
+            session: root.session
+            places: head.places
+            canChoose: root.session.phase !== Session.Replay
+            current: kind === KeyTree.Key && fullName === root.chosenKey
+            pointed: ListView.isCurrentItem && list.activeFocus
+            onPicked: {
+                list.forceActiveFocus(Qt.MouseFocusReason)
+                root.pick(index)
+            }
+            onTicked: root.tree.choose(index)
+        }
+    }
+
+    LoadingRows {
+        anchors { left: list.left; right: list.right; top: list.top; margins: Theme.gap }
+        visible: (root.tree.loading || root.session.phase === Session.Opening) && list.count === 0 && root.tree.error.length === 0
+        rowHeight: root.rowHeight
+    }
+    Rectangle {  // what was read last stays, and says so
+        anchors { left: list.left; right: list.right; bottom: list.bottom }
+        height: Theme.controlHeight
+        visible: list.count > 0 && (!root.ready || root.tree.error.length > 0)
+        color: Theme.color.panel
+        border.width: 1
+        border.color: Theme.color.warning
+        radius: Theme.radiusSmall
+        TextLabel {
+            anchors { fill: parent; leftMargin: Theme.gap; rightMargin: Theme.gap }
+            text: qsTr("No node is reachable, so the keys are shown as of revision %1.").arg(String(root.tree.shownRevision))
+            color: Theme.color.warning
+            font.pixelSize: Theme.smallSize
+            HoverHandler { id: whyHover }
+            Hint { text: root.tree.error; isData: true; shown: whyHover.hovered && text.length > 0 }
+        }
+    }
+    ErrorBox {
+        anchors { left: list.left; right: list.right; top: list.top; topMargin: Theme.gap }
+        visible: list.count === 0 && root.tree.error.length > 0 && root.tree.compactRevision === 0
+        text: root.tree.denied ? qsTr("You don’t have permission to read all keys. Enter a prefix that you are allowed to read.") : qsTr("The keys could not be read.")
+        server: root.tree.error
+        grave: !root.tree.denied
+        onAgain: root.tree.reload()
+    }
+    Column {
+        anchors.centerIn: list
+        width: list.width
+        spacing: Theme.gapLarge
+        visible: root.tree.compactRevision > 0
+        EmptyState {
+            anchors.horizontalCenter: parent.horizontalCenter
+            title: qsTr("Revision %1 has been compacted").arg(String(root.tree.revision))
+            text: qsTr("The keys at that revision are no longer available. The oldest readable revision is %1.").arg(String(root.tree.compactRevision))
+        }
+        PushButton {
+            anchors.horizontalCenter: parent.horizontalCenter
+            text: qsTr("Go to %1").arg(String(root.tree.compactRevision))
+            primary: true
+            onClicked: root.goTo(root.tree.compactRevision)
+        }
+    }
+    EmptyState {
+        anchors.centerIn: list
+        visible: root.session.phase !== Session.Opening && list.count === 0 && !root.tree.loading && !root.tree.searching && root.tree.error.length === 0
+        title: !root.ready ? (root.session.phase === Session.Replay ? qsTr("Searching the recording…") : qsTr("No node is reachable"))
+             : root.tree.typed.length > 0 ? [qsTr("No key starts with “%1”"), qsTr("No key contains “%1”"), qsTr("No value contains “%1”"), qsTr("No deleted key contains “%1”")][root.tree.where].arg(root.tree.typed)
+             : root.tree.where === KeyTree.Deleted ? qsTr("No keys have been deleted")
+             : root.session.phase === Session.Replay ? qsTr("No keys have changed yet") : qsTr("The store is empty")
+        text: !root.ready ? (root.session.phase === Session.Replay ? "" : qsTr("Start a node or heal the partition."))
+            : root.session.phase === Session.Replay ? qsTr("A recording contains only the keys that changed while it was being recorded.")
+            : root.tree.typed.length > 0 ? "" : qsTr("Add a key using the form above, or run etcdctl put in a terminal.")
+    }
+}

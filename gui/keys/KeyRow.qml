@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// A row of the tree of keys: a branch with the number of its keys, or a key with the beginning of its value.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import Raftarium.Keys
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Widgets
+
+Rectangle {
+    id: row
+
+    required property int index
+    required property int kind
+    required property string name
+    required property string fullName
+    required property var keyBytes
+    required property int depth
+    required property bool open
+    required property real keys
+    required property string value
+    required property string tag
+    required property bool escaped
+    required property real version
+    required property real modified
+    required property string lease
+    required property bool later
+    required property int chosen
+    required property bool partly
+
+    property Session session
+    property var places            // of the table's columns
+    property bool current: false   // its history is shown below
+    property bool pointed: false   // the keyboard is here
+    property bool canChoose: true
+    readonly property bool branch: kind === KeyTree.Branch
+    readonly property bool isData: true
+    signal picked()
+    signal ticked()
+
+    // The bytes that are no text, in a second colour.
+    function markup(text: string): string {
+        const safe = text.replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/ /g, "&nbsp;")
+        return safe.replace(/\\(\\|n|t|r|x[0-9a-f]{2})/g, one => one === "\\\\" ? one : "<font color=\"" + Theme.color.warning + "\">" + one + "</font>")
+    }
+
+    radius: Theme.radiusSmall
+    color: current ? Theme.color.selection : chosen > 0 || hover.hovered ? Theme.color.hover : "transparent"
+    border.width: pointed ? 1 : 0
+    border.color: Theme.color.accent
+    Accessible.role: Accessible.TreeItem
+    Accessible.name: fullName
+    Accessible.description: branch ? qsTr("%Ln keys", "", keys) : value
+    Accessible.onPressAction: picked()
+
+    HoverHandler { id: hover }
+    TapHandler { onTapped: row.picked() }
+
+    TickBox {
+        id: box
+        anchors.verticalCenter: parent.verticalCenter
+        x: row.places[0].x
+        visible: row.kind !== KeyTree.More && row.canChoose
+        ticked: row.chosen === 1
+        covered: row.chosen === 2
+        partly: row.partly
+        name: row.fullName
+        onClicked: row.ticked()
+    }
+    TextLabel {
+        id: arrow
+        x: box.x + (row.canChoose ? box.width + Theme.gap : 0) + row.depth * 15 * Theme.u
+        width: 16 * Theme.u
+        height: parent.height
+        text: !row.branch ? "" : row.open ? "▾" : "▸"
+        isData: true
+        quiet: true
+        font.pixelSize: Theme.smallSize
+    }
+    TextLabel {
+        id: label
+        x: arrow.x + arrow.width
+        width: Math.max(0, row.places[0].x + row.places[0].width - x)
+        height: parent.height
+        text: row.escaped ? row.markup(row.name) : row.name
+        textFormat: row.escaped ? Text.StyledText : Text.PlainText
+        isData: true
+        fixed: true
+        // Keys often begin alike: their middle is left out.
+        elide: row.escaped ? Text.ElideRight : Text.ElideMiddle
+        font.weight: row.current ? Font.DemiBold : Font.Normal
+        Hint { text: row.fullName; isData: true; shown: hover.hovered && (label.truncated || row.lease.length > 0) }
+    }
+    TextLabel {
+        visible: row.kind === KeyTree.More
+        x: label.x
+        height: parent.height
+        text: qsTr("Searching…")
+        quiet: true
+        font.pixelSize: Theme.smallSize
+    }
+
+    Item {
+        x: row.places[1].x
+        width: row.places[1].width
+        height: parent.height
+        visible: width > 0
+        clip: true
+        Rectangle {
+            id: tagFrame
+            anchors.verticalCenter: parent.verticalCenter
+            visible: row.tag.length > 0
+            width: visible ? Math.min(tagText.implicitWidth + 2 * Theme.gapSmall, parent.width) : 0
+            height: Theme.smallSize * 1.45
+            radius: 4 * Theme.u
+            color: "transparent"
+            border.width: 1
+            border.color: Theme.color.strongLine
+            TextLabel { id: tagText; anchors.centerIn: parent; width: Math.min(implicitWidth, parent.width - Theme.gapSmall); text: row.tag; quiet: true; font.pixelSize: Theme.smallSize }
+        }
+        TextLabel {
+            x: tagFrame.visible ? tagFrame.width + Theme.gapSmall : 0
+            width: Math.max(0, parent.width - x - (leaseMark.visible ? leaseMark.width + Theme.gapSmall : 0))
+            height: parent.height
+            text: row.branch ? qsTr("%Ln keys", "", row.keys) : row.value
+            isData: !row.branch
+            fixed: !row.branch
+            quiet: true
+        }
+        LeaseRing {  // what is left of its lease
+            id: leaseMark
+            anchors { right: parent.right; verticalCenter: parent.verticalCenter }
+            visible: row.lease.length > 0
+            width: 12 * Theme.u
+            height: width
+            share: clock.share
+            LeaseClock { id: clock; session: leaseMark.visible ? row.session : null; lease: row.lease }
+        }
+    }
+    TableCell { at: row.places[2]; text: row.kind !== KeyTree.Key ? "" : row.version > 0 ? `${row.version}` : "✕"; isData: true; fixed: true; quiet: true }
+    TableCell { at: row.places[3]; text: row.kind === KeyTree.Key ? `${row.modified}` : ""; isData: true; fixed: true }
+    TextLabel {
+        x: row.places[4].x
+        height: parent.height
+        visible: row.later
+        text: "◆"
+        isData: true
+        color: Theme.color.warning
+        font.pixelSize: Theme.smallSize
+    }
+}

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// Creates or edits one key, in its place above the tree; for a long value the same takes most of the window. Return writes,
+// Shift+Return begins a new line of the value; in the large form Return begins a line, and Ctrl+Return writes.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import QtQuick.Templates as T
+import Raftarium.Keys
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Widgets
+
+Item {
+    id: root
+
+    required property Session session
+    property bool editing: false  // false when creating; an edit cannot change the key
+    property bool large: false
+    signal written(key: var)
+    signal importAsked()
+
+    readonly property bool canWrite: keyField.text.length > 0 && keyField.readable && area.value.problem.length === 0 && session.api.writable
+
+    // Starts a new key. The form is empty and in text mode.
+    function create() {
+        reset()
+        visible = true
+        keyField.forceActiveFocus()
+    }
+    // `modRevision` and `lease` are those of the version that the user sees.
+    function edit(key: var, value: var, modRevision: real, lease: string) {
+        visible = true
+        editing = true
+        keyField.show(key)
+        draft.beginEdit(key, modRevision, lease)
+        area.value.show(value)
+        large = area.value.lines > 6 || area.value.bytes > 400
+        area.begin()
+    }
+    function reset() {
+        large = false
+        editing = false
+        draft.beginCreate()
+        keyField.reset()
+        area.value.clear()
+    }
+    function close() {
+        visible = false
+        reset()  // releases a large value
+    }
+    function write() {
+        if (canWrite)
+            draft.write(keyField.bytes(), area.value.read())
+    }
+    function leave() {
+        if (large)
+            large = false
+        else
+            close()
+    }
+
+    implicitHeight: large ? 0 : form.implicitHeight
+    onVisibleChanged: if (!visible) large = false
+    onLargeChanged: if (large) area.forceActiveFocus()
+
+    KeyDraft {
+        id: draft
+        session: root.session
+        onWritten: key => {
+            if (root.editing || root.large)
+                root.close()
+            else
+                root.create()
+            root.written(key)
+        }
+    }
+
+    Connections {
+        target: area.value
+        function onChanged() { draft.dismiss() }
+    }
+
+    T.Popup {
+        id: sheet
+        parent: T.Overlay.overlay
+        x: Math.round((parent.Window.width - width) / 2)
+        y: Math.round((parent.Window.height - height) / 2)
+        width: parent ? Math.min(1100 * Theme.u, parent.Window.width - 4 * Theme.gapLarge) : 0
+        height: parent ? Math.min(860 * Theme.u, parent.Window.height - 4 * Theme.gapLarge) : 0
+        visible: root.large && root.visible
+        modal: true
+        focus: true
+        padding: Theme.gapLarge
+        closePolicy: T.Popup.CloseOnEscape
+        onClosed: {
+            root.large = false  // what was written stands in the row
+            if (root.visible)
+                area.forceActiveFocus()
+        }
+        T.Overlay.modal: Rectangle { color: Theme.color.scrim }
+        background: Card {}
+        contentItem: Item { id: room }
+    }
+
+    Item {
+        id: form
+        readonly property real keyWidth: (root.width - 3 * Theme.gapSmall - putButton.width - closeButton.width) * 0.42
+        parent: root.large ? room : root
+        width: parent ? parent.width : 0
+        height: root.large ? room.height : implicitHeight
+        implicitHeight: area.height + Theme.gapSmall + foot.height
+
+        ByteField {
+            id: keyField
+            width: root.large ? form.width - actions.width - Theme.gap : form.keyWidth
+            placeholderText: qsTr("key")
+            after: area
+            readOnly: root.editing
+            onTextChanged: draft.dismiss()
+            onAccepted: area.begin()
+            Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape  // else it is the window's
+            Keys.onEscapePressed: root.leave()
+        }
+        Row {
+            id: actions
+            anchors.right: parent.right
+            spacing: Theme.gapSmall
+            WriteButton {
+                id: putButton
+                session: root.session
+                text: root.editing ? qsTr("Save") : qsTr("Create")
+                primary: true
+                available: root.canWrite
+                onClicked: root.write()
+            }
+            IconButton { id: closeButton; text: "✕"; hint: qsTr("Close"); onClicked: root.leave() }
+        }
+        ValueTools {
+            id: tools
+            anchors { top: keyField.bottom; topMargin: Theme.gap; left: parent.left; right: parent.right }
+            visible: root.large
+            area: area
+        }
+        ValueArea {
+            id: area
+            x: root.large ? 0 : keyField.width + Theme.gapSmall
+            y: root.large ? tools.y + tools.height + Theme.gap : 0
+            width: root.large ? form.width : form.width - x - actions.width - Theme.gapSmall
+            height: root.large ? room.height - y - foot.height - Theme.gap : Math.min(Math.max(Theme.controlHeight, wanted), 7 * Theme.controlHeight)
+            numbered: root.large
+            returnWrites: !root.large
+            onDone: root.write()
+            onEscaped: root.leave()
+        }
+        Column {
+            id: foot
+            anchors { left: parent.left; right: parent.right; bottom: parent.bottom }
+            spacing: Theme.gapSmall
+            ValuePager {
+                width: parent.width
+                visible: area.value.paged
+                value: area.value
+            }
+            TextLabel {
+                objectName: "encodingNote"
+                width: parent.width
+                visible: area.value.form !== TypedBytes.Text
+                text: area.value.form === TypedBytes.Base64 ? qsTr("Base64 mode: the decoded bytes are stored.")
+                    : area.value.automaticHex
+                      ? qsTr("This value cannot be edited as text, so it is shown in hex. Each pair of digits is one byte.")
+                      : qsTr("Hex mode: each pair of digits is stored as one byte.")
+                color: Theme.color.warning
+                wrapMode: Text.Wrap
+                font.pixelSize: Theme.smallSize
+                font.weight: Font.DemiBold
+            }
+            TextLabel {
+                width: parent.width
+                visible: text.length > 0
+                text: area.value.problem
+                color: Theme.color.danger
+                wrapMode: Text.Wrap
+                font.pixelSize: Theme.smallSize
+            }
+            OverwritePrompt {
+                width: parent.width
+                draft: draft
+                available: root.canWrite
+                onConfirmed: draft.overwrite(keyField.bytes(), area.value.read())
+            }
+            Item {
+                width: parent.width
+                height: Theme.controlHeight
+                Row {
+                    id: leaseRow
+                    anchors.verticalCenter: parent.verticalCenter
+                    spacing: Theme.gapSmall
+                    visible: root.large || draft.lease.length > 0 || clock.lease.length > 0
+                    TextLabel { anchors.verticalCenter: parent.verticalCenter; text: qsTr("Lease"); font.pixelSize: Theme.smallSize }
+                    Field {
+                        id: leaseField
+                        width: Math.min(17 * 0.62 * Theme.bodySize + 2 * Theme.gap, form.width * 0.4)
+                        placeholderText: qsTr("none")
+                        Accessible.name: qsTr("ID of the lease to attach, in hex")
+                        text: draft.lease
+                        onTextEdited: draft.lease = text
+                        validator: RegularExpressionValidator { regularExpression: /[0-9a-fA-F]{0,16}/ }
+                    }
+                    TextLabel { anchors.verticalCenter: parent.verticalCenter; visible: clock.seconds >= 0; text: qsTr("%1 s").arg(clock.seconds); color: Theme.color.vote; font.pixelSize: Theme.smallSize }
+                    LeaseClock { id: clock; session: root.visible ? root.session : null; lease: draft.lease }
+                }
+                TextLabel {
+                    anchors { left: leaseRow.visible ? leaseRow.right : parent.left; leftMargin: leaseRow.visible ? Theme.gap : 0; right: others.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
+                    readonly property bool looked: draft.modRevision > 0
+                    text: !root.large ? (looked ? qsTr("Saved only if the key is unchanged since revision %1.").arg(String(draft.modRevision))
+                                                : qsTr("Press Enter to save, or Shift+Enter for a new line."))
+                        : looked ? qsTr("The value is saved only if the key is unchanged since revision %1. Press Ctrl+Enter to save.").arg(String(draft.modRevision)) : qsTr("Press Ctrl+Enter to save.")
+                    quiet: true
+                    wrapMode: Text.Wrap
+                    maximumLineCount: 2
+                    font.pixelSize: Theme.smallSize
+                }
+                Row {
+                    id: others
+                    anchors.right: parent.right
+                    spacing: Theme.gapSmall
+                    IconButton { visible: !root.large; text: "⤢"; hint: qsTr("Expand the editor"); onClicked: root.large = true }
+                    WriteButton {
+                        session: root.session
+                        visible: !root.large
+                        text: qsTr("Import…")
+                        available: root.session.api.reachable
+                        onClicked: root.importAsked()
+                    }
+                }
+            }
+            NowNote { width: parent.width; session: root.session }
+        }
+    }
+}

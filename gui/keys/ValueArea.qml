@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// A field of several lines for a value, with the numbers of its lines where there is room for them.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import QtQuick.Controls.Basic as C
+import QtQuick.Templates as T
+import Raftarium.Keys
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Widgets
+
+Rectangle {
+    id: root
+
+    property bool numbered: false
+    property bool returnWrites: false  // else Ctrl+Return does
+    readonly property alias value: value
+    readonly property real wanted: area.implicitHeight + 2  // so high that all lines are seen
+    signal done()
+    signal escaped()
+
+    function begin() {
+        area.forceActiveFocus()
+        if (!value.paged)
+            area.selectAll()
+    }
+    // What is found next is selected, and so brought into view.
+    function seek(backward: bool) {
+        const at = value.nextFound(backward ? area.selectionStart : area.selectionEnd - 1, backward)
+        if (at >= 0)
+            area.select(at, at + value.sought.length)
+    }
+    // Asked again when the text is laid out anew, because it or its width has changed.
+    function topOf(line: int, height: real, width: real): real {
+        return height > 0 && width > 0 ? value.topOfLine(line) : 0
+    }
+    readonly property int sought: value.numberOfFound(area.selectionStart)
+
+    radius: Theme.radiusSmall
+    color: Theme.color.sunken
+    border.width: area.activeFocus ? 2 : 1
+    border.color: value.form !== TypedBytes.Text ? Theme.color.warning
+                : area.activeFocus ? Theme.color.accent : Theme.color.strongLine
+    onActiveFocusChanged: if (activeFocus) area.forceActiveFocus()
+
+    ValueText {
+        id: value
+        document: area.textDocument
+        onCursorRequested: position => area.cursorPosition = position
+    }
+
+    Item {
+        id: numbers
+        readonly property int first: visible ? value.lineAt(flick.contentY - area.topPadding) : 0
+        readonly property int shown: visible ? Math.min(value.lines - first, Math.ceil(height / (Theme.bodySize * 1.2)) + 1) : 0
+        anchors { left: parent.left; top: parent.top; bottom: parent.bottom; margins: 2 }
+        width: visible ? (String(value.firstLine + value.lines).length + 1) * Theme.bodySize * 0.62 + Theme.gapSmall : 0
+        visible: root.numbered
+        clip: true
+        Repeater {
+            model: numbers.shown
+            TextLabel {
+                required property int index
+                readonly property int line: numbers.first + index
+                y: root.topOf(line, area.contentHeight, area.width) + area.topPadding - flick.contentY
+                width: numbers.width - Theme.gapSmall
+                text: `${value.firstLine + line + 1}`
+                isData: true
+                fixed: true
+                quiet: true
+                horizontalAlignment: Text.AlignRight
+            }
+        }
+    }
+    Flickable {
+        id: flick
+        anchors { left: numbers.right; right: parent.right; top: parent.top; bottom: parent.bottom; margins: 2 }
+        clip: true
+        boundsBehavior: Flickable.StopAtBounds
+        C.ScrollBar.vertical: C.ScrollBar {}
+        T.TextArea.flickable: T.TextArea {
+            id: area
+            implicitHeight: contentHeight + topPadding + bottomPadding
+            implicitWidth: contentWidth + leftPadding + rightPadding
+            leftPadding: Theme.gap
+            rightPadding: Theme.gap + (root.numbered ? 0 : sign.width)
+            topPadding: (Theme.controlHeight - Theme.bodySize * 1.25) / 2 - 2
+            bottomPadding: topPadding
+            placeholderText: qsTr("value")
+            placeholderTextColor: Theme.color.dim
+            font.family: Theme.mono
+            font.pixelSize: Theme.bodySize
+            font.preferShaping: false
+            color: Theme.color.text
+            selectionColor: Theme.color.accent
+            selectedTextColor: Theme.color.onAccent
+            selectByMouse: true
+            persistentSelection: true
+            wrapMode: TextEdit.WrapAtWordBoundaryOrAnywhere
+            textFormat: TextEdit.PlainText
+            Accessible.name: placeholderText
+
+            // Select All means the whole value, although the field holds only one page of it.
+            property bool allPagesSelected: false
+            onSelectedTextChanged: allPagesSelected = false
+            onPreeditTextChanged: if (allPagesSelected) value.removeAll()
+
+            // Returns true if the key needs no further handling. The linter of Qt 6.4 does not know StandardKey.
+            // qmllint disable unqualified
+            function applyToAllPages(event: var): bool {
+                const copies = event.matches(StandardKey.Copy)
+                const cuts = event.matches(StandardKey.Cut)
+                const types = event.text >= " " && !(event.modifiers & Qt.ControlModifier)
+                const deletes = event.key === Qt.Key_Backspace || event.key === Qt.Key_Delete
+                if (copies || cuts)
+                    value.copyAll()
+                if (cuts || types || deletes || event.matches(StandardKey.Paste))
+                    value.removeAll()
+                return copies || cuts
+            }
+            // qmllint enable unqualified
+            function writeOr(event: var) {
+                const writes = root.returnWrites ? !(event.modifiers & Qt.ShiftModifier) : event.modifiers & Qt.ControlModifier
+                if (writes) {
+                    root.done()
+                    return
+                }
+                if (allPagesSelected)
+                    value.removeAll()
+                remove(selectionStart, selectionEnd)
+                insert(cursorPosition, "\n")  // by itself Shift+Return makes another sign than a line's end
+            }
+            Keys.onReturnPressed: event => writeOr(event)
+            Keys.onEnterPressed: event => writeOr(event)
+            Keys.onPressed: event => {
+                event.accepted = true
+                if (allPagesSelected && applyToAllPages(event))
+                    return
+                if (event.matches(StandardKey.SelectAll)) {
+                    selectAll()
+                    allPagesSelected = value.paged
+                } else if (event.matches(StandardKey.Paste)) {
+                    value.paste(selectionStart, selectionEnd, false)
+                } else {
+                    event.accepted = false
+                }
+            }
+            Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape  // else it is the window's
+            Keys.onEscapePressed: root.escaped()
+            TextLabel {
+                anchors { fill: parent; leftMargin: Theme.gap }
+                visible: area.length === 0
+                text: area.placeholderText
+                quiet: true
+                fixed: true
+            }
+            MouseArea {  // what is selected elsewhere comes with its bytes, too
+                anchors.fill: parent
+                acceptedButtons: Qt.MiddleButton
+                cursorShape: Qt.IBeamCursor
+                onClicked: event => {
+                    const at = area.positionAt(event.x, event.y)
+                    value.paste(at, at, true)
+                }
+            }
+        }
+    }
+    FormSign {
+        id: sign
+        anchors { right: parent.right; top: parent.top; margins: 2 }
+        visible: !root.numbered
+        form: value.form
+        problem: value.problem
+        onNext: form => value.form = form
+    }
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The WAL panel: the write-ahead log of the selected member, or of any folder: its segments, its records, and the bytes
+// of the chosen one.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import QtQuick.Controls.Basic as C
+import Raftarium.Files
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Wal
+import Raftarium.Widgets
+
+Item {
+    id: root
+
+    required property Session session
+    property string asked   // a log to show apart from the cluster
+    property string folder  // that is shown; empty: that of the selected member
+    property bool damaging: false  // a record is being read for that
+    readonly property bool narrow: width < 32 * Theme.bodySize
+    readonly property bool detailed: wal.chosen >= 0 && content.any
+    readonly property bool replays: true  // beside a recording a folder can be read
+
+    onAskedChanged: if (asked.length > 0) folder = asked
+    Component.onCompleted: folder = asked
+
+    WalModel { id: wal; session: root.session; folder: root.folder; active: root.visible }
+    DiskMoment { id: disk; log: wal }
+    RecordBytes { id: content; log: wal }
+    Connections {
+        target: content
+        function onRecordChanged() {
+            if (!root.damaging || !content.any)
+                return
+            root.damaging = false
+            read.ask()
+        }
+    }
+    Later { id: read; onDue: record.holdByte() }
+    PathDialog { id: dialog; title: qsTr("Open a write-ahead log"); all: false; wanted: [PathKind.Log]; onChosen: path => root.folder = path }
+
+    PanelHead {
+        id: title
+        width: parent.width - (root.narrow ? 0 : acts.width + Theme.gap)
+        height: Theme.controlHeight
+        title: root.folder.length > 0 ? qsTr("Folder") : wal.member.length > 0 ? wal.member : qsTr("Write-ahead log")
+        isData: root.folder.length === 0 && wal.member.length > 0
+        readonly property string place: wal.directory.split("/").slice(-3).join("/")
+        note: disk.ended ? qsTr("stopped, %1").arg(place) : place
+        noteIsData: !disk.ended
+    }
+    Row {
+        id: acts
+        anchors { right: parent.right; top: root.narrow ? title.bottom : parent.top }
+        spacing: Theme.gap
+        PushButton {
+            id: back
+            visible: root.folder.length > 0 && root.session.phase !== Session.Empty
+            text: qsTr("Back")
+            hint: qsTr("Back to the cluster’s logs")
+            onClicked: root.folder = ""
+        }
+        PushButton {
+            visible: !root.narrow || !back.visible
+            text: qsTr("Open folder…")
+            hint: qsTr("Read any Raftarium or etcd WAL, even without a cluster")
+            onClicked: dialog.ask(wal.directory.length > 0 ? wal.directory : root.folder)
+        }
+        PushButton {
+            visible: wal.total > 0
+            text: qsTr("Damage a copy…")
+            hint: qsTr("Flip a bit in a copy of these files and start a node from that copy")
+            onClicked: {
+                root.damaging = !root.detailed
+                if (root.damaging)
+                    wal.chooseEntry()
+                else
+                    record.holdByte()
+            }
+        }
+    }
+    EmptyState {
+        anchors.centerIn: parent
+        visible: !wal.any || (wal.total === 0 && !wal.reading)
+        title: wal.any ? qsTr("No segments") : wal.member.length === 0 ? qsTr("No node is selected") : qsTr("No files here")
+        text: wal.any ? wal.error : wal.member.length === 0 ? qsTr("Click a node to view its write-ahead log, or open a WAL folder.")
+            : root.session.phase === Session.Replay ? qsTr("Recordings do not include WAL files. Open the cluster or a WAL folder to view them.")
+                                                    : qsTr("This node’s files are not on this machine. To view a different WAL, open its folder.")
+    }
+    LoadingRows {
+        anchors { left: parent.left; right: parent.right; top: acts.bottom; topMargin: Theme.gapLarge }
+        visible: wal.any && wal.total === 0 && wal.reading
+    }
+
+    Item {
+        id: body
+        anchors { left: parent.left; right: parent.right; top: acts.bottom; topMargin: Theme.gap; bottom: parent.bottom }
+        visible: wal.total > 0
+
+        Column {
+            id: overview
+            width: parent.width
+            spacing: Theme.gapSmall
+            WalSegments {
+                width: parent.width
+                log: wal
+                moment: disk
+                segment: table.segment
+                onPicked: (segment, offset) => {
+                    const record = wal.show(segment, offset)
+                    if (record >= 0)
+                        table.showRow(wal.rowOf(record))
+                }
+            }
+            Repeater {
+                model: wal.problems
+                TextLabel {
+                    id: problem
+                    required property var modelData
+                    width: overview.width
+                    text: modelData.text
+                    color: modelData.torn ? Theme.color.warning : Theme.color.danger
+                    wrapMode: Text.Wrap
+                    maximumLineCount: 3
+                    font.pixelSize: Theme.smallSize
+                    TapHandler { enabled: problem.modelData.record >= 0; onTapped: wal.choose(problem.modelData.record) }
+                }
+            }
+        }
+        FindBar {
+            id: find
+            anchors { left: parent.left; right: parent.right; top: overview.bottom; topMargin: Theme.gapSmall }
+            log: wal
+            onFound: record => table.showRow(wal.rowOf(record))
+        }
+        WalTable {
+            id: table
+            anchors { left: parent.left; right: parent.right; top: find.bottom; topMargin: Theme.gapSmall }
+            // The record below has the room it needs, the table the rest, in whole rows.
+            readonly property real room: body.height - overview.height - find.height - 2 * Theme.gapSmall
+            height: root.detailed ? wholeRows(Math.max(5 * rowHeight, 0.25 * room, room - record.implicitHeight - Theme.gap)) : room
+            log: wal
+            moment: disk
+        }
+        Flickable {
+            id: detail
+            anchors { left: parent.left; right: parent.right; top: table.bottom; topMargin: Theme.gap; bottom: parent.bottom }
+            visible: root.detailed
+            contentHeight: record.implicitHeight
+            boundsBehavior: Flickable.StopAtBounds
+            clip: true
+            C.ScrollBar.vertical: C.ScrollBar {}
+            function showTold() { contentY = Math.max(contentY, record.toldBottom - height) }
+
+            RecordDetail {
+                id: record
+                width: detail.width
+                session: root.session
+                log: wal
+                moment: disk
+                bytes: content
+                onToldBottomChanged: told.ask()
+            }
+            Later { id: told; onDue: detail.showTold() }
+        }
+    }
+}

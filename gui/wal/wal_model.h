@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The records of one write-ahead log as rows; long runs that say little are folded. What a record says is read when its
+// row is shown. One record is chosen: the one that is selected in the window, if this log has it.
+#pragma once
+
+#include "gui/models/followed_session.h"
+#include "gui/wal/wal_log.h"
+#include "gui/wal/wal_rows.h"
+
+#include <QAbstractListModel>
+#include <QVariant>
+#include <QtQml/qqmlregistration.h>
+
+#include <map>
+#include <vector>
+
+namespace raftarium::gui {
+
+class WalModel : public QAbstractListModel {
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
+    // A data directory, or that of the segments, apart from the cluster. Empty: the log is that of the selected member.
+    Q_PROPERTY(QString folder READ folder WRITE setFolder NOTIFY sourceChanged)
+    Q_PROPERTY(QString member READ member NOTIFY sourceChanged)               // whose log this is; empty with a folder
+    Q_PROPERTY(bool any READ any NOTIFY sourceChanged)                        // there are files to read
+    Q_PROPERTY(bool active READ active WRITE setActive NOTIFY activeChanged)  // reads on while true
+    Q_PROPERTY(QString directory READ directory NOTIFY stateChanged)          // of the segments
+    Q_PROPERTY(QString error READ error NOTIFY stateChanged)
+    Q_PROPERTY(bool reading READ reading NOTIFY stateChanged)  // there is more to read
+    Q_PROPERTY(double total READ total NOTIFY stateChanged)    // records
+    // Oldest first: {name, sequence, from, used, size, reserved}. `from`: the index of its first entry.
+    Q_PROPERTY(QVariantList segments READ segments NOTIFY stateChanged)
+    // {text, record, torn}. torn: a write that was interrupted, which the next start cuts off.
+    Q_PROPERTY(QVariantList problems READ problems NOTIFY stateChanged)
+    Q_PROPERTY(double chosen READ chosen WRITE choose NOTIFY chosenChanged)  // number of a record; -1 = none
+
+public:
+    enum Roles {
+        NumberRole = Qt::UserRole + 1,
+        OffsetRole,
+        KindRole,
+        TermRole,
+        IndexRole,
+        TextRole,
+        CrcOkRole,
+        FoldedRole
+    };
+
+    explicit WalModel(QObject* parent = nullptr);
+    int rowCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QHash<int, QByteArray> roleNames() const override;
+
+    Session* session() const { return m_session; }
+    void setSession(Session* session);
+    QString folder() const { return m_folder; }
+    void setFolder(const QString& folder);
+    QString member() const { return m_member; }
+    bool any() const { return !m_log.folder().isEmpty(); }
+    bool active() const { return m_active; }
+    void setActive(bool active);
+    QString directory() const { return QString::fromStdString(m_log.directory()); }
+    QString error() const { return m_log.error(); }
+    bool reading() const { return m_log.reading(); }
+    double total() const { return static_cast<double>(m_log.marks().size()); }
+    QVariantList segments() const;
+    QVariantList problems() const;
+    double chosen() const { return static_cast<double>(m_chosen); }
+    Q_INVOKABLE int chosenRow() const { return m_chosen < 0 ? -1 : m_rows.rowOf(static_cast<std::size_t>(m_chosen)); }
+    const WalLog& log() const { return m_log; }
+
+    // Also selects it in the window, so that its entry is marked everywhere.
+    Q_INVOKABLE void choose(double record);
+    Q_INVOKABLE void chooseEntry();   // the newest entry
+    Q_INVOKABLE void step(int rows);  // to the record so many rows from the chosen one
+    Q_INVOKABLE void unfold(int row);
+    // The record at a place in a segment, in a row of its own; -1: there is none.
+    Q_INVOKABLE double show(double segment, double offset);
+    Q_INVOKABLE int rowOf(double record) const;
+    Q_INVOKABLE double segmentOf(int row) const;  // -1: there is no such row
+    // The first row behind a place in the log; rowCount() if all are before it.
+    Q_INVOKABLE int rowBehind(double segment, double offset) const;
+
+signals:
+    void sessionChanged();
+    void sourceChanged();
+    void activeChanged();
+    void stateChanged();
+    void chosenChanged();
+
+private:
+    static constexpr std::size_t kPage = 128;  // records whose texts are read at a time
+    static constexpr std::size_t kPagesMax = 100;
+    static constexpr std::size_t kWantedMax = 8;  // pages: more are not on the screen at a time
+
+    void frame();
+    void findSource();
+    void restart();
+    void grow(std::size_t before);
+    void foldMore();
+    void reveal(std::size_t record);
+    void mark(qint64 record);
+    void follow();  // the selection of the window
+    QString foldedText(const WalRows::Range& range) const;
+    QString textOf(std::size_t record) const;
+    void readPage();
+
+    FollowedSession m_session;
+    QString m_folder, m_member;
+    WalLog m_log;
+    WalRows m_rows;
+    qint64 m_chosen = -1;
+    std::uint64_t m_seen = 0;         // the view count of the session when the source was looked for
+    inspect::WalPosition m_chosenAt;  // to find it again when the log is read anew
+    bool m_active = true;
+    bool m_choosing = false;  // the selection changes because of choose()
+    std::map<std::size_t, std::vector<base::Text>> m_pages;
+    mutable std::vector<std::size_t> m_wanted;  // pages, the last one first
+    bool m_fetching = false;
+    QTimer* const m_soon;  // reads what is wanted, once all rows of a frame have asked
+};
+
+}  // namespace raftarium::gui
