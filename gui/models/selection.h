@@ -39,10 +39,13 @@ public:
     Q_INVOKABLE void selectRevision(qint64 main, qint64 sub = 0) { select(observe::RevisionRef{main, sub}); }
     // Asks the inspector to open a tab, as --tab names it. The tab shows what is selected.
     Q_INVOKABLE void openTab(const QString& tab) { emit tabAsked(tab); }
+    // Switches the window to a workspace, as --workspace names it. The workspace shows what is selected.
+    Q_INVOKABLE void openWorkspace(const QString& workspace) { emit workspaceRequested(workspace); }
 
 signals:
     void changed();
     void tabAsked(const QString& tab);
+    void workspaceRequested(const QString& workspace);
 
 private:
     observe::Subject m_subject;

@@ -84,6 +84,7 @@ void Session::reset() {
     ++m_viewCount;
     m_cluster.reset();
     m_api.setEndpoints({});
+    m_offline.close();
     m_load.setCluster({});
     m_chaos.setCluster({}, nullptr);
     m_actions.setCluster({}, nullptr);
@@ -131,7 +132,7 @@ void Session::startLive(const QString& clusterName, std::shared_ptr<control::Clu
 void Session::release(const QObject* follower) {
     for (const QObject* part : std::initializer_list<const QObject*>{
              this, &m_player, &m_marks, &m_roster, &m_selection, &m_links, &m_why, &m_summary, &m_feed, &m_invariants,
-             &m_api, &m_actions, &m_faults, &m_load, &m_chaos, &m_views})
+             &m_api, &m_offline, &m_actions, &m_faults, &m_load, &m_chaos, &m_views})
         part->disconnect(follower);
 }
 
@@ -204,6 +205,13 @@ bool Session::takeRecorded() {
     emit readOn();
     if (ended) emit recordingRead(error);
     return came;
+}
+
+void Session::startOffline(const QString& name, const QStringList& paths) {
+    reset();
+    enter(Offline, name, {});
+    m_offline.open(paths);
+    emit phaseChanged();
 }
 
 void Session::fail(const QString& text) {

@@ -20,6 +20,7 @@
 #include "gui/models/explanation.h"
 #include "gui/models/feed_model.h"
 #include "gui/models/invariants.h"
+#include "gui/models/offline_source.h"
 #include "gui/models/recording_source.h"
 #include "gui/models/roster.h"
 #include "gui/models/selection.h"
@@ -60,6 +61,7 @@ class Session : public QObject {
     Q_PROPERTY(raftarium::gui::FeedModel* feed READ feed CONSTANT)
     Q_PROPERTY(raftarium::gui::Invariants* invariants READ invariants CONSTANT)
     Q_PROPERTY(raftarium::gui::ClusterApi* api READ api CONSTANT)
+    Q_PROPERTY(raftarium::gui::OfflineSource* offline READ offline CONSTANT)
     Q_PROPERTY(raftarium::gui::Actions* actions READ actions CONSTANT)
     Q_PROPERTY(raftarium::gui::Settings* settings READ settings CONSTANT)
     Q_PROPERTY(raftarium::gui::FaultSettings* faults READ faults CONSTANT)
@@ -68,8 +70,8 @@ class Session : public QObject {
 
 public:
     // What the window shows: nothing opened; opening (phaseText says what is waited for); a running cluster; a
-    // recording; or why there is none.
-    enum Phase { Empty, Opening, Live, Replay, Failed };
+    // recording; why there is none; or files on disk (see offline()).
+    enum Phase { Empty, Opening, Live, Replay, Failed, Offline };
     Q_ENUM(Phase)
     using Clock = std::function<observe::TimeNs()>;  // CLOCK_MONOTONIC now
 
@@ -89,6 +91,8 @@ public:
     void startReplay(const QString& name, std::vector<observe::Event> events, const Marks::Recorded& marks = {});
     // Plays from its beginning while the rest is read; recordingRead() follows.
     void startReplay(const QString& name, std::unique_ptr<observe::TraceReader> recording);
+    // Replaces what was open with files on disk. OfflineSource::open() says which paths it accepts.
+    void startOffline(const QString& name, const QStringList& paths);
     Q_INVOKABLE void fail(const QString& text);
     // The members the running cluster has now, after startLive(): some joined, some are gone.
     void setEndpoints(std::vector<Roster::Endpoint> endpoints);
@@ -137,6 +141,7 @@ public:
     const FeedModel* feed() const { return &m_feed; }
     Invariants* invariants() { return &m_invariants; }
     ClusterApi* api() { return &m_api; }
+    OfflineSource* offline() { return &m_offline; }
     Actions* actions() { return &m_actions; }
     Settings* settings() { return m_settings; }
     FaultSettings* faults() { return &m_faults; }
@@ -190,6 +195,7 @@ private:
     Explanation m_why{m_player, m_roster, m_selection, m_feed};
     Summary m_summary;
     ClusterApi m_api;
+    OfflineSource m_offline;
     Actions m_actions;
     FaultSettings m_faults;
     LoadControl m_load;

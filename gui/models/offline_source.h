@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// OfflineSource holds the data directories or the snapshot file that the user opened instead of a cluster. It loads one
+// of them at a time in the background, and never changes a file. Use it on the GUI thread.
+#pragma once
+
+#include "cluster/inspect/offline/offline_store.h"
+
+#include <QObject>
+#include <QStringList>
+#include <QtQml/qqmlregistration.h>
+
+#include <memory>
+
+namespace raftarium::gui {
+
+class OfflineSource : public QObject {
+    Q_OBJECT
+    QML_ELEMENT
+    QML_UNCREATABLE("belongs to the session")
+    // The data directories that were found, or the one file. It is empty if nothing is open.
+    Q_PROPERTY(QStringList paths READ paths NOTIFY pathsChanged)
+    Q_PROPERTY(bool postMortem READ postMortem NOTIFY pathsChanged)  // several data directories are open
+    // The path that the Keys and WAL workspaces show. In a post-mortem it is empty until select() is called.
+    Q_PROPERTY(QString path READ path NOTIFY selected)
+    Q_PROPERTY(QString walFolder READ walFolder NOTIFY selected)  // empty for a snapshot file
+    Q_PROPERTY(bool readable READ readable NOTIFY storeChanged)   // keys can be read, even while the WAL is replayed
+    Q_PROPERTY(QStringList warnings READ warnings NOTIFY storeChanged)
+    Q_PROPERTY(State state READ state NOTIFY stateChanged)
+    Q_PROPERTY(QString error READ error NOTIFY stateChanged)
+    Q_PROPERTY(qreal progress READ progress NOTIFY progressChanged)  // of the current phase, from 0 to 1
+    Q_PROPERTY(QString progressText READ progressText NOTIFY progressChanged)
+
+public:
+    enum State { Closed, Loading, Loaded, Canceled, Failed };
+    Q_ENUM(State)
+
+    explicit OfflineSource(QObject* parent = nullptr);
+    ~OfflineSource() override;
+
+    // Each path is a data directory, a parent of data directories, or a database file.
+    void open(const QStringList& paths);
+    void close();
+    Q_INVOKABLE void select(const QString& path);  // one of paths()
+    Q_INVOKABLE void cancel();                     // what was loaded stays readable
+    Q_INVOKABLE void resume();
+
+    QStringList paths() const;
+    bool postMortem() const { return paths().size() > 1; }
+    QString path() const;
+    QString walFolder() const;
+    bool readable() const { return store() != nullptr; }
+    QStringList warnings() const;
+    State state() const;
+    QString error() const;
+    qreal progress() const;
+    QString progressText() const;
+
+    std::shared_ptr<const inspect::OfflineStore> store() const;  // null until it is readable; usable on any thread
+    const inspect::OfflineInfo& info() const;                    // as of the last storeChanged()
+
+signals:
+    void pathsChanged();
+    void selected();
+    void storeChanged();  // the store was opened or closed, or the replay finished or was canceled
+    void stateChanged();
+    void progressChanged();
+
+private:
+    struct Load;
+    struct Data;
+
+    void unload();
+    void startLoad();
+    void replay(const std::shared_ptr<Load>& load);
+    void finish(const base::Status& status);
+    void setState(State state, const QString& error = {});
+
+    const std::unique_ptr<Data> m_data;
+};
+
+}  // namespace raftarium::gui
