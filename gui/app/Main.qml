@@ -26,6 +26,7 @@ T.ApplicationWindow {
     readonly property bool breaking: laboratory !== null && laboratory.active
     readonly property bool teaching: lessons !== null && lessons.active
     readonly property bool sheet: teaching && lessons.sheet  // nothing but the sentence, the picture and the way on
+    property string workspace: "cluster"
     property bool presenting: false  // the class has a window of its own
     readonly property real space: Theme.gap * (low ? 1 : 1.5)  // between two parts
     readonly property bool narrow: width < 1240 * Theme.u
@@ -293,6 +294,16 @@ T.ApplicationWindow {
         active: window.sheet
         anchors.fill: timeline
         sourceComponent: SheetFooter { lessons: window.lessons; stepButtons: stepControls }  // qmllint disable unqualified
+    }
+
+    Workspaces {
+        anchors.fill: parts
+        session: window.session
+        current: window.workspace
+    }
+    Connections {
+        target: window.session.selection
+        function onWorkspaceRequested(name: string) { window.workspace = name }
     }
 
     // Captions and exports switch the view through the session.

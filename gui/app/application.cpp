@@ -129,6 +129,7 @@ Application::Properties Application::windowProperties() {
                                {"tab", static_cast<int>(tabNames().indexOf(QStringLiteral("wal")))}});
     if (m_options.tab >= 0 || m_options.inspect || wal) all.emplace_back("inspectorShown", true);
     if (m_options.inspect || wal) all.emplace_back("inspecting", true);
+    if (!m_options.workspace.isEmpty()) all.emplace_back("workspace", m_options.workspace);
     return all;
 }
 
@@ -145,7 +146,10 @@ void Application::preparePicture() {
 }
 
 base::Status Application::open() {
-    if (!m_options.wal.isEmpty()) {
+    if (!m_options.offlinePaths.isEmpty()) {
+        m_session.startOffline(QDir(m_options.offlinePaths.front()).dirName(), m_options.offlinePaths);
+        if (m_picture) m_picture->begin();
+    } else if (!m_options.wal.isEmpty()) {
         if (m_picture) m_picture->begin();
     } else if (!m_options.lesson.isEmpty()) {
         return m_lessons.tryOpen(m_options.lesson, m_options.lessonStep);

@@ -59,6 +59,12 @@ constexpr KnownOption kOptions[] = {
      QT_TRANSLATE_NOOP(
          "Options", "Inspect the Raftarium or etcd write-ahead log stored in this folder, without opening a cluster."),
      "folder"},
+    {"offline",
+     QT_TRANSLATE_NOOP("Options",
+                       "Open a data directory or snapshot file without starting or changing anything. For a "
+                       "post-mortem, repeat the option or name the parent folder."),
+     "path"},
+    {"workspace", QT_TRANSLATE_NOOP("Options", "Workspace to show: cluster, keys or wal."), "workspace"},
     {"record", QT_TRANSLATE_NOOP("Options", "Record this session to a file."), "file"},
     {"theme", QT_TRANSLATE_NOOP("Options", "Theme: night or projector."), "theme"},
     {"language", QT_TRANSLATE_NOOP("Options", "Language: en or zh_CN."), "language"},

@@ -95,6 +95,8 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.lesson = parser.value(QStringLiteral("lesson"));
     options.schedule = parser.value(QStringLiteral("schedule"));
     options.wal = parser.value(QStringLiteral("wal"));
+    options.offlinePaths = parser.values(QStringLiteral("offline"));
+    options.workspace = parser.value(QStringLiteral("workspace"));
     options.record = parser.value(QStringLiteral("record"));
     options.screenshot = parser.value(QStringLiteral("screenshot"));
     options.frameStats = parser.value(QStringLiteral("frame-stats"));

@@ -25,6 +25,8 @@ struct Options {
     QString schedule;                 // one to play in the laboratory
     int lessonStep = 1;               // and its step to begin at
     QString wal;                      // folder with a write-ahead log, to look at without a cluster
+    QStringList offlinePaths;         // data directories or a snapshot file, to open without a cluster
+    QString workspace;                // cluster | keys | wal; empty: the one that suits what is opened
     QString join;                     // URL of a member of a running cluster, to look at it from inside
     client::Credentials credentials;  // for it
     tls::CertificateFiles peerFiles;
