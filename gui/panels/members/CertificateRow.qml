@@ -6,6 +6,7 @@ pragma ComponentBehavior: Bound
 
 import QtQuick
 import Raftarium.Models
+import Raftarium.Panels
 import Raftarium.Theme
 import Raftarium.Widgets
 

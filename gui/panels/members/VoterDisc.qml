@@ -5,6 +5,7 @@
 import QtQuick
 import Raftarium.Glyphs
 import Raftarium.Models
+import Raftarium.Panels
 import Raftarium.Theme
 
 Item {
