@@ -4,7 +4,7 @@
 #include "cluster/observe/storage/store_rows.h"
 
 #include <algorithm>
-#include <map>
+#include <numeric>
 
 namespace raftarium::observe {
 namespace {
@@ -18,19 +18,40 @@ std::string_view keyFamilyOf(std::string_view key) {
     return prefix.empty() ? key.substr(0, key.find_last_not_of("0123456789") + 1) : prefix;
 }
 
-// Returns a cost for each key, by `firstSeen`. Keys that came late to a large family cost the most.
-std::map<RevisionRef, std::size_t> keyEvictionCosts(const std::vector<StoreRow>& rows) {
-    std::map<RevisionRef, const StoreRow*> keys;
-    for (const StoreRow& row : rows) keys[row.firstSeen] = &row;
+struct RowCost {
+    std::size_t cost = 0, position = 0;
+    friend auto operator<=>(const RowCost&, const RowCost&) = default;
+};
+
+// Returns the cost of keeping each of the first `count` rows. Keys that came late to a large family cost the most, and
+// each older version of a key costs one more than the version after it.
+std::vector<RowCost> rowEvictionCosts(const std::vector<StoreRow>& rows, std::size_t count) {
+    constexpr std::size_t kRemovedCost = 4;
+    std::vector<std::size_t> byKey(rows.size());  // positions by `firstSeen`, with a key's newest row first
+    std::iota(byKey.begin(), byKey.end(), std::size_t{0});
+    std::sort(byKey.begin(), byKey.end(), [&rows](std::size_t a, std::size_t b) {
+        return std::pair(rows[a].firstSeen, b) < std::pair(rows[b].firstSeen, a);
+    });
     struct Family {
-        std::size_t rank = 0, keys = 0;
+        std::string_view name;
+        std::size_t keys = 0;
     };
-    std::map<std::string_view, Family> families;
-    std::map<RevisionRef, std::size_t> costs;
-    for (const auto& [firstSeen, row] : keys) {
-        Family& family = families.try_emplace(keyFamilyOf(row->key.view()), Family{families.size(), 0}).first->second;
-        const std::size_t cost = 2 * family.keys++ + family.rank / 2;
-        costs[firstSeen] = row->wasRead ? std::min<std::size_t>(cost, 2) : cost;
+    std::vector<Family> families;
+    std::vector<RowCost> costs;
+    costs.reserve(count);
+    const StoreRow* previous = nullptr;
+    std::size_t cost = 0;
+    for (const std::size_t position : byKey) {
+        const StoreRow& row = rows[position];
+        if (!previous || previous->firstSeen != row.firstSeen) {
+            const std::string_view name = keyFamilyOf(row.key.view());
+            auto family = std::ranges::find(families, name, &Family::name);
+            if (family == families.end()) family = families.insert(family, {name});
+            cost = 2 * family->keys++ + static_cast<std::size_t>(family - families.begin()) / 2;
+            if (row.wasRead) cost = std::min<std::size_t>(cost, 2);
+        }
+        previous = &row;
+        if (position < count) costs.push_back({cost++ + (row.removed ? kRemovedCost : 0), position});
     }
     return costs;
 }
@@ -39,27 +60,22 @@ std::map<RevisionRef, std::size_t> keyEvictionCosts(const std::vector<StoreRow>&
 
 std::int64_t evictStoreRows(std::vector<StoreRow>& rows) {
     if (rows.size() <= kMaxStoreRows) return 0;
-    constexpr std::size_t kRemovedCost = 4;
-    std::map<RevisionRef, std::size_t> costs = keyEvictionCosts(rows);
-    const std::size_t older = rows.size() - kLatestRowsKept;
-    std::vector<std::pair<std::size_t, std::size_t>> ranked;  // cost and position
-    // Each older version of a key costs one more than the version after it.
-    for (std::size_t i = older; i-- > 0;)
-        ranked.emplace_back(costs[rows[i].firstSeen]++ + (rows[i].removed ? kRemovedCost : 0), i);
-    std::sort(ranked.begin(), ranked.end());
+    std::vector<RowCost> costs = rowEvictionCosts(rows, rows.size() - kLatestRowsKept);
+    std::nth_element(costs.begin(), costs.begin() + kOlderRowsKept, costs.end());
     std::vector<bool> evicted(rows.size());
-    for (std::size_t i = kOlderRowsKept; i < ranked.size(); ++i) evicted[ranked[i].second] = true;
+    for (std::size_t i = kOlderRowsKept; i < costs.size(); ++i) evicted[costs[i].position] = true;
 
     std::int64_t newestEvicted = 0;
-    std::vector<StoreRow> kept;
-    kept.reserve(kMaxStoreRows + 1);
+    std::size_t kept = 0;
     for (std::size_t i = 0; i < rows.size(); ++i) {
-        if (evicted[i])
+        if (evicted[i]) {
             newestEvicted = rows[i].revision.main;
-        else
-            kept.push_back(std::move(rows[i]));
+            continue;
+        }
+        if (kept != i) rows[kept] = std::move(rows[i]);
+        ++kept;
     }
-    rows = std::move(kept);
+    rows.resize(kept);
     return newestEvicted;
 }
 
