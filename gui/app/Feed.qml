@@ -6,6 +6,7 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
+import Raftarium.App
 import Raftarium.Models
 import Raftarium.Theme
 
@@ -33,9 +34,13 @@ Card {
         y: Theme.gap + 2
         text: qsTr("What happened")
     }
+    ThrottledCount {
+        id: quietCount
+        count: root.session.feed.quietCount
+    }
     TextLabel {
         id: fold
-        readonly property int many: root.session.feed.quietCount
+        readonly property int many: quietCount.value
         anchors { right: parent.right; rightMargin: Theme.gapLarge; verticalCenter: title.verticalCenter }
         width: Math.min(implicitWidth, parent.width - title.width - 4 * Theme.gapLarge)
         visible: many > 0
@@ -143,7 +148,12 @@ Card {
             height: body.implicitHeight + Theme.gapSmall + 2 + (explained ? chain.height + Theme.gapSmall : 0)
             Accessible.role: Accessible.ListItem
             Accessible.name: line
+            ListView.onReused: alikeCount.catchUp()
 
+            ThrottledCount {
+                id: alikeCount
+                count: row.alike
+            }
             Rectangle {
                 anchors.fill: parent
                 radius: Theme.radiusSmall
@@ -180,7 +190,7 @@ Card {
                 width: parent.width - x - Theme.gap - (why.visible ? why.width + Theme.gap : 0)
                 wrapMode: Text.Wrap
                 maximumLineCount: 3
-                text: row.alike > 0 ? qsTr("%1  (and %n similar events)", "", row.alike).arg(row.line)
+                text: alikeCount.value > 0 ? qsTr("%1  (and %n similar events)", "", alikeCount.value).arg(row.line)
                     : row.repeats > 1 ? qsTr("%1  (%n times)", "", row.repeats).arg(row.line) : row.line
                 font.pixelSize: Theme.bodySize
                 font.weight: row.severity > 0 ? Font.Medium : Font.Normal

@@ -23,11 +23,14 @@ Item {
             required property real room
             required property string label
             required property real term
+            // TextMetrics measures its text again on every read, and `width` changes with every frame.
+            readonly property real fullWidth: termAndLeader.width
+            readonly property real shortWidth: termAlone.width
             x: place + 7 * Theme.u
             y: root.tape.tapeTop
             width: Math.max(0, room - 10 * Theme.u)
             height: root.tape.tapeHeight
-            text: label.length > 0 && termAndLeader.width <= width ? termAndLeader.text : termAlone.width <= width ? termAlone.text : term
+            text: label.length > 0 && fullWidth <= width ? termAndLeader.text : shortWidth <= width ? termAlone.text : term
             color: label.length > 0 ? Theme.termText(term) : Theme.color.text  // without a leader the band is pale
             font.pixelSize: Theme.bodySize
             font.weight: Font.DemiBold
