@@ -52,6 +52,7 @@ struct History::Impl {
     };
 
     HistoryOptions options;
+    Executor executor;
     Journal journal;
     std::deque<Snapshot> checkpoints;  // the first stands at journal.begin()
     std::deque<Snapshot> anchors;
@@ -126,7 +127,7 @@ struct History::Impl {
 
     void moveOut() {
         if (journal.end() - journal.inMemoryFrom() < options.eventsInMemory + Journal::kBlock) return;
-        fileStatus = journal.moveOut(journal.end() - options.eventsInMemory, options.folder);
+        fileStatus = journal.moveOut(journal.end() - options.eventsInMemory, options.folder, executor);
         if (!fileStatus.ok()) {
             options.folder.clear();
             options.eventsMax = options.eventsInMemory;
@@ -168,6 +169,8 @@ struct History::Impl {
 
 History::History(const HistoryOptions& options) : m_impl(std::make_unique<Impl>(options)) {}
 History::~History() = default;
+
+void History::setExecutor(Executor executor) { m_impl->executor = std::move(executor); }
 
 void History::append(std::vector<Event> events, const Observer& observer) {
     if (events.empty()) return;

@@ -6,6 +6,7 @@
 
 #include "cluster/base/result.h"
 #include "cluster/observe/cluster_state.h"
+#include "cluster/observe/executor.h"
 #include "cluster/observe/flight.h"
 #include "cluster/observe/kind_set.h"
 #include "cluster/observe/weight.h"
@@ -30,6 +31,9 @@ class History {
 public:
     explicit History(const HistoryOptions& options = {});
     ~History();
+
+    // Older events are then encoded for their file by the executor, and not during append().
+    void setExecutor(Executor executor);
 
     // Called once for each event, in order of time, with the state just before it.
     using Observer = std::function<void(const Event& event, const ClusterState& before)>;

@@ -4,9 +4,27 @@
 #include "cluster/observe/journal.h"
 
 #include <algorithm>
+#include <atomic>
 #include <utility>
 
 namespace raftarium::observe {
+
+struct Journal::PackedBlock {
+    std::vector<Event> events;  // a copy that only the job uses
+    std::string bytes;
+    std::atomic<bool> ready = false;
+};
+
+void Journal::startPacking(Block& block, const Executor& executor) {
+    block.packed = std::make_shared<PackedBlock>();
+    block.packed->events = block.events;
+    executor([weak = std::weak_ptr(block.packed)] {
+        const auto packed = weak.lock();
+        if (!packed) return;  // the block was written or changed before the job started
+        packed->bytes = EventFile::pack(std::move(packed->events));
+        packed->ready = true;
+    });
+}
 
 std::vector<Event> Journal::readBlock(const Block& block) const {
     auto events = block.file->read(block.place);
@@ -58,6 +76,7 @@ Event Journal::popBack() {
         m_inMemoryFrom = (m_end - 1) / kBlock * kBlock;
         std::erase_if(m_loaded, [&](const Loaded& one) { return one.number == m_inMemoryFrom / kBlock; });
     }
+    block.packed.reset();
     Event event = std::move(block.events.back());
     block.events.pop_back();
     if (block.events.empty()) m_blocks.pop_back();
@@ -75,23 +94,29 @@ void Journal::dropBefore(std::uint64_t position) {
     std::erase_if(m_loaded, [this](const Loaded& one) { return one.number < m_firstBlock; });
 }
 
-base::Status Journal::moveOut(std::uint64_t position, const std::string& folder) {
-    for (std::uint64_t number = m_inMemoryFrom / kBlock; (number + 1) * kBlock <= position; ++number) {
+base::Status Journal::moveOut(std::uint64_t position, const std::string& folder, const Executor& executor) {
+    const std::uint64_t end = position / kBlock;
+    for (std::uint64_t number = m_inMemoryFrom / kBlock; number < end; ++number) {
+        Block& block = m_blocks[number - m_firstBlock];
+        const bool isPacked = block.packed && block.packed->ready;
+        if (!isPacked && executor && end - number <= kMaxPendingBlocks) break;
         if (!m_file || m_fileBlocks == kFileBlocks) {
             auto made = EventFile::create(folder);
             if (!made.ok()) return made.error();
             m_file = std::move(*made);
             m_fileBlocks = 0;
         }
-        Block& block = m_blocks[number - m_firstBlock];
-        const auto place = m_file->append(block.events);
+        const auto place = m_file->append(isPacked ? block.packed->bytes : EventFile::pack(block.events));
         if (!place.ok()) return place.error();
         ++m_fileBlocks;
+        block.packed.reset();
         block.file = m_file;
         block.place = *place;
         std::vector<Event>().swap(block.events);
         m_inMemoryFrom = (number + 1) * kBlock;
     }
+    for (std::uint64_t number = m_inMemoryFrom / kBlock; number < end; ++number)
+        if (Block& block = m_blocks[number - m_firstBlock]; !block.packed) startPacking(block, executor);
     return {};
 }
 

@@ -4,6 +4,7 @@
 // Events in order, by position, in blocks. Old blocks are moved out of memory into a file, and the oldest let go.
 #pragma once
 
+#include "cluster/observe/executor.h"
 #include "cluster/observe/kind_set.h"
 #include "cluster/observe/trace/event_file.h"
 #include "cluster/observe/weight.h"
@@ -23,6 +24,7 @@ public:
     static constexpr std::uint64_t kBlock = 256;
     static constexpr std::size_t kLoadedMax = 128;      // blocks of the file that are in memory at a time
     static constexpr std::uint64_t kFileBlocks = 4096;  // a file goes when the last of its blocks does
+    static constexpr std::uint64_t kMaxPendingBlocks = 64;
 
     std::uint64_t begin() const { return m_begin; }
     std::uint64_t end() const { return m_end; }
@@ -38,8 +40,10 @@ public:
     Event popBack();
     // Events before `position` are no longer there.
     void dropBefore(std::uint64_t position);
-    // Whole blocks before `position` go into a file in `folder`. After an error the rest stays in memory.
-    base::Status moveOut(std::uint64_t position, const std::string& folder);
+    // Whole blocks before `position` go into a file in `folder`. After an error the rest stays in memory. If there is
+    // an executor, it packs the blocks, and up to kMaxPendingBlocks stay in memory until a later call finds them
+    // packed.
+    base::Status moveOut(std::uint64_t position, const std::string& folder, const Executor& executor);
 
     // First position of an event later than (or at, with `orAt`) `time`.
     std::uint64_t after(TimeNs time, bool orAt = false) const;
@@ -50,11 +54,13 @@ public:
     std::optional<std::uint64_t> previous(std::uint64_t position, KindSet kinds, std::size_t& looks) const;
 
 private:
+    struct PackedBlock;
     struct Block {
         std::vector<Event> events;  // empty while it is in the file
         TimeNs firstNs = 0;
         Weight heaviest = Weight::detail;
         KindSet kinds = 0;
+        std::shared_ptr<PackedBlock> packed;  // set once the executor has been given the events
         std::shared_ptr<EventFile> file;
         EventFile::Place place;
     };
@@ -64,6 +70,7 @@ private:
     };
     const Block& blockOf(std::uint64_t position) const { return m_blocks[position / kBlock - m_firstBlock]; }
     const std::vector<Event>& loaded(std::uint64_t number) const;
+    static void startPacking(Block& block, const Executor& executor);
     std::vector<Event> readBlock(const Block& block) const;
 
     std::deque<Block> m_blocks;

@@ -6,6 +6,8 @@
 #include "cluster/base/clock.h"
 #include "gui/models/text/say.h"
 
+#include <QThreadPool>
+
 #include <algorithm>
 #include <utility>
 
@@ -77,6 +79,7 @@ void Session::reset() {
     options.folder = m_historyFolder;
     if (!m_historyFolder.empty()) options.eventsMax = kEventsInFileMax;
     m_history = std::make_unique<observe::History>(options);
+    m_history->setExecutor([](std::function<void()> job) { QThreadPool::globalInstance()->start(std::move(job)); });
     m_timeline = {};
     m_marks.open({});
     m_feed.clear();

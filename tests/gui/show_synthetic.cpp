@@ -108,6 +108,7 @@ int main(int argc, char** argv) {
     gui::Session session(now);
     gui::ClusterOpener opener;
     session.setHistoryFolder(QDir::tempPath().toStdString());  // as in the app, older events go into a file
+    session.opening(QStringLiteral("model"), {});              // makes the folder take effect
     session.startLive(QStringLiteral("model"), nullptr);
     auto given = events.begin();
     const auto give = [&] {

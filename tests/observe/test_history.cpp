@@ -73,6 +73,7 @@ private slots:
     void flightsToAndFromSilentMembers();
     void oldestGo();
     void oldOnesGoIntoAFile();
+    void anExecutorPacksOldEvents();
     void aFullDiskKeepsTheNewest();
 };
 
@@ -452,6 +453,35 @@ void TestHistory::oldOnesGoIntoAFile() {
             QCOMPARE(history.previous(time, weight), whole.previous(time, weight));
         }
         QVERIFY(arrived(history.flights(time, time + 20'000'000)) == arrived(whole.flights(time, time + 20'000'000)));
+    }
+}
+
+// The jobs run late or never, and late events rewrite blocks that were already handed to a job.
+void TestHistory::anExecutorPacksOldEvents() {
+    testing::SyntheticOptions model;
+    model.putsPerSecond = 200;
+    const auto events = sorted(testing::synthesize(model));
+    const QTemporaryDir folder;
+    for (const bool runsJobs : {true, false}) {
+        HistoryOptions options{500};
+        options.folder = folder.path().toStdString();
+        options.eventsInMemory = 300;
+        History history(options);
+        std::vector<std::function<void()>> jobs;
+        history.setExecutor([&jobs](std::function<void()> job) { jobs.push_back(std::move(job)); });
+        constexpr std::ptrdiff_t kBatch = 1500;
+        auto next = events.begin();
+        for (; events.end() - next >= kBatch; next += kBatch) {
+            history.append({next + 1, next + kBatch});
+            QVERIFY(!jobs.empty());
+            for (const auto& job : std::exchange(jobs, {}))
+                if (runsJobs) job();
+            history.append({*next});
+        }
+        QVERIFY(history.size() > 30'000);
+        QVERIFY(history.sizeInMemory() < (runsJobs ? 4000 : 17'500));
+        QVERIFY(history.fileStatus().ok());
+        for (std::size_t i = 0; i < history.size(); ++i) QVERIFY(history.at(i) == events[i]);
     }
 }
 

@@ -43,15 +43,9 @@ void putRecord(std::string& out, const pb::TraceRecord& record, std::string& scr
     out += scratch;
 }
 
-// Those of one node together, lent from where they stand.
-struct Stream {
-    std::vector<Event> events;
-    std::vector<Event*> places;
-};
-
-std::string encoded(std::vector<Event>& events) {
+std::string encoded(std::vector<Event> events) {
     std::string out, scratch;
-    std::map<NodeId, Stream> streams;
+    std::map<NodeId, std::vector<Event>> streams;
     for (Event& event : events) {
         pb::TraceRecord record;
         if (telemetry::encodeSupervisorEvent(event, record)) {
@@ -61,18 +55,15 @@ std::string encoded(std::vector<Event>& events) {
             telemetry::encodeFullState(event, kDescribed, *record.mutable_batch()->mutable_batch());
             putRecord(out, record, scratch);
         } else {
-            Stream& stream = streams[event.node];
-            stream.places.push_back(&event);
-            stream.events.push_back(std::move(event));
+            streams[event.node].push_back(std::move(event));
         }
     }
-    for (auto& [node, stream] : streams) {
+    for (const auto& [node, stream] : streams) {
         google::protobuf::Arena arena;
         auto& record = *google::protobuf::Arena::CreateMessage<pb::TraceRecord>(&arena);
         record.mutable_batch()->set_node_id(node);
-        telemetry::encodeEvents(stream.events, kDescribed, *record.mutable_batch()->mutable_batch());
+        telemetry::encodeEvents(stream, kDescribed, *record.mutable_batch()->mutable_batch());
         putRecord(out, record, scratch);
-        for (std::size_t i = 0; i < stream.events.size(); ++i) *stream.places[i] = std::move(stream.events[i]);
     }
     return out;
 }
@@ -115,8 +106,9 @@ base::Result<std::shared_ptr<EventFile>> EventFile::create(const std::string& fo
 
 EventFile::~EventFile() { std::fclose(m_file); }
 
-base::Result<EventFile::Place> EventFile::append(std::vector<Event>& events) {
-    const std::string bytes = packed(encoded(events));
+std::string EventFile::pack(std::vector<Event> events) { return packed(encoded(std::move(events))); }
+
+base::Result<EventFile::Place> EventFile::append(const std::string& bytes) {
     if (std::fseek(m_file, static_cast<long>(m_bytes), SEEK_SET) != 0 ||
         std::fwrite(bytes.data(), 1, bytes.size(), m_file) != bytes.size())
         return failed("write");

@@ -28,9 +28,10 @@ public:
         std::uint64_t offset = 0;
         std::uint32_t bytes = 0;
     };
-    // Events of any nodes, in the order of History; they are moved meanwhile, and afterwards as they were. After an
-    // error the file is as long as it was.
-    base::Result<Place> append(std::vector<Event>& events);
+    // Encodes and compresses events of any nodes, which must be in the order of History. Call it on any thread.
+    static std::string pack(std::vector<Event> events);
+    // `bytes` come from pack(). After an error the file is as long as it was.
+    base::Result<Place> append(const std::string& bytes);
     // The same events in the same order. Errc::ioError, or Errc::corruption where the disk gave back something else.
     base::Result<std::vector<Event>> read(const Place& place) const;
     std::uint64_t bytes() const { return m_bytes; }

@@ -13,7 +13,8 @@ base::Error missing() { return {base::Errc::unimplemented, "not supported in the
 
 EventFile::~EventFile() = default;
 base::Result<std::shared_ptr<EventFile>> EventFile::create(const std::string&) { return missing(); }
-base::Result<EventFile::Place> EventFile::append(std::vector<Event>&) { return missing(); }
+std::string EventFile::pack(std::vector<Event>) { return {}; }
+base::Result<EventFile::Place> EventFile::append(const std::string&) { return missing(); }
 base::Result<std::vector<Event>> EventFile::read(const Place&) const { return missing(); }
 
 RecordUnpacker::RecordUnpacker() : m_context(nullptr) {}
