@@ -1,7 +1,7 @@
 # Mirrors the folders of the program. Labels: unit, conformance, sim, e2e, gui.
 
 # What most tests include; two libraries precompile it, without and with gRPC. Test code is compiled without optimization in
-# every preset, because compiling it is most of a build. Simulation, benchmarks and fuzzers are optimised.
+# every preset, because compiling it is most of a build. The simulator, benchmarks and libFuzzer targets are optimized.
 # Qt's macro emit would stand in the way of functions of that name.
 add_compile_definitions(QT_NO_EMIT)
 # Qt tells each test its folders by macros, which nobody asks for, and which would keep a precompiled header from serving two folders.
@@ -11,7 +11,7 @@ set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS "${QT_T
 
 set(TEST_HEADERS <QFile> <QProcess> <QString> <QTemporaryDir> <QTest> ${RAFTARIUM_COMMON_HEADERS})
 add_library(raftarium_test_flags INTERFACE)
-target_compile_options(raftarium_test_flags INTERFACE -O0 $<$<CONFIG:Release>:-g0>)
+target_compile_options(raftarium_test_flags INTERFACE -O0)
 target_include_directories(raftarium_test_flags INTERFACE ${PROJECT_SOURCE_DIR})
 
 add_library(raftarium_test_runner STATIC runner/claims.cpp runner/test_class.cpp)

@@ -48,6 +48,7 @@ foreach(name wal snap bbolt request door http1 http2 grpc peer keys gateway conf
     set_target_properties(fuzz_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   endif()
   if(RAFTARIUM_TESTS)
+    target_link_libraries(fuzz_${name}_regression PRIVATE raftarium_test_flags)
     file(GLOB found CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/found/${name}/*)
     add_test(NAME fuzz_${name} COMMAND fuzz_${name}_regression --rounds ${FUZZ_ROUNDS_${name}} ${found})
     set_tests_properties(fuzz_${name} PROPERTIES LABELS unit TIMEOUT 300 PROCESSORS 2)

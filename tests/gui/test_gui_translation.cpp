@@ -134,6 +134,7 @@ void TestTranslation::initTestCase() {
 void TestTranslation::init() {
     m_language = std::make_unique<Language>();
     QVERIFY(m_language->useFile(m_pseudo.qmFile));
+    if (QTest::currentDataTag() != nullptr) return;  // each row of walkFindsABadText() has a small window of its own
     m_session = std::make_unique<Session>([this] { return m_now; });
     m_opener = std::make_unique<ClusterOpener>();
     m_cluster = std::make_shared<testing::FakeCluster>();
