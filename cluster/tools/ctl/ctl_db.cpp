@@ -5,6 +5,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/base/coding.h"
 #include "cluster/inspect/offline/offline_store.h"
+#include "cluster/inspect/values/value_format.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_format_parts.h"
 #include "cluster/tools/ctl/ctl_text.h"
@@ -21,7 +22,7 @@ using inspect::KeyVersion;
 struct Arguments {
     std::string path, key, output;
     std::int64_t revision = 0;
-    bool prefix = false, keysOnly = false, valuesOnly = false;
+    bool prefix = false, keysOnly = false, valuesOnly = false, decode = false;
     bool json = false, hex = false;  // from the global flags
 };
 
@@ -29,9 +30,37 @@ std::string printedBytes(const std::string& bytes, const Arguments& arguments) {
     return arguments.json ? base64(bytes) : arguments.hex ? hexBytes(bytes) : bytes;
 }
 
-// Every value that these commands print goes through this function.
+// Notes go to standard error, so that the output stays the same as that of `get`.
+void printNote(const std::string& text) { std::fprintf(stderr, "%s\n", text.c_str()); }
+
+// Returns a value for text output. With --decode, a value that has fields is printed as YAML.
 std::string printedValue(const KeyVersion& version, const Arguments& arguments) {
-    return printedBytes(version.value, arguments);
+    if (!arguments.decode) return printedBytes(version.value, arguments);
+    const inspect::DecodedValue decoded = inspect::decodeValue(version.value);
+    if (decoded.note)
+        printNote("Note: " + base::byteText(version.key) + " at revision " + std::to_string(version.modRevision) +
+                  ": " + base::byteText(decoded.note->english()));
+    if (decoded.fields.empty()) return printedBytes(version.value, arguments);
+    std::string yaml = inspect::valueAsYaml(decoded);
+    yaml.pop_back();  // the caller ends the last line
+    return yaml;
+}
+
+// Returns the members that --decode adds to a version's JSON object, each with a leading comma. They are joined as
+// text, because parsing the decoded value again would round long numbers.
+std::string decodedJsonMembers(const std::string& value) {
+    constexpr const char* kFormats[] = {"text", "json", "kubernetes", "protobuf", "encrypted", "binary"};
+    const inspect::DecodedValue decoded = inspect::decodeValue(value);
+    std::string out = ",\"format\":" + parts::Json(kFormats[static_cast<std::size_t>(decoded.format)]).dump();
+    if (decoded.note) out += ",\"note\":" + parts::Json(decoded.note->english()).dump();
+    if (decoded.fields.empty()) return out;
+    out += ",\"decoded\":";
+    bool inIndentation = false;
+    for (const char character : inspect::valueAsJson(decoded)) {
+        inIndentation = character == '\n' || (inIndentation && character == ' ');
+        if (!inIndentation) out += character;
+    }
+    return out;
 }
 
 // The fields are those of `get -w json`, plus the source of the version.
@@ -41,12 +70,14 @@ std::string versionJson(const KeyVersion& version, const Arguments& arguments) {
     parts::addUnlessZero(object, "create_revision", version.createRevision);
     object["mod_revision"] = version.modRevision;
     parts::addUnlessZero(object, "version", version.version);
-    if (!version.value.empty()) object["value"] = printedValue(version, arguments);
+    if (!version.value.empty()) object["value"] = printedBytes(version.value, arguments);
     parts::addUnlessZero(object, "lease", version.lease);
     parts::addUnlessZero(object, "deleted", version.version == 0);
     object["source"] = kSources[static_cast<std::size_t>(version.origin)];
     parts::addUnlessZero(object, "index", version.entryIndex);
-    return object.dump(-1, ' ', false, parts::Json::error_handler_t::replace);
+    std::string out = object.dump(-1, ' ', false, parts::Json::error_handler_t::replace);
+    if (arguments.decode && !version.value.empty()) out.insert(out.size() - 1, decodedJsonMembers(version.value));
+    return out;
 }
 
 std::string pairText(const KeyVersion& version, const Arguments& arguments) {
@@ -63,9 +94,6 @@ std::string historyText(const KeyVersion& version, const Arguments& arguments) {
                (version.origin == ChangeOrigin::walCommitted ? ", committed)" : ", no commit recorded)");
     return out + "\n" + (version.version == 0 ? "" : printedValue(version, arguments) + "\n");
 }
-
-// Notes go to standard error, so that the output stays the same as that of `get`.
-void printNote(const std::string& text) { std::fprintf(stderr, "%s\n", text.c_str()); }
 
 base::Result<std::unique_ptr<inspect::OfflineStore>> loadStore(const std::string& path) {
     auto store = inspect::OfflineStore::load(path);
@@ -177,6 +205,7 @@ CLI::App* addCommand(Commands& commands, CLI::App& database, const std::string& 
 }  // namespace db
 
 void addOfflineStoreCommands(Commands& commands, CLI::App& database) {
+    constexpr const char* kDecodeHelp = "Decode Kubernetes objects, JSON and protobuf values, and print them as YAML";
     const auto arguments = std::make_shared<db::Arguments>();
     auto* get = db::addCommand(commands, database, "get",
                                "Prints keys from a store's files, including writes that only the WAL has", arguments,
@@ -188,12 +217,14 @@ void addOfflineStoreCommands(Commands& commands, CLI::App& database) {
     get->add_flag("--prefix", arguments->prefix, "Read all keys that start with the given key");
     auto* keysOnly = get->add_flag("--keys-only", arguments->keysOnly, "Print only the keys");
     get->add_flag("--print-value-only", arguments->valuesOnly, "Print only the values")->excludes(keysOnly);
+    get->add_flag("--decode", arguments->decode, kDecodeHelp)->excludes(keysOnly);
 
     auto* history = db::addCommand(commands, database, "history",
                                    "Prints the stored versions of a key from a store's files, newest first", arguments,
                                    db::runHistory);
     commands.needs(history, "db history needs a data directory or snapshot file, and a key");
     history->add_option("key", arguments->key, "Key whose versions are printed")->required();
+    history->add_flag("--decode", arguments->decode, kDecodeHelp);
 
     auto* exporter = db::addCommand(commands, database, "export",
                                     "Saves a store's files as a snapshot, including writes that only the WAL has",
