@@ -21,6 +21,12 @@ std::string_view takeToken(std::string_view& text, char separator) {
     return token;
 }
 
+// These kinds became v1 after Kubernetes 1.32, the version of Debian 13's schemas, with the same fields as in v1beta1.
+// That is not true of every kind, so there is no general fallback to another version.
+bool wasPromotedUnchanged(std::string_view apiVersion, std::string_view kind) {
+    return apiVersion == "networking.k8s.io/v1" && (kind == "IPAddress" || kind == "ServiceCIDR");
+}
+
 }  // namespace
 
 KubernetesSchemas::KubernetesSchemas(std::string_view descriptorSet, std::string_view goFields)
@@ -63,7 +69,8 @@ const google::protobuf::Descriptor* KubernetesSchemas::findKind(std::string_view
     const auto package = m_packages.find(apiVersion);
     if (package == m_packages.end()) return nullptr;
     const std::string name = package->second + "." + std::string(kind);
-    return m_structs.contains(name) ? m_pool->FindMessageTypeByName(name) : nullptr;
+    if (m_structs.contains(name)) return m_pool->FindMessageTypeByName(name);
+    return wasPromotedUnchanged(apiVersion, kind) ? findKind(std::string(apiVersion) + "beta1", kind) : nullptr;
 }
 
 const GoStruct* KubernetesSchemas::findStruct(const google::protobuf::Descriptor& message) const {
