@@ -16,6 +16,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   cluster_store.cpp
   cluster_tls.cpp
   ctl_beside_etcdctl.cpp
+  ctl_decode.cpp
   ctl_postmortem.cpp
   mixed_cluster.cpp
   node_admin.cpp
