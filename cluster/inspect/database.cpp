@@ -3,7 +3,11 @@
 
 #include "cluster/inspect/database.h"
 
+#include "cluster/inspect/offline/database_file.h"
+#include "cluster/inspect/offline/member_files.h"
+#include "cluster/inspect/offline/unknown_format.h"
 #include "cluster/storage/backend/live_rows.h"
+#include "cluster/storage/backend/lmdb_view.h"
 #include "cluster/storage/bbolt/bbolt_reader.h"
 #include "cluster/storage/files/posix_file_system.h"
 
@@ -41,6 +45,8 @@ class LmdbDatabase final : public Database {
 public:
     LmdbDatabase(std::string path, std::unique_ptr<storage::LiveRows> rows)
         : m_path(std::move(path)), m_rows(std::move(rows)) {}
+    LmdbDatabase(std::string path, std::unique_ptr<storage::LmdbView> view)
+        : m_path(std::move(path)), m_view(std::move(view)) {}
     std::string path() const override { return m_path; }
     std::string format() const override { return "lmdb"; }
     base::Status scan(std::string_view bucket, const Visitor& visit) override {
@@ -57,13 +63,20 @@ private:
     base::Status scanPart(std::string_view bucket, storage::LiveRows::Part part, const Visitor& visit) {
         for (std::size_t i = 0; i < static_cast<std::size_t>(mvcc::Bucket::count_); ++i) {
             if (mvcc::bucketName(static_cast<mvcc::Bucket>(i)) != bucket) continue;
-            return m_rows->scan(static_cast<mvcc::Bucket>(i), part, visit);
+            if (m_rows) return m_rows->scan(static_cast<mvcc::Bucket>(i), part, visit);
+            ResidentBudget budget;
+            m_view->scan(static_cast<mvcc::Bucket>(i), {}, {}, [&](std::string_view key, std::string_view value) {
+                if (budget.spend(key.size() + value.size())) m_view->releasePages();
+                return visit(key, value);
+            });
+            return m_view->status();
         }
         return {};
     }
 
     std::string m_path;
-    std::unique_ptr<storage::LiveRows> m_rows;
+    std::unique_ptr<storage::LiveRows> m_rows;  // if a member has the file open
+    std::unique_ptr<storage::LmdbView> m_view;  // otherwise
 };
 
 base::Result<std::unique_ptr<Database>> openBbolt(const std::string& path) {
@@ -73,13 +86,17 @@ base::Result<std::unique_ptr<Database>> openBbolt(const std::string& path) {
 }
 
 base::Result<std::unique_ptr<Database>> openFile(const std::string& path) {
-    auto rows = storage::LiveRows::open(path);
-    if (rows) return std::unique_ptr<Database>(std::make_unique<LmdbDatabase>(path, std::move(*rows)));
-    if (rows.error().code != base::Errc::corruption) return rows.error();
-    auto bbolt = openBbolt(path);
-    if (bbolt) return bbolt;
-    return base::Error{base::Errc::corruption,
-                       path + " is not a database: " + rows.error().text + "; " + bbolt.error().text};
+    // Only the LMDB library can follow a running member's writes, but it crashes on a damaged file.
+    if (isFileLocked(path + "-lock")) {
+        auto rows = storage::LiveRows::open(path);
+        if (!rows) return rows.error();
+        return std::unique_ptr<Database>(std::make_unique<LmdbDatabase>(path, std::move(*rows)));
+    }
+    auto view = storage::LmdbView::open(path);
+    if (view) return std::unique_ptr<Database>(std::make_unique<LmdbDatabase>(path, std::move(*view)));
+    if (view.error().code != base::Errc::invalidArgument) return view.error();
+    if (auto unknown = explainUnknownFormat(path)) return *unknown;
+    return openBbolt(path);
 }
 
 }  // namespace
@@ -87,7 +104,8 @@ base::Result<std::unique_ptr<Database>> openFile(const std::string& path) {
 base::Result<std::unique_ptr<Database>> Database::open(const std::string& path) {
     base::FileSystem& fs = storage::posixFileSystem();
     if (!fs.list(path)) return openFile(path);
-    for (const char* name : {"/member/snap/backend.lmdb", "/backend.lmdb", "/member/snap/db", "/db"}) {
+    for (const char* name :
+         {"/member/snap/backend.lmdb", "/snap/backend.lmdb", "/backend.lmdb", "/member/snap/db", "/snap/db", "/db"}) {
         if (fs.exists(path + name)) return openFile(path + name);
     }
     return base::Error{base::Errc::notFound,

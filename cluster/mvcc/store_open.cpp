@@ -7,6 +7,7 @@
 #include "cluster/mvcc/store.h"
 #include "cluster/mvcc/store_impl.h"
 
+#include <limits>
 #include <memory>
 #include <string>
 #include <utility>
@@ -42,6 +43,12 @@ base::Error corruptRow(std::string_view key, std::string_view what) {
 constexpr std::size_t kRowsPerBatch = 4096;
 constexpr std::size_t kBatchesAlone = 12;  // a smaller store is read faster than a thread starts
 
+// The index needs revisions that ascend, have a 32-bit sub revision, and leave room for later ones.
+bool canFollow(Revision last, Revision next) {
+    return last < next && next.sub <= std::numeric_limits<std::uint32_t>::max() &&
+           next.main < std::numeric_limits<std::int64_t>::max() - std::numeric_limits<std::uint32_t>::max();
+}
+
 // Reads the rows of the key bucket in batches.
 class RowReader {
 public:
@@ -55,11 +62,12 @@ public:
         m_backend.scan(Bucket::key, m_next, {}, [&](std::string_view key, std::string_view value) {
             const auto row = decodeRevision(key);
             KeyValueView kv;
-            if (!row) {
+            if (!row || !canFollow(m_last, row->revision)) {
                 m_error = corruptRow(key, "invalid revision");
             } else if (!decodeKeyValue(value, kv)) {
                 m_error = corruptRow(key, "cannot decode the record");
             } else {
+                m_last = row->revision;
                 rows.push_back({kv.key, row->revision, row->tombstone, kv.createRevision, kv.version, kv.lease});
                 if (rows.size() < kRowsPerBatch) return true;
                 m_next.assign(key).push_back('\0');
@@ -74,6 +82,7 @@ public:
 private:
     Backend& m_backend;
     std::string m_next;
+    Revision m_last{-1, 0};
     bool m_ended = false;
     std::optional<base::Error> m_error;
 };

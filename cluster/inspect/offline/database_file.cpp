@@ -4,8 +4,10 @@
 #include "cluster/inspect/offline/database_file.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/inspect/offline/unknown_format.h"
 #include "cluster/mvcc/index/row_key.h"
-#include "cluster/storage/backend/layered_view.h"
+#include "cluster/mvcc/txn/operations.h"
+#include "cluster/storage/backend/lmdb_view.h"
 #include "cluster/storage/bbolt/bbolt_view.h"
 #include "cluster/storage/files/posix_file_system.h"
 
@@ -44,7 +46,19 @@ base::Result<std::unique_ptr<TemporaryFile>> copyBetweenCommits(const base::File
                            {path}});
 }
 
+// Neither format has checksums, but the record of a put repeats the revision in its row key. A deletion does not, and
+// neither does the empty row that `snapshot restore --bump-revision` writes.
+bool isConsistentKeyRow(std::string_view key, std::string_view value) {
+    const auto row = mvcc::decodeRevision(key);
+    mvcc::KeyValueView record;
+    if (!row || !mvcc::decodeKeyValue(value, record)) return false;
+    return value.empty() || (row->tombstone ? !record.key.empty() : record.modRevision == row->revision.main);
+}
+
 }  // namespace
+
+DatabaseFile::DatabaseFile() = default;
+DatabaseFile::~DatabaseFile() = default;
 
 base::Result<std::unique_ptr<DatabaseFile>> DatabaseFile::open(const std::string& path, bool inUse) {
     const auto source = storage::posixFileSystem().open(path, base::OpenMode::read);
@@ -59,37 +73,40 @@ base::Result<std::unique_ptr<DatabaseFile>> DatabaseFile::open(const std::string
         if (!copy) return copy.error();
         file->m_copy = std::move(*copy);
     }
-    if (auto opened = file->openView(inUse ? file->m_copy->path() : path); !opened) return opened.error();
+    if (auto opened = file->openView(inUse ? file->m_copy->path() : path); !opened)
+        return file->withOwnPath(opened.error());
     return file;
 }
 
 base::Status DatabaseFile::openView(const std::string& path) {
-    auto lmdb = storage::LmdbEnvironment::openWithoutLock(path);
-    if (lmdb) {
-        const auto transaction = (*lmdb)->beginRead();
-        if (!transaction) return transaction.error();
-        m_lmdb = lmdb->get();
-        m_view = std::make_unique<storage::LayeredView>(std::vector<storage::Layer>(), *lmdb, *transaction, nullptr);
-        return {};
+    if (auto lmdb = storage::LmdbView::open(path)) {
+        m_view = std::move(*lmdb);
+        m_format = DatabaseFormat::lmdb;
+    } else if (lmdb.error().code != base::Errc::invalidArgument) {
+        return lmdb.error();
+    } else if (auto bbolt = storage::BboltView::open(path)) {
+        m_view = std::move(*bbolt);
+        m_format = DatabaseFormat::bbolt;
+    } else {
+        return explainUnknownFormat(m_path).value_or(bbolt.error());
     }
-    if (lmdb.error().code != base::Errc::corruption) return lmdb.error();
-    auto bbolt = storage::BboltView::open(path);
-    if (!bbolt)
-        return base::sayError(bbolt.error().code,
-                              {RAFTARIUM_TEXT("Offline", "{0} is not a readable database or snapshot ({1}; {2})"),
-                               {m_path, lmdb.error().text, bbolt.error().text}});
-    m_bbolt = bbolt->get();
-    m_view = std::move(*bbolt);
-    return {};
+    if (m_view->hasBucket(mvcc::Bucket::key) && m_view->hasBucket(mvcc::Bucket::meta)) return {};
+    return base::sayError(
+        base::Errc::corruption,
+        {RAFTARIUM_TEXT("Offline", "{0} is damaged or is not an etcd database: the key or meta bucket is missing"),
+         {m_path}});
 }
 
+// Errors must name the user's file, not the private copy.
+base::Error DatabaseFile::withOwnPath(base::Error error) const {
+    if (m_copy && error.text.starts_with(m_copy->path())) error.text.replace(0, m_copy->path().size(), m_path);
+    return error;
+}
+
+bool DatabaseFile::hasDamagedMetaPage() const { return m_view->hasDamagedMetaPage(); }
+
 void DatabaseFile::noteRead(std::size_t bytes) {
-    if (!m_budget.spend(bytes)) return;
-    if (m_bbolt != nullptr) {
-        m_bbolt->releasePages();
-    } else {
-        m_lmdb->releasePages();
-    }
+    if (m_budget.spend(bytes)) m_view->releasePages();
 }
 
 std::optional<std::string_view> DatabaseFile::get(mvcc::Bucket bucket, std::string_view key) {
@@ -103,6 +120,9 @@ void DatabaseFile::scan(mvcc::Bucket bucket, std::string_view from, std::string_
     if (m_canceled) return;
     m_view->scan(bucket, from, to, [&](std::string_view key, std::string_view value) {
         noteRead(key.size() + value.size());
+        if (bucket == mvcc::Bucket::key && !isConsistentKeyRow(key, value))
+            return m_view->fail({base::Errc::corruption,
+                                 m_path + ": row " + base::hexBytes(key.substr(0, 18)) + " of bucket key is damaged"});
         m_scannedBytes += key.size() + value.size();
         if (m_progress != nullptr && m_scannedRows++ % kRowsPerReport == 0)
             m_canceled =
@@ -112,7 +132,8 @@ void DatabaseFile::scan(mvcc::Bucket bucket, std::string_view from, std::string_
 }
 
 base::Status DatabaseFile::status() const {
-    return m_bbolt != nullptr && m_bbolt->error() ? base::Status(*m_bbolt->error()) : base::Status();
+    const base::Status status = m_view->status();
+    return status ? status : withOwnPath(status.error());
 }
 
 std::uint64_t DatabaseFile::counter(std::string_view name) {

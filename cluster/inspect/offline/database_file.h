@@ -15,8 +15,7 @@
 #include <string>
 
 namespace raftarium::storage {
-class BboltView;
-class LmdbEnvironment;
+class CheckedView;
 }  // namespace raftarium::storage
 
 namespace raftarium::inspect {
@@ -43,13 +42,15 @@ public:
     // If `inUse` is set, reads a private copy, because the owner reuses pages without regard for a reader that has no
     // lock. Fails with Errc::unavailable if the file changes too often to be copied.
     static base::Result<std::unique_ptr<DatabaseFile>> open(const std::string& path, bool inUse);
+    ~DatabaseFile() override;
 
     std::optional<std::string_view> get(mvcc::Bucket bucket, std::string_view key) override;
     void scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) override;
-    base::Status status() const;  // fails once a read has found damage
+    base::Status status() const;      // fails once a read has found damage, or the file has changed
+    bool hasDamagedMetaPage() const;  // if so, the last commit may be missing
 
     const std::string& path() const { return m_path; }
-    DatabaseFormat format() const { return m_bbolt != nullptr ? DatabaseFormat::bbolt : DatabaseFormat::lmdb; }
+    DatabaseFormat format() const { return m_format; }
     std::uint64_t consistentIndex() { return counter("consistent_index"); }
     std::uint64_t consistentTerm() { return counter("term"); }  // 0 for etcd 3.4
     // Scans all rows, but needs no key index.
@@ -59,17 +60,17 @@ public:
     base::Status withProgress(const ProgressCallback& progress, const std::function<base::Status()>& work);
 
 private:
-    DatabaseFile() = default;
+    DatabaseFile();
     base::Status openView(const std::string& path);
     std::uint64_t counter(std::string_view name);
+    base::Error withOwnPath(base::Error error) const;
     void noteRead(std::size_t bytes);
 
     std::string m_path;
     std::uint64_t m_fileBytes = 0;
     std::unique_ptr<TemporaryFile> m_copy;
-    std::unique_ptr<mvcc::ReadView> m_view;
-    storage::BboltView* m_bbolt = nullptr;  // exactly one of these two points into m_view
-    storage::LmdbEnvironment* m_lmdb = nullptr;
+    std::unique_ptr<storage::CheckedView> m_view;
+    DatabaseFormat m_format = DatabaseFormat::none;
     ResidentBudget m_budget;
     const ProgressCallback* m_progress = nullptr;
     std::uint64_t m_scannedBytes = 0, m_scannedRows = 0;

@@ -14,18 +14,8 @@
 namespace raftarium::inspect {
 namespace {
 
-// Only queries the locks, because taking one could keep a member from starting.
 bool isWalLocked(const std::vector<storage::WalSegment>& segments) {
-    return std::any_of(segments.rbegin(), segments.rend(), [](const storage::WalSegment& segment) {
-        const int descriptor = ::open(segment.path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-        if (descriptor < 0) return false;
-        struct flock whole {};
-        whole.l_type = F_RDLCK;
-        whole.l_whence = SEEK_SET;
-        const bool locked = ::fcntl(descriptor, F_OFD_GETLK, &whole) == 0 && whole.l_type != F_UNLCK;
-        ::close(descriptor);
-        return locked;
-    });
+    return std::any_of(segments.rbegin(), segments.rend(), [](const auto& each) { return isFileLocked(each.path); });
 }
 
 MemberFiles filesInMemberFolder(const std::filesystem::path& member) {
@@ -58,6 +48,17 @@ void collectDataDirectories(const std::filesystem::path& path, int levels, std::
 }
 
 }  // namespace
+
+bool isFileLocked(const std::string& path) {
+    const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (descriptor < 0) return false;
+    struct flock whole {};
+    whole.l_type = F_WRLCK;
+    whole.l_whence = SEEK_SET;
+    const bool locked = ::fcntl(descriptor, F_OFD_GETLK, &whole) == 0 && whole.l_type != F_UNLCK;
+    ::close(descriptor);
+    return locked;
+}
 
 base::Result<MemberFiles> findMemberFiles(const std::string& path) {
     std::error_code error;

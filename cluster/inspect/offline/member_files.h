@@ -18,6 +18,9 @@ struct MemberFiles {
     bool inUse = false;  // a process holds a lock on the WAL. Locks held on another machine may be invisible
 };
 
+// Returns true if any process holds a lock on the file. Takes no lock, which could keep a member from starting.
+bool isFileLocked(const std::string& path);
+
 // `path` is a data directory, its `member`, `member/wal` or `member/snap` folder, or a database file.
 base::Result<MemberFiles> findMemberFiles(const std::string& path);
 

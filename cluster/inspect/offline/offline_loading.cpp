@@ -4,6 +4,8 @@
 // This file implements the methods of OfflineStore that open the database and replay the WAL.
 #include "cluster/inspect/offline/member_database.h"
 #include "cluster/inspect/offline/offline_store_state.h"
+#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/storage/snapshot/snapshot_checksum.h"
 
 #include <algorithm>
 
@@ -39,6 +41,10 @@ base::Status OfflineStore::State::openDatabase(const ProgressCallback& progress)
     info.databasePath = database->path();
     info.format = database->format();
     info.consistentIndex = database->consistentIndex();
+    if (database->hasDamagedMetaPage())
+        info.warnings.push_back(
+            {RAFTARIUM_TEXT("Offline", "A meta page of the database is damaged, so its last commit may be missing."),
+             {}});
     replayed = std::make_unique<ReplayedStore>(options.wholeLog ? nullptr : database.get());
     if (auto indexed = database->withProgress(progress, [&] { return replayed->open(); }); !indexed) return indexed;
     const auto revision = options.wholeLog ? database->readRevision(progress) : replayed->store().revision();
@@ -96,8 +102,25 @@ base::Status OfflineStore::State::readLog(const ProgressCallback& progress) {
     return {};
 }
 
-base::Status OfflineStore::State::applyNext(const raft::Entry& entry) {
+base::Status OfflineStore::State::verifyChecksum(const ProgressCallback& progress) {
+    if (replayEnded || info.format != DatabaseFormat::bbolt) return {};
+    const base::Status verified = storage::verifySnapshotChecksum(
+        storage::posixFileSystem(), info.databasePath, [&](std::uint64_t done, std::uint64_t total) {
+            return !progress || progress({LoadPhase::readingDatabase, done, total}) ? base::Status() : loadCanceled();
+        });
+    replayEnded = verified || verified.error().code == base::Errc::notFound;
+    if (replayEnded) return {};
+    if (verified.error().code != base::Errc::corruption) return verified;
+    replayEnded = true;
     const std::lock_guard lock(mutex);
+    info.warnings.push_back(
+        {RAFTARIUM_TEXT("Offline", "The snapshot's SHA-256 checksum does not match, so keys or values may be damaged."),
+         {}});
+    return {};
+}
+
+base::Status OfflineStore::State::applyNext(const raft::Entry& entry) {
+    const auto lock = mutex.lockAfterReaders();
     const base::Status applied = replayed->apply(entry);
     if (!applied) {
         replayEnded = true;
@@ -116,7 +139,7 @@ base::Status OfflineStore::replay(const ProgressCallback& progress) {
     State& state = *m_state;
     const std::lock_guard replaying(state.replayMutex);
     if (state.files.walDirectory.empty())
-        return state.options.wholeLog ? wholeLogUnavailable(state.files) : base::Status();
+        return state.options.wholeLog ? wholeLogUnavailable(state.files) : state.verifyChecksum(progress);
     if (!state.log) {
         if (auto read = state.readLog(progress); !read) return read;
     }
@@ -132,7 +155,9 @@ base::Status OfflineStore::replay(const ProgressCallback& progress) {
         status = canceled ? loadCanceled() : state.applyNext(entry);
         return status && !state.replayEnded;
     });
-    return visited ? status : visited;
+    if (!visited || !status) return visited ? status : visited;
+    const std::lock_guard lock(state.mutex);
+    return state.databaseStatus();
 }
 
 }  // namespace raftarium::inspect

@@ -45,7 +45,8 @@ ChangeOrigin OfflineStore::State::originOf(raft::Index index) const {
     return index <= info.commit ? ChangeOrigin::walCommitted : ChangeOrigin::walBeyondCommit;
 }
 
-KeyPage OfflineStore::State::finishPage(KeyPage page) const {
+base::Result<KeyPage> OfflineStore::State::finishPage(KeyPage page) const {
+    if (auto intact = databaseStatus(); !intact) return intact.error();
     for (KeyVersion& version : page.versions) {
         version.entryIndex = replayed->entryOfRevision(version.modRevision);
         version.origin = originOf(version.entryIndex);
@@ -66,7 +67,7 @@ base::Error OfflineStore::State::explain(const base::Error& error, std::int64_t 
             base::Errc::outOfRange,
             {RAFTARIUM_TEXT("Offline", "revision {0} has been compacted; the oldest available revision is {1}"),
              {revision, store.compactRevision()}});
-    if (const base::Status damage = database ? database->status() : base::Status(); !damage) return damage.error();
+    if (const base::Status damage = databaseStatus(); !damage) return damage.error();
     return error;
 }
 
@@ -130,8 +131,8 @@ base::Status OfflineStore::writeSnapshot(const std::string& path) const {
     const std::lock_guard lock(m_state->mutex);
     base::FileSystem& fs = storage::posixFileSystem();
     const auto written = storage::writeSnapshotDatabase(*m_state->replayed->backend().readView(), fs, path);
-    if (!written) return written.error();
-    base::Status complete = m_state->database ? m_state->database->status() : base::Status();
+    if (!written) return m_state->explain(written.error(), 0);
+    base::Status complete = m_state->databaseStatus();
     if (!complete) static_cast<void>(fs.remove(path));
     return complete;
 }

@@ -39,8 +39,9 @@ public:
                                                             const ProgressCallback& progress = {});
     ~OfflineStore();
 
-    // Does nothing for a file. A damaged WAL is replayed up to the damage and adds a warning to info(). After a
-    // cancellation the store stays readable, and another call continues the replay.
+    // For a snapshot file, only verifies the checksum. A wrong checksum adds a warning to info(), as does a damaged
+    // WAL, which is replayed up to the damage. After a cancellation the store stays readable, and another call
+    // continues.
     base::Status replay(const ProgressCallback& progress = {});
 
     OfflineInfo info() const;

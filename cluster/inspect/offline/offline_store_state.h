@@ -10,18 +10,42 @@
 #include "cluster/inspect/offline/offline_store.h"
 #include "cluster/inspect/offline/replayed_store.h"
 
+#include <atomic>
 #include <memory>
 #include <mutex>
 #include <optional>
 
 namespace raftarium::inspect {
 
+// The replay locks once per entry, so with a plain mutex it would keep readers out. Here it waits for all readers.
+class ReadersFirstMutex {
+public:
+    void lock() {
+        ++m_readers;
+        m_mutex.lock();
+    }
+    void unlock() {
+        m_mutex.unlock();
+        if (--m_readers == 0) m_readers.notify_all();
+    }
+    std::unique_lock<std::mutex> lockAfterReaders() {
+        for (int readers = m_readers; readers != 0; readers = m_readers) m_readers.wait(readers);
+        return std::unique_lock(m_mutex);
+    }
+
+private:
+    std::mutex m_mutex;
+    std::atomic<int> m_readers = 0;
+};
+
 struct OfflineStore::State {
     base::Status openDatabase(const ProgressCallback& progress);
     base::Status readLog(const ProgressCallback& progress);
+    base::Status verifyChecksum(const ProgressCallback& progress);
     base::Status applyNext(const raft::Entry& entry);
     ChangeOrigin originOf(raft::Index index) const;
-    KeyPage finishPage(KeyPage page) const;
+    base::Status databaseStatus() const { return database ? database->status() : base::Status(); }
+    base::Result<KeyPage> finishPage(KeyPage page) const;
     // Replaces an error from mvcc with one that names the cause.
     base::Error explain(const base::Error& error, std::int64_t revision) const;
 
@@ -31,7 +55,7 @@ struct OfflineStore::State {
     std::optional<MemberLog> log;
     bool replayEnded = false;
 
-    std::mutex mutex;  // guards the rest
+    ReadersFirstMutex mutex;  // guards the rest
     OfflineInfo info;
     std::unique_ptr<DatabaseFile> database;
     std::unique_ptr<ReplayedStore> replayed;

@@ -76,7 +76,7 @@ void IndexRebuild::add(const StoredRow& row, std::uint64_t hash) {
 }
 
 StringTable<std::int64_t> IndexRebuild::finish(KeyIndex& index, SideWork* help) {
-    m_slots = {};
+    m_slots = std::vector<Slot>();  // frees the table before the index is built
     index.adopt(std::exchange(m_histories, {}), help);
     return std::move(m_leaseOfKey);
 }

@@ -4,13 +4,17 @@
 #include "cluster/mvcc/index/key_index.h"
 
 #include <algorithm>
+#include <array>
 #include <cstring>
+#include <span>
+#include <utility>
 
 namespace raftarium::mvcc {
 namespace {
-constexpr std::size_t kLookAhead = 8;  // slots of the hash table that are prefetched
+constexpr std::size_t kLookAhead = 16;  // keys whose memory is prefetched
+constexpr std::size_t kRadixSortItemsMin = 96;
 
-// Eight bytes of the key behind the prefix that all keys share. Most comparisons of a sort need only these.
+// `head` has the eight bytes of the key that are being compared, so that sorting rarely reads the key itself.
 struct SortItem {
     std::uint64_t head;
     KeyHistory* history;
@@ -18,8 +22,12 @@ struct SortItem {
 
 std::uint64_t headOf(std::string_view key, std::size_t skip) {
     std::uint64_t head = 0;
-    const std::string_view rest = key.substr(skip, sizeof head);
-    std::memcpy(&head, rest.data(), rest.size());
+    const std::string_view rest = key.substr(std::min(skip, key.size()));
+    if (rest.size() >= sizeof head) {
+        std::memcpy(&head, rest.data(), sizeof head);
+    } else {
+        std::memcpy(&head, rest.data(), rest.size());
+    }
     return __builtin_bswap64(head);
 }
 
@@ -27,6 +35,57 @@ std::size_t sharedPrefix(std::string_view a, std::string_view b) {
     const std::size_t size = std::min(a.size(), b.size());
     return static_cast<std::size_t>(
         std::mismatch(a.begin(), a.begin() + static_cast<std::ptrdiff_t>(size), b.begin()).first - a.begin());
+}
+
+void prefetchKey(const KeyHistory* history) {
+    __builtin_prefetch(reinterpret_cast<const char*>(history + 1) - 1);
+    __builtin_prefetch(reinterpret_cast<const char*>(history + 1) + 32);
+}
+
+// A radix sort, in place, that starts at the first byte in which the heads differ.
+void sortByHead(std::span<SortItem> items) {
+    if (items.size() < kRadixSortItemsMin)
+        return std::sort(items.begin(), items.end(), [](const auto& a, const auto& b) { return a.head < b.head; });
+    std::uint64_t differing = 0;
+    for (const SortItem& item : items) differing |= item.head ^ items.front().head;
+    if (differing == 0) return;
+    const int shift = (63 - __builtin_clzll(differing)) / 8 * 8;
+    const auto digitOf = [shift](const SortItem& item) { return (item.head >> shift) & 0xff; };
+    std::array<std::size_t, 256> next{}, end{};
+    for (const SortItem& item : items) ++end[digitOf(item)];
+    for (std::size_t digit = 1; digit < end.size(); ++digit) end[digit] += next[digit] = end[digit - 1];
+    for (std::size_t digit = 0, begin = 0; digit < end.size(); begin = end[digit++]) {
+        while (next[digit] < end[digit]) {
+            // Swapping every item of the rest to its place lets the memory accesses overlap.
+            for (std::size_t i = next[digit]; i < end[digit]; ++i)
+                std::swap(items[i], items[next[digitOf(items[i])]++]);
+        }
+        if (end[digit] - begin > 1) sortByHead(items.subspan(begin, end[digit] - begin));
+    }
+}
+
+// Sorts by eight bytes at a time, because keys in a hierarchy have long common prefixes. All keys share `shared` bytes.
+void sortByKey(std::span<SortItem> all, std::size_t shared) {
+    std::vector<std::pair<std::span<SortItem>, std::size_t>> unsorted{{all, shared}};
+    while (!unsorted.empty()) {
+        const auto [items, skip] = unsorted.back();
+        unsorted.pop_back();
+        bool exhausted = true;
+        for (std::size_t i = 0; i < items.size(); ++i) {
+            if (i + kLookAhead < items.size()) prefetchKey(items[i + kLookAhead].history);
+            items[i].head = headOf(items[i].history->key(), skip);
+            exhausted &= items[i].history->key().size() <= skip;
+        }
+        // Such keys differ only in their number of trailing zero bytes.
+        if (exhausted) {
+            for (SortItem& item : items) item.head = item.history->key().size();
+        }
+        sortByHead(items);
+        for (std::size_t begin = 0, end = 0; !exhausted && begin < items.size(); begin = end) {
+            while (end < items.size() && items[end].head == items[begin].head) ++end;
+            if (end - begin > 1) unsorted.emplace_back(items.subspan(begin, end - begin), skip + sizeof(std::uint64_t));
+        }
+    }
 }
 }  // namespace
 
@@ -86,17 +145,19 @@ void KeyIndex::adoptInOrder(const std::vector<KeyHistory*>& histories) {
     if (histories.empty()) return;
     const std::string_view first = histories.front()->key();
     std::size_t shared = first.size();
-    for (const KeyHistory* history : histories) shared = std::min(shared, sharedPrefix(first, history->key()));
-
     std::vector<SortItem> items;
     items.reserve(histories.size());
-    for (KeyHistory* history : histories) items.push_back({headOf(history->key(), shared), history});
-    const auto before = [](const SortItem& a, const SortItem& b) {
-        if (a.head != b.head) return a.head < b.head;
-        return a.history->key() < b.history->key();
-    };
-    if (!std::is_sorted(items.begin(), items.end(), before)) std::sort(items.begin(), items.end(), before);
-    for (const SortItem& item : items) m_inOrder.insert(m_inOrder.end(), item.history);
+    bool sorted = true;
+    for (KeyHistory* history : histories) {
+        shared = sharedPrefix(first.substr(0, shared), history->key());
+        sorted = sorted && (items.empty() || items.back().history->key() < history->key());
+        items.push_back({0, history});
+    }
+    if (!sorted) sortByKey(items, shared);
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        if (i + kLookAhead < items.size()) prefetchKey(items[i + kLookAhead].history);
+        m_inOrder.insert(m_inOrder.end(), items[i].history);
+    }
 }
 
 }  // namespace raftarium::mvcc

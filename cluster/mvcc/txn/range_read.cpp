@@ -8,9 +8,11 @@
 #include "cluster/mvcc/txn/api_error.h"
 
 #include <algorithm>
+#include <array>
 #include <compare>
 #include <optional>
 #include <string>
+#include <utility>
 
 namespace raftarium::mvcc {
 namespace {
@@ -100,6 +102,30 @@ bool pairHolds(const Compare& compare, const KeyValueView& kv) {
     return resultHolds(compare.result, order);
 }
 
+// Visiting a range reads each key to compare it with the end, which is one cache miss after another. This function
+// finds the end first and prefetches the histories.
+std::int64_t countLiveKeys(const KeyIndex& index, const KeyRange& range, std::int64_t at) {
+    constexpr std::string_view kToTheEnd("\0", 1);
+    const KeyHistory* end = nullptr;
+    if (!isOpenEnded(range)) {
+        if (range.end <= range.key) return 0;
+        index.visit({range.end, kToTheEnd}, [&](const KeyHistory& history) { return end = &history, false; });
+    }
+    std::array<const KeyHistory*, 16> pending{};
+    std::size_t seen = 0;
+    std::int64_t count = 0;
+    const auto add = [&](const KeyHistory* history) { count += history != nullptr && history->at(at) != nullptr; };
+    index.visit({range.key, kToTheEnd}, [&](const KeyHistory& history) {
+        if (&history == end) return false;
+        __builtin_prefetch(reinterpret_cast<const char*>(&history) + 16);
+        __builtin_prefetch(reinterpret_cast<const char*>(&history + 1) - 1);
+        add(std::exchange(pending[seen++ % pending.size()], &history));
+        return true;
+    });
+    std::for_each(pending.begin(), pending.end(), add);
+    return count;
+}
+
 std::string revisionText(Revision revision) {
     return std::to_string(revision.main) + "." + std::to_string(revision.sub);
 }
@@ -155,6 +181,10 @@ base::Result<RangeResult> RangeRead::run(const RangeOp& op, KeyValueSink& sink) 
 base::Result<RangeResult> RangeRead::stream(const RangeOp& op, std::int64_t at, KeyValueSink& sink) const {
     RangeResult result;
     result.revision = m_revision;
+    if (op.countOnly && m_snapshot == nullptr && !isSingleKey(op.range)) {
+        result.count = countLiveKeys(m_core.index, op.range, at);
+        return result;
+    }
     std::optional<base::Error> error;
     visitLive(op.range, at, [&](const Change& change) {
         if (op.countOnly || (op.limit > 0 && result.count >= op.limit)) {

@@ -82,14 +82,6 @@ base::Result<std::shared_ptr<LmdbEnvironment>> LmdbEnvironment::open(const std::
 }
 
 base::Result<std::shared_ptr<LmdbEnvironment>> LmdbEnvironment::openForReading(const std::string& path) {
-    return openReadOnly(path, MDB_RDONLY);
-}
-
-base::Result<std::shared_ptr<LmdbEnvironment>> LmdbEnvironment::openWithoutLock(const std::string& path) {
-    return openReadOnly(path, MDB_RDONLY | MDB_NOLOCK);
-}
-
-base::Result<std::shared_ptr<LmdbEnvironment>> LmdbEnvironment::openReadOnly(const std::string& path, unsigned flags) {
     std::shared_ptr<LmdbEnvironment> environment(new LmdbEnvironment(path));
     environment->m_descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
     if (environment->m_descriptor < 0) return environment->error("open", errno);
@@ -100,7 +92,7 @@ base::Result<std::shared_ptr<LmdbEnvironment>> LmdbEnvironment::openReadOnly(con
         return environment->error("open", MDB_INVALID);
     }
     // Map size 0 means the one that the owner has.
-    if (const int result = environment->openFile(0, flags); result != 0) return environment->error("open", result);
+    if (const int result = environment->openFile(0, MDB_RDONLY); result != 0) return environment->error("open", result);
     base::Status status = environment->checkLength();
     if (status) status = environment->openDatabases(true);
     if (!status) return status.error();

@@ -25,8 +25,6 @@ public:
     static base::Result<std::shared_ptr<LmdbEnvironment>> open(const std::string& path, const LmdbOptions& options);
     // For reading while another process owns the file.
     static base::Result<std::shared_ptr<LmdbEnvironment>> openForReading(const std::string& path);
-    // Opens the file without creating or touching a lock file. No process may write to the file meanwhile.
-    static base::Result<std::shared_ptr<LmdbEnvironment>> openWithoutLock(const std::string& path);
     LmdbEnvironment(const LmdbEnvironment&) = delete;
     LmdbEnvironment& operator=(const LmdbEnvironment&) = delete;
     ~LmdbEnvironment();
@@ -46,7 +44,6 @@ public:
 
 private:
     explicit LmdbEnvironment(std::string path) : m_path(std::move(path)) {}
-    static base::Result<std::shared_ptr<LmdbEnvironment>> openReadOnly(const std::string& path, unsigned flags);
     base::Status start(const LmdbOptions& options);
     int openFile(std::uint64_t mapBytes, unsigned flags);  // LMDB's result
     base::Status openOwn(const LmdbOptions& options);

@@ -4,6 +4,7 @@
 #include "cluster/storage/backend/lmdb_rows.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/storage/backend/long_keys.h"
 
 #include <string>
 
@@ -11,21 +12,7 @@ namespace raftarium::storage {
 
 namespace {
 
-constexpr std::size_t kKeyBytesMax = 511;
-
-bool isLong(std::string_view key) { return key.size() >= kKeyBytesMax; }
-
-// Takes the first row off a list of rows with long keys.
-bool takePair(std::string_view& chain, std::string_view& key, std::string_view& value) {
-    if (chain.size() < 8) return false;
-    const std::size_t keyBytes = base::readFixed32Le(chain.data());
-    const std::size_t valueBytes = base::readFixed32Le(chain.data() + 4);
-    if (chain.size() - 8 < keyBytes || chain.size() - 8 - keyBytes < valueBytes) return false;
-    key = chain.substr(8, keyBytes);
-    value = chain.substr(8 + keyBytes, valueBytes);
-    chain.remove_prefix(8 + keyBytes + valueBytes);
-    return true;
-}
+bool isLong(std::string_view key) { return key.size() >= kLmdbKeyBytesMax; }
 
 void putPair(std::string& chain, std::string_view key, std::string_view value) {
     base::putFixed32Le(chain, static_cast<std::uint32_t>(key.size()));
@@ -38,7 +25,7 @@ std::string changedChain(std::string_view chain, const BufferedWrite& write) {
     std::string out;
     bool placed = write.removed;
     std::string_view key, value;
-    while (takePair(chain, key, value)) {
+    while (takeLongKeyRow(chain, key, value)) {
         if (!placed && write.key <= key) {
             putPair(out, write.key, write.value);
             placed = true;
@@ -50,7 +37,7 @@ std::string changedChain(std::string_view chain, const BufferedWrite& write) {
 }
 
 int applyLong(MDB_txn* transaction, MDB_dbi database, const BufferedWrite& write) {
-    MDB_val key = lmdbValue(write.key.substr(0, kKeyBytesMax));
+    MDB_val key = lmdbValue(write.key.substr(0, kLmdbKeyBytesMax));
     MDB_val old{};
     const int found = mdb_get(transaction, database, &key, &old);
     if (found != MDB_SUCCESS && found != MDB_NOTFOUND) return found;
@@ -74,11 +61,11 @@ int lmdbApply(MDB_txn* transaction, MDB_dbi database, MDB_cursor* cursor, const 
 
 std::optional<std::string_view> lmdbGet(MDB_txn* transaction, MDB_dbi database, std::string_view key) {
     if (key.empty()) return std::nullopt;
-    MDB_val stored = lmdbValue(key.substr(0, kKeyBytesMax)), value{};
+    MDB_val stored = lmdbValue(key.substr(0, kLmdbKeyBytesMax)), value{};
     if (mdb_get(transaction, database, &stored, &value) != 0) return std::nullopt;
     if (!isLong(key)) return lmdbBytes(value);
     std::string_view chain = lmdbBytes(value), candidate, found;
-    while (takePair(chain, candidate, found)) {
+    while (takeLongKeyRow(chain, candidate, found)) {
         if (candidate == key) return found;
     }
     return std::nullopt;
@@ -86,7 +73,7 @@ std::optional<std::string_view> lmdbGet(MDB_txn* transaction, MDB_dbi database, 
 
 LmdbCursor::LmdbCursor(MDB_txn* transaction, MDB_dbi database, std::string_view from) {
     if (mdb_cursor_open(transaction, database, &m_cursor) != 0) return;
-    MDB_val key = lmdbValue(from.substr(0, kKeyBytesMax)), value{};
+    MDB_val key = lmdbValue(from.substr(0, kLmdbKeyBytesMax)), value{};
     load(mdb_cursor_get(m_cursor, &key, &value, from.empty() ? MDB_FIRST : MDB_SET_RANGE), key, value);
     while (m_valid && m_key < from) next();
 }
@@ -102,11 +89,11 @@ void LmdbCursor::load(int result, MDB_val key, MDB_val value) {
     m_value = lmdbBytes(value);
     if (!isLong(m_key)) return;
     m_chain = m_value;
-    m_valid = takePair(m_chain, m_key, m_value);
+    m_valid = takeLongKeyRow(m_chain, m_key, m_value);
 }
 
 void LmdbCursor::next() {
-    if (takePair(m_chain, m_key, m_value)) return;
+    if (takeLongKeyRow(m_chain, m_key, m_value)) return;
     m_chain = {};
     MDB_val key{}, value{};
     load(mdb_cursor_get(m_cursor, &key, &value, MDB_NEXT), key, value);

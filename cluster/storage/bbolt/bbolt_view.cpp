@@ -8,11 +8,6 @@
 #include "cluster/storage/files/posix_file_system.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
-#include <fcntl.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
 namespace raftarium::storage {
 
@@ -24,33 +19,22 @@ struct BboltView::Scan {
 };
 
 base::Result<std::unique_ptr<BboltView>> BboltView::open(const std::string& path) {
+    auto file = MappedFile::open(path);
+    if (!file) return file.error();
     auto reader = BboltReader::open(posixFileSystem(), path);
+    if (auto unchanged = (*file)->status(); !unchanged) return unchanged.error();
     if (!reader) return reader.error();
-    const std::size_t bytes = (*reader)->bytes();
-    const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    void* map = descriptor < 0 ? MAP_FAILED : ::mmap(nullptr, bytes, PROT_READ, MAP_SHARED, descriptor, 0);
-    const int reason = errno;
-    if (descriptor >= 0) ::close(descriptor);
-    if (map == MAP_FAILED) return base::Error{base::Errc::ioError, "cannot map " + path + ": " + std::strerror(reason)};
-    return std::unique_ptr<BboltView>(new BboltView(std::move(*reader), {static_cast<const char*>(map), bytes}));
+    const std::string_view map = (*file)->bytes();
+    if (map.size() < (*reader)->bytes()) return (*reader)->damage(0, "the file was replaced while it was being read");
+    std::unique_ptr<BboltView> view(new BboltView(std::move(*file), std::move(*reader)));
+    BboltReader metaReader(path);
+    view->m_damagedMetaPage =
+        !metaReader.takeMeta(map) || !metaReader.takeMeta(map.substr(view->m_reader->pageBytes()));
+    return view;
 }
 
-BboltView::~BboltView() { ::munmap(const_cast<char*>(m_map.data()), m_map.size()); }
-
-void BboltView::releasePages() { ::madvise(const_cast<char*>(m_map.data()), m_map.size(), MADV_DONTNEED); }
-
-bool BboltView::fail(base::Error error) {
-    if (!m_error) m_error = std::move(error);
-    return false;
-}
-
-std::optional<std::string_view> BboltView::get(mvcc::Bucket bucket, std::string_view key) {
-    std::optional<std::string_view> found;
-    scan(bucket, key, {}, [&](std::string_view first, std::string_view value) {
-        if (first == key) found = value;
-        return false;
-    });
-    return found;
+bool BboltView::hasBucket(mvcc::Bucket bucket) const {
+    return std::binary_search(m_reader->buckets().begin(), m_reader->buckets().end(), mvcc::bucketName(bucket));
 }
 
 void BboltView::scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) {
@@ -85,6 +69,12 @@ bool BboltView::scanPage(std::string_view page, std::uint64_t id, int depth, Sca
     const bool branch = flags == bbolt::kBranchPage;
     if (branch ? count == 0 : flags != bbolt::kLeafPage)
         return fail(m_reader->damage(id, "the page is neither a branch nor a leaf"));
+    // The first key directly follows the elements, so this check finds a wrong count.
+    const std::size_t positionAt = bbolt::kPageHeaderBytes + (branch ? 0 : 4);
+    if (count == 0 ? depth > 0
+                   : page.size() < positionAt + 4 ||
+                         base::readFixed32Le(page.data() + positionAt) != count * bbolt::kElementBytes)
+        return fail(m_reader->damage(id, "the number of elements is wrong"));
     const auto elementAt = [&](std::uint32_t i) {
         return m_reader->element(page, id, static_cast<std::uint16_t>(i), branch);
     };
@@ -107,7 +97,7 @@ bool BboltView::scanPage(std::string_view page, std::uint64_t id, int depth, Sca
             if (!scanPageAt(element->child, depth + 1, scan)) return false;
             continue;
         }
-        if (scan.lastKey ? element->key <= *scan.lastKey : element->key < scan.from)
+        if (element->key.empty() || (scan.lastKey ? element->key <= *scan.lastKey : element->key < scan.from))
             return fail(m_reader->damage(id, "keys are out of order"));
         scan.lastKey = element->key;
         if (!scan.to.empty() && element->key >= scan.to) return false;

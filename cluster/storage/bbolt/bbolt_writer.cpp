@@ -97,7 +97,9 @@ base::Status BboltWriter::add(std::string_view key, std::string_view value) {
 }
 
 base::Status BboltWriter::addElement(Element element) {
-    RAFTARIUM_CHECK(!element.key.empty() && (m_leaf.empty() || m_leaf.back().key < element.key));
+    // The rows can come from a mapped file that changes meanwhile.
+    if (element.key.empty() || (!m_leaf.empty() && m_leaf.back().key >= element.key))
+        return base::Error{base::Errc::corruption, "the keys of bucket " + m_bucket + " are out of order"};
     const std::size_t bytes = bbolt::kElementBytes + element.key.size() + element.value.size();
     if (!m_leaf.empty() && bbolt::kPageHeaderBytes + m_leafBytes + bytes > kFillBytes) {
         if (const auto status = flushLeaf(); !status) return status;

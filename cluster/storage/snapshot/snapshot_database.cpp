@@ -8,6 +8,7 @@
 #include "cluster/storage/backend/lmdb_environment.h"
 #include "cluster/storage/bbolt/bbolt_reader.h"
 #include "cluster/storage/bbolt/bbolt_writer.h"
+#include "cluster/storage/snapshot/snapshot_checksum.h"
 
 #include <openssl/evp.h>
 
@@ -44,11 +45,12 @@ std::optional<Bucket> bucketOf(std::string_view name) {
     return std::nullopt;
 }
 
-base::Result<std::string> sha256(const base::File& file, std::uint64_t bytes) {
+base::Result<std::string> sha256(const base::File& file, std::uint64_t bytes, const ChecksumProgress& progress = {}) {
     const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(), &EVP_MD_CTX_free);
     std::array<unsigned char, kSnapshotHashBytes> digest{};
     bool ok = context && EVP_DigestInit_ex(context.get(), EVP_sha256(), nullptr) == 1;
     for (std::uint64_t offset = 0; ok && offset < bytes;) {
+        if (auto status = progress ? progress(offset, bytes) : base::Status(); !status) return status.error();
         const auto part =
             file.readAt(offset, static_cast<std::size_t>(std::min<std::uint64_t>(kChunkBytes, bytes - offset)));
         if (!part) return part.error();
@@ -60,6 +62,20 @@ base::Result<std::string> sha256(const base::File& file, std::uint64_t bytes) {
     ok = ok && EVP_DigestFinal_ex(context.get(), digest.data(), nullptr) == 1;
     if (!ok) return base::Error{base::Errc::internal, "SHA-256 is not available"};
     return std::string(digest.begin(), digest.end());
+}
+
+base::Result<SnapshotHash> readHashes(base::FileSystem& fs, const std::string& path, const ChecksumProgress& progress) {
+    const auto file = fs.open(path, base::OpenMode::read);
+    if (!file) return file.error();
+    const auto size = (*file)->size();
+    if (!size) return size.error();
+    if (*size % 512 != kSnapshotHashBytes) return SnapshotHash{};
+    const std::uint64_t bytes = *size - kSnapshotHashBytes;
+    auto stored = (*file)->readAt(bytes, kSnapshotHashBytes);
+    if (!stored) return stored.error();
+    auto computed = sha256(**file, bytes, progress);
+    if (!computed) return computed.error();
+    return SnapshotHash{std::move(*stored), std::move(*computed)};
 }
 
 // leasepb.Lease {1 id, 2 ttl, 3 remaining ttl} without the last one. A member of etcd without lease checkpoints, which
@@ -145,21 +161,15 @@ base::Result<SnapshotStatus> readSnapshotStatus(base::FileSystem& fs, const std:
 }
 
 base::Result<SnapshotHash> readSnapshotHash(base::FileSystem& fs, const std::string& path) {
-    const auto file = fs.open(path, base::OpenMode::read);
-    if (!file) return file.error();
-    const auto size = (*file)->size();
-    if (!size) return size.error();
-    if (*size % 512 != kSnapshotHashBytes) return SnapshotHash{};
-    const std::uint64_t bytes = *size - kSnapshotHashBytes;
-    auto stored = (*file)->readAt(bytes, kSnapshotHashBytes);
-    if (!stored) return stored.error();
-    auto computed = sha256(**file, bytes);
-    if (!computed) return computed.error();
-    return SnapshotHash{std::move(*stored), std::move(*computed)};
+    return readHashes(fs, path, {});
 }
 
 base::Status checkSnapshotHash(base::FileSystem& fs, const std::string& path) {
-    const auto hash = readSnapshotHash(fs, path);
+    return verifySnapshotChecksum(fs, path, {});
+}
+
+base::Status verifySnapshotChecksum(base::FileSystem& fs, const std::string& path, const ChecksumProgress& progress) {
+    const auto hash = readHashes(fs, path, progress);
     if (!hash) return hash.error();
     if (hash->stored.empty()) return base::Error{base::Errc::notFound, path + " has no trailing hash"};
     if (hash->stored == hash->computed) return {};

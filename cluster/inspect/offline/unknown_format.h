@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This function explains why a file that was given as a database or snapshot is neither.
+#pragma once
+
+#include "cluster/base/result.h"
+
+#include <optional>
+#include <string>
+
+namespace raftarium::inspect {
+
+// Call it for a file that is not an LMDB file. Returns nullopt if the file looks like a bbolt file, damaged or not.
+std::optional<base::Error> explainUnknownFormat(const std::string& path);
+
+}  // namespace raftarium::inspect

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// A CheckedView reads a mapped database file that may be damaged, and checks every offset before using it. A ReadView
+// cannot return errors, so damage ends the call early and is reported by status().
+#pragma once
+
+#include "cluster/base/result.h"
+#include "cluster/mvcc/backend/backend.h"
+#include "cluster/storage/files/mapped_file.h"
+
+#include <memory>
+#include <optional>
+#include <string_view>
+
+namespace raftarium::storage {
+
+class CheckedView : public mvcc::ReadView {
+public:
+    std::optional<std::string_view> get(mvcc::Bucket bucket, std::string_view key) override {
+        std::optional<std::string_view> found;
+        scan(bucket, key, {}, [&](std::string_view first, std::string_view value) {
+            if (first == key) found = value;
+            return false;
+        });
+        return found;
+    }
+
+    virtual bool hasBucket(mvcc::Bucket bucket) const = 0;
+    // Both formats alternate between two meta pages. With one of them damaged, the view may lack the last commit.
+    bool hasDamagedMetaPage() const { return m_damagedMetaPage; }
+    // Returns the first damage found. A change of the file takes precedence, because it can look like damage.
+    base::Status status() const {
+        const base::Status file = m_file->status();
+        return file ? m_damage : file;
+    }
+    // Records damage. Returns false, so that a visitor can end its scan with this call.
+    bool fail(base::Error error) {
+        if (m_damage) m_damage = std::move(error);
+        return false;
+    }
+    void releasePages() { m_file->releasePages(); }
+
+protected:
+    explicit CheckedView(std::unique_ptr<MappedFile> file) : m_file(std::move(file)), m_map(m_file->bytes()) {}
+
+    const std::unique_ptr<MappedFile> m_file;
+    const std::string_view m_map;
+    bool m_damagedMetaPage = false;
+
+private:
+    base::Status m_damage;
+};
+
+}  // namespace raftarium::storage
