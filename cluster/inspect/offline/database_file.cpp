@@ -124,11 +124,14 @@ void DatabaseFile::scan(mvcc::Bucket bucket, std::string_view from, std::string_
             return m_view->fail({base::Errc::corruption,
                                  m_path + ": row " + base::hexBytes(key.substr(0, 18)) + " of bucket key is damaged"});
         m_scannedBytes += key.size() + value.size();
-        if (m_progress != nullptr && m_scannedRows++ % kRowsPerReport == 0)
-            m_canceled =
-                !(*m_progress)({LoadPhase::readingDatabase, std::min(m_scannedBytes, m_fileBytes), m_fileBytes});
+        if (m_scannedRows++ % kRowsPerReport == 0 && std::this_thread::get_id() == m_progressThread) reportProgress();
         return !m_canceled && visit(key, value);
     });
+}
+
+void DatabaseFile::reportProgress() {
+    if (m_progress == nullptr || m_canceled) return;
+    m_canceled = !(*m_progress)({LoadPhase::readingDatabase, std::min(m_scannedBytes, m_fileBytes), m_fileBytes});
 }
 
 base::Status DatabaseFile::status() const {
@@ -143,9 +146,11 @@ std::uint64_t DatabaseFile::counter(std::string_view name) {
 
 base::Status DatabaseFile::withProgress(const ProgressCallback& progress, const std::function<base::Status()>& work) {
     m_progress = progress ? &progress : nullptr;
+    m_progressThread = std::this_thread::get_id();
     m_scannedBytes = m_scannedRows = 0;
     const base::Status done = work();
     m_progress = nullptr;
+    m_view->releasePages();
     if (m_canceled) return loadCanceled();
     if (auto damage = status(); !damage) return damage;
     if (done) return {};

@@ -13,6 +13,7 @@
 
 #include <memory>
 #include <string>
+#include <thread>
 
 namespace raftarium::storage {
 class CheckedView;
@@ -23,7 +24,7 @@ namespace raftarium::inspect {
 // Decides when to release mapped pages. A point read can map far more than the row that it reads.
 class ResidentBudget {
 public:
-    static constexpr std::size_t kPointReadBytes = 128 << 10;
+    static constexpr std::size_t kPointReadBytes = 512 << 10;
     // Returns true if the caller should release its pages now.
     bool spend(std::size_t bytes) {
         m_bytes += bytes;
@@ -33,7 +34,7 @@ public:
     }
 
 private:
-    static constexpr std::size_t kLimitBytes = 32 << 20;
+    static constexpr std::size_t kLimitBytes = 16 << 20;
     std::size_t m_bytes = 0;
 };
 
@@ -58,6 +59,8 @@ public:
 
     // Runs `work`, which scans this file, and reports its progress. After a cancellation all scans end at once.
     base::Status withProgress(const ProgressCallback& progress, const std::function<base::Status()>& work);
+    // Scans on other threads do not report their progress, so `work` calls this function between them.
+    void reportProgress();
 
 private:
     DatabaseFile();
@@ -73,6 +76,7 @@ private:
     DatabaseFormat m_format = DatabaseFormat::none;
     ResidentBudget m_budget;
     const ProgressCallback* m_progress = nullptr;
+    std::thread::id m_progressThread;
     std::uint64_t m_scannedBytes = 0, m_scannedRows = 0;
     bool m_canceled = false;
 };

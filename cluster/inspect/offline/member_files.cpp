@@ -21,7 +21,7 @@ bool isWalLocked(const std::vector<storage::WalSegment>& segments) {
 MemberFiles filesInMemberFolder(const std::filesystem::path& member) {
     MemberFiles files;
     std::error_code error;
-    files.dataDirectory = member.parent_path();
+    files.dataDirectory = member.filename() == "member" ? member.parent_path() : member;
     const std::string wal = member / "wal";
     const auto segments = storage::listWalSegments(storage::posixFileSystem(), wal);
     // A WAL that cannot be listed still counts, so that reading it reports the reason.
@@ -31,6 +31,8 @@ MemberFiles filesInMemberFolder(const std::filesystem::path& member) {
     // While a node imports etcd's directory, both files exist and have the same content.
     for (const char* name : {"snap/db", "snap/backend.lmdb"}) {
         if (std::filesystem::is_regular_file(member / name, error)) files.database = member / name;
+        // A database that cannot be reached is not missing, and opening it reports the reason.
+        if (error == std::errc::permission_denied && !files.snapDirectory.empty()) files.database = member / "snap/db";
     }
     return files;
 }
@@ -38,7 +40,10 @@ MemberFiles filesInMemberFolder(const std::filesystem::path& member) {
 void collectDataDirectories(const std::filesystem::path& path, int levels, std::vector<std::string>& found) {
     std::error_code error;
     if (!std::filesystem::is_directory(path, error)) return;
-    if (const auto files = findMemberFiles(path); files || files.error().code == base::Errc::ioError) {
+    // etcd cannot start from a renamed `member` folder, so a recovery must not rely on one.
+    if (const auto files = findMemberFiles(path); files
+                                                      ? std::filesystem::exists(files->dataDirectory + "/member", error)
+                                                      : files.error().code == base::Errc::ioError) {
         found.push_back(files ? files->dataDirectory : path.string());
         return;
     }
@@ -75,7 +80,10 @@ base::Result<MemberFiles> findMemberFiles(const std::string& path) {
     }
     const bool inside = real.filename() == "wal" || real.filename() == "snap";
     for (const std::filesystem::path& member : {real / "member", inside ? real.parent_path() : real}) {
-        if (member.filename() != "member") continue;
+        // A renamed `member` folder, such as a backup, is recognized by its two subfolders.
+        if (member.filename() != "member" && !(std::filesystem::is_directory(member / "wal", error) &&
+                                               std::filesystem::is_directory(member / "snap", error)))
+            continue;
         MemberFiles files = filesInMemberFolder(member);
         if (!files.walDirectory.empty() || !files.database.empty()) return files;
     }

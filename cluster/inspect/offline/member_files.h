@@ -13,7 +13,7 @@ namespace raftarium::inspect {
 
 // A path is empty if the file or directory does not exist.
 struct MemberFiles {
-    std::string dataDirectory;  // the parent of `member`; empty if only a database file was given
+    std::string dataDirectory;  // the parent of `member`, or a renamed `member`; empty for a database file
     std::string walDirectory, snapDirectory, database;
     bool inUse = false;  // a process holds a lock on the WAL. Locks held on another machine may be invisible
 };

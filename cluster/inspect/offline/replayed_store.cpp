@@ -5,24 +5,42 @@
 
 #include "cluster/auth/request_access.h"
 #include "cluster/base/api_error.h"
+#include "cluster/mvcc/side_work.h"
 
 #include <algorithm>
+#include <future>
 
 namespace raftarium::inspect {
 namespace {
 
 constexpr auto kInvalidRequestOutcome = static_cast<std::uint8_t>(base::ApiError::count_);
 
-mvcc::StoreOptions replayStoreOptions() {
+// Lets the store read rows on a second thread while it builds the key index.
+class IndexingThread final : public mvcc::SideWork {
+public:
+    explicit IndexingThread(DatabaseFile& database) : m_database(database) {}
+    void begin(std::function<void()> work) override { m_work = std::async(std::move(work)); }
+    void wait() override {
+        m_work.get();
+        m_database.reportProgress();
+    }
+
+private:
+    DatabaseFile& m_database;
+    std::future<void> m_work;
+};
+
+mvcc::StoreOptions replayStoreOptions(DatabaseFile* database) {
     mvcc::StoreOptions options;
+    if (database != nullptr) options.sideWork = [database] { return std::make_unique<IndexingThread>(*database); };
     options.quotaBytes = -1;  // a quota changes only responses; the NOSPACE alarm in the log is what rejects writes
     return options;
 }
 
 }  // namespace
 
-ReplayedStore::ReplayedStore(mvcc::ReadView* database)
-    : m_backend(database), m_store(m_backend, replayStoreOptions()), m_users(m_backend, {}) {}
+ReplayedStore::ReplayedStore(DatabaseFile* database)
+    : m_backend(database), m_store(m_backend, replayStoreOptions(database)), m_users(m_backend, {}) {}
 
 base::Status ReplayedStore::open() {
     if (auto opened = m_store.open(); !opened) return opened;

@@ -19,7 +19,7 @@ namespace raftarium::inspect {
 
 class ReplayedStore {
 public:
-    explicit ReplayedStore(mvcc::ReadView* database);  // null for an empty database
+    explicit ReplayedStore(DatabaseFile* database);  // null for an empty database
 
     base::Status open();
     // The entry must follow store().consistentIndex(). A request that fails is an outcome, not an error.

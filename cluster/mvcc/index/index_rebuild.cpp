@@ -3,6 +3,8 @@
 
 #include "cluster/mvcc/index/index_rebuild.h"
 
+#include "cluster/mvcc/index/huge_pages.h"
+
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -22,7 +24,9 @@ void IndexRebuild::makeRoomFor(std::size_t more) {
     std::size_t size = std::max(m_slots.size(), kFirstSlots);
     while ((m_histories.size() + more) * 8 > size * 5) size *= 2;
     if (size == m_slots.size()) return;
-    std::vector<Slot> old = std::exchange(m_slots, std::vector<Slot>(size));
+    std::vector<Slot> old = std::exchange(m_slots, {});
+    reserveInHugePages(m_slots, size);
+    m_slots.resize(size);
     m_mask = size - 1;
     for (const Slot& slot : old) {
         if (slot.history == nullptr) continue;
@@ -50,7 +54,9 @@ void IndexRebuild::add(const std::vector<StoredRow>& rows) {
             m_hashes.push_back(StringHash()(rows[i].key));
             __builtin_prefetch(&m_slots[m_hashes.back() & m_mask], 1);
         }
-        for (const std::uint64_t hash : m_hashes) __builtin_prefetch(m_slots[hash & m_mask].history, 1);
+        for (const std::uint64_t hash : m_hashes) {
+            if (const Slot& slot = m_slots[hash & m_mask]; slot.hash == hash) __builtin_prefetch(slot.history, 1);
+        }
         for (std::size_t i = from; i < to; ++i) add(rows[i], m_hashes[i - from]);
     }
 }

@@ -3,6 +3,8 @@
 
 #include "cluster/mvcc/index/key_index.h"
 
+#include "cluster/mvcc/index/huge_pages.h"
+
 #include <algorithm>
 #include <array>
 #include <cstring>
@@ -14,9 +16,11 @@ namespace {
 constexpr std::size_t kLookAhead = 16;  // keys whose memory is prefetched
 constexpr std::size_t kRadixSortItemsMin = 96;
 
-// `head` has the eight bytes of the key that are being compared, so that sorting rarely reads the key itself.
+// `head` has the eight bytes of the key that are being compared, and `later` has the next sixteen, so that sorting
+// rarely reads the key itself.
 struct SortItem {
     std::uint64_t head;
+    std::array<std::uint64_t, 2> later;
     KeyHistory* history;
 };
 
@@ -64,21 +68,33 @@ void sortByHead(std::span<SortItem> items) {
     }
 }
 
+// Returns false if all keys end before `skip`. They then differ only in trailing zeros, so their heads are their sizes.
+bool loadHeads(std::span<SortItem> items, std::size_t skip) {
+    bool any = false;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        if (i + kLookAhead < items.size()) prefetchKey(items[i + kLookAhead].history);
+        const std::string_view key = items[i].history->key();
+        items[i].head = headOf(key, skip);
+        items[i].later = {headOf(key, skip + 8), headOf(key, skip + 16)};
+        any |= key.size() > skip;
+    }
+    if (any) return true;
+    for (SortItem& item : items) item.head = item.history->key().size();
+    return false;
+}
+
 // Sorts by eight bytes at a time, because keys in a hierarchy have long common prefixes. All keys share `shared` bytes.
 void sortByKey(std::span<SortItem> all, std::size_t shared) {
     std::vector<std::pair<std::span<SortItem>, std::size_t>> unsorted{{all, shared}};
     while (!unsorted.empty()) {
         const auto [items, skip] = unsorted.back();
         unsorted.pop_back();
-        bool exhausted = true;
-        for (std::size_t i = 0; i < items.size(); ++i) {
-            if (i + kLookAhead < items.size()) prefetchKey(items[i + kLookAhead].history);
-            items[i].head = headOf(items[i].history->key(), skip);
-            exhausted &= items[i].history->key().size() <= skip;
-        }
-        // Such keys differ only in their number of trailing zero bytes.
-        if (exhausted) {
-            for (SortItem& item : items) item.head = item.history->key().size();
+        const std::size_t word = (skip - shared) / sizeof(std::uint64_t) % 3;
+        bool exhausted = false;
+        if (word == 0) {
+            exhausted = !loadHeads(items, skip);
+        } else {
+            for (SortItem& item : items) item.head = item.later[word - 1];
         }
         sortByHead(items);
         for (std::size_t begin = 0, end = 0; !exhausted && begin < items.size(); begin = end) {
@@ -133,10 +149,7 @@ void KeyIndex::adopt(std::vector<KeyHistory*> histories, SideWork* help) {
 void KeyIndex::adoptByKey(const std::vector<KeyHistory*>& histories) {
     for (Shard& shard : m_byKey) shard.reserve(histories.size() / m_byKey.size());
     for (std::size_t i = 0; i < histories.size(); ++i) {
-        if (i + kLookAhead < histories.size()) {
-            const KeyHistory* later = histories[i + kLookAhead];
-            shardOf(later->key()).prefetch(later);
-        }
+        if (i + kLookAhead < histories.size()) prefetchKey(histories[i + kLookAhead]);
         shardOf(histories[i]->key()).insert(histories[i]);
     }
 }
@@ -146,12 +159,14 @@ void KeyIndex::adoptInOrder(const std::vector<KeyHistory*>& histories) {
     const std::string_view first = histories.front()->key();
     std::size_t shared = first.size();
     std::vector<SortItem> items;
-    items.reserve(histories.size());
+    reserveInHugePages(items, histories.size());
     bool sorted = true;
     for (KeyHistory* history : histories) {
-        shared = sharedPrefix(first.substr(0, shared), history->key());
+        if (items.size() + kLookAhead < histories.size()) prefetchKey(histories[items.size() + kLookAhead]);
+        if (!history->key().starts_with(first.substr(0, shared)))
+            shared = sharedPrefix(first.substr(0, shared), history->key());
         sorted = sorted && (items.empty() || items.back().history->key() < history->key());
-        items.push_back({0, history});
+        items.push_back({0, {}, history});
     }
     if (!sorted) sortByKey(items, shared);
     for (std::size_t i = 0; i < items.size(); ++i) {

@@ -73,6 +73,26 @@ struct Page {
     std::uint32_t flags, offsetsEnd, nodesStart;
 };
 
+std::uint64_t childOf(std::string_view node) { return base::readFixed64Le(node.data()) & 0xffff'ffff'ffff; }
+
+// A scan mostly waits for memory, so this function requests the header of a later page and the nodes of the next one.
+void prefetchChildren(const Page& branch, std::size_t index, std::string_view file) {
+    const auto childAt = [&](std::size_t i) -> const char* {
+        const std::string_view node = i < branch.count() ? branch.node(i) : std::string_view();
+        const std::uint64_t offset = node.empty() ? file.size() : childOf(node) * branch.bytes.size();
+        return offset < file.size() ? file.data() + offset : nullptr;
+    };
+    __builtin_prefetch(childAt(index + 4));
+    const char* next = childAt(index + 2);
+    if (next == nullptr) return;
+    const Page page({next, branch.bytes.size()});
+    for (std::size_t i = 0; page.hasValidHeader() && i < page.count(); ++i) {
+        const char* node = next + read16(next + kHeaderBytes + 2 * i);
+        __builtin_prefetch(node);
+        __builtin_prefetch(node + 64);
+    }
+}
+
 std::string_view keyOf(std::string_view node) { return node.substr(kNodeHeaderBytes, read16(node.data() + 6)); }
 
 }  // namespace
@@ -165,8 +185,8 @@ bool LmdbView::scanPage(std::uint64_t number, int depth, Scan& scan) {
     for (std::size_t i = branch ? first - 1 : first; i < page.count(); ++i) {
         const std::string_view node = page.node(i);
         if (node.empty()) return failAt(number, "a key or value lies outside the page");
-        const std::uint64_t child = base::readFixed64Le(node.data()) & 0xffff'ffff'ffff;
-        if (!(branch ? scanPage(child, depth + 1, scan) : visitNode(node, number, scan))) return false;
+        if (branch && scan.lastKey) lmdb::prefetchChildren(page, i, m_map.substr(0, m_pages * m_pageBytes));
+        if (!(branch ? scanPage(lmdb::childOf(node), depth + 1, scan) : visitNode(node, number, scan))) return false;
     }
     return true;
 }

@@ -11,6 +11,21 @@
 
 namespace raftarium::storage {
 
+namespace {
+
+void prefetchLeafKeys(std::string_view page) {
+    const std::size_t end =
+        std::min(page.size(), ((base::readFixed32Le(page.data() + 8) >> 16) + 1) * bbolt::kElementBytes);
+    for (std::size_t element = bbolt::kPageHeaderBytes; element < end; element += bbolt::kElementBytes) {
+        const std::size_t key = element + base::readFixed32Le(page.data() + element + 4);
+        if (key + 64 >= page.size()) return;
+        __builtin_prefetch(page.data() + key);
+        __builtin_prefetch(page.data() + key + 64);
+    }
+}
+
+}  // namespace
+
 struct BboltView::Scan {
     std::string_view from, to;
     const Visitor& visit;
@@ -94,6 +109,12 @@ bool BboltView::scanPage(std::string_view page, std::uint64_t id, int depth, Sca
         const auto element = elementAt(i);
         if (!element) return fail(element.error());
         if (branch) {
+            // A scan mostly waits for memory, so it requests the header of a later page and the keys of the next one.
+            if (const auto later = elementAt(std::min(i + 4, count - 1)); later && later->child < m_reader->m_pages)
+                __builtin_prefetch(m_map.data() + later->child * m_reader->pageBytes());
+            if (const auto next = elementAt(std::min(i + 2, count - 1));
+                next && scan.lastKey && next->child < m_reader->m_pages)
+                prefetchLeafKeys(m_map.substr(next->child * m_reader->pageBytes(), m_reader->pageBytes()));
             if (!scanPageAt(element->child, depth + 1, scan)) return false;
             continue;
         }
