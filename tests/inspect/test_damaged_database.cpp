@@ -89,7 +89,7 @@ private Q_SLOTS:
             std::string dump;
             static_cast<void>(dumpDatabase(path(), {}, dump));
             const auto report = examineCluster({path()});
-            QVERIFY2(report, report.error().text.c_str());
+            QCOMPARE(report ? std::string() : report.error().text, "");
             const auto store = OfflineStore::load(path());
             if (!store) {
                 ++rejected;

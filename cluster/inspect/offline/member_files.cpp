@@ -66,6 +66,8 @@ bool isFileLocked(const std::string& path) {
 }
 
 base::Result<MemberFiles> findMemberFiles(const std::string& path) {
+    if (path.empty())
+        return base::sayError(base::Errc::invalidArgument, {RAFTARIUM_TEXT("Offline", "the path is empty"), {}});
     std::error_code error;
     const std::filesystem::path real = std::filesystem::canonical(path, error);
     if (error)

@@ -8,6 +8,7 @@
 #include "cluster/storage/snapshot/snapshot_database.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <limits>
 
 namespace raftarium::inspect {
@@ -36,6 +37,23 @@ mvcc::RangeOp rangeOpOf(const RangeQuery& query) {
     op.revision = query.revision;
     op.keysOnly = query.keysOnly;
     return op;
+}
+
+base::Status checkSnapshotTarget(const std::string& path, const MemberFiles& files) {
+    std::error_code error;
+    if (std::filesystem::exists(path, error))
+        return base::sayError(
+            base::Errc::exists,
+            {RAFTARIUM_TEXT("Offline", "{0} already exists; specify the name of a new file"), {path}});
+    const std::filesystem::path parent = std::filesystem::absolute(path, error).parent_path();
+    for (const std::string& folder : {files.walDirectory, files.snapDirectory}) {
+        if (!std::filesystem::equivalent(parent, folder, error)) continue;
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Offline", "{0} is among the member's own files; save the snapshot in another folder"),
+             {path}});
+    }
+    return {};
 }
 
 }  // namespace
@@ -128,6 +146,7 @@ std::optional<EntryOutcome> OfflineStore::outcome(std::uint64_t index) const {
 }
 
 base::Status OfflineStore::writeSnapshot(const std::string& path) const {
+    if (auto allowed = checkSnapshotTarget(path, m_state->files); !allowed) return allowed;
     const std::lock_guard lock(m_state->mutex);
     base::FileSystem& fs = storage::posixFileSystem();
     const auto written = storage::writeSnapshotDatabase(*m_state->replayed->backend().readView(), fs, path);
