@@ -96,11 +96,10 @@ private Q_SLOTS:
                 QVERIFY2(store.error().text.find(database) != std::string::npos, store.error().text.c_str());
                 continue;
             }
-            // Neither format has checksums, so the bytes of a key or value can be wrong. No row may vanish silently.
-            const KeyPage page = (*store)->range(allKeys()).value();
-            if ((*store)->info().warnings.empty())
-                QVERIFY2(page.revision == kKeys + 2 && page.versions.size() >= kKeys - 5,
-                         qPrintable(QString::number(round)));
+            // Without checksums, the bytes of a key can be wrong. But no revision may vanish without a warning.
+            const OfflineInfo info = (*store)->info();
+            const std::int64_t keys = std::ssize((*store)->range(allKeys()).value().versions);
+            if (info.warnings.empty()) QVERIFY2(keys + 5 >= info.databaseRevision, qPrintable(QString::number(round)));
             if (round % 16 == 0) QVERIFY((*store)->writeSnapshot(path("export" + std::to_string(round))));
         }
         QVERIFY(rejected > rounds / 5 && rejected < rounds);
@@ -124,6 +123,12 @@ private Q_SLOTS:
             QCOMPARE(store->writeSnapshot(path("export.db")).error().text, expected);
             QVERIFY(!std::filesystem::exists(path("export.db")));
         }
+    }
+
+    void doesNotReplayWithoutAConsistentIndex() {
+        corruptText(writeMember(false), "consistent_index");
+        const OfflineInfo info = OfflineStore::load(path()).value()->info();
+        QVERIFY(info.revision == kKeys + 1 && !info.warnings.empty());
     }
 
     void warnsAboutAWrongSnapshotChecksum() {

@@ -123,6 +123,11 @@ void DatabaseFile::scan(mvcc::Bucket bucket, std::string_view from, std::string_
         if (bucket == mvcc::Bucket::key && !isConsistentKeyRow(key, value))
             return m_view->fail({base::Errc::corruption,
                                  m_path + ": row " + base::hexBytes(key.substr(0, 18)) + " of bucket key is damaged"});
+        if (bucket == mvcc::Bucket::key) {
+            const auto revision = static_cast<std::int64_t>(base::readFixed64Be(key.data()));
+            if (revision - 1 > m_scannedRevision) m_lastMissingRevision = revision - 1;
+            m_scannedRevision = std::max(m_scannedRevision, revision);
+        }
         m_scannedBytes += key.size() + value.size();
         if (m_scannedRows++ % kRowsPerReport == 0 && std::this_thread::get_id() == m_progressThread) reportProgress();
         return !m_canceled && visit(key, value);

@@ -54,6 +54,8 @@ public:
     DatabaseFormat format() const { return m_format; }
     std::uint64_t consistentIndex() { return counter("consistent_index"); }
     std::uint64_t consistentTerm() { return counter("term"); }  // 0 for etcd 3.4
+    // Returns the newest revision that the scans so far found no row for; 0 if there is none.
+    std::int64_t lastMissingRevision() const { return m_lastMissingRevision; }
     // Scans all rows, but needs no key index.
     base::Result<std::int64_t> readRevision(const ProgressCallback& progress);
 
@@ -79,6 +81,7 @@ private:
     std::thread::id m_progressThread;
     std::uint64_t m_scannedBytes = 0, m_scannedRows = 0;
     bool m_canceled = false;
+    std::int64_t m_scannedRevision = 1, m_lastMissingRevision = 0;
 };
 
 }  // namespace raftarium::inspect

@@ -50,6 +50,12 @@ base::Status OfflineStore::State::openDatabase(const ProgressCallback& progress)
     const auto revision = options.wholeLog ? database->readRevision(progress) : replayed->store().revision();
     if (!revision) return revision.error();
     info.databaseRevision = *revision;
+    // Only a compaction or a bound on a key's versions removes rows.
+    if (!options.wholeLog && database->lastMissingRevision() > replayed->store().compactRevision() &&
+        !database->get(mvcc::Bucket::keyBounds, "dropped"))
+        info.warnings.push_back(
+            {RAFTARIUM_TEXT("Offline", "Revision {0} is missing from the database, so keys may be missing too."),
+             {database->lastMissingRevision()}});
     return {};
 }
 
@@ -95,7 +101,9 @@ base::Status OfflineStore::State::readLog(const ProgressCallback& progress) {
     if (const auto& problem = log->damage || files.inUse ? log->damage : log->tornTail)
         info.warnings.push_back(
             {RAFTARIUM_TEXT("Offline", "The WAL is readable only up to index {0} ({1})."), {log->lastIndex, *problem}});
-    const auto mismatch = logMismatch(*log, replayed->store().consistentIndex(), replayed->store().consistentTerm());
+    auto mismatch = logMismatch(*log, replayed->store().consistentIndex(), replayed->store().consistentTerm());
+    if (!options.wholeLog && info.consistentIndex == 0 && info.databaseRevision > 1)
+        mismatch = {RAFTARIUM_TEXT("Offline", "the database has keys but no consistent index"), {}};
     if (mismatch)
         info.warnings.push_back({RAFTARIUM_TEXT("Offline", "The WAL was not replayed, because {0}."), {*mismatch}});
     replayEnded = mismatch.has_value();
