@@ -3,7 +3,12 @@
 
 #include "cluster/control/snapshot_cluster.h"
 
+#include "cluster/control/spec/data_home.h"
+#include "cluster/control/spec/paths.h"
 #include "cluster/control/supervisor/store_tool.h"
+
+#include <cstdio>
+#include <unistd.h>
 
 namespace raftarium::control {
 
@@ -15,6 +20,17 @@ base::Result<ClusterSpec> createClusterFromSnapshot(const CreateOptions& options
     if (restored) return spec;
     (void)destroyCluster(spec->name);
     return restored.error();
+}
+
+base::Result<ClusterSpec> createClusterFromWriter(const CreateOptions& options, const SnapshotWriter& write,
+                                                  const std::string& nodeProgram) {
+    if (auto checked = checkClusterName(options.name); !checked) return checked.error();
+    if (auto made = makeClustersDirectory(); !made) return made.error();
+    const std::string snapshot = clustersDirectory() + "/." + options.name + "-" + std::to_string(::getpid()) + ".db";
+    if (auto written = write(snapshot); !written) return written.error();
+    auto spec = createClusterFromSnapshot(options, snapshot, nodeProgram);
+    std::remove(snapshot.c_str());
+    return spec;
 }
 
 }  // namespace raftarium::control

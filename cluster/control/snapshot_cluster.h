@@ -6,6 +6,7 @@
 
 #include "cluster/control/controller.h"
 
+#include <functional>
 #include <string>
 
 namespace raftarium::control {
@@ -14,5 +15,11 @@ namespace raftarium::control {
 // completely or not at all. This call blocks, and writes the snapshot once per node.
 base::Result<ClusterSpec> createClusterFromSnapshot(const CreateOptions& options, const std::string& snapshot,
                                                     const std::string& nodeProgram = {});
+
+// Works like createClusterFromSnapshot() for a snapshot that does not exist yet. `write` receives the path of a
+// temporary file, which is removed afterward.
+using SnapshotWriter = std::function<base::Status(const std::string& path)>;
+base::Result<ClusterSpec> createClusterFromWriter(const CreateOptions& options, const SnapshotWriter& write,
+                                                  const std::string& nodeProgram = {});
 
 }  // namespace raftarium::control

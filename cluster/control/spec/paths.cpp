@@ -116,6 +116,15 @@ base::Status checkClusterName(const std::string& name) {
 }
 
 std::string clusterDirectory(const std::string& name) { return clustersDirectory() + "/" + name; }
+
+std::string unusedClusterName(const std::string& stem) {
+    std::string name = stem;
+    std::error_code error;
+    for (int number = 2; std::filesystem::exists(clusterDirectory(name), error); ++number)
+        name = stem + "-" + std::to_string(number);
+    return name;
+}
+
 std::string specFile(const std::string& clusterDirectory) { return clusterDirectory + "/cluster.json"; }
 std::string lockFile(const std::string& clusterDirectory) { return clusterDirectory + "/lock"; }
 std::string logFile(const std::string& clusterDirectory, const std::string& node) {

@@ -22,6 +22,8 @@ inline constexpr std::size_t kSocketPathMax = 106;
 // [a-z0-9-]{1,40}, no '-' first.
 base::Status checkClusterName(const std::string& name);
 std::string clusterDirectory(const std::string& name);
+// Returns the first of "stem", "stem-2", "stem-3" and so on that has no cluster directory.
+std::string unusedClusterName(const std::string& stem);
 std::string specFile(const std::string& clusterDirectory);
 std::string lockFile(const std::string& clusterDirectory);
 std::string logFile(const std::string& clusterDirectory, const std::string& node);

@@ -3,14 +3,9 @@
 
 // This file implements "raftariumctl postmortem", which examines the data directories of a stopped cluster.
 #include "cluster/control/snapshot_cluster.h"
-#include "cluster/control/spec/data_home.h"
-#include "cluster/control/spec/paths.h"
 #include "cluster/inspect/postmortem/postmortem.h"
 #include "cluster/inspect/postmortem/report_format.h"
 #include "cluster/tools/ctl/ctl_command.h"
-
-#include <cstdio>
-#include <unistd.h>
 
 namespace raftarium::tools {
 namespace {
@@ -40,12 +35,9 @@ base::Status startRecoveredCopy(const inspect::PostMortemReport& report, const P
     const auto chosen = chooseRecoveryOption(report, arguments.option);
     if (!chosen) return chosen.error();
     const inspect::RecoveryOption& option = **chosen;
-    if (auto checked = control::checkClusterName(arguments.create.name); !checked) return checked;
-    if (auto made = control::makeClustersDirectory(); !made) return made;
-    const std::string snapshot = control::clustersDirectory() + "/.recovered-" + std::to_string(::getpid()) + ".db";
-    if (auto written = inspect::writeRecoverySnapshot(report, option, snapshot); !written) return written;
-    const auto spec = control::createClusterFromSnapshot(arguments.create, snapshot, arguments.nodeProgram);
-    std::remove(snapshot.c_str());
+    const auto spec = control::createClusterFromWriter(
+        arguments.create, [&](const std::string& path) { return inspect::writeRecoverySnapshot(report, option, path); },
+        arguments.nodeProgram);
     if (!spec) return spec.error();
     const auto printed =
         print("cluster " + spec->name + " has a copy of the data up to index " + std::to_string(option.upToIndex) +
