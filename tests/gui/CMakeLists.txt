@@ -48,6 +48,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_member_panels.cpp
   test_opening.cpp
   test_panel_models.cpp
+  test_post_mortem_workspace.cpp
   test_recordings.cpp
   test_row_model.cpp
   test_sentences.cpp

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// RowHighlight is the background of a table row that can be selected.
+import QtQuick
+import Raftarium.Theme
+
+Rectangle {
+    id: root
+
+    property bool selected: false
+    property bool focused: false
+    property string hint
+
+    signal clicked()
+    signal doubleClicked()
+
+    radius: Theme.radiusSmall
+    color: selected ? Theme.color.selection : mouse.containsMouse ? Theme.color.hover : "transparent"
+    border.width: selected && focused ? 1.5 * Theme.u : 0
+    border.color: Theme.color.accent
+    Accessible.selected: selected
+    Accessible.onPressAction: clicked()
+
+    MouseArea {
+        id: mouse
+        anchors.fill: parent
+        hoverEnabled: true
+        onClicked: root.clicked()
+        onDoubleClicked: root.doubleClicked()
+    }
+    Hint {
+        text: root.hint
+        isData: true
+        shown: mouse.containsMouse && root.hint.length > 0
+    }
+}

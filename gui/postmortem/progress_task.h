@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ProgressTask runs one long read of data directories at a time on the thread pool. It reports the progress, and can
+// cancel the work. Use it on the GUI thread.
+#pragma once
+
+#include "cluster/inspect/offline/load_progress.h"
+#include "gui/models/on_pool.h"
+
+#include <QObject>
+#include <QTimer>
+#include <QtQml/qqmlregistration.h>
+
+#include <atomic>
+#include <memory>
+
+namespace raftarium::gui {
+
+class ProgressTask : public QObject {
+    Q_OBJECT
+    QML_ELEMENT
+    QML_UNCREATABLE("belongs to a post-mortem")
+    Q_PROPERTY(bool running READ running NOTIFY stateChanged)
+    Q_PROPERTY(bool canceled READ canceled NOTIFY stateChanged)      // the last run stopped because of cancel()
+    Q_PROPERTY(QString error READ error NOTIFY stateChanged)         // of the last run
+    Q_PROPERTY(qreal progress READ progress NOTIFY progressChanged)  // of the current file, from 0 to 1
+
+public:
+    explicit ProgressTask(QObject* parent = nullptr);
+    ~ProgressTask() override;
+
+    // `work` takes an inspect::ProgressCallback and returns a base::Result. `done` receives the value on success.
+    template <typename Work, typename Done>
+    void start(Work work, Done done) {
+        const std::shared_ptr<Run> run = begin();
+        onPool(
+            this, [run, work = std::move(work)] { return work(run->callback()); },
+            [this, run, done = std::move(done)](auto result) {
+                if (run != m_run) return;
+                if (!result) return fail(result.error());
+                done(std::move(*result));
+                if (run == m_run) reset();
+            });
+    }
+    Q_INVOKABLE void cancel();
+    void reset();  // cancels the work and forgets its outcome
+
+    bool running() const { return m_run != nullptr; }
+    bool canceled() const { return m_canceled; }
+    QString error() const { return m_error; }
+    qreal progress() const { return m_run ? m_run->fraction.load() : 0; }
+
+signals:
+    void stateChanged();
+    void progressChanged();
+
+private:
+    // The pool thread shares this with the GUI thread, which polls the progress.
+    struct Run {
+        std::atomic<bool> canceled = false;
+        std::atomic<double> fraction = 0;
+        inspect::ProgressCallback callback();
+    };
+
+    std::shared_ptr<Run> begin();
+    void fail(const base::Error& error);
+    void setState(std::shared_ptr<Run> run, bool canceled, const QString& error);
+
+    std::shared_ptr<Run> m_run;
+    bool m_canceled = false;
+    QString m_error;
+    QTimer m_progressTimer;
+};
+
+}  // namespace raftarium::gui

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// MemberLine is one row of the members table.
+import QtQuick
+import Raftarium.PostMortem
+import Raftarium.Theme
+
+RowHighlight {
+    id: root
+
+    required property reportMemberRow row
+    required property var places
+    readonly property color healthColor: row.walIntact ? Theme.color.accent
+        : row.walTorn ? Theme.color.warning : Theme.color.danger
+
+    hint: [row.fullName, row.remark, row.directory].filter(line => line.length > 0).join("\n")
+    Accessible.role: Accessible.ListItem
+    Accessible.name: qsTr("%1: last index %2, recorded commit %3, consistent index %4")
+        .arg(row.name).arg(row.lastIndex).arg(row.commit).arg(row.consistentIndex)
+    Accessible.description: `${row.walStatus} ${row.remark}`
+
+    SmallCell {
+        at: root.places[0]
+        text: root.row.name
+        elide: Text.ElideMiddle
+        font.pixelSize: Theme.smallSize + 1
+        font.weight: Font.DemiBold
+    }
+    SmallCell {
+        at: root.places[1]
+        text: root.row.folder
+        elide: Text.ElideMiddle
+        fixed: true
+        quiet: true
+    }
+    SmallCell {
+        id: term
+        at: root.places[2]
+        text: root.row.lastTerm > 0 ? root.row.lastTerm : "–"
+        fixed: true
+
+        Rectangle {
+            x: term.width - term.contentWidth - width - 6 * Theme.u
+            anchors.verticalCenter: parent.verticalCenter
+            width: 0.7 * Theme.smallSize
+            height: width
+            radius: width / 2
+            visible: root.row.lastTerm > 0
+            color: Theme.termFill(root.row.lastTerm)
+            border.color: Theme.termEdge(root.row.lastTerm)
+        }
+    }
+    SmallCell {
+        at: root.places[3]
+        text: root.row.lastIndex
+        fixed: true
+    }
+    SmallCell {
+        at: root.places[4]
+        text: root.row.commit
+        fixed: true
+    }
+    SmallCell {
+        at: root.places[5]
+        text: root.row.consistentIndex
+        fixed: true
+    }
+    SmallCell {
+        at: root.places[6]
+        text: root.row.revision
+        fixed: true
+    }
+    SmallCell {
+        at: root.places[7]
+        leftPadding: health.width + Theme.gapSmall
+        text: root.row.walStatus
+        isData: false
+        color: root.row.walIntact ? Theme.color.text : root.healthColor
+
+        ReportIcon {
+            id: health
+            anchors.verticalCenter: parent.verticalCenter
+            kind: root.row.walIntact ? ReportIcon.Check : root.row.walTorn ? ReportIcon.Warning : ReportIcon.Cross
+            color: root.healthColor
+        }
+    }
+    SmallCell {
+        at: root.places[8]
+        text: root.row.remark
+        isData: false
+        color: root.row.recommended ? Theme.color.accent : root.row.lagging ? Theme.color.warning : Theme.color.dim
+        font.weight: root.row.recommended ? Font.DemiBold : Font.Normal
+    }
+}
