@@ -27,7 +27,7 @@ FocusScope {
             status.takeFocus()
             return
         }
-        const panes = [members, logs, terms, nextSteps, verdict].filter(pane => pane.visible)
+        const panes = Array.of(members, logs, terms, nextSteps, verdict).filter(pane => pane.visible)
         panes[(panes.findIndex(pane => pane.activeFocus) + 1) % panes.length].takeFocus()
     }
 
@@ -76,6 +76,7 @@ FocusScope {
                 MembersCard {
                     id: members
                     width: cards.width
+                    height: logs.visible ? implicitHeight : Math.max(implicitHeight, evidence.height)
                     focus: true
                     postMortem: analysis
                     compact: root.compact
@@ -83,7 +84,7 @@ FocusScope {
                 LogsCard {
                     id: logs
                     width: cards.width
-                    height: Math.max(implicitHeight, evidence.height - members.height - terms.height - 2 * Theme.gap)
+                    height: Math.max(implicitHeight, evidence.height - y - terms.height - Theme.gap)
                     visible: analysis.terms.count > 0
                     postMortem: analysis
                     compact: root.compact
@@ -101,7 +102,7 @@ FocusScope {
             id: nextSteps
             x: page.width - width
             y: evidence.y
-            width: Math.round(Math.max(300 * root.unit, Math.min(0.3 * page.width, 560 * Theme.u)))
+            width: Math.round(Math.max(300 * root.unit, Math.min(0.3 * page.width * root.unit, 560 * Theme.u)))
             height: evidence.height
             postMortem: analysis
             compact: root.compact

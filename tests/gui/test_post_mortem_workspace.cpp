@@ -14,6 +14,7 @@
 #include <QGuiApplication>
 #include <QQuickView>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QSemaphore>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -213,10 +214,13 @@ private Q_SLOTS:
 
         const auto cluster = control::openCluster("recovered-2", {});
         QVERIFY(cluster);
+        const auto stop = qScopeGuard([&] { (void)(*cluster)->apply(control::StopAll{}); });
+        QVERIFY((*cluster)->apply(control::SetPace{control::paceOf(control::PacePreset::etcd)}));
+        QVERIFY((*cluster)->apply(control::StartAll{}));
         const control::NodeSpec node = (*cluster)->status().spec.nodes.front();
         const auto etcd = client::EtcdClient::create({{node.clientUrl()}});
         base::Result<client::RangeResult> read = base::Error();
-        QTRY_VERIFY_WITH_TIMEOUT((read = etcd->range("k33", {.rangeEnd = {}, .serializable = true})).ok(), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT((read = etcd->range("k33", {.rangeEnd = {}, .serializable = true})).ok(), 30'000);
         QCOMPARE(read->header.revision, 30);
         QVERIFY(read->kvs.size() == 1 && read->header.clusterId != m_model->report()->clusterId);
         QVERIFY(fixture::directoryContent(path()) == before);

@@ -79,7 +79,7 @@ Item {
             height: root.rowHeight
             selected: index === list.selected
             focused: list.activeFocus
-            hint: [row.summary, row.storedOn, row.status].join("\n")
+            hint: `${row.summary}\n${row.storedOn}\n${row.status}`
             Accessible.role: Accessible.ListItem
             Accessible.name: qsTr("Entry %1: %2").arg(row.entry).arg(row.status)
             onClicked: {

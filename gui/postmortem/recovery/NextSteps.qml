@@ -15,7 +15,10 @@ ReportCard {
     readonly property bool recoverable: postMortem.options.count > 0
 
     function takeFocus() {
-        (recoverable ? options : again).forceActiveFocus(Qt.TabFocusReason)
+        if (recoverable)
+            options.forceActiveFocus(Qt.TabFocusReason)
+        else
+            again.forceActiveFocus(Qt.TabFocusReason)
     }
 
     title: qsTr("Next steps")

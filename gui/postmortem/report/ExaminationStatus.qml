@@ -14,7 +14,10 @@ Column {
     readonly property ProgressTask task: postMortem.examination
 
     function takeFocus() {
-        (task.running ? progress : again).forceActiveFocus(Qt.TabFocusReason)
+        if (task.running)
+            progress.forceActiveFocus(Qt.TabFocusReason)
+        else
+            again.forceActiveFocus(Qt.TabFocusReason)
     }
 
     spacing: Theme.gapLarge

@@ -14,7 +14,7 @@ RowHighlight {
     readonly property color healthColor: row.walIntact ? Theme.color.accent
         : row.walTorn ? Theme.color.warning : Theme.color.danger
 
-    hint: [row.fullName, row.remark, row.directory].filter(line => line.length > 0).join("\n")
+    hint: `${row.fullName}\n${row.directory}\n${row.remark}`
     Accessible.role: Accessible.ListItem
     Accessible.name: qsTr("%1: last index %2, recorded commit %3, consistent index %4")
         .arg(row.name).arg(row.lastIndex).arg(row.commit).arg(row.consistentIndex)
