@@ -1,7 +1,7 @@
 find_package(Qt6 REQUIRED COMPONENTS DBus)
 raftarium_gui_area(app MODULE Raftarium.App
-  IMPORTS Raftarium.Export Raftarium.Files Raftarium.Guide Raftarium.Keys Raftarium.Laboratory Raftarium.Lessons Raftarium.Logs Raftarium.Models Raftarium.Panels Raftarium.SpaceTime Raftarium.Stage Raftarium.Theme Raftarium.Timeline Raftarium.Views Raftarium.Wal Raftarium.Widgets
-  DEPS Qt6::DBus raftarium_client raftarium_gui_export raftarium_gui_files raftarium_gui_guide raftarium_gui_keys raftarium_gui_laboratory raftarium_gui_lessons raftarium_gui_logs raftarium_gui_models raftarium_gui_panels raftarium_gui_spacetime raftarium_gui_stage raftarium_gui_theme raftarium_gui_timeline raftarium_gui_views raftarium_gui_wal raftarium_gui_widgets)
+  IMPORTS Raftarium.Export Raftarium.Files Raftarium.Guide Raftarium.Keys Raftarium.Laboratory Raftarium.Lessons Raftarium.Logs Raftarium.Models Raftarium.Panels Raftarium.PostMortem Raftarium.SpaceTime Raftarium.Stage Raftarium.Theme Raftarium.Timeline Raftarium.Views Raftarium.Wal Raftarium.Widgets
+  DEPS Qt6::DBus raftarium_client raftarium_gui_export raftarium_gui_files raftarium_gui_guide raftarium_gui_keys raftarium_gui_laboratory raftarium_gui_lessons raftarium_gui_logs raftarium_gui_models raftarium_gui_panels raftarium_gui_postmortem raftarium_gui_spacetime raftarium_gui_stage raftarium_gui_theme raftarium_gui_timeline raftarium_gui_views raftarium_gui_wal raftarium_gui_widgets)
 
 qt_add_resources(raftarium_gui_app raftarium_icons PREFIX /icons BASE ${PROJECT_SOURCE_DIR}/resources/icons
   FILES ${PROJECT_SOURCE_DIR}/resources/icons/raftarium.svg ${PROJECT_SOURCE_DIR}/resources/icons/raftarium-16.svg)
@@ -10,7 +10,7 @@ qt_add_resources(raftarium_gui_app raftarium_icons PREFIX /icons BASE ${PROJECT_
 add_library(raftarium_gui INTERFACE)
 target_link_libraries(raftarium_gui INTERFACE raftarium_gui_app raftarium_gui_appplugin raftarium_gui_exportplugin raftarium_gui_filesplugin raftarium_gui_glyphsplugin raftarium_gui_guideplugin raftarium_gui_laboratoryplugin raftarium_gui_lessonsplugin raftarium_gui_logsplugin raftarium_gui_modelsplugin
   raftarium_gui_panelsplugin raftarium_gui_spacetimeplugin raftarium_gui_stageplugin raftarium_gui_themeplugin raftarium_gui_timelineplugin raftarium_gui_viewsplugin
-  raftarium_gui_keysplugin raftarium_gui_walplugin raftarium_gui_widgetsplugin)
+  raftarium_gui_keysplugin raftarium_gui_postmortemplugin raftarium_gui_walplugin raftarium_gui_widgetsplugin)
 
 qt_add_executable(raftarium main.cpp)
 target_link_libraries(raftarium PRIVATE raftarium_commit raftarium_gui raftarium_warnings)
