@@ -146,6 +146,7 @@ void addOptionNotes(const Examination& exam, RecoveryOption& option, bool hasLea
     const auto note = [&](base::TextTemplate pattern, std::vector<base::TextValue> values = {}) {
         option.notes.push_back({pattern, std::move(values)});
     };
+    const std::size_t position = option.notes.size();
     if (const RecoveryOption& best = exam.report.options.front(); option.lostWrites > best.lostWrites) {
         note(RAFTARIUM_TEXT("PostMortem", "This discards {0} ({1}). To keep more, choose “{2}”."),
              {entryCountText(option.lostEntries.size()), indexRangeText(option.lostEntries), best.title});
@@ -153,6 +154,7 @@ void addOptionNotes(const Examination& exam, RecoveryOption& option, bool hasLea
         note(RAFTARIUM_TEXT("PostMortem", "This discards {0} ({1})."),
              {entryCountText(option.lostEntries.size()), indexRangeText(option.lostEntries)});
     }
+    if (option.notes.size() > position) option.lossNote = position;
     if (option.kind != RecoveryKind::quorum) {
         note(RAFTARIUM_TEXT("PostMortem",
                             "Keep the other members stopped, and add them back later with empty data directories."));

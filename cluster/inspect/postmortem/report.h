@@ -135,6 +135,7 @@ struct RecoveryOption {
     base::Text loses;  // "nothing", "2 writes"
     std::vector<RecoveryStep> steps;
     std::vector<base::Text> notes;
+    std::optional<std::size_t> lossNote;  // the position of the note that says what the option discards
 };
 
 struct PostMortemReport {

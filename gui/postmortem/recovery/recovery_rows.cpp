@@ -43,13 +43,8 @@ RecoveryPlan recoveryPlan(const inspect::PostMortemReport& report, const inspect
     RecoveryPlan plan;
     plan.backup = recoveryStepRow(report.backup);
     for (const inspect::RecoveryStep& step : option.steps) plan.steps.append(recoveryStepRow(step));
-    // The report does not classify its notes, so the one about lost entries is recognized by its English template.
-    for (const base::Text& note : option.notes) {
-        if (std::string_view(note.pattern.source).starts_with("This discards"))
-            plan.warning = say(note);
-        else
-            plan.notes.append(say(note));
-    }
+    for (const base::Text& note : option.notes) plan.notes.append(say(note));
+    if (option.lossNote) plan.warning = plan.notes.takeAt(static_cast<qsizetype>(*option.lossNote));
     plan.directory = QString::fromStdString(report.workingDirectory);
     if (option.revision) plan.revision = QString::number(*option.revision);
     return plan;
