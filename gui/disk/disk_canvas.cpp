@@ -3,9 +3,7 @@
 
 #include "gui/disk/disk_canvas.h"
 
-#include "gui/view/view_metrics.h"
-
-#include <cmath>
+#include <algorithm>
 
 namespace raftarium::gui::diskview {
 namespace {
@@ -22,25 +20,13 @@ Lettering letteringOf(const TextStyle& style, qreal pixels) {
 }  // namespace
 
 qreal Canvas::widthOf(const QString& text, const TextStyle& style) const {
-    // A bold W is wider than textWidth() assumes.
-    const std::string bytes = text.toStdString();
-    const Lettering look = letteringOf(style, std::max(style.pixels, minPixels));
-    return textWidth(text, look) + 0.12 * look.pixels * static_cast<qreal>(std::count(bytes.begin(), bytes.end(), 'W'));
+    return textWidth(text, letteringOf(style, std::max(style.pixels, minPixels)));
 }
 
 qreal Canvas::label(const QRectF& box, std::initializer_list<QString> texts, const TextStyle& style) const {
-    if (box.height() < minPixels || box.width() <= 0) return 0;
-    for (const QString& text : texts) {
-        if (text.isEmpty()) continue;
-        TextStyle sized = style;
-        sized.pixels = std::floor(std::max(minPixels, std::min(style.pixels, box.height() / 1.1)));
-        const qreal width = widthOf(text, sized);
-        if (width > box.width() + 0.01) sized.pixels = std::floor(sized.pixels * box.width() / width);
-        if (sized.pixels < minPixels) continue;
-        shapes.text(box, text, letteringOf(sized, sized.pixels));
-        return std::min(box.width(), widthOf(text, sized));
-    }
-    return 0;
+    if (box.height() < minPixels) return 0;
+    const qreal pixels = std::max(minPixels, std::min(style.pixels, box.height() / 1.1));
+    return drawFirstFittingText(shapes, box, texts, letteringOf(style, pixels), static_cast<int>(minPixels));
 }
 
 void Canvas::labelPair(const QRectF& box, const QString& name, const QString& detail, const TextStyle& style) const {
@@ -82,27 +68,12 @@ void Canvas::selectionFrame(const QRectF& rect, qreal radius) const {
              .radius = std::max(0.6 * minPixels, radius + gap)});
 }
 
-qreal Canvas::animate(observe::TimeNs atNs, int durationMs, int delayMs) const {
-    const qreal progress = atNs == 0 ? 1 : animationProgress(input, atNs, durationMs, delayMs);
-    output.moving |= progress < 1;
-    return progress;
-}
-
 QRectF band(const QRectF& rect, qreal from, qreal to) {
     return {rect.left(), rect.top() + from * rect.height(), rect.width(), (to - from) * rect.height()};
 }
 
 QRectF inset(const QRectF& rect, qreal horizontal, qreal vertical) {
     return rect.adjusted(horizontal, vertical, -horizontal, -vertical);
-}
-
-qreal eased(qreal from, qreal to, qreal progress) {
-    return from + (to - from) * progress * progress * (3 - 2 * progress);
-}
-
-QRectF eased(const QRectF& from, const QRectF& to, qreal progress) {
-    return {eased(from.left(), to.left(), progress), eased(from.top(), to.top(), progress),
-            eased(from.width(), to.width(), progress), eased(from.height(), to.height(), progress)};
 }
 
 }  // namespace raftarium::gui::diskview

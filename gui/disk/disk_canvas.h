@@ -5,7 +5,7 @@
 // boxes are disjoint cannot overlap at any size or in any language.
 #pragma once
 
-#include "gui/view/stage_view.h"
+#include "gui/view/view_metrics.h"
 #include "gui/view/view_shapes.h"
 
 #include <initializer_list>
@@ -52,15 +52,13 @@ struct Canvas {
     void arrow(std::initializer_list<QPointF> path, const QColor& color, qreal progress = 1) const;
     // `radius` is that of the corners of `rect`, if they are very round.
     void selectionFrame(const QRectF& rect, qreal radius = 0) const;
-    // Like animationProgress(), and marks the output as moving until the animation ends.
-    qreal animate(observe::TimeNs atNs, int durationMs, int delayMs = 0) const;
+    qreal animate(observe::TimeNs atNs, int durationMs, int delayMs = 0) const {
+        return runAnimation(input, output, atNs, durationMs, delayMs);
+    }
 };
 
 // The horizontal strip of `rect` between two shares of its height.
 QRectF band(const QRectF& rect, qreal from, qreal to);
 QRectF inset(const QRectF& rect, qreal horizontal, qreal vertical = 0);
-// Moves from one value to another with a gentle start and stop.
-qreal eased(qreal from, qreal to, qreal progress);
-QRectF eased(const QRectF& from, const QRectF& to, qreal progress);
 
 }  // namespace raftarium::gui::diskview

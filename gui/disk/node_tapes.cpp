@@ -94,7 +94,7 @@ void drawRanges(const Canvas& canvas, const DiskMoment& moment, const NodeColumn
 void drawNodeTape(const Canvas& canvas, const DiskMotion& motion, const NodeColumns& columns, const QRectF& row) {
     const DiskMoment& moment = motion.now;
     const auto edge = [&](std::uint64_t DiskMoment::*index) {
-        return eased(columns.rightOf(motion.before.*index), columns.rightOf(moment.*index), motion.progress);
+        return mix(columns.rightOf(motion.before.*index), columns.rightOf(moment.*index), eased(motion.progress));
     };
     const auto between = [&](qreal left, qreal right) { return QRectF(left, row.top(), right - left, row.height()); };
     const qreal boundary = edge(&DiskMoment::durableIndex);
@@ -135,7 +135,7 @@ void drawSharedCommitLine(const Canvas& canvas, const std::vector<DiskMotion>& m
     }
     if (now == 0) return;
     const qreal x =
-        eased(columns.rightOf(before), columns.rightOf(now), motions.front().progress) + 0.25 * columns.unit;
+        mix(columns.rightOf(before), columns.rightOf(now), eased(motions.front().progress)) + 0.25 * columns.unit;
     const QColor color = canvas.accents("commit") ? canvas.palette.accent : canvas.palette.dim;
     const qreal width = 1.8 * canvas.lineWidth();
     for (const QRectF& tape : tapes)

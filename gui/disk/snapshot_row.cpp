@@ -146,10 +146,10 @@ void drawTransfer(const Canvas& canvas, const observe::SnapshotTransfer& transfe
     canvas.arrow({{from.right() + 0.3 * unit, line.center().y()}, {to.left() - 0.3 * unit, line.center().y()}}, ink);
     const qreal width = 0.8 * line.height();
     canvas.shapes.beginPart();
-    drawFileShape(
-        canvas,
-        {eased(from.right() + 0.6 * unit, to.left() - width - 1.6 * unit, share), line.top(), width, line.height()},
-        canvas.palette.selection, ink);
+    drawFileShape(canvas,
+                  {mix(from.right() + 0.6 * unit, to.left() - width - 1.6 * unit, eased(share)), line.top(), width,
+                   line.height()},
+                  canvas.palette.selection, ink);
 }
 
 }  // namespace

@@ -154,7 +154,7 @@ void drawAppliedCopy(const Canvas& canvas, const DiskMotion& motion, const Drawn
     for (const TapeItem& item : tape.items) {
         if (!item.committed || item.first > moment.appliedIndex || item.last < moment.appliedIndex) continue;
         const QRectF target = inset({store.center(), store.center()}, -item.rect.width() / 4, -item.rect.height() / 4);
-        drawBox(canvas.shapes, eased(item.rect, target, progress),
+        drawBox(canvas.shapes, mix(item.rect, target, eased(progress)),
                 {.fill = withAlpha(canvas.palette.termFill(item.term), static_cast<float>(0.85 - 0.5 * progress)),
                  .edge = canvas.palette.termEdge(item.term),
                  .radius = 0.5 * canvas.minPixels});

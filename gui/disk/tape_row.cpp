@@ -240,9 +240,9 @@ void drawReplayMarker(const Canvas& canvas, const DiskMoment& moment, const Tape
     const std::array stops{edgeOf(replay.snapshotIndex), edgeOf(skipped), edgeOf(std::max(skipped, replay.commitIndex)),
                            edgeOf(replay.lastIndex)};
     const qreal progress = moment.replayProgress;
-    const qreal x = progress < 0.25   ? eased(stops[0], stops[1], 4 * progress)
+    const qreal x = progress < 0.25   ? mix(stops[0], stops[1], eased(4 * progress))
                     : progress < 0.75 ? stops[1] + (stops[2] - stops[1]) * (2 * progress - 0.5)
-                                      : eased(stops[2], stops[3], 4 * progress - 3);
+                                      : mix(stops[2], stops[3], eased(4 * progress - 3));
     const qreal size = 0.6 * strips.unit, top = strips.cells.top();
     canvas.shapes.rect({QPointF(stops[0], top), QPointF(x, strips.cells.bottom())},
                        withAlpha(canvas.palette.accent, 0.18F));
@@ -268,12 +268,12 @@ DrawnTape drawTapeRow(const Canvas& canvas, const DiskMotion& motion, const QRec
             const bool drops = item.first > motion.before.lastIndex;
             if (earlier == before.items.end()) opacities[i] = motion.progress * motion.progress;
             if (item.kind == TapeItem::Kind::gap || (earlier == before.items.end() && !drops)) continue;
-            item.rect = eased(drops ? item.rect.translated(0, -strips.header.height()) : earlier->rect, item.rect,
-                              motion.progress);
+            item.rect = mix(drops ? item.rect.translated(0, -strips.header.height()) : earlier->rect, item.rect,
+                            eased(motion.progress));
         }
         for (std::size_t i = 0; i < layout.places.size(); ++i)
-            layout.places[i] = eased(before.places[i], layout.places[i], motion.progress);
-        layout.commitX = eased(before.commitX, layout.commitX, motion.progress);
+            layout.places[i] = mix(before.places[i], layout.places[i], eased(motion.progress));
+        layout.commitX = mix(before.commitX, layout.commitX, eased(motion.progress));
     }
     drawPlaces(canvas, moment, strips, layout);
     canvas.shapes.beginPart();

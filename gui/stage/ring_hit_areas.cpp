@@ -8,16 +8,13 @@
 #include "gui/stage/log_window.h"
 #include "gui/stage/ring_labels.h"
 #include "gui/stage/shown_flight.h"
+#include "gui/view/view_metrics.h"
 
 #include <QCoreApplication>
 
 namespace raftarium::gui {
 
 namespace ring_hit_areas {
-
-QRectF squareAround(QPointF center, qreal radius) {
-    return {center - QPointF(radius, radius), 2 * QSizeF(radius, radius)};
-}
 
 QString nameAt(const StageFrame& frame, std::size_t place) { return frame.names.value(static_cast<qsizetype>(place)); }
 
@@ -96,8 +93,8 @@ void addRingNodeAreas(const StageFrame& frame, ViewOutput& output) {
         const QString name = ring_hit_areas::nameAt(frame, place);
         const RingLabel label = ringLabel(*frame.state, frame.ids[place], *frame.layout, *frame.palette, frame.looks);
         const QPointF center = frame.layout->places[place].centre;
-        HitArea area{.rect = ring_hit_areas::squareAround(center, frame.layout->ringRadius + 4),
-                     .node = frame.ids[place]};
+        const qreal side = 2 * (frame.layout->ringRadius + 4);
+        HitArea area{.rect = centeredRect(center, side, side), .node = frame.ids[place]};
         if (!label.stopReason.isEmpty())
             area.tooltip = QCoreApplication::translate("Ring", "%1 is stopped: %2").arg(name, label.stopReason);
         else if (!isDown(node) && !node->alarms.empty())
@@ -108,13 +105,14 @@ void addRingNodeAreas(const StageFrame& frame, ViewOutput& output) {
 }
 
 void addRingMessageAreas(const StageFrame& frame, ViewOutput& output) {
+    const qreal side = 2.8 * frame.layout->messageRadius;
     for (const observe::Flight& flight : frame.flights) {
         if (flight.end == observe::FlightEnd::received && flight.endNs <= frame.now) continue;
         const auto shown = shownFlight(frame, flight);
         if (!shown) continue;
         const observe::Message& message = flight.message;
         output.hitAreas.push_back(
-            {.rect = ring_hit_areas::squareAround(shown->at, frame.layout->messageRadius * 1.4),
+            {.rect = centeredRect(shown->at, side, side),
              .subject = message.key,
              .tooltip = QStringLiteral("%1 %2 → %3")
                             .arg(messageTitle(message.kind), frame.names.value(frame.placeOf(message.from)),

@@ -24,18 +24,8 @@ Lettering Canvas::code(const QColor& color, qreal size) const {
     return look;
 }
 
-qreal Canvas::text(const QRectF& box, std::initializer_list<QString> choices, Lettering look) const {
-    const int smallest = std::max(minTextPixels(input), look.pixels * 6 / 10);
-    for (const QString& choice : choices) {
-        const qreal width = textWidth(choice, look);
-        if (width <= 0) continue;
-        const int pixels = width <= box.width() ? look.pixels : static_cast<int>(look.pixels * box.width() / width);
-        if (pixels < smallest) continue;
-        look.pixels = pixels;
-        shapes.text(box, choice, look);
-        return std::min(width, box.width());
-    }
-    return 0;
+qreal Canvas::text(const QRectF& box, std::initializer_list<QString> choices, const Lettering& look) const {
+    return drawFirstFittingText(shapes, box, choices, look, std::max(minTextPixels(input), look.pixels * 6 / 10));
 }
 
 void Canvas::elidedText(const QRectF& box, const QString& whole, const Lettering& look) const {
@@ -51,12 +41,6 @@ void Canvas::elidedText(const QRectF& box, const QString& whole, const Lettering
         bytes.resize(end);
     }
     text(box, {QString::fromStdString(bytes + "…")}, small);
-}
-
-qreal Canvas::progress(observe::TimeNs atNs, int durationMs, int delayMs) const {
-    const qreal share = atNs == 0 ? 1 : animationProgress(input, atNs, durationMs, delayMs);
-    if (share < 1) output.moving = true;
-    return share;
 }
 
 void Canvas::addHitArea(HitArea area) const {
@@ -91,12 +75,5 @@ Lettering leftAligned(Lettering look) {
     look.across = Qt::AlignLeft;
     return look;
 }
-
-qreal widthInEm(const QString& text, qreal size, bool fixed) {
-    constexpr int kPixels = 100;
-    return size * textWidth(text, {.color = {}, .pixels = kPixels, .weight = QFont::Bold, .fixed = fixed}) / kPixels;
-}
-
-qreal eased(qreal progress) { return progress * progress * (3 - 2 * progress); }
 
 }  // namespace raftarium::gui::storeview

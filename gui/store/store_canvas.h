@@ -32,11 +32,12 @@ struct Canvas {
     Lettering code(const QColor& color, qreal size = 1) const;
 
     // Draws the first of `choices` that fits, smaller if necessary, and returns its width, or 0 if none fits.
-    qreal text(const QRectF& box, std::initializer_list<QString> choices, Lettering look) const;
-    // Cuts the end off a text that does not fit.
+    qreal text(const QRectF& box, std::initializer_list<QString> choices, const Lettering& look) const;
+    // Draws `text`, and shortens it with an ellipsis if it does not fit.
     void elidedText(const QRectF& box, const QString& text, const Lettering& look) const;
-    // Like animationProgress(), and it requests another frame until the animation is over. A time of 0 is long ago.
-    qreal progress(observe::TimeNs atNs, int durationMs, int delayMs = 0) const;
+    qreal progress(observe::TimeNs atNs, int durationMs, int delayMs = 0) const {
+        return runAnimation(input, output, atNs, durationMs, delayMs);
+    }
     // Adds a hit area, and outlines it if its subject is selected.
     void addHitArea(HitArea area) const;
     // Draws the background of the key index or the backend.
@@ -47,8 +48,9 @@ struct Canvas {
 };
 
 Lettering leftAligned(Lettering look);
-// The width of a text in em, at `size` em.
-qreal widthInEm(const QString& text, qreal size = 1, bool fixed = false);
-qreal eased(qreal progress);
+// Returns the width of `text` in em when its font size is `size` em.
+inline qreal widthInEm(const QString& text, qreal size = 1, bool fixed = false) {
+    return size * textWidthInEm(text, fixed);
+}
 
 }  // namespace raftarium::gui::storeview

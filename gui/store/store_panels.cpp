@@ -135,7 +135,7 @@ void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area) {
     const qreal share = sizes.previousSize == 0 ? 1 : eased(canvas.progress(sizes.changedNs, 600));
     const QRectF track(area.left(), area.top() + 2.1 * em, area.width() - 0.2 * em, area.height() - 3.8 * em);
     const auto bar = [&](std::uint64_t before, std::uint64_t now) {
-        const qreal bytes = static_cast<qreal>(before) * (1 - share) + static_cast<qreal>(now) * share;
+        const qreal bytes = mix(static_cast<qreal>(before), static_cast<qreal>(now), share);
         return QRectF(track.left(), track.top(), std::clamp(bytes * perByte, 2.0, track.width()), track.height());
     };
     const QRectF file = bar(sizes.previousSize, backend.size), used = bar(sizes.previousInUse, backend.sizeInUse);

@@ -16,7 +16,8 @@ qreal asciiAdvance(char character) {
     const auto isOneOf = [character](std::string_view all) { return all.find(character) != std::string_view::npos; };
     if (isOneOf(" iljI.,:;'!|")) return 0.29;
     if (isOneOf("ftr()[]/\\")) return 0.39;
-    if (isOneOf("mwMW@%")) return 0.93;
+    if (character == 'W') return 1.05;
+    if (isOneOf("mwM@%")) return 0.93;
     if (character >= 'A' && character <= 'Z') return 0.72;
     if (character >= 'a' && character <= 'z') return 0.595;
     return 0.65;
@@ -65,6 +66,11 @@ qreal textWidth(const QString& text, const Lettering& look) {
     return std::ceil(width * weight * look.pixels);
 }
 
+qreal textWidthInEm(const QString& text, bool fixed) {
+    constexpr int kPixels = 100;
+    return textWidth(text, {.color = {}, .pixels = kPixels, .weight = QFont::Bold, .fixed = fixed}) / kPixels;
+}
+
 QString keyLabel(std::string_view key, const Lettering& look, qreal maxWidth) {
     return shortenedLabel(key, look, maxWidth, base::byteTextEnds);
 }
@@ -77,6 +83,17 @@ qreal animationProgress(const ViewInput& input, observe::TimeNs atNs, int durati
     if (!input.playing || input.reducedMotion || input.speed <= 0) return 1;
     const qreal elapsedMs = static_cast<qreal>(input.now - atNs) / 1e6 / input.speed;
     return std::clamp((elapsedMs - delayMs) / std::max(durationMs, 1), 0.0, 1.0);
+}
+
+qreal runAnimation(const ViewInput& input, ViewOutput& output, observe::TimeNs atNs, int durationMs, int delayMs) {
+    const qreal progress = atNs == 0 ? 1 : animationProgress(input, atNs, durationMs, delayMs);
+    if (progress < 1) output.moving = true;
+    return progress;
+}
+
+QRectF mix(const QRectF& from, const QRectF& to, qreal progress) {
+    return {mix(from.left(), to.left(), progress), mix(from.top(), to.top(), progress),
+            mix(from.width(), to.width(), progress), mix(from.height(), to.height(), progress)};
 }
 
 }  // namespace raftarium::gui

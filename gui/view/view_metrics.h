@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These functions give the storage views a common scale for text and time.
+// These functions give the views a common scale for text, space and time.
 #pragma once
 
 #include "gui/view/stage_view.h"
@@ -16,6 +16,8 @@ bool isNarrow(const ViewInput& input);
 
 // An estimate that errs on the wide side. Layout cannot use font metrics, because the browser's player has none.
 qreal textWidth(const QString& text, const Lettering& look);
+// The same estimate for bold text, as a multiple of the font size.
+qreal textWidthInEm(const QString& text, bool fixed = false);
 
 // A key or value as display text of at most about `maxWidth`. A key loses its middle, and a value loses its end.
 QString keyLabel(std::string_view key, const Lettering& look, qreal maxWidth);
@@ -24,5 +26,16 @@ QString valueLabel(std::string_view value, const Lettering& look, qreal maxWidth
 // How far an animation has run, from 0 to 1, if it starts `delayMs` after the event at `atNs`. Durations are as the
 // viewer sees them, at any playback speed. A still picture shows every animation finished.
 qreal animationProgress(const ViewInput& input, observe::TimeNs atNs, int durationMs, int delayMs = 0);
+// Returns the same progress, and marks `output` as moving until the animation ends. A time of 0 means long ago.
+qreal runAnimation(const ViewInput& input, ViewOutput& output, observe::TimeNs atNs, int durationMs, int delayMs = 0);
+
+// Gives a progress from 0 to 1 a gentle start and stop.
+inline qreal eased(qreal progress) { return progress * progress * (3 - 2 * progress); }
+inline qreal mix(qreal from, qreal to, qreal progress) { return from + (to - from) * progress; }
+QRectF mix(const QRectF& from, const QRectF& to, qreal progress);
+
+inline QRectF centeredRect(QPointF center, qreal width, qreal height) {
+    return {center.x() - width / 2, center.y() - height / 2, width, height};
+}
 
 }  // namespace raftarium::gui

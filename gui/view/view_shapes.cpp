@@ -45,6 +45,20 @@ void drawBox(ShapeList& shapes, const QRectF& rect, const BoxStyle& style) {
     shapes.dashedPolyline(closed, style.edgeWidth, 4 * style.edgeWidth, 3 * style.edgeWidth, style.edge);
 }
 
+qreal drawFirstFittingText(ShapeList& shapes, const QRectF& box, std::initializer_list<QString> choices,
+                           const Lettering& look, int minPixels) {
+    for (const QString& choice : choices) {
+        const qreal width = textWidth(choice, look);
+        if (width <= 0) continue;
+        Lettering sized = look;
+        if (width > box.width() + 0.01) sized.pixels = static_cast<int>(look.pixels * box.width() / width);
+        if (sized.pixels < minPixels) continue;
+        shapes.text(box, choice, sized);
+        return std::min(width, box.width());
+    }
+    return 0;
+}
+
 QSizeF tagSize(const QString& text, const Lettering& look) {
     return {textWidth(text, look) + look.pixels, 1.7 * look.pixels};
 }

@@ -7,6 +7,7 @@
 #include "gui/theme/palette.h"
 #include "gui/theme/shape_list.h"
 
+#include <initializer_list>
 #include <span>
 
 namespace raftarium::gui {
@@ -19,6 +20,11 @@ struct BoxStyle {
     bool dashed = false;
 };
 void drawBox(ShapeList& shapes, const QRectF& rect, const BoxStyle& style);
+
+// Draws the first of `choices` that fits the width of `box`, shrinking it to no less than `minPixels`. Returns the
+// width of the text, or 0 if none fits.
+qreal drawFirstFittingText(ShapeList& shapes, const QRectF& box, std::initializer_list<QString> choices,
+                           const Lettering& look, int minPixels);
 
 // The size of a box that holds one line of text.
 QSizeF tagSize(const QString& text, const Lettering& look);

@@ -130,7 +130,7 @@ void drawRevisionDot(const Painter& painter, const Row& row, const Column& colum
                            .arg(lane.title.text));
 }
 
-// A cursor that is behind stands on a pole, so that its flag hides none of the events that are still to come.
+// The flag of a lagging cursor is raised above the lane, so that it does not cover the unsent events.
 void drawCursor(const Painter& painter, const Layout& layout, const Row& row, qreal x) {
     const Lane& lane = *row.lane;
     const auto lift = [&](std::int64_t cursor, Group group) {

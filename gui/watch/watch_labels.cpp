@@ -13,12 +13,12 @@ namespace {
 
 constexpr int kMeasuringPixels = 100;
 
-Lettering measuringLook(bool fixed) {
-    return {.color = Qt::black, .pixels = kMeasuringPixels, .weight = QFont::Bold, .fixed = fixed};
+Lettering measuringLook() {
+    return {.color = Qt::black, .pixels = kMeasuringPixels, .weight = QFont::Bold, .fixed = true};
 }
 
 Label measuredLabel(const QString& text, bool fixed, bool isData) {
-    return {text, textWidth(text, measuringLook(fixed)) / kMeasuringPixels, fixed, isData};
+    return {text, textWidthInEm(text, fixed), fixed, isData};
 }
 
 bool isOpenEnded(const observe::Watcher& watcher) { return watcher.rangeEnd == std::string_view("\0", 1); }
@@ -43,15 +43,14 @@ QString revisionRange(std::int64_t first, std::int64_t last) {
 Label clientLabel(std::uint32_t number) { return nameLabel(observe::watchClientName(number)); }
 
 Label shortKeyLabel(std::string_view key, qreal maxEm) {
-    return codeLabel(keyLabel(key, measuringLook(true), maxEm * kMeasuringPixels));
+    return codeLabel(keyLabel(key, measuringLook(), maxEm * kMeasuringPixels));
 }
 
 Label changeValueLabel(const observe::StreamChange& change, qreal maxEm) {
     if (change.deleted) return proseLabel(QCoreApplication::translate("WatchStage", "deleted"));
     if (change.value.empty() && change.valueSize > 0) return codeLabel(QStringLiteral("(%1 B)").arg(change.valueSize));
     if (change.value.empty()) return codeLabel(QStringLiteral("= \"\""));
-    return codeLabel(QStringLiteral("= ") +
-                     valueLabel(change.value.view(), measuringLook(true), maxEm * kMeasuringPixels));
+    return codeLabel(QStringLiteral("= ") + valueLabel(change.value.view(), measuringLook(), maxEm * kMeasuringPixels));
 }
 
 Label changeLabel(const observe::StreamChange& change, qreal maxKeyEm, qreal maxValueEm) {

@@ -4,6 +4,7 @@
 // A Layout places a Scene on a wide stage. It uses the largest text that fits, and drops detail if nothing does.
 #pragma once
 
+#include "gui/view/view_metrics.h"
 #include "gui/watch/watch_scene.h"
 
 namespace raftarium::gui::watchview {
@@ -55,8 +56,6 @@ struct Layout {
 // The first and last key column that a lane covers.
 std::pair<std::size_t, std::size_t> keySpan(const Scene& scene, const Lane& lane);
 
-inline qreal mix(qreal from, qreal to, qreal progress) { return from + (to - from) * progress; }
-inline qreal eased(qreal progress) { return progress * progress * (3 - 2 * progress); }
 inline qreal flagEm(const Label& number) { return number.em + 1.4; }
 inline qreal clientEm(const Lane& lane) { return std::max<qreal>(1.9, lane.client.em + 0.8); }
 

@@ -45,10 +45,6 @@ struct Painter {
     void client(QPointF center, const Lane& lane, qreal size, const QColor& color) const;
 };
 
-inline QRectF centeredRect(QPointF center, qreal width, qreal height) {
-    return {center.x() - width / 2, center.y() - height / 2, width, height};
-}
-
 // "+12 more", for the watchers of a group that have no lane.
 Label foldedLabel(std::size_t count);
 
