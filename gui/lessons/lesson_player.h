@@ -56,7 +56,7 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(bool ruleOff READ ruleOff NOTIFY changed)  // its members were made to lack a rule of Raft
     Q_PROPERTY(bool timersShown READ timersShown NOTIFY changed)  // the caption is about whose timer ran out first
     Q_PROPERTY(QStringList looks READ looks NOTIFY changed)       // of the stage, as StageItem has them
-    // The caption, and the new words in it. A question is not the caption: that stays as it was, until the reveal.
+    // The caption and its new terms. During a question the previous caption stays, unless the view has changed.
     Q_PROPERTY(QString caption READ caption NOTIFY changed)
     Q_PROPERTY(bool announcing READ announcing NOTIFY changed)  // the caption says what the cluster is doing for it
     Q_PROPERTY(QStringList terms READ terms NOTIFY changed)
@@ -196,6 +196,7 @@ private:
     QString whyNoAction() const;
     const lesson::Mark* openMark() const;
     const Caption* shownCaption() const;
+    bool questionOutdatesCaption() const;
 
     Session& m_session;
     const Session::Clock m_clock;

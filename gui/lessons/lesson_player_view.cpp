@@ -143,10 +143,21 @@ const LessonPlayer::Caption* LessonPlayer::shownCaption() const {
     return m_told.empty() ? nullptr : &m_told[m_told.size() - 1 - m_back];
 }
 
+// A question's view appears before the question's own caption, and the previous caption does not describe that view.
+bool LessonPlayer::questionOutdatesCaption() const {
+    const Standing now = standing();
+    if ((now != Asking && now != Working) || openMark() == nullptr || m_told.empty()) return false;
+    observe::ViewChoice previous = m_told.back().view;
+    previous.pendingRequest.clear();  // it disappeared when its own question was revealed
+    return previous != m_run->viewChoice();
+}
+
 QString LessonPlayer::caption() const {
     if (!m_run) return {};
     const Standing now = standing();
     if (now == Doing || now == Failed || announcing()) return inLanguage(m_run->text());
+    if (questionOutdatesCaption())
+        return now == Asking ? tr("What do you think? Choose an answer.") : tr("Let’s see what happens.");
     const Caption* const caption = shownCaption();
     return inLanguage(caption == nullptr ? m_run->lesson().about : caption->text);
 }
@@ -157,7 +168,8 @@ QStringList LessonPlayer::terms() const {
     QStringList out;
     const Standing now = standing();
     const Caption* const caption = shownCaption();
-    if (!m_run || caption == nullptr || now == Doing || now == Failed || announcing()) return out;
+    if (!m_run || caption == nullptr || now == Doing || now == Failed || announcing() || questionOutdatesCaption())
+        return out;
     for (const lesson::Words& term : caption->terms) out.append(inLanguage(term));
     return out;
 }

@@ -194,6 +194,8 @@ void TestLessonPlayer::byKeyboardAlone() {
     press(Qt::Key_Right);
     QVERIFY(reaches(LessonPlayer::Asking));
     QTRY_COMPARE(shown("lessonQuestion"), QStringLiteral("What is x?"));
+    // The question brings another view, which the previous caption does not describe.
+    QCOMPARE(m_lessons->caption(), QStringLiteral("What do you think? Choose an answer."));
     press(Qt::Key_1);
     press(Qt::Key_K);
     QTRY_VERIFY(shown("lessonNotice").contains(QStringLiteral("Answer the question first")));
@@ -218,6 +220,7 @@ void TestLessonPlayer::byKeyboardAlone() {
 
     press(Qt::Key_Right);
     QVERIFY(reaches(LessonPlayer::Asking));
+    QCOMPARE(m_lessons->caption(), QStringLiteral("Two are left."));  // the view is the same
     press(Qt::Key_A);
     press(Qt::Key_Right);
     QVERIFY(reaches(LessonPlayer::Told));
