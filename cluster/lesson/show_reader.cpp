@@ -14,7 +14,9 @@ namespace {
 constexpr std::array<std::string_view, 11> kTabs{"node",    "log",     "keys",     "watches", "leases", "wal",
                                                  "storage", "members", "security", "console", "rules"};
 constexpr std::array<std::string_view, 2> kDiscs{"value", "term"};
-constexpr std::array<const char*, 4> kViewOptionKeys{"layers", "accent", "keys", "pending"};
+// "accent" comes last, so it is the first option found only if it is the only one.
+constexpr std::array<const char*, 4> kViewOptionKeys{"layers", "keys", "pending", "accent"};
+constexpr std::array<std::string_view, 1> kRingAccents{"watchers"};
 
 std::string storageViewNames() {
     std::string names;
@@ -73,6 +75,9 @@ void StepReader::readViewChoice(const YAML::Node& show, Step& step) {
     if (hasOptions && !observe::layersOfView(m_viewChoice.view).empty()) {
         readViewOptions(show, step);
         step.view.picture = m_viewChoice.view;  // the student may have switched to another view
+    } else if (hasOptions && m_viewChoice.view == "ring" && std::string_view(*option) == "accent") {
+        m_viewChoice.accent = oneOf(show["accent"], kRingAccents);
+        step.view.picture = m_viewChoice.view;
     } else if (hasOptions && std::ranges::count(observe::kViewNames, m_viewChoice.view) > 0) {
         m_yaml.note(show[*option], "\"" + std::string(*option) + "\" does not apply to the " + m_viewChoice.view +
                                        " view: set \"picture\" to one of " + storageViewNames());

@@ -120,7 +120,7 @@ void LessonPlayer::showViewOptions() {
     if (earlier || m_run->phase() != Phase::asking) choice.pendingRequest.clear();
     if (choice == m_shownChoice) return;
     const observe::ViewChoice before = std::exchange(m_shownChoice, choice);
-    if (showsStorage(choice) || showsStorage(before)) {
+    if (showsStorage(choice) || showsStorage(before) || choice.accent != before.accent) {
         if (choice.node == before.node) choice.node.clear();  // keep the node that the student has selected
         m_session.views()->show(choice);
     }

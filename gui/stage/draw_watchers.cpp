@@ -86,11 +86,13 @@ void drawRingWatchers(ShapeList& shapes, const StageFrame& frame) {
         const QPointF icon = frame.slotOf(client).icon.center();
         const QPointF node =
             FlightPath::between(frame.layout->places[client.place].centre, icon, frame.layout->ringRadius, 0).from;
+        const qreal scale = std::clamp(radius / frame.layout->clientRadius, 1.0, 2.5);
         const bool isVictim = client.victims > 0;
         if (client.busy)
             shapes.line(node, icon, 4 * u, palette.accent);
         else
-            shapes.dashedLine(node, icon, 1.6 * u, 4, 4, isVictim ? palette.warning : palette.client);
+            shapes.dashedLine(node, icon, 1.6 * u * scale, 4 * scale, 4 * scale,
+                              isVictim ? palette.warning : palette.client);
         if (client.streams > 1) drawEyeBadge(shapes, icon - QPointF(4 * u, 4 * u), radius, isVictim, palette);
         drawEyeBadge(shapes, icon, radius, isVictim, palette);
         if (client.streams > 1 && frame.slotOf(client).label.isNull()) {

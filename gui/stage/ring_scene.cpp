@@ -8,6 +8,7 @@
 #include "gui/stage/layout_search.h"
 #include "gui/stage/partition_shape.h"
 #include "gui/stage/watch_slots.h"
+#include "gui/view/view_metrics.h"
 
 #include <algorithm>
 #include <utility>
@@ -19,6 +20,7 @@ namespace ring_scene {
 
 constexpr observe::TimeNs kEmphasisNs = 3'000'000'000;  // of a new value, or of the result of an election
 constexpr std::size_t kMaxEventsVisited = 5000;
+constexpr qreal kWidthBesideWatchers = 0.66;  // the nodes' share of the stage while watching clients are enlarged
 
 // A node can vote twice in a term if a rule is switched off. Returns the first vote of each node that did.
 std::map<observe::NodeId, observe::NodeId> replacedVotes(const ViewInput& input) {
@@ -71,17 +73,20 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
     const LayoutKey key{input.size,
                         input.nodes.size(),
                         {(looks.sheet ? 1.5 : 1) * input.unit, (looks.sheet ? 1.3 : 1) * input.textPixels, input.corner,
-                         style.bottomReserve, looks.values, looks.scripted ? 1.3 : 2}};
+                         style.bottomReserve, looks.values, looks.scripted ? 1.3 : 2},
+                        input.options.accent == "watchers" && !isNarrow(input)};
     const bool isNew = m_layoutKey != key;
     if (isNew) {
         m_layoutKey = key;
-        m_layout = layOut(key.size, static_cast<int>(key.nodes), key.metrics);
+        const qreal width = key.size.width() * (key.largeWatchers ? ring_scene::kWidthBesideWatchers : 1);
+        m_layout = layOut({width, key.size.height()}, static_cast<int>(key.nodes), key.metrics);
+        m_layout.size = key.size;
         if (key.nodes == 0) m_layout.places.clear();
     }
     std::vector<std::size_t> counts = ringWatchSlotCounts(input);
     if (!isNew && counts == m_watchSlotCounts) return LayoutChange::none;
     m_watchSlotCounts = std::move(counts);
-    placeWatchSlots(m_layout, m_watchSlotCounts);
+    placeWatchSlots(m_layout, m_watchSlotCounts, key.largeWatchers);
     return isNew ? LayoutChange::all : LayoutChange::watchSlots;
 }
 

@@ -43,6 +43,7 @@ private:
         QSizeF size;
         std::size_t nodes = 0;
         StageMetrics metrics;
+        bool largeWatchers = false;
         friend bool operator==(const LayoutKey&, const LayoutKey&) = default;
     };
     void updateElection(const ViewInput& input, const RingStyle& style);

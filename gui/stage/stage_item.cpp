@@ -33,6 +33,7 @@ void StageItem::setSession(Session* session) {
         });
         connect(m_session->selection(), &Selection::changed, this, &StageItem::frame);
         connect(m_session->roster(), &Roster::selectionChanged, this, &StageItem::frame);
+        connect(m_session->views(), &ViewControl::optionsChanged, this, &StageItem::frame);
     }
     emit sessionChanged();
     frame();
@@ -105,6 +106,7 @@ void StageItem::frame() {
     if (!m_session || width() <= 0 || height() <= 0 || !isVisible()) return;
     ViewInput input = viewInputOf(*m_session, size());
     input.corner = m_corner;
+    input.options = m_session->views()->optionsOf("ring");
     m_style.bottomReserve = m_bottomReserve;
     const bool wasDivided = divided();
     m_scene.frame().canAct = m_session->controllable();

@@ -24,6 +24,7 @@ struct SlotShape {
     qreal travel = 0;
     bool mayCoverLinks = false;
     qreal iconScale = 1;
+    qreal textScale = 1;
 };
 // From the most to the least generous.
 constexpr SlotShape kSlotShapes[] = {{9, 6, 3},
@@ -64,24 +65,38 @@ public:
                 m_lines.emplace_back(layout.places[a].centre, layout.places[b].centre);
     }
 
+    std::optional<WatchSlot> takeLarge(const NodePlace& node) {
+        const qreal nodeScale = m_layout.ringRadius / m_layout.clientRadius;
+        for (const qreal size : {1.5, 1.3, 1.1})
+            for (const qreal travel : {2.5, 1.0, 4.0})
+                if (auto slot = take(node, {5, 3.6, travel, false, size * nodeScale, 1.8 * size})) return slot;
+        return take(node);
+    }
+
     std::optional<WatchSlot> take(const NodePlace& node) {
-        const qreal outward = m_layout.places.size() == 1 ? 270 : node.degrees;
         for (const SlotShape& shape : kSlotShapes)
-            for (int turn = 0; turn < 36; ++turn) {
-                const int tens = (turn % 2 == 0 ? -1 : 1) * ((turn + 1) / 2);  // 0, 1, -1, 2, -2 and so on
-                WatchSlot slot = slotAt(node.centre, outward + 10 * tens, shape);
-                if (!fits(slot, node.centre, shape) && !moveLabel(slot, node.centre, shape)) continue;
-                for (const QRectF& area : slot.areas()) m_taken.push_back(area);
-                m_lines.insert(m_lines.begin(), {slot.icon.center(), node.centre});
-                ++m_clientLines;
-                return slot;
-            }
+            if (auto slot = take(node, shape)) return slot;
         return std::nullopt;
     }
 
 private:
+    std::optional<WatchSlot> take(const NodePlace& node, const SlotShape& shape) {
+        const qreal outward = m_layout.places.size() == 1 ? 270 : node.degrees;
+        for (int turn = 0; turn < 36; ++turn) {
+            const int tens = (turn % 2 == 0 ? -1 : 1) * ((turn + 1) / 2);  // 0, 1, -1, 2, -2 and so on
+            WatchSlot slot = slotAt(node.centre, outward + 10 * tens, shape);
+            if (!fits(slot, node.centre, shape) && !moveLabel(slot, node.centre, shape)) continue;
+            for (const QRectF& area : slot.areas()) m_taken.push_back(area);
+            m_lines.insert(m_lines.begin(), {slot.icon.center(), node.centre});
+            ++m_clientLines;
+            return slot;
+        }
+        return std::nullopt;
+    }
+
     WatchSlot slotAt(QPointF node, qreal degrees, const SlotShape& shape) const {
-        const qreal text = m_layout.text, radius = m_layout.clientRadius * shape.iconScale, gap = 5 * m_layout.unit;
+        const qreal text = m_layout.text * shape.textScale;
+        const qreal radius = m_layout.clientRadius * shape.iconScale, gap = 5 * m_layout.unit;
         const QPointF direction(std::sin(qDegreesToRadians(degrees)), -std::cos(qDegreesToRadians(degrees)));
         const auto extent = [direction](QSizeF size) {
             return (std::abs(direction.x()) * size.width() + std::abs(direction.y()) * size.height()) / 2;
@@ -150,7 +165,7 @@ private:
 
 }  // namespace
 
-void placeWatchSlots(StageLayout& layout, std::span<const std::size_t> wanted) {
+void placeWatchSlots(StageLayout& layout, std::span<const std::size_t> wanted, bool large) {
     for (NodePlace& place : layout.places) place.watchSlots.clear();
     SlotFinder finder(layout);
     // Every node gets its first slot before any node gets a second.
@@ -158,7 +173,8 @@ void placeWatchSlots(StageLayout& layout, std::span<const std::size_t> wanted) {
     for (std::size_t round = 0; round < rounds; ++round)
         for (std::size_t place = 0; place < std::min(wanted.size(), layout.places.size()); ++place) {
             if (round >= wanted[place]) continue;
-            if (const auto slot = finder.take(layout.places[place])) layout.places[place].watchSlots.push_back(*slot);
+            NodePlace& node = layout.places[place];
+            if (const auto slot = large ? finder.takeLarge(node) : finder.take(node)) node.watchSlots.push_back(*slot);
         }
 }
 

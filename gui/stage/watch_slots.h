@@ -15,6 +15,7 @@ namespace raftarium::gui {
 inline constexpr qreal kWatchLabelHeight = 2.6;
 
 // Replaces NodePlace::watchSlots with up to `wanted[place]` slots. A crowded stage has fewer, or has no labels.
-void placeWatchSlots(StageLayout& layout, std::span<const std::size_t> wanted);
+// With `large`, a client is larger than a node if there is room.
+void placeWatchSlots(StageLayout& layout, std::span<const std::size_t> wanted, bool large);
 
 }  // namespace raftarium::gui

@@ -124,7 +124,7 @@ steps:
       - "at n2 watch x as nearby"
       - "pace classroom"
     wait: "watchers(n2) >= 1"
-    show: {picture: ring, select: n2}
+    show: {picture: ring, select: n2, accent: watchers}
   - first:
       en: "Now a client watches x on the follower n2. We slow down the network, and another client writes x = 7."
       zh_CN: "现在有个客户端在跟随者 n2 上监听 x。我们放慢网络，另一个客户端写入 x = 7。"
@@ -135,6 +135,7 @@ steps:
   # The Watches tab connects to the first node that is up.
   - do: ["at n2 cancel nearby", "pace etcd"]
     wait: "calm"
+    show: {picture: ring}
   - remember: {mark: "revision"}
     task:
       en: "Create your own watch in the “Watches” tab, then change a key that it covers."

@@ -29,6 +29,7 @@ private slots:
 - {say: c}
 - {say: d, show: {layers: [chart]}}
 - {say: e, show: {picture: store}}
+- {say: w, show: {picture: ring, accent: watchers}}
 - {task: f, wait: "leader == n2", solution: [kill n1]})");
         QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
         const std::vector<observe::ViewChoice> expected{{"ring", "", {}, "", {}, ""},
@@ -36,6 +37,7 @@ private slots:
                                                         {"store", "", {"chart", "index"}, "index", {"x"}, ""},
                                                         {"store", "", {"chart"}, "", {"x"}, ""},
                                                         {"store", "", {}, "", {}, ""},
+                                                        {"ring", "", {}, "watchers", {}, ""},
                                                         {"ring", "", {}, "", {}, ""}};
         for (std::size_t i = 0; i < expected.size(); ++i) QCOMPARE(lesson->steps[i].viewChoice, expected[i]);
     }
@@ -73,6 +75,7 @@ private slots:
         row("show: {picture: disk, accent: chart}", "t.yaml:5: \"chart\" must be one of request,");
         row("show: {picture: disk, layers: [tape], accent: cache}", "the accent \"cache\" is hidden");
         row("show: {picture: store, layers: chart}", "\"layers\" must be a list");
+        row("show: {accent: chart}", "\"chart\" must be one of watchers");
         row("show: {keys: [x]}", "does not apply to the ring view: set \"picture\" to one of store, watch, disk");
         row("show: {picture: store, keys: ['{who}']}", "unknown name \"who\"");
         row("show: {picture: store, pending: get x}", "\"pending\" needs \"ask\"");

@@ -182,6 +182,22 @@ private slots:
         }
     }
 
+    void anAccentedClientIsTheLargestThing() {
+        Cluster cluster(3);
+        cluster.watch(1, 1);
+        cluster.deliver(1, 1, "5");
+        for (const QSizeF size : {test::kProjectorStage, test::kLaptopStage}) {
+            gui::ViewInput input = cluster.playingAt(cluster.endNs() + 2000 * kMs, size);
+            input.options.accent = "watchers";
+            const DrawnView drawn(*gui::makeRingView(), input);
+            drawn.saveIfRequested(QString("ring-accent-%1").arg(size.width()));
+            QVERIFY(drawn.texts().contains("watch x") && drawn.texts().contains("x = 5"));
+            gui::RingScene scene;
+            scene.updateLayout(input, {});
+            QVERIFY(scene.layout().places.at(1).watchSlots.at(0).icon.width() > 2 * scene.layout().ringRadius);
+        }
+    }
+
     void loadBecomesASteadyLine() {
         Cluster cluster(3);
         cluster.watch(0, 1);
