@@ -95,6 +95,33 @@ private slots:
         }
     }
 
+    void noCrcIsReportedAfterAPlainPassword_data() {
+        QTest::addColumn<QByteArray>("request");
+        QTest::addColumn<bool>("withheld");
+        QTest::newRow("plain password") << QByteArray("\n\x04root\x12\x07hunter2") << true;
+        QTest::newRow("long name") << "\n\x64" + QByteArray(100, 'n') + "\x12\x07hunter2" << true;
+        QTest::newRow("salted hash") << "\n\x04root\x22\x50" + QByteArray(80, 'h') << false;
+    }
+    void noCrcIsReportedAfterAPlainPassword() {
+        QFETCH(QByteArray, request);
+        QFETCH(bool, withheld);
+        ReportedWal f;
+        const auto hasCrc = [](const telemetry::WalRecord& record) {
+            return record.head.size() > telemetry::kWalRedactedHeadBytes;
+        };
+        const std::string put = wire::wrapRequest(wire::RequestField::put, "v", 77);
+        f.write(wire::wrapRequest(wire::RequestField::userAdd, request.toStdString(), 5));
+        f.write(put);
+        QCOMPARE(hasCrc(f.reports->takeWritten(1)->records.at(0)), !withheld);  // the password's record is omitted
+        for (std::size_t i = 0; i < 2 * storage::WalTailBuffer::kCapacity; ++i) {
+            f.write(put);
+            QCOMPARE(hasCrc(f.reports->takeWritten(1)->records.at(0)), !withheld);
+        }
+        const telemetry::WalTail tail = f.reports->tail();
+        QCOMPARE(std::ranges::any_of(tail.written.records, hasCrc), !withheld);
+        QCOMPARE(hasCrc(tail.snapshot.value()), !withheld);
+    }
+
     void underLoadWritesAreCoalescedAndPrecedeTheirSync() {
         ReportedWal f;
         TelemetryHub hub;

@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <array>
+#include <mutex>
+#include <set>
 #include <utility>
 
 namespace raftarium::node {
@@ -54,12 +56,66 @@ bool mayHoldSecret(std::string_view request) {
     return request.size() >= kMaxVarintBytes;
 }
 
+std::array<PartialField, 5> frameFieldsOf(const storage::WalRecordHead& head) {
+    constexpr std::size_t kLengthWordBytes = 8;
+    return partialFieldsOf(head.view().substr(kLengthWordBytes));
+}
+
+// Raftarium and etcd 3.5 propose only salted hashes, but etcd 3.4 proposes the password itself.
+bool mayHoldPlainPassword(const storage::WalRecordHead& head) {
+    const auto frame = frameFieldsOf(head);
+    if (frame[1].integer != static_cast<std::uint64_t>(telemetry::WalRecordType::entry)) return false;
+    std::string_view request = partialFieldsOf(frame[3].bytes)[4].bytes;
+    while (const auto field = takePartialField(request)) {
+        const auto is = [&field](wire::RequestField kind) { return field->number == static_cast<std::uint64_t>(kind); };
+        if (!is(wire::RequestField::authenticate) && !is(wire::RequestField::userAdd) &&
+            !is(wire::RequestField::userChangePassword))
+            continue;
+        // In all three requests, the password is field 2. A long user name can push it out of the head.
+        const auto fields = partialFieldsOf(field->bytes);
+        const bool isCutBeforePassword =
+            field->bytes.size() < field->integer && fields[3].number == 0 && fields[4].number == 0;
+        return fields[2].integer > 0 || isCutBeforePassword;
+    }
+    return false;
+}
+
+// Each CRC continues the previous one, so the CRC of any later record could confirm a guess at a plain password.
+// ExposedWals remembers the WALs that hold such a password, for as long as their buffers exist.
+class ExposedWals {
+public:
+    using Buffer = std::shared_ptr<storage::WalTailBuffer>;
+
+    static ExposedWals& instance() {
+        static ExposedWals wals;
+        return wals;
+    }
+    void inspect(const Buffer& buffer, const std::vector<storage::WalRecordHead>& heads) {
+        if (std::none_of(heads.begin(), heads.end(), mayHoldPlainPassword)) return;
+        const std::lock_guard lock(m_mutex);
+        m_buffers.insert(buffer);
+    }
+    bool contains(const Buffer& buffer) {
+        const std::lock_guard lock(m_mutex);
+        return m_buffers.contains(buffer);
+    }
+
+private:
+    std::mutex m_mutex;
+    std::set<Buffer::weak_type, std::owner_less<>> m_buffers;
+};
+
+telemetry::WalRecord reportedRecordOf(const storage::WalRecordHead& head, bool withholdCrc) {
+    telemetry::WalRecord record = walRecordOf(head);
+    if (withholdCrc) record.head = base::Bytes::copyOf(head.view().substr(0, telemetry::kWalRedactedHeadBytes));
+    return record;
+}
+
 }  // namespace
 
 telemetry::WalRecord walRecordOf(const storage::WalRecordHead& head) {
-    constexpr std::size_t kLengthWordBytes = 8;
     std::string_view bytes = head.view();
-    const auto frame = partialFieldsOf(bytes.substr(kLengthWordBytes));
+    const auto frame = frameFieldsOf(head);
     const auto data = partialFieldsOf(frame[3].bytes);
     telemetry::WalRecord record;
     record.type = static_cast<telemetry::WalRecordType>(frame[1].integer);  // the WAL has only valid types
@@ -83,7 +139,9 @@ telemetry::WalRecord walRecordOf(const storage::WalRecordHead& head) {
 }
 
 WalReports::WalReports(std::shared_ptr<storage::WalTailBuffer> buffer, std::optional<telemetry::WalReplay> replay)
-    : m_buffer(std::move(buffer)), m_replay(replay), m_reported(m_buffer->end()), m_synced(m_reported.position) {}
+    : m_buffer(std::move(buffer)), m_replay(replay), m_reported(m_buffer->end()), m_synced(m_reported.position) {
+    ExposedWals::instance().inspect(m_buffer, m_buffer->read(0, m_reported.records));
+}
 
 telemetry::WalWritten WalReports::writtenSince(std::uint64_t firstRecord, std::size_t maxRecords) const {
     const std::uint64_t count = m_reported.records - firstRecord;
@@ -92,20 +150,23 @@ telemetry::WalWritten WalReports::writtenSince(std::uint64_t firstRecord, std::s
     telemetry::WalWritten written{
         {}, count - heads.size(), m_reported.lastIndex, m_reported.position.segment, m_reported.position.offset};
     written.records.reserve(heads.size());
-    for (const storage::WalRecordHead& head : heads) written.records.push_back(walRecordOf(head));
+    const bool withholdCrc = ExposedWals::instance().contains(m_buffer);
+    for (const storage::WalRecordHead& head : heads) written.records.push_back(reportedRecordOf(head, withholdCrc));
     return written;
 }
 
 std::optional<telemetry::WalWritten> WalReports::takeWritten(std::size_t maxRecords) {
     if (m_buffer->records() == m_reported.records) return std::nullopt;
     const std::uint64_t firstRecord = std::exchange(m_reported, m_buffer->end()).records;
+    ExposedWals::instance().inspect(m_buffer, m_buffer->read(firstRecord, m_reported.records));
     return writtenSince(firstRecord, maxRecords);
 }
 
 telemetry::WalTail WalReports::tail() const {
     telemetry::WalTail out{writtenSince(0, telemetry::kMaxWalRecords), std::nullopt, m_synced.segment, m_synced.offset,
                            m_replay};
-    if (m_reported.snapshot) out.snapshot = walRecordOf(*m_reported.snapshot);
+    if (m_reported.snapshot)
+        out.snapshot = reportedRecordOf(*m_reported.snapshot, ExposedWals::instance().contains(m_buffer));
     return out;
 }
 
