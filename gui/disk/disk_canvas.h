@@ -39,6 +39,8 @@ struct Canvas {
     bool accents(std::string_view layer) const { return input.options.accent == layer; }
     // The accent color if the caption is about `layer`, and otherwise the text color.
     QColor inkOf(std::string_view layer) const { return accents(layer) ? palette.accent : palette.text; }
+    // The fill that means "on disk". Palette::sunken is too close to the stage's color in the night theme.
+    QColor diskFill() const { return withAlpha(palette.text, 0.08F); }
     qreal lineWidth() const { return minPixels / 10; }
 
     qreal widthOf(const QString& text, const TextStyle& style) const;

@@ -108,6 +108,9 @@ RecordGroups recordGroups(const Canvas& canvas, const DiskMoment& moment, const 
         if (isDamaged(*moment.disk, record))
             crc = {QCoreApplication::translate("DiskView", "CRC mismatch"), {}, crc.bytes, ByteGroup::Style::damaged};
         groups.frame.push_back(crc);
+    } else if (bytes.type) {
+        groups.frame.push_back(
+            {QCoreApplication::translate("DiskView", "CRC"), notRecordedText(), {{QStringLiteral("…")}}});
     }
     if (bytes.data)
         groups.frame.push_back({QCoreApplication::translate("DiskView", "data"),

@@ -96,8 +96,9 @@ void drawGroup(const Canvas& canvas, const PlacedGroup& placed, std::uint64_t te
     const QRectF box = placed.rect.adjusted(0, kGroupLabelLine * unit, 0, 0);
     canvas.labelPair({placed.rect.topLeft(), box.topRight()}, group.name, group.value,
                      {.color = damaged ? palette.danger : palette.text, .pixels = unit});
-    BoxStyle style{
-        .fill = colored ? termBodyColor(palette, term) : palette.sunken, .edgeWidth = unit / 11, .radius = 0.3 * unit};
+    BoxStyle style{.fill = colored ? termBodyColor(palette, term) : canvas.diskFill(),
+                   .edgeWidth = unit / 11,
+                   .radius = 0.3 * unit};
     if (damaged || group.style == ByteGroup::Style::data)
         style.edge = damaged ? palette.danger : palette.termEdge(term);
     drawBox(canvas.shapes, box, style);

@@ -78,7 +78,7 @@ void drawStoreBox(const Canvas& canvas, const StoreBox& store, const QRectF& rec
     const Palette& palette = canvas.palette;
     const bool durable = store.place == Place::disk;
     drawBox(canvas.shapes, rect,
-            {.fill = durable ? palette.sunken : palette.stage,
+            {.fill = durable ? canvas.diskFill() : palette.stage,
              .edge = durable ? palette.line : palette.danger,
              .edgeWidth = canvas.lineWidth(),
              .radius = 0.45 * canvas.minPixels,
@@ -126,19 +126,26 @@ void drawSaveArrow(const Canvas& canvas, const DiskMotion& motion, const QRectF&
                  style);
 }
 
-// The arrow starts below the last applied entry.
+// The arrow starts below the last applied entry. It enters the store from above, or from the right if there is no room.
 void drawApplyStep(const Canvas& canvas, const DiskMoment& moment, const DrawnTape& tape, qreal top,
                    const QRectF& store) {
     const qreal unit = canvas.minPixels;
     qreal source = tape.items.front().rect.center().x();
     for (const TapeItem& item : tape.items)
         if (item.committed && item.first <= moment.appliedIndex) source = item.rect.center().x();
-    const qreal x = std::clamp(source, store.left() + unit, store.right() - unit), y = top - 0.25 * unit;
+    const qreal y = top - 0.25 * unit;
     const QColor ink = canvas.palette.text;
-    canvas.arrow({{source, top - 0.6 * unit}, {source, y}, {x, y}, {x, store.top() - 1}}, ink);
-    const qreal left = x > store.center().x() ? x - 6.5 * unit : x + 0.8 * unit;
-    canvas.step({left, top, 6 * unit, 1.6 * unit}, 5, QCoreApplication::translate("DiskView", "Apply"),
-                {.color = ink, .pixels = 1.1 * unit});
+    QRectF label(0, top, 6 * unit, 1.6 * unit);
+    if (store.top() > top) {
+        const qreal x = std::clamp(source, store.left() + unit, store.right() - unit);
+        canvas.arrow({{source, top - 0.6 * unit}, {source, y}, {x, y}, {x, store.top() - 1}}, ink);
+        label.moveLeft(x > store.center().x() ? x - 6.5 * unit : x + 0.8 * unit);
+    } else {
+        const qreal x = store.right() + 1.5 * unit, endY = top + 2.4 * unit;
+        canvas.arrow({{source, top - 0.6 * unit}, {source, y}, {x, y}, {x, endY}, {store.right() + 1, endY}}, ink);
+        label.moveLeft(x + 0.5 * unit);
+    }
+    canvas.step(label, 5, QCoreApplication::translate("DiskView", "Apply"), {.color = ink, .pixels = 1.1 * unit});
 }
 
 // A copy of the entry travels from the tape to the store.
@@ -166,10 +173,13 @@ void drawAppliedCopy(const Canvas& canvas, const DiskMotion& motion, const Drawn
 void drawStores(const Canvas& canvas, const DiskMotion& motion, const QRectF& area, const DrawnTape& tape) {
     const DiskMoment& moment = motion.now;
     const qreal minPixels = canvas.minPixels;
-    const qreal width = std::min(area.width(), std::max(50 * minPixels, 4.6 * area.height()));
+    const bool showsStep = !tape.items.empty();
+    const bool stepIsAbove = showsStep && area.height() >= 9.6 * minPixels;
+    const qreal stepWidth = showsStep && !stepIsAbove ? 8 * minPixels : 0;
+    const qreal width = std::min(area.width() - stepWidth, std::max(50 * minPixels, 4.6 * area.height()));
     QRectF boxes = inset(area, (area.width() - width) / 2);
-    const bool showsStep = !tape.items.empty() && area.height() >= 9.6 * minPixels;
-    if (showsStep) boxes.setTop(area.top() + 1.9 * minPixels);
+    boxes.moveLeft(std::min(boxes.left(), area.right() - stepWidth - width));
+    if (stepIsAbove) boxes.setTop(area.top() + 1.9 * minPixels);
     const qreal boxWidth = width * (isNarrow(canvas.input) ? 0.47 : 0.41);
     const QRectF backend(boxes.topLeft(), QSizeF(boxWidth, boxes.height()));
     const QRectF process(boxes.right() - boxWidth, boxes.top(), boxWidth, boxes.height());

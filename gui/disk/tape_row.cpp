@@ -4,125 +4,13 @@
 // This file draws the tape from left to right, through its places, with the verdicts below it.
 #include "gui/disk/disk_sections.h"
 #include "gui/disk/disk_text.h"
+#include "gui/disk/tape_layout.h"
 #include "gui/disk/tape_shapes.h"
 
 #include <array>
 
 namespace raftarium::gui::diskview {
 namespace {
-
-// The horizontal strips of the section, from top to bottom.
-struct TapeStrips {
-    QRectF places, header, commit, cells, verdicts;
-    qreal unit = 0;  // the size of ordinary text
-};
-
-struct TapeLayout {
-    TapeItems items;
-    std::array<QRectF, 4> places;  // by Place; empty if not shown
-    qreal commitX = 0;
-};
-
-TapeStrips stripsOf(const Canvas& canvas, const QRectF& area) {
-    const qreal line = area.height() / tapeLines(canvas.layers);
-    TapeStrips strips;
-    // A lesson step shows fewer records, so that they can be read from the back row.
-    const qreal unitsAcross = (canvas.layers.restart ? 66 : 50) * (canvas.isLessonStep() ? 0.76 : 1);
-    strips.unit = std::max(canvas.minPixels, std::min(line, area.width() / unitsAcross));
-    strips.places = area;
-    if (canvas.layers.restart) strips.places.setBottom(area.bottom() - 2.3 * line);
-    strips.verdicts = {QPointF(area.left(), strips.places.bottom() + 0.45 * line), area.bottomRight()};
-    strips.header = {area.left(), area.top() + 0.25 * line, area.width(), 2.6 * line};
-    strips.commit = {area.left(), strips.header.bottom(), area.width(), canvas.layers.commit ? 1.6 * line : 0};
-    strips.cells = {QPointF(area.left(), strips.commit.bottom() + 0.2 * line),
-                    QPointF(area.right(), strips.places.bottom() - 0.4 * line)};
-    return strips;
-}
-
-qreal itemWidth(const TapeItem& item, qreal unit) {
-    if (item.kind == TapeItem::Kind::gap) return 1.5 * unit;
-    const auto digits = static_cast<qreal>(std::to_string(item.last).size());
-    if (item.kind == TapeItem::Kind::run) return std::clamp(1.4 * digits + 2.6, 6.0, 12.0) * unit;
-    return (std::max(0.0, std::min(digits, 8.0) - 3) * 0.6 + (item.kind == TapeItem::Kind::hardState ? 8.2 : 6.4)) *
-           unit;
-}
-
-qreal headingWidth(const Canvas& canvas) { return canvas.layers.restart ? 6.8 * canvas.minPixels : 0; }
-
-// What each place needs for its items, and at least for its title.
-std::array<qreal, 4> placeWidths(const Canvas& canvas, const DiskMoment& moment, const TapeItems& items,
-                                 const TapeStrips& strips) {
-    std::array<qreal, 4> widths{};
-    bool beforeEntries = true;
-    for (const TapeItem& item : items) {
-        qreal& width = widths[static_cast<std::size_t>(item.place)];
-        // The first verdict has to leave room for the heading of its row.
-        if (item.hasEntries() && std::exchange(beforeEntries, false) && item.place == Place::disk)
-            width = std::max(width, headingWidth(canvas));
-        width += itemWidth(item, strips.unit);
-    }
-    for (qreal& width : widths)
-        if (width > 0) width += 0.8 * strips.unit;
-    const qreal total = strips.places.width();
-    const auto reserve = [&](Place place, qreal width) {
-        widths[static_cast<std::size_t>(place)] = std::max(widths[static_cast<std::size_t>(place)], width);
-    };
-    reserve(Place::disk, 0.3 * total);
-    if (canvas.layers.cache && moment.disk->reported) {
-        // The verdicts need more records in view, so the page cache then gets only the room for its subtitle.
-        const qreal share = !canvas.layers.restart ? 0.27 : total < 80 * canvas.minPixels ? 0.2 : 0.225;
-        reserve(Place::cache, (canvas.accents("cache") ? 0.36 : share) * total);
-        reserve(Place::process, std::max(0.125 * total, std::min(10 * canvas.minPixels, 0.17 * total)));
-    } else if (canvas.layers.cache) {
-        reserve(Place::unsynced, 0.2 * total);
-    }
-    return widths;
-}
-
-qreal sumOf(const std::array<qreal, 4>& widths) { return widths[0] + widths[1] + widths[2] + widths[3]; }
-
-// The oldest run takes the spare room, so that the WAL does not look as if it began with a hole.
-void widenOldestRun(TapeItems& items, qreal left) {
-    if (items.empty() || items.front().kind != TapeItem::Kind::run || items.front().place != Place::disk) return;
-    items.front().rect.setLeft(std::min(items.front().rect.left(), left));
-}
-
-TapeLayout layOutTape(const Canvas& canvas, const DiskMoment& moment, const TapeStrips& strips) {
-    const qreal total = strips.places.width();
-    TapeLayout layout;
-    layout.items = foldedTape(canvas, moment, [&](const TapeItems& items) {
-        return sumOf(placeWidths(canvas, moment, items, strips)) <= total;
-    });
-    std::array<qreal, 4> widths = placeWidths(canvas, moment, layout.items, strips);
-    const qreal squeeze = std::min(1.0, total / sumOf(widths));
-    const qreal stretch = std::clamp(1 + (total - sumOf(widths)) / widths[0], 1.0, 1.25);
-    widths[0] += std::max(0.0, total - sumOf(widths));
-    qreal left = strips.places.left();
-    for (std::size_t place = 0; place < widths.size(); ++place) {
-        const qreal unit = strips.unit * squeeze * (place == 0 ? stretch : 1);
-        QRectF& rect =
-            layout.places[place] = {left, strips.places.top(), widths[place] * squeeze, strips.places.height()};
-        left = rect.right();
-        if (static_cast<Place>(place) == Place::process && !rect.isEmpty()) rect.setLeft(rect.left() + 0.4 * unit);
-        qreal used = 0;
-        for (const TapeItem& item : layout.items)
-            if (static_cast<std::size_t>(item.place) == place) used += itemWidth(item, unit);
-        // The records on both sides touch the fsync boundary.
-        qreal x = place == 0 ? rect.right() - used - 0.4 * unit : rect.left() + 0.4 * unit;
-        if (static_cast<Place>(place) == Place::process) x = rect.center().x() - used / 2;
-        for (TapeItem& item : layout.items) {
-            if (static_cast<std::size_t>(item.place) != place) continue;
-            item.rect = inset({x, strips.cells.top(), itemWidth(item, unit), strips.cells.height()}, 0.2 * unit);
-            x += itemWidth(item, unit);
-        }
-    }
-    widenOldestRun(layout.items, strips.places.left() + std::max(0.6 * strips.unit, headingWidth(canvas)));
-    const std::size_t committed = committedItems(layout.items);
-    if (!layout.items.empty())
-        layout.commitX = committed > 0 ? layout.items[committed - 1].rect.right() + 0.2 * strips.unit
-                                       : layout.items.front().rect.left() - 0.2 * strips.unit;
-    return layout;
-}
 
 // Returns the left edge of the tag, which sits on the disk's side of the boundary.
 qreal drawFsyncBoundary(const Canvas& canvas, const DiskMoment& moment, const TapeStrips& strips, const QRectF& disk) {
@@ -256,28 +144,15 @@ void drawReplayMarker(const Canvas& canvas, const DiskMoment& moment, const Tape
 
 DrawnTape drawTapeRow(const Canvas& canvas, const DiskMotion& motion, const QRectF& area) {
     const DiskMoment& moment = motion.now;
-    const TapeStrips strips = stripsOf(canvas, area);
+    const TapeStrips strips = tapeStrips(canvas, area);
     TapeLayout layout = layOutTape(canvas, moment, strips);
     std::vector<qreal> opacities(layout.items.size(), 1);
-    if (motion.progress < 1) {
-        const TapeLayout before = layOutTape(canvas, motion.before, strips);
-        for (std::size_t i = 0; i < layout.items.size(); ++i) {
-            TapeItem& item = layout.items[i];
-            const auto earlier = std::find_if(before.items.begin(), before.items.end(),
-                                              [&](const TapeItem& other) { return item.isSameAs(other); });
-            const bool drops = item.first > motion.before.lastIndex;
-            if (earlier == before.items.end()) opacities[i] = motion.progress * motion.progress;
-            if (item.kind == TapeItem::Kind::gap || (earlier == before.items.end() && !drops)) continue;
-            item.rect = mix(drops ? item.rect.translated(0, -strips.header.height()) : earlier->rect, item.rect,
-                            eased(motion.progress));
-        }
-        for (std::size_t i = 0; i < layout.places.size(); ++i)
-            layout.places[i] = mix(before.places[i], layout.places[i], eased(motion.progress));
-        layout.commitX = mix(before.commitX, layout.commitX, eased(motion.progress));
-    }
+    if (motion.progress < 1) opacities = moveTape(layOutTape(canvas, motion.before, strips), motion, layout);
     drawPlaces(canvas, moment, strips, layout);
     canvas.shapes.beginPart();
-    for (std::size_t i = 0; i < layout.items.size(); ++i) drawTapeItem(canvas, moment, layout.items[i], opacities[i]);
+    for (std::size_t i = 0; i < layout.items.size(); ++i)
+        if (layout.items[i].rect.width() >= 0.5 * canvas.minPixels)
+            drawTapeItem(canvas, moment, layout.items[i], opacities[i]);
     if (canvas.layers.commit) drawCommitLine(canvas, moment, strips, layout);
     if (canvas.layers.restart) drawVerdictRow(canvas, moment, strips, layout.items);
     if (moment.replayProgress < 1 && !layout.items.empty()) drawReplayMarker(canvas, moment, strips, layout.items);

@@ -18,6 +18,7 @@ struct CellText {
     QString main, shortMain;
     QString detail, shortDetail;
     bool mainIsData = false;
+    bool titleIsData = false;
 };
 
 const observe::LogEntry* logEntryOf(const DiskMoment& moment, const TapeItem& item) {
@@ -50,7 +51,8 @@ CellText cellText(const Canvas& canvas, const DiskMoment& moment, const TapeItem
     }
     text.shortMain = QString::number(item.record->index);
     if (item.kind == TapeItem::Kind::hardState) {
-        text.title = QCoreApplication::translate("DiskView", "HardState");
+        text.title = QStringLiteral("HardState");  // etcd's name for the record, in every language
+        text.titleIsData = true;
         text.main = QCoreApplication::translate("DiskView", "commit %1").arg(item.record->index);
         if (item.record->vote != 0)
             text.detail = QCoreApplication::translate("DiskView", "term %1, vote %2")
@@ -114,7 +116,7 @@ QColor drawCellBody(const Canvas& canvas, const TapeItem& item, float opacity) {
 void drawCellText(const Canvas& canvas, const CellText& text, const QRectF& box, const QColor& ink, bool large) {
     const qreal lines = box.height() / canvas.minPixels;
     const qreal unit = std::min(box.height() / (lines >= 3.4 ? 3.8 : 2.5), box.width() / 5);
-    const TextStyle title{.color = ink, .pixels = 0.9 * unit, .bold = true};
+    const TextStyle title{.color = ink, .pixels = 0.9 * unit, .bold = true, .isData = text.titleIsData};
     const TextStyle main{.color = ink, .pixels = (large ? 1.4 : 1.05) * unit, .bold = true, .isData = text.mainIsData};
     if (lines >= 3.4) {
         canvas.label(band(box, 0, 0.3), {text.title, text.shortTitle}, title);
@@ -234,7 +236,7 @@ PlaceText placeText(Place place) {
 void drawPlace(const Canvas& canvas, Place place, const QRectF& rect) {
     const Palette& palette = canvas.palette;
     BoxStyle style{.edgeWidth = canvas.lineWidth(), .radius = 0.45 * canvas.minPixels};
-    if (place == Place::disk) style.fill = palette.sunken;
+    if (place == Place::disk) style.fill = canvas.diskFill();
     style.edge = place == Place::disk ? palette.line : place == Place::process ? palette.danger : palette.strongLine;
     style.dashed = place == Place::process;
     if ((place == Place::disk && canvas.accents("tape")) || (place == Place::cache && canvas.accents("cache"))) {

@@ -132,6 +132,57 @@ private slots:
         QVERIFY(test::DrawnView(*m_view, input()).texts().contains("Entry 2"));
         const QStringList texts = textsOfLayer("tape");
         QVERIFY(texts.contains("1–2") && texts.contains("x = 5") && !texts.contains("Entry 2"));
+        for (const QSizeF size : {test::kProjectorStage, test::kLaptopStage}) {
+            gui::ViewInput scene = input(size);
+            scene.options.layers = {"request", "entry", "tape"};
+            const test::DrawnView drawn(*m_view, scene);
+            const auto widthAround = [&drawn](const QString& text) {
+                const auto& all = drawn.shapes().texts();
+                const auto found = std::ranges::find(all, text, &gui::LetteredText::text);
+                return found == all.end() ? 0 : found->box.width();
+            };
+            QVERIFY(widthAround("1–2") > 0 && widthAround("1–2") < widthAround("Entry 3"));
+        }
+    }
+
+    void allFiveStepsAppearOnALaptop() {
+        load(stalledCluster());
+        const QStringList texts = test::DrawnView(*m_view, input(test::kLaptopStage)).texts();
+        for (const char* text : {"1", "2", "3", "4", "5", "Apply"}) QVERIFY2(texts.contains(QLatin1String(text)), text);
+    }
+
+    void movingRecordsNeverOverlap() {
+        Script script = stalledCluster();
+        script.kill(1);
+        script.restart(1, {10, 11, 13, 15});
+        const observe::TimeNs startNs = script.now();
+        for (const char* key : {"a", "b", "c"}) {
+            script.put(1, key, "1");
+            script.wait(700);
+        }
+        load(script);
+        for (int milliseconds = 0; milliseconds < 4500; milliseconds += 70) {
+            gui::ViewInput scene = input(test::kLaptopStage);
+            scene.options.layers = {"restart", "stores"};
+            scene.playing = true;
+            scene.now = startNs + observe::TimeNs{milliseconds} * 1'000'000;
+            scene.state = &m_history->show(scene.now);
+            const QStringList faults = test::DrawnView(*m_view, scene).layoutFaults().filter("overlaps");
+            QVERIFY2(faults.isEmpty(), qPrintable(QString::number(milliseconds) + " ms: " + faults.join('\n')));
+        }
+    }
+
+    void aWithheldCrcIsShownAsNotRecorded() {
+        Script script;
+        script.put(1, "x", "1");
+        observe::FullState full = observe::fullStateOf(script.node());
+        for (observe::WalRecord& record : full.wal->written.records)
+            record.head = base::Bytes::copyOf(record.head.view().substr(0, telemetry::kWalRedactedHeadBytes));
+        ++full.incarnation;
+        script.send(1, observe::Shared<observe::FullState>(full));
+        load(script);
+        const QStringList texts = textsOfLayer("record");
+        QCOMPARE(texts.value(texts.indexOf("CRC") + 1), "not recorded");
     }
 
     void aKilledNodeNamesItsLostEntryAndSavesNothing() {
