@@ -80,10 +80,20 @@ public:
         drawTag(m_canvas.shapes, rect, text, look, {fill, edge, 0.08 * em, 0.3 * em});
         m_placed.push_back(rect);
     }
-    void addTitle(const QString& title) const {
-        QRectF rect(m_area.left(), m_area.top(), m_area.width(), 1.6 * m_canvas.em);
-        for (const QRectF& other : m_placed) rect.setRight(std::min(rect.right(), other.left() - 0.3 * m_canvas.em));
-        m_canvas.text(rect, {title}, leftAligned(m_canvas.label(m_canvas.palette.text, 1.25, QFont::Bold)));
+    // The title takes the leftmost gap between the tags that is wide enough.
+    void addTitle(const QString& title) {
+        const qreal gap = 0.3 * m_canvas.em;
+        const Lettering look = leftAligned(m_canvas.label(m_canvas.palette.text, 1.25, QFont::Bold));
+        std::sort(m_placed.begin(), m_placed.end(),
+                  [](const QRectF& a, const QRectF& b) { return a.left() < b.left(); });
+        QRectF rect(m_area.left(), m_area.top(), 0, 1.6 * m_canvas.em);
+        for (const QRectF& tag : m_placed) {
+            rect.setRight(tag.left() - gap);
+            if (m_canvas.text(rect, {title}, look) > 0) return;
+            rect.setLeft(tag.right() + gap);
+        }
+        rect.setRight(m_area.right());
+        m_canvas.text(rect, {title}, look);
     }
 
 private:

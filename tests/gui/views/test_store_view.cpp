@@ -273,6 +273,20 @@ private slots:
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join('\n')));
     }
 
+    void aLaptopShowsTheBackendAndTheAxisTitleOfAStep() {
+        QStringList faults;
+        for (const auto& scene : store_view_test::kScenes) {
+            Stage stage(scene);
+            for (const QSizeF size : {test::kLaptopStage, test::kSmallStage}) {
+                const QStringList texts = stage.draw(size).texts();
+                for (const auto& [layer, title] : {std::pair("backend", "Backend"), {"chart", "Revision"}})
+                    if (stage.options.names(layer) && !texts.contains(QLatin1String(title)))
+                        faults.append(QString("%1 at width %2 lacks %3").arg(scene.name).arg(size.width()).arg(title));
+            }
+        }
+        QVERIFY2(faults.isEmpty(), qPrintable(faults.join('\n')));
+    }
+
     void randomScenesFit() {
         QStringList faults;
         for (unsigned seed = 1; seed <= 60; ++seed) {
