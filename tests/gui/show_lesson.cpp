@@ -21,17 +21,19 @@ namespace {
 using namespace raftarium;
 using gui::LessonPlayer;
 
+constexpr int kTimeoutMs = 300'000;
+
 class LessonCamera {
 public:
     LessonCamera(QQuickWindow& window, gui::Language& language, QString folder)
         : m_window(window),
           m_lessons(*window.property("lessons").value<LessonPlayer*>()),
+          m_session(*window.property("session").value<gui::Session*>()),
           m_language(language),
           m_folder(std::move(folder)) {}
 
     // Returns true if the lesson reached its end without a layout fault.
     bool run() {
-        constexpr int kTimeoutMs = 300'000;
         const auto stopped = [this] {
             return m_lessons.standing() != LessonPlayer::Working && m_lessons.standing() != LessonPlayer::Returning;
         };
@@ -67,19 +69,32 @@ private:
         const bool asking = m_lessons.standing() == LessonPlayer::Asking;
         std::printf("%s, step %d: %s\n", qPrintable(stop), m_lessons.step(),
                     qPrintable(asking ? m_lessons.question() : m_lessons.caption()));
-        QTest::qWait(400);  // the last events reach the screen
+        // The playhead trails the events that ended the step, unless the step has paused it.
+        gui::Player& player = *m_session.player();
+        const observe::TimeNs lastEventNs = m_session.history().endNs();
+        waitFor(stop + ": the last event", [&] { return !player.following() || player.atNs() >= lastEventNs; });
+        player.setExportSpeed(0);  // a still picture shows every animation finished
         for (const QString language : {"zh_CN", "en"}) {
             m_language.use(language);
             m_lessons.setLanguage(language);
             for (const QSize size : {QSize(1920, 1080), QSize(1280, 720)}) {
                 m_window.resize(size);
-                QTest::qWait(120);
                 const QString name = QStringLiteral("%1-%2-%3").arg(stop, language).arg(size.height());
+                waitFor(name + ": the new size", [&] { return m_window.contentItem()->size() == QSizeF(size); });
+                QCoreApplication::processEvents();  // runs the updates that the resize has queued
                 m_window.grabWindow().save(m_folder + '/' + name + ".png", nullptr, 80);
                 reportFaults(name, m_window.contentItem());
             }
         }
+        player.setExportSpeed(std::nullopt);
         std::fflush(stdout);
+    }
+
+    template <typename Condition>
+    void waitFor(const QString& subject, Condition condition) {
+        if (QTest::qWaitFor(condition, kTimeoutMs)) return;
+        std::printf("  %s did not arrive\n", qPrintable(subject));
+        ++m_faults;
     }
 
     void reportFaults(const QString& name, const QQuickItem* item) {
@@ -98,6 +113,7 @@ private:
 
     QQuickWindow& m_window;
     LessonPlayer& m_lessons;
+    gui::Session& m_session;
     gui::Language& m_language;
     QString m_folder;
     int m_stops = 0, m_step = 0, m_faults = 0;
