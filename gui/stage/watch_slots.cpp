@@ -67,9 +67,11 @@ public:
 
     std::optional<WatchSlot> takeLarge(const NodePlace& node) {
         const qreal nodeScale = m_layout.ringRadius / m_layout.clientRadius;
-        for (const qreal size : {1.5, 1.3, 1.1})
-            for (const qreal travel : {2.5, 1.0, 4.0})
-                if (auto slot = take(node, {5, 3.6, travel, false, size * nodeScale, 1.8 * size})) return slot;
+        // A path without a tag is narrow enough to pass between the logs of two nodes.
+        for (const qreal size : {1.5, 1.3, 1.05, 0.8})
+            for (const qreal tagWidth : {3.6, 0.0})
+                for (const qreal travel : {2.5, 1.0, 4.0, 5.5, 7.0, 8.5})
+                    if (auto slot = take(node, {5, tagWidth, travel, false, size * nodeScale, 1.8 * size})) return slot;
         return take(node);
     }
 
