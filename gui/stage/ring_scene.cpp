@@ -20,7 +20,7 @@ namespace ring_scene {
 
 constexpr observe::TimeNs kEmphasisNs = 3'000'000'000;  // of a new value, or of the result of an election
 constexpr std::size_t kMaxEventsVisited = 5000;
-constexpr qreal kWidthBesideWatchers = 0.66;  // the nodes' share of the stage while watching clients are enlarged
+constexpr qreal kWidthBesideWatchers = 0.52;  // the nodes' share of the stage while watching clients are enlarged
 
 // A node can vote twice in a term if a rule is switched off. Returns the first vote of each node that did.
 std::map<observe::NodeId, observe::NodeId> replacedVotes(const ViewInput& input) {
