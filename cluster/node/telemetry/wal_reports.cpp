@@ -8,8 +8,6 @@
 
 #include <algorithm>
 #include <array>
-#include <mutex>
-#include <set>
 #include <utility>
 
 namespace raftarium::node {
@@ -80,31 +78,6 @@ bool mayHoldPlainPassword(const storage::WalRecordHead& head) {
     return false;
 }
 
-// Each CRC continues the previous one, so the CRC of any later record could confirm a guess at a plain password.
-// ExposedWals remembers the WALs that hold such a password, for as long as their buffers exist.
-class ExposedWals {
-public:
-    using Buffer = std::shared_ptr<storage::WalTailBuffer>;
-
-    static ExposedWals& instance() {
-        static ExposedWals wals;
-        return wals;
-    }
-    void inspect(const Buffer& buffer, const std::vector<storage::WalRecordHead>& heads) {
-        if (std::none_of(heads.begin(), heads.end(), mayHoldPlainPassword)) return;
-        const std::lock_guard lock(m_mutex);
-        m_buffers.insert(buffer);
-    }
-    bool contains(const Buffer& buffer) {
-        const std::lock_guard lock(m_mutex);
-        return m_buffers.contains(buffer);
-    }
-
-private:
-    std::mutex m_mutex;
-    std::set<Buffer::weak_type, std::owner_less<>> m_buffers;
-};
-
 telemetry::WalRecord reportedRecordOf(const storage::WalRecordHead& head, bool withholdCrc) {
     telemetry::WalRecord record = walRecordOf(head);
     if (withholdCrc) record.head = base::Bytes::copyOf(head.view().substr(0, telemetry::kWalRedactedHeadBytes));
@@ -140,7 +113,12 @@ telemetry::WalRecord walRecordOf(const storage::WalRecordHead& head) {
 
 WalReports::WalReports(std::shared_ptr<storage::WalTailBuffer> buffer, std::optional<telemetry::WalReplay> replay)
     : m_buffer(std::move(buffer)), m_replay(replay), m_reported(m_buffer->end()), m_synced(m_reported.position) {
-    ExposedWals::instance().inspect(m_buffer, m_buffer->read(0, m_reported.records));
+    checkForPasswords(0);
+}
+
+void WalReports::checkForPasswords(std::uint64_t firstRecord) {
+    if (m_withholdCrcs) return;
+    m_withholdCrcs = std::ranges::any_of(m_buffer->read(firstRecord, m_reported.records), mayHoldPlainPassword);
 }
 
 telemetry::WalWritten WalReports::writtenSince(std::uint64_t firstRecord, std::size_t maxRecords) const {
@@ -150,23 +128,21 @@ telemetry::WalWritten WalReports::writtenSince(std::uint64_t firstRecord, std::s
     telemetry::WalWritten written{
         {}, count - heads.size(), m_reported.lastIndex, m_reported.position.segment, m_reported.position.offset};
     written.records.reserve(heads.size());
-    const bool withholdCrc = ExposedWals::instance().contains(m_buffer);
-    for (const storage::WalRecordHead& head : heads) written.records.push_back(reportedRecordOf(head, withholdCrc));
+    for (const storage::WalRecordHead& head : heads) written.records.push_back(reportedRecordOf(head, m_withholdCrcs));
     return written;
 }
 
 std::optional<telemetry::WalWritten> WalReports::takeWritten(std::size_t maxRecords) {
     if (m_buffer->records() == m_reported.records) return std::nullopt;
     const std::uint64_t firstRecord = std::exchange(m_reported, m_buffer->end()).records;
-    ExposedWals::instance().inspect(m_buffer, m_buffer->read(firstRecord, m_reported.records));
+    checkForPasswords(firstRecord);
     return writtenSince(firstRecord, maxRecords);
 }
 
 telemetry::WalTail WalReports::tail() const {
     telemetry::WalTail out{writtenSince(0, telemetry::kMaxWalRecords), std::nullopt, m_synced.segment, m_synced.offset,
                            m_replay};
-    if (m_reported.snapshot)
-        out.snapshot = reportedRecordOf(*m_reported.snapshot, ExposedWals::instance().contains(m_buffer));
+    if (m_reported.snapshot) out.snapshot = reportedRecordOf(*m_reported.snapshot, m_withholdCrcs);
     return out;
 }
 

@@ -30,12 +30,15 @@ public:
     void setWakeOnWrite(bool wake) { m_buffer->enableListener(wake); }
 
 private:
+    void checkForPasswords(std::uint64_t firstRecord);
     telemetry::WalWritten writtenSince(std::uint64_t firstRecord, std::size_t maxRecords) const;
 
     const std::shared_ptr<storage::WalTailBuffer> m_buffer;
     const std::optional<telemetry::WalReplay> m_replay;
     storage::WalEnd m_reported;
     storage::WalPosition m_synced;
+    // Each CRC continues the previous one, so after a plain password any later CRC could confirm a guess at it.
+    bool m_withholdCrcs = false;
 };
 
 }  // namespace raftarium::node
