@@ -6478,7 +6478,7 @@
     <name>NodeStrip</name>
     <message>
         <source>down</source>
-        <translation>已停止</translation>
+        <translation>已宕机</translation>
     </message>
     <message>
         <source>Show %1</source>
