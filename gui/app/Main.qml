@@ -13,6 +13,7 @@ import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Timeline
 import Raftarium.Views
+import Raftarium.Widgets
 
 T.ApplicationWindow {
     id: window

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Between two areas: drag it to change their sizes.
+// The user drags this handle of a SplitView to resize the panes next to it.
 import QtQuick
 import QtQuick.Templates as T
 import Raftarium.Theme
