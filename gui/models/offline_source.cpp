@@ -4,30 +4,15 @@
 #include "gui/models/offline_source.h"
 
 #include "cluster/inspect/offline/member_files.h"
+#include "gui/models/load_monitor.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 
 #include <QTimer>
 
-#include <atomic>
-
 namespace raftarium::gui {
 
-// The loading thread shares this with the GUI thread, which polls the progress.
-struct OfflineSource::Load {
-    std::atomic<bool> canceled = false;
-    std::atomic<inspect::LoadPhase> phase = inspect::LoadPhase::readingDatabase;
-    std::atomic<double> fraction = 0;
-
-    inspect::ProgressCallback callback() {
-        return [this](const inspect::LoadProgress& progress) {
-            phase = progress.phase;
-            fraction =
-                progress.total == 0 ? 0 : static_cast<double>(progress.done) / static_cast<double>(progress.total);
-            return !canceled;
-        };
-    }
-};
+struct OfflineSource::Load : LoadMonitor {};
 
 struct OfflineSource::Data {
     QStringList paths;
@@ -77,11 +62,19 @@ void OfflineSource::select(const QString& path) {
 }
 
 void OfflineSource::cancel() {
-    if (m_data->load) m_data->load->canceled = true;
+    if (m_data->load) m_data->load->cancel();
 }
 
 void OfflineSource::resume() {
     if (m_data->state == Canceled) startLoad();
+}
+
+void OfflineSource::unloadStore() {
+    cancel();
+    m_data->load.reset();
+    m_data->store.reset();
+    setState(Canceled);
+    emit storeChanged();
 }
 
 void OfflineSource::unload() {
@@ -125,7 +118,7 @@ void OfflineSource::replay(const std::shared_ptr<Load>& load) {
 
 void OfflineSource::finish(const base::Status& status) {
     if (status) return setState(Loaded);
-    if (m_data->load->canceled) return setState(Canceled);
+    if (m_data->load->canceled()) return setState(Canceled);
     setState(Failed, say(status.error()));
 }
 
@@ -146,6 +139,8 @@ QString OfflineSource::path() const { return m_data->path; }
 
 QString OfflineSource::walFolder() const { return m_data->walFolder; }
 
+bool OfflineSource::hasStore() const { return !m_data->path.isEmpty(); }
+
 QStringList OfflineSource::warnings() const {
     QStringList texts;
     for (const base::Text& warning : m_data->info.warnings) texts.append(say(warning));
@@ -156,11 +151,11 @@ OfflineSource::State OfflineSource::state() const { return m_data->state; }
 
 QString OfflineSource::error() const { return m_data->error; }
 
-qreal OfflineSource::progress() const { return m_data->load ? m_data->load->fraction.load() : 0; }
+qreal OfflineSource::progress() const { return m_data->load ? m_data->load->fraction() : 0; }
 
 QString OfflineSource::progressText() const {
     if (m_data->state != Loading) return {};
-    switch (m_data->load->phase.load()) {
+    switch (m_data->load->phase()) {
         case inspect::LoadPhase::readingDatabase:
             return tr("Reading the database…");
         case inspect::LoadPhase::readingWal:

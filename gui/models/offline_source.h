@@ -45,11 +45,13 @@ public:
     Q_INVOKABLE void select(const QString& path);  // one of paths()
     Q_INVOKABLE void cancel();                     // what was loaded stays readable
     Q_INVOKABLE void resume();
+    void unloadStore();  // frees the memory of the store; resume() loads it again
 
     QStringList paths() const;
     bool postMortem() const { return paths().size() > 1; }
     QString path() const;
     QString walFolder() const;
+    bool hasStore() const;  // false for a folder of segments outside a data directory
     bool readable() const { return store() != nullptr; }
     QStringList warnings() const;
     State state() const;

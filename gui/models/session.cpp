@@ -4,6 +4,7 @@
 #include "gui/models/session.h"
 
 #include "cluster/base/clock.h"
+#include "gui/models/entry_outcomes.h"
 #include "gui/models/text/say.h"
 
 #include <QThreadPool>
@@ -63,6 +64,7 @@ Session::Session(Clock clock, Settings* settings, QObject* parent)
     });
     connect(&m_roster, &Roster::selectionChanged, this, again);
     connect(this, &Session::phaseChanged, this, again);
+    connect(&m_offline, &OfflineSource::selected, this, [this] { EntryOutcomes::clearAll(this); });
 }
 
 Session::~Session() = default;
@@ -88,6 +90,7 @@ void Session::reset() {
     m_cluster.reset();
     m_api.setEndpoints({});
     m_offline.close();
+    EntryOutcomes::clearAll(this);
     m_load.setCluster({});
     m_chaos.setCluster({}, nullptr);
     m_actions.setCluster({}, nullptr);

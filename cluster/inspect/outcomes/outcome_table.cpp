@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/inspect/outcomes/outcome_table.h"
+
+#include <algorithm>
+
+namespace raftarium::inspect {
+
+void OutcomeTable::restart(std::uint64_t firstIndex, std::int64_t startRevision,
+                           std::optional<base::Text> whyNoEarlier) {
+    const std::lock_guard lock(m_mutex);
+    m_coverage = {firstIndex, firstIndex - 1, startRevision, std::move(whyNoEarlier), {}};
+    m_rows.clear();
+    m_termStarts.clear();
+}
+
+void OutcomeTable::append(const EntryOutcome& outcome, std::uint64_t term) {
+    const std::lock_guard lock(m_mutex);
+    const auto error = static_cast<std::uint32_t>(std::ranges::find(m_errors, outcome.error) - m_errors.begin());
+    if (error == m_errors.size()) m_errors.push_back(outcome.error);
+    m_rows.push_back({outcome.revision, error, outcome.branch, outcome.changedKeys});
+    ++m_coverage.lastIndex;
+    if (m_termStarts.empty() || m_termStarts.rbegin()->second != term) m_termStarts[m_coverage.lastIndex] = term;
+}
+
+void OutcomeTable::end(base::Text whyNoLater) {
+    const std::lock_guard lock(m_mutex);
+    m_coverage.whyNoLater = std::move(whyNoLater);
+}
+
+void OutcomeTable::setPositions(std::uint64_t consistentIndex, std::uint64_t commit) {
+    const std::lock_guard lock(m_mutex);
+    m_consistentIndex = consistentIndex;
+    m_commit = commit;
+}
+
+OutcomeTable::Coverage OutcomeTable::coverage() const {
+    const std::lock_guard lock(m_mutex);
+    return m_coverage;
+}
+
+std::uint64_t OutcomeTable::termAt(std::uint64_t index) const {
+    const std::lock_guard lock(m_mutex);
+    return contains(index) ? std::prev(m_termStarts.upper_bound(index))->second : 0;
+}
+
+std::optional<EntryOutcome> OutcomeTable::outcome(std::uint64_t index) const {
+    const std::lock_guard lock(m_mutex);
+    if (!contains(index)) return std::nullopt;
+    const Row& row = m_rows[index - m_coverage.firstIndex];
+    EntryOutcome outcome{index, row.revision, row.changedKeys, row.branch, m_errors[row.error]};
+    if (index > m_consistentIndex)
+        outcome.origin = index <= m_commit ? ChangeOrigin::walCommitted : ChangeOrigin::walBeyondCommit;
+    return outcome;
+}
+
+std::optional<WalEntry> OutcomeTable::entryOfRevision(std::int64_t revision) const {
+    const std::lock_guard lock(m_mutex);
+    const auto row = std::ranges::lower_bound(m_rows, revision, {}, &Row::revision);
+    if (row == m_rows.end() || row->revision != revision || !row->changedKeys) return std::nullopt;
+    const std::uint64_t index = m_coverage.firstIndex + static_cast<std::uint64_t>(row - m_rows.begin());
+    return WalEntry{index, std::prev(m_termStarts.upper_bound(index))->second};
+}
+
+}  // namespace raftarium::inspect
