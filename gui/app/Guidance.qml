@@ -19,6 +19,7 @@ Item {
     required property Session session
     required property ClusterOpener opener
     required property Panes panes
+    required property Workspaces workspaces
     required property Pictures pictures
     required property Timeline timeline
     required property Inspector inspector
@@ -70,6 +71,7 @@ Item {
         session: root.session
         opener: root.opener
         panes: root.panes
+        workspaces: root.workspaces
         pictures: root.pictures
         timeline: root.timeline
         inspector: root.inspector

@@ -21,7 +21,7 @@ Item {
     property int current: 0    // place in `tabs`
     property int beside: -1    // of a second one at its right; -1: none
     property bool wide: false  // there is room for two
-    property string walFolder  // a write-ahead log to show apart from the cluster; empty: none
+    property bool guided: false  // a lesson or Break Raft is open, so other workspaces are unavailable
     readonly property bool two: wide && beside >= 0 && beside !== current
     // In the order of tabNames() in options.cpp.
     readonly property var tabs: ["node", "log", "keys", "watches", "leases", "wal", "storage", "members", "security", "console", "rules"]
@@ -30,11 +30,6 @@ Item {
     readonly property real foot: selected.height + Theme.gap * 1.5
     property bool atRight: false  // the pointer is over the second one, or was there last
 
-    function showLog(folder: string) {
-        walFolder = ""  // also where this one was left again
-        walFolder = folder
-        open("wal")
-    }
     function open(name: string) {
         const tab = tabs.indexOf(name)
         if (tab < 0 || tab === current || (two && tab === beside))
@@ -110,6 +105,7 @@ Item {
         required property int tab
         readonly property bool isSecond: root.two && tab === root.beside
         session: root.session
+        workspace: !root.guided && ["keys", "wal"].includes(root.tabs[tab]) ? root.tabs[tab] : ""
         visible: tab === root.current || isSecond
         x: (isSecond ? second.x : 0) + Theme.gapLarge
         y: first.bodyY
@@ -121,7 +117,7 @@ Item {
     Page { tab: 2; asksCluster: true; panel: KeysPanel { session: root.session } }
     Page { tab: 3; asksCluster: true; panel: WatchesPanel { session: root.session } }
     Page { tab: 4; asksCluster: true; panel: LeasesPanel { session: root.session } }
-    Page { tab: 5; asksCluster: true; panel: WalPanel { session: root.session; asked: root.walFolder } }
+    Page { tab: 5; asksCluster: true; panel: WalPanel { session: root.session } }
     Page { tab: 6; asksCluster: true; panel: StoragePanel { session: root.session } }
     Page { tab: 7; panel: MembersPanel { session: root.session } }
     Page { tab: 8; panel: SecurityPanel { session: root.session } }

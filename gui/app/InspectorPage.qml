@@ -4,6 +4,7 @@
 // The place of one panel. It is made when it is first seen.
 import QtQuick
 import Raftarium.Models
+import Raftarium.Theme
 import Raftarium.Widgets
 
 Item {
@@ -12,6 +13,7 @@ Item {
     required property Session session
     property Component panel
     property bool asksCluster: false  // reads from the running members what they do not report
+    property string workspace         // that shows the same content at full size; empty if there is none
     readonly property var shown: loader.item
     readonly property bool replays: shown?.replays ?? false  // it can show a recording
     readonly property bool missing: asksCluster && session.phase === Session.Replay && !replays
@@ -23,9 +25,22 @@ Item {
     Loader {
         id: loader
         anchors.fill: parent
+        anchors.bottomMargin: expand.visible ? expand.height + Theme.gapSmall : 0
         active: false
         visible: !root.missing
         sourceComponent: root.panel
+    }
+    PushButton {
+        id: expand
+        objectName: `expand-${root.workspace}`
+        anchors.right: parent.right
+        anchors.bottom: parent.bottom
+        height: Theme.smallSize + Theme.gap
+        visible: root.workspace.length > 0
+        small: true
+        plain: true
+        text: root.workspace === "keys" ? qsTr("Open in the Keys workspace ↗") : qsTr("Open in the WAL workspace ↗")
+        onClicked: root.session.selection.openWorkspace(root.workspace)
     }
     EmptyState {
         anchors.centerIn: parent

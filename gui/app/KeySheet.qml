@@ -55,6 +55,13 @@ T.Popup {
             [qsTr("Ctrl + Page ↑ ↓"), qsTr("Previous or next tab"), "Ctrl+PgUp", "Ctrl+PgDown"],
             ["E", qsTr("Event feed"), "E"],
             ["D", qsTr("Timeline lanes"), "D"]]},
+        {name: "Workspaces", title: qsTr("Workspaces"), keys: [
+            ["Ctrl + 1  2  3", qsTr("Cluster, Keys or WAL"), "Ctrl+1", "Ctrl+2", "Ctrl+3"],
+            ["F6", qsTr("Next pane"), "F6"],
+            ["Ctrl + F", qsTr("Search keys or filter records"), "Ctrl+F"],
+            ["Ctrl + G", qsTr("Go to a revision or index"), "Ctrl+G"],
+            ["F7", qsTr("Next change (Shift: previous)"), "F7", "Shift+F7"],
+            ["Alt + ←", qsTr("Return from a cross-link"), "Alt+Left"]]},
         {name: "Look", title: qsTr("Appearance"), keys: [
             ["T", qsTr("Switch theme"), "T"],
             ["R", qsTr("Reduce motion"), "R"],
@@ -70,7 +77,8 @@ T.Popup {
     ]
     // Three columns where the window is wide enough for them, else two; in a small window all of it gets smaller.
     readonly property bool wide: parent !== null && parent.Window.width > 88 * Theme.bodySize
-    readonly property var columns: wide ? [["Time", "Help"], ["Window"], ["Cluster", "Look"]] : [["Time", "Cluster", "Help"], ["Window", "Look"]]
+    readonly property var columns: wide ? [["Time", "Help"], ["Window", "Look"], ["Cluster", "Workspaces"]]
+                                        : [["Time", "Cluster", "Help"], ["Window", "Workspaces", "Look"]]
     readonly property real room: parent === null ? 0 : parent.Window.height - 2 * Theme.gap - topPadding - bottomPadding
     contentItem: Item {
         implicitWidth: sheet.width * sheet.scale
@@ -99,7 +107,7 @@ T.Popup {
                                     id: line
                                     required property var modelData
                                     spacing: Theme.gap
-                                    TextLabel { width: 9.2 * Theme.bodySize; text: line.modelData[0]; isData: !/[a-z]{2}/.test(text.replace(/Ctrl|Shift/, "")); fixed: true; color: Theme.color.accent }
+                                    TextLabel { width: 9.2 * Theme.bodySize; text: line.modelData[0]; isData: !/[a-z]{2}/.test(text.replace(/Ctrl|Shift|Alt/, "")); fixed: true; color: Theme.color.accent }
                                     TextLabel { width: 17 * Theme.bodySize; text: line.modelData[1]; wrapMode: Text.Wrap }
                                 }
                             }

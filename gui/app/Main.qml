@@ -27,7 +27,8 @@ T.ApplicationWindow {
     readonly property bool breaking: laboratory !== null && laboratory.active
     readonly property bool teaching: lessons !== null && lessons.active
     readonly property bool sheet: teaching && lessons.sheet  // nothing but the sentence, the picture and the way on
-    property string workspace: "cluster"
+    property alias workspace: workspaces.current
+    readonly property alias workspaceItem: workspaces.currentItem
     property bool presenting: false  // the class has a window of its own
     readonly property real space: Theme.gap * (low ? 1 : 1.5)  // between two parts
     readonly property bool narrow: width < 1240 * Theme.u
@@ -35,7 +36,6 @@ T.ApplicationWindow {
     property alias picture: stage.current
     property alias tab: inspector.current
     property alias tabBeside: inspector.beside
-    property alias walFolder: inspector.walFolder
     property alias inspecting: panes.inspecting
     property bool bare: false               // nothing on the picture but the picture
     readonly property Item scenery: scene   // the picture with its caption
@@ -55,7 +55,7 @@ T.ApplicationWindow {
     FramePulse { id: pulse; session: window.session }
     Binding { target: Theme; property: "room"; value: Math.min(window.width / 900, window.height / 600) }
     FrameAnimation {
-        running: pulse.smooth
+        running: pulse.smooth && (workspaces.stageShown || window.presenting)
         onTriggered: pulse.beat()
     }
     Panes { id: panes; settings: window.session.settings; narrow: window.narrow }
@@ -64,8 +64,10 @@ T.ApplicationWindow {
         id: header
         onWritesRequested: openHost.askToWrite()
         anchors { left: parent.left; right: parent.right; top: parent.top; leftMargin: Theme.gapLarge; rightMargin: Theme.gapLarge }
-        height: panes.stageAlone ? 0 : implicitHeight
-        visible: !panes.stageAlone && !window.sheet
+        height: panes.stageAlone && workspaces.stageShown ? 0 : implicitHeight
+        visible: height > 0 && !window.sheet
+        workspace: workspaces.current
+        onWorkspaceRequested: name => workspaces.show(name)
         session: window.session
         caption: caption.story
         lessons: window.lessons
@@ -93,6 +95,7 @@ T.ApplicationWindow {
     readonly property bool spread: panes.inspecting && !panes.stageAlone && inspector.two
     T.SplitView {
         id: parts
+        visible: workspaces.stageShown
         readonly property real margin: window.sheet ? 56 * Theme.u : panes.stageAlone ? Theme.gap : Theme.gapLarge
         anchors { fill: parent; margins: margin; topMargin: panes.stageAlone ? Theme.gap : header.height; bottomMargin: window.spread ? margin + timeline.height + window.space : window.sheet ? Theme.gapLarge : margin }
         orientation: Qt.Horizontal
@@ -254,6 +257,7 @@ T.ApplicationWindow {
                 T.SplitView.fillHeight: true
                 T.SplitView.minimumHeight: 200 * Theme.u
                 session: window.session
+                guided: workspaces.locked
                 wide: panes.inspecting && window.width >= 1280 * Theme.u
             }
             Feed {
@@ -270,7 +274,7 @@ T.ApplicationWindow {
         id: timeline
         x: parts.x
         y: window.height - (window.sheet ? Theme.gapLarge : parts.margin) - height
-        visible: !window.sheet && !window.breaking
+        visible: parts.visible && !window.sheet && !window.breaking
         width: window.spread ? parts.width : pictureSide.width
         thin: !panes.lanesShown || panes.stageAlone || window.spread
         height: window.breaking ? 0 : window.sheet ? 80 * Theme.u : implicitHeight
@@ -289,7 +293,7 @@ T.ApplicationWindow {
         laboratory: window.breaking ? window.laboratory : null
         brief: timeline.width < 1020 * Theme.u
         asksBeside: lesson.active
-        visible: !window.breaking && (!window.sheet || window.lessons.standing !== LessonPlayer.Ended)
+        visible: parts.visible && !window.breaking && (!window.sheet || window.lessons.standing !== LessonPlayer.Ended)
     }
     Loader {
         active: window.sheet
@@ -298,13 +302,12 @@ T.ApplicationWindow {
     }
 
     Workspaces {
-        anchors.fill: parts
+        id: workspaces
+        anchors { fill: parent; topMargin: header.height; leftMargin: 1.5 * Theme.gap; rightMargin: 1.5 * Theme.gap }
         session: window.session
-        current: window.workspace
-    }
-    Connections {
-        target: window.session.selection
-        function onWorkspaceRequested(name: string) { window.workspace = name }
+        opener: window.opener
+        locked: window.teaching || window.breaking
+        onOpenRequested: openHost.show(OpenDialog.File)
     }
 
     // Captions and exports switch the view through the session.
@@ -321,8 +324,8 @@ T.ApplicationWindow {
         target: window.session.selection
         function onTabAsked() { panes.showInspector() }
     }
-    MainMenu { id: menu; rights: openHost.rights; session: window.session; opener: window.opener; panes: panes; onSheetAsked: sheet.open(); onLessonsAsked: lessonList.open(); onLaboratoryAsked: laboratoryList.open(); onGuidanceAsked: what => guidance.show(what); onExportAsked: kind => exportDialog.ask(kind); onOpenAsked: page => openHost.show(page); onSnapshotAsked: openHost.saveSnapshot(); onWritingAsked: openHost.askToWrite() }
-    OpenHost { id: openHost; anchors.fill: parent; session: window.session; opener: window.opener; panes: panes; inspector: inspector }
+    MainMenu { id: menu; workspaces: workspaces; rights: openHost.rights; session: window.session; opener: window.opener; panes: panes; onSheetAsked: sheet.open(); onLessonsAsked: lists.openLessons(); onLaboratoryAsked: lists.openSchedules(); onGuidanceAsked: what => guidance.show(what); onExportAsked: kind => exportDialog.ask(kind); onOpenAsked: page => openHost.show(page); onSnapshotAsked: openHost.saveSnapshot(); onWritingAsked: openHost.askToWrite() }
+    OpenHost { id: openHost; anchors.fill: parent; session: window.session; opener: window.opener }
     ExportDialog { id: exportDialog; lessons: window.lessons; session: window.session; picture: stage; scene: scene }
     KeySheet { id: sheet }
     AboutDialog { id: about }
@@ -338,25 +341,8 @@ T.ApplicationWindow {
     }
     VisitQuestion { visit: window.visit }
     Binding { target: window.session.invariants; property: "expected"; value: window.breaking || (window.teaching && window.lessons.ruleOff) }
-    Loader {
-        id: laboratoryList
-        active: false
-        sourceComponent: LaboratoryList { laboratory: window.laboratory }  // qmllint disable unqualified
-        function open() {
-            active = window.laboratory !== null
-            item?.open()
-        }
-    }
+    GuidedLists { id: lists; lessons: window.lessons; laboratory: window.laboratory }
     LessonRoom { lessons: window.lessons; breaking: window.breaking; panes: panes; pictures: stage; inspector: inspector }
-    Loader {
-        id: lessonList
-        active: false
-        sourceComponent: LessonList { lessons: window.lessons }  // qmllint disable unqualified
-        function open() {
-            active = window.lessons !== null
-            item?.open()
-        }
-    }
     Loader {
         id: presenter
         active: window.presenting
@@ -364,6 +350,7 @@ T.ApplicationWindow {
     }
     Guidance {
         id: guidance
+        workspaces: workspaces
         window: window
         session: window.session
         opener: window.opener
@@ -380,7 +367,7 @@ T.ApplicationWindow {
         onOpenAsked: page => openHost.show(page)
         onSnapshotAsked: openHost.saveSnapshot()
         onExportAsked: kind => exportDialog.ask(kind)
-        onLaboratoryAsked: laboratoryList.open()
+        onLaboratoryAsked: lists.openSchedules()
         onLessonAsked: name => window.lessons.open(name)
         onWipeAsked: node => questions.askWipe(node)
         onRemoveAsked: node => questions.askRemove(node)
@@ -389,6 +376,7 @@ T.ApplicationWindow {
     Questions { id: questions; session: window.session }
     WindowKeys {
         id: keys
+        stageShown: workspaces.stageShown
         session: window.session
         focused: window.activeFocusItem
         panes: panes

@@ -16,6 +16,7 @@ PopupMenu {
     required property Session session
     required property ClusterOpener opener
     required property Panes panes
+    required property Workspaces workspaces
     required property RemoteAccess rights
     signal sheetAsked()
     signal lessonsAsked()
@@ -26,6 +27,8 @@ PopupMenu {
     signal snapshotAsked()
     signal writingAsked()
     signal aboutRequested()
+
+    onExportAsked: workspaces.show("cluster")  // exports show the stage
 
     MenuEntry { text: qsTr("Lessons…"); onTriggered: root.lessonsAsked() }
     MenuEntry { text: qsTr("Break Raft…"); onTriggered: root.laboratoryAsked() }
@@ -71,8 +74,8 @@ PopupMenu {
         MenuEntry { text: qsTr("Recording…"); onTriggered: root.exportAsked(ExportDialog.Recording) }
     }
     MenuLine {}
-    MenuEntry { text: qsTr("Hide panels"); keys: "F"; ticked: root.panes.stageAlone; onTriggered: root.panes.stageAlone = !root.panes.stageAlone }
-    MenuEntry { text: qsTr("Timeline lanes"); keys: "D"; ticked: root.panes.lanesShown; onTriggered: root.panes.lanesShown = !root.panes.lanesShown }
+    MenuEntry { enabled: root.workspaces.stageShown; text: qsTr("Hide panels"); keys: "F"; ticked: root.panes.stageAlone; onTriggered: root.panes.stageAlone = !root.panes.stageAlone }
+    MenuEntry { enabled: root.workspaces.stageShown; text: qsTr("Timeline lanes"); keys: "D"; ticked: root.panes.lanesShown; onTriggered: root.panes.lanesShown = !root.panes.lanesShown }
     MenuEntry { text: Theme.dark ? qsTr("Theme: Projector") : qsTr("Theme: Night"); keys: "T"; onTriggered: Theme.toggle() }
     MenuEntry { text: qsTr("Reduce motion"); keys: "R"; ticked: Theme.reducedMotion; onTriggered: Theme.reducedMotion = !Theme.reducedMotion }
     PopupMenu {

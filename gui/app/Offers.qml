@@ -18,6 +18,7 @@ QtObject {
     required property Session session
     required property ClusterOpener opener
     required property Panes panes
+    required property Workspaces workspaces
     required property Pictures pictures
     required property Timeline timeline
     required property Inspector inspector
@@ -40,7 +41,22 @@ QtObject {
     readonly property Glossary glossary: Glossary { language: Qt.uiLanguage }
 
     function list(): var {
-        return [...windowOffers(), ...clusterOffers(), ...openOffers(), ...timeOffers(), ...lookOffers(), ...lessonOffers(), ...nodeOffers(), ...wordOffers()]
+        return [...onStage(stageOffers()), ...workspaceOffers(), ...windowOffers(), ...onStage(exportOffers()),
+                ...clusterOffers(), ...openOffers(), ...onStage(timeOffers()), ...lookOffers(), ...lessonOffers(),
+                ...nodeOffers(), ...wordOffers()]
+    }
+    // These offers return to the stage first. Files on disk have no stage.
+    function onStage(offers: var): var {
+        return workspaces.offline ? [] : offers.map(one => Object.assign({}, one, {run: () => {
+            if (!workspaces.stageShown)
+                workspaces.show("cluster")
+            one.run()
+        }}))
+    }
+    function workspaceOffers(): var {
+        const titles = [qsTr("Cluster workspace"), qsTr("Keys workspace"), qsTr("WAL workspace")]
+        return workspaces.locked ? [] : ["cluster", "keys", "wal"].map(
+            (name, index) => offer(qsTr("Window"), titles[index], () => workspaces.show(name), `Ctrl+${index + 1}`))
     }
     function offer(kind: string, title: string, run: var, keys: string): var {
         return keys.length > 0 ? {kind: kind, title: title, run: run, keys: keys} : {kind: kind, title: title, run: run}
@@ -56,7 +72,7 @@ QtObject {
             offers.push({kind: qsTr("Cluster"), title: load.running ? qsTr("Stop the load") : qsTr("Write keys continuously"), command: load.line, run: () => load.running ? load.stop() : load.start()})
             offers.push({kind: qsTr("Cluster"), title: chaos.running ? qsTr("Stop chaos and heal all faults") : qsTr("Chaos: inject random faults"), command: chaos.line, run: () => chaos.running ? chaos.stop() : chaos.start()})
             offers.push(offer(qsTr("Cluster"), qsTr("Fork this cluster"), () => session.actions.fork(), ""))
-            offers.push(offer(qsTr("Cluster"), qsTr("Draw a partition"), () => pictures.partitionTool = true, "P"))
+            offers.push(...onStage([offer(qsTr("Cluster"), qsTr("Draw a partition"), () => pictures.partitionTool = true, "P")]))
             offers.push(offer(qsTr("Cluster"), qsTr("Save a snapshot…"), () => snapshotAsked(), ""))
         }
         return offers
@@ -72,7 +88,7 @@ QtObject {
             offer(part, qsTr("A recording, WAL or snapshot…"), () => openAsked(OpenDialog.File), "Ctrl+O"),
             offer(part, qsTr("Join a running etcd…"), () => openAsked(OpenDialog.Address), "")])
     }
-    function windowOffers(): var {
+    function stageOffers(): var {
         const offers = pictures.titles.map((name, place) => offer(qsTr("View"), name, () => pictures.current = place, ""))
         inspector.titles.forEach((title, place) => offers.push(offer(qsTr("Tab"), title, () => {
             panes.showInspector()
@@ -86,18 +102,25 @@ QtObject {
             offer(part, qsTr("Expand the inspector"), () => panes.toggleInspecting(), "X"),
             offer(part, qsTr("What happened"), () => panes.toggleFeed(), "E"),
             offer(part, qsTr("Timeline lanes"), () => panes.lanesShown = !panes.lanesShown, "D"),
+            offer(part, qsTr("One-minute tour"), () => tourAsked(), "")])
+    }
+    function windowOffers(): var {
+        const part = qsTr("Window")
+        return [
             offer(part, qsTr("Presenter mode"), () => presentationAsked(), "F5"),
             offer(part, qsTr("Keyboard shortcuts"), () => sheetAsked(), "?"),
             offer(part, qsTr("Glossary"), () => pageAsked(false), "F1"),
             offer(part, qsTr("Common misconceptions"), () => pageAsked(true), ""),
-            offer(part, qsTr("One-minute tour"), () => tourAsked(), ""),
             {kind: part, title: qsTr("About Raftarium"), words: qsTr("version license"), run: () => aboutRequested()},
-            {kind: part, title: qsTr("Quit"), words: qsTr("exit close"), keys: "Ctrl+Q", run: () => Qt.quit()},
+            {kind: part, title: qsTr("Quit"), words: qsTr("exit close"), keys: "Ctrl+Q", run: () => Qt.quit()}]
+    }
+    function exportOffers(): var {
+        return [
             {kind: qsTr("Export"), title: qsTr("Export handout…"), words: qsTr("save film open page handout hand-out"), run: () => exportAsked(ExportDialog.Handout)},
             offer(qsTr("Export"), qsTr("Screenshot (PNG)…"), () => exportAsked(ExportDialog.Picture), ""),
             offer(qsTr("Export"), qsTr("Vector image (SVG)…"), () => exportAsked(ExportDialog.Drawing), ""),
             {kind: qsTr("Export"), title: qsTr("Video…"), words: qsTr("save film video"), run: () => exportAsked(ExportDialog.Film)},
-            {kind: qsTr("Export"), title: qsTr("Recording…"), words: qsTr("save film open replay"), run: () => exportAsked(ExportDialog.Recording)}])
+            {kind: qsTr("Export"), title: qsTr("Recording…"), words: qsTr("save film open replay"), run: () => exportAsked(ExportDialog.Recording)}]
     }
     function timeOffers(): var {
         const part = qsTr("Time"), player = session.player

@@ -22,13 +22,14 @@ Item {
     required property StepButtons stepButtons
     property bool teaching: false  // the arrows go through the lesson
     property bool asking: false    // A to D answer its question
+    property bool stageShown: true // other workspaces leave only the keys for appearance and help
     signal sheetAsked()
 
     readonly property bool typing: focused instanceof TextInput || focused instanceof TextEdit
-    readonly property bool letters: !typing
+    readonly property bool letters: stageShown && !typing
     // Space and the arrows belong to the control that was reached by Tab.
-    readonly property bool arrows: !typing && !(focused && focused.activeFocusOnTab)
-    readonly property bool acting: !typing && session.controllable
+    readonly property bool arrows: letters && !(focused && focused.activeFocusOnTab)
+    readonly property bool acting: letters && session.controllable
 
     function goBack() {
         if (focused && (typing || focused.activeFocusOnTab))
@@ -75,14 +76,14 @@ Item {
     Shortcut { enabled: root.letters; sequence: "I"; onActivated: root.panes.toggleInspector() }
     Shortcut { enabled: root.letters; sequence: "X"; onActivated: root.panes.toggleInspecting() }
     Shortcut { enabled: root.letters && !root.asking && root.inspector.wide; sequence: "B"; onActivated: root.inspector.toggleBeside() }
-    Shortcut { enabled: root.panes.inspectorShown; sequence: "Ctrl+PgDown"; onActivated: root.inspector.step(1) }
-    Shortcut { enabled: root.panes.inspectorShown; sequence: "Ctrl+PgUp"; onActivated: root.inspector.step(-1) }
+    Shortcut { enabled: root.inspector.visible; sequence: "Ctrl+PgDown"; onActivated: root.inspector.step(1) }
+    Shortcut { enabled: root.inspector.visible; sequence: "Ctrl+PgUp"; onActivated: root.inspector.step(-1) }
     Shortcut { enabled: root.letters; sequence: "E"; onActivated: root.panes.toggleFeed() }
     Shortcut { enabled: root.letters && !root.asking; sequence: "D"; onActivated: root.panes.lanesShown = !root.panes.lanesShown }
-    Shortcut { enabled: root.letters; sequence: "T"; onActivated: Theme.toggle() }
-    Shortcut { enabled: root.letters; sequence: "R"; onActivated: Theme.reducedMotion = !Theme.reducedMotion }
-    Shortcut { enabled: root.letters; sequences: ["?", "Shift+?"]; onActivated: root.sheetAsked() }
-    Shortcut { sequence: "Escape"; onActivated: root.goBack() }
+    Shortcut { enabled: !root.typing; sequence: "T"; onActivated: Theme.toggle() }
+    Shortcut { enabled: !root.typing; sequence: "R"; onActivated: Theme.reducedMotion = !Theme.reducedMotion }
+    Shortcut { enabled: !root.typing; sequences: ["?", "Shift+?"]; onActivated: root.sheetAsked() }
+    Shortcut { enabled: root.stageShown; sequence: "Escape"; onActivated: root.goBack() }
     // From what is shown, which the window may keep below what was asked for.
     Shortcut { sequences: ["Ctrl++", "Ctrl+="]; onActivated: Theme.scale = Theme.u * 1.1 }
     Shortcut { sequence: "Ctrl+-"; onActivated: Theme.scale = Theme.u / 1.1 }

@@ -122,13 +122,9 @@ Application::Properties Application::windowProperties() {
                    {"laboratory", QVariant::fromValue(&m_laboratory)},
                    {"visit", QVariant::fromValue(&m_visit)},
                    {"picture", m_options.view}};
-    const bool wal = !m_options.wal.isEmpty();
     if (m_options.tab >= 0) all.insert(all.end(), {{"tab", m_options.tab}, {"tabBeside", m_options.tabBeside}});
-    if (wal)
-        all.insert(all.end(), {{"walFolder", QDir(m_options.wal).absolutePath()},
-                               {"tab", static_cast<int>(tabNames().indexOf(QStringLiteral("wal")))}});
-    if (m_options.tab >= 0 || m_options.inspect || wal) all.emplace_back("inspectorShown", true);
-    if (m_options.inspect || wal) all.emplace_back("inspecting", true);
+    if (m_options.tab >= 0 || m_options.inspect) all.emplace_back("inspectorShown", true);
+    if (m_options.inspect) all.emplace_back("inspecting", true);
     if (!m_options.workspace.isEmpty()) all.emplace_back("workspace", m_options.workspace);
     return all;
 }
@@ -147,9 +143,9 @@ void Application::preparePicture() {
 
 base::Status Application::open() {
     if (!m_options.offlinePaths.isEmpty()) {
-        m_session.startOffline(QDir(m_options.offlinePaths.front()).dirName(), m_options.offlinePaths);
-        if (m_picture) m_picture->begin();
-    } else if (!m_options.wal.isEmpty()) {
+        const base::Status opened = m_opening->openFiles(m_options.offlinePaths, m_options.workspace);
+        if (!opened && m_picture) return opened;  // there is nothing to capture
+        if (!opened) m_session.fail(say(opened.error()));
         if (m_picture) m_picture->begin();
     } else if (!m_options.lesson.isEmpty()) {
         return m_lessons.tryOpen(m_options.lesson, m_options.lessonStep);

@@ -4,6 +4,7 @@
 #include "gui/app/cluster_opener.h"
 
 #include "cluster/control/spec/paths.h"
+#include "gui/models/offline_paths.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/size_text.h"
@@ -57,17 +58,33 @@ void ClusterOpener::openPath(const QString& path) {
         this, [whole] { return inspectPath(whole); }, [this, whole](const PathInfo& seen) { show(seen, whole); });
 }
 
+void ClusterOpener::openPaths(const QStringList& paths) {
+    if (paths.size() == 1) return openPath(paths.front());
+    QStringList absolute;
+    for (const QString& path : paths) absolute.append(pathOfTyped(path));
+    if (!absolute.isEmpty()) openFiles(absolute);
+}
+
+void ClusterOpener::openFiles(const QStringList& paths) {
+    onPool(
+        this, [paths] { return resolveOfflinePaths(paths); },
+        [this, paths](const base::Result<QStringList>& found) {
+            const bool walFolder = paths.size() == 1 && QFileInfo(paths.front()).fileName() == QLatin1String("wal");
+            if (found) return emit filesRequested(paths, walFolder ? QStringLiteral("wal") : QString());
+            say({}, gui::say(found.error()));
+            emit unknownFound(paths.front());
+        });
+}
+
 void ClusterOpener::show(const PathInfo& seen, const QString& path) {
     switch (seen.kind) {
         case PathKind::Recording:
             emit recordingAsked(seen.place);
             return;
         case PathKind::Log:
-            emit logAsked(seen.place);
-            return;
         case PathKind::Snapshot:
-            emit snapshotFound(seen.place);
-            return;
+        case PathKind::Folder:
+            return openFiles({seen.place});
         case PathKind::Cluster: {
             const QFileInfo folder(seen.place);
             const QString kept = QString::fromStdString(control::clustersDirectory());
@@ -80,10 +97,8 @@ void ClusterOpener::show(const PathInfo& seen, const QString& path) {
         case PathKind::Missing:
             say({}, tr("%1 no longer exists.").arg(path));
             break;
-        case PathKind::Folder:
-            say({}, tr("%1 does not contain a WAL or a cluster. Choose a subfolder or a file.").arg(path));
-            break;
         default:
+            if (!QFileInfo(path).isReadable()) return openFiles({path});  // which reports the reason
             say({}, tr("%1 is not a recording, WAL or snapshot.").arg(path));
             break;
     }
@@ -96,7 +111,7 @@ void ClusterOpener::openThing(const RecentItem& thing) {
     else if (thing.kind == PathKind::Cluster)
         emit savedAsked(thing.place);
     else
-        openPath(thing.place);
+        openPaths(QStringList{thing.place} + thing.with);
 }
 
 }  // namespace raftarium::gui

@@ -53,9 +53,11 @@ public:
     Q_INVOKABLE void make(raftarium::gui::NewClusterForm* form) { emit makeAsked(form); }
     Q_INVOKABLE void openSaved(const QString& name) { emit savedAsked(name); }
     Q_INVOKABLE void join(raftarium::gui::JoinForm* form) { emit joinAsked(form); }
-    // What is there, as it is typed, dropped or pasted: a recording, a log, the folder of a cluster. A snapshot is
-    // handed back by snapshotFound(), and what cannot be opened by unknownFound().
+    // Opens a typed, dropped or pasted path: a recording, a cluster folder, or files to read offline. If the path
+    // cannot be opened, unknownFound() follows.
     Q_INVOKABLE void openPath(const QString& path);
+    Q_INVOKABLE void openPaths(const QStringList& paths);  // several paths must be data directories
+    Q_INVOKABLE void restoreSnapshot(const QString& file) { emit snapshotFound(file); }
     // An address is handed back by addressFound(): the person may have to type a password.
     Q_INVOKABLE void openThing(const raftarium::gui::RecentItem& thing);
     Q_INVOKABLE void forgetError() { say({}, {}); }
@@ -73,14 +75,16 @@ signals:
     void savedAsked(const QString& name);
     void joinAsked(raftarium::gui::JoinForm* form);
     void recordingAsked(const QString& file);
-    void folderAsked(const QString& folder);  // of a cluster that is kept elsewhere
-    void logAsked(const QString& folder);     // the window shows it
-    void done();                              // something was opened
+    void folderAsked(const QString& folder);                                  // of a cluster that is kept elsewhere
+    void filesRequested(const QStringList& paths, const QString& workspace);  // see Opening::openFiles()
+    void done();                                                              // something was opened
     void snapshotFound(const QString& file);
     void unknownFound(const QString& path);
     void addressFound(const raftarium::gui::RecentItem& thing);
 
 private:
+    void openFiles(const QStringList& paths);
+
     RowModel<RecentItem> m_opened;
     RowModel<SavedCluster> m_saved;
     QString m_asking, m_error;

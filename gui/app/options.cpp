@@ -4,7 +4,10 @@
 #include "gui/app/options.h"
 
 #include "gui/app/option_table.h"
+#include "gui/app/workspaces/workspace_navigator.h"
+#include "gui/files/path_kind.h"
 #include "gui/models/settings.h"
+#include "gui/models/text/typed_path.h"
 #include "gui/views/view_list.h"
 
 #include <QCommandLineParser>
@@ -38,6 +41,43 @@ base::Result<double> numberIn(const char* option, const QString& value, double l
     return number;
 }
 
+// A file manager passes URLs, and a shell does not expand the tilde in `--offline=~/data`.
+QString pathOfArgument(const QString& argument) {
+    return QFileInfo::exists(argument) ? argument : pathOfTyped(argument);
+}
+
+base::Status parsePaths(const QCommandLineParser& parser, Options& options) {
+    options.replay = parser.value(QStringLiteral("replay"));
+    const QStringList wal = parser.values(QStringLiteral("wal"));
+    for (const QString& path : parser.values(QStringLiteral("offline")) + wal)
+        options.offlinePaths.append(pathOfArgument(path));
+    const QStringList positional = parser.positionalArguments();
+    for (const QString& argument : positional) {
+        const QString path = pathOfArgument(argument);
+        const PathKind kind = inspectPath(QFileInfo(path).absoluteFilePath()).kind;
+        // A word that is not a path was meant for an option.
+        if (kind == PathKind::Missing && !argument.contains(QLatin1Char('/')))
+            return base::sayError(
+                base::Errc::invalidArgument,
+                {RAFTARIUM_TEXT("Options", "unknown option “{0}”; see --help"), {argument.toStdString()}});
+        const bool recording = kind == PathKind::Recording || kind == PathKind::Other;
+        if (recording && options.replay.isEmpty()) {
+            options.replay = path;
+        } else {
+            options.offlinePaths.append(path);
+        }
+    }
+    if (!options.replay.isEmpty() && !options.offlinePaths.isEmpty())
+        return base::sayError(base::Errc::invalidArgument,
+                              {RAFTARIUM_TEXT("Options", "cannot open {0} together with the recording {1}"),
+                               {options.offlinePaths.front().toStdString(), options.replay.toStdString()}});
+    options.workspace = parser.value(QStringLiteral("workspace"));
+    if (parser.isSet(QStringLiteral("workspace")) && !WorkspaceNavigator::names().contains(options.workspace))
+        return wrong("workspace", options.workspace, RAFTARIUM_TEXT("Options", "cluster, keys or wal"));
+    if (options.workspace.isEmpty() && !wal.isEmpty()) options.workspace = QStringLiteral("wal");
+    return {};
+}
+
 }  // namespace
 
 const QStringList& tabNames() {
@@ -58,26 +98,20 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
         const std::string help = known.withChoices(say(known.text).toStdString());
         parser.addOption({names, QString::fromStdString(help), QLatin1String(known.value)});
     }
-    parser.addPositionalArgument(QStringLiteral("recording"),
-                                 say(QT_TRANSLATE_NOOP("Options", "Recording to replay (same as --replay).")),
-                                 QStringLiteral("[recording]"));
+    parser.addPositionalArgument(
+        QStringLiteral("path"),
+        say(QT_TRANSLATE_NOOP("Options",
+                              "Recording to replay (same as --replay), or files to open (same as --offline).")),
+        QStringLiteral("[path...]"));
 
     Options options;
     if (!parser.parse(arguments)) return base::Error{base::Errc::invalidArgument, parser.errorText().toStdString()};
-    // A file manager opens recordings so. Whatever is no file was meant for an option.
-    const QStringList files = parser.positionalArguments();
-    const bool isRecording =
-        files.size() == 1 && !parser.isSet(QStringLiteral("replay")) && QFileInfo(files[0]).isFile();
-    if (!files.isEmpty() && !isRecording)
-        return base::sayError(
-            base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Options", "unknown option “{0}”; see --help"), {files.first().toStdString()}});
+    if (const base::Status parsed = parsePaths(parser, options); !parsed) return parsed.error();
     if (parser.isSet(QStringLiteral("help"))) options.textAndExit = parser.helpText();
     if (parser.isSet(QStringLiteral("version")))
         options.textAndExit = QCoreApplication::applicationName() + QLatin1Char(' ') +
                               QCoreApplication::applicationVersion() + QLatin1Char('\n');
     options.open = parser.value(QStringLiteral("open"));
-    options.replay = isRecording ? files.first() : parser.value(QStringLiteral("replay"));
     const auto fileOf = [&](const char* name) { return parser.value(QLatin1String(name)).toStdString(); };
     options.join = parser.value(QStringLiteral("join"));
     options.credentials.caFile = fileOf("cacert");
@@ -94,9 +128,6 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.yes = parser.isSet(QStringLiteral("yes"));
     options.lesson = parser.value(QStringLiteral("lesson"));
     options.schedule = parser.value(QStringLiteral("schedule"));
-    options.wal = parser.value(QStringLiteral("wal"));
-    options.offlinePaths = parser.values(QStringLiteral("offline"));
-    options.workspace = parser.value(QStringLiteral("workspace"));
     options.record = parser.value(QStringLiteral("record"));
     options.screenshot = parser.value(QStringLiteral("screenshot"));
     options.frameStats = parser.value(QStringLiteral("frame-stats"));

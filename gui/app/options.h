@@ -24,8 +24,7 @@ struct Options {
     QString lesson;                   // name, number or file of a lesson to begin with
     QString schedule;                 // one to play in the laboratory
     int lessonStep = 1;               // and its step to begin at
-    QString wal;                      // folder with a write-ahead log, to look at without a cluster
-    QStringList offlinePaths;         // data directories or a snapshot file, to open without a cluster
+    QStringList offlinePaths;         // data directories, a snapshot file or a WAL, to open without a cluster
     QString workspace;                // cluster | keys | wal; empty: the one that suits what is opened
     QString join;                     // URL of a member of a running cluster, to look at it from inside
     client::Credentials credentials;  // for it

@@ -28,11 +28,16 @@ PictureRun::PictureRun(const Options& options, Session& session, const MainWindo
 }
 
 void PictureRun::begin() {
-    const double seconds = m_options.atSeconds >= 0 ? m_options.atSeconds : m_options.seek >= 0 ? 1 : 10;
+    if (m_session.offline()->state() == OfflineSource::Loading)
+        return QTimer::singleShot(kLoadPollMs, this, &PictureRun::begin);
+    const bool still = m_options.seek >= 0 || m_session.phase() == Session::Offline;
+    const double seconds = m_options.atSeconds >= 0 ? m_options.atSeconds : still ? 1 : 10;
     QTimer::singleShot(static_cast<int>(seconds * 1000), this, &PictureRun::take);
 }
 
 void PictureRun::take() {
+    if (m_session.phase() == Session::Offline && m_window.isLoading())
+        return QTimer::singleShot(kLoadPollMs, this, &PictureRun::take);
     if (!m_options.film.isEmpty()) {
         auto* scene = m_window.window()->property("scenery").value<QQuickItem*>();
         m_window.window()->setProperty("bare", true);

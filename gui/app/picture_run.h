@@ -24,6 +24,8 @@ public:
     bool done() const { return m_done; }
 
 private:
+    static constexpr int kLoadPollMs = 100;
+
     void take();
     void finish(int code);
 

@@ -128,11 +128,19 @@ bool MainWindow::eventFilter(QObject* object, QEvent* event) {
 
 QJsonObject MainWindow::shown() const {
     QJsonObject shown{
+        {QStringLiteral("workspace"), m_window->property("workspace").toString()},
         {QStringLiteral("view"), ViewList::names().value(m_window->property("picture").toInt())},
         {QStringLiteral("theme"), Theme::instance()->dark() ? QStringLiteral("night") : QStringLiteral("projector")}};
     if (m_window->property("inspectorShown").toBool())
         shown[QStringLiteral("tab")] = tabNames().value(m_window->property("tab").toInt());
     return shown;
+}
+
+bool MainWindow::isLoading() const {
+    const EntryOutcomes* outcomes = m_session->links()->outcomes();
+    const auto* workspace = m_window->property("workspaceItem").value<QQuickItem*>();
+    return m_session->offline()->state() == OfflineSource::Loading || (outcomes && outcomes->loading()) ||
+           (workspace && workspace->property("busy").toBool());
 }
 
 base::Status MainWindow::save(const QString& path) const {

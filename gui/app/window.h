@@ -39,8 +39,9 @@ public:
     MainWindow(Session* session, ClusterOpener* opener, const QSize& size);
     QQuickWindow* window() const { return m_window; }  // null if the QML failed to load; the reason is on stderr
     base::Status save(const QString& path) const;
-    // What of it is shown, for stateJson(): "view", "tab" (if the inspector is open), "theme".
+    // What of it is shown, for stateJson(): "view", "tab" (if the inspector is open), "theme", "workspace".
     QJsonObject shown() const;
+    bool isLoading() const;  // the workspace is still reading files
 
 protected:
     // When the language changes, all texts are read again. A press beside a text field ends the typing in it.

@@ -18,6 +18,7 @@ namespace {
 // An etcd database starts with a 16-byte page header followed by this number (bbolt's meta.magic).
 constexpr int kBoltMagicAt = 16;
 const QByteArray kBoltMagic = QByteArray::fromHex("edda0ced");
+const QByteArray kLmdbMagic = QByteArray::fromHex("dec0efbe");  // at the same offset in a Raftarium database
 
 const QString kSpecFile = QStringLiteral("cluster.json");
 
@@ -35,7 +36,7 @@ PathInfo seenFile(const QFileInfo& file) {
     const QByteArray head = opened.read(kBoltMagicAt + kBoltMagic.size());
     if (head.startsWith(QByteArray(observe::kTraceMagic.data(), qsizetype(observe::kTraceMagic.size()))))
         return {PathKind::Recording, path};
-    if (head.mid(kBoltMagicAt) == kBoltMagic) return {PathKind::Snapshot, path};
+    if (head.mid(kBoltMagicAt) == kBoltMagic || head.mid(kBoltMagicAt) == kLmdbMagic) return {PathKind::Snapshot, path};
     return {PathKind::Other, path};
 }
 

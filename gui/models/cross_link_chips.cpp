@@ -62,10 +62,32 @@ QVariantMap CrossLinks::shown(Chip chip) {
     const auto chosen = std::find(subjects.begin(), subjects.end(), m_selection.subject());
     const bool known = !subjects.empty();
     const Subject subject = chosen != subjects.end() ? *chosen : known ? subjects.front() : Subject{};
-    return {{QStringLiteral("text"), textOf(chip, subject, static_cast<int>(subjects.size()))},
+    const QString names[kChips] = {tr("Message"), tr("Log entry"), tr("WAL record"), tr("Revision"), tr("Watch event")};
+    const auto* revision = std::get_if<observe::RevisionRef>(&subject);
+    return {{QStringLiteral("name"), names[chip]},
+            {QStringLiteral("value"), known ? valueOf(chip, subject, static_cast<int>(subjects.size())) : QString()},
+            {QStringLiteral("compacted"), revision && isCompacted(revision->main)},
+            {QStringLiteral("text"), textOf(chip, subject, static_cast<int>(subjects.size()))},
             {QStringLiteral("hint"), known ? placeOf(chip, subject) : whyNone(chip)},
             {QStringLiteral("known"), known},
             {QStringLiteral("chosen"), chosen != subjects.end()}};
+}
+
+QString CrossLinks::valueOf(Chip chip, const Subject& subject, int count) {
+    switch (chip) {
+        case Message:
+            return m_write && !m_write->carriers.empty() ? tr("from %1").arg(m_roster.nameOf(m_write->leader))
+                                                         : QString();
+        case Entry:
+            return QString::number(std::get<observe::EntryRef>(subject).index);
+        case Record:
+            return hexOffset(std::get<observe::WalRecordRef>(subject).offset);
+        case Revision:
+            return QString::number(std::get<observe::RevisionRef>(subject).main);
+        case WatchEvent:
+            return tr("%n watchers", "", count);
+    }
+    return {};
 }
 
 QString CrossLinks::textOf(Chip chip, const Subject& subject, int count) {
@@ -116,13 +138,14 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
         }
         case Record: {
             const auto& place = std::get<observe::WalRecordRef>(subject);
+            if (offline()) return tr("Segment %1, byte %2").arg(place.segment).arg(place.offset);
             return tr("In %1’s WAL: segment %2, byte %3")
                 .arg(m_roster.nameOf(place.node))
                 .arg(place.segment)
                 .arg(place.offset);
         }
         case Revision:
-            if (m_write) return tr("The revision created by entry %1").arg(m_write->index);
+            if (const auto known = entry()) return tr("The revision created by entry %1").arg(known->index);
             return tr("The selected revision");
         case WatchEvent: {
             const auto& place = std::get<observe::WatchEventRef>(subject);
@@ -140,7 +163,7 @@ QString CrossLinks::whyNone(Chip chip) {
     if (m_recordIsNoEntry) return tr("This record does not hold a log entry.");
     if (!m_write) {
         const bool message = std::holds_alternative<telemetry::MessageKey>(m_selection.subject());
-        return message ? tr("This message is not part of a write.") : tr("No events were recorded at that time.");
+        return message ? tr("This message is not part of a write.") : whyNotInFiles(chip);
     }
     const bool applied = m_write->at(observe::PutStep::applied) != nullptr;
     switch (chip) {
@@ -161,19 +184,27 @@ QString CrossLinks::whyNone(Chip chip) {
 }
 
 void CrossLinks::choose(int chip) {
-    if (chip < 0 || chip >= kChips) return;
+    if (select(chip)) openTab(chip);
+}
+
+void CrossLinks::openTab(int chip) {
     static constexpr const char* kTabs[kChips] = {"", "log", "wal", "keys", "watches"};
+    if (chip > Message && chip < kChips) m_selection.openTab(QString::fromLatin1(kTabs[chip]));
+}
+
+bool CrossLinks::select(int chip) {
+    if (chip < 0 || chip >= kChips) return false;
     const std::vector<Subject> subjects = subjectsOf(static_cast<Chip>(chip));
-    if (subjects.empty()) return;
+    if (subjects.empty()) return false;
     const auto chosen = std::find(subjects.begin(), subjects.end(), m_selection.subject());
     const bool isLast = chosen == subjects.end() || chosen + 1 == subjects.end();
     const Subject subject = isLast ? subjects.front() : *(chosen + 1);
     m_selection.select(subject);
     // Logs and watches are shown of the selected member.
-    if (const auto* record = std::get_if<observe::WalRecordRef>(&subject))
+    if (const auto* record = std::get_if<observe::WalRecordRef>(&subject); record && !offline())
         m_roster.select(m_roster.nameOf(record->node));
     if (const auto* seen = std::get_if<observe::WatchEventRef>(&subject)) m_roster.select(m_roster.nameOf(seen->node));
-    if (*kTabs[chip] != '\0') m_selection.openTab(QString::fromLatin1(kTabs[chip]));
+    return true;
 }
 
 }  // namespace raftarium::gui

@@ -25,6 +25,8 @@ CrossLinks::CrossLinks(const Player& player, Roster& roster, Selection& selectio
     : m_player(player), m_roster(roster), m_selection(selection) {
     connect(this, &CrossLinks::changed, this, [this] { m_subjects.reset(); });  // before any other receiver
     connect(&selection, &Selection::changed, this, &CrossLinks::selected);
+    connect(&roster, &Roster::changed, this, &CrossLinks::outcomesChanged);
+    connect(&roster, &Roster::selectionChanged, this, &CrossLinks::outcomesChanged);
     connect(&roster, &Roster::selectionChanged, this, [this] {
         if (!m_found) return;
         m_record.reset();
@@ -35,7 +37,7 @@ CrossLinks::CrossLinks(const Player& player, Roster& roster, Selection& selectio
 }
 
 CrossLinks::~CrossLinks() {
-    if (m_stop) *m_stop = true;
+    if (m_files) m_files->stop = true;
 }
 
 void CrossLinks::setHistory(const observe::History* history) {
@@ -48,8 +50,8 @@ void CrossLinks::setHistory(const observe::History* history) {
 void CrossLinks::add(const observe::Event& event) { m_times.add(event); }
 
 void CrossLinks::forget() {
-    if (m_stop) *m_stop = true;
-    m_stop.reset();
+    if (m_files) m_files->stop = true;
+    m_files.reset();
     m_found = false;
     m_write.reset();
     m_record.reset();
@@ -148,7 +150,7 @@ std::optional<observe::EntryRef> CrossLinks::entry() {
     find();
     if (m_write) return observe::EntryRef{m_write->index, m_write->term};
     if (const auto* chosen = std::get_if<observe::EntryRef>(&m_selection.subject())) return *chosen;
-    return m_recordEntry;
+    return m_recordEntry || !m_files ? m_recordEntry : m_files->entry;
 }
 
 std::optional<observe::WalRecordRef> CrossLinks::record() {
@@ -170,6 +172,7 @@ std::optional<observe::RevisionRef> CrossLinks::change() {
     if (const auto* chosen = std::get_if<observe::RevisionRef>(&subject)) return *chosen;
     if (const auto* seen = std::get_if<observe::WatchEventRef>(&subject)) return seen->revision;
     if (m_write && m_write->revision != 0) return observe::RevisionRef{m_write->revision, 0};
+    if (m_files && m_files->revision != 0) return observe::RevisionRef{m_files->revision, 0};
     return std::nullopt;
 }
 

@@ -10,6 +10,7 @@
 #include "cluster/observe/causes/put_trail.h"
 #include "cluster/observe/causes/write_times.h"
 #include "cluster/observe/flight.h"
+#include "gui/models/entry_outcomes.h"
 #include "gui/models/roster.h"
 #include "gui/models/selection.h"
 #include "gui/models/time/player.h"
@@ -26,12 +27,14 @@
 
 namespace raftarium::gui {
 
+class OfflineSource;
+
 class CrossLinks : public QObject {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("belongs to the session")
     // Five, always in this order: message, entry, record, revision, watch event. Of each: text; hint (where it is, or
-    // why there is none); known; chosen (it is what was selected).
+    // why there is none); known; chosen (it is what was selected); and, for the workspaces, name, value and compacted.
     Q_PROPERTY(QVariantList chips READ chips NOTIFY changed)
     Q_PROPERTY(bool isWrite READ isWrite NOTIFY changed)
     // For rows of tables to compare with; 0: none.
@@ -40,14 +43,21 @@ class CrossLinks : public QObject {
     Q_PROPERTY(double revision READ revision NOTIFY changed)
     // The write's six instants are shown, whatever is selected next.
     Q_PROPERTY(bool traced MEMBER m_traced NOTIFY tracedChanged)
+    // This replays the WAL of the member whose files are shown. It is null if no files are available.
+    Q_PROPERTY(raftarium::gui::EntryOutcomes* outcomes READ outcomes NOTIFY outcomesChanged)
 
 public:
+    enum Chip { Message, Entry, Record, Revision, WatchEvent };
+    Q_ENUM(Chip)
+
+    // The parent must be the session, or links to entries from before the app started stay unknown.
     CrossLinks(const Player& player, Roster& roster, Selection& selection);
     ~CrossLinks() override;
 
     void setHistory(const observe::History* history);  // must outlive this or the next call
     void add(const observe::Event& event);             // each event once, in the order of time
     void frame();                                      // what was under way may have gone on
+    void filesChanged();                               // other files were opened offline
     void retranslate() { emit changed(); }
 
     const std::optional<observe::PutTrail>& write();  // nullopt: the selection belongs to none that is known
@@ -66,14 +76,26 @@ public:
     // Selects that one and asks for the tab that shows it. Of several (an append to each member, a watch event for each
     // watcher) each call takes the next.
     Q_INVOKABLE void choose(int chip);
+    bool select(int chip);  // the first half of choose(); returns false if the link leads nowhere
+    void openTab(int chip);
+    EntryOutcomes* outcomes() const;
 
 signals:
     void changed();
     void tracedChanged();
+    void outcomesChanged();
 
 private:
-    enum Chip { Message, Entry, Record, Revision, WatchEvent };
     static constexpr int kChips = 5;
+
+    // This holds what the files say about the selection. The pool thread reads only `stop`.
+    struct FileSearch {
+        std::atomic<bool> stop = false;
+        bool reading = false, resolved = false;
+        EntryOutcomes* outcomes = nullptr;
+        std::optional<observe::EntryRef> entry;  // that created the selected revision
+        std::int64_t revision = 0;               // that the selected entry created
+    };
 
     bool isSameWrite() const;
     void selected();
@@ -91,11 +113,20 @@ private:
     void readRecord(const observe::WalRecordRef& record);
     void readEntry(const observe::EntryRef& entry);
     std::string folderOf(observe::NodeId node) const;  // empty: its files are not here
+    observe::NodeId nodeWithFiles() const;
+    Session* session() const;
+    const OfflineSource* offline() const;  // null unless files are open instead of a cluster
+    void requestOutcomes();
+    bool readOutcomes();
+    void outcomesAdvanced();
+    bool isCompacted(std::int64_t revision) const;
 
     QVariantMap shown(Chip chip);
     QString textOf(Chip chip, const observe::Subject& subject, int count);
     QString placeOf(Chip chip, const observe::Subject& subject);
+    QString valueOf(Chip chip, const observe::Subject& subject, int count);
     QString whyNone(Chip chip);
+    QString whyNotInFiles(Chip chip);
 
     const Player& m_player;
     Roster& m_roster;
@@ -112,7 +143,7 @@ private:
     std::optional<std::optional<observe::Flight>> m_message;  // once it was looked for
     bool m_recordIsNoEntry = false;                           // the selected record is a HardState, for example
     std::optional<std::vector<observe::Subject>> m_subjects;
-    std::shared_ptr<std::atomic<bool>> m_stop;  // ends the reading that is under way
+    std::shared_ptr<FileSearch> m_files;
     bool m_traced = false;
 };
 

@@ -81,13 +81,14 @@ EntryOutcomes::EntryOutcomes(Session* session, const QString& walFolder)
 
 EntryOutcomes::~EntryOutcomes() { m_data->job->monitor.cancel(); }
 
-void EntryOutcomes::clear() {
+void EntryOutcomes::clear(bool notify) {
     Data& data = *m_data;
     data.job->monitor.cancel();
     data.job = std::make_shared<Job>(data.folder);
     data.requested = data.running = data.replayed = data.canceled = data.limited = data.storeUnloaded = false;
     data.error.clear();
     data.progressTimer.stop();
+    if (notify) QMetaObject::invokeMethod(this, &EntryOutcomes::changed, Qt::QueuedConnection);
 }
 
 template <typename Work>
@@ -115,13 +116,14 @@ void EntryOutcomes::finish(const QString& error) {
 
 bool EntryOutcomes::belongsToOfflineStore() const {
     const OfflineSource* offline = m_data->session->offline();
+    if (offline->state() == OfflineSource::Failed) return false;  // the WAL may be readable without the database
     return offline->hasStore() && QFileInfo(offline->walFolder()).canonicalFilePath() == m_data->folder;
 }
 
 void EntryOutcomes::releaseOtherStores() {
     for (EntryOutcomes* other : parent()->findChildren<EntryOutcomes*>(Qt::FindDirectChildrenOnly)) {
         const bool large = other->m_data->job->table->coverage().lastIndex > kLargeStoreVersions;
-        if (other != this && (large || other->loading())) other->clear();
+        if (other != this && large) other->clear(false);
     }
 }
 

@@ -63,7 +63,7 @@ private:
     struct Data;
 
     EntryOutcomes(Session* session, const QString& walFolder);
-    void clear();
+    void clear(bool notify = true);
     bool belongsToOfflineStore() const;
     void updateFromOfflineStore();
     void releaseOtherStores();

@@ -3,8 +3,11 @@
 
 #include "gui/models/offline_source.h"
 
+#include "cluster/inspect/local_files.h"
 #include "cluster/inspect/offline/member_files.h"
+#include "cluster/inspect/wal_files.h"
 #include "gui/models/load_monitor.h"
+#include "gui/models/offline_paths.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 
@@ -16,7 +19,10 @@ struct OfflineSource::Load : LoadMonitor {};
 
 struct OfflineSource::Data {
     QStringList paths;
-    QString path, walFolder, error;
+    QString path, walFolder;
+    Kind kind = DataDirectory;
+    bool hasDatabase = false;
+    base::Status status;
     State state = Closed;
     std::shared_ptr<inspect::OfflineStore> store;
     inspect::OfflineInfo info;
@@ -33,14 +39,20 @@ OfflineSource::~OfflineSource() { cancel(); }
 
 void OfflineSource::open(const QStringList& paths) {
     close();
-    for (const QString& path : paths) {
-        const std::vector<std::string> directories = inspect::findDataDirectories(path.toStdString());
-        if (directories.empty()) m_data->paths.append(path);
-        for (const std::string& directory : directories) m_data->paths.append(QString::fromStdString(directory));
+    const auto resolved = resolveOfflinePaths(paths);
+    m_data->paths = resolved ? *resolved : paths.mid(0, 1);
+    if (!resolved) {
+        setState(Failed, resolved.error());
+    } else if (m_data->paths.size() == 1) {
+        select(m_data->paths.front());
     }
-    m_data->paths.removeDuplicates();
     emit pathsChanged();
-    if (m_data->paths.size() == 1) select(m_data->paths.front());
+}
+
+void OfflineSource::retranslate() {
+    emit stateChanged();
+    emit progressChanged();
+    if (!m_data->info.warnings.empty()) emit storeChanged();
 }
 
 void OfflineSource::close() {
@@ -55,10 +67,22 @@ void OfflineSource::select(const QString& path) {
     if (path == m_data->path) return;
     unload();
     m_data->path = path;
-    if (const auto files = inspect::findMemberFiles(path.toStdString()))
+    const auto files = inspect::findMemberFiles(path.toStdString());
+    if (files) {
         m_data->walFolder = QString::fromStdString(files->walDirectory);
+        m_data->hasDatabase = !files->database.empty();
+        if (files->dataDirectory.empty())
+            m_data->kind = path.endsWith(QLatin1String(".lmdb")) ? DatabaseFile : SnapshotFile;
+    } else if (const auto wal = inspect::findWalDirectory(inspect::localFiles(), path.toStdString())) {
+        m_data->walFolder = QString::fromStdString(*wal);
+        m_data->kind = WalFolder;
+    }
+    if (hasStore()) {
+        startLoad();
+    } else {
+        setState(Loaded);
+    }
     emit selected();
-    startLoad();
 }
 
 void OfflineSource::cancel() {
@@ -66,26 +90,38 @@ void OfflineSource::cancel() {
 }
 
 void OfflineSource::resume() {
-    if (m_data->state == Canceled) startLoad();
+    if (!hasStore() || (m_data->state != Canceled && m_data->state != Failed)) return;
+    if (m_data->state == Failed) releaseStore();
+    startLoad();
+}
+
+void OfflineSource::releaseStore() {
+    cancel();
+    m_data->load.reset();
+    if (!m_data->store) return;
+    auto store = std::move(m_data->store);
+    m_data->store = nullptr;
+    emit storeChanged();
+    // Freeing a million keys would block the window.
+    QThreadPool::globalInstance()->start([store = std::move(store)]() mutable {
+        store.reset();
+        releaseFreeMemory();
+    });
 }
 
 void OfflineSource::unloadStore() {
-    cancel();
-    m_data->load.reset();
-    m_data->store.reset();
     setState(Canceled);
-    emit storeChanged();
+    releaseStore();
 }
 
 void OfflineSource::unload() {
-    cancel();
-    m_data->load.reset();
-    m_data->store.reset();
     m_data->info = {};
     m_data->path.clear();
     m_data->walFolder.clear();
+    m_data->kind = DataDirectory;
+    m_data->hasDatabase = false;
     setState(Closed);
-    emit storeChanged();
+    releaseStore();
 }
 
 void OfflineSource::startLoad() {
@@ -119,12 +155,12 @@ void OfflineSource::replay(const std::shared_ptr<Load>& load) {
 void OfflineSource::finish(const base::Status& status) {
     if (status) return setState(Loaded);
     if (m_data->load->canceled()) return setState(Canceled);
-    setState(Failed, say(status.error()));
+    setState(Failed, status);
 }
 
-void OfflineSource::setState(State state, const QString& error) {
+void OfflineSource::setState(State state, const base::Status& status) {
     m_data->state = state;
-    m_data->error = error;
+    m_data->status = status;
     if (state == Loading)
         m_data->progressTimer.start();
     else
@@ -139,7 +175,11 @@ QString OfflineSource::path() const { return m_data->path; }
 
 QString OfflineSource::walFolder() const { return m_data->walFolder; }
 
-bool OfflineSource::hasStore() const { return !m_data->path.isEmpty(); }
+OfflineSource::Kind OfflineSource::kind() const { return m_data->kind; }
+
+bool OfflineSource::hasDatabase() const { return m_data->hasDatabase; }
+
+bool OfflineSource::hasStore() const { return !m_data->path.isEmpty() && m_data->kind != WalFolder; }
 
 QStringList OfflineSource::warnings() const {
     QStringList texts;
@@ -149,7 +189,7 @@ QStringList OfflineSource::warnings() const {
 
 OfflineSource::State OfflineSource::state() const { return m_data->state; }
 
-QString OfflineSource::error() const { return m_data->error; }
+QString OfflineSource::error() const { return m_data->status ? QString() : say(m_data->status.error()); }
 
 qreal OfflineSource::progress() const { return m_data->load ? m_data->load->fraction() : 0; }
 

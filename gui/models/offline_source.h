@@ -25,7 +25,9 @@ class OfflineSource : public QObject {
     // The path that the Keys and WAL workspaces show. In a post-mortem it is empty until select() is called.
     Q_PROPERTY(QString path READ path NOTIFY selected)
     Q_PROPERTY(QString walFolder READ walFolder NOTIFY selected)  // empty for a snapshot file
-    Q_PROPERTY(bool readable READ readable NOTIFY storeChanged)   // keys can be read, even while the WAL is replayed
+    Q_PROPERTY(Kind kind READ kind NOTIFY selected)
+    Q_PROPERTY(double revision READ revision NOTIFY storeChanged)
+    Q_PROPERTY(bool readable READ readable NOTIFY storeChanged)  // keys can be read, even while the WAL is replayed
     Q_PROPERTY(QStringList warnings READ warnings NOTIFY storeChanged)
     Q_PROPERTY(State state READ state NOTIFY stateChanged)
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)
@@ -35,22 +37,29 @@ class OfflineSource : public QObject {
 public:
     enum State { Closed, Loading, Loaded, Canceled, Failed };
     Q_ENUM(State)
+    // A snapshot file has etcd's format, and a database file has Raftarium's. A WAL folder is outside a data directory.
+    enum Kind { DataDirectory, SnapshotFile, DatabaseFile, WalFolder };
+    Q_ENUM(Kind)
 
     explicit OfflineSource(QObject* parent = nullptr);
     ~OfflineSource() override;
 
-    // Each path is a data directory, a parent of data directories, or a database file.
+    // Each path is a data directory, a parent of data directories, a database file, or a WAL segment or folder.
     void open(const QStringList& paths);
     void close();
+    void retranslate();
     Q_INVOKABLE void select(const QString& path);  // one of paths()
     Q_INVOKABLE void cancel();                     // what was loaded stays readable
-    Q_INVOKABLE void resume();
-    void unloadStore();  // frees the memory of the store; resume() loads it again
+    Q_INVOKABLE void resume();                     // also tries again after a failure
+    void unloadStore();                            // frees the memory of the store; resume() loads it again
 
     QStringList paths() const;
     bool postMortem() const { return paths().size() > 1; }
     QString path() const;
     QString walFolder() const;
+    Kind kind() const;
+    bool hasDatabase() const;
+    double revision() const { return static_cast<double>(info().revision); }
     bool hasStore() const;  // false for a folder of segments outside a data directory
     bool readable() const { return store() != nullptr; }
     QStringList warnings() const;
@@ -74,10 +83,11 @@ private:
     struct Data;
 
     void unload();
+    void releaseStore();
     void startLoad();
     void replay(const std::shared_ptr<Load>& load);
     void finish(const base::Status& status);
-    void setState(State state, const QString& error = {});
+    void setState(State state, const base::Status& status = {});
 
     const std::unique_ptr<Data> m_data;
 };

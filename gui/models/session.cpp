@@ -42,6 +42,7 @@ Session::Session(Clock clock, Settings* settings, QObject* parent)
       m_actions(m_player, m_roster, m_api),
       m_faults(m_actions, m_roster),
       m_load(m_api) {
+    m_links.setParent(this);
     m_why.setHistory(m_history.get());
     m_links.setHistory(m_history.get());
     connect(this, &Session::frameAdvanced, &m_links, &CrossLinks::frame);
@@ -64,7 +65,10 @@ Session::Session(Clock clock, Settings* settings, QObject* parent)
     });
     connect(&m_roster, &Roster::selectionChanged, this, again);
     connect(this, &Session::phaseChanged, this, again);
-    connect(&m_offline, &OfflineSource::selected, this, [this] { EntryOutcomes::clearAll(this); });
+    connect(&m_offline, &OfflineSource::selected, this, [this] {
+        EntryOutcomes::clearAll(this);
+        m_links.filesChanged();
+    });
 }
 
 Session::~Session() = default;
@@ -329,6 +333,7 @@ void Session::retranslate() {
     m_invariants.retranslate();
     m_why.retranslate();
     m_links.retranslate();
+    m_offline.retranslate();
     ++m_viewCount;
     m_feed.showAt(m_player.atNs());
     emit phaseChanged();

@@ -142,6 +142,7 @@ public:
     Invariants* invariants() { return &m_invariants; }
     ClusterApi* api() { return &m_api; }
     OfflineSource* offline() { return &m_offline; }
+    const OfflineSource* offline() const { return &m_offline; }
     Actions* actions() { return &m_actions; }
     Settings* settings() { return m_settings; }
     FaultSettings* faults() { return &m_faults; }

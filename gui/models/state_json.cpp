@@ -70,7 +70,7 @@ QByteArray stateJson(const Session& session, const QJsonObject& window) {
         }
         nodes.append(node);
     }
-    static const char* const phases[] = {"empty", "opening", "live", "replay", "failed"};
+    static const char* const phases[] = {"empty", "opening", "live", "replay", "failed", "offline"};
     static const char* const modes[] = {"following", "playing", "paused"};
     QJsonObject state{{QStringLiteral("cluster"), session.clusterName()},
                       {QStringLiteral("phase"), QLatin1String(phases[session.phase()])},
@@ -83,6 +83,12 @@ QByteArray stateJson(const Session& session, const QJsonObject& window) {
                       {QStringLiteral("caption"), session.feed()->caption()},
                       {QStringLiteral("error"), session.phase() == Session::Failed ? session.phaseText() : QString()},
                       {QStringLiteral("nodes"), nodes}};
+    if (session.phase() == Session::Offline) {
+        const OfflineSource& offline = *session.offline();
+        state[QStringLiteral("revision")] = static_cast<qint64>(offline.info().revision);
+        state[QStringLiteral("error")] = offline.error();
+        state[QStringLiteral("paths")] = QJsonArray::fromStringList(offline.paths());
+    }
     const Player& player = *session.player();
     state[QStringLiteral("seconds")] = static_cast<double>(player.atNs() - player.beginNs()) / 1e9;
     state[QStringLiteral("selected")] = session.roster()->selected();

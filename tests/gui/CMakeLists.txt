@@ -64,6 +64,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_view_control.cpp
   test_view_window.cpp
   test_wal_panel.cpp
+  test_workspaces.cpp
   text_walk.cpp
   text_walk.h
   window_test.h

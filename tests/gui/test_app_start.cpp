@@ -24,8 +24,7 @@ private slots:
         const auto options = parseOptions({"raftarium", file});
         QVERIFY(options.ok());
         QCOMPARE(options->replay, file);
-        for (const QStringList& wrong :
-             {QStringList{folder.path()}, QStringList{file, file}, QStringList{"--replay", file, file}})
+        for (const QStringList& wrong : {QStringList{file, file}, QStringList{"--replay", file, file}})
             QVERIFY2(!parseOptions(QStringList{"raftarium"} + wrong).ok(), qPrintable(wrong.join(' ')));
     }
 

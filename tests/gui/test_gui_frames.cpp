@@ -117,12 +117,10 @@ void TestFrames::aLargeLogStopsNoFrame() {
     MainWindow window(&session, &opener, QSize(1400, 900));
     QVERIFY(window.window());
     QVERIFY(QTest::qWaitForWindowExposed(window.window()));
-    window.window()->setProperty("inspecting", true);
-    window.window()->setProperty("inspectorShown", true);
-    window.window()->setProperty("tab", 5);
+    window.window()->setProperty("workspace", "wal");
     QTest::qWait(500);  // what is made once is not what is measured
     const FrameStats stats(window.window());
-    window.window()->setProperty("walFolder", folder.path());
+    session.startOffline(QStringLiteral("member"), {folder.path()});
     auto* const records = window.window()->findChild<QQuickItem*>(QStringLiteral("records"));
     QVERIFY(records);
     QTRY_VERIFY_WITH_TIMEOUT(records->property("count").toInt() > 60, 60'000);

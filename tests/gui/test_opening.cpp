@@ -138,15 +138,15 @@ void TestOpening::aPathIsListedWhileItIsTyped() {
 
 void TestOpening::whatIsFoundIsHandedOn() {
     ClusterOpener opener;
-    QSignalSpy recording(&opener, &ClusterOpener::recordingAsked), log(&opener, &ClusterOpener::logAsked);
-    QSignalSpy snapshot(&opener, &ClusterOpener::snapshotFound), unknown(&opener, &ClusterOpener::unknownFound);
+    QSignalSpy recording(&opener, &ClusterOpener::recordingAsked), files(&opener, &ClusterOpener::filesRequested);
+    QSignalSpy unknown(&opener, &ClusterOpener::unknownFound);
     QSignalSpy folder(&opener, &ClusterOpener::folderAsked), saved(&opener, &ClusterOpener::savedAsked);
     opener.openPath("file://" + m_folder.filePath("lecture"));
     QTRY_COMPARE(recording.count(), 1);
     opener.openPath(m_folder.filePath("etcd"));
-    QTRY_COMPARE(log.count(), 1);
+    QTRY_COMPARE(files.count(), 1);
     opener.openPath(m_folder.filePath("all.backup"));
-    QTRY_COMPARE(snapshot.count(), 1);
+    QTRY_COMPARE(files.count(), 2);
     opener.openPath(m_folder.filePath("old"));
     QTRY_COMPARE(folder.count(), 1);
     write("data/raftarium/clusters/demo/cluster.json", "{}");

@@ -144,14 +144,14 @@ T.Popup {
                     TextLabel {
                         id: about
                         width: parent.width
-                        text: qsTr("Open a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. You can also drag a file or folder onto the window. The original is never modified.")
+                        text: qsTr("Open a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. You can also drag a file or folder onto the window. The original is never modified.")
                         quiet: true
                         wrapMode: Text.Wrap
                         elide: Text.ElideNone
                     }
                     PathBrowser {
                         id: browser
-                        readonly property bool canOpen: paths.kind >= PathKind.Recording
+                        readonly property bool canOpen: paths.kind >= PathKind.Recording || paths.kind === PathKind.Folder
                         width: parent.width
                         lines: Math.max(3, Math.floor((scroll.availableHeight - about.height - 3 * Theme.gap) / Theme.controlHeight) - 1)
                         text: paths.home + "/"

@@ -13,8 +13,6 @@ Item {
 
     required property Session session
     required property ClusterOpener opener
-    required property Panes panes
-    required property Inspector inspector
 
     readonly property alias rights: remoteAccess
 
@@ -41,10 +39,6 @@ Item {
             if (root.opener.error.length > 0 && !dialog.opened)
                 root.session.actions.say(root.opener.error, "", true)
         }
-        function onLogAsked(folder: string) {
-            root.inspector.showLog(folder)
-            root.panes.showInspector()
-        }
     }
     DropArea {
         id: area
@@ -54,7 +48,7 @@ Item {
             if (drop.urls.length === 0)
                 return
             drop.accept(Qt.CopyAction)
-            root.opener.openPath(String(drop.urls[0]))
+            root.opener.openPaths(Array.from(drop.urls, url => String(url)))
         }
     }
     Rectangle {
@@ -68,7 +62,7 @@ Item {
             anchors.centerIn: parent
             spacing: Theme.gap
             TextLabel { anchors.horizontalCenter: parent.horizontalCenter; text: qsTr("Drop to open"); font.pixelSize: Theme.captionSize; font.weight: Font.DemiBold }
-            TextLabel { anchors.horizontalCenter: parent.horizontalCenter; text: qsTr("A recording, a WAL, a snapshot or a cluster folder"); quiet: true }
+            TextLabel { anchors.horizontalCenter: parent.horizontalCenter; text: qsTr("A recording, a snapshot, a WAL, data directories or a cluster folder"); quiet: true }
         }
     }
 }

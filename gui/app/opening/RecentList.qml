@@ -17,7 +17,8 @@ Column {
     property int most: 8
     readonly property var kinds: ({
         [PathKind.Cluster]: qsTr("cluster"), [PathKind.Recording]: qsTr("recording"),
-        [PathKind.Log]: qsTr("WAL"), [PathKind.Address]: qsTr("remote")
+        [PathKind.Log]: qsTr("offline"), [PathKind.Address]: qsTr("remote"),
+        [PathKind.Snapshot]: qsTr("snapshot"), [PathKind.Folder]: qsTr("post-mortem")
     })
 
     visible: any

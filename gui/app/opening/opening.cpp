@@ -7,9 +7,11 @@
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/cluster_lock.h"
 #include "cluster/observe/trace/trace_file.h"
+#include "gui/models/offline_paths.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 
+#include <QDir>
 #include <QFileInfo>
 
 #include <utility>
@@ -95,9 +97,8 @@ void Opening::listen() {
         if (const base::Status opened = openRecording(file); !opened) fail(say(opened.error()));
     });
     connect(opener, &ClusterOpener::folderAsked, this, &Opening::openFolder);
-    connect(opener, &ClusterOpener::logAsked, this, [this](const QString& folder) {
-        remember({PathKind::Log, folder, {}});
-        emit m_parts.opener.done();
+    connect(opener, &ClusterOpener::filesRequested, this, [this](const QStringList& paths, const QString& workspace) {
+        if (const base::Status opened = openFiles(paths, workspace); !opened) fail(say(opened.error()));
     });
     connect(opener, &ClusterOpener::joinAsked, this, [this](JoinForm* form) {
         m_visited = form->item();
@@ -141,8 +142,12 @@ void Opening::listenToVisit() {
 // If something is already open, it stays open and the window shows the error.
 void Opening::fail(const QString& text) {
     m_parts.opener.say({}, text);
+    if (!somethingIsOpen()) m_parts.session.fail(text);
+}
+
+bool Opening::somethingIsOpen() const {
     const Session::Phase phase = m_parts.session.phase();
-    if (phase != Session::Live && phase != Session::Replay) m_parts.session.fail(text);
+    return phase == Session::Live || phase == Session::Replay || phase == Session::Offline;
 }
 
 void Opening::remember(const RecentItem& item) {
@@ -204,6 +209,28 @@ base::Status Opening::openRecording(const QString& file) {
     return {};
 }
 
+base::Status Opening::openFiles(const QStringList& paths, const QString& workspace) {
+    const auto again = [this, paths, workspace] {
+        if (const base::Status opened = openFiles(paths, workspace); !opened) fail(say(opened.error()));
+    };
+    if (!m_again) m_again = again;
+    const auto found = resolveOfflinePaths(paths);
+    if (!found) return found.error();
+    m_again = again;
+    leave();
+    m_parts.opener.say({}, {});
+    const bool postMortem = found->size() > 1;
+    QStringList places;
+    for (const QString& path : paths) places.append(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
+    const QFileInfo first(postMortem ? places.front() : found->front());
+    m_parts.session.startOffline(postMortem && paths.size() > 1 ? first.dir().dirName() : first.fileName(), *found);
+    if (!workspace.isEmpty()) m_parts.session.selection()->openWorkspace(workspace);
+    const PathKind kind = postMortem ? PathKind::Folder : first.isFile() ? PathKind::Snapshot : PathKind::Log;
+    remember({kind, places.front(), places.mid(1)});
+    emit m_parts.opener.done();
+    return {};
+}
+
 // This scans the whole file, so it runs in the background. The replay reports a damaged file.
 void Opening::loadCaptions(const QString& file) {
     onPool(
@@ -216,8 +243,7 @@ void Opening::loadCaptions(const QString& file) {
 }
 
 void Opening::join(std::vector<control::JoinRequest> requests, bool agreed) {
-    const Session::Phase phase = m_parts.session.phase();
-    m_quietly = phase == Session::Live || phase == Session::Replay;
+    m_quietly = somethingIsOpen();
     if (!m_quietly) m_again = [this, requests, agreed] { join(requests, agreed); };
     m_parts.visit.begin(std::move(requests), agreed);
 }

@@ -41,6 +41,8 @@ public:
 
     void openCluster(const OpenRequest& request);
     base::Status openRecording(const QString& file);
+    // Opens files without a cluster (see resolveOfflinePaths()). If `workspace` is empty, the files decide it.
+    base::Status openFiles(const QStringList& paths, const QString& workspace);
     // If `agreed` is true, the user confirmed on the command line and is not asked again.
     void join(std::vector<control::JoinRequest> requests, bool agreed);
 
@@ -50,6 +52,7 @@ private:
     void openNew(control::CreateOptions options, const QString& snapshot, bool sampleKeys);
     void openFolder(const QString& folder);
     void loadCaptions(const QString& file);
+    bool somethingIsOpen() const;
     void leave();
     void fail(const QString& text);
     void remember(const RecentItem& item);

@@ -16,14 +16,20 @@ struct KindName {
     PathKind kind;
     const char* name;
 };
-constexpr std::array kNames{KindName{PathKind::Cluster, "cluster"}, KindName{PathKind::Recording, "recording"},
-                            KindName{PathKind::Log, "log"}, KindName{PathKind::Address, "address"}};
+constexpr std::array kNames{KindName{PathKind::Cluster, "cluster"},   KindName{PathKind::Recording, "recording"},
+                            KindName{PathKind::Log, "log"},           KindName{PathKind::Address, "address"},
+                            KindName{PathKind::Snapshot, "snapshot"}, KindName{PathKind::Folder, "folders"}};
 constexpr QChar kBetween = u'\t';
 
 }  // namespace
 
 QString RecentItem::title() const {
     if (kind == PathKind::Recording) return QFileInfo(place).completeBaseName();
+    if (kind == PathKind::Snapshot || kind == PathKind::Folder) {
+        QStringList names;
+        for (const QString& path : QStringList{place} + with) names.append(QFileInfo(path).fileName());
+        return names.join(QLatin1String(", "));
+    }
     if (kind != PathKind::Log) return place;
     // "n1/member/wal" is more informative than "wal".
     const QStringList parts = QDir::cleanPath(place).split(u'/', Qt::SkipEmptyParts);

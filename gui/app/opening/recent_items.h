@@ -18,14 +18,16 @@ namespace raftarium::gui {
 struct RecentItem {
     Q_GADGET
     QML_VALUE_TYPE(recentItem)
-    Q_PROPERTY(raftarium::gui::PathKinds::Kind kind MEMBER kind CONSTANT)  // Cluster, Recording, Log or Address
+    Q_PROPERTY(raftarium::gui::PathKinds::Kind kind MEMBER kind CONSTANT)  // Folder stands for a post-mortem
     Q_PROPERTY(QString place MEMBER place CONSTANT)                        // its name, path or address
     Q_PROPERTY(QString title READ title CONSTANT)
 
 public:
     PathKind kind = PathKind::Cluster;
     QString place;
-    QStringList with;  // for an address: the CA, certificate and key files and the user, but never a password
+    // For an address: the CA, certificate and key files and the user, but never a password. For a post-mortem: the
+    // other folders.
+    QStringList with;
 
     QString title() const;  // short
     QString key() const;    // as it is stored

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// StatusPill shows the state and the main values of what is open. It omits the least important values to fit `room`.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import Raftarium.App
+import Raftarium.Models
+import Raftarium.Theme
+
+Rectangle {
+    id: root
+
+    required property Session session
+    required property Caption caption
+    property string workspace: "cluster"
+    property bool remote: false  // only the leader of a remote cluster is known to be up
+    property real room: 0
+
+    readonly property bool offline: session.phase === Session.Offline
+    readonly property bool live: session.phase === Session.Live
+    readonly property bool past: live && session.player.past
+    readonly property real inset: 12 * Theme.u
+    // The parts are listed in order of importance.
+    readonly property var wanted: {
+        if (offline)
+            return session.offline.readable && workspace !== "cluster" ? [phase, revision] : [phase, idle]
+        if (workspace === "cluster")
+            return [leader, term, commit, phase, revision].concat(remote ? [] : [running])
+        return [phase, workspace === "keys" ? revision : term, leader].concat(remote ? [] : [running])
+    }
+    readonly property var parts: {
+        let used = icon.width + 2 * inset
+        return wanted.filter(part => (used += part.implicitWidth) <= room)
+    }
+
+    implicitWidth: row.width + 2 * inset
+    implicitHeight: Theme.controlHeight
+    radius: height / 2
+    color: Theme.color.panel
+    border.width: 1
+    border.color: Theme.color.line
+
+    RunningNodes {
+        id: nodes
+        session: root.session
+    }
+    Row {
+        id: row
+        x: root.inset
+        height: parent.height
+
+        Item {
+            id: icon
+            anchors.verticalCenter: parent.verticalCenter
+            width: 20 * Theme.u
+            height: 18 * Theme.u
+
+            Repeater {
+                model: 3
+
+                Rectangle {
+                    required property int index
+
+                    x: index * (icon.width - width) / 2
+                    y: index === 1 ? 0 : icon.height - height
+                    width: 8 * Theme.u
+                    height: width
+                    radius: width / 2
+                    color: root.offline || root.caption.leader.length === 0 ? "transparent"
+                                                                            : Theme.termFill(root.caption.term)
+                    border.width: 1
+                    border.color: Theme.color.dim
+                }
+            }
+        }
+        TextLabel {
+            id: phase
+            height: parent.height
+            visible: root.parts.includes(phase)
+            leftPadding: Theme.gap
+            text: root.offline ? qsTr("Offline") : !root.live ? qsTr("Replay") : root.past ? qsTr("Past") : qsTr("Live")
+            color: root.past ? Theme.color.warning : root.live ? Theme.color.accent : Theme.color.text
+            font.pixelSize: Theme.smallSize
+            font.weight: Font.Medium
+        }
+        TextLabel {
+            id: running
+            height: parent.height
+            visible: root.parts.includes(running)
+            leftPadding: Theme.gap
+            text: qsTr("%1 of %2 up").arg(nodes.count).arg(root.session.roster.names.length)
+            font.pixelSize: Theme.smallSize
+        }
+        StatusValue {
+            id: idle
+            visible: root.parts.includes(idle)
+            name: qsTr("nothing was started")
+        }
+        StatusValue {
+            id: leader
+            visible: root.parts.includes(leader)
+            name: qsTr("leader")
+            value: root.caption.leader.length > 0 ? root.caption.leader : qsTr("none")
+            isData: root.caption.leader.length > 0
+            widest: qsTr("none")
+        }
+        StatusValue {
+            id: term
+            visible: root.parts.includes(term)
+            name: qsTr("term")
+            value: root.caption.term
+            dot: Theme.termFill(root.caption.term)
+            widest: "00"
+        }
+        StatusValue {
+            id: commit
+            visible: root.parts.includes(commit)
+            name: qsTr("commit")
+            value: root.session.summary.commitIndex.toFixed(0)
+            widest: "0000"
+        }
+        StatusValue {
+            id: revision
+            visible: root.parts.includes(revision)
+            name: qsTr("revision")
+            value: (root.offline ? root.session.offline.revision : root.session.summary.revision).toFixed(0)
+            widest: "0000"
+        }
+    }
+}

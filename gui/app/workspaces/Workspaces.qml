@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// Workspaces shows Keys, WAL or the post-mortem in place of the stage, and owns the shortcuts that switch between them.
+import QtQuick
+import Raftarium.App
+import Raftarium.Keys
+import Raftarium.Models
+import Raftarium.PostMortem
+import Raftarium.Theme
+import Raftarium.Wal
+
+FocusScope {
+    id: root
+
+    required property Session session
+    required property ClusterOpener opener
+    property alias current: navigator.current
+    property alias locked: navigator.locked
+    signal openRequested()
+
+    readonly property OfflineSource source: session.offline
+    readonly property bool offline: session.phase === Session.Offline
+    readonly property bool stageShown: current === "cluster" && !offline
+    readonly property bool placeholderShown: offline && (current === "keys" ? !source.readable
+        : current === "cluster" && source.kind !== OfflineSource.DataDirectory)
+    readonly property Item currentItem: (keys.shown ? keys.item : wal.shown ? wal.item
+        : postMortem.shown ? postMortem.item : null) as Item
+    readonly property KeysWorkspace keysItem: currentItem as KeysWorkspace
+    readonly property WalWorkspace walItem: currentItem as WalWorkspace
+
+    function show(name: string) {
+        navigator.show(name)
+    }
+    function focusNextPane() {
+        keysItem?.focusNextPane()
+        walItem?.focusNextPane()
+        const report = currentItem as PostMortemWorkspace
+        report?.focusNextPane()
+    }
+
+    visible: !stageShown
+    // A hidden item keeps the focus, and would keep receiving the stage's keys.
+    onCurrentItemChanged: {
+        if (currentItem)
+            currentItem.forceActiveFocus()
+        else
+            keys.focus = wal.focus = postMortem.focus = focus = false
+    }
+    Keys.onEscapePressed: session.selection.clear()
+
+    WorkspaceNavigator {
+        id: navigator
+        objectName: "navigator"
+        session: root.session
+    }
+    Connections {
+        target: root.opener
+
+        function onDone() {
+            navigator.show(navigator.current)  // Alt+Left must not return to what was open before
+        }
+    }
+    OfflineBanner {
+        id: banner
+        width: parent.width
+        visible: root.current !== "cluster" && hasMessage
+        source: root.source
+    }
+    Item {
+        y: banner.visible ? banner.height + Theme.gap : 0
+        width: parent.width
+        height: parent.height - y - (strip.visible ? strip.height : 1.5 * Theme.gap)
+
+        // In Qt 6.4 a Loader rejects the components of a file with bound ids.
+        // qmllint disable unqualified
+        WorkspaceLoader {
+            id: keys
+            shown: root.current === "keys" && !root.placeholderShown
+            sourceComponent: KeysWorkspace {
+                session: root.session
+                onOpenRequested: root.openRequested()
+            }
+        }
+        WorkspaceLoader {
+            id: wal
+            shown: root.current === "wal"
+            sourceComponent: WalWorkspace {
+                session: root.session
+                onOpenRequested: root.openRequested()
+            }
+        }
+        WorkspaceLoader {
+            id: postMortem
+            shown: root.current === "cluster" && root.offline && !root.placeholderShown
+            sourceComponent: PostMortemWorkspace {
+                session: root.session
+                onClusterRequested: name => root.opener.openSaved(name)
+            }
+        }
+        // qmllint enable unqualified
+        OfflineScreen {
+            anchors.fill: parent
+            visible: root.placeholderShown
+            source: root.source
+            navigator: navigator
+            replaying: root.source.state === OfflineSource.Canceled && (root.session.links.outcomes?.loading ?? false)
+            onOpenRequested: root.openRequested()
+            onRestoreRequested: root.opener.restoreSnapshot(root.source.path)
+        }
+        // The caption band, which shows notices next to the stage, is hidden.
+        Notice {
+            anchors.right: parent.right
+            anchors.bottom: parent.bottom
+            anchors.margins: Theme.gapLarge
+            width: 440 * Theme.u
+            height: 5 * Theme.bodySize
+            session: root.session
+        }
+    }
+    LinkStrip {
+        id: strip
+        objectName: "linkStrip"
+        anchors.bottom: parent.bottom
+        width: parent.width
+        visible: root.current !== "cluster"
+        session: root.session
+        navigator: navigator
+        hints: root.keysItem?.hints ?? root.walItem?.hints ?? []
+    }
+
+    Shortcut {
+        sequence: "Ctrl+1"
+        onActivated: navigator.show("cluster")
+    }
+    Shortcut {
+        sequence: "Ctrl+2"
+        onActivated: navigator.show("keys")
+    }
+    Shortcut {
+        sequence: "Ctrl+3"
+        onActivated: navigator.show("wal")
+    }
+    Shortcut {
+        sequence: "Alt+Left"
+        enabled: navigator.canGoBack
+        onActivated: navigator.goBack()
+    }
+    Shortcut {
+        sequence: "F6"
+        enabled: root.visible
+        onActivated: root.focusNextPane()
+    }
+}

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/app/workspaces/workspace_navigator.h"
+
+#include <utility>
+
+namespace raftarium::gui {
+namespace {
+
+const QString kClusterWorkspace = QStringLiteral("cluster");
+const QString kKeysWorkspace = QStringLiteral("keys");
+const QString kWalWorkspace = QStringLiteral("wal");
+
+}  // namespace
+
+QStringList WorkspaceNavigator::names() { return {kClusterWorkspace, kKeysWorkspace, kWalWorkspace}; }
+
+void WorkspaceNavigator::setSession(Session* session) {
+    if (!m_session.follow(session, this)) return;
+    if (session) {
+        m_phase = session->phase();
+        connect(session, &Session::phaseChanged, this, &WorkspaceNavigator::checkPhase);
+        connect(session->offline(), &OfflineSource::pathsChanged, this, &WorkspaceNavigator::showOpenedFiles);
+        connect(session->selection(), &Selection::workspaceRequested, this,
+                [this](const QString& name) { jump(name, position()); });
+        connect(session->selection(), &Selection::tabAsked, this, [this](const QString& tab) {
+            if (m_current != kClusterWorkspace) jump(names().contains(tab) ? tab : kClusterWorkspace, position());
+        });
+        showOpenedFiles();
+    }
+    emit sessionChanged();
+}
+
+void WorkspaceNavigator::setLocked(bool locked) {
+    if (locked == m_locked) return;
+    if (locked) show(kClusterWorkspace);
+    m_locked = locked;
+    emit lockedChanged();
+}
+
+void WorkspaceNavigator::show(const QString& name) {
+    if (m_locked || !names().contains(name)) return;
+    m_history.clear();
+    switchTo(name);
+}
+
+WorkspaceNavigator::Position WorkspaceNavigator::position() const {
+    return {m_current, m_session->selection()->subject(), m_session->roster()->selected()};
+}
+
+void WorkspaceNavigator::jump(const QString& name, Position from) {
+    if (m_locked || name == m_current || !names().contains(name)) return;
+    m_history.push_back(std::move(from));
+    switchTo(name);
+}
+
+void WorkspaceNavigator::switchTo(const QString& name) {
+    // Keys and WAL show one member of a post-mortem at a time.
+    OfflineSource* offline = m_session ? m_session->offline() : nullptr;
+    if (name != kClusterWorkspace && offline && offline->postMortem() && offline->path().isEmpty())
+        offline->select(offline->paths().front());
+    m_current = name;
+    emit changed();
+}
+
+void WorkspaceNavigator::followLink(int link) {
+    if (!m_session || m_locked) return;
+    // Files on disk have no Log tab, so the WAL workspace shows their entries.
+    const bool inWal = link == CrossLinks::Record || (link == CrossLinks::Entry && m_phase == Session::Offline);
+    const QString target = inWal ? kWalWorkspace : link == CrossLinks::Revision ? kKeysWorkspace : kClusterWorkspace;
+    if (target == m_current) return;
+    Position from = position();
+    if (!m_session->links()->select(link)) return;
+    jump(target, std::move(from));
+    if (target == kClusterWorkspace) m_session->links()->openTab(link);
+}
+
+void WorkspaceNavigator::goBack() {
+    if (m_history.empty() || !m_session) return;
+    const Position previous = m_history.back();
+    m_history.pop_back();
+    if (!previous.node.isEmpty()) m_session->roster()->select(previous.node);
+    m_session->selection()->select(previous.selection);
+    switchTo(previous.workspace);
+}
+
+void WorkspaceNavigator::showOpenedFiles() {
+    const OfflineSource* offline = m_session->offline();
+    if (offline->paths().isEmpty()) return;
+    if (offline->postMortem()) return show(kClusterWorkspace);
+    const bool wal = !offline->walFolder().isEmpty() && (m_current == kWalWorkspace || !offline->hasDatabase());
+    show(wal ? kWalWorkspace : kKeysWorkspace);
+}
+
+// Only the Cluster workspace explains why something could not be opened.
+void WorkspaceNavigator::checkPhase() {
+    const Session::Phase previous = std::exchange(m_phase, m_session->phase());
+    if (previous == m_phase) return;
+    show(previous == Session::Offline || m_phase == Session::Failed ? kClusterWorkspace : m_current);
+}
+
+}  // namespace raftarium::gui
