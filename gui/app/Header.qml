@@ -190,12 +190,13 @@ Item {
         objectName: "statusPill"
         x: buttons.x - width - Theme.gap
         anchors.verticalCenter: parent.verticalCenter
-        visible: !root.guided && [Session.Live, Session.Replay, Session.Offline].includes(root.session.phase)
+        visible: !root.guided
+                 && (root.offline || root.session.phase === Session.Live || root.session.phase === Session.Replay)
         session: root.session
         caption: root.caption
         workspace: root.workspace
         remote: remote.guest
-        room: buttons.x - Theme.gap - source.x - source.badgesWidth - (root.room > 1220 ? 130 * Theme.u : 0)
+        room: buttons.x - Theme.gap - source.x - source.badgesWidth - (root.room > 1220 ? 66 * Theme.u : 0)
     }
     Row {
         id: buttons
@@ -213,7 +214,7 @@ Item {
         }
         PushButton {
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.stageShown && root.room > 1400 && !root.guided
+            visible: root.stageShown && root.room > 1260 && !root.guided
             text: qsTr("Inspect")
             hint: qsTr("Expand the inspector to show up to two tabs side by side (X)")
             checked: root.inspecting

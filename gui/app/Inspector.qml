@@ -103,9 +103,10 @@ Item {
     // qmllint disable unqualified
     component Page: InspectorPage {
         required property int tab
+        readonly property string name: root.tabs[tab]
         readonly property bool isSecond: root.two && tab === root.beside
         session: root.session
-        workspace: !root.guided && ["keys", "wal"].includes(root.tabs[tab]) ? root.tabs[tab] : ""
+        workspace: !root.guided && (name === "keys" || name === "wal") ? name : ""
         visible: tab === root.current || isSecond
         x: (isSecond ? second.x : 0) + Theme.gapLarge
         y: first.bodyY

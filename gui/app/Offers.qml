@@ -72,7 +72,8 @@ QtObject {
             offers.push({kind: qsTr("Cluster"), title: load.running ? qsTr("Stop the load") : qsTr("Write keys continuously"), command: load.line, run: () => load.running ? load.stop() : load.start()})
             offers.push({kind: qsTr("Cluster"), title: chaos.running ? qsTr("Stop chaos and heal all faults") : qsTr("Chaos: inject random faults"), command: chaos.line, run: () => chaos.running ? chaos.stop() : chaos.start()})
             offers.push(offer(qsTr("Cluster"), qsTr("Fork this cluster"), () => session.actions.fork(), ""))
-            offers.push(...onStage([offer(qsTr("Cluster"), qsTr("Draw a partition"), () => pictures.partitionTool = true, "P")]))
+            const partition = offer(qsTr("Cluster"), qsTr("Draw a partition"), () => pictures.partitionTool = true, "P")
+            offers.push(...onStage([partition]))
             offers.push(offer(qsTr("Cluster"), qsTr("Save a snapshot…"), () => snapshotAsked(), ""))
         }
         return offers

@@ -18,6 +18,17 @@ constexpr raft::Index kOutcomesPerReport = 1024;
 
 bool startsFromEmptyStore(const MemberLog& log) { return log.firstIndex == 1 && !log.restored; }
 
+// Reading can continue only with the running CRC, so this reads the last segment once more.
+base::Result<WalPosition> positionAtEnd(const MemberLog& log) {
+    const auto walked =
+        walkSegments(storage::posixFileSystem(), log.segments, {log.end.first, 0, 0, false},
+                     std::numeric_limits<std::size_t>::max(), [&](const WalSeen& seen) -> base::Result<WalNext> {
+                         return seen.frame.end() < log.end.second ? WalNext::goOn : WalNext::stop;
+                     });
+    if (!walked) return walked.error();
+    return walked->next;
+}
+
 }  // namespace
 
 struct OutcomeReplay::State {
@@ -99,7 +110,9 @@ base::Status OutcomeReplay::State::start(const ProgressCallback& progress) {
     const auto log = MemberLog::read(directory, 0, progress);
     if (!log) return log.error();
     table->setPositions(0, log->state.commit);
-    next = {log->end.first, log->end.second, 0, false};
+    const auto end = positionAtEnd(*log);
+    if (!end) return end.error();
+    next = *end;
     lastIndex = log->lastIndex;
     if (startsFromEmptyStore(*log)) {
         store = std::make_unique<ReplayedStore>(nullptr);

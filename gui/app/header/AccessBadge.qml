@@ -40,27 +40,6 @@ T.Button {
         color: Qt.alpha(root.ink, root.hovered && !root.offline ? 0.22 : 0.12)
         border.width: root.visualFocus ? 3 : 1
         border.color: root.ink
-
-        // The next two rectangles form a padlock, which is open while writes are allowed.
-        Rectangle {
-            x: lock.x + (root.remote.writes ? 5 : 1.5) * Theme.u
-            y: lock.y - 5 * Theme.u
-            width: 8 * Theme.u
-            height: 11 * Theme.u
-            radius: width / 2
-            color: "transparent"
-            border.width: Math.max(1, 1.5 * Theme.u)
-            border.color: root.ink
-        }
-        Rectangle {
-            id: lock
-            x: 12 * Theme.u
-            y: Math.round(parent.height / 2 - 2 * Theme.u)
-            width: 11 * Theme.u
-            height: 8 * Theme.u
-            radius: 1.5 * Theme.u
-            color: root.ink
-        }
     }
     contentItem: TextLabel {
         text: root.text
@@ -69,6 +48,26 @@ T.Button {
         font.weight: Font.DemiBold
     }
 
+    // The next two rectangles form a padlock, which is open while writes are allowed.
+    Rectangle {
+        x: lock.x + (root.remote.writes ? 5 : 1.5) * Theme.u
+        y: lock.y - 5 * Theme.u
+        width: 8 * Theme.u
+        height: 11 * Theme.u
+        radius: width / 2
+        color: "transparent"
+        border.width: Math.max(1, 1.5 * Theme.u)
+        border.color: root.ink
+    }
+    Rectangle {
+        id: lock
+        x: 12 * Theme.u
+        y: Math.round(parent.height / 2 - 2 * Theme.u)
+        width: 11 * Theme.u
+        height: 8 * Theme.u
+        radius: 1.5 * Theme.u
+        color: root.ink
+    }
     Hint {
         id: hint
         shown: root.hovered

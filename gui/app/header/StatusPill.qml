@@ -21,14 +21,15 @@ Rectangle {
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool live: session.phase === Session.Live
     readonly property bool past: live && session.player.past
+    readonly property bool tight: workspace === "cluster" && !offline && room < 20 * Theme.bodySize  // no icon
     readonly property real inset: 12 * Theme.u
     // The parts are listed in order of importance.
     readonly property var wanted: {
         if (offline)
             return session.offline.readable && workspace !== "cluster" ? [phase, revision] : [phase, idle]
-        if (workspace === "cluster")
-            return [leader, term, commit, phase, revision].concat(remote ? [] : [running])
-        return [phase, workspace === "keys" ? revision : term, leader].concat(remote ? [] : [running])
+        const all = workspace === "cluster" ? [leader, term, commit, phase, revision, running]
+                                            : [phase, workspace === "keys" ? revision : term, leader, running]
+        return Array.from(all).filter(part => part !== running || !remote)
     }
     readonly property var parts: {
         let used = icon.width + 2 * inset
@@ -54,7 +55,8 @@ Rectangle {
         Item {
             id: icon
             anchors.verticalCenter: parent.verticalCenter
-            width: 20 * Theme.u
+            width: root.tight ? 0 : 20 * Theme.u
+            visible: !root.tight
             height: 18 * Theme.u
 
             Repeater {
@@ -82,7 +84,6 @@ Rectangle {
             leftPadding: Theme.gap
             text: root.offline ? qsTr("Offline") : !root.live ? qsTr("Replay") : root.past ? qsTr("Past") : qsTr("Live")
             color: root.past ? Theme.color.warning : root.live ? Theme.color.accent : Theme.color.text
-            font.pixelSize: Theme.smallSize
             font.weight: Font.Medium
         }
         TextLabel {
@@ -91,6 +92,7 @@ Rectangle {
             visible: root.parts.includes(running)
             leftPadding: Theme.gap
             text: qsTr("%1 of %2 up").arg(nodes.count).arg(root.session.roster.names.length)
+            quiet: true
             font.pixelSize: Theme.smallSize
         }
         StatusValue {
@@ -101,6 +103,7 @@ Rectangle {
         StatusValue {
             id: leader
             visible: root.parts.includes(leader)
+            divider: !root.tight
             name: qsTr("leader")
             value: root.caption.leader.length > 0 ? root.caption.leader : qsTr("none")
             isData: root.caption.leader.length > 0

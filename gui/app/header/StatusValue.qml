@@ -12,6 +12,7 @@ Item {
     property string value
     property string widest      // a value up to this width moves nothing
     property bool isData: true  // the value; see TextLabel
+    property bool divider: true
     property color dot: "transparent"
 
     // This does not use a Row, because the pill needs the width of a value that is hidden.
@@ -26,6 +27,7 @@ Item {
         text: root.widest
     }
     Rectangle {
+        visible: root.divider
         x: Theme.gap
         anchors.verticalCenter: parent.verticalCenter
         width: 1
@@ -34,7 +36,7 @@ Item {
     }
     TextLabel {
         id: label
-        x: 2 * Theme.gap
+        x: root.divider ? 2 * Theme.gap : 0
         anchors.baseline: number.baseline
         text: root.name
         quiet: true

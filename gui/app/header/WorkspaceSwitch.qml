@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// WorkspaceSwitch chooses the Cluster, Keys or WAL workspace. Its size does not depend on its labels, so it never moves.
+// WorkspaceSwitch chooses the Cluster, Keys or WAL workspace. Its labels do not affect its size, so it never moves.
 pragma ComponentBehavior: Bound
 
 import QtQuick

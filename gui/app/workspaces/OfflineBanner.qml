@@ -4,7 +4,6 @@
 // OfflineBanner shows why the open files could not be read, or may be incomplete.
 import QtQuick
 import Raftarium.Models
-import Raftarium.Theme
 import Raftarium.Widgets
 
 ErrorBox {
@@ -20,7 +19,6 @@ ErrorBox {
     grave: failed
     canRetry: !failed || source.path.length > 0
     retryText: failed ? qsTr("Try again") : qsTr("Dismiss")
-    height: Math.max(implicitHeight, Theme.controlHeight + Theme.gap)
     onAgain: {
         if (failed)
             source.resume()
