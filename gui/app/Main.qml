@@ -306,7 +306,7 @@ T.ApplicationWindow {
         anchors { fill: parent; topMargin: header.height; leftMargin: 1.5 * Theme.gap; rightMargin: 1.5 * Theme.gap }
         session: window.session
         opener: window.opener
-        locked: window.teaching || window.breaking
+        locked: window.teaching || window.breaking || window.bare
         onOpenRequested: openHost.show(OpenDialog.File)
     }
 

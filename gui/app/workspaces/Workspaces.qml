@@ -47,7 +47,13 @@ FocusScope {
         else
             keys.focus = wal.focus = postMortem.focus = focus = false
     }
-    Keys.onEscapePressed: session.selection.clear()
+    Keys.onEscapePressed: {
+        const field = Window.activeFocusItem as TextInput
+        if (field)
+            field.focus = false
+        else
+            session.selection.clear()
+    }
 
     WorkspaceNavigator {
         id: navigator
