@@ -5,6 +5,7 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/inspect/wal_files.h"
+#include "cluster/inspect/wal_filter.h"
 #include "cluster/inspect/wal_lines.h"
 #include "cluster/inspect/wal_marks.h"
 #include "cluster/inspect/wal_overwrites.h"
@@ -92,34 +93,13 @@ private:
     bool m_begun = false;
 };
 
-// What a log says as a whole: the last metadata and state, and what of it still stands.
-struct Summary {
-    std::string nodeId = "0", clusterId = "0";
-    WalMark state;
-    WalOverwrites overwrites;
-
-    void add(const WalSeen& seen) {
-        const WalMark mark = markOf(seen);
-        if (!mark.crcOk) return;
-        if (mark.kind == WalRecordKind::metadata) {
-            if (const auto metadata = storage::decodeWalMetadata(seen.frame.data)) {
-                nodeId = base::hexId(metadata->nodeId);
-                clusterId = base::hexId(metadata->clusterId);
-            }
-        }
-        if (mark.kind == WalRecordKind::state) state = mark;
-        if (mark.kind == WalRecordKind::entry && mark.index != 0)
-            overwrites.add({mark.segment, mark.offset}, mark.index);
-    }
-};
-
 class WalDump {
 public:
-    WalDump(base::FileSystem& fs, const WalDumpOptions& options, Source source, const WalDumpSink& take)
-        : m_fs(fs), m_options(options), m_source(std::move(source)), m_out(take) {}
+    WalDump(base::FileSystem& fs, const WalDumpOptions& options, WalFilter filter, Source source, const WalDumpSink& take)
+        : m_fs(fs), m_options(options), m_filter(std::move(filter)), m_source(std::move(source)), m_out(take) {}
 
     base::Result<std::size_t> run() {
-        auto done = m_options.json ? json() : m_options.raw ? raw() : text();
+        auto done = m_options.json ? json() : m_options.raw ? raw() : m_options.summary ? summaries() : text();
         if (done) done = m_out.flush();
         if (!done) return done.error();
         return static_cast<std::size_t>(std::count_if(m_problems.begin(), m_problems.end(),
@@ -146,9 +126,19 @@ private:
 
     bool isInRange(std::uint64_t index) const { return index >= m_options.startIndex && index < m_options.endIndex; }
 
-    base::Status records(const std::function<base::Status(const WalRecordInfo&)>& show) {
+    base::Status survey() {
+        return walk([this](const WalSeen& seen) -> base::Result<WalNext> {
+            m_log.add(seen);
+            return WalNext::goOn;
+        });
+    }
+
+    base::Status records(bool results, const std::function<base::Status(const WalRecordInfo&)>& show) {
+        if (auto surveyed = survey(); !surveyed) return surveyed;
+        if (results) m_log.replay(m_source.name);
         return walk([&](const WalSeen& seen) -> base::Result<WalNext> {
             const WalMark mark = markOf(seen);
+            if (!m_filter.matches(mark, seen.frame.data, m_log.names)) return WalNext::goOn;
             if (mark.kind == WalRecordKind::entry) {
                 if (!isInRange(mark.index)) return WalNext::goOn;
                 if (!m_options.entryTypes.empty() && !entryLine(seen.frame.data).isOneOf(m_options.entryTypes))
@@ -168,7 +158,18 @@ private:
     }
 
     base::Status raw() {
-        auto shown = records([this](const WalRecordInfo& record) { return m_out.add(rawLine(record) + '\n'); });
+        auto shown = records(false, [this](const WalRecordInfo& record) {
+            return m_out.add(rawLine(record, m_log.annotate(record)) + '\n');
+        });
+        return shown ? problems() : shown;
+    }
+
+    base::Status summaries() {
+        if (auto begun = m_out.add(kSummaryHeading); !begun) return begun;
+        auto shown = records(true, [this](const WalRecordInfo& record) -> base::Status {
+            if (record.kind == WalRecordKind::state && !m_filter.requests(WalType::hardState)) return {};
+            return m_out.add(summaryLine(record, m_log.annotate(record)) + '\n');
+        });
         return shown ? problems() : shown;
     }
 
@@ -185,8 +186,8 @@ private:
         if (auto begun = m_out.add("{\n  \"directory\": " + text(m_source.name) + ",\n  \"records\": ["); !begun)
             return begun;
         bool first = true;
-        auto shown = records([&](const WalRecordInfo& record) {
-            return m_out.add(inList(recordJson(record), std::exchange(first, false)));
+        auto shown = records(true, [&](const WalRecordInfo& record) {
+            return m_out.add(inList(recordJson(record, m_log.annotate(record)), std::exchange(first, false)));
         });
         if (!shown) return shown;
         std::string end = std::string(first ? "" : "\n  ") + "],\n  \"problems\": [";
@@ -201,12 +202,8 @@ private:
         const std::string start = from == 0 ? "Start dumping log entries from the oldest one.\n"
                                             : "Start dumping log entries from index " + std::to_string(from) + ".\n";
         if (auto begun = m_out.add("Snapshot:\n" + snapshotText(m_source.snapshots) + start); !begun) return begun;
-        Summary log;
-        auto summed = walk([&log](const WalSeen& seen) -> base::Result<WalNext> {
-            log.add(seen);
-            return WalNext::goOn;
-        });
-        if (!summed) return summed;
+        if (auto surveyed = survey(); !surveyed) return surveyed;
+        const WalAnnotations& log = m_log;
         if (auto said = m_out.add("WAL metadata:\nnodeID=" + log.nodeId + " clusterID=" + log.clusterId + " term=" +
                                   std::to_string(log.state.term) + " commitIndex=" + std::to_string(log.state.index) +
                                   " vote=" + base::hexId(log.state.vote) + "\nWAL entries:\nlastIndex=" +
@@ -214,7 +211,7 @@ private:
             !said)
             return said;
         std::size_t count = 0;
-        if (auto shown = entries(log, count); !shown) return shown;
+        if (auto shown = entries(count); !shown) return shown;
         std::string types;
         for (const std::string& type : m_options.entryTypes) types += (types.empty() ? "" : ",") + type;
         if (auto said = m_out.add("\nEntry types (" + types + ") count is : " + std::to_string(count) + "\n"); !said)
@@ -222,7 +219,7 @@ private:
         return problems();
     }
 
-    base::Status entries(const Summary& log, std::size_t& count) {
+    base::Status entries(std::size_t& count) {
         const auto walked =
             walkSegments(m_fs, m_source.segments, {}, kAllRecords, [&](const WalSeen& seen) -> base::Result<WalNext> {
                 const WalMark mark = markOf(seen);
@@ -230,7 +227,7 @@ private:
                 // The log may have grown meanwhile.
                 if (place >= WalOverwrites::Place{m_end.sequence, m_end.offset}) return WalNext::stop;
                 if (mark.kind != WalRecordKind::entry || !mark.crcOk || mark.index == 0 || !isInRange(mark.index) ||
-                    log.overwrites.isOverwritten(place, mark.index))
+                    m_log.overwrites.isOverwritten(place, mark.index) || !m_filter.matches(mark, seen.frame.data, m_log.names))
                     return WalNext::goOn;
                 const EntryLine line = entryLine(seen.frame.data);
                 if (!line.isOneOf(m_options.entryTypes)) return WalNext::goOn;
@@ -243,7 +240,9 @@ private:
 
     base::FileSystem& m_fs;
     const WalDumpOptions& m_options;
+    const WalFilter m_filter;
     const Source m_source;
+    WalAnnotations m_log;
     DumpOutput m_out;
     std::vector<WalProblem> m_problems;
     WalPosition m_end;
@@ -256,10 +255,12 @@ base::Result<std::size_t> dumpWal(const std::string& path, const WalDumpOptions&
         if (std::find(kEntryTypes.begin(), kEntryTypes.end(), type) != kEntryTypes.end()) continue;
         return base::Error{base::Errc::invalidArgument, "unknown entry type " + type};
     }
+    auto filter = WalFilter::parse(options.filter);
+    if (!filter) return filter.error();
     base::FileSystem& fs = storage::posixFileSystem();
     auto source = sourceOf(fs, path, options.walDir);
     if (!source) return source.error();
-    return WalDump(fs, options, std::move(*source), take).run();
+    return WalDump(fs, options, std::move(*filter), std::move(*source), take).run();
 }
 
 }  // namespace raftarium::inspect

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // `raftariumctl wal dump`: a log as text, in the form of etcd-dump-logs, or as JSON. A log of any length takes little
-// memory, and its dump begins at once.
+// memory, except that summaries and JSON include results, for which the log is first replayed in memory.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -25,6 +25,8 @@ struct WalDumpOptions {
     std::vector<std::string> entryTypes = {};
     std::uint64_t endIndex = UINT64_MAX;  // entries before this index, as etcd-dump-logs has it
     std::string walDir = {};              // where the log is, if not in the data directory
+    std::string filter = {};              // see wal_filter.h
+    bool summary = false;                 // text: summaries and results instead of the format of etcd-dump-logs
 };
 
 // Takes the dump in pieces of some ten kilobytes, the first after the first line. An error of its own ends the dump.
@@ -32,7 +34,7 @@ using WalDumpSink = std::function<base::Status(std::string_view piece)>;
 
 // `path` is a data directory, the log directory itself, or one file of a log; it may be empty where walDir is given.
 // Damage is part of the dump; returns the number of damaged places, without the unfinished end of a log. Errors: no log
-// in the directory, an unknown entry type, a file that cannot be read.
+// in the directory, an unknown entry type, an invalid filter, a file that cannot be read.
 base::Result<std::size_t> dumpWal(const std::string& path, const WalDumpOptions& options, const WalDumpSink& take);
 
 }  // namespace raftarium::inspect

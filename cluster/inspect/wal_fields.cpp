@@ -8,10 +8,8 @@
 #include "cluster/base/protobuf_fields.h"
 #include "cluster/inspect/secret_fields.h"
 #include "cluster/inspect/wal_record.h"
-#include "proto/etcd/etcdserver.pb.h"
-#include "proto/etcd/raft.pb.h"
-#include "proto/etcd/raft_internal.pb.h"
-#include "proto/etcd/wal.pb.h"
+#include "cluster/inspect/wal_schema.h"
+#include "cluster/inspect/wal_summary.h"
 
 #include <google/protobuf/descriptor.h>
 
@@ -56,43 +54,6 @@ std::string numberText(const FieldDescriptor* field, std::uint64_t value) {
     }
 }
 
-// What the bytes of a field are, where the protocol calls them only bytes.
-const Descriptor* messageIn(const FieldDescriptor& field, const Descriptor* entryData) {
-    if (field.cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE) return field.message_type();
-    return field.full_name() == "raftpb.Entry.Data" ? entryData : nullptr;
-}
-
-const Descriptor* dataOf(const WalRecordInfo& record) {
-    switch (record.kind) {
-        case WalRecordKind::metadata:
-            return etcdserverpb::Metadata::descriptor();
-        case WalRecordKind::entry:
-            return raftpb::Entry::descriptor();
-        case WalRecordKind::state:
-            return raftpb::HardState::descriptor();
-        case WalRecordKind::snapshot:
-            return walpb::Snapshot::descriptor();
-        default:
-            return nullptr;
-    }
-}
-
-// An entry says by its type what it holds. etcd 3.4 still writes some requests in their old form.
-const Descriptor* entryDataOf(const WalRecordInfo& record) {
-    if (record.kind != WalRecordKind::entry) return nullptr;
-    if (record.kindName == "conf change") return raftpb::ConfChange::descriptor();
-    if (record.kindName == "conf change v2") return raftpb::ConfChangeV2::descriptor();
-    for (base::FieldReader fields(record.dataBytes()); fields.next();) {
-        if (fields.number() != 4 || !fields.isBytes()) continue;
-        base::FieldReader request(fields.bytes());
-        // Its second field is the method, a short word; of a new request it is an old one as a whole.
-        while (request.next())
-            if (request.number() == 2 && request.isBytes() && request.bytes().size() <= 6)
-                return etcdserverpb::Request::descriptor();
-    }
-    return etcdserverpb::InternalRaftRequest::descriptor();
-}
-
 class FieldList {
 public:
     FieldList(const Descriptor* entryData, std::vector<WalField>& out) : m_entryData(entryData), m_out(out) {}
@@ -130,7 +91,7 @@ private:
         }
         const std::string_view bytes = read.bytes();
         out.lengthBytes = static_cast<std::uint8_t>(out.span.length - out.tagBytes - bytes.size());
-        const Descriptor* inside = field && depth < kDepthMax ? messageIn(*field, m_entryData) : nullptr;
+        const Descriptor* inside = field && depth < kDepthMax ? nestedType(*field, m_entryData) : nullptr;
         if (!inside) {
             out.characters = true;
             const bool hidden = field && isSecret(*field);
@@ -209,7 +170,7 @@ std::vector<WalField> walFields(const WalRecordInfo& record) {
                        static_cast<std::uint8_t>(record.data.offset - head - 1),
                        false,
                        {RAFTARIUM_TEXT("Wal", "{0}: {1} bytes"), {"data", record.data.length}}});
-        FieldList(entryDataOf(record), out).addMessage(record.dataBytes(), record.data.offset, dataOf(record), 0);
+        FieldList(entryDataType(record), out).addMessage(record.dataBytes(), record.data.offset, recordDataType(record), 0);
     }
     if (record.padding > 0)
         out.push_back({record.paddingBytes,
@@ -252,7 +213,7 @@ WalByte walByte(const WalRecordInfo& record, const WalField& field, std::uint32_
 
 std::optional<base::Text> textOfRecordBytes(std::string raw) {
     const auto record = recordOfBytes(std::move(raw));
-    return record ? std::optional(record->text) : std::nullopt;
+    return record ? std::optional(summarizeRecord(record->kind, record->dataBytes(), {}).line()) : std::nullopt;
 }
 
 }  // namespace raftarium::inspect

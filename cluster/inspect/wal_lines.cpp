@@ -61,7 +61,14 @@ std::string EntryLine::line() const {
            (confChange ? "conf" : "norm") + '\t' + text + '\n';
 }
 
-std::string rawLine(const WalRecordInfo& record) {
+std::string summaryLine(const WalRecordInfo& record, const AnnotatedRecord& annotated) {
+    std::string type(annotated.summary.typeName());
+    type.resize(17, ' ');
+    return right(std::to_string(record.term), 4) + right(std::to_string(record.index), 11) + "  " + type +
+           annotated.summary.text.english() + (annotated.result ? "  => " + annotated.result->english() : "");
+}
+
+std::string rawLine(const WalRecordInfo& record, const AnnotatedRecord& annotated) {
     std::string line = right(std::to_string(record.sequence), 4) + right(std::to_string(record.offset), 10) +
                        right(std::to_string(record.length), 8) + "  " + base::hexDigits(record.crcStored, 8);
     line += record.crcOk ? "  " : "! ";
@@ -69,12 +76,13 @@ std::string rawLine(const WalRecordInfo& record) {
     if (record.kind == WalRecordKind::entry) {
         line += "term " + std::to_string(record.term) + " index " + std::to_string(record.index) + "  ";
     }
-    line += record.text.english();
+    line += annotated.summary.line().english();
+    if (annotated.overwritten) line += "  (overwritten)";
     if (!record.crcOk) line += "  (computed CRC is " + base::hexDigits(record.crcComputed, 8) + ")";
     return line;
 }
 
-nlohmann::json recordJson(const WalRecordInfo& record) {
+nlohmann::json recordJson(const WalRecordInfo& record, const AnnotatedRecord& annotated) {
     nlohmann::json json = {{"segment", record.sequence},
                            {"offset", record.offset},
                            {"length", record.length},
@@ -89,6 +97,15 @@ nlohmann::json recordJson(const WalRecordInfo& record) {
     if (record.kind == WalRecordKind::entry || record.kind == WalRecordKind::snapshot) {
         json["term"] = record.term;
         json["index"] = record.index;
+    }
+    json["summaryType"] = annotated.summary.typeName();
+    json["summary"] = annotated.summary.text.english();
+    if (annotated.result) json["result"] = annotated.result->english();
+    if (record.kind == WalRecordKind::entry) json["overwritten"] = annotated.overwritten;
+    if (const auto& outcome = annotated.outcome) {
+        if (outcome->changedKeys) json["revision"] = outcome->revision;
+        if (outcome->branch != TxnBranch::none) json["succeeded"] = outcome->branch == TxnBranch::success;
+        if (!outcome->error.empty()) json["error"] = outcome->error;
     }
     if (record.kind == WalRecordKind::state) {
         json["term"] = record.term;

@@ -4,6 +4,7 @@
 // The lines of a dumped log: entries as etcd-dump-logs prints them, records, damage.
 #pragma once
 
+#include "cluster/inspect/wal_annotations.h"
 #include "cluster/inspect/wal_values.h"
 
 #include <nlohmann/json.hpp>
@@ -30,8 +31,10 @@ struct EntryLine {
 // `data`: of an entry's record.
 EntryLine entryLine(std::string_view data);
 
-std::string rawLine(const WalRecordInfo& record);
-nlohmann::json recordJson(const WalRecordInfo& record);
+inline constexpr std::string_view kSummaryHeading = "term      index  type             summary\n";
+std::string summaryLine(const WalRecordInfo& record, const AnnotatedRecord& annotated);
+std::string rawLine(const WalRecordInfo& record, const AnnotatedRecord& annotated);
+nlohmann::json recordJson(const WalRecordInfo& record, const AnnotatedRecord& annotated);
 std::string problemText(const WalProblem& problem);
 nlohmann::json problemJson(const WalProblem& problem);
 
