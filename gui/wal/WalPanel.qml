@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The WAL panel: the write-ahead log of the selected member, or of any folder: its segments, its records, and the bytes
+// The WAL panel: the write-ahead log of the selected member: its segments, its records, and the bytes
 // of the chosen one.
 pragma ComponentBehavior: Bound
 
 import QtQuick
 import QtQuick.Controls.Basic as C
-import Raftarium.Files
 import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Wal
@@ -17,17 +16,15 @@ Item {
     id: root
 
     required property Session session
-    property string asked   // a log to show apart from the cluster
-    property string folder  // that is shown; empty: that of the selected member
+    property string asked  // unused
     property bool damaging: false  // a record is being read for that
     readonly property bool narrow: width < 32 * Theme.bodySize
     readonly property bool detailed: wal.chosen >= 0 && content.any
-    readonly property bool replays: true  // beside a recording a folder can be read
+    readonly property bool replays: true  // the panel explains why a recording has no WAL
 
-    onAskedChanged: if (asked.length > 0) folder = asked
-    Component.onCompleted: folder = asked
+    signal openRequested()
 
-    WalModel { id: wal; session: root.session; folder: root.folder; active: root.visible }
+    WalModel { id: wal; session: root.session; active: root.visible }
     DiskMoment { id: disk; log: wal }
     RecordBytes { id: content; log: wal }
     Connections {
@@ -40,14 +37,13 @@ Item {
         }
     }
     Later { id: read; onDue: record.holdByte() }
-    PathDialog { id: dialog; title: qsTr("Open a write-ahead log"); all: false; wanted: [PathKind.Log]; onChosen: path => root.folder = path }
 
     PanelHead {
         id: title
         width: parent.width - (root.narrow ? 0 : acts.width + Theme.gap)
         height: Theme.controlHeight
-        title: root.folder.length > 0 ? qsTr("Folder") : wal.member.length > 0 ? wal.member : qsTr("Write-ahead log")
-        isData: root.folder.length === 0 && wal.member.length > 0
+        title: wal.member.length > 0 ? wal.member : qsTr("Write-ahead log")
+        isData: wal.member.length > 0
         readonly property string place: wal.directory.split("/").slice(-3).join("/")
         note: disk.ended ? qsTr("stopped, %1").arg(place) : place
         noteIsData: !disk.ended
@@ -57,17 +53,9 @@ Item {
         anchors { right: parent.right; top: root.narrow ? title.bottom : parent.top }
         spacing: Theme.gap
         PushButton {
-            id: back
-            visible: root.folder.length > 0 && root.session.phase !== Session.Empty
-            text: qsTr("Back")
-            hint: qsTr("Back to the cluster’s logs")
-            onClicked: root.folder = ""
-        }
-        PushButton {
-            visible: !root.narrow || !back.visible
             text: qsTr("Open folder…")
             hint: qsTr("Read any Raftarium or etcd WAL, even without a cluster")
-            onClicked: dialog.ask(wal.directory.length > 0 ? wal.directory : root.folder)
+            onClicked: root.openRequested()
         }
         PushButton {
             visible: wal.total > 0

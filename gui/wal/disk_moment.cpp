@@ -16,14 +16,6 @@ namespace {
 constexpr qint64 kMomentMs = 100;  // what changes faster cannot be read
 constexpr int kKillSignal = 9;
 
-// The commit index in the last state that the files hold.
-std::uint64_t commitOnDisk(const std::vector<inspect::WalMark>& marks) {
-    const auto state = std::find_if(marks.rbegin(), marks.rend(), [](const inspect::WalMark& mark) {
-        return mark.kind == inspect::WalRecordKind::state;
-    });
-    return state == marks.rend() ? 0 : state->index;
-}
-
 }  // namespace
 
 void DiskMoment::setLog(WalModel* log) {
@@ -103,7 +95,7 @@ void DiskMoment::addMemory(const observe::NodeState& node, Shown& shown) const {
                             .arg(QString::number(index), text);
     }
     // The commit index is written with the next entries. A member that starts again learns it from the leader.
-    if (log.commitIndex <= commitOnDisk(m_log->log().marks())) return;
+    if (log.commitIndex <= m_log->log().overview().hardState().index) return;
     shown.commit = log.commitIndex;
     shown.memory << tr("commit index %1: in memory only; the leader will resend it").arg(log.commitIndex);
 }

@@ -113,7 +113,7 @@ void RecordBytes::read() {
     onPool(
         this,
         [wanted, directory = m_log->log().directory(),
-         from = positionOf(marks[at], at > 0 ? &marks[at - 1] : nullptr)] {
+         from = marks.positionAt(at)] {
             auto shown = std::make_unique<Shown>();
             auto read = inspect::readWalRecords(inspect::localFiles(), directory, from, 1);
             if (!read || read->records.empty()) return std::unique_ptr<Shown>();
@@ -122,8 +122,8 @@ void RecordBytes::read() {
             shown->fields = inspect::walFields(shown->record);
             return shown;
         },
-        [this, wanted](std::unique_ptr<Shown> shown) {
-            if (wanted == m_wanted) show(std::move(shown));
+        [this, wanted, directory = m_log->directory()](std::unique_ptr<Shown> shown) {
+            if (wanted == m_wanted && m_log && directory == m_log->directory()) show(std::move(shown));
         });
 }
 
@@ -136,7 +136,10 @@ void RecordBytes::show(std::unique_ptr<Shown> shown) {
     emit pointedChanged();
 }
 
-QString RecordBytes::text() const { return m_shown ? sayField(m_shown->record.text) : QString(); }
+QString RecordBytes::text() const {
+    if (!m_shown || !m_log) return {};
+    return say(inspect::summarizeRecord(record()->kind, record()->dataBytes(), m_log->log().names()).line());
+}
 
 QVariantMap RecordBytes::crc() const {
     if (!m_shown || !m_log) return {};

@@ -16,10 +16,12 @@ namespace raftarium::gui {
 namespace {
 
 // Passwords are hidden, so they must not match either.
-bool holds(const inspect::WalRecordInfo& record, const QString& text) {
-    const QString said = QString::fromStdString(record.text.english());
-    if (said.contains(text, Qt::CaseInsensitive) || say(record.text).contains(text, Qt::CaseInsensitive)) return true;
-    return !said.contains(QLatin1String("***")) && record.dataBytes().find(text.toStdString()) != std::string::npos;
+bool holds(const inspect::WalRecordInfo& record, const QString& text, const inspect::MemberNames& names) {
+    const inspect::WalSummary summary = inspect::summarizeRecord(record.kind, record.dataBytes(), names);
+    const base::Text line = summary.line();
+    if (QString::fromStdString(line.english()).contains(text, Qt::CaseInsensitive) || say(line).contains(text, Qt::CaseInsensitive))
+        return true;
+    return summary.type != inspect::WalType::auth && record.dataBytes().find(text.toStdString()) != std::string::npos;
 }
 
 }  // namespace
@@ -75,12 +77,7 @@ void RecordSearch::goToIndex(std::uint64_t index) {
         emit found(static_cast<double>(record));
         return;
     }
-    const auto& marks = m_log->log().marks();
-    const auto isEntry = [](const inspect::WalMark& mark) { return mark.kind == inspect::WalRecordKind::entry; };
-    const auto first = std::find_if(marks.begin(), marks.end(), isEntry);
-    const auto last = std::find_if(marks.rbegin(), marks.rend(), isEntry);
-    if (first == marks.end()) return end(tr("This log has no entries."));
-    end(tr("This log has no entry %1. It contains entries %2 to %3.").arg(index).arg(first->index).arg(last->index));
+    end(m_log->missingEntryText(index));
 }
 
 void RecordSearch::searchOn() {
@@ -95,10 +92,10 @@ void RecordSearch::searchOn() {
     onPool(
         this,
         [directory = m_log->log().directory(), text = m_text, back = m_back, count,
-         from = inspect::positionOf(marks[first], first > 0 ? &marks[first - 1] : nullptr)]() -> qint64 {
+         names = m_log->log().names(), from = marks.positionAt(first)]() -> qint64 {
             const auto read = inspect::readWalRecords(inspect::localFiles(), directory, from, count);
             if (!read) return -1;
-            const auto fits = [&](const inspect::WalRecordInfo& record) { return holds(record, text); };
+            const auto fits = [&](const inspect::WalRecordInfo& record) { return holds(record, text, names); };
             const auto& records = read->records;
             if (back) {
                 const auto hit = std::find_if(records.rbegin(), records.rend(), fits);

@@ -21,6 +21,10 @@ void StatePlot::setLog(WalModel* log) {
     if (m_log) m_log->disconnect(this);
     m_log = log;
     if (log) {
+        connect(log, &WalModel::modelReset, this, [this] {
+            m_bends.clear();
+            m_read = 0;
+        });
         connect(log, &WalModel::stateChanged, this, &StatePlot::read);
         connect(log, &WalModel::chosenChanged, this, [this] { redraw(); });
     }
@@ -45,7 +49,7 @@ void StatePlot::read() {
         m_read = 0;
     }
     for (; m_read < count; ++m_read) {
-        const inspect::WalMark& mark = m_log->log().marks()[m_read];
+        const inspect::WalMark mark = m_log->log().marks()[m_read];
         if (mark.kind != inspect::WalRecordKind::state) continue;
         m_bends.push_back({m_read, mark.index, mark.term, mark.vote});
         if (m_bends.size() > m_bendsMost) thin();
@@ -136,12 +140,8 @@ void StatePlot::draw(ShapeList& shapes) {
         shapes.dashedLine({x, 0}, {x, height()}, 1.5 * unit, 3 * unit, 3 * unit, palette.accent);
     }
     if (m_moment && m_moment->any()) {
-        const auto& marks = m_log->log().marks();
-        const auto behind = std::find_if(marks.rbegin(), marks.rend(), [this](const inspect::WalMark& mark) {
-            return std::pair<double, double>(mark.segment, static_cast<double>(mark.offset)) <
-                   std::pair(m_moment->segment(), m_moment->offset());
-        });
-        const qreal x = std::min(width() - unit, xOf(static_cast<double>(marks.rend() - behind)));
+        const std::size_t synced = m_log->log().marks().countBefore(static_cast<std::uint64_t>(m_moment->segment()), static_cast<std::uint64_t>(m_moment->offset()));
+        const qreal x = std::min(width() - unit, xOf(static_cast<double>(synced)));
         shapes.rect({x, 0, 2 * unit, height()}, m_moment->ended() ? palette.danger : palette.accent);
     }
 }

@@ -29,24 +29,22 @@ bool problemIsAt(const WalProblem& problem, const WalPosition& place) {
 
 }  // namespace
 
-WalLog::WalLog(QObject* parent) : QObject(parent) {
+std::shared_ptr<WalLog> WalLog::shared(const QString& folder) {
+    static std::map<QString, std::weak_ptr<WalLog>> logs;
+    std::erase_if(logs, [](const auto& each) { return each.second.expired(); });
+    std::shared_ptr<WalLog> log = logs[folder].lock();
+    if (!log) logs[folder] = log = std::make_shared<WalLog>(folder);
+    return log;
+}
+
+WalLog::WalLog(const QString& folder) : m_folder(folder), m_more(!folder.isEmpty()) {
     m_timer.setInterval(kLookMs);
     connect(&m_timer, &QTimer::timeout, this, &WalLog::refresh);
 }
 
-void WalLog::setFolder(const QString& folder) {
-    if (folder == m_folder) return;
-    m_folder = folder;
-    restart();
-    if (m_active) {
-        m_timer.start();
-        refresh();
-    }
-}
-
-void WalLog::setActive(bool active) {
-    m_active = active;
-    if (!active || m_folder.isEmpty()) {
+void WalLog::addReaders(int count) {
+    m_readers += count;
+    if (m_readers == 0 || m_canceled || m_folder.isEmpty()) {
         m_timer.stop();
     } else if (!m_timer.isActive()) {
         m_timer.start();
@@ -54,8 +52,40 @@ void WalLog::setActive(bool active) {
     }
 }
 
+void WalLog::setCanceled(bool canceled) {
+    m_canceled = canceled;
+    addReaders(0);
+    emit changed();
+}
+
+qreal WalLog::progress() const {
+    std::uint64_t done = m_next.offset, total = 0;
+    for (const inspect::WalSegmentInfo& segment : m_segments) {
+        if (segment.reserved) continue;
+        total += segment.bytes;
+        if (segment.sequence < m_next.sequence) done += segment.bytes;
+    }
+    return total == 0 ? 0 : static_cast<qreal>(done) / static_cast<qreal>(total);
+}
+
+void WalLog::addNames(const inspect::MemberNames& names) {
+    const inspect::MemberNames before = m_names;
+    for (const auto& [id, name] : names) m_names[id] = name;
+    if (m_names == before) return;
+    m_summaries.clear();
+    if (!m_marks.empty()) emit m_summaries.loaded(0, m_marks.size() - 1);
+}
+
+std::string WalLog::segmentPath(std::uint64_t segment) const {
+    for (const inspect::WalSegmentInfo& each : m_segments)
+        if (!each.reserved && each.sequence == segment) return m_directory + '/' + each.name;
+    return {};
+}
+
 void WalLog::restart() {
-    m_marks.clear();
+    m_marks = {};
+    m_overview = {};
+    m_summaries.clear();
     m_segments.clear();
     m_problems.clear();
     m_directory.clear();
@@ -89,11 +119,19 @@ WalLog::Reading WalLog::read(const std::string& folder, const std::vector<WalMar
         out.rewritten = out.rewritten || !same || same->marks.empty() || !(same->marks.front() == known[2]);
         if (out.rewritten) return out;
     }
-    auto read = inspect::readWalMarks(fs, out.directory, from, kRecordsPerRead);
-    if (!read) return fail(read.error());
-    out.read = std::move(*read);
-    // Room for the parts that follow, made on this thread: to move a hundred thousand records costs a frame.
-    if (out.read.more && known.empty()) out.read.marks.reserve(4 * kRecordsPerRead);
+    std::size_t bytes = 0;
+    auto walked = inspect::walkWal(
+        fs, out.directory, from, kRecordsPerRead, [&](const inspect::WalSeen& seen) -> base::Result<inspect::WalNext> {
+            const WalMark& mark = out.read.marks.emplace_back(inspect::markOf(seen));
+            if (mark.kind == inspect::WalRecordKind::entry && mark.crcOk)
+                inspect::collectMemberName(seen.frame.data, out.names);
+            bytes += mark.bytes;
+            return bytes < kBytesPerRead ? inspect::WalNext::goOn : inspect::WalNext::stop;
+        });
+    if (!walked) return fail(walked.error());
+    out.read.problems = std::move(walked->problems);
+    out.read.next = walked->next;
+    out.read.more = walked->more;
     if (quiet && out.read.marks.empty()) {
         auto lost = inspect::findLostPart(fs, out.directory, out.read.next);
         if (lost) out.lost = std::move(*lost);
@@ -105,12 +143,12 @@ void WalLog::refresh() {
     if (m_busy || m_folder.isEmpty()) return;
     m_busy = true;
     std::vector<WalMark> known;
-    if (m_marks.size() > 1) known = {m_marks.front(), *(m_marks.end() - 2), m_marks.back()};
+    if (m_marks.size() > 1) known = {m_marks[0], m_marks[m_marks.size() - 2], m_marks[m_marks.size() - 1]};
     onPool(
         this,
         [folder = m_folder.toStdString(), known = std::move(known), quiet = m_quietReads == kQuietLooks,
          from = m_next] { return read(folder, known, quiet, from); },
-        [this, folder = m_folder](Reading reading) { take(folder, std::move(reading)); });
+        [this](Reading reading) { take(std::move(reading)); });
 }
 
 // What is wrong at the end of the data is found again with each look, until more is written there.
@@ -126,10 +164,10 @@ void WalLog::takeProblems(const WalPosition& before, Reading& reading) {
         if (!each.unfinished || m_quietReads >= kQuietLooks) m_problems.push_back(std::move(each));
 }
 
-void WalLog::take(const QString& folder, Reading reading) {
+void WalLog::take(Reading reading) {
     m_busy = false;
-    if (folder != m_folder || reading.rewritten) {
-        if (reading.rewritten) restart();
+    if (reading.rewritten) {
+        restart();
         refresh();
         return;
     }
@@ -138,11 +176,11 @@ void WalLog::take(const QString& folder, Reading reading) {
     };
     const auto before = shown();
     m_error = reading.error ? say(*reading.error) : QString();
-    m_directory = std::move(reading.directory);
+    if (!reading.directory.empty()) m_directory = std::move(reading.directory);
     m_more = !reading.error && reading.read.more;
     if (!reading.error) takeRecords(reading);
     if (shown() != before) emit changed();
-    if (m_more && m_active) refresh();
+    if (m_more && m_timer.isActive()) refresh();
 }
 
 void WalLog::takeRecords(Reading& reading) {
@@ -150,36 +188,33 @@ void WalLog::takeRecords(Reading& reading) {
     m_quietReads = reading.read.marks.empty() ? std::min(m_quietReads + 1, kQuietLooks + 1) : 0;
     takeProblems(m_next, reading);
     m_next = reading.read.next;
-    const std::size_t before = m_marks.size();
-    if (m_marks.empty())
-        m_marks = std::move(reading.read.marks);
-    else
-        m_marks.insert(m_marks.end(), reading.read.marks.begin(), reading.read.marks.end());
-    if (m_marks.size() != before) emit grown(before);
+    for (const WalMark& mark : reading.read.marks) {
+        m_marks.append(mark);
+        m_overview.add(mark);
+    }
+    if (!reading.read.marks.empty()) emit grown();
+    addNames(reading.names);
 }
 
 std::uint64_t WalLog::bytesRead(std::uint64_t segment) const {
-    const auto after = std::upper_bound(m_marks.begin(), m_marks.end(), segment,
-                                        [](std::uint64_t one, const WalMark& mark) { return one < mark.segment; });
-    return after == m_marks.begin() || (after - 1)->segment != segment ? 0 : (after - 1)->end();
+    const std::size_t end = m_marks.countBefore(segment + 1, 0);
+    return end == 0 || m_marks[end - 1].segment != segment ? 0 : m_marks[end - 1].end();
 }
 
 qint64 WalLog::recordAt(std::uint64_t segment, std::uint64_t offset) const {
-    const auto after = std::upper_bound(
-        m_marks.begin(), m_marks.end(), std::pair(segment, offset), [](const auto& place, const WalMark& mark) {
-            return place < std::pair<std::uint64_t, std::uint64_t>(mark.segment, mark.offset);
-        });
-    if (after == m_marks.begin() || (after - 1)->segment != segment || offset >= (after - 1)->end()) return -1;
-    return after - m_marks.begin() - 1;
+    const std::size_t end = m_marks.countBefore(segment, offset + 1);
+    if (end == 0 || m_marks[end - 1].segment != segment || offset >= m_marks[end - 1].end()) return -1;
+    return static_cast<qint64>(end) - 1;
 }
 
 qint64 WalLog::recordOfEntry(std::uint64_t index, std::uint64_t term) const {
-    for (std::size_t i = m_marks.size(); i-- > 0;) {
-        const WalMark& mark = m_marks[i];
-        if (mark.kind == inspect::WalRecordKind::entry && mark.index == index && (term == 0 || mark.term == term))
-            return static_cast<qint64>(i);
-    }
-    return -1;
+    const auto record = m_overview.recordOfEntry(index, term);
+    return record ? static_cast<qint64>(*record) : -1;
+}
+
+qint64 WalLog::lastEntry() const {
+    const inspect::RecordSet& entries = m_overview.entries();
+    return entries.count() == 0 ? -1 : static_cast<qint64>(entries.recordAt(entries.count() - 1));
 }
 
 }  // namespace raftarium::gui

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The write-ahead log of a folder, read record by record while it is shown: of a running or stopped member, ours or
-// etcd's. Of each record its mark is kept (inspect/wal_marks.h). GUI thread; files are read on pool threads.
+// WalLog reads the WAL of a running or stopped member, Raftarium's or etcd's, and keeps a mark for each record. All
+// views of one folder share one WalLog. Use it on the GUI thread; it reads the files on pool threads.
 #pragma once
 
 #include "cluster/inspect/wal_files.h"
-#include "cluster/inspect/wal_marks.h"
+#include "cluster/inspect/wal_mark_list.h"
+#include "cluster/inspect/wal_overview.h"
+#include "gui/wal/wal_summaries.h"
 
 #include <QObject>
 #include <QString>
 #include <QTimer>
 
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -21,14 +24,22 @@ class WalLog : public QObject {
     Q_OBJECT
 
 public:
-    static constexpr std::size_t kRecordsPerRead = 100'000;
+    // `folder` is a data directory or a folder of segments. An empty string gives an empty log.
+    static std::shared_ptr<WalLog> shared(const QString& folder);
+    explicit WalLog(const QString& folder);
 
-    explicit WalLog(QObject* parent = nullptr);
-    void setFolder(const QString& folder);  // a data directory or that of the segments; empty: none
     const QString& folder() const { return m_folder; }
-    void setActive(bool active);  // looks for new records as long as it is true
+    void addReaders(int count);  // the log looks for new records while the sum is positive
+    void setCanceled(bool canceled);
+    bool canceled() const { return m_canceled; }
+    qreal progress() const;
+    void addNames(const inspect::MemberNames& names);
 
-    const std::vector<inspect::WalMark>& marks() const { return m_marks; }
+    const inspect::WalMarkList& marks() const { return m_marks; }
+    const inspect::WalOverview& overview() const { return m_overview; }
+    const inspect::MemberNames& names() const { return m_names; }
+    WalSummaries& summaries() { return m_summaries; }
+    std::string segmentPath(std::uint64_t segment) const;
     const std::vector<inspect::WalSegmentInfo>& segments() const { return m_segments; }
     const std::vector<inspect::WalProblem>& problems() const { return m_problems; }
     const std::string& directory() const { return m_directory; }  // of the segments; empty until it is found
@@ -39,17 +50,21 @@ public:
     qint64 recordAt(std::uint64_t segment, std::uint64_t offset) const;
     // The newest record of this entry; term 0: of any.
     qint64 recordOfEntry(std::uint64_t index, std::uint64_t term) const;
+    qint64 lastEntry() const;  // its record, or -1
 
 signals:
-    void restarted();                // all marks are gone: another folder, or it has other content now
-    void grown(std::size_t before);  // there were so many marks before
+    void restarted();  // all marks are gone, because the files have other content now
+    void grown();
     void changed();                  // anything but the marks
 
 private:
+    static constexpr std::size_t kRecordsPerRead = 50'000, kBytesPerRead = 32 << 20;
+
     struct Reading {
         std::string directory;
         std::vector<inspect::WalSegmentInfo> segments;
         inspect::WalMarks read;
+        inspect::MemberNames names;
         std::optional<inspect::WalProblem> lost;
         bool rewritten = false;  // what was read before is no longer there
         std::optional<base::Error> error;
@@ -57,19 +72,23 @@ private:
     static Reading read(const std::string& folder, const std::vector<inspect::WalMark>& known, bool quiet,
                         const inspect::WalPosition& from);
     void refresh();
-    void take(const QString& folder, Reading reading);
+    void take(Reading reading);
     void takeRecords(Reading& reading);
     void takeProblems(const inspect::WalPosition& before, Reading& reading);
     void restart();
 
     QString m_folder, m_error;
     std::string m_directory;
-    std::vector<inspect::WalMark> m_marks;
+    inspect::WalMarkList m_marks;
+    inspect::WalOverview m_overview;
+    inspect::MemberNames m_names;
+    WalSummaries m_summaries{*this};
     std::vector<inspect::WalSegmentInfo> m_segments;
     std::vector<inspect::WalProblem> m_problems;
     inspect::WalPosition m_next;
     bool m_busy = false;  // a read is under way
-    bool m_active = false;
+    int m_readers = 0;
+    bool m_canceled = false;
     bool m_more = false;
     int m_quietReads = 0;  // that found nothing new
     QTimer m_timer;

@@ -3,6 +3,8 @@
 
 #include "gui/wal/wal_model.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
 #include <utility>
 
@@ -11,14 +13,38 @@ namespace raftarium::gui {
 using inspect::WalMark;
 using inspect::WalRecordKind;
 
-WalModel::WalModel(QObject* parent) : QAbstractListModel(parent), m_soon(new QTimer(this)) {
-    m_soon->setSingleShot(true);
-    m_soon->setInterval(0);
-    connect(m_soon, &QTimer::timeout, this, &WalModel::readPage);
-    connect(&m_log, &WalLog::restarted, this, &WalModel::restart);
-    connect(&m_log, &WalLog::grown, this, &WalModel::grow);
-    connect(&m_log, &WalLog::changed, this, &WalModel::stateChanged);
-    m_log.setActive(true);
+WalModel::WalModel(QObject* parent) : QAbstractListModel(parent) { useLog({}); }
+
+WalModel::~WalModel() {
+    if (m_active) m_log->addReaders(-1);
+}
+
+void WalModel::useLog(const QString& folder) {
+    if (m_log) {
+        m_log->disconnect(this);
+        m_log->summaries().disconnect(this);
+        if (m_active) m_log->addReaders(-1);
+    }
+    if (m_outcomes) m_outcomes->disconnect(this);
+    m_outcomes = nullptr;
+    m_log = WalLog::shared(folder);
+    connect(m_log.get(), &WalLog::restarted, this, &WalModel::restart);
+    connect(m_log.get(), &WalLog::grown, this, &WalModel::grow);
+    connect(m_log.get(), &WalLog::changed, this, [this] {
+        if (m_active) emit stateChanged();
+    });
+    connect(&m_log->summaries(), &WalSummaries::loaded, this, &WalModel::showSummaries);
+    if (m_active) m_log->addReaders(1);
+    restart();
+}
+
+void WalModel::updateOutcomes() {
+    if (!m_replays || !m_active || !m_session || m_log->marks().empty()) return;
+    if (!m_outcomes) {
+        m_outcomes = EntryOutcomes::of(m_session, m_log->folder());
+        connect(m_outcomes, &EntryOutcomes::changed, this, &WalModel::detailsChanged);
+    }
+    m_outcomes->update();
 }
 
 void WalModel::setSession(Session* session) {
@@ -26,6 +52,7 @@ void WalModel::setSession(Session* session) {
     if (session) {
         connect(session->links(), &CrossLinks::changed, this, &WalModel::follow);
         connect(session->roster(), &Roster::selectionChanged, this, &WalModel::findSource);
+        connect(session->offline(), &OfflineSource::selected, this, &WalModel::findSource);
         connect(session, &Session::phaseChanged, this, &WalModel::findSource);
         connect(session, &Session::frameAdvanced, this, &WalModel::frame);
     }
@@ -48,44 +75,70 @@ void WalModel::frame() {
 
 void WalModel::findSource() {
     QString folder = m_folder, member;
-    if (m_folder.isEmpty() && m_session) {
+    inspect::MemberNames names;
+    if (m_folder.isEmpty() && m_session && m_session->phase() == Session::Offline) {
+        const OfflineSource& offline = *m_session->offline();
+        folder = offline.walFolder();
+        if (folder.isEmpty() && QFileInfo(offline.path()).isDir()) folder = offline.path();
+    } else if (m_folder.isEmpty() && m_session) {
         member = m_session->roster()->selected();
-        for (const Roster::Endpoint& each : m_session->roster()->endpoints())
+        for (const Roster::Endpoint& each : m_session->roster()->endpoints()) {
             if (each.name == member) folder = each.dataDir;
+            names[each.id] = each.name.toStdString();  // the segments that had the names may have been purged
+        }
     }
-    if (member == m_member && folder == m_log.folder()) return;
+    const bool same = member == m_member && folder == m_log->folder();
     m_member = member;
-    m_chosenAt = {};
-    m_log.setFolder(folder);
+    if (!same) {
+        m_chosenAt = {};
+        useLog(folder);
+    }
+    if (any()) m_log->addNames(names);
+    if (same) return;
     emit sourceChanged();
+    grow();
+    emit stateChanged();
 }
 
 void WalModel::setActive(bool active) {
     if (active == m_active) return;
     m_active = active;
-    if (active) findSource();
-    m_log.setActive(active);
+    m_log->addReaders(active ? 1 : -1);
     emit activeChanged();
-    if (active) follow();
+    if (!active) return;
+    findSource();
+    grow();
+    emit stateChanged();
+    follow();
 }
 
 void WalModel::restart() {
     beginResetModel();
     m_rows.clear();
-    m_pages.clear();
-    m_wanted.clear();
     m_chosen = -1;
     endResetModel();
     emit chosenChanged();
 }
 
-void WalModel::grow(std::size_t before) {
-    const auto& marks = m_log.marks();
-    const int row = m_rows.rowCount();
-    if (before == 0) {
-        // Nobody has seen a row yet: what is folded need not come and go before everybody's eyes.
+void WalModel::grow() {
+    if (!m_active) return;
+    updateOutcomes();
+    const inspect::WalMarkList& marks = m_log->marks();
+    if (m_rows.recordCount() == marks.size()) return;
+    const auto appendTo = [&marks](WalRows& rows) {
+        constexpr std::size_t kBatch = 4096;
+        std::vector<WalMark> batch;
+        while (rows.recordCount() < marks.size()) {
+            batch.clear();
+            for (std::size_t at = rows.recordCount(); at < marks.size() && batch.size() < kBatch; ++at)
+                batch.push_back(marks[at]);
+            rows.append(batch);
+        }
+    };
+    if (m_rows.recordCount() == 0) {
+        // No row has been shown yet, so the folded records never need rows of their own.
         WalRows rows;
-        rows.append(marks);
+        appendTo(rows);
         while (const auto range = rows.nextFold()) {
             rows.addFolded(*range);
             rows.dropOwn(*range);
@@ -93,15 +146,15 @@ void WalModel::grow(std::size_t before) {
         beginInsertRows({}, 0, rows.rowCount() - 1);
         m_rows = std::move(rows);
     } else {
-        beginInsertRows({}, row, row + static_cast<int>(marks.size() - before) - 1);
-        m_rows.append(std::span(marks).subspan(before));
+        const int row = m_rows.rowCount();
+        beginInsertRows({}, row, row + static_cast<int>(marks.size() - m_rows.recordCount()) - 1);
+        appendTo(m_rows);
     }
     endInsertRows();
-    m_pages.erase(before / kPage);  // it was not full
     foldMore();
     if (m_chosen >= 0) return;
     if (m_chosenAt.started) {
-        m_chosen = m_log.recordAt(m_chosenAt.sequence, m_chosenAt.offset);
+        m_chosen = m_log->recordAt(m_chosenAt.sequence, m_chosenAt.offset);
         if (m_chosen >= 0) emit chosenChanged();
     } else {
         follow();
@@ -142,11 +195,11 @@ void WalModel::choose(double record) {
     const auto wanted = static_cast<qint64>(record);
     const bool there = wanted >= 0 && wanted < static_cast<qint64>(m_rows.recordCount());
     mark(there ? wanted : -1);
-    if (!m_session || m_member.isEmpty()) return;
+    if (!followsSession()) return;
     m_choosing = true;
     if (!there) {
         m_session->selection()->clear();
-    } else if (const WalMark& chosen = m_log.marks()[static_cast<std::size_t>(wanted)];
+    } else if (const WalMark chosen = m_log->marks()[static_cast<std::size_t>(wanted)];
                chosen.kind == WalRecordKind::entry) {
         m_session->selection()->select(observe::EntryRef{chosen.index, chosen.term});
     } else {
@@ -160,7 +213,7 @@ void WalModel::mark(qint64 record) {
     m_chosenAt = {};
     if (record >= 0) {
         reveal(static_cast<std::size_t>(record));
-        const WalMark& chosen = m_log.marks()[static_cast<std::size_t>(record)];
+        const WalMark chosen = m_log->marks()[static_cast<std::size_t>(record)];
         m_chosenAt = {chosen.segment, chosen.offset, 0, true};
     }
     if (record == m_chosen) return;
@@ -168,12 +221,11 @@ void WalModel::mark(qint64 record) {
     emit chosenChanged();
 }
 
-void WalModel::chooseEntry() {
-    const auto& marks = m_log.marks();
-    const auto entry = std::find_if(marks.rbegin(), marks.rend(),
-                                    [](const WalMark& mark) { return mark.kind == WalRecordKind::entry; });
-    choose(static_cast<double>(marks.rend() - entry) - 1);
+void WalModel::preview(double record) {
+    if (record < static_cast<double>(m_rows.recordCount())) mark(static_cast<qint64>(record));
 }
+
+void WalModel::chooseEntry() { choose(static_cast<double>(m_log->lastEntry())); }
 
 void WalModel::step(int rows) {
     if (m_rows.rowCount() == 0) return;
@@ -184,18 +236,20 @@ void WalModel::step(int rows) {
 }
 
 void WalModel::follow() {
-    if (!m_session || m_member.isEmpty() || m_choosing || !m_active) return;
+    if (!followsSession() || m_choosing || !m_active) return;
     const auto* own = std::get_if<observe::WalRecordRef>(&m_session->selection()->subject());
-    qint64 record = -1;
-    if (own && own->node == m_session->roster()->idOf(m_member))
-        record = m_log.recordAt(own->segment, own->offset);
-    else if (const auto entry = m_session->links()->entry())
-        record = m_log.recordOfEntry(entry->index, entry->term);
-    mark(record);
+    if (own && (!live() || own->node == m_session->roster()->idOf(m_member)))
+        return mark(m_log->recordAt(own->segment, own->offset));
+    const auto entry = m_session->links()->entry();
+    if (!entry) return mark(m_keepsSelection ? m_chosen : -1);
+    // A WAL can hold the same entry twice, and then the user's choice between them stays.
+    const WalMark chosen = m_chosen < 0 ? WalMark() : m_log->marks()[static_cast<std::size_t>(m_chosen)];
+    if (chosen.kind != WalRecordKind::entry || chosen.index != entry->index || chosen.term != entry->term)
+        mark(m_log->recordOfEntry(entry->index, entry->term));
 }
 
 double WalModel::show(double segment, double offset) {
-    const qint64 record = m_log.recordAt(static_cast<std::uint64_t>(segment), static_cast<std::uint64_t>(offset));
+    const qint64 record = m_log->recordAt(static_cast<std::uint64_t>(segment), static_cast<std::uint64_t>(offset));
     if (record >= 0) reveal(static_cast<std::size_t>(record));
     return static_cast<double>(record);
 }
@@ -207,17 +261,13 @@ int WalModel::rowOf(double record) const {
 
 double WalModel::segmentOf(int row) const {
     if (row < 0 || row >= m_rows.rowCount()) return -1;
-    return m_log.marks()[m_rows.at(row).records.first].segment;
+    return m_log->marks()[m_rows.at(row).records.first].segment;
 }
 
 int WalModel::rowBehind(double segment, double offset) const {
-    const auto& marks = m_log.marks();
-    const std::pair place(static_cast<std::uint64_t>(segment), static_cast<std::uint64_t>(offset));
-    const auto behind = std::lower_bound(marks.begin(), marks.end(), place, [](const WalMark& mark, const auto& at) {
-        return std::pair<std::uint64_t, std::uint64_t>(mark.segment, mark.offset) < at;
-    });
-    if (behind == marks.end() || m_rows.recordCount() != marks.size()) return m_rows.rowCount();
-    return m_rows.rowOf(static_cast<std::size_t>(behind - marks.begin()));
+    const auto& marks = m_log->marks();
+    const std::size_t behind = marks.countBefore(static_cast<std::uint64_t>(segment), static_cast<std::uint64_t>(offset));
+    return behind >= m_rows.recordCount() ? m_rows.rowCount() : m_rows.rowOf(behind);
 }
 
 }  // namespace raftarium::gui

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The records of one write-ahead log as rows; long runs that say little are folded. What a record says is read when its
-// row is shown. One record is chosen: the one that is selected in the window, if this log has it.
+// WalModel finds the WAL that the session shows, and keeps its selected record in step with the window's selection.
+// Its rows are those of the compact panel, in which long runs of routine records are folded.
 #pragma once
 
+#include "gui/models/entry_outcomes.h"
 #include "gui/models/followed_session.h"
 #include "gui/wal/wal_log.h"
 #include "gui/wal/wal_rows.h"
@@ -13,8 +14,7 @@
 #include <QVariant>
 #include <QtQml/qqmlregistration.h>
 
-#include <map>
-#include <vector>
+#include <memory>
 
 namespace raftarium::gui {
 
@@ -30,6 +30,12 @@ class WalModel : public QAbstractListModel {
     Q_PROPERTY(QString directory READ directory NOTIFY stateChanged)          // of the segments
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)
     Q_PROPERTY(bool reading READ reading NOTIFY stateChanged)  // there is more to read
+    Q_PROPERTY(qreal progress READ progress NOTIFY stateChanged)
+    Q_PROPERTY(bool canceled READ canceled WRITE setCanceled NOTIFY stateChanged)  // reading is suspended
+    Q_PROPERTY(bool live READ live NOTIFY sourceChanged)  // the WAL belongs to a running cluster
+    // The selected record stays when the window selects something that is not a log entry.
+    Q_PROPERTY(bool keepsSelection MEMBER m_keepsSelection NOTIFY sourceChanged)
+    Q_PROPERTY(bool replays MEMBER m_replays NOTIFY sourceChanged)  // outcomes are worked out while the model is active
     Q_PROPERTY(double total READ total NOTIFY stateChanged)    // records
     // Oldest first: {name, sequence, from, used, size, reserved}. `from`: the index of its first entry.
     Q_PROPERTY(QVariantList segments READ segments NOTIFY stateChanged)
@@ -50,6 +56,7 @@ public:
     };
 
     explicit WalModel(QObject* parent = nullptr);
+    ~WalModel() override;
     int rowCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role) const override;
     QHash<int, QByteArray> roleNames() const override;
@@ -59,21 +66,31 @@ public:
     QString folder() const { return m_folder; }
     void setFolder(const QString& folder);
     QString member() const { return m_member; }
-    bool any() const { return !m_log.folder().isEmpty(); }
+    bool any() const { return !m_log->folder().isEmpty(); }
     bool active() const { return m_active; }
     void setActive(bool active);
-    QString directory() const { return QString::fromStdString(m_log.directory()); }
-    QString error() const { return m_log.error(); }
-    bool reading() const { return m_log.reading(); }
-    double total() const { return static_cast<double>(m_log.marks().size()); }
+    QString directory() const { return QString::fromStdString(m_log->directory()); }
+    QString error() const { return m_log->error(); }
+    bool reading() const { return m_log->reading(); }
+    double total() const { return static_cast<double>(m_log->marks().size()); }
     QVariantList segments() const;
     QVariantList problems() const;
     double chosen() const { return static_cast<double>(m_chosen); }
     Q_INVOKABLE int chosenRow() const { return m_chosen < 0 ? -1 : m_rows.rowOf(static_cast<std::size_t>(m_chosen)); }
-    const WalLog& log() const { return m_log; }
+    const WalLog& log() const { return *m_log; }
+    qreal progress() const { return m_log->progress(); }
+    bool canceled() const { return m_log->canceled(); }
+    void setCanceled(bool canceled) { m_log->setCanceled(canceled); }
+    bool live() const { return !m_member.isEmpty(); }
+    // Returns null until the summary has been read, and then detailsChanged() is emitted.
+    const inspect::WalSummary* summaryOf(std::size_t record) const { return m_log->summaries().find(record); }
+    const EntryOutcomes* outcomes() const { return m_outcomes; }
+    std::optional<inspect::EntryOutcome> outcomeOf(const inspect::WalMark& mark) const;
+    QString missingEntryText(std::uint64_t index) const;
 
     // Also selects it in the window, so that its entry is marked everywhere.
     Q_INVOKABLE void choose(double record);
+    Q_INVOKABLE void preview(double record);  // leaves the selection of the window alone
     Q_INVOKABLE void chooseEntry();   // the newest entry
     Q_INVOKABLE void step(int rows);  // to the record so many rows from the chosen one
     Q_INVOKABLE void unfold(int row);
@@ -90,37 +107,35 @@ signals:
     void activeChanged();
     void stateChanged();
     void chosenChanged();
+    void detailsChanged();  // summaries or outcomes
 
 private:
-    static constexpr std::size_t kPage = 128;  // records whose texts are read at a time
-    static constexpr std::size_t kPagesMax = 100;
-    static constexpr std::size_t kWantedMax = 8;  // pages: more are not on the screen at a time
-
     void frame();
     void findSource();
     void restart();
-    void grow(std::size_t before);
+    void useLog(const QString& folder);
+    void updateOutcomes();
+    bool followsSession() const { return m_session && m_folder.isEmpty() && any(); }
+    void grow();
+    void showSummaries(std::size_t first, std::size_t last);
     void foldMore();
     void reveal(std::size_t record);
     void mark(qint64 record);
     void follow();  // the selection of the window
     QString foldedText(const WalRows::Range& range) const;
     QString textOf(std::size_t record) const;
-    void readPage();
 
     FollowedSession m_session;
     QString m_folder, m_member;
-    WalLog m_log;
+    std::shared_ptr<WalLog> m_log;
+    QPointer<EntryOutcomes> m_outcomes;
     WalRows m_rows;
     qint64 m_chosen = -1;
     std::uint64_t m_seen = 0;         // the view count of the session when the source was looked for
     inspect::WalPosition m_chosenAt;  // to find it again when the log is read anew
     bool m_active = true;
     bool m_choosing = false;  // the selection changes because of choose()
-    std::map<std::size_t, std::vector<base::Text>> m_pages;
-    mutable std::vector<std::size_t> m_wanted;  // pages, the last one first
-    bool m_fetching = false;
-    QTimer* const m_soon;  // reads what is wanted, once all rows of a frame have asked
+    bool m_keepsSelection = false, m_replays = false;
 };
 
 }  // namespace raftarium::gui

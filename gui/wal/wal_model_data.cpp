@@ -2,14 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What the rows say.
-#include "cluster/inspect/local_files.h"
-#include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 #include "gui/wal/wal_model.h"
-#include "gui/widgets/with_names.h"
 
 #include <algorithm>
-#include <iterator>
 
 namespace raftarium::gui {
 
@@ -36,6 +32,8 @@ QString recordKindText(const WalMark& mark) {
     return WalModel::tr("unknown");
 }
 
+constexpr qsizetype kProblemsListed = 100;
+
 QString digits(std::uint64_t value) { return QString::number(value); }
 
 }  // namespace
@@ -50,7 +48,7 @@ QHash<int, QByteArray> WalModel::roleNames() const {
 QVariant WalModel::data(const QModelIndex& index, int role) const {
     if (!checkIndex(index, CheckIndexOption::IndexIsValid)) return {};
     const WalRows::Row row = m_rows.at(index.row());
-    const WalMark& mark = m_log.marks()[row.records.first];
+    const WalMark mark = m_log->marks()[row.records.first];
     switch (role) {
         case NumberRole:
             return static_cast<double>(row.records.first);
@@ -75,78 +73,55 @@ QVariant WalModel::data(const QModelIndex& index, int role) const {
 }
 
 QString WalModel::foldedText(const WalRows::Range& range) const {
-    const auto& marks = m_log.marks();
-    const auto entry = [](const WalMark& mark) { return mark.kind == WalRecordKind::entry; };
-    const auto begin = marks.begin() + static_cast<std::ptrdiff_t>(range.first);
-    const auto end = begin + static_cast<std::ptrdiff_t>(range.count);
-    const auto first = std::find_if(begin, end, entry);
+    const auto& marks = m_log->marks();
+    const inspect::RecordSet& entries = m_log->overview().entries();
+    const std::size_t first = entries.countBefore(range.first), end = entries.countBefore(range.first + range.count);
     const QString from = digits(range.first), to = digits(range.first + range.count - 1);
     if (first == end) return tr("records %1 to %2: commit index updates").arg(from, to);
-    const auto last = std::find_if(std::reverse_iterator(end), std::reverse_iterator(begin), entry);
     return tr("records %1 to %2: entries %3 to %4 and their commits")
-        .arg(from, to, digits(first->index), digits(last->index));
+        .arg(from, to, digits(marks[entries.recordAt(first)].index), digits(marks[entries.recordAt(end - 1)].index));
 }
 
 QString WalModel::textOf(std::size_t record) const {
-    const WalMark& mark = m_log.marks()[record];
+    const WalMark mark = m_log->marks()[record];
     if (mark.kind == WalRecordKind::state) {
         const QString commit = digits(mark.index);
         if (mark.vote == 0) return tr("commit %1, no vote").arg(commit);
-        const QString name = m_session ? m_session->roster()->nameOf(mark.vote) : QString();
-        return tr("commit %1, vote %2").arg(commit, name.isEmpty() ? QString::number(mark.vote, 16) : name);
+        return tr("commit %1, vote %2").arg(commit, say(inspect::memberText(mark.vote, m_log->names())));
     }
-    const std::size_t page = record / kPage;
-    const auto found = m_pages.find(page);
-    if (found != m_pages.end() && record % kPage < found->second.size()) {
-        const QString text = say(found->second[record % kPage]);
-        return m_session ? withNames(text, *m_session->roster()) : text;
-    }
-    if (std::find(m_wanted.begin(), m_wanted.end(), page) == m_wanted.end()) m_wanted.push_back(page);
-    if (m_wanted.size() > kWantedMax) m_wanted.erase(m_wanted.begin());
-    if (!m_fetching) m_soon->start();
-    return {};
+    const inspect::WalSummary* summary = summaryOf(record);
+    if (!summary) return {};
+    const QString text = say(summary->line());
+    return m_log->overview().isOverwritten(mark) ? tr("%1 (overwritten)").arg(text) : text;
 }
 
-// The page that was asked for last is what is on the screen now.
-void WalModel::readPage() {
-    if (m_wanted.empty() || m_fetching) return;
-    const std::size_t page = m_wanted.back();
-    m_wanted.pop_back();
-    const auto& marks = m_log.marks();
-    const std::size_t first = page * kPage;
-    if (first >= marks.size()) return;
-    m_fetching = true;
-    onPool(
-        this,
-        [directory = m_log.directory(), from = positionOf(marks[first], first > 0 ? &marks[first - 1] : nullptr)] {
-            std::vector<base::Text> texts;
-            const auto read = inspect::readWalRecords(inspect::localFiles(), directory, from, kPage);
-            // Its segment may have been deleted, and another one read in its place.
-            const bool same = read && !read->records.empty() && read->records.front().sequence == from.sequence &&
-                              read->records.front().offset == from.offset;
-            if (same)
-                for (const auto& record : read->records) texts.push_back(record.text);
-            return texts;
-        },
-        [this, page, directory = m_log.directory()](std::vector<base::Text> texts) {
-            m_fetching = false;
-            if (!m_wanted.empty()) m_soon->start();
-            const std::size_t begin = page * kPage;
-            if (directory != m_log.directory() || begin >= m_rows.recordCount() || texts.empty()) return;
-            if (m_pages.size() >= kPagesMax) m_pages.clear();
-            m_pages[page] = std::move(texts);
-            const std::size_t end = std::min(begin + kPage, m_rows.recordCount());
-            emit dataChanged(index(m_rows.rowOf(begin)), index(m_rows.rowOf(end - 1)), {TextRole});
-        });
+void WalModel::showSummaries(std::size_t first, std::size_t last) {
+    if (first < m_rows.recordCount())
+        emit dataChanged(index(m_rows.rowOf(first)), index(m_rows.rowOf(std::min(last, m_rows.recordCount() - 1))), {TextRole});
+    emit detailsChanged();
+}
+
+std::optional<inspect::EntryOutcome> WalModel::outcomeOf(const WalMark& mark) const {
+    if (!m_outcomes || mark.kind != WalRecordKind::entry || !mark.crcOk || m_log->overview().isOverwritten(mark))
+        return std::nullopt;
+    return m_outcomes->outcome(mark.index, mark.term);
+}
+
+QString WalModel::missingEntryText(std::uint64_t index) const {
+    const inspect::WalOverview& overview = m_log->overview();
+    if (reading()) return tr("Entry %1 is not in the part of the WAL that has been read.").arg(index);
+    if (overview.firstIndex() == 0) return tr("This log has no entries.");
+    return tr("This log has no entry %1. It contains entries %2 to %3.")
+        .arg(digits(index), digits(overview.firstIndex()), digits(overview.lastIndex()));
 }
 
 QVariantList WalModel::segments() const {
     QVariantList out;
-    for (const auto& segment : m_log.segments())
+    for (const auto& segment : m_log->segments())
         out << QVariantMap{{"name", QString::fromStdString(segment.name)},
                            {"sequence", static_cast<double>(segment.sequence)},
                            {"from", static_cast<double>(segment.firstIndex)},
-                           {"used", segment.reserved ? 0.0 : static_cast<double>(m_log.bytesRead(segment.sequence))},
+                           {"used", segment.reserved ? 0.0 : static_cast<double>(m_log->bytesRead(segment.sequence))},
                            {"size", static_cast<double>(segment.bytes)},
                            {"reserved", segment.reserved}};
     return out;
@@ -154,7 +129,8 @@ QVariantList WalModel::segments() const {
 
 QVariantList WalModel::problems() const {
     QVariantList out;
-    for (const auto& problem : m_log.problems()) {
+    for (const auto& problem : m_log->problems()) {
+        if (out.size() == kProblemsListed) break;
         const QString text = say(problem.text), place = digits(problem.offset);
         const QString segment = QString::fromStdString(problem.segment);
         out << QVariantMap{
@@ -163,7 +139,7 @@ QVariantList WalModel::problems() const {
                  ? tr("%1 at offset %2: %3. This incomplete write will be truncated the next time the node starts.")
                        .arg(segment, place, text)
                  : tr("%1 at offset %2: %3").arg(segment, place, text)},
-            {"record", static_cast<double>(m_log.recordAt(problem.sequence, problem.offset))},
+            {"record", static_cast<double>(m_log->recordAt(problem.sequence, problem.offset))},
             {"torn", problem.unfinished}};
     }
     return out;

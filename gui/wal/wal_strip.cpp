@@ -58,7 +58,7 @@ QColor WalStrip::colorOf(const WalMark& mark) const {
     return mark.kind == WalRecordKind::state ? palette.strongLine : palette.dim;
 }
 
-void WalStrip::drawRecords(ShapeList& shapes, const std::vector<WalMark>& marks, std::size_t first, std::size_t end) {
+void WalStrip::drawRecords(ShapeList& shapes, const inspect::WalMarkList& marks, std::size_t first, std::size_t end) {
     const qreal scale = width() / static_cast<qreal>(marks[end - 1].end());
     const qreal unit = Theme::instance()->u();
     if (static_cast<qreal>(end - first) < width() / 4) {
@@ -70,17 +70,11 @@ void WalStrip::drawRecords(ShapeList& shapes, const std::vector<WalMark>& marks,
         return;
     }
     // More records than pixels: each stretch of pixels has the colour of the record at its middle.
-    std::size_t at = first;
     QColor color;
     qreal begin = 0;
     for (qreal x = 0; x < width(); ++x) {
         const auto offset = static_cast<std::uint64_t>((x + 0.5) / scale);
-        at = static_cast<std::size_t>(
-            std::upper_bound(marks.begin() + static_cast<std::ptrdiff_t>(at),
-                             marks.begin() + static_cast<std::ptrdiff_t>(end), offset,
-                             [](std::uint64_t one, const WalMark& mark) { return one < mark.offset; }) -
-            marks.begin());
-        if (at > first) --at;
+        const std::size_t at = std::max(marks.countBefore(m_segment, offset + 1), first + 1) - 1;
         const QColor here = colorOf(marks[at]);
         if (here == color) continue;
         if (x > begin) shapes.rect({begin, 0, x - begin, height()}, color);
@@ -96,15 +90,13 @@ void WalStrip::draw(ShapeList& shapes) {
     shapes.roundRect({0, 0, width(), height()}, 3 * unit, palette.track);
     if (!m_log) return;
     const auto& marks = m_log->log().marks();
-    const auto inSegment = [](const WalMark& mark, std::uint64_t segment) { return mark.segment < segment; };
-    const auto first = std::lower_bound(marks.begin(), marks.end(), m_segment, inSegment) - marks.begin();
-    const auto end = std::lower_bound(marks.begin(), marks.end(), m_segment + 1, inSegment) - marks.begin();
+    const std::size_t first = marks.countBefore(m_segment, 0), end = marks.countBefore(m_segment + 1, 0);
     if (first == end) return;
-    drawRecords(shapes, marks, static_cast<std::size_t>(first), static_cast<std::size_t>(end));
-    const qreal scale = width() / static_cast<qreal>(marks[static_cast<std::size_t>(end) - 1].end());
-    const auto chosen = static_cast<std::ptrdiff_t>(m_log->chosen());
-    if (chosen >= first && chosen < end) {
-        const WalMark& mark = marks[static_cast<std::size_t>(chosen)];
+    drawRecords(shapes, marks, first, end);
+    const qreal scale = width() / static_cast<qreal>(marks[end - 1].end());
+    const auto chosen = m_log->chosen();
+    if (chosen >= static_cast<double>(first) && chosen < static_cast<double>(end)) {
+        const WalMark mark = marks[static_cast<std::size_t>(chosen)];
         const qreal wide = std::max(5 * unit, mark.bytes * scale);
         const qreal middle = (static_cast<qreal>(mark.offset) + mark.bytes / 2.0) * scale;
         const QRectF box(std::clamp(middle - wide / 2, 0.0, width() - wide), 0, wide, height());

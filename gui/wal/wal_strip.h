@@ -37,7 +37,7 @@ protected:
 
 private:
     QColor colorOf(const inspect::WalMark& mark) const;
-    void drawRecords(ShapeList& shapes, const std::vector<inspect::WalMark>& marks, std::size_t first, std::size_t end);
+    void drawRecords(ShapeList& shapes, const inspect::WalMarkList& marks, std::size_t first, std::size_t end);
 
     QPointer<WalModel> m_log;
     QPointer<DiskMoment> m_moment;

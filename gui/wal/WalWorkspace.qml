@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The WAL workspace shows one member's write-ahead log: a map, the records, and the fields and bytes of one record.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import QtQuick.Templates as T
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Wal
+import Raftarium.Widgets
+
+FocusScope {
+    id: root
+
+    required property Session session
+    readonly property var hints: [
+        { keys: "Ctrl+F", text: qsTr("Filter") },
+        { keys: "Ctrl+G", text: qsTr("Go to index") }
+    ]
+    readonly property bool busy: (wal.reading && !wal.canceled) || records.searching
+    readonly property bool compact: width < 1300 * Theme.u
+    readonly property real rowHeight: Math.round(22 * Theme.u)
+
+    signal openRequested()
+
+    function focusNextPane() {
+        const next = recordPane.activeFocus ? fieldPane : fieldPane.activeFocus ? bytePane : recordPane
+        next.focusContent()
+    }
+
+    // The panes are never left empty while there is a record to show.
+    function showDefaults() {
+        if (!visible)
+            return
+        const roster = session.roster
+        if (session.phase === Session.Live && roster.selected.length === 0 && roster.names.length > 0)
+            roster.select(session.summary.leaderName || roster.names[0])
+        if (session.phase === Session.Offline && session.offline.path.length === 0 && session.offline.postMortem)
+            session.offline.select(session.offline.paths[0])
+        if (wal.chosen < 0 && wal.total > 0 && session.links.index === 0 && !(wal.live && wal.reading))
+            wal.preview(wal.live ? walStatus.lastEntry : 0)
+    }
+
+    onVisibleChanged: defaults.ask()
+    Component.onCompleted: defaults.ask()
+
+    WalModel {
+        id: wal
+        active: root.visible
+        keepsSelection: true
+        replays: true
+        session: root.session
+        onStateChanged: defaults.ask()
+    }
+    WalStatus {
+        id: walStatus
+        log: wal
+        brief: root.compact
+    }
+    RecordList {
+        id: records
+        log: wal
+    }
+    RecordBytes {
+        id: recordBytes
+        log: wal
+    }
+    RecordTree {
+        id: fields
+        bytes: recordBytes
+    }
+    RecordDetails {
+        id: recordDetails
+        tree: fields
+        list: records
+    }
+    Later {
+        id: defaults
+        onDue: root.showDefaults()
+    }
+    Connections {
+        target: root.session.roster
+        function onChanged() { defaults.ask() }
+    }
+    Shortcut {
+        enabled: root.visible && panes.visible
+        sequence: "Ctrl+F"
+        onActivated: recordPane.focusFilter()
+    }
+    Shortcut {
+        enabled: root.visible && panes.visible
+        sequence: "Ctrl+G"
+        onActivated: recordPane.askForIndex()
+    }
+
+    WalHeader {
+        id: header
+        width: parent.width
+        session: root.session
+        log: wal
+        status: walStatus
+        list: records
+        onOpenRequested: root.openRequested()
+        onDamageRequested: fieldPane.startDamage()
+    }
+    WalPlaceholder {
+        anchors.fill: panes
+        visible: !panes.visible
+        session: root.session
+        log: wal
+        onOpenRequested: root.openRequested()
+    }
+    T.SplitView {
+        id: panes
+        anchors.fill: parent
+        anchors.topMargin: header.height + Theme.gap
+        visible: wal.total > 0
+        handle: SplitHandle {
+            upright: true
+            implicitWidth: Theme.gap
+        }
+
+        T.SplitView {
+            id: stack
+            T.SplitView.fillWidth: true
+            T.SplitView.minimumWidth: 560 * Theme.u
+            orientation: Qt.Vertical
+            handle: SplitHandle { implicitHeight: Theme.gap }
+
+            RecordPane {
+                id: recordPane
+                readonly property real tenRows: rowsTop + 10 * root.rowHeight + Theme.gapSmall
+
+                T.SplitView.preferredHeight: Math.min(Math.max(tenRows, 0.48 * stack.height), stack.height - 190 * Theme.u)
+                T.SplitView.minimumHeight: rowsTop + 3 * root.rowHeight
+                focus: true
+                list: records
+                status: walStatus
+                compact: root.compact
+                rowHeight: root.rowHeight
+                onCopyRequested: Clip.copy(fields.text(RecordTree.Summary))
+            }
+            BytePane {
+                id: bytePane
+                T.SplitView.fillHeight: true
+                T.SplitView.minimumHeight: 150 * Theme.u
+                tree: fields
+                details: recordDetails
+                compact: root.compact
+                onRecordRequested: record => wal.choose(record)
+            }
+        }
+        FieldPane {
+            id: fieldPane
+            T.SplitView.preferredWidth: Math.round(0.337 * panes.width)
+            T.SplitView.minimumWidth: 240 * Theme.u
+            tree: fields
+            details: recordDetails
+            compact: root.compact
+            rowHeight: root.rowHeight
+        }
+    }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ProblemLine reports the damaged places in a WAL one at a time, or why the WAL can no longer be read.
+import QtQuick
+import Raftarium.Theme
+import Raftarium.Wal
+
+Item {
+    id: root
+
+    required property WalModel log
+    property int shown: 0
+    readonly property var problems: log.problems
+    readonly property var problem: problems.length > 0 ? problems[shown % problems.length] : null
+
+    function showRecord() {
+        if (problem.record >= 0)
+            log.choose(problem.record)
+    }
+
+    height: Math.max(message.height, buttons.height) + Theme.gapSmall
+    visible: log.total > 0 && (problem !== null || log.error.length > 0)
+
+    WalText {
+        id: message
+        y: (root.height - Theme.gapSmall - height) / 2
+        width: buttons.x - Theme.gap
+        text: root.log.error || (root.problem?.text ?? "")
+        color: root.problem?.torn ? Theme.color.warning : Theme.color.danger
+        wrapMode: Text.Wrap
+        maximumLineCount: 3
+        Accessible.role: Accessible.AlertMessage
+        Accessible.name: text
+    }
+    Row {
+        id: buttons
+        x: root.width - width
+        spacing: Theme.gap
+
+        WalButton {
+            height: 22 * Theme.u
+            visible: (root.problem?.record ?? -1) >= 0
+            text: qsTr("Show record")
+            onClicked: root.showRecord()
+        }
+        WalButton {
+            height: 22 * Theme.u
+            visible: root.problems.length > 1
+            text: qsTr("Next problem")
+            onClicked: {
+                ++root.shown
+                root.showRecord()
+            }
+        }
+    }
+}

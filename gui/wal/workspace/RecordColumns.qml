@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// RecordColumns computes where the columns of the record list start, for its heading and its rows.
+import QtQuick
+import Raftarium.Theme
+
+QtObject {
+    required property real width
+    required property bool compact
+    required property int numberDigits
+    required property int offsetDigits
+    required property int indexDigits
+    readonly property real letter: 0.61 * Theme.smallSize
+    readonly property real offset: (Math.max(2, numberDigits) + 1) * letter
+    readonly property real term: offset + (compact ? 2 : Math.max(5, offsetDigits) + 4) * letter
+    readonly property real index: term + 5 * letter
+    readonly property real type: index + (Math.max(5, indexDigits) + 2) * letter
+    readonly property real summary: type + 11.5 * letter
+    readonly property real result: crc - (width < 700 * Theme.u ? 11 : 12 + Math.max(2, indexDigits)) * letter
+    readonly property real crc: width - 4.5 * letter
+}

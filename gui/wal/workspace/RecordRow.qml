@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// RecordRow is one record in the list.
+import QtQuick
+import Raftarium.Theme
+import Raftarium.Wal
+
+SelectableRow {
+    id: root
+
+    required property walRecordRow row
+    required property RecordColumns columns
+
+    Accessible.name: `${row.number} ${row.line}`
+
+    WalText {
+        width: root.columns.offset
+        height: root.height
+        text: root.row.number
+        isData: true
+        fixed: true
+        quiet: true
+        horizontalAlignment: Text.AlignRight
+    }
+    WalText {
+        x: root.columns.offset
+        width: root.columns.term - x - 2 * root.columns.letter
+        height: root.height
+        visible: !root.columns.compact
+        text: root.row.offset
+        isData: true
+        fixed: true
+        quiet: true
+        horizontalAlignment: Text.AlignRight
+    }
+    Rectangle {
+        id: dot
+        x: root.columns.term
+        y: (root.height - height) / 2
+        width: 9 * Theme.u
+        height: width
+        radius: width / 2
+        visible: root.row.term > 0
+        color: Theme.termFill(root.row.term)
+        border.color: Theme.termEdge(root.row.term)
+    }
+    WalText {
+        x: dot.x + 15 * Theme.u
+        width: root.columns.index - x + root.columns.letter
+        height: root.height
+        visible: dot.visible
+        text: root.row.term
+        isData: true
+        fixed: true
+    }
+    WalText {
+        x: root.columns.index
+        width: root.columns.type - x - 1.9 * root.columns.letter
+        height: root.height
+        text: root.row.entry
+        isData: true
+        fixed: true
+        horizontalAlignment: Text.AlignRight
+    }
+    WalText {
+        x: root.columns.type
+        width: root.columns.summary - x - Theme.gapSmall
+        height: root.height
+        text: root.row.type
+        isData: true
+        quiet: root.row.entry.length === 0 || root.row.overwritten
+    }
+    SpanLine {
+        x: root.columns.summary
+        width: (root.row.result.length > 0 ? root.columns.result : root.columns.crc) - x - Theme.gap
+        height: root.height
+        spans: root.row.summary
+        struckOut: root.row.overwritten
+    }
+    SpanLine {
+        x: root.columns.result
+        width: root.columns.crc - x + root.columns.letter
+        height: root.height
+        spans: root.row.result
+
+        HoverHandler { id: hover }
+        Hint {
+            text: root.row.resultHint
+            shown: hover.hovered && text.length > 0
+        }
+    }
+    WalText {
+        x: root.width - width - Theme.gap
+        height: root.height
+        text: root.row.crcOk ? "✓" : "✗"
+        isData: true
+        color: root.row.crcOk ? Theme.color.accent : Theme.color.danger
+    }
+    Rectangle {
+        anchors.fill: parent
+        visible: !root.row.crcOk
+        radius: root.radius
+        color: Qt.alpha(Theme.color.danger, 0.16)
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// RowScroller scrolls a RowWindow with the wheel and a scroll bar, and turns the navigation keys into steps.
+import QtQuick
+import QtQuick.Templates as T
+import Raftarium.Theme
+import Raftarium.Wal
+
+Item {
+    id: root
+
+    required property RowWindow rows
+    required property real rowHeight
+    property real wheelRest: 0  // the part of a row that a touchpad has scrolled
+
+    signal stepRequested(int rows)
+    signal leftPressed()
+    signal rightPressed()
+    signal copyRequested()
+
+    activeFocusOnTab: true
+    Keys.onShortcutOverride: event => {
+        event.accepted = event.modifiers === Qt.NoModifier && event.key >= Qt.Key_Home && event.key <= Qt.Key_PageDown
+    }
+    Keys.onPressed: event => {
+        const steps = {
+            [Qt.Key_Up]: -1,
+            [Qt.Key_Down]: 1,
+            [Qt.Key_PageUp]: -rows.size,
+            [Qt.Key_PageDown]: rows.size,
+            [Qt.Key_Home]: -rows.count,
+            [Qt.Key_End]: rows.count
+        }
+        if (event.matches(StandardKey.Copy))
+            copyRequested()
+        else if (event.modifiers & Qt.AltModifier)
+            return
+        else if (event.key === Qt.Key_Left)
+            leftPressed()
+        else if (event.key === Qt.Key_Right)
+            rightPressed()
+        else if (event.key in steps)
+            stepRequested(steps[event.key])
+        else
+            return
+        event.accepted = true
+    }
+
+    Binding {
+        target: root.rows
+        property: "size"
+        value: Math.floor(root.height / root.rowHeight)
+    }
+    MouseArea {
+        anchors.fill: parent
+        onPressed: root.forceActiveFocus()
+        onWheel: wheel => {
+            root.wheelRest -= wheel.angleDelta.y / 40
+            const whole = Math.trunc(root.wheelRest)
+            root.wheelRest -= whole
+            root.rows.first += whole
+        }
+    }
+    T.ScrollBar {
+        id: bar
+        x: root.width - width
+        z: 1
+        width: 10 * Theme.u
+        height: root.height
+        padding: 3 * Theme.u
+        visible: root.rows.count > root.rows.size
+        orientation: Qt.Vertical
+        size: root.rows.size / Math.max(1, root.rows.count)
+        minimumSize: 0.08
+        onPositionChanged: if (pressed) root.rows.first = Math.round(position * root.rows.count)
+        contentItem: Rectangle {
+            radius: width / 2
+            color: bar.pressed ? Theme.color.accent : Theme.color.strongLine
+        }
+
+        Binding on position {
+            when: !bar.pressed
+            value: root.rows.first / Math.max(1, root.rows.count)
+            restoreMode: Binding.RestoreNone
+        }
+    }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// SpanLine shows styled runs of plain text on one line. If they don't fit, the first key loses its middle, and then
+// the line loses its end.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import Raftarium.Theme
+import Raftarium.Wal
+
+Item {
+    id: root
+
+    property var spans: []  // of walSpan
+    property int pixelSize: Theme.smallSize
+    property bool struckOut: false
+    readonly property int firstKey: {
+        for (let i = 0; i < spans.length; ++i) {
+            if (spans[i].style === "key")
+                return i
+        }
+        return -1
+    }
+
+    implicitWidth: {
+        let sum = 0
+        for (let i = 0; i < line.children.length; ++i)
+            sum += Math.ceil(line.children[i].implicitWidth)
+        return sum
+    }
+
+    Row {
+        id: line
+
+        Repeater {
+            model: root.spans.length
+
+            WalText {
+                required property int index
+                readonly property string look: root.spans[index]?.style ?? ""
+                readonly property real shortened: Math.max(0.45 * root.width, implicitWidth - root.implicitWidth + root.width)
+
+                width: Math.max(0, Math.min(Math.ceil(implicitWidth), index === root.firstKey ? shortened : root.width - x))
+                height: root.height
+                text: root.spans[index]?.text ?? ""
+                isData: true
+                fixed: look === "code" || look === "key"
+                elide: look === "key" ? Text.ElideMiddle : Text.ElideRight
+                color: look === "good" ? Theme.color.accent
+                     : look === "bad" ? Theme.color.danger
+                     : look === "prose" || root.struckOut ? Theme.color.dim : Theme.color.text
+                font.pixelSize: root.pixelSize
+                font.weight: look === "name" ? Font.DemiBold : Font.Normal
+                font.strikeout: root.struckOut
+            }
+        }
+    }
+}
