@@ -132,10 +132,12 @@ FocusScope {
             RecordPane {
                 id: recordPane
                 readonly property real tenRows: rowsTop + 10 * root.rowHeight + Theme.gapSmall
+                readonly property real limit: stack.height - 200 * Theme.u
 
-                T.SplitView.preferredHeight: Math.min(Math.max(tenRows, 0.48 * stack.height), stack.height - 190 * Theme.u)
+                T.SplitView.preferredHeight: Math.min(Math.max(tenRows, 0.48 * stack.height), limit)
                 T.SplitView.minimumHeight: rowsTop + 3 * root.rowHeight
                 focus: true
+                log: wal
                 list: records
                 status: walStatus
                 compact: root.compact

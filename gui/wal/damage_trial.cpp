@@ -75,7 +75,8 @@ void DamageTrial::flip(int byte, int bit) {
     const std::uint64_t offset = record->offset + at;
     m_change = tr("byte %1: %2 → %3").arg(QString::number(offset, 16), byteHex(before), byteHex(after));
     const auto now = inspect::textOfRecordBytes(std::move(raw));
-    const QString was = say(inspect::summarizeRecord(record->kind, record->dataBytes(), {}).line()), is = now ? say(*now) : QString();
+    const QString was = say(inspect::summarizeRecord(record->kind, record->dataBytes(), {}).line()),
+                  is = now ? say(*now) : QString();
     if (now && is != was) m_meaning = tr("“%1” became “%2”").arg(was, is);
     run([offset, after](const std::string& segment) { return writeByte(segment, offset, after); });
 }

@@ -112,8 +112,7 @@ void RecordBytes::read() {
     const auto at = static_cast<std::size_t>(wanted);
     onPool(
         this,
-        [wanted, directory = m_log->log().directory(),
-         from = marks.positionAt(at)] {
+        [wanted, directory = m_log->log().directory(), from = marks.positionAt(at)] {
             auto shown = std::make_unique<Shown>();
             auto read = inspect::readWalRecords(inspect::localFiles(), directory, from, 1);
             if (!read || read->records.empty()) return std::unique_ptr<Shown>();

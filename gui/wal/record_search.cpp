@@ -19,7 +19,8 @@ namespace {
 bool holds(const inspect::WalRecordInfo& record, const QString& text, const inspect::MemberNames& names) {
     const inspect::WalSummary summary = inspect::summarizeRecord(record.kind, record.dataBytes(), names);
     const base::Text line = summary.line();
-    if (QString::fromStdString(line.english()).contains(text, Qt::CaseInsensitive) || say(line).contains(text, Qt::CaseInsensitive))
+    if (QString::fromStdString(line.english()).contains(text, Qt::CaseInsensitive) ||
+        say(line).contains(text, Qt::CaseInsensitive))
         return true;
     return summary.type != inspect::WalType::auth && record.dataBytes().find(text.toStdString()) != std::string::npos;
 }
@@ -91,8 +92,8 @@ void RecordSearch::searchOn() {
     emit changed();
     onPool(
         this,
-        [directory = m_log->log().directory(), text = m_text, back = m_back, count,
-         names = m_log->log().names(), from = marks.positionAt(first)]() -> qint64 {
+        [directory = m_log->log().directory(), text = m_text, back = m_back, count, names = m_log->log().names(),
+         from = marks.positionAt(first)]() -> qint64 {
             const auto read = inspect::readWalRecords(inspect::localFiles(), directory, from, count);
             if (!read) return -1;
             const auto fits = [&](const inspect::WalRecordInfo& record) { return holds(record, text, names); };

@@ -140,7 +140,8 @@ void StatePlot::draw(ShapeList& shapes) {
         shapes.dashedLine({x, 0}, {x, height()}, 1.5 * unit, 3 * unit, 3 * unit, palette.accent);
     }
     if (m_moment && m_moment->any()) {
-        const std::size_t synced = m_log->log().marks().countBefore(static_cast<std::uint64_t>(m_moment->segment()), static_cast<std::uint64_t>(m_moment->offset()));
+        const std::size_t synced = m_log->log().marks().countBefore(static_cast<std::uint64_t>(m_moment->segment()),
+                                                                    static_cast<std::uint64_t>(m_moment->offset()));
         const qreal x = std::min(width() - unit, xOf(static_cast<double>(synced)));
         shapes.rect({x, 0, 2 * unit, height()}, m_moment->ended() ? palette.danger : palette.accent);
     }

@@ -120,14 +120,14 @@ WalLog::Reading WalLog::read(const std::string& folder, const std::vector<WalMar
         if (out.rewritten) return out;
     }
     std::size_t bytes = 0;
-    auto walked = inspect::walkWal(
-        fs, out.directory, from, kRecordsPerRead, [&](const inspect::WalSeen& seen) -> base::Result<inspect::WalNext> {
-            const WalMark& mark = out.read.marks.emplace_back(inspect::markOf(seen));
-            if (mark.kind == inspect::WalRecordKind::entry && mark.crcOk)
-                inspect::collectMemberName(seen.frame.data, out.names);
-            bytes += mark.bytes;
-            return bytes < kBytesPerRead ? inspect::WalNext::goOn : inspect::WalNext::stop;
-        });
+    auto walked = inspect::walkWal(fs, out.directory, from, kRecordsPerRead,
+                                   [&](const inspect::WalSeen& seen) -> base::Result<inspect::WalNext> {
+                                       const WalMark& mark = out.read.marks.emplace_back(inspect::markOf(seen));
+                                       if (mark.kind == inspect::WalRecordKind::entry && mark.crcOk)
+                                           inspect::collectMemberName(seen.frame.data, out.names);
+                                       bytes += mark.bytes;
+                                       return bytes < kBytesPerRead ? inspect::WalNext::goOn : inspect::WalNext::stop;
+                                   });
     if (!walked) return fail(walked.error());
     out.read.problems = std::move(walked->problems);
     out.read.next = walked->next;

@@ -55,7 +55,7 @@ public:
 signals:
     void restarted();  // all marks are gone, because the files have other content now
     void grown();
-    void changed();                  // anything but the marks
+    void changed();  // anything but the marks
 
 private:
     static constexpr std::size_t kRecordsPerRead = 50'000, kBytesPerRead = 32 << 20;

@@ -266,7 +266,8 @@ double WalModel::segmentOf(int row) const {
 
 int WalModel::rowBehind(double segment, double offset) const {
     const auto& marks = m_log->marks();
-    const std::size_t behind = marks.countBefore(static_cast<std::uint64_t>(segment), static_cast<std::uint64_t>(offset));
+    const std::size_t behind =
+        marks.countBefore(static_cast<std::uint64_t>(segment), static_cast<std::uint64_t>(offset));
     return behind >= m_rows.recordCount() ? m_rows.rowCount() : m_rows.rowOf(behind);
 }
 

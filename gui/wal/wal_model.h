@@ -36,7 +36,7 @@ class WalModel : public QAbstractListModel {
     // The selected record stays when the window selects something that is not a log entry.
     Q_PROPERTY(bool keepsSelection MEMBER m_keepsSelection NOTIFY sourceChanged)
     Q_PROPERTY(bool replays MEMBER m_replays NOTIFY sourceChanged)  // outcomes are worked out while the model is active
-    Q_PROPERTY(double total READ total NOTIFY stateChanged)    // records
+    Q_PROPERTY(double total READ total NOTIFY stateChanged)         // records
     // Oldest first: {name, sequence, from, used, size, reserved}. `from`: the index of its first entry.
     Q_PROPERTY(QVariantList segments READ segments NOTIFY stateChanged)
     // {text, record, torn}. torn: a write that was interrupted, which the next start cuts off.
@@ -91,8 +91,8 @@ public:
     // Also selects it in the window, so that its entry is marked everywhere.
     Q_INVOKABLE void choose(double record);
     Q_INVOKABLE void preview(double record);  // leaves the selection of the window alone
-    Q_INVOKABLE void chooseEntry();   // the newest entry
-    Q_INVOKABLE void step(int rows);  // to the record so many rows from the chosen one
+    Q_INVOKABLE void chooseEntry();           // the newest entry
+    Q_INVOKABLE void step(int rows);          // to the record so many rows from the chosen one
     Q_INVOKABLE void unfold(int row);
     // The record at a place in a segment, in a row of its own; -1: there is none.
     Q_INVOKABLE double show(double segment, double offset);

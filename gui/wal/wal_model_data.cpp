@@ -97,7 +97,8 @@ QString WalModel::textOf(std::size_t record) const {
 
 void WalModel::showSummaries(std::size_t first, std::size_t last) {
     if (first < m_rows.recordCount())
-        emit dataChanged(index(m_rows.rowOf(first)), index(m_rows.rowOf(std::min(last, m_rows.recordCount() - 1))), {TextRole});
+        emit dataChanged(index(m_rows.rowOf(first)), index(m_rows.rowOf(std::min(last, m_rows.recordCount() - 1))),
+                         {TextRole});
     emit detailsChanged();
 }
 

@@ -149,13 +149,11 @@ private slots:
         QCOMPARE(model.index(model.chosenRow()).data(WalModel::NumberRole).toDouble(), 250.0);
         model.step(1);
         QCOMPARE(model.chosen(), 251.0);
-        // Rows from both ends of the log stand on the screen together: each is told when its text was read.
-        WalModel both;
-        both.setFolder(folder.path());
-        QTRY_COMPARE_WITH_TIMEOUT(both.total(), 613.0, kPatienceMs);
-        QSignalSpy told(&both, &WalModel::dataChanged);
-        QCOMPARE(rowSaying(both, "not to be found"), -1);
-        QTRY_VERIFY_WITH_TIMEOUT(told.size() >= 2, kPatienceMs);
+        // A second model of the folder has the records at once, because it shares them with the first.
+        WalModel second;
+        second.setFolder(folder.path());
+        QCOMPARE(second.total(), 613.0);
+        QCOMPARE(&second.log(), &model.log());
         StatePlot plot;
         plot.setLog(&model);
         QCOMPARE(plot.last()["commitMost"].toDouble(), 305.0);

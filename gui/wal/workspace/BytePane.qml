@@ -71,7 +71,7 @@ FocusScope {
         Accessible.role: Accessible.Table
         Accessible.name: qsTr("Bytes of the record")
         Accessible.description: `${root.details.byteText} ${root.details.explanation}`
-        onStepRequested: count => root.moveCursor(16 * count)
+        onStepRequested: steps => root.moveCursor(16 * steps)
         onLeftPressed: root.moveCursor(-1)
         onRightPressed: root.moveCursor(1)
         onCopyRequested: Clip.copy(root.tree.text(RecordTree.FieldHex))

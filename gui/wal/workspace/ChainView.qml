@@ -81,7 +81,8 @@ Column {
                             text: link.row.crc
                             isData: true
                             fixed: true
-                            color: !link.row.valid ? Theme.color.danger : link.row.own ? Theme.color.vote : Theme.color.text
+                            color: !link.row.valid ? Theme.color.danger
+                                 : link.row.own ? Theme.color.vote : Theme.color.text
                         }
                         WalText {
                             width: mark.x - x - Theme.gap

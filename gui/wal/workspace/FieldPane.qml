@@ -93,7 +93,7 @@ FocusScope {
         rowHeight: Math.floor(0.96 * root.rowHeight)
         Accessible.role: Accessible.Tree
         Accessible.name: qsTr("Fields of the record")
-        onStepRequested: count => root.tree.step(count)
+        onStepRequested: steps => root.tree.step(steps)
         onLeftPressed: root.tree.collapse()
         onRightPressed: root.tree.expand()
         onCopyRequested: Clip.copy(root.tree.text(RecordTree.FieldValue))

@@ -11,6 +11,7 @@ import Raftarium.Wal
 FocusScope {
     id: root
 
+    required property WalModel log
     required property RecordList list
     required property WalStatus status
     required property bool compact
@@ -28,7 +29,7 @@ FocusScope {
         id: layout
         width: rows.width
         compact: root.compact
-        numberDigits: String(root.list.log.total).length
+        numberDigits: String(root.log.total).length
         offsetDigits: root.status.offsetDigits
         indexDigits: root.status.indexDigits
     }
@@ -94,7 +95,7 @@ FocusScope {
     }
     RowScroller {
         id: scroller
-        objectName: "walRecords"
+        objectName: "records"
         anchors.fill: parent
         anchors.topMargin: root.rowsTop
         anchors.bottomMargin: 2 * Theme.u
@@ -103,7 +104,7 @@ FocusScope {
         rowHeight: root.rowHeight
         Accessible.role: Accessible.List
         Accessible.name: qsTr("WAL records")
-        onStepRequested: count => root.list.step(count)
+        onStepRequested: steps => root.list.step(steps)
         onCopyRequested: root.copyRequested()
 
         Column {
@@ -118,11 +119,11 @@ FocusScope {
                     width: rows.width
                     height: root.rowHeight
                     columns: layout
-                    selected: row.number === root.list.log.chosen
+                    selected: row.number === root.log.chosen
                     focused: scroller.activeFocus
                     onClicked: {
                         root.focusContent()
-                        root.list.log.choose(row.number)
+                        root.log.choose(row.number)
                     }
                 }
             }
@@ -130,7 +131,7 @@ FocusScope {
         WalText {
             anchors.centerIn: parent
             visible: root.list.window.count === 0
-            text: root.list.searching || root.list.log.reading ? qsTr("No matches so far")
+            text: root.list.searching || root.log.reading ? qsTr("No matches so far")
                                                                : qsTr("No record matches the filter")
             quiet: true
         }

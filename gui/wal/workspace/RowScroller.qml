@@ -12,6 +12,7 @@ Item {
 
     required property RowWindow rows
     required property real rowHeight
+    readonly property int count: rows.count
     property real wheelRest: 0  // the part of a row that a touchpad has scrolled
 
     signal stepRequested(int rows)
@@ -29,8 +30,8 @@ Item {
             [Qt.Key_Down]: 1,
             [Qt.Key_PageUp]: -rows.size,
             [Qt.Key_PageDown]: rows.size,
-            [Qt.Key_Home]: -rows.count,
-            [Qt.Key_End]: rows.count
+            [Qt.Key_Home]: -count,
+            [Qt.Key_End]: count
         }
         if (event.matches(StandardKey.Copy))
             copyRequested()
@@ -69,11 +70,11 @@ Item {
         width: 10 * Theme.u
         height: root.height
         padding: 3 * Theme.u
-        visible: root.rows.count > root.rows.size
+        visible: root.count > root.rows.size
         orientation: Qt.Vertical
-        size: root.rows.size / Math.max(1, root.rows.count)
+        size: root.rows.size / Math.max(1, root.count)
         minimumSize: 0.08
-        onPositionChanged: if (pressed) root.rows.first = Math.round(position * root.rows.count)
+        onPositionChanged: if (pressed) root.rows.first = Math.round(position * root.count)
         contentItem: Rectangle {
             radius: width / 2
             color: bar.pressed ? Theme.color.accent : Theme.color.strongLine
@@ -81,7 +82,7 @@ Item {
 
         Binding on position {
             when: !bar.pressed
-            value: root.rows.first / Math.max(1, root.rows.count)
+            value: root.rows.first / Math.max(1, root.count)
             restoreMode: Binding.RestoreNone
         }
     }

@@ -39,9 +39,11 @@ Item {
             WalText {
                 required property int index
                 readonly property string look: root.spans[index]?.style ?? ""
-                readonly property real shortened: Math.max(0.45 * root.width, implicitWidth - root.implicitWidth + root.width)
+                readonly property real room: index !== root.firstKey ? root.width - x
+                    : Math.max(0.45 * root.width, implicitWidth - root.implicitWidth + root.width)
 
-                width: Math.max(0, Math.min(Math.ceil(implicitWidth), index === root.firstKey ? shortened : root.width - x))
+                // A Row does not position an item of zero width, which would leave x out of date.
+                width: Math.max(0.1, Math.min(Math.ceil(implicitWidth), room))
                 height: root.height
                 text: root.spans[index]?.text ?? ""
                 isData: true

@@ -91,12 +91,15 @@ void HexView::drawSelection(ShapeList& shapes, const Column& column, int first, 
         const int last = std::min(to, byte + kLineBytes - byte % kLineBytes) - 1;
         shapes.rect(cell(column, byte) | cell(column, last), palette.selection);
     }
-    const auto outside = [&span](int byte) { return byte < static_cast<int>(span.offset) || byte >= static_cast<int>(span.end()); };
+    const auto outside = [&span](int byte) {
+        return byte < static_cast<int>(span.offset) || byte >= static_cast<int>(span.end());
+    };
     for (int byte = from; byte < to; ++byte) {
         const QRectF box = boxOfByte(byte);
         if (outside(byte - kLineBytes)) shapes.rect({box.left(), box.top(), box.width(), 1}, palette.accent);
         if (outside(byte + kLineBytes)) shapes.rect({box.left(), box.bottom() - 1, box.width(), 1}, palette.accent);
-        if (byte == from || byte % kLineBytes == 0) shapes.rect({box.left(), box.top(), 1, box.height()}, palette.accent);
+        if (byte == from || byte % kLineBytes == 0)
+            shapes.rect({box.left(), box.top(), 1, box.height()}, palette.accent);
         if (byte + 1 == to || (byte + 1) % kLineBytes == 0)
             shapes.rect({box.right(), box.top(), 1, box.height()}, palette.accent);
     }

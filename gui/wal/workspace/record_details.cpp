@@ -38,7 +38,8 @@ void RecordDetails::setPointed(int byte) {
 void RecordDetails::refresh() {
     for (QString* text : {&m_position, &m_path, &m_field, &m_range, &m_byteText, &m_explanation, &m_formula})
         text->clear();
-    const bool any = m_tree && m_list && m_tree->log() && m_tree->number() >= 0 && m_tree->number() < m_tree->log()->total();
+    const bool any =
+        m_tree && m_list && m_tree->log() && m_tree->number() >= 0 && m_tree->number() < m_tree->log()->total();
     m_valid = !any || m_tree->decoded().record.crcOk;
     if (any) describeSelection();
     m_bits.show(any ? describeByte() : std::vector<WalBitGroup>());
@@ -49,15 +50,17 @@ void RecordDetails::refresh() {
 void RecordDetails::describeSelection() {
     const inspect::WalRecordInfo& record = m_tree->decoded().record;
     m_position = tr("%Ln bytes at 0x%1", nullptr, m_tree->size()).arg(walOffsetText(record.offset));
-    if (record.kind == inspect::WalRecordKind::entry) m_position = tr("entry %1").arg(record.index) + QStringLiteral(" · ") + m_position;
+    if (record.kind == inspect::WalRecordKind::entry)
+        m_position = tr("entry %1").arg(record.index) + QStringLiteral(" · ") + m_position;
     if (m_tree->selected() < 0) return;
     const inspect::WalNode* node = &m_tree->node(m_tree->selected());
     const inspect::ByteSpan span = m_tree->selectedBytes();
     m_field = QString::fromStdString(node->name);
-    m_range = QStringLiteral("%1–%2 · %3").arg(
-        walOffsetText(record.offset + span.offset), walOffsetText(record.offset + span.end() - 1),
-        node->lengthBytes > 0 ? tr("tag, length and %Ln bytes", nullptr, static_cast<int>(node->payload().length))
-                              : tr("%Ln bytes", nullptr, static_cast<int>(span.length)));
+    m_range = QStringLiteral("%1–%2 · %3")
+                  .arg(walOffsetText(record.offset + span.offset), walOffsetText(record.offset + span.end() - 1),
+                       node->lengthBytes > 0
+                           ? tr("tag, length and %Ln bytes", nullptr, static_cast<int>(node->payload().length))
+                           : tr("%Ln bytes", nullptr, static_cast<int>(span.length)));
     while (!node->heading && node->parent >= 0) {
         node = &m_tree->node(node->parent);
         m_path.prepend(QString::fromStdString(node->name + " › "));
@@ -92,7 +95,8 @@ std::vector<WalChainLink> RecordDetails::describeChain() {
                            ? tr("entry %1").arg(mark.index)
                            : QString::fromLatin1(kKinds[static_cast<std::size_t>(mark.kind) % std::size(kKinds)]);
         if (!m_list->shown().contains(at)) text = tr("%1, hidden").arg(text);
-        links.push_back({static_cast<int>(at), hex(mark.crc), at == own ? tr("this record") : text, mark.crcOk, at == own});
+        links.push_back(
+            {static_cast<int>(at), hex(mark.crc), at == own ? tr("this record") : text, mark.crcOk, at == own});
     }
     const inspect::WalRecordInfo& record = m_tree->decoded().record;
     if (!record.crcOk)

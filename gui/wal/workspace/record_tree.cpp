@@ -43,7 +43,8 @@ void RecordTree::show(Decoded decoded) {
     m_selected = m_cursor = -1;
     listVisible();
     for (const int index : m_visible)
-        if (m_selectedPath.find(node(index).name) != std::string::npos && pathOf(index) == m_selectedPath) m_selected = index;
+        if (m_selectedPath.find(node(index).name) != std::string::npos && pathOf(index) == m_selectedPath)
+            m_selected = index;
     if (m_selected >= 0) m_cursor = static_cast<int>(selectedBytes().offset);
     emit recordChanged();
     emit selectionChanged();

@@ -47,7 +47,8 @@ WalFieldRow RecordTree::rowOf(int index) const {
     const bool known = taken != inspect::TxnBranch::none, succeeded = taken == inspect::TxnBranch::success;
     if (field.role == Role::compare) {
         // A replay tells only that at least one compare failed.
-        const bool alone = field.ordinal == 0 && (field.end == node(field.parent).end || node(field.end).role != Role::compare);
+        const bool alone =
+            field.ordinal == 0 && (field.end == node(field.parent).end || node(field.end).role != Role::compare);
         if (succeeded || (known && alone)) row.badge = succeeded ? QStringLiteral("true") : QStringLiteral("false");
     } else if (known && succeeded == (field.role == Role::success)) {
         row.badge = tr("taken");
@@ -70,15 +71,18 @@ QString RecordTree::valueText(int index) const {
     if (!field.fullValue.empty()) return QString::fromStdString(field.fullValue);
     const inspect::ByteSpan span = field.payload();
     const auto hidden = m_decoded.tree.hidden.begin() + span.offset;
-    if (isBranch(index) || std::find(hidden, hidden + span.length, true) != hidden + span.length) return say(field.value);
-    return QString::fromStdString(base::byteText(std::string_view(m_decoded.record.raw).substr(span.offset, span.length)));
+    if (isBranch(index) || std::find(hidden, hidden + span.length, true) != hidden + span.length)
+        return say(field.value);
+    return QString::fromStdString(
+        base::byteText(std::string_view(m_decoded.record.raw).substr(span.offset, span.length)));
 }
 
 QString RecordTree::fieldsText(int first, int end) const {
     QString text;
     for (int index = first; index < end; ++index) {
         const QString value = valueText(index);
-        text += QString(2 * qsizetype{node(index).depth - node(first).depth}, u' ') + QString::fromStdString(node(index).name) +
+        text += QString(2 * qsizetype{node(index).depth - node(first).depth}, u' ') +
+                QString::fromStdString(node(index).name) +
                 (value.isEmpty() ? QStringLiteral(":") : QStringLiteral(": ") + value) + u'\n';
     }
     return text;

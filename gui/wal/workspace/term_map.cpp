@@ -50,7 +50,8 @@ void TermMap::layOut(const WalLog& log) {
 
 qreal TermMap::xOf(double record) const {
     const Block& block = *(std::partition_point(m_blocks.begin() + 1, m_blocks.end(),
-                                                [record](const Block& each) { return each.first <= record; }) - 1);
+                                                [record](const Block& each) { return each.first <= record; }) -
+                           1);
     return block.x + block.width * (record - block.first) / block.count;
 }
 
@@ -89,7 +90,8 @@ void TermMap::drawTerm(ShapeList& shapes, const Block& block, const QRectF& bar,
         if (record < block.first || record >= block.first + block.count || xOf(record) < drawn + 4 * u) continue;
         drawn = xOf(record);
         shapes.rect({drawn - u, box.top(), 2 * u, box.height()}, withAlpha(look.color, 0.8F));
-        label({tr("snapshot %1").arg(snapshot.value), QString::number(snapshot.value)}, free + margin, drawn - margin, true);
+        label({tr("snapshot %1").arg(snapshot.value), QString::number(snapshot.value)}, free + margin, drawn - margin,
+              true);
         free = std::max(free, drawn);
     }
 }

@@ -42,7 +42,8 @@ QList<WalSpan> WalStatus::verdict() const {
     const auto& problems = m_log->log().problems();
     const auto damaged = std::count_if(problems.begin(), problems.end(),
                                        [](const inspect::WalProblem& problem) { return !problem.unfinished; });
-    if (damaged > 0) return {{tr("✗ damaged in %Ln places", nullptr, static_cast<int>(damaged)), QStringLiteral("bad")}};
+    if (damaged > 0)
+        return {{tr("✗ damaged in %Ln places", nullptr, static_cast<int>(damaged)), QStringLiteral("bad")}};
     if (m_log->reading()) return {{tr("CRC chain valid so far"), QStringLiteral("prose")}};
     return {{QStringLiteral("✓ ") + tr("CRC chain valid"), QStringLiteral("good")}};
 }
@@ -69,8 +70,9 @@ QStringList WalStatus::segmentNames() const {
 QStringList WalStatus::segmentSizes() const {
     QStringList sizes;
     for (const auto& segment : segments())
-        sizes << tr("%1 of %2").arg(sizeText(static_cast<std::int64_t>(m_log->log().bytesRead(segment.sequence))),
-                                    sizeText(static_cast<std::int64_t>(segment.bytes)));
+        sizes << tr("%1 of %2")
+                     .arg(sizeText(static_cast<std::int64_t>(m_log->log().bytesRead(segment.sequence))),
+                          sizeText(static_cast<std::int64_t>(segment.bytes)));
     return sizes;
 }
 

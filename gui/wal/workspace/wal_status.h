@@ -23,9 +23,9 @@ class WalStatus : public QObject {
     Q_PROPERTY(int hardStates READ hardStates NOTIFY changed)                       // that can be hidden
     Q_PROPERTY(QStringList segmentNames READ segmentNames NOTIFY changed)
     Q_PROPERTY(QStringList segmentSizes READ segmentSizes NOTIFY changed)
-    Q_PROPERTY(int segment READ segment NOTIFY changed)         // the position of the selected record's segment
-    Q_PROPERTY(QString reserved READ reserved NOTIFY changed)   // the preallocated file, if there is one
-    Q_PROPERTY(int lastEntry READ lastEntry NOTIFY changed)     // a record number, or -1
+    Q_PROPERTY(int segment READ segment NOTIFY changed)        // the position of the selected record's segment
+    Q_PROPERTY(QString reserved READ reserved NOTIFY changed)  // the preallocated file, if there is one
+    Q_PROPERTY(int lastEntry READ lastEntry NOTIFY changed)    // a record number, or -1
     // The lengths of the longest offset (in hex) and index, which size the columns of the list.
     Q_PROPERTY(int offsetDigits READ offsetDigits NOTIFY changed)
     Q_PROPERTY(int indexDigits READ indexDigits NOTIFY changed)
