@@ -156,7 +156,7 @@ FocusScope {
         }
         FieldPane {
             id: fieldPane
-            T.SplitView.preferredWidth: Math.round(0.337 * panes.width)
+            T.SplitView.preferredWidth: Math.round((header.narrow ? 0.29 : 0.337) * panes.width)
             T.SplitView.minimumWidth: 240 * Theme.u
             tree: fields
             details: recordDetails

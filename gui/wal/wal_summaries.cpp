@@ -23,6 +23,8 @@ struct SummaryRequest {
 
 // Reads only the bytes of this record, because the rows of a filtered list can be far apart.
 inspect::WalSummary readWalSummary(const SummaryRequest& request, const inspect::MemberNames& names) {
+    // recordOfBytes() accepts only records that have data.
+    if (request.mark.kind == inspect::WalRecordKind::crc) return inspect::summarizeRecord(request.mark.kind, {}, names);
     std::string raw;
     const auto file = inspect::localFiles().open(request.path, base::OpenMode::read);
     if (file && (*file)->readInto(request.mark.offset, request.mark.bytes, raw)) {

@@ -128,7 +128,8 @@ private slots:
         QCOMPARE(found.join(' '), indexes);
     }
     void invalidFiltersAreExplained() {
-        for (const char* filter : {"term:x", "index:9-2", "index:1,", "index:-", "key:", "-", "\"open", "a\\q", "type:,"})
+        for (const char* filter :
+             {"term:x", "index:9-2", "index:1,", "index:-", "key:", "-", "\"open", "a\\q", "type:,"})
             QVERIFY2(!WalFilter::parse(filter), filter);
         QVERIFY(dump("type:get").contains("unknown type \"get\"; use one of Entry, Put"));
         QVERIFY(dump("rev:3").contains("unknown filter \"rev:\""));
@@ -146,7 +147,8 @@ private slots:
                     QVERIFY(node.span.offset <= byte && byte < node.span.end());
                 }
                 std::string bits;
-                for (const BitGroup& group : explainBits(record.raw, tree, damaged - 1 + (damaged == 0)).groups) bits += group.bits;
+                for (const BitGroup& group : explainBits(record.raw, tree, damaged - 1 + (damaged == 0)).groups)
+                    bits += group.bits;
                 QVERIFY(bits.size() == 8 || tree.hidden[damaged - 1]);
                 record.raw = original;
             }

@@ -59,7 +59,8 @@ void addWalCommands(Commands& commands) {
     dump->add_option("--wal-dir", options->walDir, "WAL directory, if it is outside the data directory");
     dump->add_flag("--raw", options->raw, "Instead of log entries, print every WAL record with its offset and CRC");
     dump->add_flag("--summary", options->summary, "Print a one-line summary of each record, and its result if known");
-    dump->add_option("--filter", options->filter, "Print only matching records, such as 'type:txn index:10-20 -key:/a'");
+    dump->add_option("--filter", options->filter,
+                     "Print only matching records, such as 'type:txn index:10-20 -key:/a'");
     dump->add_option("--start-index", options->startIndex, "Index of the first entry to print");
     dump->add_option("--end-index", options->endIndex, "Stop before the entry with this index");
     dump->add_option("--entry-type", *types, "Print only entries of these types, such as IRRPut,ConfigChange");

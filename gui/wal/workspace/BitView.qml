@@ -104,6 +104,7 @@ Item {
         y: groups.y + (root.details.bits.count > 0 ? 70 * Theme.u : 0)
         width: root.width
         height: root.height - y
+        visible: height >= 1.2 * font.pixelSize
         text: root.details.explanation || qsTr("Hover over a byte to see its bits.")
         quiet: root.details.explanation.length === 0
         wrapMode: Text.Wrap

@@ -67,7 +67,7 @@ FocusScope {
         height: root.height - y - Theme.gapSmall
         focus: true
         rows: hex.lines
-        rowHeight: 18 * Theme.u
+        rowHeight: (root.compact ? 17 : 18) * Theme.u
         Accessible.role: Accessible.Table
         Accessible.name: qsTr("Bytes of the record")
         Accessible.description: `${root.details.byteText} ${root.details.explanation}`

@@ -40,7 +40,7 @@ Column {
     Flickable {
         width: root.width
         height: Math.min(contentHeight, root.maximumHeight)
-        contentHeight: box.height
+        contentHeight: Math.ceil(box.height) + 1
         boundsBehavior: Flickable.StopAtBounds
         clip: true
 

@@ -20,7 +20,7 @@ FocusScope {
     function focusContent() { scroller.forceActiveFocus() }
     function startDamage() {
         damage.visible = true
-        if (tree.cursor < 0)
+        if (tree.cursor < 0 && tree.number === tree.bytes.number)
             tree.selectByte(tree.bytes.size / 2)
     }
 

@@ -28,7 +28,7 @@ Card {
         id: members
         x: root.margin
         y: Theme.gap
-        width: (root.narrow ? 200 : 256) * Theme.u
+        width: (root.narrow ? 216 : 256) * Theme.u
         visible: names.length > 0
         names: root.offline ? root.status.folderNames(root.session.offline.paths)
              : root.session.phase === Session.Live ? root.session.roster.names : []
@@ -53,7 +53,7 @@ Card {
     }
     SpanLine {
         id: verdict
-        anchors.left: summary.right
+        x: summary.x + summary.width + (summary.width < summary.implicitWidth ? Theme.gapSmall : 0)
         y: members.y
         width: implicitWidth
         height: members.height
