@@ -26,8 +26,12 @@ FocusScope {
     signal openRequested()
 
     function focusNextPane() {
-        const next = recordPane.activeFocus ? fieldPane : fieldPane.activeFocus ? bytePane : recordPane
-        next.focusContent()
+        if (recordPane.activeFocus)
+            fieldPane.focusContent()
+        else if (fieldPane.activeFocus)
+            bytePane.focusContent()
+        else
+            recordPane.focusContent()
     }
 
     // The panes are never left empty while there is a record to show.
@@ -117,6 +121,7 @@ FocusScope {
         anchors.fill: parent
         anchors.topMargin: header.height + Theme.gap
         visible: wal.total > 0
+        focus: true
         handle: SplitHandle {
             upright: true
             implicitWidth: Theme.gap
@@ -127,6 +132,7 @@ FocusScope {
             T.SplitView.fillWidth: true
             T.SplitView.minimumWidth: 560 * Theme.u
             orientation: Qt.Vertical
+            focus: true
             handle: SplitHandle { implicitHeight: Theme.gap }
 
             RecordPane {

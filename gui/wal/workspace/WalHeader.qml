@@ -32,8 +32,8 @@ Card {
         visible: names.length > 0
         names: root.offline ? root.status.folderNames(root.session.offline.paths)
              : root.session.phase === Session.Live ? root.session.roster.names : []
-        current: root.offline ? root.session.offline.paths.indexOf(root.session.offline.path)
-                              : root.session.roster.names.indexOf(root.log.member)
+        current: root.offline ? Array.from(root.session.offline.paths).indexOf(root.session.offline.path)
+                              : names.indexOf(root.log.member)
         leader: root.offline ? "" : root.session.summary.leaderName
         onChosen: index => {
             if (root.offline)
