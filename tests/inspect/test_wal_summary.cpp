@@ -90,11 +90,12 @@ private slots:
 
     void summariesNameKeysMembersAndResults() {
         const QString out = dump("");
-        for (const char* line : {"node m1, cluster c1", "add voter m2", "/a/one = Hello World  => rev 2",
-                                 "/a/one  if mod = 2 then put; delete /b, else range  => success, rev 3",
-                                 "else range  => failure, no change", "lost = 1  => overwritten", "xxx…yyy",
-                                 "= Kubernetes Secret, v1  => rev 4", "authenticate root\n",
-                                 "/a/ (prefix)  => rev 5 if committed", "remove m3"})
+        for (const char* line :
+             {"node m1, cluster c1", "add voter m2", "/a/one = Hello World  => rev 2",
+              "/a/one  if mod = 2 then put; delete /b, else range  => success, rev 3",
+              "else range  => failure, no change", "lost = 1  => overwritten", "xxx…yyy",
+              "= Kubernetes Secret, v1  => rev 4", "authenticate root  => authentication is not enabled",
+              "/a/ (prefix)  => rev 5 if committed", "remove m3"})
             QVERIFY2(out.contains(QString::fromUtf8(line)), qPrintable(line + (" is not in\n" + out)));
         QVERIFY(!out.contains("hunter2") && !out.contains("topsecret") && !out.contains("HardState"));
         QCOMPARE(resultText(WalType::put, std::nullopt, false)->english(), std::string("unknown"));
