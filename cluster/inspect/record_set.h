@@ -29,12 +29,14 @@ public:
     std::size_t countBefore(std::size_t record) const {
         if (record >= m_size) return m_count;
         const Word& word = m_words[record / 64];
-        return word.before + static_cast<std::size_t>(std::popcount(word.bits & ((std::uint64_t{1} << record % 64) - 1)));
+        return word.before +
+               static_cast<std::size_t>(std::popcount(word.bits & ((std::uint64_t{1} << record % 64) - 1)));
     }
     // `position` must be less than count().
     std::size_t recordAt(std::size_t position) const {
         const auto word = std::partition_point(m_words.begin(), m_words.end(),
-                                               [position](const Word& each) { return each.before <= position; }) - 1;
+                                               [position](const Word& each) { return each.before <= position; }) -
+                          1;
         std::uint64_t bits = word->bits;
         for (std::size_t skipped = word->before; skipped < position; ++skipped) bits &= bits - 1;
         return static_cast<std::size_t>((word - m_words.begin()) * 64 + std::countr_zero(bits));

@@ -30,7 +30,8 @@ void WalAnnotations::replay(const std::string& walDirectory) {
         if (!loaded) continue;
         // A copy of a WAL may lie next to another member's files, whose results would be wrong for it.
         std::error_code ignored;
-        if (std::filesystem::equivalent((*loaded)->info().walDirectory, walDirectory, ignored)) store = std::move(*loaded);
+        if (std::filesystem::equivalent((*loaded)->info().walDirectory, walDirectory, ignored))
+            store = std::move(*loaded);
         return;
     }
 }

@@ -43,15 +43,14 @@ ByteExplanation tag(std::string_view field, const WalNode& node) {
     static constexpr const char* kWireTypes[] = {"VARINT", "I64", "LEN", "", "", "I32", "", ""};
     const unsigned byte = static_cast<std::uint8_t>(field.front());
     const std::uint64_t number = base::readVarint(field).value_or(0) >> 3;
-    ByteExplanation out{{continuation(byte),
-                         {bits(byte, 1, 4),
-                          {RAFTARIUM_TEXT("Wal", "field {0}"), {number}},
-                          untranslated("{0}", {node.schemaName.empty() ? node.name : node.schemaName}),
-                          true},
-                         {bits(byte, 5, 3),
-                          {RAFTARIUM_TEXT("Wal", "wire type {0}"), {byte & 7}},
-                          untranslated(kWireTypes[byte & 7])}},
-                        {RAFTARIUM_TEXT("Wal", "Protobuf tag of a number. The value follows the tag."), {}}};
+    ByteExplanation out{
+        {continuation(byte),
+         {bits(byte, 1, 4),
+          {RAFTARIUM_TEXT("Wal", "field {0}"), {number}},
+          untranslated("{0}", {node.schemaName.empty() ? node.name : node.schemaName}),
+          true},
+         {bits(byte, 5, 3), {RAFTARIUM_TEXT("Wal", "wire type {0}"), {byte & 7}}, untranslated(kWireTypes[byte & 7])}},
+        {RAFTARIUM_TEXT("Wal", "Protobuf tag of a number. The value follows the tag."), {}}};
     if (node.lengthBytes > 0)
         out.text = {RAFTARIUM_TEXT("Wal", "Protobuf tag of a length-delimited field. Its length follows: {0}."),
                     {node.payload().length}};
@@ -67,7 +66,8 @@ ByteExplanation varint(unsigned byte, std::uint32_t at, Text text) {
 }  // namespace byte_bits
 
 ByteExplanation explainBits(std::string_view raw, const WalTree& tree, std::uint32_t offset) {
-    if (tree.hidden[offset]) return {{}, {RAFTARIUM_TEXT("Wal", "This byte is hidden because it is part of a secret."), {}}};
+    if (tree.hidden[offset])
+        return {{}, {RAFTARIUM_TEXT("Wal", "This byte is hidden because it is part of a secret."), {}}};
     const WalNode& node = tree.nodes[static_cast<std::size_t>(tree.owners[offset])];
     const unsigned byte = static_cast<std::uint8_t>(raw[offset]);
     const std::uint32_t at = offset - node.span.offset;
@@ -76,7 +76,8 @@ ByteExplanation explainBits(std::string_view raw, const WalTree& tree, std::uint
     if (at == 0 && node.tagBytes > 0) return byte_bits::tag(raw.substr(offset), node);
     if (at < node.tagBytes)
         return byte_bits::varint(
-            byte, at, {RAFTARIUM_TEXT("Wal", "The tag continues, because a field number above 15 needs more bits."), {}});
+            byte, at,
+            {RAFTARIUM_TEXT("Wal", "The tag continues, because a field number above 15 needs more bits."), {}});
     if (offset < payload.offset)
         return byte_bits::varint(
             byte, at - node.tagBytes,
@@ -86,8 +87,9 @@ ByteExplanation explainBits(std::string_view raw, const WalTree& tree, std::uint
                                  {RAFTARIUM_TEXT("Wal", "Value of {0}, as a varint with seven bits per byte: {1}."),
                                   {node.name, node.fullValue}});
     const std::string shown = byte == ' ' ? "\" \"" : base::byteText(raw.substr(offset, 1));
-    ByteExplanation out{{{byte_bits::bits(byte, 0, 8), untranslated("{0}", {shown}), untranslated("{0}", {byte}), true}},
-                        {RAFTARIUM_TEXT("Wal", "Byte {0} of {1} in {2}."), {offset - payload.offset + 1, payload.length, node.name}}};
+    ByteExplanation out{
+        {{byte_bits::bits(byte, 0, 8), untranslated("{0}", {shown}), untranslated("{0}", {byte}), true}},
+        {RAFTARIUM_TEXT("Wal", "Byte {0} of {1} in {2}."), {offset - payload.offset + 1, payload.length, node.name}}};
     if (node.layer == WalLayer::padding)
         out.text = {RAFTARIUM_TEXT("Wal", "Padding fills the frame to a multiple of eight bytes."), {}};
     return out;

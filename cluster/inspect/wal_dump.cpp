@@ -95,7 +95,8 @@ private:
 
 class WalDump {
 public:
-    WalDump(base::FileSystem& fs, const WalDumpOptions& options, WalFilter filter, Source source, const WalDumpSink& take)
+    WalDump(base::FileSystem& fs, const WalDumpOptions& options, WalFilter filter, Source source,
+            const WalDumpSink& take)
         : m_fs(fs), m_options(options), m_filter(std::move(filter)), m_source(std::move(source)), m_out(take) {}
 
     base::Result<std::size_t> run() {
@@ -227,7 +228,8 @@ private:
                 // The log may have grown meanwhile.
                 if (place >= WalOverwrites::Place{m_end.sequence, m_end.offset}) return WalNext::stop;
                 if (mark.kind != WalRecordKind::entry || !mark.crcOk || mark.index == 0 || !isInRange(mark.index) ||
-                    m_log.overwrites.isOverwritten(place, mark.index) || !m_filter.matches(mark, seen.frame.data, m_log.names))
+                    m_log.overwrites.isOverwritten(place, mark.index) ||
+                    !m_filter.matches(mark, seen.frame.data, m_log.names))
                     return WalNext::goOn;
                 const EntryLine line = entryLine(seen.frame.data);
                 if (!line.isOneOf(m_options.entryTypes)) return WalNext::goOn;

@@ -80,7 +80,8 @@ private:
         static constexpr const char* kOperators[] = {"{0} = {1}", "{0} > {1}", "{0} < {1}", "{0} != {1}"};
         const telemetry::Compare& item = m_txn.compares[at];
         Text target = untranslated(kTargets[static_cast<std::size_t>(item.target)]);
-        if (!isLead(item.key, item.rangeEnd)) target = untranslated("{0}({1})", {target, keys(item.key, item.rangeEnd)});
+        if (!isLead(item.key, item.rangeEnd))
+            target = untranslated("{0}({1})", {target, keys(item.key, item.rangeEnd)});
         base::TextValue operand = item.number;
         if (item.target == telemetry::CompareTarget::lease) operand = base::leaseIdText(item.number);
         if (item.target == telemetry::CompareTarget::value)
@@ -91,7 +92,8 @@ private:
     Text step(const telemetry::BasicOperation& item) const {
         if (item.kind == Kind::txn) return name("txn");
         if (item.kind == Kind::emptyRequest) return {RAFTARIUM_TEXT("Wal", "nothing"), {}};
-        const Text verb = item.kind == Kind::range ? untranslated("range") : name(item.kind == Kind::put ? "put" : "delete");
+        const Text verb =
+            item.kind == Kind::range ? untranslated("range") : name(item.kind == Kind::put ? "put" : "delete");
         return isLead(item.key, item.rangeEnd) ? verb : untranslated("{0} {1}", {verb, keys(item.key, item.rangeEnd)});
     }
 
@@ -144,7 +146,9 @@ Text auth(const telemetry::Operation& operation, const EntryPayload& payload) {
     if (operation.number == 1204) return untranslated("{0} {1}", {text, keys(second, protoBytes(request, 3))});
     if (operation.number != 1203) return text;
     const std::uint64_t access = protoInteger(second, 1);
-    return untranslated(access == 0 ? "{0} read {1}" : access == 1 ? "{0} write {1}" : "{0} readwrite {1}",
+    return untranslated(access == 0   ? "{0} read {1}"
+                        : access == 1 ? "{0} write {1}"
+                                      : "{0} readwrite {1}",
                         {text, keys(protoBytes(second, 2), protoBytes(second, 3))});
 }
 
@@ -175,7 +179,8 @@ base::Text walEntryText(const telemetry::Operation& operation, const EntryPayloa
         case Kind::auth:
             return entry_text::auth(operation, payload);
         case Kind::publish:
-            return {RAFTARIUM_TEXT("Wal", "{0} announces its name and client URLs"), {entry_text::name(operation.name)}};
+            return {RAFTARIUM_TEXT("Wal", "{0} announces its name and client URLs"),
+                    {entry_text::name(operation.name)}};
         case Kind::clusterVersion:
             return {RAFTARIUM_TEXT("Wal", "cluster version {0}"), {base::byteTextBegin(operation.name, 32)}};
         case Kind::noop:

@@ -170,7 +170,8 @@ std::vector<WalField> walFields(const WalRecordInfo& record) {
                        static_cast<std::uint8_t>(record.data.offset - head - 1),
                        false,
                        {RAFTARIUM_TEXT("Wal", "{0}: {1} bytes"), {"data", record.data.length}}});
-        FieldList(entryDataType(record), out).addMessage(record.dataBytes(), record.data.offset, recordDataType(record), 0);
+        FieldList(entryDataType(record), out)
+            .addMessage(record.dataBytes(), record.data.offset, recordDataType(record), 0);
     }
     if (record.padding > 0)
         out.push_back({record.paddingBytes,

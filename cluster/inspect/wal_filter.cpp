@@ -120,7 +120,8 @@ base::Status WalFilter::Condition::read(std::string_view name, std::string_view 
     const auto* const found = std::find(std::begin(kNames), std::end(kNames), name);
     if (found == std::end(kNames))
         return filter_text::invalid(
-            {RAFTARIUM_TEXT("Wal", "unknown filter \"{0}:\"; use key:, type:, term: or index:, or put the text in quotes"),
+            {RAFTARIUM_TEXT("Wal",
+                            "unknown filter \"{0}:\"; use key:, type:, term: or index:, or put the text in quotes"),
              {name}});
     field = static_cast<Field>(found - std::begin(kNames));
     if (value.empty())
@@ -146,8 +147,8 @@ bool WalFilter::Condition::holds(const WalMark& mark, std::string_view data, con
     const bool entry = mark.kind == WalRecordKind::entry;
     if (field == Field::term || field == Field::index) {
         // The index of a HardState is its commit index, which is not its position in the log.
-        const bool applies =
-            entry || mark.kind == WalRecordKind::snapshot || (field == Field::term && mark.kind == WalRecordKind::state);
+        const bool applies = entry || mark.kind == WalRecordKind::snapshot ||
+                             (field == Field::term && mark.kind == WalRecordKind::state);
         const std::uint64_t value = field == Field::term ? mark.term : mark.index;
         return applies && std::any_of(ranges.begin(), ranges.end(), [value](const auto& range) {
                    return range.first <= value && value <= range.second;
@@ -157,8 +158,9 @@ bool WalFilter::Condition::holds(const WalMark& mark, std::string_view data, con
         return (anyEntry && entry) || std::find(types.begin(), types.end(), walTypeOf(mark.kind, data)) != types.end();
     if (entry) {
         for (const KeyAccess& access : keyAccesses(entryPayload(data))) {
-            if (field == Field::key ? filter_text::includesKey(access, text)
-                                    : filter_text::contains(access.key, text) || filter_text::contains(access.value, text))
+            if (field == Field::key
+                    ? filter_text::includesKey(access, text)
+                    : filter_text::contains(access.key, text) || filter_text::contains(access.value, text))
                 return true;
         }
     }

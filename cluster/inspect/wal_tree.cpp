@@ -93,7 +93,8 @@ private:
     }
 
     void addRecordField(int parent, const base::FieldReader& read) {
-        static constexpr const char* kTypes[] = {"", "metadataType", "entryType", "stateType", "crcType", "snapshotType"};
+        static constexpr const char* kTypes[] = {"",          "metadataType", "entryType",
+                                                 "stateType", "crcType",      "snapshotType"};
         WalNode node = m_builder.fieldNode(read, 8);
         node.layer = WalLayer::record;
         node.name = read.number() == 1 ? "type" : read.number() == 2 ? "crc" : "data";

@@ -29,8 +29,9 @@ base::Text decodedBranchText(const DecodedField& field) {
     const DecodedField* leaf = findDecodedLeaf(field, "name", 1);
     if (!leaf) leaf = findDecodedLeaf(field, "phase", 1);
     if (!leaf) leaf = findDecodedLeaf(field, "image", 3);
-    if (!leaf) return untranslated(field.type == DecodedField::Type::list ? "[{0}]" : "{ {0} }",
-                                   {styled(TextStyle::prose, field.children.size())});
+    if (!leaf)
+        return untranslated(field.type == DecodedField::Type::list ? "[{0}]" : "{ {0} }",
+                            {styled(TextStyle::prose, field.children.size())});
     const DecodedField* space = findDecodedLeaf(field, "namespace", 1);
     return styled(TextStyle::key, base::byteTextEnds((space ? space->value + '/' : "") + leaf->value, 200));
 }
@@ -44,7 +45,8 @@ bool hasSecretField(const std::vector<DecodedField>& fields) {
 
 WalNode WalTreeBuilder::fieldNode(const base::FieldReader& read, std::uint32_t offset) {
     WalNode node;
-    node.span = {offset + static_cast<std::uint32_t>(read.start()), static_cast<std::uint32_t>(read.end() - read.start())};
+    node.span = {offset + static_cast<std::uint32_t>(read.start()),
+                 static_cast<std::uint32_t>(read.end() - read.start())};
     node.tagBytes = static_cast<std::uint8_t>(base::varintSize(std::uint64_t{read.number()} << 3));
     if (read.isBytes())
         node.lengthBytes = static_cast<std::uint8_t>(node.span.length - node.tagBytes - read.bytes().size());
@@ -91,7 +93,8 @@ void WalTreeBuilder::addDecoded(int parent, const DecodedValue& value) {
     addDecodedFields(parent, value.fields, span, opaque);
 }
 
-void WalTreeBuilder::addDecodedFields(int parent, const std::vector<DecodedField>& fields, ByteSpan value, bool secret) {
+void WalTreeBuilder::addDecodedFields(int parent, const std::vector<DecodedField>& fields, ByteSpan value,
+                                      bool secret) {
     for (std::size_t i = 0; i < fields.size(); ++i) {
         const DecodedField& field = fields[i];
         if (full()) {

@@ -19,7 +19,7 @@ FocusScope {
         { keys: "Ctrl+F", text: qsTr("Filter") },
         { keys: "Ctrl+G", text: qsTr("Go to index") }
     ]
-    readonly property bool busy: (wal.reading && !wal.canceled) || records.searching
+    readonly property bool busy: (wal.reading && !wal.canceled) || records.searching || wal.chosen !== fields.number
     readonly property bool compact: width < 1300 * Theme.u
     readonly property real rowHeight: Math.round(22 * Theme.u)
 

@@ -58,7 +58,8 @@ signals:
     void changed();  // anything but the marks
 
 private:
-    static constexpr std::size_t kRecordsPerRead = 50'000, kBytesPerRead = 32 << 20;
+    // Batches are small because reading the rows on screen may have to wait for the same pool thread.
+    static constexpr std::size_t kRecordsPerRead = 20'000, kBytesPerRead = 8 << 20;
 
     struct Reading {
         std::string directory;
