@@ -5,11 +5,11 @@
 // values as lines. The store is one that a recording would know.
 #include "cluster/base/rng.h"
 #include "cluster/client/etcd_client.h"
-#include "gui/keys/key_axis.h"
-#include "gui/keys/key_history.h"
-#include "gui/keys/key_rows.h"
-#include "gui/keys/recorded_store.h"
-#include "gui/keys/value_lines.h"
+#include "gui/keys/history/key_axis.h"
+#include "gui/keys/history/key_history.h"
+#include "gui/keys/source/recorded_store.h"
+#include "gui/keys/tree/key_rows.h"
+#include "gui/keys/value/value_lines.h"
 #include "tests/runner/test_class.h"
 
 #include <QAbstractItemModelTester>

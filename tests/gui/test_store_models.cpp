@@ -3,7 +3,7 @@
 
 // The models of the Watches, Leases and Storage tabs, on recordings of a few events.
 #include "cluster/base/clock.h"
-#include "gui/keys/lagging_read.h"
+#include "gui/keys/source/lagging_read.h"
 #include "gui/models/app_watch_id.h"
 #include "gui/panels/storage/key_rows_view.h"
 #include "gui/panels/storage/storage_figures.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The bytes that a person types or pastes are the bytes that are written.
-#include "gui/keys/value_text.h"
+#include "gui/keys/edit/value_text.h"
 #include "gui/models/text/typed_bytes.h"
 #include "tests/runner/test_class.h"
 

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The axis of a key's history, drawn: what was compacted is hatched, a generation is a band, a put a square, a delete a
+// crossed ring, a lease a bar below. The numbers stand in QML.
+#pragma once
+
+#include "gui/keys/history/key_history.h"
+#include "gui/theme/shape_item.h"
+
+#include <QPointer>
+
+namespace raftarium::gui {
+
+// The base is named in full for the tools that read the types of QML: they do not look into namespaces for it.
+class KeyAxisItem : public raftarium::gui::ShapeItem {
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(raftarium::gui::KeyHistory* history READ history WRITE setHistory NOTIFY changed)
+    Q_PROPERTY(double line MEMBER m_line NOTIFY changed)  // y of the marks' middle
+    Q_PROPERTY(double size MEMBER m_size NOTIFY changed)  // of a mark
+    Q_PROPERTY(double digitWidth MEMBER m_digitWidth NOTIFY changed)
+    Q_PROPERTY(int maxDigits READ maxDigits CONSTANT)  // a box grows up to this; longer numbers need a smaller font
+
+public:
+    explicit KeyAxisItem(QQuickItem* parent = nullptr);
+    KeyHistory* history() const { return m_history; }
+    void setHistory(KeyHistory* history);
+    int maxDigits() const { return 4; }
+    Q_INVOKABLE double boxWidth(double version) const;
+
+signals:
+    void changed();
+
+protected:
+    void draw(ShapeList& shapes) override;
+
+private:
+    void drawMark(ShapeList& shapes, const KeyAxis::Mark& mark) const;
+
+    QPointer<KeyHistory> m_history;
+    double m_line = 40, m_size = 22, m_digitWidth = 8;
+};
+
+// What is left of a lease, as a ring.
+class LeaseRing : public raftarium::gui::ShapeItem {
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(double share MEMBER m_share NOTIFY changed)  // 0 to 1
+
+public:
+    explicit LeaseRing(QQuickItem* parent = nullptr);
+
+signals:
+    void changed();
+
+protected:
+    void draw(ShapeList& shapes) override;
+
+private:
+    double m_share = 1;
+};
+
+}  // namespace raftarium::gui

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// One key through all its generations: what changed when, laid out on an axis of revisions, and which two of its values
+// are looked at. A is the older one, B the one that a click chooses.
+#pragma once
+
+#include "gui/keys/history/key_axis.h"
+#include "gui/keys/source/key_source.h"
+
+#include <QByteArray>
+#include <QObject>
+#include <QPointer>
+#include <QQmlEngine>
+#include <QTimer>
+#include <QVariantList>
+
+namespace raftarium::gui {
+
+class KeyHistory : public QObject {
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(raftarium::gui::KeySource* source READ source WRITE setSource NOTIFY sourceChanged)
+    Q_PROPERTY(bool active READ active WRITE setActive NOTIFY activeChanged)  // while false it asks nothing
+    Q_PROPERTY(QByteArray key READ key WRITE setKey NOTIFY keyChanged)        // empty: none is chosen
+    Q_PROPERTY(QString keyText READ keyText NOTIFY keyChanged)
+    Q_PROPERTY(QString shortText READ shortText NOTIFY keyChanged)      // for a dialog: long keys with both ends
+    Q_PROPERTY(double asOf READ asOf WRITE setAsOf NOTIFY asOfChanged)  // a revision; 0: now
+    Q_PROPERTY(bool loading READ loading NOTIFY stateChanged)
+    Q_PROPERTY(QString error READ error NOTIFY stateChanged)
+
+    // The key at `asOf`.
+    Q_PROPERTY(bool written READ written NOTIFY stateChanged)  // it has ever been
+    Q_PROPERTY(bool exists READ exists NOTIFY stateChanged)
+    Q_PROPERTY(double version READ version NOTIFY stateChanged)
+    Q_PROPERTY(double created READ created NOTIFY stateChanged)
+    Q_PROPERTY(double modified READ modified NOTIFY stateChanged)  // also of a delete
+    // Now.
+    Q_PROPERTY(double newest READ newest NOTIFY stateChanged)  // revision of the newest pair; 0: it does not exist
+    Q_PROPERTY(double lastChange READ lastChange NOTIFY stateChanged)            // the same, or of its delete
+    Q_PROPERTY(QString lease READ lease NOTIFY stateChanged)                     // hex; empty: none
+    Q_PROPERTY(double compactRevision READ compactRevision NOTIFY stateChanged)  // 0: nothing is compacted
+    Q_PROPERTY(int keepVersions READ keepVersions NOTIFY stateChanged)  // so many are kept; 0: all; -1: not known
+    // Only the newest changes are loaded, so counts of versions are lower bounds.
+    Q_PROPERTY(bool truncated READ truncated NOTIFY stateChanged)
+
+    // A and B: revisions; 0: none.
+    Q_PROPERTY(double a READ a NOTIFY pairChanged)
+    Q_PROPERTY(double b READ b NOTIFY pairChanged)
+    Q_PROPERTY(bool followsNewest READ followsNewest NOTIFY pairChanged)
+
+    // The axis, in the pixels of `width`.
+    Q_PROPERTY(double width READ width WRITE setWidth NOTIFY axisChanged)
+    Q_PROPERTY(double pitch READ pitch WRITE setPitch NOTIFY axisChanged)
+    Q_PROPERTY(QVariantList marks READ marks NOTIFY axisChanged)    // x kind revision version kept
+    Q_PROPERTY(QVariantList bands READ bands NOTIFY axisChanged)    // from to number first last
+    Q_PROPERTY(QVariantList leases READ leases NOTIFY axisChanged)  // from to id goesOn
+    Q_PROPERTY(double horizon READ horizon NOTIFY axisChanged)      // -1: none
+    Q_PROPERTY(double flag READ flag NOTIFY flagChanged)            // x of `asOf`; -1: the newest
+    Q_PROPERTY(double older READ older NOTIFY axisChanged)          // changes that are left out at the left
+    Q_PROPERTY(int shift READ shift NOTIFY axisChanged)             // and at the right
+
+public:
+    static constexpr std::size_t kChangesMax = 500;
+
+    explicit KeyHistory(QObject* parent = nullptr);
+
+    KeySource* source() const { return m_source; }
+    void setSource(KeySource* source);
+    bool active() const { return m_active; }
+    void setActive(bool active);
+    QByteArray key() const { return m_key; }
+    void setKey(const QByteArray& key);
+    QString keyText() const;
+    QString shortText() const;
+    double asOf() const { return static_cast<double>(m_asOf); }
+    void setAsOf(double revision);
+    bool loading() const { return m_asking && !m_known; }
+    QString error() const { return m_error; }
+
+    bool written() const { return !m_past.changes.empty(); }
+    bool exists() const { return shown() && shown()->version != 0; }
+    double version() const { return shown() ? static_cast<double>(shown()->version) : 0; }
+    double created() const { return shown() ? static_cast<double>(shown()->createRevision) : 0; }
+    double modified() const { return shown() ? static_cast<double>(shown()->modRevision) : 0; }
+    double newest() const;
+    double lastChange() const {
+        return m_past.changes.empty() ? 0 : static_cast<double>(m_past.changes.front().modRevision);
+    }
+    QString lease() const;
+    double compactRevision() const { return static_cast<double>(m_past.compactRevision); }
+
+    int keepVersions() const { return m_keepVersions; }
+    bool truncated() const { return !m_past.whole; }
+
+    double a() const { return static_cast<double>(m_a); }
+    double b() const { return static_cast<double>(m_b); }
+    bool followsNewest() const { return m_follows; }
+
+    double width() const { return m_width; }
+    void setWidth(double width);
+    double pitch() const { return m_pitch; }
+    void setPitch(double pitch);
+    QVariantList marks() const;
+    QVariantList bands() const;
+    QVariantList leases() const;
+    double horizon() const { return m_axis.horizon; }
+    double flag() const {
+        return m_asOf == 0 || m_asOf >= m_storeRevision ? -1 : m_axis.flagOf(m_asOf, m_pitch * 0.36);
+    }
+    double older() const { return static_cast<double>(m_axis.older); }
+    int shift() const { return m_shift; }
+
+    Q_INVOKABLE void refresh();
+    Q_INVOKABLE void clear() { setKey({}); }
+    Q_INVOKABLE void refreshSoon() {  // the store has changed
+        if (!m_soon.isActive()) m_soon.start();
+    }
+    Q_INVOKABLE void chooseB(double revision);  // a revision at which the key was put; the newest is followed then
+    Q_INVOKABLE void chooseA(double revision);  // 0: B alone is shown
+    Q_INVOKABLE void step(int direction);       // B to the next older (-1) or newer (1) put
+    Q_INVOKABLE void scroll(int changes);       // the axis, to older ones (1) or newer ones (-1)
+    Q_INVOKABLE double revisionAt(double x) const { return static_cast<double>(m_axis.revisionAt(x)); }
+    // The revisions that stay if so many versions are kept and the key is put once more; the newest first.
+    Q_INVOKABLE QVariantList keptWith(int versions) const;
+    Q_INVOKABLE int versionsStored() const;
+    // The key that was changed at a revision becomes the chosen one, and its change B.
+    Q_INVOKABLE void findRevision(double revision);
+
+    const KeyAxis& axis() const { return m_axis; }
+    void take(client::KeyPast past, std::int64_t newestRevision);
+
+signals:
+    void sourceChanged();
+    void activeChanged();
+    void keyChanged();
+    void asOfChanged();
+    void stateChanged();
+    void pairChanged();
+    void axisChanged();
+    void flagChanged();
+
+private:
+    struct Answer {
+        base::Result<client::KeyPast> past = client::KeyPast();
+        bool same = false;  // nothing has changed since the last one
+        std::int64_t revision = 0, keepVersions = -1;
+    };
+    static Answer ask(const KeySource::Store& store, const std::string& key, const client::KeyPast* known,
+                      const std::string& adminSocket);
+    const client::KeyValue* shown() const;  // at `asOf`; null: it was not there
+    const client::KeyValue* putAt(std::int64_t revision) const;
+    void followSelection();
+    void layOut();
+    void choosePair();
+
+    QPointer<KeySource> m_source;
+    QTimer m_soon;
+    QByteArray m_key;
+    QString m_error;
+    client::KeyPast m_past;
+    KeyAxis m_axis;
+    double m_width = 0, m_pitch = 40;
+    std::int64_t m_asOf = 0, m_storeRevision = 0, m_a = 0, m_b = 0, m_wanted = 0;
+    std::int64_t m_selected = 0;  // the revision that was last selected in the window
+    int m_shift = 0, m_keepVersions = -1;
+    bool m_active = false, m_asking = false, m_again = false, m_known = false, m_follows = true;
+};
+
+}  // namespace raftarium::gui

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The way to the row of a key that was chosen elsewhere, or is being written.
+#include "gui/keys/tree/key_tree.h"
+
+namespace raftarium::gui {
+
+namespace {
+constexpr int kRevealWithinMs = 3000;
+}
+
+void KeyTree::reveal(const QByteArray& key) {
+    m_revealed = key.toStdString();
+    m_revealUntil.setRemainingTime(kRevealWithinMs);
+    revealOn();
+}
+
+// One branch after the other: each is read before the next one has a row.
+void KeyTree::revealOn() {
+    if (m_revealed.empty() || searches() || !m_revealed.starts_with(prefix())) return;
+    if (m_revealUntil.hasExpired()) {
+        m_revealed.clear();
+        return;
+    }
+    const std::string key = m_revealed;
+    for (std::size_t cut = key.find(kKeySeparator, prefix().size()); cut != std::string::npos;
+         cut = key.find(kKeySeparator, cut + 1)) {
+        const int row = branchRow(key.substr(0, cut + 1));
+        if (row < 0) return;
+        if (!isOpen(row)) toggle(row);
+    }
+    if (const int row = rowOf(key); row >= 0) {
+        m_revealed.clear();
+        emit revealed(row);
+    }
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The searches of the tree: all keys are read, a part at a time, until enough is found or a person stops it.
+#include "gui/keys/tree/key_tree.h"
+
+#include <utility>
+
+namespace raftarium::gui {
+
+namespace {
+constexpr std::size_t kChangesAtOnce = 50'000;
+}  // namespace
+
+void KeyTree::beginSearch() {
+    m_searched = m_toSearch = 0;
+    m_search = {};
+    m_search.needle = m_bytes;
+    m_search.values = m_where == Values;
+    m_search.revision = m_revision;
+    m_deletedKeys.clear();
+    m_changesFrom = 1;
+    m_feed.stop();
+    m_meanwhile.clear();
+    searchOn();
+}
+
+void KeyTree::searchOn() {
+    if (m_where == Deleted)
+        m_searching = m_source->run<base::Result<KeyChanges>>(
+            this, [from = m_changesFrom](const KeySource::Store& store) { return store.changes(from, kChangesAtOnce); },
+            [this, round = m_round](base::Result<KeyChanges> found) { takeChanges(std::move(found), round); });
+    else
+        m_searching = m_partInFlight = m_source->run<base::Result<KeyMatches>>(
+            this, [search = m_search](const KeySource::Store& store) { return searchKeys(store.range, search); },
+            [this, round = m_round](base::Result<KeyMatches> found) { takeMatches(std::move(found), round); });
+    emit stateChanged();
+}
+
+// The rows that were found, in place of those that are there.
+void KeyTree::showFound(const KeyPage& page) {
+    KeyRows fresh;
+    fresh.begin({}, m_where == Values ? std::string() : m_bytes);  // the feed filters by value
+    fresh.take({}, page);
+    adopt(fresh);
+    m_shownRevision = m_seen = page.revision;
+    m_error.clear();
+    m_denied = false;
+    m_compactRevision = 0;
+}
+
+void KeyTree::takeMatches(base::Result<KeyMatches> found, quint64 round) {
+    if (round != m_round) return;
+    m_partInFlight = false;
+    if (!found) {
+        m_searching = false;
+        fail(found.error(), 0);
+        return;
+    }
+    KeyPage page;
+    page.items = std::move(found->items);
+    page.next = found->next.from;
+    page.revision = found->revision;
+    if (m_searched == 0) {
+        showFound(page);
+        follow();
+    } else {
+        take({}, page);
+        for (const client::WatchEvent& event : m_meanwhile)
+            changeInPage(event.kv, event.deleted, {}, m_search.from, page);
+    }
+    m_meanwhile.clear();
+    m_searched += found->searched;
+    m_toSearch = m_searched + found->left;
+    m_search = std::move(found->next);
+    // Canceled, or found enough: the row that is left says how far it came.
+    const bool goesOn = m_searching && !m_search.from.empty() && rowCount() <= kFoundMax;
+    if (m_searching && !goesOn && m_shownBytes && rowCount() == 0) {
+        m_bytes = *std::exchange(m_shownBytes, std::nullopt);
+        beginSearch();
+        return;
+    }
+    m_searching = goesOn;
+    if (goesOn) searchOn();
+    emit stateChanged();
+    readDetails();
+}
+
+// A key that was deleted and written again is not deleted.
+void KeyTree::noteChange(const std::string& key, std::int64_t revision, bool deleted) {
+    if (!deleted)
+        m_deletedKeys.erase(key);
+    else if (key.find(m_bytes) != std::string::npos)
+        m_deletedKeys[key] = {.key = key, .modified = revision};
+}
+
+void KeyTree::showDeleted(std::int64_t revision) {
+    KeyPage page;
+    page.revision = revision;
+    for (const auto& [key, item] : m_deletedKeys) {
+        if (page.items.size() == static_cast<std::size_t>(kFoundMax)) break;
+        page.items.push_back(item);
+    }
+    showFound(page);
+}
+
+void KeyTree::applyToDeleted(const std::vector<client::WatchEvent>& events) {
+    if (events.empty()) return;
+    for (const client::WatchEvent& event : events) noteChange(event.kv.key, event.kv.modRevision, event.deleted);
+    showDeleted(events.back().kv.modRevision);
+    emit stateChanged();
+    readDetails();
+}
+
+double KeyTree::foundKeys() const {
+    if (m_where == Deleted) return static_cast<double>(m_deletedKeys.size());
+    return rowCount() - (unreadFrom({}).empty() ? 0 : 1);
+}
+
+void KeyTree::takeChanges(base::Result<KeyChanges> found, quint64 round) {
+    if (round != m_round) return;
+    if (!found) {
+        m_searching = false;
+        fail(found.error(), 0);
+        return;
+    }
+    for (const client::KeyValue& kv : found->changes) {
+        if (m_revision != 0 && kv.modRevision > m_revision) {
+            found->next = 0;
+            break;
+        }
+        noteChange(kv.key, kv.modRevision, kv.version == 0);
+    }
+    showDeleted(found->newest);
+    if (found->next == 0) follow();
+    m_changesFrom = found->next;
+    m_toSearch = found->newest;
+    m_searched = found->next != 0 ? found->next - 1 : found->newest;
+    m_searching = m_searching && found->next != 0;
+    if (m_searching) searchOn();
+    emit stateChanged();
+    readDetails();
+}
+
+void KeyTree::cancelSearch() {
+    if (!m_searching) return;
+    m_searching = false;
+    emit stateChanged();
+}
+
+}  // namespace raftarium::gui

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// The value of a key at revision B as lines, or how it differs from that at A. Values are read, cut into lines and
+// compared on a pool thread, so one of many megabytes keeps nobody waiting.
+#pragma once
+
+#include "gui/keys/source/key_source.h"
+#include "gui/keys/value/path_list.h"
+#include "gui/keys/value/text_lines.h"
+
+#include <QAbstractListModel>
+#include <QByteArray>
+#include <QPointer>
+#include <QQmlEngine>
+
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace raftarium::gui {
+
+class ValueLines : public QAbstractListModel {
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(raftarium::gui::KeySource* source READ source WRITE setSource NOTIFY questionChanged)
+    Q_PROPERTY(bool active READ active WRITE setActive NOTIFY questionChanged)
+    Q_PROPERTY(QByteArray key READ key WRITE setKey NOTIFY questionChanged)
+    Q_PROPERTY(double a READ a WRITE setA NOTIFY questionChanged)  // 0: B alone
+    Q_PROPERTY(double b READ b WRITE setB NOTIFY questionChanged)  // 0: nothing
+    // The oldest revision that can be read: there a value that a compaction kept is found.
+    Q_PROPERTY(double oldest READ oldest WRITE setOldest NOTIFY questionChanged)
+    Q_PROPERTY(Form form READ form WRITE setForm NOTIFY questionChanged)
+    Q_PROPERTY(int columns READ columns WRITE setColumns NOTIFY questionChanged)  // characters a line has room for
+    Q_PROPERTY(Form shownForm READ shownForm NOTIFY stateChanged)  // what Automatic chose; never Automatic
+    Q_PROPERTY(bool loading READ loading NOTIFY stateChanged)
+    Q_PROPERTY(QString error READ error NOTIFY stateChanged)
+    Q_PROPERTY(double shownBytes READ shownBytes NOTIFY stateChanged)  // fewer, where a recording has its beginning
+    Q_PROPERTY(double bytes READ bytes NOTIFY stateChanged)            // of B's value
+    Q_PROPERTY(QByteArray value READ value NOTIFY valueChanged)        // of B; empty while it is not editable
+    Q_PROPERTY(bool editable READ editable NOTIFY valueChanged)        // it was read, and a request can write it
+    Q_PROPERTY(bool json READ json NOTIFY stateChanged)                // the values are JSON
+    Q_PROPERTY(bool text READ text NOTIFY stateChanged)                // they are text
+    Q_PROPERTY(bool same READ same NOTIFY stateChanged)                // A and B have the same value
+    Q_PROPERTY(raftarium::gui::PathList* paths READ paths CONSTANT)    // with A, where both are JSON
+    Q_PROPERTY(int pathCount READ pathCount NOTIFY stateChanged)
+
+public:
+    enum Form { Automatic = -1, Text, Json, Hex, Escaped };
+    Q_ENUM(Form)
+    // SignRole: "+", "-" or "" ; FoldedRole: so many lines that are the same in both stand here; then there is no text.
+    // WrappedRole: the line before goes on.
+    enum Roles { TextRole = Qt::UserRole + 1, SignRole, FoldedRole, WrappedRole };
+
+    struct Line {
+        QString text;
+        char sign = ' ';
+        int folded = 0;
+        bool wrapped = false;
+    };
+    struct Shown {
+        std::vector<Line> lines;
+        std::vector<PathChange> paths;
+        Form form = Text;
+        bool json = false, text = false, same = false;
+    };
+    // What there is to show of two values; `before` may be null. Any thread.
+    static Shown show(const std::string* before, const std::string& after, Form form, int columns);
+
+    explicit ValueLines(QObject* parent = nullptr);
+    int rowCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QHash<int, QByteArray> roleNames() const override;
+
+    KeySource* source() const { return m_source; }
+    void setSource(KeySource* source);
+    bool active() const { return m_active; }
+    void setActive(bool active);
+    QByteArray key() const { return m_key; }
+    void setKey(const QByteArray& key);
+    double a() const { return static_cast<double>(m_a); }
+    void setA(double revision);
+    double b() const { return static_cast<double>(m_b); }
+    void setB(double revision);
+    double oldest() const { return static_cast<double>(m_oldest); }
+    void setOldest(double revision);
+    Form form() const { return m_form; }
+    void setForm(Form form);
+    int columns() const { return m_columns; }
+    void setColumns(int columns);
+    Form shownForm() const { return m_shown.form; }
+    bool loading() const { return m_asking; }
+    QString error() const { return m_error; }
+    double bytes() const { return m_values ? static_cast<double>(m_values->size) : 0; }
+    double shownBytes() const { return m_values ? static_cast<double>(m_values->after.size()) : 0; }
+    QByteArray value() const;
+    bool editable() const;
+    bool json() const { return m_shown.json; }
+    bool text() const { return m_shown.text; }
+    bool same() const { return m_shown.same; }
+    PathList* paths() { return &m_paths; }
+    int pathCount() const { return static_cast<int>(m_shown.paths.size()); }
+    Q_INVOKABLE void readAgain() { ask(); }
+    // B's value, to the clipboard, in the form that is shown. Text that is none is escaped.
+    Q_INVOKABLE void copy() const;
+    // What is shown from a place to another, without the breaks that only the width makes.
+    Q_INVOKABLE QString textBetween(int firstRow, int firstColumn, int lastRow, int lastColumn) const;
+
+signals:
+    void questionChanged();
+    void stateChanged();
+    void valueChanged();
+
+private:
+    struct Values {
+        QByteArray key;
+        std::int64_t a = 0, b = 0;
+        std::string before, after;
+        std::size_t size = 0;  // of B's whole value
+    };
+    struct Answer {
+        std::shared_ptr<const Values> values;
+        Shown shown;
+        base::Status status;
+    };
+    void ask();
+    void read();
+    void finish(Answer answer, quint64 round);
+
+    QPointer<KeySource> m_source;
+    QByteArray m_key;
+    std::int64_t m_a = 0, m_b = 0, m_oldest = 0;
+    Form m_form = Automatic;
+    int m_columns = 80;
+    bool m_active = false, m_asking = false, m_waiting = false;
+    quint64 m_round = 0;
+    QString m_error;
+    std::shared_ptr<const Values> m_values;
+    Shown m_shown;
+    PathList m_paths;
+};
+
+}  // namespace raftarium::gui
