@@ -17,50 +17,28 @@ Item {
     required property Session session
     readonly property bool replays: true  // see Inspector
 
-    // The revision at which all is shown; 0: now. It is that of the playhead until the slider or the flag is drawn.
-    property real held: 0
     readonly property bool replay: session.phase === Session.Replay
-    readonly property real asOf: held > 0 ? held : replay || session.player.past ? Math.max(1, session.summary.revision) : 0
-    readonly property real newest: Math.max(session.summary.newestRevision, tree.shownRevision)
+    readonly property KeyTree tree: browser.tree
+    readonly property KeyHistory history: browser.history
     property real share: height < 620 * Theme.u ? 0.4 : 0.46  // of the height, for the tree
     clip: detail.visible && detail.y + detail.height > height
-    onNewestChanged: history.refreshSoon()
 
-    function hold(revision: real) {
-        held = revision >= newest ? 0 : revision
-    }
     function edit() {
         putRow.edit(history.key, detail.shownValue, history.newest, history.lease)
     }
 
-    // What is chosen belongs to the cluster on the screen.
-    readonly property string cluster: session.clusterName
-    onClusterChanged: {
-        held = 0
-        history.clear()
-        tree.chooseNone()
-        putRow.close()
-    }
-
-    KeySource { id: keySource; session: root.session }
-    KeyTree {
-        id: tree
-        source: keySource
+    KeyBrowser {
+        id: browser
+        session: root.session
         active: root.visible
-        typed: search.text
-        where: how.where
-        revision: root.asOf
-    }
-    KeyHistory { id: history; source: keySource; active: root.visible; asOf: root.asOf }
-    Connections {  // also chosen elsewhere in the window
-        target: history
-        function onKeyChanged() { tree.reveal(history.key) }
+        searchText: search.text
+        searchScope: how.where
+        onRevealed: row => list.show(row)
     }
     Connections {
-        target: tree
-        function onRevealed(row: int) { list.show(row) }
+        target: browser.source
+        function onReplaced() { putRow.close() }
     }
-    KeyActs { id: acts; source: keySource }
 
     Column {
         id: top
@@ -81,8 +59,8 @@ Item {
                 TextLabel {
                     id: count
                     anchors { right: parent.right; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
-                    visible: search.width > 200 * Theme.u && tree.shownRevision > 0
-                    text: tree.searches ? qsTr("%Ln found", "", tree.foundKeys) : qsTr("%Ln keys", "", tree.total)
+                    visible: search.width > 200 * Theme.u && root.tree.shownRevision > 0
+                    text: root.tree.searches ? qsTr("%Ln found", "", root.tree.foundKeys) : qsTr("%Ln keys", "", root.tree.total)
                     quiet: true
                     font.pixelSize: Theme.smallSize
                 }
@@ -112,26 +90,12 @@ Item {
             width: parent.width
             visible: false
             session: root.session
-            onWritten: key => history.key = key
+            onWritten: key => root.history.key = key
             onImportAsked: importDialog.open()
         }
-        Row {
+        SearchStatus {
             width: parent.width
-            spacing: Theme.gap
-            visible: tree.searches && tree.toSearch > 0
-            TextLabel {
-                height: Theme.controlHeight
-                text: tree.where === KeyTree.Deleted ? (tree.searching ? qsTr("Searched up to revision %1 of %2").arg(String(tree.searched)).arg(String(tree.toSearch))
-                                                       : tree.searched < tree.toSearch ? qsTr("Stopped at revision %1 of %2").arg(String(tree.searched)).arg(String(tree.toSearch))
-                                                       : tree.foundKeys > tree.listedRows ? qsTr("Showing the first %1 of %2 deleted keys").arg(tree.listedRows).arg(String(tree.foundKeys))
-                                                       : qsTr("Keys deleted since the last compaction"))
-                    : tree.searching ? qsTr("Searched %1 of %Ln keys", "", tree.toSearch).arg(String(tree.searched))
-                    : tree.searched < tree.toSearch ? qsTr("Stopped after %1 of %Ln keys", "", tree.toSearch).arg(String(tree.searched))
-                    : qsTr("Search complete. Results update live.")
-                quiet: true
-                font.pixelSize: Theme.smallSize
-            }
-            PushButton { visible: tree.searching; text: qsTr("Cancel"); onClicked: tree.cancelSearch() }
+            tree: root.tree
         }
     }
 
@@ -144,8 +108,8 @@ Item {
         onAboutToShow: overwrite.checked = false
         onOpened: file.forceActiveFocus()
         onAccepted: {
-            acts.importFrom(file.text, overwrite.checked)
-            acts.act()
+            browser.acts.importFrom(file.text, overwrite.checked)
+            browser.acts.act()
         }
         PathField { id: file; width: parent.width; placeholderText: qsTr("file"); onAccepted: importDialog.accept() }
         OverwriteSwitch {
@@ -160,11 +124,11 @@ Item {
         // Its head and one row stay, however high the form above it grows: what is below gives way.
         height: Math.max(2 * rowHeight, (detail.visible ? root.height * root.share : root.height) - y - foot.height - Theme.gapSmall)
         session: root.session
-        tree: tree
-        ready: keySource.ready
-        chosenKey: history.keyText
-        onPicked: key => history.key = key
-        onGoTo: revision => root.hold(revision)
+        tree: root.tree
+        ready: browser.source.ready
+        chosenKey: root.history.keyText
+        onPicked: key => root.history.key = key
+        onGoTo: revision => browser.pin(revision)
     }
     Column {
         id: foot
@@ -172,30 +136,30 @@ Item {
         spacing: Theme.gapSmall
         AsOfBar {
             width: parent.width
-            visible: root.newest > 0
-            revision: root.asOf
-            newest: root.newest
-            oldest: root.newest > 0 ? Math.max(1, keySource.compactRevision, history.compactRevision, tree.compactRevision) : 1
-            changedLater: tree.changedLater
-            held: root.held > 0
-            onMoved: revision => root.hold(revision)
-            onLetGo: root.held = 0
+            visible: browser.newest > 0
+            revision: browser.asOf
+            newest: browser.newest
+            oldest: browser.oldest
+            changedLater: root.tree.changedLater
+            held: browser.pinned
+            onMoved: revision => browser.pin(revision)
+            onLetGo: browser.pin(0)
         }
         ChosenBar {
             width: parent.width
-            visible: tree.chosenKeys > 0
+            visible: root.tree.chosenKeys > 0
             session: root.session
-            tree: tree
-            acts: acts
-            asOf: root.asOf
-            newest: root.newest
+            tree: root.tree
+            acts: browser.acts
+            asOf: browser.asOf
+            newest: browser.newest
         }
     }
     Item {  // between the two halves: drag it
         id: border
         anchors { left: parent.left; right: parent.right; top: foot.bottom }
         height: Theme.gap + 4
-        visible: history.keyText.length > 0
+        visible: root.history.keyText.length > 0
         Rectangle { anchors.centerIn: parent; width: parent.width; height: 1; color: Theme.color.line }
         Rectangle { anchors.centerIn: parent; width: 36; height: 3; radius: 1.5; color: borderArea.containsMouse || borderArea.pressed ? Theme.color.accent : Theme.color.strongLine }
         MouseArea {
@@ -213,13 +177,13 @@ Item {
         id: detail
         anchors { left: parent.left; right: parent.right; top: border.bottom }
         height: Math.max(240 * Theme.u, root.height - y)
-        visible: history.keyText.length > 0
+        visible: root.history.keyText.length > 0
         session: root.session
-        source: keySource
-        history: history
-        acts: acts
-        held: root.held > 0
-        onMoved: revision => root.hold(revision)
+        source: browser.source
+        history: root.history
+        acts: browser.acts
+        held: browser.pinned
+        onMoved: revision => browser.pin(revision)
         onEdit: root.edit()
     }
 }

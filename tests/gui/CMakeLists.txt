@@ -38,6 +38,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_gui_stage.cpp
   test_gui_translation.cpp
   test_gui_window.cpp
+  test_key_versions.cpp
   test_keyboard.cpp
   test_keys.cpp
   test_laboratory.cpp

@@ -18,6 +18,7 @@ Item {
     required property Session session
     property bool editing: false  // false when creating; an edit cannot change the key
     property bool large: false
+    property bool alwaysLarge: false  // there is no inline form, so leaving the large one closes it
     signal written(key: var)
     signal importAsked()
 
@@ -27,6 +28,7 @@ Item {
     function create() {
         reset()
         visible = true
+        large = alwaysLarge
         keyField.forceActiveFocus()
     }
     // `modRevision` and `lease` are those of the version that the user sees.
@@ -36,7 +38,7 @@ Item {
         keyField.show(key)
         draft.beginEdit(key, modRevision, lease)
         area.value.show(value)
-        large = area.value.lines > 6 || area.value.bytes > 400
+        large = alwaysLarge || area.value.lines > 6 || area.value.bytes > 400
         area.begin()
     }
     function reset() {
@@ -96,7 +98,9 @@ Item {
         closePolicy: T.Popup.CloseOnEscape
         onClosed: {
             root.large = false  // what was written stands in the row
-            if (root.visible)
+            if (root.alwaysLarge)
+                root.close()
+            else if (root.visible)
                 area.forceActiveFocus()
         }
         T.Overlay.modal: Rectangle { color: Theme.color.scrim }

@@ -31,6 +31,9 @@ class KeyActs : public QObject {
     Q_PROPERTY(double exported READ exported NOTIFY progressed)  // keys so far
 
 public:
+    enum ExportScope { OneKey, Siblings, AllKeys };  // siblings share the key's prefix up to its last slash
+    Q_ENUM(ExportScope)
+
     explicit KeyActs(QObject* parent = nullptr);
     ~KeyActs() override;
 
@@ -52,6 +55,8 @@ public:
     Q_INVOKABLE QString suggestFile() const;
     // Writes what is chosen, as it was at `revision` (0: now), into a file.
     Q_INVOKABLE void exportChosen(raftarium::gui::KeyTree* tree, double revision, const QString& file);
+    Q_INVOKABLE void exportKey(const QByteArray& key, raftarium::gui::KeyActs::ExportScope scope, double revision,
+                               const QString& file);
     // Copies the same keys to another cluster. Keys that exist there are skipped unless `overwrite` is set.
     Q_INVOKABLE void copyChosen(raftarium::gui::KeyTree* tree, double revision, const QString& cluster, bool overwrite);
     Q_INVOKABLE void cancelExport();
@@ -65,7 +70,9 @@ signals:
 private:
     struct Export;
     QString prepare(control::Action action);
-    void beginExport(KeyTree* tree, double revision, const QString& file, const QString& cluster);
+    void exportSets(const std::vector<control::KeySet>& sets, double revision, const QString& file);
+    void beginExport(const std::vector<control::KeySet>& sets, double revision, const QString& file,
+                     const QString& cluster);
     void exportOn();
     void finishExport(const base::Status& status);
     void importInto(const QString& cluster, const std::shared_ptr<PassingFile>& file, bool overwrite);

@@ -13,7 +13,6 @@
 #include <QDir>
 #include <QSaveFile>
 #include <QTemporaryFile>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <utility>
@@ -87,13 +86,24 @@ base::Status KeyActs::Export::writeOn(const RangeCall& range) {
 double KeyActs::exported() const { return m_export ? static_cast<double>(m_export->keys) : 0; }
 
 void KeyActs::exportChosen(KeyTree* tree, double revision, const QString& file) {
+    if (tree) exportSets(tree->choice().sets(), revision, file);
+}
+
+void KeyActs::exportKey(const QByteArray& key, ExportScope scope, double revision, const QString& file) {
+    const QByteArray start = scope == OneKey     ? key
+                             : scope == Siblings ? key.left(key.lastIndexOf(kKeySeparator) + 1)
+                                                 : QByteArray();
+    exportSets({{start.toStdString(), scope != OneKey}}, revision, file);
+}
+
+void KeyActs::exportSets(const std::vector<control::KeySet>& sets, double revision, const QString& file) {
     const QString path = pathOfTyped(file);
     makeOfferedFolder(path);
-    beginExport(tree, revision, path, {});
+    beginExport(sets, revision, path, {});
 }
 
 void KeyActs::copyChosen(KeyTree* tree, double revision, const QString& cluster, bool overwrite) {
-    if (m_export) return;
+    if (m_export || !tree) return;
     QTemporaryFile place(QDir::temp().filePath(QStringLiteral("raftarium-keys-XXXXXX")));
     place.setAutoRemove(false);
     if (!place.open()) {
@@ -101,21 +111,22 @@ void KeyActs::copyChosen(KeyTree* tree, double revision, const QString& cluster,
         return;
     }
     const auto passing = std::make_shared<PassingFile>(place.fileName());
-    beginExport(tree, revision, passing->path(), cluster);
+    beginExport(tree->choice().sets(), revision, passing->path(), cluster);
     if (!m_export) return;
     m_export->passing = passing;
     m_export->overwrite = overwrite;
 }
 
-void KeyActs::beginExport(KeyTree* tree, double revision, const QString& file, const QString& cluster) {
-    if (m_export || !tree || tree->choice().empty()) return;
+void KeyActs::beginExport(const std::vector<control::KeySet>& sets, double revision, const QString& file,
+                          const QString& cluster) {
+    if (m_export || sets.empty()) return;
     auto made = std::make_shared<Export>(file);
     if (!made->file.open(QIODevice::WriteOnly)) {
         say(tr("Cannot write %1: %2").arg(file, made->file.errorString()), {}, true);
         return;
     }
     made->cluster = cluster;
-    made->spans = control::spansOf(tree->choice().sets());
+    made->spans = control::spansOf(sets);
     made->revision = static_cast<std::int64_t>(revision);
     m_export = std::move(made);
     exportOn();
@@ -125,7 +136,7 @@ void KeyActs::exportOn() {
     emit progressed();
     const bool asked =
         m_source && m_source->run<base::Status>(
-                        this, [job = m_export](const KeySource::Store& store) { return job->writeOn(store.range); },
+                        this, [job = m_export](const KeyReader& reader) { return job->writeOn(reader.rangeCall()); },
                         [this, job = m_export](const base::Status& status) {
                             if (job != m_export) return;  // cancelled
                             if (status && job->span < job->spans.size())
@@ -160,35 +171,31 @@ void KeyActs::importInto(const QString& cluster, const std::shared_ptr<PassingFi
     using Outcome = base::Result<control::ActionOutcome>;
     LongWork* work = m_source && m_source->session() ? m_source->session()->actions()->work() : nullptr;
     const control::Progress progress = work && !work->active() ? work->begin() : control::Progress();
-    QThreadPool::globalInstance()->start([guard = QPointer<KeyActs>(this), cluster, file, overwrite, progress,
-                                          told = QPointer<LongWork>(progress ? work : nullptr)] {
+    const auto importKeys = [cluster, file, overwrite, progress] {
         const control::ProgressTold during(progress);
         const control::ImportKeys action{file->path().toStdString(), !overwrite};
         auto other = control::joinCluster(cluster.toStdString());
-        const Outcome outcome = other ? (*other)->apply(action) : Outcome(other.error());
-        QMetaObject::invokeMethod(
-            QCoreApplication::instance(),
-            [guard, cluster, outcome, told] {
-                if (told) told->end();
-                if (!guard) return;
-                if (!outcome) {
-                    guard->say(gui::say(outcome.error()), {}, true);
-                    return;
-                }
-                QString written =
-                    tr("%n keys were written to cluster %1.", nullptr, static_cast<int>(outcome->keys)).arg(cluster);
-                if (outcome->keysSkipped > 0)
-                    written += u'\n' + gui::say(control::keysSkippedText(outcome->keysSkipped));
-                if (outcome->leasesLost > 0) written += u'\n' + gui::say(control::leasesLostText(outcome->leasesLost));
-                guard->say(written, {}, false);
-            },
-            Qt::QueuedConnection);
-    });
+        return other ? (*other)->apply(action) : Outcome(other.error());
+    };
+    // The application is the receiver, because the progress display must end even if this object is gone.
+    onPool(QCoreApplication::instance(), importKeys,
+           [guard = QPointer<KeyActs>(this), cluster,
+            shown = QPointer<LongWork>(progress ? work : nullptr)](const Outcome& outcome) {
+               if (shown) shown->end();
+               if (!guard) return;
+               if (!outcome) return guard->say(gui::say(outcome.error()), {}, true);
+               QString written =
+                   tr("%n keys were written to cluster %1.", nullptr, static_cast<int>(outcome->keys)).arg(cluster);
+               if (outcome->keysSkipped > 0)
+                   written += u'\n' + gui::say(control::keysSkippedText(outcome->keysSkipped));
+               if (outcome->leasesLost > 0) written += u'\n' + gui::say(control::leasesLostText(outcome->leasesLost));
+               guard->say(written, {}, false);
+           });
 }
 
 void KeyActs::findClusters() {
     const QString own = m_source && m_source->session() ? m_source->session()->clusterName() : QString();
-    QThreadPool::globalInstance()->start([guard = QPointer<KeyActs>(this), own] {
+    const auto listRunning = [own] {
         QStringList names;
         if (const auto all = control::listClusters()) {
             for (const control::ClusterStatus& one : *all) {
@@ -199,14 +206,11 @@ void KeyActs::findClusters() {
                 if (runs && name != own) names.append(name);
             }
         }
-        QMetaObject::invokeMethod(
-            QCoreApplication::instance(),
-            [guard, names] {
-                if (!guard) return;
-                guard->m_clusters = names;
-                emit guard->clustersChanged();
-            },
-            Qt::QueuedConnection);
+        return names;
+    };
+    onPool(this, listRunning, [this](const QStringList& names) {
+        m_clusters = names;
+        emit clustersChanged();
     });
 }
 

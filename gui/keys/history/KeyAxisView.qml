@@ -37,7 +37,11 @@ Item {
     Keys.onRightPressed: history.step(1)
 
     Binding { target: root.history; property: "width"; value: root.width }
-    Binding { target: root.history; property: "pitch"; value: 42 * Theme.u * Theme.smallSize / 13 }
+    Binding {
+        target: root.history
+        property: "pitch"
+        value: Math.max(42 * Theme.u / 13, (String(root.history.lastChange).length + 1) * 0.6) * Theme.smallSize
+    }
 
     Rectangle {  // the keyboard is here
         anchors.fill: parent
@@ -74,17 +78,16 @@ Item {
             model: root.history.bands
             TextLabel {
                 id: band
-                required property int index
-                required property var modelData
+                required property axisBandRow row
                 readonly property real free: Math.max(compacted.visible ? compacted.x + compacted.width + Theme.gap : 0,
-                                                      (root.history.bands[index - 1]?.to ?? -Theme.gap) + Theme.gap)
+                                                      row.previousEnd < 0 ? 0 : row.previousEnd + Theme.gap)
                 // That of now may begin before its band, which is often short.
-                readonly property real least: modelData.last === 0 ? labels.width - implicitWidth - Theme.gapSmall : labels.width
-                x: Math.max(Math.min(band.modelData.from - 10 * Theme.u, least), free)
-                width: Math.max(0, band.modelData.to - x - Theme.gapSmall)
+                readonly property real least: row.deleted === 0 ? labels.width - implicitWidth - Theme.gapSmall : labels.width
+                x: Math.max(Math.min(band.row.from - 10 * Theme.u, least), free)
+                width: Math.max(0, band.row.to - x - Theme.gapSmall)
                 visible: width > 5 * Theme.smallSize
-                text: root.generationLabel(band.modelData.number, band.modelData.first, band.modelData.last)
-                quiet: band.modelData.last !== 0
+                text: root.generationLabel(band.row.number, band.row.created, band.row.deleted)
+                quiet: band.row.deleted !== 0
                 font.pixelSize: Theme.smallSize
             }
         }
@@ -94,31 +97,27 @@ Item {
         model: root.history.marks
         Item {
             id: mark
-            required property var modelData
-            readonly property string kind: modelData.kind
-            readonly property string side: kind !== "put" ? "" : modelData.revision === root.history.b ? "B" : modelData.revision === root.history.a ? "A" : ""
-            x: modelData.x - width / 2
+            required property axisMarkRow row
+            readonly property string kind: row.kind
+            readonly property string side: kind !== "put" ? "" : row.revision === root.history.b ? "B" : row.revision === root.history.a ? "A" : ""
+            x: row.x - width / 2
             width: 40 * Theme.u
             y: labels.height
             height: root.height - y
             Accessible.role: Accessible.Button
-            Accessible.name: kind === "delete" ? qsTr("deleted at revision %1").arg(String(modelData.revision)) : qsTr("version %1, revision %2").arg(modelData.version).arg(String(modelData.revision))
-            Accessible.onPressAction: root.history.chooseB(modelData.revision)
+            Accessible.name: kind === "delete" ? qsTr("deleted at revision %1").arg(String(row.revision)) : qsTr("version %1, revision %2").arg(row.version).arg(String(row.revision))
+            Accessible.onPressAction: root.history.chooseB(row.revision)
 
-            Rectangle {
+            SideBadge {
                 anchors.horizontalCenter: parent.horizontalCenter
-                visible: mark.side.length > 0
-                width: Theme.smallSize * 1.4
-                height: root.badge - 3
-                radius: height / 2
-                color: Theme.color.knob
-                TextLabel { anchors.centerIn: parent; text: mark.side; isData: true; color: Theme.color.window; font.pixelSize: Theme.smallSize; font.weight: Font.Bold }
+                y: -2
+                side: mark.side
             }
             TextLabel {
                 anchors.horizontalCenter: parent.horizontalCenter
                 y: root.middle - mark.y - height / 2
                 visible: mark.kind !== "delete"
-                text: mark.modelData.version
+                text: mark.row.version
                 isData: true
                 fixed: true
                 color: mark.side === "B" ? Theme.color.onAccent : mark.kind === "gone" ? Theme.color.dim : Theme.color.text
@@ -128,7 +127,7 @@ Item {
             TextLabel {
                 anchors.horizontalCenter: parent.horizontalCenter
                 y: root.middle - mark.y + 13 * Theme.u
-                text: mark.modelData.revision
+                text: mark.row.revision
                 isData: true
                 fixed: true
                 quiet: mark.kind !== "delete" && mark.side.length === 0
@@ -137,20 +136,20 @@ Item {
             }
             HoverHandler { id: hover; cursorShape: mark.kind === "put" ? Qt.PointingHandCursor : Qt.ArrowCursor }
             Hint {
-                text: mark.kind === "gone" ? qsTr("This version was written at revision %1 and later removed by compaction.").arg(String(mark.modelData.revision))
-                    : mark.modelData.kept ? qsTr("Compaction kept this version because it was the key’s current version at revision %1.").arg(String(root.history.compactRevision))
-                    : mark.kind === "delete" ? qsTr("Deleted at revision %1").arg(String(mark.modelData.revision))
+                text: mark.kind === "gone" ? qsTr("This version was written at revision %1 and later removed by compaction.").arg(String(mark.row.revision))
+                    : mark.row.kept ? qsTr("Compaction kept this version because it was the key’s current version at revision %1.").arg(String(root.history.compactRevision))
+                    : mark.kind === "delete" ? qsTr("Deleted at revision %1").arg(String(mark.row.revision))
                     : qsTr("Click to show this value. Shift+click to compare it with the version marked B.")
                 shown: hover.hovered
             }
-            TapHandler { acceptedModifiers: Qt.NoModifier; onTapped: root.history.chooseB(mark.modelData.revision) }
-            TapHandler { acceptedModifiers: Qt.ShiftModifier; onTapped: root.history.chooseA(mark.modelData.revision) }
+            TapHandler { acceptedModifiers: Qt.NoModifier; onTapped: root.history.chooseB(mark.row.revision) }
+            TapHandler { acceptedModifiers: Qt.ShiftModifier; onTapped: root.history.chooseA(mark.row.revision) }
         }
     }
 
     Item {  // the flag: its pole stands at its left, so that the mark before it can be read
         id: flag
-        visible: root.history.flag >= 0 && root.history.marks.length > 0
+        visible: root.history.flag >= 0 && root.history.marks.count > 0
         x: Math.min(root.history.flag, root.width - width)
         y: labels.height
         width: Math.max(flagText.implicitWidth + 2 * Theme.gap, 20)

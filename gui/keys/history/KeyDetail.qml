@@ -169,22 +169,9 @@ Item {
         onAgain: root.history.refresh()
     }
 
-    // Deletes the key and revision that were on the screen when Delete was pressed, also if the list has changed since.
-    Dialog {
+    DeleteKeyDialog {
         id: deleteDialog
-        property var key
-        property var revision: 0
-        yes: qsTr("Delete")
-        danger: true
-        onAccepted: root.session.actions.deleteKey(key, revision)
-
-        function ask() {
-            key = root.history.key
-            revision = root.history.newest
-            title = qsTr("Delete %1?").arg(root.history.shortText)
-            body = qsTr("The key is deleted only if it is unchanged since revision %1. Its history remains readable until the store is compacted.").arg(String(revision))
-            command = root.session.actions.deleteCommand(key, revision)
-            open()
-        }
+        session: root.session
+        history: root.history
     }
 }

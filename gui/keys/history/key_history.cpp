@@ -4,8 +4,6 @@
 #include "gui/keys/history/key_history.h"
 
 #include "cluster/base/lease_id.h"
-#include "cluster/client/store_reader.h"
-#include "cluster/observe/store_events.h"
 #include "gui/models/text/byte_text.h"
 #include "gui/models/text/say.h"
 
@@ -17,7 +15,7 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr std::size_t kKeyTextBytes = 60;
+constexpr std::size_t kKeyTextBytes = 60, kKeyHeadingBytes = 240;
 constexpr int kPastSoonMs = 300;  // the store may change a thousand times a second
 
 }  // namespace
@@ -26,6 +24,7 @@ KeyHistory::KeyHistory(QObject* parent) : QObject(parent) {
     m_soon.setSingleShot(true);
     m_soon.setInterval(kPastSoonMs);
     connect(&m_soon, &QTimer::timeout, this, &KeyHistory::refresh);
+    connect(this, &KeyHistory::pairChanged, this, &KeyHistory::saveSelection);
 }
 
 void KeyHistory::setSource(KeySource* source) {
@@ -33,28 +32,27 @@ void KeyHistory::setSource(KeySource* source) {
     if (m_source) m_source->disconnect(this);
     m_source = source;
     if (source) {
-        connect(source, &KeySource::changed, this, &KeyHistory::refresh);
+        connect(source, &KeySource::replaced, this, &KeyHistory::clear);
+        connect(source, &KeySource::changed, this, [this] {
+            m_reload = m_reload || m_source->offline();  // the replay may have added versions
+            refresh();
+            followSelection();
+        });
         connect(source, &KeySource::compacted, this, &KeyHistory::refreshSoon);
         connect(source, &KeySource::selected, this, &KeyHistory::followSelection);
-        connect(source, &KeySource::sessionChanged, this, &KeyHistory::followSelection);
+        connect(source, &KeySource::sessionChanged, this, &KeyHistory::restoreSelection);
     }
     emit sourceChanged();
+    restoreSelection();
     refresh();
     followSelection();  // what was chosen before this panel was made
-}
-
-// A revision that was chosen elsewhere brings its key here, once.
-void KeyHistory::followSelection() {
-    if (!m_active || !m_source || !m_source->session()) return;
-    const auto* revision = std::get_if<observe::RevisionRef>(&m_source->session()->selection()->subject());
-    const std::int64_t now = revision ? revision->main : 0;
-    if (std::exchange(m_selected, now) != now && now != 0) findRevision(static_cast<double>(now));
 }
 
 void KeyHistory::setActive(bool active) {
     if (active == m_active) return;
     m_active = active;
     emit activeChanged();
+    restoreSelection();
     refresh();
     followSelection();
 }
@@ -65,11 +63,14 @@ void KeyHistory::setKey(const QByteArray& key) {
     m_past = {};
     m_known = false;
     m_follows = true;
-    m_a = m_b = 0;
+    m_a = m_b = m_wanted = 0;
+    m_max = kChangesMax;
+    m_selectsWhenLoaded = false;
     m_shift = 0;
     m_keepVersions = -1;
     m_error.clear();
     emit keyChanged();
+    emit pastChanged();
     emit stateChanged();
     emit pairChanged();
     layOut();
@@ -80,6 +81,23 @@ QString KeyHistory::keyText() const { return textOfBytes(m_key); }
 
 QString KeyHistory::shortText() const {
     return QString::fromStdString(base::byteTextEnds(m_key.toStdString(), kKeyTextBytes));
+}
+
+QString KeyHistory::prefixText() const {
+    const QByteArray prefix = m_key.left(m_key.lastIndexOf(kKeySeparator) + 1);
+    return QString::fromStdString(base::byteTextEnds(prefix.toStdString(), kKeyHeadingBytes));
+}
+
+QString KeyHistory::nameText() const {
+    const QByteArray name = m_key.mid(m_key.lastIndexOf(kKeySeparator) + 1);
+    return QString::fromStdString(base::byteTextEnds(name.toStdString(), kKeyHeadingBytes));
+}
+
+void KeyHistory::loadOlder() {
+    if (!truncated() || m_past.changes.size() < m_max) return;
+    m_max *= 4;
+    m_reload = true;
+    refresh();
 }
 
 void KeyHistory::setAsOf(double revision) {
@@ -114,12 +132,12 @@ QString KeyHistory::lease() const {
     return id == 0 ? QString() : QString::fromStdString(base::leaseIdText(id));
 }
 
-KeyHistory::Answer KeyHistory::ask(const KeySource::Store& store, const std::string& key, const client::KeyPast* known,
-                                   const std::string& adminSocket) {
+KeyHistory::Answer KeyHistory::ask(const KeyReader& reader, const std::string& key, const client::KeyPast* known,
+                                   std::size_t max) {
     Answer answer;
     client::RangeOptions now;
     now.serializable = now.keysOnly = true;
-    const auto found = store.range(key, now);
+    const auto found = reader.range(key, now);
     if (!found) {
         answer.past = found.error();
         return answer;
@@ -130,15 +148,13 @@ KeyHistory::Answer KeyHistory::ask(const KeySource::Store& store, const std::str
                       ? knownGone
                       : known && !knownGone && known->changes.front().modRevision == found->kvs.front().modRevision;
     if (answer.same) return answer;
-    if (!adminSocket.empty() && store.pastOfRows) {
-        const auto reader = client::StoreReader::create("unix:" + adminSocket);
-        if (const auto rows = reader->keyRows(key, static_cast<std::uint32_t>(kChangesMax))) {
-            answer.keepVersions = rows->keepVersions;
-            answer.past = store.pastOfRows(key, *rows, kChangesMax, known);
-            return answer;
-        }
+    auto history = reader.history(key, max, known);
+    if (history) {
+        answer.keepVersions = history->keepVersions;
+        answer.past = std::move(history->past);
+    } else {
+        answer.past = history.error();
     }
-    answer.past = store.past(key, kChangesMax, known);
     return answer;
 }
 
@@ -150,11 +166,12 @@ void KeyHistory::refresh() {
     }
     // A compaction changes what is left of the past, so that it is read anew.
     const bool compacted = m_source->compactRevision() > compactRevision();
-    const auto known = m_known && !compacted ? std::make_shared<client::KeyPast>(m_past) : nullptr;
+    const bool reload = m_source->ready() && std::exchange(m_reload, false);
+    const auto known = m_known && !compacted && !reload ? std::make_shared<client::KeyPast>(m_past) : nullptr;
     m_asking = m_source->run<Answer>(
         this,
-        [key = m_key.toStdString(), known, socket = m_source->adminSocket()](const KeySource::Store& store) {
-            return ask(store, key, known.get(), socket);
+        [key = m_key.toStdString(), known, max = m_max](const KeyReader& reader) {
+            return ask(reader, key, known.get(), max);
         },
         [this, key = m_key](Answer answer) {
             m_asking = false;
@@ -184,59 +201,17 @@ void KeyHistory::take(client::KeyPast past, std::int64_t newestRevision) {
     m_error.clear();
     if (m_past.compactRevision == 0 && m_source)
         m_past.compactRevision = static_cast<std::int64_t>(m_source->compactRevision());
+    emit pastChanged();
     emit stateChanged();
     if (const std::int64_t wanted = std::exchange(m_wanted, 0); wanted != 0 && putAt(wanted)) {
         m_b = wanted;
         m_follows = false;
-    }
-    choosePair();
-    layOut();
-}
-
-void KeyHistory::choosePair() {
-    const auto before = std::pair(m_a, m_b);
-    if (m_follows || !putAt(m_b)) {
-        m_b = 0;
-        for (const client::KeyValue& kv : m_past.changes) {
-            if (kv.version == 0 || (m_asOf != 0 && kv.modRevision > m_asOf)) continue;
-            m_b = kv.modRevision;
-            break;
-        }
-    }
-    if (m_a == m_b || !putAt(m_a)) m_a = 0;
-    if (before != std::pair(m_a, m_b)) emit pairChanged();
-}
-
-void KeyHistory::chooseB(double revision) {
-    const auto wanted = static_cast<std::int64_t>(revision);
-    if (putAt(wanted)) {  // a deletion has no value to show, but may be selected
-        m_follows = m_asOf == 0 && revision == newest();
-        if (wanted == m_a) m_a = 0;
-        m_b = wanted;
         emit pairChanged();
     }
-    m_selected = wanted;
-    if (m_source && m_source->session()) m_source->session()->selection()->select(observe::RevisionRef{wanted, 0});
-}
-
-void KeyHistory::chooseA(double revision) {
-    const auto wanted = static_cast<std::int64_t>(revision);
-    if (wanted == m_b || (wanted != 0 && !putAt(wanted))) return;
-    m_a = wanted == m_a ? 0 : wanted;
-    emit pairChanged();
-}
-
-void KeyHistory::step(int direction) {
-    std::int64_t chosen = 0;
-    for (const client::KeyValue& kv : m_past.changes) {  // newest first
-        if (kv.version == 0) continue;
-        if (direction > 0 && kv.modRevision > m_b) chosen = kv.modRevision;
-        if (direction < 0 && kv.modRevision < m_b) {
-            chosen = kv.modRevision;
-            break;
-        }
-    }
-    if (chosen != 0) chooseB(static_cast<double>(chosen));
+    choosePair();
+    if (m_comparesWithPrevious) emit pairChanged();  // the version before B may be new, or compacted
+    if (std::exchange(m_selectsWhenLoaded, false) && m_b != 0) selectInWindow(m_b);
+    layOut();
 }
 
 QVariantList KeyHistory::keptWith(int versions) const {
@@ -251,37 +226,6 @@ QVariantList KeyHistory::keptWith(int versions) const {
 int KeyHistory::versionsStored() const {
     return static_cast<int>(std::count_if(m_past.changes.begin(), m_past.changes.end(),
                                           [](const client::KeyValue& kv) { return kv.version != 0; }));
-}
-
-void KeyHistory::findRevision(double revision) {
-    const auto wanted = static_cast<std::int64_t>(revision);
-    if (!m_source || wanted <= 0 || wanted == m_b) return;
-    if (putAt(wanted)) {
-        m_b = wanted;
-        m_follows = false;
-        emit pairChanged();
-        return;
-    }
-    m_source->run<QByteArray>(
-        this,
-        [wanted](const KeySource::Store& store) {
-            client::RangeOptions at;
-            const std::string from = beginRange({}, at);
-            at.revision = at.minModRevision = at.maxModRevision = wanted;
-            at.limit = 1;
-            at.serializable = at.keysOnly = true;
-            const auto found = store.range(from, at);
-            return found && !found->kvs.empty() ? QByteArray::fromStdString(found->kvs.front().key) : QByteArray();
-        },
-        [this, wanted](QByteArray key) {
-            // The store has no pair of a delete, but the events tell of it.
-            if (const Session* session = m_source ? m_source->session() : nullptr; session && key.isEmpty())
-                key = QByteArray::fromStdString(
-                    observe::keyChangedAt(session->history(), {wanted, 0}, session->history().endNs()));
-            if (key.isEmpty()) return;
-            setKey(key);
-            m_wanted = wanted;
-        });
 }
 
 }  // namespace raftarium::gui

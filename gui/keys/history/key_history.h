@@ -5,6 +5,7 @@
 // are looked at. A is the older one, B the one that a click chooses.
 #pragma once
 
+#include "gui/keys/history/axis_rows.h"
 #include "gui/keys/history/key_axis.h"
 #include "gui/keys/source/key_source.h"
 
@@ -24,7 +25,10 @@ class KeyHistory : public QObject {
     Q_PROPERTY(bool active READ active WRITE setActive NOTIFY activeChanged)  // while false it asks nothing
     Q_PROPERTY(QByteArray key READ key WRITE setKey NOTIFY keyChanged)        // empty: none is chosen
     Q_PROPERTY(QString keyText READ keyText NOTIFY keyChanged)
-    Q_PROPERTY(QString shortText READ shortText NOTIFY keyChanged)      // for a dialog: long keys with both ends
+    Q_PROPERTY(QString shortText READ shortText NOTIFY keyChanged)  // for a dialog: long keys with both ends
+    // For a heading: the key up to its last slash, and the rest.
+    Q_PROPERTY(QString prefixText READ prefixText NOTIFY keyChanged)
+    Q_PROPERTY(QString nameText READ nameText NOTIFY keyChanged)
     Q_PROPERTY(double asOf READ asOf WRITE setAsOf NOTIFY asOfChanged)  // a revision; 0: now
     Q_PROPERTY(bool loading READ loading NOTIFY stateChanged)
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)
@@ -47,21 +51,22 @@ class KeyHistory : public QObject {
     // A and B: revisions; 0: none.
     Q_PROPERTY(double a READ a NOTIFY pairChanged)
     Q_PROPERTY(double b READ b NOTIFY pairChanged)
+    // A is the version before B unless the user chooses another one.
+    Q_PROPERTY(bool comparesWithPrevious READ comparesWithPrevious WRITE setComparesWithPrevious NOTIFY pairChanged)
     Q_PROPERTY(bool followsNewest READ followsNewest NOTIFY pairChanged)
 
     // The axis, in the pixels of `width`.
     Q_PROPERTY(double width READ width WRITE setWidth NOTIFY axisChanged)
     Q_PROPERTY(double pitch READ pitch WRITE setPitch NOTIFY axisChanged)
-    Q_PROPERTY(QVariantList marks READ marks NOTIFY axisChanged)    // x kind revision version kept
-    Q_PROPERTY(QVariantList bands READ bands NOTIFY axisChanged)    // from to number first last
-    Q_PROPERTY(QVariantList leases READ leases NOTIFY axisChanged)  // from to id goesOn
-    Q_PROPERTY(double horizon READ horizon NOTIFY axisChanged)      // -1: none
-    Q_PROPERTY(double flag READ flag NOTIFY flagChanged)            // x of `asOf`; -1: the newest
-    Q_PROPERTY(double older READ older NOTIFY axisChanged)          // changes that are left out at the left
-    Q_PROPERTY(int shift READ shift NOTIFY axisChanged)             // and at the right
+    Q_PROPERTY(raftarium::gui::Rows* marks READ marks CONSTANT)  // AxisMarkRow
+    Q_PROPERTY(raftarium::gui::Rows* bands READ bands CONSTANT)  // AxisBandRow
+    Q_PROPERTY(double horizon READ horizon NOTIFY axisChanged)   // -1: none
+    Q_PROPERTY(double flag READ flag NOTIFY flagChanged)         // x of `asOf`; -1: the newest
+    Q_PROPERTY(double older READ older NOTIFY axisChanged)       // changes that are left out at the left
+    Q_PROPERTY(int shift READ shift NOTIFY axisChanged)          // and at the right
 
 public:
-    static constexpr std::size_t kChangesMax = 500;
+    static constexpr std::size_t kChangesMax = 500;  // until loadOlder() is called
 
     explicit KeyHistory(QObject* parent = nullptr);
 
@@ -73,6 +78,8 @@ public:
     void setKey(const QByteArray& key);
     QString keyText() const;
     QString shortText() const;
+    QString prefixText() const;
+    QString nameText() const;
     double asOf() const { return static_cast<double>(m_asOf); }
     void setAsOf(double revision);
     bool loading() const { return m_asking && !m_known; }
@@ -93,7 +100,9 @@ public:
     int keepVersions() const { return m_keepVersions; }
     bool truncated() const { return !m_past.whole; }
 
-    double a() const { return static_cast<double>(m_a); }
+    double a() const;
+    bool comparesWithPrevious() const { return m_comparesWithPrevious; }
+    void setComparesWithPrevious(bool compares);
     double b() const { return static_cast<double>(m_b); }
     bool followsNewest() const { return m_follows; }
 
@@ -101,9 +110,8 @@ public:
     void setWidth(double width);
     double pitch() const { return m_pitch; }
     void setPitch(double pitch);
-    QVariantList marks() const;
-    QVariantList bands() const;
-    QVariantList leases() const;
+    Rows* marks() { return &m_marks; }
+    Rows* bands() { return &m_bands; }
     double horizon() const { return m_axis.horizon; }
     double flag() const {
         return m_asOf == 0 || m_asOf >= m_storeRevision ? -1 : m_axis.flagOf(m_asOf, m_pitch * 0.36);
@@ -112,6 +120,7 @@ public:
     int shift() const { return m_shift; }
 
     Q_INVOKABLE void refresh();
+    Q_INVOKABLE void choose(const QByteArray& key);  // also selects its revision in the window, once that is known
     Q_INVOKABLE void clear() { setKey({}); }
     Q_INVOKABLE void refreshSoon() {  // the store has changed
         if (!m_soon.isActive()) m_soon.start();
@@ -119,7 +128,10 @@ public:
     Q_INVOKABLE void chooseB(double revision);  // a revision at which the key was put; the newest is followed then
     Q_INVOKABLE void chooseA(double revision);  // 0: B alone is shown
     Q_INVOKABLE void step(int direction);       // B to the next older (-1) or newer (1) put
-    Q_INVOKABLE void scroll(int changes);       // the axis, to older ones (1) or newer ones (-1)
+    Q_INVOKABLE void stepA(int direction);
+    Q_INVOKABLE void followAsOf();  // B becomes the version that is current at `asOf`
+    Q_INVOKABLE void loadOlder();
+    Q_INVOKABLE void scroll(int changes);  // the axis, to older ones (1) or newer ones (-1)
     Q_INVOKABLE double revisionAt(double x) const { return static_cast<double>(m_axis.revisionAt(x)); }
     // The revisions that stay if so many versions are kept and the key is put once more; the newest first.
     Q_INVOKABLE QVariantList keptWith(int versions) const;
@@ -127,6 +139,7 @@ public:
     // The key that was changed at a revision becomes the chosen one, and its change B.
     Q_INVOKABLE void findRevision(double revision);
 
+    const client::KeyPast& past() const { return m_past; }
     const KeyAxis& axis() const { return m_axis; }
     void take(client::KeyPast past, std::int64_t newestRevision);
 
@@ -136,6 +149,7 @@ signals:
     void keyChanged();
     void asOfChanged();
     void stateChanged();
+    void pastChanged();
     void pairChanged();
     void axisChanged();
     void flagChanged();
@@ -146,11 +160,15 @@ private:
         bool same = false;  // nothing has changed since the last one
         std::int64_t revision = 0, keepVersions = -1;
     };
-    static Answer ask(const KeySource::Store& store, const std::string& key, const client::KeyPast* known,
-                      const std::string& adminSocket);
+    static Answer ask(const KeyReader& reader, const std::string& key, const client::KeyPast* known, std::size_t max);
     const client::KeyValue* shown() const;  // at `asOf`; null: it was not there
     const client::KeyValue* putAt(std::int64_t revision) const;
+    std::int64_t neighborOf(std::int64_t revision, int direction) const;  // the next put; 0 if there is none
+    void selectInWindow(std::int64_t revision);
+    void saveSelection();
+    void restoreSelection();
     void followSelection();
+    void showAxisRows();
     void layOut();
     void choosePair();
 
@@ -162,7 +180,11 @@ private:
     KeyAxis m_axis;
     double m_width = 0, m_pitch = 40;
     std::int64_t m_asOf = 0, m_storeRevision = 0, m_a = 0, m_b = 0, m_wanted = 0;
-    std::int64_t m_selected = 0;  // the revision that was last selected in the window
+    RowModel<AxisMarkRow> m_marks;
+    RowModel<AxisBandRow> m_bands;
+    std::size_t m_max = kChangesMax;
+    bool m_comparesWithPrevious = false, m_selectsWhenLoaded = false;
+    bool m_reload = false;  // the next read must not build on `m_past`
     int m_shift = 0, m_keepVersions = -1;
     bool m_active = false, m_asking = false, m_again = false, m_known = false, m_follows = true;
 };

@@ -2,16 +2,11 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The axis of a key's history, for QML.
-#include "cluster/base/lease_id.h"
 #include "gui/keys/history/key_history.h"
 
 #include <algorithm>
 
 namespace raftarium::gui {
-
-namespace {
-QVariant axisNumber(std::int64_t value) { return static_cast<double>(value); }
-}  // namespace
 
 void KeyHistory::setWidth(double width) {
     if (width == m_width) return;
@@ -31,6 +26,7 @@ void KeyHistory::layOut() {
     const bool same = now.marks == m_axis.marks && now.generations == m_axis.generations &&
                       now.leases == m_axis.leases && now.horizon == m_axis.horizon && now.older == m_axis.older;
     m_axis = std::move(now);
+    showAxisRows();
     if (!same) emit axisChanged();  // while the store goes on, what is drawn stays
     emit flagChanged();
 }
@@ -43,41 +39,18 @@ void KeyHistory::scroll(int changes) {
     layOut();
 }
 
-QVariantList KeyHistory::marks() const {
+void KeyHistory::showAxisRows() {
     static const QString kKinds[] = {QStringLiteral("put"), QStringLiteral("delete"), QStringLiteral("gone")};
-    QVariantList out;
-    for (const KeyAxis::Mark& mark : m_axis.marks) {
-        out.append(QVariantMap{{QStringLiteral("x"), mark.x},
-                               {QStringLiteral("kind"), kKinds[static_cast<std::size_t>(mark.kind)]},
-                               {QStringLiteral("revision"), axisNumber(mark.revision)},
-                               {QStringLiteral("version"), axisNumber(mark.version)},
-                               {QStringLiteral("kept"), mark.kept}});
-    }
-    return out;
-}
-
-QVariantList KeyHistory::bands() const {
-    QVariantList out;
-    for (const KeyAxis::Generation& one : m_axis.generations) {
-        out.append(QVariantMap{{QStringLiteral("from"), one.from},
-                               {QStringLiteral("to"), one.to},
-                               {QStringLiteral("number"), one.number},
-                               {QStringLiteral("first"), axisNumber(one.first)},
-                               {QStringLiteral("last"), axisNumber(one.last)},
-                               {QStringLiteral("begunEarlier"), one.begunEarlier}});
-    }
-    return out;
-}
-
-QVariantList KeyHistory::leases() const {
-    QVariantList out;
-    for (const KeyAxis::Lease& lease : m_axis.leases) {
-        out.append(QVariantMap{{QStringLiteral("from"), lease.from},
-                               {QStringLiteral("to"), lease.to},
-                               {QStringLiteral("id"), QString::fromStdString(base::leaseIdText(lease.id))},
-                               {QStringLiteral("goesOn"), lease.goesOn}});
-    }
-    return out;
+    std::vector<AxisMarkRow> marks;
+    for (const KeyAxis::Mark& mark : m_axis.marks)
+        marks.push_back({mark.x, kKinds[static_cast<std::size_t>(mark.kind)], static_cast<double>(mark.revision),
+                         static_cast<double>(mark.version), mark.kept});
+    m_marks.show(std::move(marks));
+    std::vector<AxisBandRow> bands;
+    for (const KeyAxis::Generation& band : m_axis.generations)
+        bands.push_back({band.from, band.to, bands.empty() ? -1 : bands.back().to, band.number,
+                         static_cast<double>(band.first), static_cast<double>(band.last)});
+    m_bands.show(std::move(bands));
 }
 
 }  // namespace raftarium::gui

@@ -57,6 +57,7 @@ void KeyFeed::start(ClusterApi& api, std::int64_t fromRevision, const std::strin
                 if (waiting->events.size() >= kWaitingMax) waiting->lost = true;
                 if (waiting->lost) break;
                 if (event.kv.value.find(valueFilter) == std::string::npos) event.deleted = true;
+                if (auto label = objectLabel(event.kv.value)) event.kv.value = std::move(*label);
                 if (event.kv.value.size() > kBeginningMax) {
                     // One more than is shown, so that it is known to be longer.
                     event.kv.value.resize(kBeginningMax + 1);

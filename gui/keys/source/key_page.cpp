@@ -4,6 +4,7 @@
 #include "gui/keys/source/key_page.h"
 
 #include "cluster/client/etcd_client.h"
+#include "cluster/inspect/values/decoded_value.h"
 
 #include <algorithm>
 #include <utility>
@@ -117,6 +118,14 @@ bool keyChangedSince(const RangeCall& range, const KeyItem& item, std::int64_t r
 
 }  // namespace
 
+std::optional<std::string> objectLabel(std::string_view value) {
+    const bool protobuf = value.starts_with(std::string_view("k8s\0", 4));
+    if (!protobuf && !value.starts_with('{')) return std::nullopt;
+    const inspect::DecodedValue object = inspect::identifyValue(value);
+    if (!object.kind.empty()) return object.kind + " (" + object.apiVersion + ")";
+    return protobuf ? std::optional<std::string>("Kubernetes") : std::nullopt;
+}
+
 std::string beginRange(const std::string& prefix, client::RangeOptions& options) {
     options.rangeEnd = prefix.empty() ? std::string(1, '\0') : client::prefixEnd(prefix);
     return prefix.empty() ? std::string(1, '\0') : prefix;
@@ -141,8 +150,9 @@ std::vector<KeyDetail> readKeyDetails(const RangeCall& range, const std::vector<
             if (!found) continue;
             if (!found->kvs.empty()) {
                 const client::KeyValue& kv = found->kvs.front();
-                detail.beginning = kv.value.substr(0, kBeginningMax);
-                detail.valueSize = kv.value.size();
+                const auto label = objectLabel(kv.value);
+                detail.beginning = label.value_or(kv.value.substr(0, kBeginningMax));
+                detail.valueSize = label ? label->size() : kv.value.size();
                 detail.modified = item.isDeleted() ? item.modified : kv.modRevision;
             }
         }

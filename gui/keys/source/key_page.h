@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -62,6 +63,9 @@ struct KeyDetail {
     bool changedLater = false;  // if asked for a revision: it, or a key below it, is another now
 };
 inline constexpr std::size_t kBeginningMax = 160;  // bytes
+// Returns what a row shows instead of the beginning of a Kubernetes object, which might be a Secret. For any other
+// value, it returns nullopt.
+std::optional<std::string> objectLabel(std::string_view value);
 std::vector<KeyDetail> readKeyDetails(const RangeCall& range, const std::vector<KeyItem>& items, std::int64_t revision);
 
 // How many keys have changed since a revision, deletions included; -1 if there are too many keys to find out.

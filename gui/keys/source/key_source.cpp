@@ -3,44 +3,49 @@
 
 #include "gui/keys/source/key_source.h"
 
-#include "gui/keys/source/lagging_read.h"
-#include "gui/keys/source/recorded_store.h"
+#include "gui/keys/source/offline_reader.h"
+#include "gui/keys/source/recorded_reader.h"
 
-#include <QCoreApplication>
 #include <QElapsedTimer>
-#include <QThreadPool>
 #include <QTimer>
 
 #include <algorithm>
-#include <utility>
 
 namespace raftarium::gui {
 
 namespace {
-constexpr qint64 kGatherAtOnceMs = 6;
-constexpr std::size_t kEventsBetweenLooks = 256;  // at the clock; old events come from a file
+constexpr qint64 kIndexSliceMs = 6;
+constexpr std::size_t kEventsPerClockCheck = 256;
 }  // namespace
 
 KeySource::KeySource(QObject* parent) : QObject(parent) {}
 
 KeySource::~KeySource() = default;
 
-bool KeySource::ready() const {
-    if (!m_session) return false;
-    return recorded() ? m_complete : m_session->api()->reachable();
+double KeySource::offlineRevision() const {
+    return offline() && m_reader ? static_cast<double>(m_session->offline()->info().revision) : 0;
 }
 
-// Once a frame.
-void KeySource::lookForCompaction() {
-    std::int64_t newest = 0;
-    if (m_session && !recorded())
+double KeySource::databaseRevision() const {
+    return offline() && m_reader ? static_cast<double>(m_session->offline()->info().databaseRevision) : 0;
+}
+
+void KeySource::setPinnedRevision(double revision) {
+    if (!m_selection || revision == pinnedRevision()) return;
+    m_selection->state.pinnedRevision = static_cast<std::int64_t>(revision);
+    emit m_selection->pinnedRevisionChanged();
+}
+
+void KeySource::updateCompactRevision() {
+    std::int64_t newest = offline() && m_reader ? m_session->offline()->info().compactRevision : 0;
+    if (live())
         for (const auto& [id, node] : m_session->history().live().nodes)
             newest = std::max(newest, node.compactRevision);
     if (std::exchange(m_compacted, newest) != newest) emit compacted();
 }
 
+// Returns the admin socket of the node that receives the reads, or nothing if that is not a Raftarium node.
 std::string KeySource::adminSocket() const {
-    if (!m_session || recorded() || !m_session->api()->reachable()) return {};
     for (const Roster::Endpoint& member : m_session->roster()->endpoints())
         if (member.address == m_session->api()->endpoints().front() && member.engine == control::EngineKind::raftarium)
             return member.adminSocket.toStdString();
@@ -49,80 +54,63 @@ std::string KeySource::adminSocket() const {
 
 void KeySource::setSession(Session* session) {
     if (!m_session.follow(session, this)) return;
+    if (m_selection) m_selection->disconnect(this);
+    m_selection = session ? KeySelection::of(session) : nullptr;
     if (session) {
-        connect(session, &Session::phaseChanged, this, &KeySource::enterPhase);
-        connect(session, &Session::frameAdvanced, this, &KeySource::lookForCompaction);
+        connect(session, &Session::phaseChanged, this, &KeySource::openStore);
+        connect(session->offline(), &OfflineSource::storeChanged, this, &KeySource::openStore);
+        connect(session, &Session::frameAdvanced, this, &KeySource::updateCompactRevision);
         connect(session->api(), &ClusterApi::endpointsChanged, this, &KeySource::changed);
         connect(session->selection(), &Selection::changed, this, &KeySource::selected);
+        connect(m_selection, &KeySelection::pinnedRevisionChanged, this, &KeySource::pinnedRevisionChanged);
     }
+    openStore();
+    emit pinnedRevisionChanged();
     emit sessionChanged();
-    enterPhase();
 }
 
-void KeySource::enterPhase() {
-    m_store.reset();
-    m_gathered = 0;
-    m_complete = false;
-    lookForCompaction();
+void KeySource::openStore() {
+    m_reader.reset();
+    m_recording = recorded() ? std::make_shared<RecordedStore>() : nullptr;
+    m_indexedEvents = 0;
+    if (offline() && m_session->offline()->readable())
+        m_reader = std::make_shared<OfflineReader>(m_session->offline()->store());
+    detectReplacement();
+    updateCompactRevision();
     emit changed();
-    if (!recorded()) return;
-    m_store = std::make_shared<RecordedStore>();
-    QTimer::singleShot(0, this, [this] { gather(); });  // when its events are there
+    if (m_recording) QTimer::singleShot(0, this, &KeySource::indexRecording);  // its events arrive after the signal
 }
 
-void KeySource::gather() {
-    if (!recorded() || !m_store || m_complete) return;
+void KeySource::detectReplacement() {
+    QString store;
+    if (m_session)
+        store = m_session->clusterName() + u'\n' +
+                (recorded() ? QStringLiteral("recording") : m_session->offline()->path());
+    if (m_selection && m_selection->state.store != store) {
+        m_selection->state = {};
+        m_selection->state.store = store;
+        emit m_selection->pinnedRevisionChanged();
+    }
+    if (std::exchange(m_store, store) != store) emit replaced();
+}
+
+void KeySource::indexRecording() {
+    if (!recorded() || !m_recording) return;
     const observe::History& history = m_session->history();
     QElapsedTimer since;
     since.start();
-    for (; m_gathered < history.size(); ++m_gathered) {
-        if (m_gathered % kEventsBetweenLooks == 0 && since.elapsed() >= kGatherAtOnceMs) break;
-        const observe::Event& event = history.at(m_gathered);
-        if (const auto* change = std::get_if<observe::KeyChanged>(&event.kind)) m_store->add(*change);
+    for (; m_indexedEvents < history.size(); ++m_indexedEvents) {
+        if (m_indexedEvents % kEventsPerClockCheck == 0 && since.elapsed() >= kIndexSliceMs) {
+            QTimer::singleShot(0, this, &KeySource::indexRecording);
+            return;
+        }
+        const observe::Event& event = history.at(m_indexedEvents);
+        if (const auto* change = std::get_if<observe::KeyChanged>(&event.kind)) m_recording->add(*change);
         if (const auto* compacted = std::get_if<observe::Compacted>(&event.kind))
-            m_store->compacted(compacted->revision);
+            m_recording->compacted(compacted->revision);
     }
-    m_complete = m_gathered >= history.size();
-    if (m_complete)
-        emit changed();
-    else
-        QTimer::singleShot(0, this, [this] { gather(); });
-}
-
-KeySource::Store KeySource::storeOf(client::EtcdClient& client) {
-    Store out;
-    out.range = [&client](const std::string& key, const client::RangeOptions& options) {
-        const auto range = [&client](const auto& name, const auto& how) { return client.range(name, how); };
-        return readAfterCatchUp(range, key, options);
-    };
-    out.past = [&client](const std::string& key, std::size_t max, const client::KeyPast* known) {
-        return client::readKeyPast(client, key, max, false, known);
-    };
-    out.pastOfRows = [&client](const std::string& key, const client::KeyRows& rows, std::size_t max,
-                               const client::KeyPast* known) {
-        return client::pastOfRows(client, key, rows, max, known);
-    };
-    out.changes = [&client](std::int64_t from, std::size_t max) { return readChanges(client, from, max); };
-    return out;
-}
-
-KeySource::Store KeySource::storeOf(const RecordedStore& store) {
-    Store out;
-    out.range = [&store](const std::string& key, const client::RangeOptions& options) {
-        return store.range(key, options);
-    };
-    out.past = [&store](const std::string& key, std::size_t max, const client::KeyPast*) {
-        return base::Result<client::KeyPast>(store.past(key, max));
-    };
-    out.changes = [&store](std::int64_t from, std::size_t) { return base::Result<KeyChanges>(store.changes(from)); };
-    out.valueSize = [&store](const std::string& key, std::int64_t revision) { return store.valueSize(key, revision); };
-    return out;
-}
-
-void KeySource::inPool(std::function<void()> job) { QThreadPool::globalInstance()->start(std::move(job)); }
-
-void KeySource::inGui(std::function<void()> call) {
-    QMetaObject::invokeMethod(QCoreApplication::instance(), std::move(call), Qt::QueuedConnection);
+    m_reader = std::make_shared<RecordedReader>(std::exchange(m_recording, nullptr));
+    emit changed();
 }
 
 }  // namespace raftarium::gui

@@ -3,7 +3,7 @@
 
 // At which revision the whole tree is shown, and what has changed since. It follows the playhead until it is drawn.
 import QtQuick
-import QtQuick.Templates as T
+import Raftarium.Keys
 import Raftarium.Theme
 
 Item {
@@ -18,12 +18,6 @@ Item {
     signal letGo()
 
     readonly property real shown: revision > 0 ? revision : newest
-    onShownChanged: follow()
-    Component.onCompleted: follow()
-    function follow() {
-        if (!slider.pressed)
-            slider.value = shown
-    }
 
     implicitHeight: Theme.controlHeight
 
@@ -33,62 +27,21 @@ Item {
         text: qsTr("As of revision")
         font.pixelSize: Theme.smallSize
     }
-    Field {  // a revision can be typed, also one that is out of the slider's reach
+    RevisionField {
         id: number
         anchors { left: name.right; leftMargin: Theme.gapSmall; verticalCenter: parent.verticalCenter }
         height: parent.height * 0.9
-        width: Math.max(4, String(root.newest).length + 1) * Theme.bodySize * 0.62 + 2 * Theme.gap
-        placeholderText: qsTr("revision")
-        font.weight: Font.DemiBold
-        validator: RegularExpressionValidator { regularExpression: /[0-9 ,.]{0,24}/ }
-        readonly property string now: String(root.shown)
-        onNowChanged: if (!activeFocus) text = now
-        Component.onCompleted: text = now
-        onActiveFocusChanged: activeFocus ? selectAll() : text = now
-        onAccepted: {
-            const revision = Number(text.replace(/[^0-9]/g, ""))
-            if (revision >= root.newest || revision === 0)
-                root.letGo()
-            else
-                root.moved(revision)
-        }
+        revision: root.shown
+        newest: root.newest
+        onRevisionEntered: revision => root.moved(revision)
     }
-    T.Slider {
-        id: slider
-        anchors { left: number.right; leftMargin: Theme.gap; right: end.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
-        implicitHeight: 22 * Theme.u
-        from: Math.max(1, root.oldest)
-        to: Math.max(from + 1, root.newest)
-        stepSize: 1
-        snapMode: T.Slider.SnapAlways
-        hoverEnabled: true
-        focusPolicy: Qt.TabFocus
-        enabled: root.newest > from
-        Accessible.name: qsTr("As of revision")
-        onMoved: value >= root.newest ? root.letGo() : root.moved(value)
-        onPressedChanged: root.follow()
-        onFromChanged: root.follow()
-        onToChanged: root.follow()
-
-        background: Rectangle {
-            anchors.verticalCenter: parent.verticalCenter
-            width: slider.width
-            height: 4 * Theme.u
-            radius: height / 2
-            color: Theme.color.track
-            Rectangle { width: slider.visualPosition * parent.width; height: parent.height; radius: parent.radius; color: Theme.color.accent }
-            Rectangle { visible: root.oldest > 1; width: 2; height: 12 * Theme.u; anchors.verticalCenter: parent.verticalCenter; color: Theme.color.warning }
-        }
-        handle: Rectangle {
-            x: slider.visualPosition * (slider.width - width)
-            anchors.verticalCenter: parent.verticalCenter
-            width: 15 * Theme.u
-            height: width
-            radius: width / 2
-            color: Theme.color.knob
-            border.width: slider.visualFocus || slider.pressed ? 3 : 0
-            border.color: Theme.color.accent
-        }
+    RevisionSlider {
+        anchors { left: number.right; leftMargin: Theme.gap; right: end.left; rightMargin: Theme.gap }
+        anchors.verticalCenter: parent.verticalCenter
+        revision: root.shown
+        oldest: root.oldest
+        newest: root.newest
+        onMoved: root.moved(value)
     }
     TextLabel {
         id: end

@@ -154,18 +154,8 @@ Rectangle {
             visible: root.acts.clusters.length > 0
         }
     }
-    Dialog {
+    ExportProgress {
         id: progress
-        readonly property bool going: root.acts.exporting
-        title: qsTr("Reading… %Ln keys so far", "", root.acts.exported)
-        onGoingChanged: if (!going) {
-            answered = true
-            close()
-        }
-        onOpened: if (!going) {
-            answered = true
-            close()
-        }
-        onRejected: root.acts.cancelExport()
+        acts: root.acts
     }
 }

@@ -12,14 +12,18 @@ import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Widgets
 
-Item {
+FocusScope {
     id: root
 
     required property Session session
     required property KeyTree tree
     required property bool ready       // somebody can be asked
     property string chosenKey          // as fullName
-    readonly property real rowHeight: Math.round(Theme.bodySize * 1.8)
+    readonly property real rowHeight: Math.round(overview ? Theme.smallSize * 1.4 + 8 * Theme.u : Theme.bodySize * 1.8)
+    property bool overview: false      // only names and counts are shown, and nothing can be ticked
+    property real databaseRevision: 0  // of files on disk; later changes are marked as existing only in the WAL
+    readonly property bool offline: session.phase === Session.Offline
+    readonly property bool opening: session.phase === Session.Opening || offline && !ready
     signal picked(var key)
     signal goTo(real revision)
 
@@ -56,7 +60,11 @@ Item {
         id: head
         width: parent.width
         inset: Theme.gapSmall
-        columns: [
+        columns: root.overview ? [
+            {title: qsTr("Key")},
+            {title: "", width: 10},
+            {title: qsTr("Count"), width: Math.max(40, String(root.tree.total).length * 10), right: true}
+        ] : [
             {title: qsTr("Key")},
             {title: qsTr("Value"), width: Math.max(90, width / Theme.u * 0.32)},
             {title: qsTr("Version"), width: 56, right: true, from: 500},
@@ -70,6 +78,7 @@ Item {
         anchors { left: parent.left; right: parent.right; top: head.bottom; topMargin: 2; bottom: parent.bottom }
         cacheBuffer: 0  // see WatchesPanel
         clip: true
+        focus: true
         model: root.tree
         reuseItems: true
         boundsBehavior: Flickable.StopAtBounds
@@ -111,14 +120,17 @@ Item {
                 root.walk(to)
         }
         Keys.onReturnPressed: root.pick(currentIndex)
-        Keys.onSpacePressed: root.tree.choose(currentIndex)
+        Keys.onSpacePressed: root.overview ? root.pick(currentIndex) : root.tree.choose(currentIndex)
 
         delegate: KeyRow {
             width: ListView.view.width
             height: root.rowHeight
             session: root.session
-            places: head.places
-            canChoose: root.session.phase !== Session.Replay
+            readonly property var unused: ({x: 0, width: 0, right: false})
+            places: root.overview ? [head.places[0], unused, unused, head.places[2], head.places[1]] : head.places
+            overview: root.overview
+            walOnly: root.databaseRevision > 0 && modified > root.databaseRevision
+            canChoose: !root.overview && root.session.phase !== Session.Replay
             current: kind === KeyTree.Key && fullName === root.chosenKey
             pointed: ListView.isCurrentItem && list.activeFocus
             onPicked: {
@@ -131,13 +143,13 @@ Item {
 
     LoadingRows {
         anchors { left: list.left; right: list.right; top: list.top; margins: Theme.gap }
-        visible: (root.tree.loading || root.session.phase === Session.Opening) && list.count === 0 && root.tree.error.length === 0
+        visible: (root.tree.loading || root.opening) && list.count === 0 && root.tree.error.length === 0
         rowHeight: root.rowHeight
     }
     Rectangle {  // what was read last stays, and says so
         anchors { left: list.left; right: list.right; bottom: list.bottom }
         height: Theme.controlHeight
-        visible: list.count > 0 && (!root.ready || root.tree.error.length > 0)
+        visible: list.count > 0 && !root.offline && (!root.ready || root.tree.error.length > 0)
         color: Theme.color.panel
         border.width: 1
         border.color: Theme.color.warning
@@ -178,13 +190,13 @@ Item {
     }
     EmptyState {
         anchors.centerIn: list
-        visible: root.session.phase !== Session.Opening && list.count === 0 && !root.tree.loading && !root.tree.searching && root.tree.error.length === 0
+        visible: !root.opening && list.count === 0 && !root.tree.loading && !root.tree.searching && root.tree.error.length === 0
         title: !root.ready ? (root.session.phase === Session.Replay ? qsTr("Searching the recording…") : qsTr("No node is reachable"))
              : root.tree.typed.length > 0 ? [qsTr("No key starts with “%1”"), qsTr("No key contains “%1”"), qsTr("No value contains “%1”"), qsTr("No deleted key contains “%1”")][root.tree.where].arg(root.tree.typed)
              : root.tree.where === KeyTree.Deleted ? qsTr("No keys have been deleted")
              : root.session.phase === Session.Replay ? qsTr("No keys have changed yet") : qsTr("The store is empty")
         text: !root.ready ? (root.session.phase === Session.Replay ? "" : qsTr("Start a node or heal the partition."))
             : root.session.phase === Session.Replay ? qsTr("A recording contains only the keys that changed while it was being recorded.")
-            : root.tree.typed.length > 0 ? "" : qsTr("Add a key using the form above, or run etcdctl put in a terminal.")
+            : root.tree.typed.length > 0 || root.overview ? "" : qsTr("Add a key using the form above, or run etcdctl put in a terminal.")
     }
 }

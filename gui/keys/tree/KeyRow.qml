@@ -36,6 +36,8 @@ Rectangle {
     property bool current: false   // its history is shown below
     property bool pointed: false   // the keyboard is here
     property bool canChoose: true
+    property bool overview: false  // see KeyList
+    property bool walOnly: false
     readonly property bool branch: kind === KeyTree.Branch
     readonly property bool isData: true
     signal picked()
@@ -49,7 +51,7 @@ Rectangle {
 
     radius: Theme.radiusSmall
     color: current ? Theme.color.selection : chosen > 0 || hover.hovered ? Theme.color.hover : "transparent"
-    border.width: pointed ? 1 : 0
+    border.width: pointed ? (overview ? 2 : 1) : current && overview ? 1 : 0
     border.color: Theme.color.accent
     Accessible.role: Accessible.TreeItem
     Accessible.name: fullName
@@ -82,8 +84,9 @@ Rectangle {
     }
     TextLabel {
         id: label
+        readonly property var lastColumn: row.places[row.overview && !row.branch && !row.later && !row.walOnly ? 3 : 0]
         x: arrow.x + arrow.width
-        width: Math.max(0, row.places[0].x + row.places[0].width - x)
+        width: Math.max(0, lastColumn.x + lastColumn.width - x)
         height: parent.height
         text: row.escaped ? row.markup(row.name) : row.name
         textFormat: row.escaped ? Text.StyledText : Text.PlainText
@@ -91,6 +94,7 @@ Rectangle {
         fixed: true
         // Keys often begin alike: their middle is left out.
         elide: row.escaped ? Text.ElideRight : Text.ElideMiddle
+        font.pixelSize: row.overview ? Theme.smallSize : Theme.bodySize
         font.weight: row.current ? Font.DemiBold : Font.Normal
         Hint { text: row.fullName; isData: true; shown: hover.hovered && (label.truncated || row.lease.length > 0) }
     }
@@ -141,7 +145,15 @@ Rectangle {
         }
     }
     TableCell { at: row.places[2]; text: row.kind !== KeyTree.Key ? "" : row.version > 0 ? `${row.version}` : "✕"; isData: true; fixed: true; quiet: true }
-    TableCell { at: row.places[3]; text: row.kind === KeyTree.Key ? `${row.modified}` : ""; isData: true; fixed: true }
+    TableCell {
+        at: row.places[3]
+        text: !row.overview ? (row.kind === KeyTree.Key ? `${row.modified}` : "")
+            : row.branch ? row.keys.toLocaleString(Qt.locale("en_US"), "f", 0) : row.walOnly ? "WAL" : ""
+        isData: true
+        fixed: true
+        color: !row.overview ? Theme.color.text : row.branch ? Theme.color.dim : Theme.color.warning
+        font.pixelSize: row.overview ? Theme.smallSize : Theme.bodySize
+    }
     TextLabel {
         x: row.places[4].x
         height: parent.height

@@ -13,6 +13,8 @@ namespace raftarium::gui {
 
 namespace {
 
+constexpr std::size_t kRowNameBytes = 400;  // laying out a longer name takes time, and no row is that wide
+
 // Whether a picture has bytes that are no text, besides backslashes, which are doubled.
 bool hasByteEscapes(const QString& picture) {
     for (qsizetype at = picture.indexOf(u'\\'); at >= 0; at = picture.indexOf(u'\\', at + 2))
@@ -27,7 +29,8 @@ QString KeyRows::nameOf(const Row& row, bool whole) const {
     // part.
     std::size_t from = whole || row.depth == 0 ? 0 : row.parentSize;
     if (from >= row.item.key.size()) from = row.item.key.rfind(kKeySeparator, from < 2 ? 0 : from - 2) + 1;
-    return textOfBytes(row.item.key.substr(std::min(from, row.item.key.size())));
+    const std::string name = row.item.key.substr(std::min(from, row.item.key.size()));
+    return whole ? textOfBytes(name) : QString::fromStdString(base::byteTextEnds(name, kRowNameBytes));
 }
 
 QVariant KeyRows::data(const QModelIndex& index, int role) const {

@@ -34,6 +34,7 @@ void KeyTree::setSource(KeySource* source) {
     if (m_source) m_source->disconnect(this);
     m_source = source;
     if (source) {
+        connect(source, &KeySource::replaced, this, &KeyTree::clear);
         connect(source, &KeySource::changed, this, &KeyTree::reload);
         connect(source, &KeySource::compacted, this, [this] {
             if (m_where == Deleted) reload();
@@ -41,6 +42,17 @@ void KeyTree::setSource(KeySource* source) {
     }
     emit sourceChanged();
     reload();
+}
+
+void KeyTree::clear() {
+    ++m_round;
+    m_feed.stop();
+    begin(prefix());
+    clearChosen();
+    m_error.clear();
+    m_shownRevision = m_compactRevision = 0;
+    m_denied = m_searching = m_mainBranchOpened = false;
+    emit stateChanged();
 }
 
 void KeyTree::setActive(bool active) {
@@ -112,27 +124,27 @@ void KeyTree::readAll() {
     for (const std::string& branch : openBranches())
         if (branch.starts_with(prefix()) && branch != prefix()) ask(branch);
     m_reading = m_source->run<Levels>(
-        this, [questions](const KeySource::Store& store) { return readLevels(store, questions); },
+        this, [questions](const KeyReader& reader) { return readLevels(reader, questions); },
         [this, round = m_round](Levels levels) { finish(std::move(levels), round); });
     emit stateChanged();
 }
 
-KeyTree::Levels KeyTree::readLevels(const KeySource::Store& store, const std::vector<KeyQuestion>& questions) {
+KeyTree::Levels KeyTree::readLevels(const KeyReader& reader, const std::vector<KeyQuestion>& questions) {
     Levels out;
     std::int64_t revision = 0;
     for (KeyQuestion question : questions) {
         if (question.revision == 0) question.revision = revision;  // all levels are of one revision
-        auto page = readKeyPage(store.range, question);
+        auto page = readKeyPage(reader.rangeCall(), question);
         if (page) {
             revision = page->revision;
             out.pages.emplace_back(question.prefix, std::move(*page));
             continue;
         }
         out.status = page.error();
-        // A key that nobody has: its past tells the oldest revision that can be read.
-        if (page.error().code == base::Errc::outOfRange && question.revision > 0)
-            if (const auto past = store.past(std::string("\0raftarium", 10), 1, nullptr))
-                out.compactRevision = past->compactRevision;
+        if (page.error().code == base::Errc::outOfRange && question.revision > 0) {
+            const std::int64_t boundary = reader.compactRevision();
+            if (question.revision < boundary) out.compactRevision = boundary;
+        }
         break;
     }
     return out;
@@ -175,6 +187,7 @@ void KeyTree::finish(Levels levels, quint64 round) {
     countLater();
     readDetails();
     revealOn();
+    openMainBranch();
 }
 
 void KeyTree::fail(const base::Error& error, std::int64_t compactRevision) {
@@ -190,7 +203,7 @@ void KeyTree::fail(const base::Error& error, std::int64_t compactRevision) {
 }
 
 void KeyTree::follow() {
-    if (m_revision != 0 || !m_source || m_source->recorded() || !m_source->ready()) return;
+    if (m_revision != 0 || !m_source || !m_source->live() || !m_source->ready()) return;
     m_feed.start(*m_source->session()->api(), m_seen + 1, searches() && m_where == Values ? m_bytes : std::string());
 }
 
@@ -242,7 +255,7 @@ void KeyTree::readMore(const std::string& parent) {
     if (question.from.empty()) return;
     if (question.from == parent) question.from.clear();  // the first page
     const bool asked = m_source->run<base::Result<KeyPage>>(
-        this, [question](const KeySource::Store& store) { return readKeyPage(store.range, question); },
+        this, [question](const KeyReader& reader) { return readKeyPage(reader.rangeCall(), question); },
         [this, level, question, round = m_round](base::Result<KeyPage> page) {
             if (round != m_round || !m_levelsAsked.remove(level)) return;
             if (!page) {
@@ -256,6 +269,7 @@ void KeyTree::readMore(const std::string& parent) {
             if (m_levelsAsked.isEmpty()) m_meanwhile.clear();
             emit stateChanged();
             revealOn();
+            openMainBranch();
             readDetails();
         });
     if (asked) m_levelsAsked.insert(level);
@@ -275,8 +289,8 @@ void KeyTree::readDetails() {
     if (wanted.empty()) return;
     m_detailing = m_source->run<std::vector<KeyDetail>>(
         this,
-        [wanted, revision = m_revision](const KeySource::Store& store) {
-            return readKeyDetails(store.range, wanted, revision);
+        [wanted, revision = m_revision](const KeyReader& reader) {
+            return readKeyDetails(reader.rangeCall(), wanted, revision);
         },
         [this, revision = m_revision, asked = wanted.size()](const std::vector<KeyDetail>& details) {
             m_detailing = false;
@@ -293,8 +307,8 @@ void KeyTree::countLater() {
     if (m_revision == 0 || !m_source) return;
     m_source->run<std::int64_t>(
         this,
-        [from = prefix(), revision = m_revision](const KeySource::Store& store) {
-            return countChangedSince(store.range, from, revision);
+        [from = prefix(), revision = m_revision](const KeyReader& reader) {
+            return countChangedSince(reader.rangeCall(), from, revision);
         },
         [this, revision = m_revision](std::int64_t count) {
             if (revision != m_revision) return;

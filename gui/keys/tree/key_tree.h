@@ -48,6 +48,8 @@ class KeyTree : public raftarium::gui::KeyRows {
     Q_PROPERTY(double searched READ searched NOTIFY stateChanged)          // so many keys, or revisions, of
     Q_PROPERTY(double toSearch READ toSearch NOTIFY stateChanged)          // so many
     Q_PROPERTY(double changedLater READ changedLater NOTIFY stateChanged)  // keys, since `revision`; -1: not known
+    // Starts with the branches open that hold nearly all keys, such as /registry/.
+    Q_PROPERTY(bool opensMainBranch MEMBER m_opensMainBranch NOTIFY activeChanged)
     Q_PROPERTY(double chosenKeys READ chosenKeys NOTIFY choiceChanged)
 
 public:
@@ -107,8 +109,10 @@ private:
         std::int64_t compactRevision = 0;                    // set where the question was refused for it
         base::Status status;
     };
-    static Levels readLevels(const KeySource::Store& store, const std::vector<KeyQuestion>& questions);
+    static Levels readLevels(const KeyReader& reader, const std::vector<KeyQuestion>& questions);
 
+    void clear();
+    void openMainBranch();
     void readAll();
     void finish(Levels levels, quint64 round);
     void fail(const base::Error& error, std::int64_t compactRevision);
@@ -131,7 +135,7 @@ private:
     QPointer<KeySource> m_source;
     KeyFeed m_feed;
     QTimer m_retry;
-    bool m_active = false;
+    bool m_active = false, m_opensMainBranch = false, m_mainBranchOpened = false;
     Where m_where = Beginning;
     KeySearch m_search;                            // how far it came
     std::int64_t m_changesFrom = 1;                // likewise

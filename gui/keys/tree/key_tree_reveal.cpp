@@ -16,6 +16,14 @@ void KeyTree::reveal(const QByteArray& key) {
     revealOn();
 }
 
+// Opens one level per call, because a level must be read before its branches have rows.
+void KeyTree::openMainBranch() {
+    if (!m_opensMainBranch || m_mainBranchOpened || rowCount() == 0) return;
+    for (int row = 0; row < rowCount(); ++row)
+        if (kind(row) == Branch && !isOpen(row) && item(row)->keys * 10 >= total() * 9) return toggle(row);
+    m_mainBranchOpened = m_levelsAsked.isEmpty();
+}
+
 // One branch after the other: each is read before the next one has a row.
 void KeyTree::revealOn() {
     if (m_revealed.empty() || searches() || !m_revealed.starts_with(prefix())) return;

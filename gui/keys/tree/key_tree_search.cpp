@@ -28,11 +28,11 @@ void KeyTree::beginSearch() {
 void KeyTree::searchOn() {
     if (m_where == Deleted)
         m_searching = m_source->run<base::Result<KeyChanges>>(
-            this, [from = m_changesFrom](const KeySource::Store& store) { return store.changes(from, kChangesAtOnce); },
+            this, [from = m_changesFrom](const KeyReader& reader) { return reader.changes(from, kChangesAtOnce); },
             [this, round = m_round](base::Result<KeyChanges> found) { takeChanges(std::move(found), round); });
     else
         m_searching = m_partInFlight = m_source->run<base::Result<KeyMatches>>(
-            this, [search = m_search](const KeySource::Store& store) { return searchKeys(store.range, search); },
+            this, [search = m_search](const KeyReader& reader) { return searchKeys(reader.rangeCall(), search); },
             [this, round = m_round](base::Result<KeyMatches> found) { takeMatches(std::move(found), round); });
     emit stateChanged();
 }

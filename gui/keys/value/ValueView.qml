@@ -5,10 +5,8 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
-import QtQuick.Controls.Basic as C
 import Raftarium.Keys
 import Raftarium.Theme
-import Raftarium.Widgets
 
 Item {
     id: root
@@ -31,9 +29,8 @@ Item {
         a: root.history.a
         b: root.history.b
         oldest: root.history.compactRevision
-        columns: Math.max(16, Math.floor((list.width - 2 * Theme.gap - Theme.smallSize) / letter.advanceWidth))
+        columns: list.columns
     }
-    TextMetrics { id: letter; font.family: Theme.mono; font.pixelSize: Theme.smallSize; text: "0" }
 
     TextLabel {
         id: title
@@ -48,15 +45,13 @@ Item {
         font.weight: Font.DemiBold
         font.pixelSize: Theme.smallSize
     }
-    Segments {
+    FormatSelector {
         id: form
         anchors { right: copy.left; rightMargin: Theme.gapSmall }
-        width: Math.min(250 * Theme.u * Theme.smallSize / 13, root.width * 0.56)
+        width: Math.min(320 * Theme.u * Theme.smallSize / 13, root.width * 0.56)
         height: Theme.controlHeight * 0.85
-        choices: [qsTr("Text"), qsTr("JSON"), qsTr("Hex"), qsTr("Escaped")]
-        current: lines.shownForm
-        enabled: root.history.b > 0
-        onChosen: index => lines.form = index
+        lines: lines
+        offersEscaped: root.wide
     }
     PushButton {
         id: copy
@@ -66,7 +61,7 @@ Item {
         text: qsTr("Copy")
         Accessible.name: qsTr("Copy the value")
         hint: qsTr("Copy the value")
-        enabled: root.history.b > 0 && !lines.loading
+        enabled: root.history.b > 0 && !lines.loading && (!lines.secret || lines.revealed)
         onClicked: lines.copy()
     }
 
@@ -83,13 +78,13 @@ Item {
             lines: lines
             signed: root.compares && !lines.same
         }
-        ErrorBox { anchors { left: parent.left; right: parent.right; top: parent.top; margins: Theme.gap }
-            visible: lines.error.length > 0; text: qsTr("The value could not be read."); server: lines.error; onAgain: lines.readAgain() }
-        TextLabel {
-            anchors.centerIn: parent
-            visible: lines.error.length === 0 && !lines.loading && root.history.b > 0 && lines.bytes === 0 && !root.compares
-            text: qsTr("The value is empty.")
-            quiet: true
+        ValueNotice {
+            anchors.fill: parent
+            lines: lines
+        }
+        RevealButton {
+            anchors { right: parent.right; top: parent.top; margins: Theme.gapSmall }
+            lines: lines
         }
     }
 
@@ -101,27 +96,10 @@ Item {
         radius: Theme.radiusSmall
         color: Theme.color.sunken
         TextLabel { id: pathHead; x: Theme.gap; y: Theme.gapSmall; text: lines.pathCount > 0 ? qsTr("%Ln JSON fields changed", "", lines.pathCount) : qsTr("No JSON fields changed. The values differ only in whitespace or field order."); width: parent.width - 2 * x; quiet: true; font.pixelSize: Theme.smallSize }
-        ListView {
-            id: paths
-            anchors { fill: parent; topMargin: pathHead.height + 2 * Theme.gapSmall; leftMargin: Theme.gap; rightMargin: Theme.gap }
-            cacheBuffer: 0
-            clip: true
-            model: lines.paths
-            boundsBehavior: Flickable.StopAtBounds
-            C.ScrollBar.vertical: C.ScrollBar {}
-            delegate: Flow {
-                id: change
-                required property string sign
-                required property string path
-                required property string before
-                required property string after
-                width: paths.width
-                spacing: Theme.gapSmall
-                TextLabel { text: change.path; width: Math.min(implicitWidth, change.width); isData: true; fixed: true; elide: Text.ElideMiddle; font.pixelSize: Theme.smallSize }
-                TextLabel { visible: text.length > 0; width: Math.min(implicitWidth, change.width); text: change.before; isData: true; fixed: true; color: Theme.color.danger; font.pixelSize: Theme.smallSize }
-                TextLabel { text: change.sign === "+" ? "+" : change.sign === "-" ? "−" : "→"; isData: true; quiet: true; font.pixelSize: Theme.smallSize }
-                TextLabel { visible: text.length > 0; width: Math.min(implicitWidth, change.width); text: change.after; isData: true; fixed: true; color: Theme.color.accent; font.pixelSize: Theme.smallSize }
-            }
+        PathChanges {
+            anchors { fill: parent; leftMargin: Theme.gap; rightMargin: Theme.gap }
+            anchors.topMargin: pathHead.height + 2 * Theme.gapSmall
+            lines: lines
         }
     }
 }

@@ -13,6 +13,7 @@ namespace raftarium::gui {
 namespace {
 
 constexpr std::size_t kLineChangesMax = 1500;  // lines that differ; with more the rest is shown as replaced whole
+constexpr std::ptrdiff_t kLineComparisonsMax = 20'000'000;  // likewise; values with many equal lines reach this
 
 using LineList = std::vector<std::string>;
 using ReachedLines = std::vector<std::ptrdiff_t>;  // by diagonal: the line of the old one
@@ -27,15 +28,18 @@ std::vector<ReachedLines> searchWay(const LineList& before, const LineList& afte
         return reached[static_cast<std::size_t>(k + most + 1)];
     };
     std::vector<ReachedLines> trace;
-    for (std::ptrdiff_t d = 0; d <= most; ++d) {
+    std::ptrdiff_t comparisons = 0;
+    for (std::ptrdiff_t d = 0; d <= most && comparisons < kLineComparisonsMax; ++d) {
         // Only the diagonals that the next steps can look at are kept.
         trace.emplace_back(reached.begin() + (most + 1 - d - 1), reached.begin() + (most + 1 + d + 2));
         for (std::ptrdiff_t k = -d; k <= d; k += 2) {
             const bool down = k == -d || (k != d && at(k - 1) < at(k + 1));
             std::ptrdiff_t x = down ? at(k + 1) : at(k - 1) + 1;
+            const std::ptrdiff_t start = x;
             while (x < n && x - k < m &&
                    before[from + static_cast<std::size_t>(x)] == after[from + static_cast<std::size_t>(x - k)])
                 ++x;
+            comparisons += x - start + 1;
             at(k) = x;
             if (x >= n && x - k >= m) return trace;
         }

@@ -3,12 +3,7 @@
 
 #include "gui/keys/value/value_lines.h"
 
-#include "gui/models/text/byte_text.h"
 #include "gui/models/text/say.h"
-#include "gui/models/text/typed_bytes.h"
-
-#include <QClipboard>
-#include <QGuiApplication>
 
 #include <algorithm>
 #include <utility>
@@ -39,7 +34,7 @@ int ValueLines::rowCount(const QModelIndex& parent) const {
 
 QVariant ValueLines::data(const QModelIndex& index, int role) const {
     if (!checkIndex(index, CheckIndexOption::IndexIsValid)) return {};
-    const Line& line = m_shown.lines[static_cast<std::size_t>(index.row())];
+    const DiffRow& line = m_shown.lines[static_cast<std::size_t>(index.row())];
     switch (role) {
         case Qt::DisplayRole:
         case TextRole:
@@ -50,31 +45,56 @@ QVariant ValueLines::data(const QModelIndex& index, int role) const {
             return line.folded;
         case WrappedRole:
             return line.wrapped;
+        case FoldedChangesRole:
+            return line.foldedChanges;
+        case OldNumberRole:
+            return line.oldNumber;
+        case NewNumberRole:
+            return line.newNumber;
+        case MarkFromRole:
+            return line.markFrom;
+        case MarkToRole:
+            return line.markTo;
+        case NameEndRole:
+            return line.nameEnd;
         default:
             return {};
     }
 }
 
 QHash<int, QByteArray> ValueLines::roleNames() const {
-    return {{TextRole, "line"}, {SignRole, "sign"}, {FoldedRole, "folded"}, {WrappedRole, "wrapped"}};
+    return {{TextRole, "line"},
+            {SignRole, "sign"},
+            {FoldedRole, "folded"},
+            {WrappedRole, "wrapped"},
+            {FoldedChangesRole, "foldedChanges"},
+            {OldNumberRole, "oldNumber"},
+            {NewNumberRole, "newNumber"},
+            {MarkFromRole, "markFrom"},
+            {MarkToRole, "markTo"},
+            {NameEndRole, "nameEnd"}};
 }
 
 void ValueLines::setSource(KeySource* source) {
     if (source == m_source) return;
+    if (m_source) m_source->disconnect(this);
     m_source = source;
+    if (source) connect(source, &KeySource::replaced, this, [this] { m_values.reset(); });
     ask();
 }
 
 void ValueLines::setActive(bool active) {
     if (active == m_active) return;
     m_active = active;
-    ask();
+    emit questionChanged();
+    if (m_outdated) ask();  // otherwise the scroll position and the expanded folds are kept
 }
 
 void ValueLines::setKey(const QByteArray& key) {
     if (key == m_key) return;
     m_key = key;
     m_form = Automatic;
+    m_revealed = false;
     ask();
 }
 
@@ -95,6 +115,10 @@ void ValueLines::setForm(Form form) {
     if (std::exchange(m_form, form) != form) ask();
 }
 
+void ValueLines::setRevealed(bool revealed) {
+    if (std::exchange(m_revealed, revealed) != revealed) ask();
+}
+
 void ValueLines::setColumns(int columns) {
     if (columns > 0 && std::exchange(m_columns, columns) != columns) ask();
 }
@@ -102,11 +126,23 @@ void ValueLines::setColumns(int columns) {
 // Several properties change at a time, and one question is asked.
 void ValueLines::ask() {
     ++m_round;
+    m_outdated = true;
     emit questionChanged();
     emit valueChanged();
     if (std::exchange(m_waiting, true)) return;
     QMetaObject::invokeMethod(
         this, [this] { read(); }, Qt::QueuedConnection);
+}
+
+base::Status ValueLines::readValues(const KeyReader& reader, std::int64_t oldest, Values& values) {
+    for (const auto& [revision, into] : {std::pair(values.a, &values.before), std::pair(values.b, &values.after)}) {
+        if (revision == 0) continue;
+        auto stored = reader.value(values.key.toStdString(), revision, oldest);
+        if (!stored) return stored.error();
+        *into = std::move(stored->bytes);
+        values.size = stored->size;
+    }
+    return {};
 }
 
 void ValueLines::read() {
@@ -120,8 +156,8 @@ void ValueLines::read() {
     const bool known = m_values && m_values->key == m_key && m_values->a == m_a && m_values->b == m_b;
     m_asking = m_source->run<Answer>(
         this,
-        [key = m_key, a = m_a, b = m_b, oldest = m_oldest, form = m_form, columns = m_columns,
-         values = known ? m_values : nullptr](const KeySource::Store& store) {
+        [key = m_key, a = m_a, b = m_b, oldest = m_oldest, form = m_form, columns = m_columns, revealed = m_revealed,
+         values = known ? m_values : nullptr](const KeyReader& reader) {
             Answer answer;
             answer.values = values;
             if (!values) {
@@ -129,22 +165,12 @@ void ValueLines::read() {
                 read->key = key;
                 read->a = a;
                 read->b = b;
-                for (const auto& [revision, into] : {std::pair(a, &read->before), std::pair(b, &read->after)}) {
-                    if (revision == 0) continue;
-                    client::RangeOptions at;
-                    at.revision = std::max(revision, oldest);
-                    at.serializable = true;
-                    auto found = store.range(key.toStdString(), at);
-                    if (!found) {
-                        answer.status = found.error();
-                        return answer;
-                    }
-                    if (!found->kvs.empty()) *into = std::move(found->kvs.front().value);
-                }
-                read->size = store.valueSize ? store.valueSize(key.toStdString(), b) : read->after.size();
+                answer.status = readValues(reader, oldest, *read);
+                if (!answer.status) return answer;
                 answer.values = read;
             }
-            answer.shown = show(a == 0 ? nullptr : &answer.values->before, answer.values->after, form, columns);
+            answer.shown =
+                show(a == 0 ? nullptr : &answer.values->before, answer.values->after, form, columns, revealed);
             return answer;
         },
         [this, round = m_round](Answer answer) { finish(std::move(answer), round); });
@@ -154,6 +180,7 @@ void ValueLines::read() {
 void ValueLines::finish(Answer answer, quint64 round) {
     if (round != m_round) return;  // a newer question is on its way
     m_asking = false;
+    m_outdated = !answer.status;
     m_error = answer.status ? QString() : say(answer.status.error());
     beginResetModel();
     m_values = std::move(answer.values);
@@ -170,27 +197,5 @@ bool ValueLines::editable() const {
 }
 
 QByteArray ValueLines::value() const { return editable() ? QByteArray::fromStdString(m_values->after) : QByteArray(); }
-
-void ValueLines::copy() const {
-    if (!m_values) return;
-    const std::string& value = m_values->after;
-    const QByteArray bytes = QByteArray::fromRawData(value.data(), static_cast<qsizetype>(value.size()));
-    const bool escaped = m_shown.form == Escaped || !isPlainText(value);
-    QGuiApplication::clipboard()->setText(m_shown.form == Hex ? TypedBytes::write(bytes, TypedBytes::Hex)
-                                          : escaped           ? textOfBytes(value)
-                                                              : TypedBytes::write(bytes, TypedBytes::Text));
-}
-
-QString ValueLines::textBetween(int firstRow, int firstColumn, int lastRow, int lastColumn) const {
-    QString out;
-    const int last = std::min(lastRow, rowCount() - 1);
-    for (int row = std::max(0, firstRow); row <= last; ++row) {
-        const Line& line = m_shown.lines[static_cast<std::size_t>(row)];
-        if (row > firstRow && !line.wrapped) out += QLatin1Char('\n');
-        const int from = row == firstRow ? firstColumn : 0;
-        out += line.text.mid(from, row == lastRow ? lastColumn - from : -1);
-    }
-    return out;
-}
 
 }  // namespace raftarium::gui

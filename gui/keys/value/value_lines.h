@@ -5,7 +5,9 @@
 // compared on a pool thread, so one of many megabytes keeps nobody waiting.
 #pragma once
 
+#include "cluster/inspect/values/decoded_value.h"
 #include "gui/keys/source/key_source.h"
+#include "gui/keys/value/diff_rows.h"
 #include "gui/keys/value/path_list.h"
 #include "gui/keys/value/text_lines.h"
 
@@ -42,30 +44,45 @@ class ValueLines : public QAbstractListModel {
     Q_PROPERTY(bool json READ json NOTIFY stateChanged)                // the values are JSON
     Q_PROPERTY(bool text READ text NOTIFY stateChanged)                // they are text
     Q_PROPERTY(bool same READ same NOTIFY stateChanged)                // A and B have the same value
-    Q_PROPERTY(raftarium::gui::PathList* paths READ paths CONSTANT)    // with A, where both are JSON
+    Q_PROPERTY(raftarium::gui::PathList* paths READ paths CONSTANT)    // with A, if both have fields
     Q_PROPERTY(int pathCount READ pathCount NOTIFY stateChanged)
+    Q_PROPERTY(bool structured READ structured NOTIFY stateChanged)   // the values have fields
+    Q_PROPERTY(int changeCount READ changeCount NOTIFY stateChanged)  // runs of changed lines outside of folds
+    Q_PROPERTY(QString kind READ kind NOTIFY stateChanged)            // of a Kubernetes object
+    Q_PROPERTY(QString apiVersion READ apiVersion NOTIFY stateChanged)
+    Q_PROPERTY(QString note READ note NOTIFY stateChanged)   // how B was decoded, or why it was not
+    Q_PROPERTY(bool secret READ secret NOTIFY stateChanged)  // A or B is a Kubernetes Secret
+    Q_PROPERTY(bool revealed READ revealed WRITE setRevealed NOTIFY questionChanged)  // resets with the key
+    // The format cannot mask single fields of a Secret, so there are no lines until the user reveals it.
+    Q_PROPERTY(bool concealed READ concealed NOTIFY stateChanged)
 
 public:
-    enum Form { Automatic = -1, Text, Json, Hex, Escaped };
+    enum Form { Automatic = -1, Text, Json, Hex, Escaped, Decoded };
     Q_ENUM(Form)
-    // SignRole: "+", "-" or "" ; FoldedRole: so many lines that are the same in both stand here; then there is no text.
-    // WrappedRole: the line before goes on.
-    enum Roles { TextRole = Qt::UserRole + 1, SignRole, FoldedRole, WrappedRole };
+    // The roles are the fields of DiffRow.
+    enum Roles {
+        TextRole = Qt::UserRole + 1,
+        SignRole,
+        FoldedRole,
+        FoldedChangesRole,
+        WrappedRole,
+        OldNumberRole,
+        NewNumberRole,
+        MarkFromRole,
+        MarkToRole,
+        NameEndRole
+    };
 
-    struct Line {
-        QString text;
-        char sign = ' ';
-        int folded = 0;
-        bool wrapped = false;
-    };
     struct Shown {
-        std::vector<Line> lines;
+        std::vector<DiffRow> lines;
         std::vector<PathChange> paths;
+        inspect::DecodedValue identity;  // of B, without its fields
         Form form = Text;
-        bool json = false, text = false, same = false;
+        bool json = false, text = false, same = false, structured = false, secret = false, concealed = false;
     };
-    // What there is to show of two values; `before` may be null. Any thread.
-    static Shown show(const std::string* before, const std::string& after, Form form, int columns);
+    // Lays out one value, or two if `before` is not null. It is thread-safe.
+    static Shown show(const std::string* before, const std::string& after, Form form, int columns,
+                      bool revealed = false);
 
     explicit ValueLines(QObject* parent = nullptr);
     int rowCount(const QModelIndex& parent = {}) const override;
@@ -100,6 +117,19 @@ public:
     bool same() const { return m_shown.same; }
     PathList* paths() { return &m_paths; }
     int pathCount() const { return static_cast<int>(m_shown.paths.size()); }
+    bool structured() const { return m_shown.structured || m_shown.json; }
+    int changeCount() const;
+    QString kind() const { return QString::fromStdString(m_shown.identity.kind); }
+    QString apiVersion() const { return QString::fromStdString(m_shown.identity.apiVersion); }
+    QString note() const;
+    bool secret() const { return m_shown.secret; }
+    bool revealed() const { return m_revealed; }
+    void setRevealed(bool revealed);
+    bool concealed() const { return m_shown.concealed; }
+    Q_INVOKABLE void expand(int row);  // replaces a fold with its lines
+    Q_INVOKABLE void expandAll();
+    // Returns the first row of the next change after `row`, or before it. It wraps around, and is -1 without changes.
+    Q_INVOKABLE int nextChange(int row, bool backward) const;
     Q_INVOKABLE void readAgain() { ask(); }
     // B's value, to the clipboard, in the form that is shown. Text that is none is escaped.
     Q_INVOKABLE void copy() const;
@@ -125,6 +155,7 @@ private:
     };
     void ask();
     void read();
+    static base::Status readValues(const KeyReader& reader, std::int64_t oldest, Values& values);
     void finish(Answer answer, quint64 round);
 
     QPointer<KeySource> m_source;
@@ -132,7 +163,8 @@ private:
     std::int64_t m_a = 0, m_b = 0, m_oldest = 0;
     Form m_form = Automatic;
     int m_columns = 80;
-    bool m_active = false, m_asking = false, m_waiting = false;
+    bool m_active = false, m_asking = false, m_waiting = false, m_revealed = false;
+    bool m_outdated = true;  // the lines do not match the properties yet
     quint64 m_round = 0;
     QString m_error;
     std::shared_ptr<const Values> m_values;

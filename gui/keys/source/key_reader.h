@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// KeyReader is the interface through which the Keys models read a store: a running cluster, a recording or files on
+// disk. Its methods block, so call them on a pool thread (see KeySource::run()).
+#pragma once
+
+#include "cluster/client/key_past.h"
+#include "cluster/inspect/offline/offline_values.h"
+#include "gui/keys/source/key_page.h"
+#include "gui/keys/source/key_search.h"
+
+#include <optional>
+#include <string>
+
+namespace raftarium::gui {
+
+struct StoredHistory {
+    client::KeyPast past;
+    std::int64_t keepVersions = -1;  // the key's version limit; 0 for none, and -1 if the store does not report it
+};
+
+struct StoredValue {
+    std::string bytes;
+    std::size_t size = 0;  // of the whole value; a recording has only the beginning of a long value
+    inspect::ChangeOrigin origin = inspect::ChangeOrigin::database;
+    std::uint64_t entryIndex = 0;  // the log entry that wrote the value; 0 if it is unknown
+};
+
+class KeyReader {
+public:
+    virtual ~KeyReader() = default;
+
+    virtual base::Result<client::RangeResult> range(const std::string& key,
+                                                    const client::RangeOptions& options) const = 0;
+    // Returns the newest `max` changes of a key. `known` is the result of an earlier call, or null.
+    virtual base::Result<StoredHistory> history(const std::string& key, std::size_t max,
+                                                const client::KeyPast* known) const = 0;
+    // Returns the value that was put at `revision`, which may be the one version that `compactRevision` kept.
+    virtual base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
+                                            std::int64_t compactRevision) const = 0;
+    virtual base::Result<KeyChanges> changes(std::int64_t from, std::size_t max) const = 0;
+    virtual std::int64_t compactRevision() const = 0;  // 0 if there is none, or if it cannot be read
+    // Returns the granted TTL, or nullopt if the lease is gone or the store does not know it.
+    virtual std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const = 0;
+
+    RangeCall rangeCall() const {
+        return [this](const std::string& key, const client::RangeOptions& options) { return range(key, options); };
+    }
+};
+
+}  // namespace raftarium::gui

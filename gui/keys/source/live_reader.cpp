@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/keys/source/live_reader.h"
+
+#include "cluster/client/store_reader.h"
+#include "gui/keys/source/lagging_read.h"
+
+#include <algorithm>
+
+namespace raftarium::gui {
+
+base::Result<client::RangeResult> LiveReader::range(const std::string& key, const client::RangeOptions& options) const {
+    return readAfterCatchUp([this](const auto& name, const auto& how) { return m_client.range(name, how); }, key,
+                            options);
+}
+
+base::Result<StoredHistory> LiveReader::history(const std::string& key, std::size_t max,
+                                                const client::KeyPast* known) const {
+    if (!m_adminSocket.empty()) {
+        const auto reader = client::StoreReader::create("unix:" + m_adminSocket);
+        if (const auto rows = reader->keyRows(key, static_cast<std::uint32_t>(max)))
+            return StoredHistory{client::pastOfRows(m_client, key, *rows, max, known), rows->keepVersions};
+    }
+    auto past = client::readKeyPast(m_client, key, max, false, known);
+    if (!past) return past.error();
+    return StoredHistory{std::move(*past)};
+}
+
+base::Result<StoredValue> LiveReader::value(const std::string& key, std::int64_t revision,
+                                            std::int64_t compactRevision) const {
+    client::RangeOptions options;
+    options.revision = std::max(revision, compactRevision);
+    options.serializable = true;
+    auto found = range(key, options);
+    if (!found) return found.error();
+    StoredValue stored;
+    if (!found->kvs.empty()) stored.bytes = std::move(found->kvs.front().value);
+    stored.size = stored.bytes.size();
+    return stored;
+}
+
+base::Result<KeyChanges> LiveReader::changes(std::int64_t from, std::size_t max) const {
+    return readChanges(m_client, from, max);
+}
+
+// The API has no call for this, but the history of an unused key ends at the compaction boundary.
+std::int64_t LiveReader::compactRevision() const {
+    const auto past = client::readKeyPast(m_client, std::string("\0raftarium", 10), 1, false);
+    return past ? past->compactRevision : 0;
+}
+
+std::optional<std::int64_t> LiveReader::leaseTtlSeconds(std::int64_t lease) const {
+    const auto info = m_client.leaseTimeToLive(lease, false);
+    return info && info->grantedTtl > 0 ? std::optional(info->grantedTtl) : std::nullopt;
+}
+
+}  // namespace raftarium::gui

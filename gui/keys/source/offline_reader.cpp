@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/keys/source/offline_reader.h"
+
+#include "cluster/base/text.h"
+
+#include <algorithm>
+
+namespace raftarium::gui {
+
+namespace {
+
+constexpr std::size_t kOfflinePageKeys = 4096;  // the store is locked for one page at a time
+
+client::KeyValue keyValueOf(inspect::KeyVersion version) {
+    return {std::move(version.key), std::move(version.value), version.createRevision,
+            version.modRevision,    version.version,          version.lease};
+}
+
+bool passesRevisionFilter(const inspect::KeyVersion& version, const client::RangeOptions& options) {
+    return version.modRevision >= options.minModRevision &&
+           (options.maxModRevision == 0 || version.modRevision <= options.maxModRevision);
+}
+
+}  // namespace
+
+// Every page reports how many keys remain. Subtracting from the previous count keeps a scan of all pages linear.
+base::Result<std::int64_t> OfflineReader::countFrom(const inspect::RangeQuery& query) const {
+    const std::lock_guard lock(m_mutex);
+    const bool continues = query.rangeEnd == m_lastCounted.rangeEnd && query.revision == m_lastCounted.revision &&
+                           query.key >= m_lastCounted.key;
+    if (continues && query.key == m_lastCounted.key) return m_lastCount;
+    const auto counted = m_store->count(
+        continues ? inspect::RangeQuery{.key = m_lastCounted.key, .rangeEnd = query.key, .revision = query.revision}
+                  : query);
+    if (!counted) return counted.error();
+    m_lastCount = continues ? m_lastCount - *counted : *counted;
+    m_lastCounted = query;
+    return m_lastCount;
+}
+
+base::Result<client::RangeResult> OfflineReader::range(const std::string& key,
+                                                       const client::RangeOptions& options) const {
+    client::RangeResult result;
+    result.header.revision = m_store->info().revision;
+    inspect::RangeQuery whole{.key = key, .rangeEnd = options.rangeEnd, .keysOnly = options.keysOnly};
+    whole.revision = options.revision > 0 ? options.revision : result.header.revision;
+    const bool filtered = options.minModRevision != 0 || options.maxModRevision != 0;
+    const std::size_t limit = options.limit > 0 ? static_cast<std::size_t>(options.limit) : SIZE_MAX;
+    for (inspect::RangeQuery query = whole; !options.countOnly;) {
+        query.limit = filtered ? kOfflinePageKeys : std::min(kOfflinePageKeys, limit - result.kvs.size());
+        auto page = m_store->range(query);
+        if (!page) return page.error();
+        result.count += static_cast<std::int64_t>(page->versions.size());
+        result.more = page->more && !page->versions.empty();
+        if (result.more) query.key = page->versions.back().key + '\0';
+        for (inspect::KeyVersion& version : page->versions) {
+            if (!passesRevisionFilter(version, options)) continue;
+            if (result.kvs.size() < limit)
+                result.kvs.push_back(keyValueOf(std::move(version)));
+            else
+                result.more = true;
+        }
+        if (!result.more) return result;
+        if (result.kvs.size() == limit) break;
+    }
+    const auto count = options.countOnly ? m_store->count(whole) : countFrom(whole);
+    if (!count) return count.error();
+    result.count = *count;
+    return result;
+}
+
+base::Result<StoredHistory> OfflineReader::history(const std::string& key, std::size_t max,
+                                                   const client::KeyPast*) const {
+    StoredHistory history;
+    history.past.compactRevision = compactRevision();
+    auto& changes = history.past.changes;
+    do {
+        auto page = m_store->history(key, changes.empty() ? 0 : changes.back().modRevision, max - changes.size());
+        if (!page) return page.error();
+        history.past.whole = !page->more || page->versions.empty();
+        for (const inspect::KeyVersion& version : page->versions)
+            changes.push_back({key, {}, version.createRevision, version.modRevision, version.version, version.lease});
+    } while (!history.past.whole && changes.size() < max);
+    return history;
+}
+
+base::Result<StoredValue> OfflineReader::value(const std::string& key, std::int64_t revision, std::int64_t) const {
+    auto page = m_store->history(key, revision + 1, 1);
+    if (!page) return page.error();
+    if (page->versions.empty()) return StoredValue{};
+    inspect::KeyVersion& version = page->versions.front();
+    const std::size_t size = version.value.size();
+    return StoredValue{std::move(version.value), size, version.origin, version.entryIndex};
+}
+
+base::Result<KeyChanges> OfflineReader::changes(std::int64_t, std::size_t) const {
+    return base::sayError(
+        base::Errc::unavailable,
+        {RAFTARIUM_TEXT("Offline", "cannot search files for deleted keys; choose an earlier revision to see them"),
+         {}});
+}
+
+std::int64_t OfflineReader::compactRevision() const { return m_store->info().compactRevision; }
+
+std::optional<std::int64_t> OfflineReader::leaseTtlSeconds(std::int64_t lease) const {
+    return m_store->leaseTtlSeconds(lease);
+}
+
+}  // namespace raftarium::gui

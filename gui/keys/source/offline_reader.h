@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// OfflineReader reads keys from a data directory or a snapshot file. Several threads may use it at once.
+#pragma once
+
+#include "cluster/inspect/offline/offline_store.h"
+#include "gui/keys/source/key_reader.h"
+
+#include <memory>
+#include <mutex>
+#include <utility>
+
+namespace raftarium::gui {
+
+class OfflineReader : public KeyReader {
+public:
+    explicit OfflineReader(std::shared_ptr<const inspect::OfflineStore> store) : m_store(std::move(store)) {}
+
+    base::Result<client::RangeResult> range(const std::string& key, const client::RangeOptions& options) const override;
+    base::Result<StoredHistory> history(const std::string& key, std::size_t max,
+                                        const client::KeyPast* known) const override;
+    base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
+                                    std::int64_t compactRevision) const override;
+    base::Result<KeyChanges> changes(std::int64_t from, std::size_t max) const override;
+    std::int64_t compactRevision() const override;
+    std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const override;
+
+private:
+    base::Result<std::int64_t> countFrom(const inspect::RangeQuery& query) const;
+
+    std::shared_ptr<const inspect::OfflineStore> m_store;
+    mutable std::mutex m_mutex;  // guards the next two
+    mutable inspect::RangeQuery m_lastCounted;
+    mutable std::int64_t m_lastCount = 0;
+};
+
+}  // namespace raftarium::gui

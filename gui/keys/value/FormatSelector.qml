@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These segments choose the format in which a value is shown.
+import QtQuick
+import Raftarium.Keys
+import Raftarium.Theme
+
+Segments {
+    required property ValueLines lines
+    property bool offersEscaped: false
+    readonly property var formats: [ValueLines.Decoded, ValueLines.Text, ValueLines.Json, ValueLines.Hex,
+                                    ValueLines.Escaped]
+
+    choices: [qsTr("Decoded"), qsTr("Text"), qsTr("JSON"), qsTr("Hex"), qsTr("Escaped")].slice(0, offersEscaped ? 5 : 4)
+    current: formats.indexOf(lines.shownForm)
+    enabled: lines.b > 0
+    onChosen: index => lines.form = formats[index]
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// AsOfControl sets the revision at which the whole workspace shows the store.
+import QtQuick
+import QtQuick.Layouts
+import Raftarium.Keys
+import Raftarium.Theme
+
+ColumnLayout {
+    id: root
+
+    required property KeyBrowser browser
+    readonly property real shown: browser.asOf > 0 ? browser.asOf : browser.newest
+
+    function focusField() {
+        field.forceActiveFocus()
+    }
+
+    spacing: 2
+    enabled: browser.newest > 0
+
+    RowLayout {
+        spacing: Theme.gapSmall + 2
+
+        TextLabel {
+            Layout.fillWidth: true
+            text: qsTr("As of revision")
+            font.pixelSize: Theme.smallSize
+            font.weight: Font.DemiBold
+            fontSizeMode: Text.HorizontalFit
+            minimumPixelSize: 10
+        }
+        RevisionField {
+            id: field
+            revision: root.shown
+            newest: root.browser.newest
+            horizontalAlignment: TextInput.AlignHCenter
+            font.pixelSize: Theme.smallSize
+            onRevisionEntered: revision => root.browser.pin(revision)
+        }
+        PushButton {
+            Layout.preferredHeight: field.height
+            small: true
+            text: qsTr("Latest")
+            enabled: root.browser.pinned
+            onClicked: root.browser.pin(0)
+        }
+    }
+    RevisionSlider {
+        Layout.fillWidth: true
+        revision: root.shown
+        oldest: root.browser.oldest
+        newest: root.browser.newest
+        onMoved: root.browser.pin(value)
+    }
+    RowLayout {
+        TextLabel {
+            text: String(root.browser.oldest)
+            isData: true
+            fixed: true
+            color: root.browser.oldest > 1 ? Theme.color.warning : Theme.color.dim
+            font.pixelSize: Theme.smallSize - 1
+        }
+        TextLabel {
+            Layout.fillWidth: true
+            horizontalAlignment: Text.AlignHCenter
+            text: root.browser.asOf > 0 ? qsTr("◆ changed since") : ""
+            color: Theme.color.warning
+            font.pixelSize: Theme.smallSize - 1
+        }
+        TextLabel {
+            text: String(root.browser.newest)
+            isData: true
+            fixed: true
+            quiet: true
+            font.pixelSize: Theme.smallSize - 1
+        }
+    }
+}

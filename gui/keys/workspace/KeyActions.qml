@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// KeyActions holds the Export, Edit, Restore and Delete buttons of the selected key, with their dialogs.
+import QtQuick
+import Raftarium.Files
+import Raftarium.Keys
+import Raftarium.Theme
+
+Row {
+    id: root
+
+    required property KeyBrowser browser
+    required property ValueLines lines
+    readonly property KeyHistory history: browser.history
+    readonly property KeyActs acts: browser.acts
+    // The versions on screen that differ from the current one, as {side, revision}.
+    readonly property var restorable: [{side: "A", revision: history.a}, {side: "B", revision: history.b}]
+        .filter(version => version.revision > 0 && version.revision !== history.newest)
+    signal editRequested()
+
+    spacing: Theme.gap
+
+    PushButton {
+        implicitWidth: Math.ceil(contentItem.implicitWidth + 2.8 * Theme.gap)
+        letters: Theme.smallSize
+        text: qsTr("Export…")
+        enabled: root.browser.source.ready
+        onClicked: exportDialog.ask()
+    }
+    LockableButton {
+        source: root.browser.source
+        text: qsTr("Edit")
+        available: root.lines.editable
+        purpose: root.history.b > 0 && !root.lines.editable && !root.lines.loading
+            ? qsTr("This value is too long to edit here. To replace it, import a file.") : ""
+        onClicked: root.editRequested()
+    }
+    LockableButton {
+        source: root.browser.source
+        text: root.restorable.length === 1 ? qsTr("Restore %1…").arg(root.restorable[0].side) : qsTr("Restore…")
+        available: root.restorable.length > 0
+        onClicked: restoreDialog.ask()
+    }
+    LockableButton {
+        source: root.browser.source
+        text: qsTr("Delete")
+        danger: !locked
+        available: root.history.newest > 0
+        onClicked: deleteDialog.ask()
+    }
+
+    DeleteKeyDialog {
+        id: deleteDialog
+        session: root.browser.session
+        history: root.history
+    }
+    Dialog {
+        id: restoreDialog
+
+        // These are fixed when the dialog opens, so a write in the meantime makes the restore fail.
+        property var versions: []
+        property var key
+        property real lastChange: 0
+        property bool exists: false
+
+        function ask() {
+            versions = root.restorable
+            key = root.history.key
+            lastChange = root.history.lastChange
+            exists = root.history.newest > 0
+            title = qsTr("Restore %1?").arg(root.history.shortText)
+            choose(versions.length - 1)
+            open()
+        }
+        function choose(index: int) {
+            const revision = versions[index].revision
+            side.current = index
+            body = exists
+                ? qsTr("Restores the value from revision %1, but only if the key is unchanged since revision %2.")
+                    .arg(String(revision)).arg(String(lastChange))
+                : qsTr("Recreates the key with the value from revision %1, "
+                       + "unless another client has already recreated the key.").arg(String(revision))
+            // The version that compaction kept can be read only at the compaction's revision.
+            command = root.acts.restore(key, Math.max(revision, root.history.compactRevision), lastChange)
+        }
+
+        yes: qsTr("Restore")
+        danger: true
+        onAccepted: root.acts.act()
+
+        Segments {
+            id: side
+            width: parent.width
+            visible: choices.length > 1
+            isData: true
+            choices: restoreDialog.versions.map(version => `${version.side} ${version.revision}`)
+            onChosen: index => restoreDialog.choose(index)
+        }
+    }
+    Dialog {
+        id: exportDialog
+
+        function ask() {
+            path.text = root.acts.suggestFile()
+            open()
+            path.forceActiveFocus()
+        }
+
+        title: qsTr("Export keys")
+        body: root.browser.asOf > 0
+            ? qsTr("Exports the keys as of revision %1, as JSON with one key per line.").arg(String(root.browser.asOf))
+            : qsTr("Exports the keys as JSON, one key per line.")
+        yes: qsTr("Save")
+        ready: path.text.length > 0
+        onAccepted: {
+            root.acts.exportKey(root.history.key, scope.current, root.browser.asOf, path.text)
+            progress.open()
+        }
+
+        Segments {
+            id: scope
+            width: parent.width
+            choices: [qsTr("This key"), qsTr("Same prefix"), qsTr("All keys")]  // as KeyActs.ExportScope
+            onChosen: index => current = index
+        }
+        PathField {
+            id: path
+            width: parent.width
+            saves: true
+            placeholderText: qsTr("file")
+            onAccepted: exportDialog.accept()
+        }
+    }
+    ExportProgress {
+        id: progress
+        acts: root.acts
+    }
+}

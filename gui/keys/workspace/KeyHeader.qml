@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// KeyHeader names the selected key, says what its value is, and offers the actions on it.
+import QtQuick
+import QtQuick.Layouts
+import Raftarium.Keys
+import Raftarium.Theme
+
+Item {
+    id: root
+
+    required property KeyBrowser browser
+    required property ValueLines lines
+    readonly property KeyHistory history: browser.history
+    readonly property bool narrow: width < 800 * Theme.u
+    readonly property string note: history.written && !history.exists && history.modified > 0
+        ? qsTr("Deleted at revision %1").arg(String(history.modified))
+        : history.written && !history.exists && !history.truncated
+        ? qsTr("Did not exist at revision %1").arg(String(history.asOf))
+        : lines.shownBytes < lines.bytes
+        ? qsTr("The recording contains only %1 of %Ln bytes", "", lines.bytes).arg(lines.shownBytes)
+        : lines.note
+    signal editRequested()
+
+    implicitHeight: grid.implicitHeight + 2 * Theme.gap
+
+    component Fact: Row {
+        id: fact
+
+        property string name
+        property string value
+
+        visible: value.length > 0
+        spacing: Theme.gapSmall + 2
+
+        TextLabel {
+            text: fact.name
+            isData: true
+            quiet: true
+            font.pixelSize: Theme.smallSize
+        }
+        TextLabel {
+            leftPadding: Theme.gap
+            rightPadding: Theme.gap
+            text: fact.value.slice(0, 60)
+            isData: true
+            color: Theme.color.accent
+            font.pixelSize: Theme.smallSize
+            font.weight: Font.DemiBold
+
+            Rectangle {
+                anchors.fill: parent
+                z: -1
+                radius: Theme.radiusSmall
+                color: Theme.color.selection
+            }
+        }
+    }
+
+    GridLayout {
+        id: grid
+        x: 1.5 * Theme.gap
+        y: Theme.gap
+        width: root.width - 2 * x
+        columns: 2
+        rowSpacing: 2
+        columnSpacing: Theme.gapLarge
+
+        Item {
+            id: title
+            readonly property real room: width - copy.width
+            Layout.fillWidth: true
+            Layout.columnSpan: root.narrow ? 2 : 1
+            implicitHeight: copy.height
+
+            Row {
+                TextLabel {
+                    width: Math.min(implicitWidth, title.room - name.width)
+                    height: title.height
+                    text: root.history.prefixText
+                    isData: true
+                    fixed: true
+                    quiet: true
+                    elide: Text.ElideMiddle
+                    font.pixelSize: Theme.titleSize
+                }
+                TextLabel {
+                    id: name
+                    width: Math.min(implicitWidth, title.room * (root.history.prefixText.length > 0 ? 0.7 : 1))
+                    height: title.height
+                    text: root.history.nameText
+                    isData: true
+                    fixed: true
+                    elide: Text.ElideMiddle
+                    font.pixelSize: Theme.titleSize
+                    font.weight: Font.DemiBold
+                }
+                CopyButton {
+                    id: copy
+                    hint: qsTr("Copy the key")
+                    onClicked: Clip.copy(root.history.keyText)
+                }
+            }
+        }
+        KeyActions {
+            Layout.row: root.narrow ? 1 : 0
+            Layout.column: 1
+            Layout.rowSpan: root.narrow ? 1 : 2
+            browser: root.browser
+            lines: root.lines
+            onEditRequested: root.editRequested()
+        }
+        Item {
+            Layout.row: 1
+            Layout.column: 0
+            Layout.fillWidth: true
+            implicitHeight: noteLabel.implicitHeight + 2
+            clip: true
+
+            Row {
+                spacing: 1.5 * Theme.gap
+
+                Fact {
+                    name: "kind"
+                    value: root.lines.kind
+                }
+                Fact {
+                    name: "apiVersion"
+                    value: root.narrow ? "" : root.lines.apiVersion
+                }
+                TextLabel {
+                    id: noteLabel
+                    width: Math.max(1, parent.parent.width - x)
+                    text: root.note
+                    quiet: true
+                    font.pixelSize: Theme.smallSize
+
+                    HoverHandler {
+                        id: noteHover
+                    }
+                    Hint {
+                        text: root.note
+                        shown: noteHover.hovered && noteLabel.truncated
+                    }
+                }
+            }
+        }
+    }
+}

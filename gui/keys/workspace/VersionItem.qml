@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This row of the version list shows a put or a tombstone. A click chooses it as B, and Shift+click as A.
+import QtQuick
+import Raftarium.Keys
+import Raftarium.Theme
+import Raftarium.Widgets
+
+Rectangle {
+    id: root
+
+    required property versionRow row
+    required property KeyHistory history
+    required property var places  // of the list's columns
+    property bool focused: false
+    readonly property bool tombstone: row.kind === VersionList.Tombstone
+    readonly property string side: tombstone ? ""
+        : row.revision === history.b ? "B" : row.revision === history.a ? "A" : ""
+    readonly property real lineHeight: Math.round(Theme.smallSize * 1.4)
+    readonly property string summary: tombstone ? qsTr("Deleted (tombstone)")
+        : row.version === 1 ? qsTr("Created")
+        : row.previous > 0 || history.truncated ? row.summary
+        : row.revision > history.compactRevision ? qsTr("Earlier versions are not stored")
+        : row.version === 2 ? qsTr("Oldest version kept; 1 was compacted")
+        : qsTr("Oldest version kept; 1–%1 were compacted").arg(String(row.version - 1))
+    readonly property string originText: row.origin === VersionList.WalCommitted
+        ? qsTr("Only the WAL has this version. Entry %1 is committed, but the database does not contain it yet.")
+        : qsTr("Only the WAL has this version. Entry %1 is beyond the recorded commit, "
+               + "but a client may have seen it succeed.")
+    signal pressed()
+
+    implicitHeight: (tombstone && !origin.visible ? 1 : 2) * lineHeight + Theme.gap + 2
+    radius: Theme.radiusSmall
+    color: side === "B" ? Theme.color.selection : pointer.containsMouse ? Theme.color.hover : "transparent"
+    border.width: side === "B" && focused ? 2 : side.length > 0 ? 1 : 0
+    border.color: side === "B" ? Theme.color.accent : Theme.color.strongLine
+    Accessible.role: Accessible.ListItem
+    Accessible.name: `${row.revision} ${summary}`
+    Accessible.onPressAction: history.chooseB(row.revision)
+
+    component Cell: TableCell {
+        y: Theme.gapSmall + 1
+        height: Math.round(Theme.smallSize * 1.4)
+        isData: true
+        fixed: true
+        font.pixelSize: Theme.smallSize
+    }
+
+    MouseArea {
+        id: pointer
+        anchors.fill: parent
+        hoverEnabled: true
+        onClicked: event => {
+            root.pressed()
+            if (event.modifiers & Qt.ShiftModifier)
+                root.history.chooseA(root.row.revision)
+            else
+                root.history.chooseB(root.row.revision)
+        }
+    }
+    SideBadge {
+        x: root.places[0].x
+        anchors.verticalCenter: parent.verticalCenter
+        side: root.side
+    }
+    TableCell {
+        readonly property bool later: root.history.asOf > 0 && root.row.revision > root.history.asOf
+        at: root.places[0]
+        horizontalAlignment: Text.AlignHCenter
+        text: root.side.length > 0 ? "" : later ? "◆" : root.tombstone ? "✕" : ""
+        isData: true
+        color: later ? Theme.color.warning : Theme.color.danger
+        font.pixelSize: Theme.smallSize
+    }
+    Cell {
+        at: root.places[1]
+        text: String(root.row.revision)
+        elide: Text.ElideNone
+        color: root.tombstone ? Theme.color.danger : Theme.color.text
+    }
+    Cell {
+        at: root.places[2]
+        text: root.tombstone ? "" : String(root.row.version)
+    }
+    Cell {
+        at: root.places[3]
+        text: root.tombstone ? "" : root.row.size
+        fontSizeMode: Text.HorizontalFit
+    }
+    Cell {
+        at: root.places[4]
+        text: root.tombstone ? "" : root.row.lease.length === 0 ? qsTr("none")
+            : root.row.ttlSeconds > 0 ? qsTr("%1 s").arg(String(root.row.ttlSeconds)) : `…${root.row.lease.slice(-4)}`
+        fixed: false
+        color: root.row.lease.length > 0 ? Theme.color.vote : Theme.color.dim
+
+        HoverHandler {
+            id: leaseHover
+        }
+        Hint {
+            text: qsTr("lease %1").arg(root.row.lease)
+            shown: leaseHover.hovered && root.row.lease.length > 0
+        }
+    }
+    TextLabel {
+        id: summaryLabel
+        readonly property bool inline: root.tombstone && !origin.visible
+        x: root.places[inline ? 2 : 1].x
+        y: root.height - height - Theme.gapSmall - 1
+        width: (origin.visible ? origin.x : root.width) - x - Theme.gapSmall
+        height: root.lineHeight
+        text: root.summary
+        isData: root.row.previous > 0
+        color: root.tombstone ? Theme.color.danger : root.side.length > 0 ? Theme.color.text : Theme.color.dim
+        font.pixelSize: Theme.smallSize
+
+        HoverHandler {
+            id: summaryHover
+        }
+        Hint {
+            text: root.summary
+            isData: summaryLabel.isData
+            shown: summaryHover.hovered && summaryLabel.truncated
+        }
+    }
+    TextLabel {
+        id: origin
+        x: root.width - width - Theme.gapSmall - 2
+        y: summaryLabel.y
+        height: root.lineHeight
+        visible: root.row.origin !== VersionList.Database
+        text: root.row.origin === VersionList.WalCommitted ? qsTr("WAL only") : qsTr("WAL, beyond commit")
+        color: Theme.color.warning
+        font.pixelSize: Theme.smallSize - 1
+        font.weight: Font.DemiBold
+
+        HoverHandler {
+            id: originHover
+        }
+        Hint {
+            text: root.originText.arg(String(root.row.entryIndex))
+            shown: originHover.hovered
+        }
+    }
+}

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This test drives the Keys workspace on a real node with the keyboard and the mouse.
+import QtQuick
+import QtTest
+import Raftarium.Keys
+import Raftarium.Models
+import "find.js" as Find
+
+Item {
+    id: root
+    width: 1340
+    height: 760
+
+    Timer {
+        running: true
+        repeat: true
+        interval: 16
+        onTriggered: bench.session?.advance(0.016)
+    }
+    Component {
+        id: workspaceComponent
+        KeysWorkspace {
+            anchors.fill: parent
+            session: bench.session
+        }
+    }
+    Component {
+        id: panelComponent
+        KeysPanel {
+            anchors.fill: parent
+            session: bench.session
+        }
+    }
+
+    TestCase {
+        name: "Keys workspace"
+        when: windowShown
+
+        readonly property int patience: 60000
+        property var workspace: null
+        property var revisions: []
+
+        function initTestCase() {
+            verify(bench.real(1))
+            tryVerify(() => bench.session.api.reachable && bench.session.summary.leaderName.length > 0, patience)
+            workspace = workspaceComponent.createObject(root)
+            for (const replicas of [1, 2, 3]) {
+                const before = Math.max(1, bench.session.summary.newestRevision)
+                const config = {a: 1, b: 2, c: 3, d: 4, e: 5, f: 6, replicas: replicas}
+                bench.session.actions.put("shop/config", JSON.stringify(config))
+                tryVerify(() => bench.session.summary.newestRevision > before, patience)
+                revisions.push(bench.session.summary.newestRevision)
+            }
+        }
+        function cleanupTestCase() {
+            workspace?.destroy()
+            bench.close()
+        }
+        function shown(text) {
+            tryVerify(() => Find.label(root, text) !== null, patience, text)
+            Find.finishLayout(root)
+            return Find.label(root, text)
+        }
+        function typeText(text) {
+            for (const character of text)
+                keyClick(character)
+        }
+
+        function test_browseCompareAndRestore() {
+            const [first, second, third] = revisions
+            const history = Find.first(workspace, item => item.searchScope !== undefined)
+                .browser.history
+            const comparesPair = (a, b) => tryVerify(() => history.a === a && history.b === b, patience, `${a} → ${b}`)
+            workspace.forceActiveFocus()
+            keyClick(Qt.Key_F, Qt.ControlModifier)
+            typeText("conf")
+            shown("shop/config")
+            keyClick(Qt.Key_Down)
+            keyClick(Qt.Key_Down)
+            comparesPair(second, third)
+            tryCompare(bench.session.links, "revision", third, patience)
+
+            mouseClick(shown("replicas 1 → 2"))
+            comparesPair(first, second)
+            keyClick(Qt.Key_Up)
+            comparesPair(second, third)
+            keyClick(Qt.Key_Down, Qt.ShiftModifier)
+            comparesPair(first, third)
+
+            const diff = Find.first(workspace, item => item.currentChange !== undefined)
+            tryVerify(() => !workspace.busy && diff.lines.changeCount === 1, patience)
+            keyClick(Qt.Key_F7)
+            compare(diff.itemAtIndex(diff.currentChange).line.trim(), '"replicas": 1')
+            const folded = diff.count
+            mouseClick(diff.itemAtIndex(1), 200, 5)
+            compare(diff.count, folded + 3)
+
+            keyClick(Qt.Key_G, Qt.ControlModifier)
+            typeText(String(second))
+            keyClick(Qt.Key_Return)
+            comparesPair(first, second)
+            shown("◆")
+
+            workspace.visible = false
+            const panel = panelComponent.createObject(root)
+            tryVerify(() => panel.history.keyText === "shop/config" && panel.history.b === second, patience)
+            compare(panel.history.asOf, second)
+            panel.visible = false
+            panel.destroy()
+            workspace.visible = true
+
+            mouseClick(Find.button(workspace, "Latest"))
+            comparesPair(second, third)
+            mouseClick(Find.button(workspace, "Restore A…"))
+            tryVerify(() => Find.button(Find.top(root), "Restore") !== null, patience)
+            mouseClick(Find.button(Find.top(root), "Restore"))
+            shown("replicas 3 → 2")
+        }
+    }
+}
