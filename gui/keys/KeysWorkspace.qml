@@ -7,6 +7,7 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import QtQuick.Controls.Basic as C
 import QtQuick.Layouts
+import QtQuick.Templates as T
 import Raftarium.Keys
 import Raftarium.Models
 import Raftarium.Theme
@@ -123,7 +124,7 @@ FocusScope {
                     Layout.fillHeight: true
                     handle: Rectangle {
                         implicitWidth: 1
-                        color: C.SplitHandle.hovered ? Theme.color.accent : Theme.color.line
+                        color: T.SplitHandle.hovered ? Theme.color.accent : Theme.color.line
                         containmentMask: Item {
                             x: -Theme.gapSmall
                             width: Theme.gap

@@ -12,6 +12,7 @@ Rectangle {
 
     required property var choices
     property int current: 0
+    property int letters: Theme.bodySize
     property bool isData: false  // the choices, see TextLabel
     signal chosen(int index)
 
@@ -62,7 +63,7 @@ Rectangle {
                     rightPadding: 2
                     color: segment.selected ? Theme.color.onAccent : Theme.color.dim
                     font.weight: segment.selected ? Font.DemiBold : Font.Normal
-                    font.pixelSize: Theme.bodySize
+                    font.pixelSize: root.letters
                 }
                 MouseArea {
                     id: area

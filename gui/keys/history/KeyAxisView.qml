@@ -63,13 +63,14 @@ Item {
 
     Item {
         id: labels
-        width: parent.width
+        width: parent.width - (pager.visible ? pager.width : 0)
         height: Theme.smallSize * 1.4
         TextLabel {
             id: compacted
             visible: root.history.horizon > 0
             width: Math.min(implicitWidth, parent.width * 0.6)
-            x: Math.max(0, Math.min(root.history.horizon - width - Theme.gapSmall, parent.width - width))
+            x: root.history.horizon + (root.history.horizon > width + Theme.gapSmall
+                                       ? -width - Theme.gapSmall : Theme.gapSmall)
             text: qsTr("compacted at %1").arg(String(root.history.compactRevision))
             color: Theme.color.warning
             font.pixelSize: Theme.smallSize
@@ -84,7 +85,7 @@ Item {
                 // That of now may begin before its band, which is often short.
                 readonly property real least: row.deleted === 0 ? labels.width - implicitWidth - Theme.gapSmall : labels.width
                 x: Math.max(Math.min(band.row.from - 10 * Theme.u, least), free)
-                width: Math.max(0, band.row.to - x - Theme.gapSmall)
+                width: Math.max(0, Math.min(band.row.to, labels.width) - x - Theme.gapSmall)
                 visible: width > 5 * Theme.smallSize
                 text: root.generationLabel(band.row.number, band.row.created, band.row.deleted)
                 quiet: band.row.deleted !== 0
@@ -170,6 +171,7 @@ Item {
     }
 
     Row {  // what does not fit
+        id: pager
         anchors { right: parent.right; top: parent.top }
         visible: root.history.older > 0 || root.history.shift > 0
         IconButton {

@@ -13,6 +13,7 @@ Segments {
                                     ValueLines.Escaped]
 
     choices: [qsTr("Decoded"), qsTr("Text"), qsTr("JSON"), qsTr("Hex"), qsTr("Escaped")].slice(0, offersEscaped ? 5 : 4)
+    letters: Theme.smallSize
     current: formats.indexOf(lines.shownForm)
     enabled: lines.b > 0
     onChosen: index => lines.form = formats[index]

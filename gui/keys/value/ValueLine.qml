@@ -55,6 +55,9 @@ Rectangle {
         fixed: true
         quiet: true
         elide: Text.ElideNone
+        leftPadding: 2
+        fontSizeMode: Text.HorizontalFit
+        minimumPixelSize: 8
         horizontalAlignment: Text.AlignRight
         font.pixelSize: Theme.smallSize - 1
     }

@@ -146,8 +146,8 @@ base::Status ValueLines::readValues(const KeyReader& reader, std::int64_t oldest
 }
 
 void ValueLines::read() {
-    m_waiting = m_asking = false;
-    if (!m_active || !m_source) return;
+    m_waiting = false;
+    if (m_asking || !m_active || !m_source) return;  // finish() starts the next read, so large values do not pile up
     if (m_key.isEmpty() || m_b == 0) {
         finish({}, m_round);
         return;
@@ -178,8 +178,8 @@ void ValueLines::read() {
 }
 
 void ValueLines::finish(Answer answer, quint64 round) {
-    if (round != m_round) return;  // a newer question is on its way
     m_asking = false;
+    if (round != m_round) return read();
     m_outdated = !answer.status;
     m_error = answer.status ? QString() : say(answer.status.error());
     beginResetModel();

@@ -65,7 +65,7 @@ FocusScope {
                 focus: true
                 lines: root.lines
                 signed: root.history.a > 0
-                numberWidth: (root.lines.bytes > 8000 ? 4 : 2.5) * Theme.smallSize
+                numberWidth: 2.7 * Theme.smallSize
                 lineHeight: Math.round(Theme.smallSize * 1.2 + 4 * Theme.u) - (root.tight ? 1 : 0)
             }
             PathChanges {

@@ -86,7 +86,7 @@ Item {
 
             FormatSelector {
                 Layout.fillWidth: root.narrow
-                Layout.preferredWidth: Math.min(18 * Theme.bodySize, root.width * 0.42)
+                Layout.preferredWidth: Math.min(20 * Theme.smallSize, root.width * 0.45)
                 lines: root.lines
             }
             IconButton {

@@ -32,6 +32,8 @@ FocusScope {
         asOf.focusField()
     }
 
+    onSearchTextChanged: if (searchText.length === 0) browser.tree.reveal(browser.history.key)
+
     Connections {
         target: root.browser
         function onRevealed(row: int) { list.show(row) }
@@ -67,6 +69,7 @@ FocusScope {
             font.family: length > 0 ? Theme.mono : Theme.sans
             font.pixelSize: Theme.smallSize
             Keys.onDownPressed: root.takeFocus()
+            Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape
             Keys.onEscapePressed: length > 0 ? clear() : root.takeFocus()
 
             KeyHint {
@@ -84,6 +87,7 @@ FocusScope {
 
             Segments {
                 id: scope
+                letters: Theme.smallSize
                 Layout.fillWidth: true
                 choices: [qsTr("Keys"), qsTr("Values"), qsTr("Deleted")].slice(0, root.browser.source.offline ? 2 : 3)
                 onChosen: index => current = index

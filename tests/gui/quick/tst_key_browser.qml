@@ -467,7 +467,7 @@ Item {
                 bench.session.actions.put("counter", "1")
             tryVerify(() => !bench.session.actions.busy, patience)
             click("counter")
-            const newest = () => Find.first(panel, item => item.side === "B" && item.modelData?.version === 100)
+            const newest = () => Find.first(panel, item => item.side === "B" && item.row?.version === 100)
             tryVerify(() => newest() !== null, patience)
             const axis = Find.first(panel, item => item.digitWidth !== undefined)
             verify(Find.label(newest(), "100").implicitWidth < axis.boxWidth(100))
