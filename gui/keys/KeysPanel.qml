@@ -60,7 +60,8 @@ Item {
                     id: count
                     anchors { right: parent.right; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
                     visible: search.width > 200 * Theme.u && root.tree.shownRevision > 0
-                    text: root.tree.searches ? qsTr("%Ln found", "", root.tree.foundKeys) : qsTr("%Ln keys", "", root.tree.total)
+                    text: root.tree.searches ? qsTr("%Ln found", "", root.tree.foundKeys)
+                                             : qsTr("%Ln keys", "", root.tree.total)
                     quiet: true
                     font.pixelSize: Theme.smallSize
                 }

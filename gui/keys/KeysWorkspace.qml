@@ -30,8 +30,12 @@ FocusScope {
     signal openRequested()
 
     function focusNextPane() {
-        const panes = browser.history.written ? [tree, versions, diff] : [tree]
-        panes[(panes.findIndex(pane => pane.activeFocus) + 1) % panes.length].takeFocus()
+        if (tree.activeFocus && browser.history.written)
+            versions.takeFocus()
+        else if (versions.activeFocus)
+            diff.takeFocus()
+        else
+            tree.takeFocus()
     }
 
     KeyBrowser {

@@ -83,7 +83,8 @@ Item {
                 readonly property real free: Math.max(compacted.visible ? compacted.x + compacted.width + Theme.gap : 0,
                                                       row.previousEnd < 0 ? 0 : row.previousEnd + Theme.gap)
                 // That of now may begin before its band, which is often short.
-                readonly property real least: row.deleted === 0 ? labels.width - implicitWidth - Theme.gapSmall : labels.width
+                readonly property real least: row.deleted === 0 ? labels.width - implicitWidth - Theme.gapSmall
+                                                                : labels.width
                 x: Math.max(Math.min(band.row.from - 10 * Theme.u, least), free)
                 width: Math.max(0, Math.min(band.row.to, labels.width) - x - Theme.gapSmall)
                 visible: width > 5 * Theme.smallSize
@@ -100,13 +101,15 @@ Item {
             id: mark
             required property axisMarkRow row
             readonly property string kind: row.kind
-            readonly property string side: kind !== "put" ? "" : row.revision === root.history.b ? "B" : row.revision === root.history.a ? "A" : ""
+            readonly property string side: kind !== "put" ? ""
+                : row.revision === root.history.b ? "B" : row.revision === root.history.a ? "A" : ""
             x: row.x - width / 2
             width: 40 * Theme.u
             y: labels.height
             height: root.height - y
             Accessible.role: Accessible.Button
-            Accessible.name: kind === "delete" ? qsTr("deleted at revision %1").arg(String(row.revision)) : qsTr("version %1, revision %2").arg(row.version).arg(String(row.revision))
+            Accessible.name: kind === "delete" ? qsTr("deleted at revision %1").arg(String(row.revision))
+                : qsTr("version %1, revision %2").arg(row.version).arg(String(row.revision))
             Accessible.onPressAction: root.history.chooseB(row.revision)
 
             SideBadge {
@@ -137,8 +140,12 @@ Item {
             }
             HoverHandler { id: hover; cursorShape: mark.kind === "put" ? Qt.PointingHandCursor : Qt.ArrowCursor }
             Hint {
-                text: mark.kind === "gone" ? qsTr("This version was written at revision %1 and later removed by compaction.").arg(String(mark.row.revision))
-                    : mark.row.kept ? qsTr("Compaction kept this version because it was the key’s current version at revision %1.").arg(String(root.history.compactRevision))
+                text: mark.kind === "gone"
+                    ? qsTr("This version was written at revision %1 and later removed by compaction.")
+                        .arg(String(mark.row.revision))
+                    : mark.row.kept
+                    ? qsTr("Compaction kept this version because it was the key’s current version at revision %1.")
+                        .arg(String(root.history.compactRevision))
                     : mark.kind === "delete" ? qsTr("Deleted at revision %1").arg(String(mark.row.revision))
                     : qsTr("Click to show this value. Shift+click to compare it with the version marked B.")
                 shown: hover.hovered

@@ -11,8 +11,9 @@ Segments {
     property bool offersEscaped: false
     readonly property var formats: [ValueLines.Decoded, ValueLines.Text, ValueLines.Json, ValueLines.Hex,
                                     ValueLines.Escaped]
+    readonly property var names: [qsTr("Decoded"), qsTr("Text"), qsTr("JSON"), qsTr("Hex"), qsTr("Escaped")]
 
-    choices: [qsTr("Decoded"), qsTr("Text"), qsTr("JSON"), qsTr("Hex"), qsTr("Escaped")].slice(0, offersEscaped ? 5 : 4)
+    choices: names.slice(0, offersEscaped ? 5 : 4)
     letters: Theme.smallSize
     current: formats.indexOf(lines.shownForm)
     enabled: lines.b > 0

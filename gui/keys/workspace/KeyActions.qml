@@ -14,9 +14,8 @@ Row {
     required property ValueLines lines
     readonly property KeyHistory history: browser.history
     readonly property KeyActs acts: browser.acts
-    // The versions on screen that differ from the current one, as {side, revision}.
-    readonly property var restorable: [{side: "A", revision: history.a}, {side: "B", revision: history.b}]
-        .filter(version => version.revision > 0 && version.revision !== history.newest)
+    readonly property var compared: [{side: "A", revision: history.a}, {side: "B", revision: history.b}]
+    readonly property var restorable: compared.filter(one => one.revision > 0 && one.revision !== history.newest)
     signal editRequested()
 
     spacing: Theme.gap

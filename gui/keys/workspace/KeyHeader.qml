@@ -112,6 +112,7 @@ Item {
             onEditRequested: root.editRequested()
         }
         Item {
+            id: facts
             Layout.row: 1
             Layout.column: 0
             Layout.fillWidth: true
@@ -131,7 +132,7 @@ Item {
                 }
                 TextLabel {
                     id: noteLabel
-                    width: Math.max(1, parent.parent.width - x)
+                    width: Math.max(1, facts.width - x)
                     text: root.note
                     quiet: true
                     font.pixelSize: Theme.smallSize

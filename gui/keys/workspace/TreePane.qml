@@ -89,7 +89,8 @@ FocusScope {
                 id: scope
                 letters: Theme.smallSize
                 Layout.fillWidth: true
-                choices: [qsTr("Keys"), qsTr("Values"), qsTr("Deleted")].slice(0, root.browser.source.offline ? 2 : 3)
+                choices: root.browser.source.offline ? [qsTr("Keys"), qsTr("Values")]
+                                                     : [qsTr("Keys"), qsTr("Values"), qsTr("Deleted")]
                 onChosen: index => current = index
             }
             LockableButton {

@@ -105,7 +105,7 @@ Item {
         }
         // By the model: what a version on the axis is, and what the tree shows.
         function mark(revision) {
-            return Find.first(panel, item => item.row !== undefined && item.row.revision === revision && item.side !== undefined)
+            return Find.first(panel, item => item.side !== undefined && item.row?.revision === revision)
         }
         function valueOf(fullName) {
             return row(fullName) ? row(fullName).value : ""

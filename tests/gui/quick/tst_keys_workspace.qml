@@ -72,7 +72,7 @@ Item {
             const [first, second, third] = revisions
             const history = Find.first(workspace, item => item.searchScope !== undefined)
                 .browser.history
-            const comparesPair = (a, b) => tryVerify(() => history.a === a && history.b === b, patience, `${a} → ${b}`)
+            const comparesPair = (a, b) => tryVerify(() => history.a === a && history.b === b, patience)
             workspace.forceActiveFocus()
             keyClick(Qt.Key_F, Qt.ControlModifier)
             typeText("conf")
