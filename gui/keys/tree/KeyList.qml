@@ -63,7 +63,7 @@ FocusScope {
         columns: root.overview ? [
             {title: qsTr("Key")},
             {title: "", width: 10},
-            {title: qsTr("Count"), width: Math.max(40, String(root.tree.total).length * 10), right: true}
+            {title: qsTr("Count"), width: Math.max(40, String(root.tree.total).length * 11.5), right: true}
         ] : [
             {title: qsTr("Key")},
             {title: qsTr("Value"), width: Math.max(90, width / Theme.u * 0.32)},

@@ -102,7 +102,7 @@ Rectangle {
         visible: row.kind === KeyTree.More
         x: label.x
         height: parent.height
-        text: qsTr("Searching…")
+        text: row.depth > 0 ? qsTr("Loading…") : qsTr("Searching…")
         quiet: true
         font.pixelSize: Theme.smallSize
     }

@@ -19,6 +19,7 @@ ColumnLayout {
 
     spacing: 2
     enabled: browser.newest > 0
+    opacity: enabled ? 1 : 0  // until the store has been read
 
     RowLayout {
         spacing: Theme.gapSmall + 2
