@@ -18,6 +18,7 @@ Item {
     readonly property bool replays: true  // see Inspector
 
     readonly property bool replay: session.phase === Session.Replay
+    readonly property alias browser: browser
     readonly property KeyTree tree: browser.tree
     readonly property KeyHistory history: browser.history
     property real share: height < 620 * Theme.u ? 0.4 : 0.46  // of the height, for the tree

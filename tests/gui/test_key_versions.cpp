@@ -22,18 +22,19 @@ class TestKeyVersions : public QObject {
     Q_OBJECT
     static constexpr int kWithinMs = 60'000;
 
+    // Raw string literals would confuse moc, so the JSON in this file has single quotes.
+    static std::string json(QString text) { return text.replace(u'\'', u'"').toStdString(); }
     static std::string deployment(int generation, int ready, int replicas, const char* tag) {
-        return QStringLiteral(R"({"apiVersion":"apps/v1","kind":"Deployment","metadata":{"generation":%1},)"
-                              R"("status":{"ready":%2},"spec":{"replicas":%3,"template":{"a":1,"b":2,"c":3,"d":4,)"
-                              R"("e":5,"f":6,"g":7,"containers":[{"name":"app","image":"example/shop:%4"}]}}})")
-            .arg(generation)
-            .arg(ready)
-            .arg(replicas)
-            .arg(tag)
-            .toStdString();
+        return json(QStringLiteral("{'apiVersion':'apps/v1','kind':'Deployment','metadata':{'generation':%1},"
+                                   "'status':{'ready':%2},'spec':{'replicas':%3,'template':{'a':1,'b':2,'c':3,'d':4,"
+                                   "'e':5,'f':6,'g':7,'containers':[{'name':'app','image':'example/shop:%4'}]}}}")
+                        .arg(generation)
+                        .arg(ready)
+                        .arg(replicas)
+                        .arg(tag));
     }
-    static std::string secret(const std::string& password) {
-        return R"({"apiVersion":"v1","kind":"Secret","data":{"password":")" + password + "\"}}";
+    static std::string secret(const QString& password) {
+        return json("{'apiVersion':'v1','kind':'Secret','data':{'password':'" + password + "'}}");
     }
     static QString textOf(const ValueLines::Shown& shown) {
         QString text;
@@ -84,7 +85,7 @@ private slots:
                  QString("replicas 3 → 5, image → 1.9.0 (+2 more)"));
         QCOMPARE(summarizeChange(base, deployment(2, 5, 3, "1.8.2")), QString("status.ready 3 → 5 (+1 more)"));
         QCOMPARE(summarizeChange(base, base), QString("Same value"));
-        QCOMPARE(summarizeChange(R"({"a":1})", R"({"b":1})"), QString("b added, a removed"));
+        QCOMPARE(summarizeChange(json("{'a':1}"), json("{'b':1}")), QString("b added, a removed"));
         QCOMPARE(summarizeChange("on", "off"), QString("on → off"));
         QCOMPARE(summarizeChange("a\nb", "a\nc\nd"), QString("Lines: 2 added, 1 removed"));
         QCOMPARE(summarizeChange("\xff\xff", "\xff\xfe"), QString("Value changed"));

@@ -55,7 +55,7 @@ Rectangle {
         fixed: true
         quiet: true
         elide: Text.ElideNone
-        leftPadding: 2
+        leftPadding: 5
         fontSizeMode: Text.HorizontalFit
         minimumPixelSize: 8
         horizontalAlignment: Text.AlignRight

@@ -294,7 +294,7 @@ Item {
             tryVerify(() => root.said.startsWith("5 keys were deleted"), patience)
 
             closeForm()  // there is room for the list
-            panel.hold(then)
+            panel.browser.pin(then)
             tryVerify(() => row("room/") !== null && row("room/").later, patience, "it is there as it was, and changed later")
             openBranch("room/")
             tryVerify(() => valueOf("room/1") === "free" && row("room/new") === null, patience)
