@@ -24,6 +24,15 @@ base::Result<StoredHistory> LiveReader::history(const std::string& key, std::siz
     }
     auto past = client::readKeyPast(m_client, key, max, false, known);
     if (!past) return past.error();
+    // A watch starts at the compaction boundary, so it misses the older version that the compaction kept.
+    const std::int64_t boundary = past->compactRevision;
+    if (past->whole && boundary > 0 && (past->changes.empty() || past->changes.back().modRevision > boundary)) {
+        client::RangeOptions options;
+        options.revision = boundary;
+        options.serializable = options.keysOnly = true;
+        const auto kept = range(key, options);
+        if (kept && !kept->kvs.empty()) past->changes.push_back(kept->kvs.front());
+    }
     return StoredHistory{std::move(*past)};
 }
 
