@@ -59,6 +59,7 @@ void KeySource::setSession(Session* session) {
     if (session) {
         connect(session, &Session::phaseChanged, this, &KeySource::openStore);
         connect(session->offline(), &OfflineSource::storeChanged, this, &KeySource::openStore);
+        connect(session, &Session::recordingRead, this, &KeySource::indexRecording);
         connect(session, &Session::frameAdvanced, this, &KeySource::updateCompactRevision);
         connect(session->api(), &ClusterApi::endpointsChanged, this, &KeySource::changed);
         connect(session->selection(), &Selection::changed, this, &KeySource::selected);
@@ -78,7 +79,7 @@ void KeySource::openStore() {
     detectReplacement();
     updateCompactRevision();
     emit changed();
-    if (m_recording) QTimer::singleShot(0, this, &KeySource::indexRecording);  // its events arrive after the signal
+    if (m_recording) QTimer::singleShot(0, this, &KeySource::indexRecording);
 }
 
 void KeySource::detectReplacement() {
@@ -95,7 +96,7 @@ void KeySource::detectReplacement() {
 }
 
 void KeySource::indexRecording() {
-    if (!recorded() || !m_recording) return;
+    if (!recorded() || !m_recording || m_session->readShare() < 1) return;
     const observe::History& history = m_session->history();
     QElapsedTimer since;
     since.start();

@@ -277,7 +277,8 @@ void KeyTree::readMore(const std::string& parent) {
 
 // Values, and what changed later, of the rows in view; then of those around them.
 void KeyTree::readDetails() {
-    if (m_detailing || !m_source || !m_active) return;
+    // While the levels are being read, the rows still have the counts of another revision.
+    if (m_detailing || !m_source || !m_active || (m_reading && !searches())) return;
     std::vector<KeyItem> wanted;
     for (const int ahead : {0, kKeyRowsAhead}) {
         const int behind = std::min(m_last + ahead, rowCount() - 1) + 1;
