@@ -58,14 +58,18 @@ Item {
         id: side
         anchors.right: parent.right
         readonly property real text: 9.2 * Theme.smallSize
-        readonly property real room: root.width - name.width - number.width - end.width - back.implicitWidth - 4 * Theme.gap - 150 * Theme.u
+        readonly property real room: root.width - name.width - number.width - end.width - back.implicitWidth
+                                     - 4 * Theme.gap - 150 * Theme.u
         width: back.implicitWidth + (room > text ? text : 0)
         height: parent.height
         TextLabel {
-            anchors { left: parent.left; right: back.visible ? back.left : parent.right; rightMargin: back.visible ? Theme.gap : 0 }
+            anchors.left: parent.left
+            anchors.right: back.visible ? back.left : parent.right
+            anchors.rightMargin: back.visible ? Theme.gap : 0
             height: parent.height
             readonly property bool past: root.revision > 0
-            text: !past ? qsTr("Drag to rewind") : root.changedLater > 0 ? qsTr("◆ %Ln changed since then", "", root.changedLater) : ""
+            text: !past ? qsTr("Drag to rewind")
+                : root.changedLater > 0 ? qsTr("◆ %Ln changed since then", "", root.changedLater) : ""
             color: past ? Theme.color.warning : Theme.color.dim
             font.pixelSize: Theme.smallSize
         }
