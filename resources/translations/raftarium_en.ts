@@ -58,13 +58,6 @@
             <numerusform>Copy %Ln keys to another cluster</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Reading… %Ln keys so far</source>
-        <translation>
-            <numerusform>Reading… %Ln key so far</numerusform>
-            <numerusform>Reading… %Ln keys so far</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>ClusterGroup</name>
@@ -83,6 +76,33 @@
         <translation>
             <numerusform>Heal all (%n cut)</numerusform>
             <numerusform>Heal all (%n cut)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>DiffToolbar</name>
+    <message numerus="yes">
+        <source>%Ln bytes</source>
+        <translation>
+            <numerusform>%Ln byte</numerusform>
+            <numerusform>%Ln bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln changes</source>
+        <translation>
+            <numerusform>%Ln change</numerusform>
+            <numerusform>%Ln changes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ExportProgress</name>
+    <message numerus="yes">
+        <source>Reading… %Ln keys so far</source>
+        <translation>
+            <numerusform>Reading… %Ln key so far</numerusform>
+            <numerusform>Reading… %Ln keys so far</numerusform>
         </translation>
     </message>
 </context>
@@ -118,12 +138,29 @@
     </message>
 </context>
 <context>
+    <name>FilterBar</name>
+    <message numerus="yes">
+        <source>%Ln matches</source>
+        <translation>
+            <numerusform>%Ln match</numerusform>
+            <numerusform>%Ln matches</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Header</name>
     <message numerus="yes">
         <source>%1 · %n nodes</source>
         <translation>
             <numerusform>%1 · %n node</numerusform>
             <numerusform>%1 · %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %n data directories</source>
+        <translation>
+            <numerusform>%1 · %n data directory</numerusform>
+            <numerusform>%1 · %n data directories</numerusform>
         </translation>
     </message>
 </context>
@@ -169,6 +206,16 @@
     </message>
 </context>
 <context>
+    <name>KeyHeader</name>
+    <message numerus="yes">
+        <source>The recording contains only %1 of %Ln bytes</source>
+        <translation>
+            <numerusform>The recording contains only %1 of %Ln byte</numerusform>
+            <numerusform>The recording contains only %1 of %Ln bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>KeyRow</name>
     <message numerus="yes">
         <source>%Ln keys</source>
@@ -202,20 +249,6 @@
         <translation>
             <numerusform>%Ln key</numerusform>
             <numerusform>%Ln keys</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Searched %1 of %Ln keys</source>
-        <translation>
-            <numerusform>Searched %1 of %Ln key</numerusform>
-            <numerusform>Searched %1 of %Ln keys</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Stopped after %1 of %Ln keys</source>
-        <translation>
-            <numerusform>Stopped after %1 of %Ln key</numerusform>
-            <numerusform>Stopped after %1 of %Ln keys</numerusform>
         </translation>
     </message>
 </context>
@@ -309,6 +342,23 @@
     </message>
 </context>
 <context>
+    <name>SearchStatus</name>
+    <message numerus="yes">
+        <source>Searched %1 of %Ln keys</source>
+        <translation>
+            <numerusform>Searched %1 of %Ln key</numerusform>
+            <numerusform>Searched %1 of %Ln keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Stopped after %1 of %Ln keys</source>
+        <translation>
+            <numerusform>Stopped after %1 of %Ln key</numerusform>
+            <numerusform>Stopped after %1 of %Ln keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Size</name>
     <message numerus="yes">
         <source>%n bytes</source>
@@ -329,12 +379,36 @@
     </message>
 </context>
 <context>
+    <name>TreePane</name>
+    <message numerus="yes">
+        <source>%Ln found</source>
+        <translation>
+            <numerusform>%Ln found</numerusform>
+            <numerusform>%Ln found</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ValueLine</name>
     <message numerus="yes">
         <source>%Ln unchanged lines</source>
         <translation>
             <numerusform>%Ln unchanged line</numerusform>
             <numerusform>%Ln unchanged lines</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln folded lines, %1 changed</source>
+        <translation>
+            <numerusform>%Ln folded line, %1 changed</numerusform>
+            <numerusform>%Ln folded lines, %1 changed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln folded lines</source>
+        <translation>
+            <numerusform>%Ln folded line</numerusform>
+            <numerusform>%Ln folded lines</numerusform>
         </translation>
     </message>
 </context>
@@ -383,6 +457,30 @@
         <translation>
             <numerusform>The recording contains only %1 of %Ln byte</numerusform>
             <numerusform>The recording contains only %1 of %Ln bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>VersionPane</name>
+    <message numerus="yes">
+        <source>the latest %Ln versions</source>
+        <translation>
+            <numerusform>the latest %Ln version</numerusform>
+            <numerusform>the latest %Ln versions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln versions</source>
+        <translation>
+            <numerusform>%Ln version</numerusform>
+            <numerusform>%Ln versions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln versions in %1 generations</source>
+        <translation>
+            <numerusform>%Ln version in %1 generations</numerusform>
+            <numerusform>%Ln versions in %1 generations</numerusform>
         </translation>
     </message>
 </context>
@@ -497,6 +595,13 @@
             <numerusform>%n watchers notified</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n watchers</source>
+        <translation>
+            <numerusform>%n watcher</numerusform>
+            <numerusform>%n watchers</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::KeyActs</name>
@@ -543,6 +648,30 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::RecordDetails</name>
+    <message numerus="yes">
+        <source>%Ln bytes at 0x%1</source>
+        <translation>
+            <numerusform>%Ln byte at 0x%1</numerusform>
+            <numerusform>%Ln bytes at 0x%1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>tag, length and %Ln bytes</source>
+        <translation>
+            <numerusform>tag, length and %Ln byte</numerusform>
+            <numerusform>tag, length and %Ln bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln bytes</source>
+        <translation>
+            <numerusform>%Ln byte</numerusform>
+            <numerusform>%Ln bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::SecurityView</name>
     <message numerus="yes">
         <source>%n day(s) left</source>
@@ -583,6 +712,30 @@
         <translation>
             <numerusform>%n election attempt since the previous leader</numerusform>
             <numerusform>%n election attempts since the previous leader</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::WalStatus</name>
+    <message numerus="yes">
+        <source>entries %1–%2 in %n terms</source>
+        <translation>
+            <numerusform>entries %1–%2 in %n term</numerusform>
+            <numerusform>entries %1–%2 in %n terms</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln records</source>
+        <translation>
+            <numerusform>%Ln record</numerusform>
+            <numerusform>%Ln records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>✗ damaged in %Ln places</source>
+        <translation>
+            <numerusform>✗ damaged in %Ln place</numerusform>
+            <numerusform>✗ damaged in %Ln places</numerusform>
         </translation>
     </message>
 </context>

@@ -37,6 +37,29 @@
     </message>
 </context>
 <context>
+    <name>AccessBadge</name>
+    <message>
+        <source>Writes allowed</source>
+        <translation>已允许写入</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>只读</translation>
+    </message>
+    <message>
+        <source>Raftarium never changes these files.</source>
+        <translation>Raftarium 不会更改这些文件。</translation>
+    </message>
+    <message>
+        <source>Raftarium can write to this remote cluster. Click to return to read-only.</source>
+        <translation>Raftarium 可以写入这个远程集群。点击可恢复为只读。</translation>
+    </message>
+    <message>
+        <source>Raftarium does not write to this remote cluster. Click to allow writes.</source>
+        <translation>Raftarium 不会写入这个远程集群。点击以允许写入。</translation>
+    </message>
+</context>
+<context>
     <name>AddMembers</name>
     <message>
         <source>Add a learner</source>
@@ -67,6 +90,41 @@
     </message>
 </context>
 <context>
+    <name>AlignedLogsPainter</name>
+    <message>
+        <source>last recorded commit</source>
+        <translation>最后记录的提交</translation>
+    </message>
+    <message>
+        <source>%1 of %2 disks</source>
+        <translation>%1/%2 块磁盘</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>on disk, no commit recorded</source>
+        <translation>已落盘，无提交记录</translation>
+    </message>
+    <message>
+        <source>in the database</source>
+        <translation>已存入数据库</translation>
+    </message>
+    <message>
+        <source>conflicting</source>
+        <translation>冲突</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>缺失</translation>
+    </message>
+    <message>
+        <source>in no database file</source>
+        <translation>不在任何数据库文件中</translation>
+    </message>
+</context>
+<context>
     <name>AsOfBar</name>
     <message>
         <source>As of revision</source>
@@ -77,10 +135,6 @@
         <translation>回到现在</translation>
     </message>
     <message>
-        <source>revision</source>
-        <translation>修订版本</translation>
-    </message>
-    <message>
         <source>Drag to rewind</source>
         <translation>拖动回看</translation>
     </message>
@@ -89,6 +143,21 @@
         <translation>
             <numerusform>◆ 已改 %Ln&#xa0;个</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>AsOfControl</name>
+    <message>
+        <source>As of revision</source>
+        <translation>截至修订版本</translation>
+    </message>
+    <message>
+        <source>Latest</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>◆ changed since</source>
+        <translation>◆ 此后有变化</translation>
     </message>
 </context>
 <context>
@@ -202,10 +271,36 @@
     </message>
 </context>
 <context>
+    <name>BitView</name>
+    <message>
+        <source>Byte under pointer</source>
+        <translation>指针处的字节</translation>
+    </message>
+    <message>
+        <source>Byte at cursor</source>
+        <translation>光标处的字节</translation>
+    </message>
+    <message>
+        <source>Hover over a byte to see its bits.</source>
+        <translation>指向一个字节，查看它的各个比特。</translation>
+    </message>
+</context>
+<context>
     <name>ByteField</name>
     <message>
         <source>The text is too long for this field.</source>
         <translation>文本太长，此输入框无法容纳。</translation>
+    </message>
+</context>
+<context>
+    <name>BytePane</name>
+    <message>
+        <source>Bytes</source>
+        <translation>字节</translation>
+    </message>
+    <message>
+        <source>Bytes of the record</source>
+        <translation>记录的字节</translation>
     </message>
 </context>
 <context>
@@ -385,6 +480,56 @@
     <message>
         <source>Copy file path</source>
         <translation>复制文件路径</translation>
+    </message>
+</context>
+<context>
+    <name>ChainView</name>
+    <message>
+        <source>CRC chain</source>
+        <translation>CRC 链</translation>
+    </message>
+    <message>
+        <source>valid</source>
+        <translation>有效</translation>
+    </message>
+    <message>
+        <source>broken</source>
+        <translation>已断开</translation>
+    </message>
+</context>
+<context>
+    <name>ChangeSummary</name>
+    <message>
+        <source>%1 added</source>
+        <translation>新增 %1</translation>
+    </message>
+    <message>
+        <source>%1 removed</source>
+        <translation>移除 %1</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 已更改</translation>
+    </message>
+    <message>
+        <source>Same fields, different bytes</source>
+        <translation>字段相同，字节不同</translation>
+    </message>
+    <message>
+        <source>%1 (+%2 more)</source>
+        <translation>%1（另有 %2 处）</translation>
+    </message>
+    <message>
+        <source>Lines: %1 added, %2 removed</source>
+        <translation>新增 %1 行，删除 %2 行</translation>
+    </message>
+    <message>
+        <source>Same value</source>
+        <translation>值相同</translation>
+    </message>
+    <message>
+        <source>Value changed</source>
+        <translation>值已更改</translation>
     </message>
 </context>
 <context>
@@ -741,12 +886,6 @@
     <message>
         <source>No other cluster is running. Start another cluster and try again.</source>
         <translation>这里没有运行其他集群。请启动一个，然后重试。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Reading… %Ln keys so far</source>
-        <translation>
-            <numerusform>正在读取：已读 %Ln&#xa0;个键</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -1673,6 +1812,48 @@
     </message>
 </context>
 <context>
+    <name>CopyMenuButton</name>
+    <message>
+        <source>Copy as</source>
+        <translation>复制为</translation>
+    </message>
+    <message>
+        <source>Field value</source>
+        <translation>字段的值</translation>
+    </message>
+    <message>
+        <source>Field bytes in hex</source>
+        <translation>字段的字节（十六进制）</translation>
+    </message>
+    <message>
+        <source>Record summary</source>
+        <translation>记录摘要</translation>
+    </message>
+    <message>
+        <source>Record fields as text</source>
+        <translation>记录的字段（文本）</translation>
+    </message>
+    <message>
+        <source>Record bytes in hex</source>
+        <translation>记录的字节（十六进制）</translation>
+    </message>
+</context>
+<context>
+    <name>CopyableCommand</name>
+    <message>
+        <source>Command: %1</source>
+        <translation>命令：%1</translation>
+    </message>
+    <message>
+        <source>Copy command</source>
+        <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>Copy the full command</source>
+        <translation>复制完整命令</translation>
+    </message>
+</context>
+<context>
     <name>CrcChain</name>
     <message>
         <source>= crc(%1, data)</source>
@@ -1762,6 +1943,32 @@
     </message>
 </context>
 <context>
+    <name>DamageSection</name>
+    <message>
+        <source>Damage a copy</source>
+        <translation>损坏一份副本</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>DeleteKeyDialog</name>
+    <message>
+        <source>Delete %1?</source>
+        <translation>删除 %1？</translation>
+    </message>
+    <message>
+        <source>The key is deleted only if it is unchanged since revision %1. Its history remains readable until the store is compacted.</source>
+        <translation>只有在修订版本&#xa0;%1 之后没有变更时才会删除。存储压缩之前，仍可查看它的历史。</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+</context>
+<context>
     <name>Dialog</name>
     <message>
         <source>Cancel</source>
@@ -1774,6 +1981,57 @@
     <message>
         <source>number</source>
         <translation>数量</translation>
+    </message>
+</context>
+<context>
+    <name>DiffToolbar</name>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln bytes</source>
+        <translation>
+            <numerusform>%Ln&#xa0;字节</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Same value</source>
+        <translation>值相同</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln changes</source>
+        <translation>
+            <numerusform>%Ln 处变化</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Previous change (Shift+F7)</source>
+        <translation>上一处变化（Shift+F7）</translation>
+    </message>
+    <message>
+        <source>Next change (F7)</source>
+        <translation>下一处变化（F7）</translation>
+    </message>
+    <message>
+        <source>Diff options</source>
+        <translation>比较选项</translation>
+    </message>
+    <message>
+        <source>Compare with previous</source>
+        <translation>与上一版本比较</translation>
+    </message>
+    <message>
+        <source>List changes by path</source>
+        <translation>按路径列出变化</translation>
+    </message>
+    <message>
+        <source>Expand all folds</source>
+        <translation>展开全部折叠</translation>
+    </message>
+    <message>
+        <source>Copy the value</source>
+        <translation>复制值</translation>
     </message>
 </context>
 <context>
@@ -2158,10 +2416,6 @@
         <translation>条目 %1</translation>
     </message>
     <message>
-        <source>HardState</source>
-        <translation>硬状态</translation>
-    </message>
-    <message>
         <source>commit %1</source>
         <translation>提交 %1</translation>
     </message>
@@ -2365,6 +2619,37 @@
     </message>
 </context>
 <context>
+    <name>ExaminationStatus</name>
+    <message>
+        <source>Examining the data directories</source>
+        <translation>正在分析数据目录</translation>
+    </message>
+    <message>
+        <source>The examination was canceled</source>
+        <translation>分析已取消</translation>
+    </message>
+    <message>
+        <source>Cannot examine the data directories</source>
+        <translation>无法分析数据目录</translation>
+    </message>
+    <message>
+        <source>No data directories are open</source>
+        <translation>没有打开数据目录</translation>
+    </message>
+    <message>
+        <source>Nothing is started, and no file is changed.</source>
+        <translation>不会启动任何进程，也不会修改任何文件。</translation>
+    </message>
+    <message>
+        <source>Reading each member’s database and WAL…</source>
+        <translation>正在读取各成员的数据库和 WAL…</translation>
+    </message>
+    <message>
+        <source>Examine again</source>
+        <translation>重新分析</translation>
+    </message>
+</context>
+<context>
     <name>Export</name>
     <message>
         <source>ffmpeg could not create {0}: {1}</source>
@@ -2476,6 +2761,15 @@
     <message>
         <source>The file contains key names and value sizes, but not the values themselves.</source>
         <translation>文件中有键和大小，没有值。</translation>
+    </message>
+</context>
+<context>
+    <name>ExportProgress</name>
+    <message numerus="yes">
+        <source>Reading… %Ln keys so far</source>
+        <translation>
+            <numerusform>正在读取：已读 %Ln&#xa0;个键</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2946,6 +3240,86 @@
     </message>
 </context>
 <context>
+    <name>FieldPane</name>
+    <message>
+        <source>No record is selected</source>
+        <translation>未选择记录</translation>
+    </message>
+    <message>
+        <source>Record %1</source>
+        <translation>记录 %1</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Bytes</source>
+        <translation>字节</translation>
+    </message>
+    <message>
+        <source>Fields of the record</source>
+        <translation>记录的字段</translation>
+    </message>
+    <message>
+        <source>Hide the Secret’s data</source>
+        <translation>隐藏 Secret 的数据</translation>
+    </message>
+    <message>
+        <source>Show the Secret’s data</source>
+        <translation>显示 Secret 的数据</translation>
+    </message>
+</context>
+<context>
+    <name>FilterBar</name>
+    <message>
+        <source>Filter: text, key:, type:, term:, index:, -exclude</source>
+        <translation>筛选：文本、key:、type:、term:、index:、-排除</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln matches</source>
+        <translation>
+            <numerusform>%Ln 条匹配</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2%</source>
+        <translation>%1（已搜索 %2%）</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Clear the filter</source>
+        <translation>清除筛选条件</translation>
+    </message>
+    <message>
+        <source>Hide HardState</source>
+        <translation>隐藏 HardState</translation>
+    </message>
+    <message>
+        <source>Hide HardState (%L1)</source>
+        <translation>隐藏 HardState（%L1）</translation>
+    </message>
+    <message>
+        <source>Go to index…</source>
+        <translation>跳转到索引…</translation>
+    </message>
+    <message>
+        <source>Entry index</source>
+        <translation>条目索引</translation>
+    </message>
+</context>
+<context>
     <name>FindBar</name>
     <message>
         <source>Cancel</source>
@@ -3000,6 +3374,29 @@
     <message>
         <source>Input is base64. Click to switch to text.</source>
         <translation>按 base64 读取。点击改为文本。</translation>
+    </message>
+</context>
+<context>
+    <name>FormatSelector</name>
+    <message>
+        <source>Decoded</source>
+        <translation>解码</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>文本</translation>
+    </message>
+    <message>
+        <source>JSON</source>
+        <translation>JSON</translation>
+    </message>
+    <message>
+        <source>Hex</source>
+        <translation>十六进制</translation>
+    </message>
+    <message>
+        <source>Escaped</source>
+        <translation>转义</translation>
     </message>
 </context>
 <context>
@@ -3127,26 +3524,6 @@
         </translation>
     </message>
     <message>
-        <source>term</source>
-        <translation>任期</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <translation>领导者</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>commit</source>
-        <translation>提交</translation>
-    </message>
-    <message>
-        <source>revision</source>
-        <translation>修订版本</translation>
-    </message>
-    <message>
         <source>TLS</source>
         <translation>TLS</translation>
     </message>
@@ -3175,20 +3552,8 @@
         <translation>%1 · 录像，已读取 %2%</translation>
     </message>
     <message>
-        <source>Read-only</source>
-        <translation>只读</translation>
-    </message>
-    <message>
-        <source>Raftarium does not write to this remote cluster. Click to allow writes.</source>
-        <translation>Raftarium 不会写入这个远程集群。点击以允许写入。</translation>
-    </message>
-    <message>
         <source>Clients connect to the nodes over TLS. Connections between nodes are not encrypted.</source>
         <translation>客户端通过 TLS 访问节点。节点之间不使用 TLS。</translation>
-    </message>
-    <message>
-        <source>A rule may be disabled</source>
-        <translation>本课会关掉一条规则</translation>
     </message>
     <message>
         <source>Expand the inspector to show up to two tabs side by side (X)</source>
@@ -3206,13 +3571,31 @@
         <source>Leave the lesson and return to your cluster. Your progress is saved.</source>
         <translation>离开课程，回到你的集群。进度会保存。</translation>
     </message>
-    <message>
-        <source>Writes allowed</source>
-        <translation>已允许写入</translation>
+    <message numerus="yes">
+        <source>%1 · %n data directories</source>
+        <translation>
+            <numerusform>%1 · %n 个数据目录</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Raftarium can write to this remote cluster. Click to return to read-only.</source>
-        <translation>Raftarium 可以写入这个远程集群。点击可恢复为只读。</translation>
+        <source>%1 · snapshot file</source>
+        <translation>%1 · 快照文件</translation>
+    </message>
+    <message>
+        <source>%1 · database file</source>
+        <translation>%1 · 数据库文件</translation>
+    </message>
+    <message>
+        <source>%1 · WAL folder</source>
+        <translation>%1 · WAL 文件夹</translation>
+    </message>
+    <message>
+        <source>%1 · data directory</source>
+        <translation>%1 · 数据目录</translation>
+    </message>
+    <message>
+        <source>%1 · remote cluster</source>
+        <translation>%1 · 远程集群</translation>
     </message>
 </context>
 <context>
@@ -3271,6 +3654,14 @@
     <message>
         <source>A recording contains what the nodes reported: elections, messages, log entries and key changes. The store, watches and files are available only while a cluster is open.</source>
         <translation>录像包含节点报告的内容：选举、消息、日志条目和键的变更。存储、监听和文件只有在集群打开时才能读取。</translation>
+    </message>
+    <message>
+        <source>Open in the Keys workspace ↗</source>
+        <translation>在“键”工作区中打开 ↗</translation>
+    </message>
+    <message>
+        <source>Open in the WAL workspace ↗</source>
+        <translation>在 WAL 工作区中打开 ↗</translation>
     </message>
 </context>
 <context>
@@ -3509,6 +3900,81 @@
     </message>
 </context>
 <context>
+    <name>KeyActions</name>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>This value is too long to edit here. To replace it, import a file.</source>
+        <translation>值太长，无法手动输入。请从文件导入。</translation>
+    </message>
+    <message>
+        <source>Restore %1…</source>
+        <translation>恢复 %1…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Restore %1?</source>
+        <translation>要恢复 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Restores the value from revision %1, but only if the key is unchanged since revision %2.</source>
+        <translation>恢复修订版本 %1 的值，前提是这个键在修订版本 %2 之后没有变更。</translation>
+    </message>
+    <message>
+        <source>Recreates the key with the value from revision %1, unless another client has already recreated the key.</source>
+        <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Export keys</source>
+        <translation>导出键</translation>
+    </message>
+    <message>
+        <source>Exports the keys as of revision %1, as JSON with one key per line.</source>
+        <translation>按修订版本&#xa0;%1&#xa0;时的样子导出。每行一个键，格式为 JSON。</translation>
+    </message>
+    <message>
+        <source>Exports the keys as JSON, one key per line.</source>
+        <translation>每行一个键，格式为 JSON。</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>This key</source>
+        <translation>此键</translation>
+    </message>
+    <message>
+        <source>Same prefix</source>
+        <translation>相同前缀</translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>file</source>
+        <translation>文件</translation>
+    </message>
+</context>
+<context>
     <name>KeyAxisView</name>
     <message>
         <source>History of %1</source>
@@ -3622,10 +4088,6 @@
         <translation>写入</translation>
     </message>
     <message>
-        <source>Delete %1?</source>
-        <translation>删除 %1？</translation>
-    </message>
-    <message>
         <source>Loading history…</source>
         <translation>正在加载历史…</translation>
     </message>
@@ -3646,10 +4108,6 @@
         <translation>无法读取这个键的历史。</translation>
     </message>
     <message>
-        <source>The key is deleted only if it is unchanged since revision %1. Its history remains readable until the store is compacted.</source>
-        <translation>只有在修订版本&#xa0;%1 之后没有变更时才会删除。存储压缩之前，仍可查看它的历史。</translation>
-    </message>
-    <message>
         <source>At revision %4: version %1 · created %2 · modified %3</source>
         <translation>修订版本 %4 时：版本 %1 · 创建于 %2 · 修改于 %3</translation>
     </message>
@@ -3660,6 +4118,27 @@
     <message>
         <source>Recreates the key with the value from revision %1, unless another client has already recreated the key.</source>
         <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
+    </message>
+</context>
+<context>
+    <name>KeyHeader</name>
+    <message>
+        <source>Deleted at revision %1</source>
+        <translation>在修订版本&#xa0;%1 删除</translation>
+    </message>
+    <message>
+        <source>Did not exist at revision %1</source>
+        <translation>在修订版本&#xa0;%1&#xa0;时还不存在</translation>
+    </message>
+    <message numerus="yes">
+        <source>The recording contains only %1 of %Ln bytes</source>
+        <translation>
+            <numerusform>录像中有&#xa0;%Ln&#xa0;字节中的 %1&#xa0;字节</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy the key</source>
+        <translation>复制键</translation>
     </message>
 </context>
 <context>
@@ -3756,6 +4235,10 @@
         <source>Add a key using the form above, or run etcdctl put in a terminal.</source>
         <translation>在上方写入一个键，或者在终端中使用 etcdctl。</translation>
     </message>
+    <message>
+        <source>Count</source>
+        <translation>数量</translation>
+    </message>
 </context>
 <context>
     <name>KeyRow</name>
@@ -3768,6 +4251,10 @@
     <message>
         <source>Searching…</source>
         <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
     </message>
 </context>
 <context>
@@ -4009,6 +4496,34 @@
         <source>Previous view</source>
         <translation>上一个视图</translation>
     </message>
+    <message>
+        <source>Workspaces</source>
+        <translation>工作区</translation>
+    </message>
+    <message>
+        <source>Cluster, Keys or WAL</source>
+        <translation>集群、键或 WAL</translation>
+    </message>
+    <message>
+        <source>Next pane</source>
+        <translation>下一个窗格</translation>
+    </message>
+    <message>
+        <source>Search keys or filter records</source>
+        <translation>搜索键或筛选记录</translation>
+    </message>
+    <message>
+        <source>Go to a revision or index</source>
+        <translation>转到修订版本或索引</translation>
+    </message>
+    <message>
+        <source>Next change (Shift: previous)</source>
+        <translation>下一处更改（Shift：上一处）</translation>
+    </message>
+    <message>
+        <source>Return from a cross-link</source>
+        <translation>从交叉链接返回</translation>
+    </message>
 </context>
 <context>
     <name>KeysPanel</name>
@@ -4024,22 +4539,6 @@
             <numerusform>%Ln&#xa0;个键</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Searched %1 of %Ln keys</source>
-        <translation>
-            <numerusform>已搜索 %Ln&#xa0;个键中的 %1&#xa0;个</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Stopped after %1 of %Ln keys</source>
-        <translation>
-            <numerusform>在 %Ln&#xa0;个键中的第&#xa0;%1&#xa0;个处停止</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
     <message>
         <source>Import keys</source>
         <translation>导入键</translation>
@@ -4053,10 +4552,6 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>Stopped at revision %1 of %2</source>
-        <translation>停在修订版本 %1，共到 %2</translation>
-    </message>
-    <message>
         <source>Search…</source>
         <translation>搜索…</translation>
     </message>
@@ -4065,24 +4560,47 @@
         <translation>新建键…</translation>
     </message>
     <message>
-        <source>Searched up to revision %1 of %2</source>
-        <translation>已查看到修订版本 %1，共到 %2</translation>
-    </message>
-    <message>
-        <source>Showing the first %1 of %2 deleted keys</source>
-        <translation>共 %2 个已删除的键，显示前 %1 个</translation>
-    </message>
-    <message>
-        <source>Keys deleted since the last compaction</source>
-        <translation>上次压缩之后删除的键</translation>
-    </message>
-    <message>
-        <source>Search complete. Results update live.</source>
-        <translation>搜索完成，结果会实时更新。</translation>
-    </message>
-    <message>
         <source>Choose a file exported from Raftarium, or a file containing the output of etcdctl with “-w json”. If any line is invalid, nothing is imported.</source>
         <translation>请选择从 Raftarium 导出的文件，或 etcdctl 加“-w json”的输出。只要有一行无效，就不会写入任何内容。</translation>
+    </message>
+</context>
+<context>
+    <name>KeysWorkspace</name>
+    <message>
+        <source>Click</source>
+        <translation>单击</translation>
+    </message>
+    <message>
+        <source>Compare with previous</source>
+        <translation>与上一版本比较</translation>
+    </message>
+    <message>
+        <source>Shift+click</source>
+        <translation>Shift + 单击</translation>
+    </message>
+    <message>
+        <source>Choose A</source>
+        <translation>选为 A</translation>
+    </message>
+    <message>
+        <source>No key is selected</source>
+        <translation>未选择键</translation>
+    </message>
+    <message>
+        <source>Select a key to see its versions and what changed between them.</source>
+        <translation>选择一个键，查看它的各个版本及版本间的变化。</translation>
+    </message>
+    <message>
+        <source>No keys to show</source>
+        <translation>没有可显示的键</translation>
+    </message>
+    <message>
+        <source>Open a cluster, a data directory or a snapshot file to browse its keys.</source>
+        <translation>打开集群、数据目录或快照文件，即可浏览其中的键。</translation>
+    </message>
+    <message>
+        <source>Open folder…</source>
+        <translation>打开文件夹…</translation>
     </message>
 </context>
 <context>
@@ -4922,6 +5440,33 @@
     </message>
 </context>
 <context>
+    <name>LessonValues</name>
+    <message>
+        <source>A rule may be disabled</source>
+        <translation>本课会关掉一条规则</translation>
+    </message>
+    <message>
+        <source>term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>revision</source>
+        <translation>修订版本</translation>
+    </message>
+</context>
+<context>
     <name>LessonVotes</name>
     <message>
         <source>after discussion</source>
@@ -5027,6 +5572,33 @@
     <message>
         <source>Stop dropping messages</source>
         <translation>停止丢弃消息</translation>
+    </message>
+</context>
+<context>
+    <name>LinkStrip</name>
+    <message>
+        <source>Select a version to see its log entry and WAL record.</source>
+        <translation>选择一个版本以查看其日志条目和 WAL 记录。</translation>
+    </message>
+    <message>
+        <source>Select a record to see its log entry and revision.</source>
+        <translation>选择一条记录以查看其日志条目和修订版本。</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Next pane</source>
+        <translation>下一个窗格</translation>
+    </message>
+    <message>
+        <source>Items linked to the selection</source>
+        <translation>与所选内容关联的项目</translation>
+    </message>
+    <message>
+        <source>%1, compacted</source>
+        <translation>%1，已压缩</translation>
     </message>
 </context>
 <context>
@@ -5164,6 +5736,33 @@
     </message>
 </context>
 <context>
+    <name>LoadProgress</name>
+    <message>
+        <source>Replaying the WAL…</source>
+        <translation>正在重放 WAL…</translation>
+    </message>
+    <message>
+        <source>Loading was canceled.</source>
+        <translation>已取消加载。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Replay the whole WAL</source>
+        <translation>重放整个 WAL</translation>
+    </message>
+    <message>
+        <source>Find the revisions of older entries. To save memory, keys are unavailable during the replay.</source>
+        <translation>查找更早条目的修订版本。为节省内存，重放期间无法查看键。</translation>
+    </message>
+</context>
+<context>
     <name>LoadingRows</name>
     <message>
         <source>Cancel</source>
@@ -5172,6 +5771,28 @@
     <message>
         <source>Loading…</source>
         <translation>正在读取…</translation>
+    </message>
+</context>
+<context>
+    <name>LockableButton</name>
+    <message>
+        <source>These files are open read-only.</source>
+        <translation>这些文件以只读方式打开。</translation>
+    </message>
+    <message>
+        <source>A recording is read-only.</source>
+        <translation>录像是只读的。</translation>
+    </message>
+    <message>
+        <source>This cluster is open read-only.</source>
+        <translation>此集群以只读方式打开。</translation>
+    </message>
+</context>
+<context>
+    <name>LogChart</name>
+    <message>
+        <source>%1 more</source>
+        <translation>另 %1 条</translation>
     </message>
 </context>
 <context>
@@ -5273,6 +5894,13 @@
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>LogsCard</name>
+    <message>
+        <source>Where the logs end</source>
+        <translation>各日志的末尾</translation>
     </message>
 </context>
 <context>
@@ -5463,6 +6091,20 @@
     <message>
         <source>cannot write {0}: {1}</source>
         <translation>{0} 无法写入：{1}</translation>
+    </message>
+</context>
+<context>
+    <name>MemberChooser</name>
+    <message>
+        <source>Choose the data directory to show</source>
+        <translation>选择要显示的数据目录</translation>
+    </message>
+</context>
+<context>
+    <name>MemberLine</name>
+    <message>
+        <source>%1: last index %2, recorded commit %3, consistent index %4</source>
+        <translation>%1：最后索引 %2，已记录的提交 %3，一致性索引 %4</translation>
     </message>
 </context>
 <context>
@@ -5706,6 +6348,65 @@
     <message>
         <source>Another member already uses this peer URL.</source>
         <translation>另一个成员使用了这个 peer URL。</translation>
+    </message>
+</context>
+<context>
+    <name>MembersCard</name>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Last term</source>
+        <translation>最后任期</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Last index</source>
+        <translation>最后索引</translation>
+    </message>
+    <message>
+        <source>Commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>Recorded commit</source>
+        <translation>已记录的提交</translation>
+    </message>
+    <message>
+        <source>Consistent index</source>
+        <translation>一致性索引</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>WAL health</source>
+        <translation>WAL 状况</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
     </message>
 </context>
 <context>
@@ -6224,6 +6925,25 @@
     <message>
         <source>start rev.</source>
         <translation>起始 rev</translation>
+    </message>
+</context>
+<context>
+    <name>NextSteps</name>
+    <message>
+        <source>Next steps</source>
+        <translation>后续步骤</translation>
+    </message>
+    <message>
+        <source>Run in</source>
+        <translation>运行目录</translation>
+    </message>
+    <message>
+        <source>No recovery option is available until the problems listed above are resolved.</source>
+        <translation>解决上面列出的问题之前，没有可用的恢复方案。</translation>
+    </message>
+    <message>
+        <source>Examine again</source>
+        <translation>重新分析</translation>
     </message>
 </context>
 <context>
@@ -6769,16 +7489,24 @@
         <source>Reset zoom</source>
         <translation>重置缩放</translation>
     </message>
+    <message>
+        <source>Cluster workspace</source>
+        <translation>集群工作区</translation>
+    </message>
+    <message>
+        <source>Keys workspace</source>
+        <translation>键工作区</translation>
+    </message>
+    <message>
+        <source>WAL workspace</source>
+        <translation>WAL 工作区</translation>
+    </message>
 </context>
 <context>
     <name>Offline</name>
     <message>
         <source>{0} is in use and changes too often to be read; stop the member, or save a snapshot and open that</source>
         <translation>{0} 正在使用中，变化太频繁而无法读取；请停止该成员，或保存快照后打开快照</translation>
-    </message>
-    <message>
-        <source>{0} is not a readable database or snapshot ({1}; {2})</source>
-        <translation>{0} 不是可读取的数据库或快照（{1}；{2}）</translation>
     </message>
     <message>
         <source>loading was canceled</source>
@@ -6872,6 +7600,140 @@
         <source>cannot write a temporary file in {0}: {1}; set TMPDIR to a directory with free space</source>
         <translation>无法在 {0} 中写入临时文件：{1}；请把 TMPDIR 设为有剩余空间的目录</translation>
     </message>
+    <message>
+        <source>cannot search files for deleted keys; choose an earlier revision to see them</source>
+        <translation>无法在文件中搜索已删除的键；请选择更早的修订版本来查看</translation>
+    </message>
+    <message>
+        <source>This store is large, so older entries are replayed only on request.</source>
+        <translation>此存储较大，因此更早的条目仅在请求时重放。</translation>
+    </message>
+    <message>
+        <source>cannot open {0}: permission denied</source>
+        <translation>无法打开 {0}：权限不足</translation>
+    </message>
+    <message>
+        <source>only data directories can be opened together; open {0} by itself</source>
+        <translation>只有数据目录可以同时打开；请单独打开 {0}</translation>
+    </message>
+    <message>
+        <source>{0} is damaged or is not an etcd database: the key or meta bucket is missing</source>
+        <translation>{0} 已损坏或不是 etcd 数据库：缺少 key 或 meta 桶</translation>
+    </message>
+    <message>
+        <source>the path is empty</source>
+        <translation>路径为空</translation>
+    </message>
+    <message>
+        <source>A meta page of the database is damaged, so its last commit may be missing.</source>
+        <translation>数据库的一个元数据页已损坏，因此可能缺少最后一次提交。</translation>
+    </message>
+    <message>
+        <source>Revision {0} is missing from the database, so keys may be missing too.</source>
+        <translation>数据库中缺少修订版本 {0}，因此也可能缺少键。</translation>
+    </message>
+    <message>
+        <source>the database has keys but no consistent index</source>
+        <translation>数据库中有键，却没有一致性索引</translation>
+    </message>
+    <message>
+        <source>The snapshot&apos;s SHA-256 checksum does not match, so keys or values may be damaged.</source>
+        <translation>快照的 SHA-256 校验和不匹配，键或值可能已损坏。</translation>
+    </message>
+    <message>
+        <source>{0} already exists; specify the name of a new file</source>
+        <translation>{0} 已存在；请指定一个新的文件名</translation>
+    </message>
+    <message>
+        <source>{0} is among the member&apos;s own files; save the snapshot in another folder</source>
+        <translation>{0} 位于成员自己的文件夹中；请将快照保存到其他文件夹</translation>
+    </message>
+    <message>
+        <source>{0} is not a database or snapshot: the file is empty</source>
+        <translation>{0} 不是数据库或快照：文件为空</translation>
+    </message>
+    <message>
+        <source>{0} is compressed or archived; unpack it with {1} first</source>
+        <translation>{0} 是压缩或归档文件；请先用 {1} 解开</translation>
+    </message>
+    <message>
+        <source>{0} is not a database; open the data directory that contains it</source>
+        <translation>{0} 不是数据库；请打开它所在的数据目录</translation>
+    </message>
+    <message>
+        <source>{0} is not a database or snapshot, or its first pages are damaged</source>
+        <translation>{0} 不是数据库或快照，或者其开头几页已损坏</translation>
+    </message>
+    <message>
+        <source>The WAL does not go back to an empty store, so older entries cannot be replayed.</source>
+        <translation>WAL 无法追溯到空存储，因此无法重放更早的条目。</translation>
+    </message>
+    <message>
+        <source>{0} changed while it was being read; open it again</source>
+        <translation>{0} 在读取期间发生了变化；请重新打开</translation>
+    </message>
+</context>
+<context>
+    <name>OfflineBanner</name>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>OfflineScreen</name>
+    <message>
+        <source>No cluster is running</source>
+        <translation>没有正在运行的集群</translation>
+    </message>
+    <message>
+        <source>There is no database</source>
+        <translation>没有数据库</translation>
+    </message>
+    <message>
+        <source>Replaying the WAL…</source>
+        <translation>正在重放 WAL…</translation>
+    </message>
+    <message>
+        <source>The keys could not be read</source>
+        <translation>无法读取键</translation>
+    </message>
+    <message>
+        <source>Loading was canceled</source>
+        <translation>已取消加载</translation>
+    </message>
+    <message>
+        <source>This folder contains only WAL segments. Open a data directory for keys and a post-mortem.</source>
+        <translation>此文件夹只包含 WAL 段。要查看键或进行事后分析，请打开数据目录。</translation>
+    </message>
+    <message>
+        <source>This file contains keys and their history, but no Raft log.</source>
+        <translation>此文件包含键及其历史，但没有 Raft 日志。</translation>
+    </message>
+    <message>
+        <source>Keys appear as soon as the database is indexed.</source>
+        <translation>数据库索引建立后即会显示键。</translation>
+    </message>
+    <message>
+        <source>Start a cluster from this snapshot…</source>
+        <translation>从此快照启动集群…</translation>
+    </message>
+    <message>
+        <source>Show the WAL</source>
+        <translation>显示 WAL</translation>
+    </message>
+    <message>
+        <source>Browse keys</source>
+        <translation>浏览键</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>打开…</translation>
+    </message>
 </context>
 <context>
     <name>OpenDialog</name>
@@ -6916,8 +7778,8 @@
         <translation>请求加入</translation>
     </message>
     <message>
-        <source>Open a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. You can also drag a file or folder onto the window. The original is never modified.</source>
-        <translation>打开录像、Raftarium 或 etcd 的 WAL 或数据目录、快照，或集群文件夹。也可以把它拖到窗口上。原始文件不会被修改。</translation>
+        <source>Open a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. You can also drag a file or folder onto the window. The original is never modified.</source>
+        <translation>打开录制文件、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。也可以把文件或文件夹拖到窗口上。原文件不会被修改。</translation>
     </message>
 </context>
 <context>
@@ -6935,12 +7797,12 @@
         <translation>松开即可打开</translation>
     </message>
     <message>
-        <source>A recording, a WAL, a snapshot or a cluster folder</source>
-        <translation>录像、WAL、快照或集群文件夹</translation>
-    </message>
-    <message>
         <source>This cluster is open in read-only mode. If you allow writes, your puts, deletes and compactions will affect all of its users. Writes stay enabled until you turn them off in the menu or close the cluster.</source>
         <translation>这个集群以只读方式打开。允许写入后，你的写入、删除和压缩会影响所有使用它的人。在关闭集群或在菜单中关闭写入之前，写入一直有效。</translation>
+    </message>
+    <message>
+        <source>A recording, a snapshot, a WAL, data directories or a cluster folder</source>
+        <translation>录制文件、快照、WAL、数据目录或集群文件夹</translation>
     </message>
 </context>
 <context>
@@ -6960,6 +7822,25 @@
     <message>
         <source>The cluster in {0} cannot be copied while it is running. Stop the cluster first.</source>
         <translation>{0} 中的集群正在运行：请先停止它，才能复制。</translation>
+    </message>
+</context>
+<context>
+    <name>OptionList</name>
+    <message>
+        <source>Choose what to recover from</source>
+        <translation>选择恢复来源</translation>
+    </message>
+    <message>
+        <source>Up to</source>
+        <translation>截至</translation>
+    </message>
+    <message>
+        <source>Loses</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>%1: up to index %2, loses %3</source>
+        <translation>%1：截至索引 %2，丢失：%3</translation>
     </message>
 </context>
 <context>
@@ -7161,10 +8042,6 @@
         <translation>观看一个真实的 Raft 集群如何工作。</translation>
     </message>
     <message>
-        <source>Recording to replay (same as --replay).</source>
-        <translation>要显示的录像，同 --replay。</translation>
-    </message>
-    <message>
         <source>a number of 1 or more</source>
         <translation>从 1 开始的数字</translation>
     </message>
@@ -7187,6 +8064,26 @@
     <message>
         <source>--view {0}: expected one of {1}</source>
         <translation>--view {0}：应为 {1} 之一</translation>
+    </message>
+    <message>
+        <source>Open a data directory or snapshot file without starting or changing anything. For a post-mortem, repeat the option or name the parent folder.</source>
+        <translation>打开数据目录或快照文件，不启动也不更改任何内容。要进行事后分析，请重复此选项或指定父文件夹。</translation>
+    </message>
+    <message>
+        <source>Workspace to show: cluster, keys or wal.</source>
+        <translation>要显示的工作区：cluster、keys 或 wal。</translation>
+    </message>
+    <message>
+        <source>cannot open {0} together with the recording {1}</source>
+        <translation>无法同时打开 {0} 和录制文件 {1}</translation>
+    </message>
+    <message>
+        <source>cluster, keys or wal</source>
+        <translation>cluster、keys 或 wal</translation>
+    </message>
+    <message>
+        <source>Recording to replay (same as --replay), or files to open (same as --offline).</source>
+        <translation>要回放的录制文件（同 --replay），或要打开的文件（同 --offline）。</translation>
     </message>
 </context>
 <context>
@@ -7820,6 +8717,17 @@
     </message>
 </context>
 <context>
+    <name>PostMortemWorkspace</name>
+    <message>
+        <source>Open in WAL</source>
+        <translation>在 WAL 中打开</translation>
+    </message>
+    <message>
+        <source>Copy command</source>
+        <translation>复制命令</translation>
+    </message>
+</context>
+<context>
     <name>PresenterNotes</name>
     <message>
         <source>Presenting</source>
@@ -7883,6 +8791,17 @@
     <message>
         <source>%1 – audience view</source>
         <translation>%1 – 观众视图</translation>
+    </message>
+</context>
+<context>
+    <name>ProblemLine</name>
+    <message>
+        <source>Show record</source>
+        <translation>显示记录</translation>
+    </message>
+    <message>
+        <source>Next problem</source>
+        <translation>下一个问题</translation>
     </message>
 </context>
 <context>
@@ -8071,8 +8990,16 @@
         <translation>最近打开</translation>
     </message>
     <message>
-        <source>WAL</source>
-        <translation>WAL</translation>
+        <source>offline</source>
+        <translation>离线</translation>
+    </message>
+    <message>
+        <source>snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>post-mortem</source>
+        <translation>事后分析</translation>
     </message>
 </context>
 <context>
@@ -8120,6 +9047,49 @@
     <message>
         <source>Plot of the commit index and term at each record</source>
         <translation>各条记录处的提交索引与任期</translation>
+    </message>
+</context>
+<context>
+    <name>RecordPane</name>
+    <message>
+        <source>Offset</source>
+        <translation>偏移</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>CRC</source>
+        <translation>CRC</translation>
+    </message>
+    <message>
+        <source>WAL records</source>
+        <translation>WAL 记录</translation>
+    </message>
+    <message>
+        <source>No matches so far</source>
+        <translation>暂无匹配</translation>
+    </message>
+    <message>
+        <source>No record matches the filter</source>
+        <translation>没有符合筛选条件的记录</translation>
     </message>
 </context>
 <context>
@@ -8178,10 +9148,127 @@
     </message>
 </context>
 <context>
+    <name>RecoveryActions</name>
+    <message>
+        <source>Starts locally at revision %1. The originals are never modified.</source>
+        <translation>在本机启动，修订版本为 %1。不会修改原始文件。</translation>
+    </message>
+    <message>
+        <source>Starts locally. The originals are never modified.</source>
+        <translation>在本机启动。不会修改原始文件。</translation>
+    </message>
+    <message>
+        <source>Cannot create the cluster</source>
+        <translation>无法创建集群</translation>
+    </message>
+    <message>
+        <source>Examine again</source>
+        <translation>重新分析</translation>
+    </message>
+    <message>
+        <source>Browse keys</source>
+        <translation>浏览键</translation>
+    </message>
+    <message>
+        <source>Show the keys of %1, including the writes in its WAL</source>
+        <translation>显示 %1 的键，包括其 WAL 中的写入</translation>
+    </message>
+    <message>
+        <source>Open WAL</source>
+        <translation>打开 WAL</translation>
+    </message>
+    <message>
+        <source>Show the WAL records of %1</source>
+        <translation>显示 %1 的 WAL 记录</translation>
+    </message>
+    <message>
+        <source>Start a cluster from a copy</source>
+        <translation>用副本启动集群</translation>
+    </message>
+    <message>
+        <source>Copying the data into a new cluster…</source>
+        <translation>正在将数据复制到新集群…</translation>
+    </message>
+</context>
+<context>
     <name>RefusalBox</name>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>ReportText</name>
+    <message>
+        <source>Bootstrap</source>
+        <translation>初始引导</translation>
+    </message>
+    <message>
+        <source>No votes recorded</source>
+        <translation>没有投票记录</translation>
+    </message>
+    <message>
+        <source>%1 for %2</source>
+        <translation>%1 投给 %2</translation>
+    </message>
+    <message>
+        <source>Votes: %1</source>
+        <translation>投票：%1</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>No entries kept</source>
+        <translation>未留下条目</translation>
+    </message>
+    <message>
+        <source>Entry %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message>
+        <source>Entries %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message>
+        <source>%1 logs end</source>
+        <translation>%1 份日志到此为止</translation>
+    </message>
+    <message>
+        <source>%1’s readable log ends</source>
+        <translation>%1 的可读日志到此为止</translation>
+    </message>
+    <message>
+        <source>%1’s log ends</source>
+        <translation>%1 的日志到此为止</translation>
+    </message>
+    <message>
+        <source>%1 (learner)</source>
+        <translation>%1（learner 成员）</translation>
+    </message>
+    <message>
+        <source>%1 (fails with %2)</source>
+        <translation>%1（执行失败：%2）</translation>
+    </message>
+    <message>
+        <source>terms %1–%2</source>
+        <translation>任期 %1–%2</translation>
+    </message>
+    <message>
+        <source>No majority recorded</source>
+        <translation>记录的票数未过半</translation>
+    </message>
+</context>
+<context>
+    <name>RevealButton</name>
+    <message>
+        <source>Hide</source>
+        <translation>隐藏</translation>
+    </message>
+    <message>
+        <source>Reveal</source>
+        <translation>显示</translation>
     </message>
 </context>
 <context>
@@ -8193,6 +9280,20 @@
     <message>
         <source>Revision %1</source>
         <translation>修订版本&#xa0;%1</translation>
+    </message>
+</context>
+<context>
+    <name>RevisionField</name>
+    <message>
+        <source>revision</source>
+        <translation>修订版本</translation>
+    </message>
+</context>
+<context>
+    <name>RevisionSlider</name>
+    <message>
+        <source>As of revision</source>
+        <translation>截至修订版本</translation>
     </message>
 </context>
 <context>
@@ -9145,6 +10246,45 @@
     </message>
 </context>
 <context>
+    <name>SearchStatus</name>
+    <message>
+        <source>Searched up to revision %1 of %2</source>
+        <translation>已查看到修订版本 %1，共到 %2</translation>
+    </message>
+    <message>
+        <source>Stopped at revision %1 of %2</source>
+        <translation>停在修订版本 %1，共到 %2</translation>
+    </message>
+    <message>
+        <source>Showing the first %1 of %2 deleted keys</source>
+        <translation>共 %2 个已删除的键，显示前 %1 个</translation>
+    </message>
+    <message>
+        <source>Keys deleted since the last compaction</source>
+        <translation>上次压缩之后删除的键</translation>
+    </message>
+    <message>
+        <source>Search complete. Results update live.</source>
+        <translation>搜索完成，结果会实时更新。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %1 of %Ln keys</source>
+        <translation>
+            <numerusform>已搜索 %Ln&#xa0;个键中的 %1&#xa0;个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Stopped after %1 of %Ln keys</source>
+        <translation>
+            <numerusform>在 %Ln&#xa0;个键中的第&#xa0;%1&#xa0;个处停止</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+</context>
+<context>
     <name>SecurityPanel</name>
     <message>
         <source>No cluster is open</source>
@@ -9813,6 +10953,60 @@
     </message>
 </context>
 <context>
+    <name>StatusPill</name>
+    <message>
+        <source>Offline</source>
+        <translation>离线</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>回放</translation>
+    </message>
+    <message>
+        <source>Past</source>
+        <translation>过去</translation>
+    </message>
+    <message>
+        <source>Live</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>%1 of %2 up</source>
+        <translation>%1/%2 运行中</translation>
+    </message>
+    <message>
+        <source>nothing was started</source>
+        <translation>未启动任何进程</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>revision</source>
+        <translation>修订版本</translation>
+    </message>
+</context>
+<context>
+    <name>StatusValue</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>StepButtons</name>
     <message>
         <source>← Back</source>
@@ -10370,10 +11564,43 @@
     </message>
 </context>
 <context>
+    <name>TaskProgress</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+</context>
+<context>
     <name>TermCard</name>
     <message>
         <source>F1: glossary</source>
         <translation>F1：术语表</translation>
+    </message>
+</context>
+<context>
+    <name>TermHistory</name>
+    <message>
+        <source>Term history</source>
+        <translation>任期历史</translation>
+    </message>
+    <message>
+        <source>Rebuilt from the entries and votes in the WALs. Short terms are widened.</source>
+        <translation>根据 WAL 中的条目和投票重建。较短的任期已加宽显示。</translation>
+    </message>
+</context>
+<context>
+    <name>TermSegment</name>
+    <message>
+        <source>leader unknown</source>
+        <translation>领导者未知</translation>
+    </message>
+    <message>
+        <source>Leader: %1</source>
+        <translation>领导者：%1</translation>
+    </message>
+    <message>
+        <source>Index %1: %2</source>
+        <translation>索引 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -10413,6 +11640,13 @@
     <message>
         <source>a full-width comma ({0})</source>
         <translation>一个全角逗号（{0}）</translation>
+    </message>
+</context>
+<context>
+    <name>ThinScrollBar</name>
+    <message>
+        <source>Scroll bar</source>
+        <translation>滚动条</translation>
     </message>
 </context>
 <context>
@@ -10525,6 +11759,39 @@
     <message>
         <source>Describe each stage</source>
         <translation>说明每个阶段</translation>
+    </message>
+</context>
+<context>
+    <name>TreePane</name>
+    <message>
+        <source>Search values</source>
+        <translation>搜索值</translation>
+    </message>
+    <message>
+        <source>Search keys</source>
+        <translation>搜索键</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Put…</source>
+        <translation>写入…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln found</source>
+        <translation>
+            <numerusform>找到 %Ln&#xa0;个</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10848,12 +12115,47 @@
             <numerusform>%Ln&#xa0;行相同</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln folded lines, %1 changed</source>
+        <translation>
+            <numerusform>已折叠 %Ln 行，其中 %1 行有变化</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln folded lines</source>
+        <translation>
+            <numerusform>已折叠 %Ln 行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>ValueList</name>
     <message>
         <source>Value</source>
         <translation>值</translation>
+    </message>
+</context>
+<context>
+    <name>ValueNotice</name>
+    <message>
+        <source>The value could not be read.</source>
+        <translation>无法读取值。</translation>
+    </message>
+    <message>
+        <source>The value is empty.</source>
+        <translation>这个值是空的。</translation>
+    </message>
+    <message>
+        <source>This Secret is hidden</source>
+        <translation>此 Secret 已隐藏</translation>
+    </message>
+    <message>
+        <source>This format would show the Secret’s data. Click Reveal to see it.</source>
+        <translation>此格式会显示 Secret 的数据。点击“显示”即可查看。</translation>
     </message>
 </context>
 <context>
@@ -10946,32 +12248,8 @@
 <context>
     <name>ValueView</name>
     <message>
-        <source>Text</source>
-        <translation>文本</translation>
-    </message>
-    <message>
-        <source>JSON</source>
-        <translation>JSON</translation>
-    </message>
-    <message>
-        <source>Hex</source>
-        <translation>十六进制</translation>
-    </message>
-    <message>
-        <source>Escaped</source>
-        <translation>转义</translation>
-    </message>
-    <message>
         <source>Copy the value</source>
         <translation>复制值</translation>
-    </message>
-    <message>
-        <source>The value could not be read.</source>
-        <translation>无法读取这个值。</translation>
-    </message>
-    <message>
-        <source>The value is empty.</source>
-        <translation>这个值是空的。</translation>
     </message>
     <message>
         <source>Copy</source>
@@ -11010,6 +12288,183 @@
     <message>
         <source>No JSON fields changed. The values differ only in whitespace or field order.</source>
         <translation>没有 JSON 字段变更，只有空白或顺序不同。</translation>
+    </message>
+</context>
+<context>
+    <name>Values</name>
+    <message>
+        <source>Kubernetes encrypted this value at rest, so it cannot be decoded.</source>
+        <translation>Kubernetes 对此值启用了静态加密，因此无法解码。</translation>
+    </message>
+    <message>
+        <source>This value looks like protobuf. Its fields are shown by number.</source>
+        <translation>此值可能是 protobuf，其字段按编号显示。</translation>
+    </message>
+    <message>
+        <source>This value is too large to decode.</source>
+        <translation>此值过大，无法解码。</translation>
+    </message>
+    <message>
+        <source>This build has no Kubernetes schemas, so fields are shown by number.</source>
+        <translation>此构建不含 Kubernetes schema，因此按编号显示字段。</translation>
+    </message>
+    <message>
+        <source>This build has no schema for {0} {1}, so fields are shown by number.</source>
+        <translation>此构建不含 {0} {1} 的 schema，因此按编号显示字段。</translation>
+    </message>
+    <message>
+        <source>This Kubernetes object is truncated or corrupt.</source>
+        <translation>此 Kubernetes 对象已被截断或损坏。</translation>
+    </message>
+    <message>
+        <source>Fields that are not in this build&apos;s schema are shown by number.</source>
+        <translation>此构建的 schema 中没有的字段按编号显示。</translation>
+    </message>
+</context>
+<context>
+    <name>VerdictCard</name>
+    <message>
+        <source>Copy report</source>
+        <translation>复制报告</translation>
+    </message>
+</context>
+<context>
+    <name>VersionItem</name>
+    <message>
+        <source>Deleted (tombstone)</source>
+        <translation>已删除（墓碑）</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>Earlier versions are not stored</source>
+        <translation>更早的版本未保存</translation>
+    </message>
+    <message>
+        <source>Oldest version kept; 1 was compacted</source>
+        <translation>保留的最早版本；版本 1 已压缩</translation>
+    </message>
+    <message>
+        <source>Oldest version kept; 1–%1 were compacted</source>
+        <translation>保留的最早版本；版本 1–%1 已压缩</translation>
+    </message>
+    <message>
+        <source>Only the WAL has this version. Entry %1 is committed, but the database does not contain it yet.</source>
+        <translation>此版本只存在于 WAL 中。条目 %1 已提交，但数据库尚未包含它。</translation>
+    </message>
+    <message>
+        <source>Only the WAL has this version. Entry %1 is beyond the recorded commit, but a client may have seen it succeed.</source>
+        <translation>此版本只存在于 WAL 中。条目 %1 在已记录的提交位置之后，但客户端可能已收到成功响应。</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1&#xa0;秒</translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation>租约 %1</translation>
+    </message>
+    <message>
+        <source>WAL only</source>
+        <translation>仅在 WAL 中</translation>
+    </message>
+    <message>
+        <source>WAL, beyond commit</source>
+        <translation>WAL，超出提交位置</translation>
+    </message>
+</context>
+<context>
+    <name>VersionPane</name>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message numerus="yes">
+        <source>the latest %Ln versions</source>
+        <translation>
+            <numerusform>最近 %Ln 个版本</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln versions</source>
+        <translation>
+            <numerusform>%Ln 个版本</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln versions in %1 generations</source>
+        <translation>
+            <numerusform>%Ln 个版本，共 %1 代</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>History of %1</source>
+        <translation>%1 的历史</translation>
+    </message>
+    <message>
+        <source>The key’s history could not be read.</source>
+        <translation>无法读取这个键的历史。</translation>
+    </message>
+    <message>
+        <source>Never written</source>
+        <translation>从未写入</translation>
+    </message>
+    <message>
+        <source>No version of this key is stored.</source>
+        <translation>没有存储这个键的任何版本。</translation>
+    </message>
+</context>
+<context>
+    <name>VersionSeparator</name>
+    <message>
+        <source>Generation %1</source>
+        <translation>第 %1 代</translation>
+    </message>
+    <message>
+        <source>Generation</source>
+        <translation>一代</translation>
+    </message>
+    <message>
+        <source>created at %1</source>
+        <translation>创建于 %1</translation>
+    </message>
+    <message>
+        <source>deleted at revision %1</source>
+        <translation>在修订版本&#xa0;%1 删除</translation>
+    </message>
+    <message>
+        <source>created at %1, deleted at %2</source>
+        <translation>创建于 %1，删除于 %2</translation>
+    </message>
+    <message>
+        <source>Compacted at %1</source>
+        <translation>已压缩至 %1</translation>
+    </message>
+    <message>
+        <source>Load older versions</source>
+        <translation>加载更早的版本</translation>
     </message>
 </context>
 <context>
@@ -11246,6 +12701,257 @@
         <source>term {0}, no vote, commit {1}</source>
         <translation>任期&#xa0;{0}，未投票，提交 {1}</translation>
     </message>
+    <message>
+        <source>the record can no longer be read</source>
+        <translation>此记录已无法读取</translation>
+    </message>
+    <message>
+        <source>continues</source>
+        <translation>未完</translation>
+    </message>
+    <message>
+        <source>last byte</source>
+        <translation>末字节</translation>
+    </message>
+    <message>
+        <source>bits {0}–{1}</source>
+        <translation>第 {0}–{1} 位</translation>
+    </message>
+    <message>
+        <source>The first seven bytes hold the length of the record, lowest byte first.</source>
+        <translation>前七个字节是记录的长度，低位字节在前。</translation>
+    </message>
+    <message>
+        <source>padded</source>
+        <translation>有填充</translation>
+    </message>
+    <message>
+        <source>unused</source>
+        <translation>未使用</translation>
+    </message>
+    <message>
+        <source>Padding fills the frame to a multiple of eight bytes.</source>
+        <translation>填充使帧的长度成为八字节的整数倍。</translation>
+    </message>
+    <message>
+        <source>field {0}</source>
+        <translation>字段 {0}</translation>
+    </message>
+    <message>
+        <source>wire type {0}</source>
+        <translation>编码类型 {0}</translation>
+    </message>
+    <message>
+        <source>Protobuf tag of a number. The value follows the tag.</source>
+        <translation>数字字段的 Protobuf 标签，其后是字段的值。</translation>
+    </message>
+    <message>
+        <source>Protobuf tag of a length-delimited field. Its length follows: {0}.</source>
+        <translation>变长字段的 Protobuf 标签，其后是它的长度：{0}。</translation>
+    </message>
+    <message>
+        <source>This byte is hidden because it is part of a secret.</source>
+        <translation>此字节属于机密内容，因此已隐藏。</translation>
+    </message>
+    <message>
+        <source>The tag continues, because a field number above 15 needs more bits.</source>
+        <translation>标签的后续字节：大于 15 的字段编号需要更多的位。</translation>
+    </message>
+    <message>
+        <source>Length of {0} in bytes, as a varint: {1}.</source>
+        <translation>{0} 的字节数，以 varint 编码：{1}。</translation>
+    </message>
+    <message>
+        <source>Value of {0}, as a varint with seven bits per byte: {1}.</source>
+        <translation>{0} 的值，以 varint 编码，每字节七位：{1}。</translation>
+    </message>
+    <message>
+        <source>Byte {0} of {1} in {2}.</source>
+        <translation>{2} 的第 {0} 个字节，共 {1} 个。</translation>
+    </message>
+    <message>
+        <source>{0} (prefix)</source>
+        <translation>{0}（前缀）</translation>
+    </message>
+    <message>
+        <source>{0} keeps its value</source>
+        <translation>{0} 的值不变</translation>
+    </message>
+    <message>
+        <source>{0}  lease {1}</source>
+        <translation>{0}  租约 {1}</translation>
+    </message>
+    <message>
+        <source>no operations</source>
+        <translation>没有操作</translation>
+    </message>
+    <message>
+        <source>{0} and {1}</source>
+        <translation>{0} 且 {1}</translation>
+    </message>
+    <message>
+        <source>{0}  if {1} then {2}</source>
+        <translation>{0}  若 {1} 则 {2}</translation>
+    </message>
+    <message>
+        <source>{0}  if {1} then {2}, else {3}</source>
+        <translation>{0}  若 {1} 则 {2}，否则 {3}</translation>
+    </message>
+    <message>
+        <source>{0} and {1} more</source>
+        <translation>{0} 及另外 {1} 项</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>add voter {0}</source>
+        <translation>添加投票成员 {0}</translation>
+    </message>
+    <message>
+        <source>add learner {0}</source>
+        <translation>添加学习者 {0}</translation>
+    </message>
+    <message>
+        <source>promote {0}</source>
+        <translation>提升 {0}</translation>
+    </message>
+    <message>
+        <source>remove {0}</source>
+        <translation>移除 {0}</translation>
+    </message>
+    <message>
+        <source>update {0}</source>
+        <translation>更新 {0}</translation>
+    </message>
+    <message>
+        <source>list alarms</source>
+        <translation>列出告警</translation>
+    </message>
+    <message>
+        <source>raise alarm {0} on {1}</source>
+        <translation>在 {1} 上触发告警 {0}</translation>
+    </message>
+    <message>
+        <source>clear alarm {0} on {1}</source>
+        <translation>在 {1} 上解除告警 {0}</translation>
+    </message>
+    <message>
+        <source>up to revision {0}</source>
+        <translation>直到修订版本 {0}</translation>
+    </message>
+    <message>
+        <source>{0} announces its name and client URLs</source>
+        <translation>{0} 公布自己的名称和客户端 URL</translation>
+    </message>
+    <message>
+        <source>cluster version {0}</source>
+        <translation>集群版本 {0}</translation>
+    </message>
+    <message>
+        <source>empty entry</source>
+        <translation>空条目</translation>
+    </message>
+    <message>
+        <source>the filter has a quote that is not closed</source>
+        <translation>筛选条件中有未闭合的引号</translation>
+    </message>
+    <message>
+        <source>&quot;{0}:&quot; needs a number or a range such as 10-20 or &gt;10, not &quot;{1}&quot;</source>
+        <translation>“{0}:”需要数字或范围（如 10-20 或 &gt;10），而不是“{1}”</translation>
+    </message>
+    <message>
+        <source>unknown type &quot;{0}&quot;; use one of {1}</source>
+        <translation>未知类型“{0}”；请使用以下之一：{1}</translation>
+    </message>
+    <message>
+        <source>unknown filter &quot;{0}:&quot;; use key:, type:, term: or index:, or put the text in quotes</source>
+        <translation>未知的筛选条件“{0}:”；请使用 key:、type:、term: 或 index:，或给文本加上引号</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; must be followed by a value</source>
+        <translation>“{0}”后面必须跟一个值</translation>
+    </message>
+    <message>
+        <source>&quot;{0}&quot; has an invalid escape; write a backslash twice</source>
+        <translation>“{0}”含有无效的转义；反斜杠需写两次</translation>
+    </message>
+    <message>
+        <source>{0}, voters {1}</source>
+        <translation>{0}，投票成员 {1}</translation>
+    </message>
+    <message>
+        <source>{0} encrypted bytes</source>
+        <translation>{0} 字节，已加密</translation>
+    </message>
+    <message>
+        <source>{0} bytes</source>
+        <translation>{0} 字节</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>被覆盖</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>no change</source>
+        <translation>无变更</translation>
+    </message>
+    <message>
+        <source>{0} if committed</source>
+        <translation>{0}（若已提交）</translation>
+    </message>
+    <message>
+        <source>proposed by {0}</source>
+        <translation>由 {0} 提议</translation>
+    </message>
+</context>
+<context>
+    <name>WalHeader</name>
+    <message>
+        <source>Open folder…</source>
+        <translation>打开文件夹…</translation>
+    </message>
+    <message>
+        <source>Read any Raftarium or etcd WAL, even without a cluster</source>
+        <translation>读取任何 Raftarium 或 etcd 的 WAL，不需要集群</translation>
+    </message>
+    <message>
+        <source>Damage a copy…</source>
+        <translation>损坏一份副本…</translation>
+    </message>
+    <message>
+        <source>Flip a bit in a copy of these files and start a node from that copy</source>
+        <translation>改动这些文件副本中的一个比特，再用它启动节点</translation>
+    </message>
+    <message>
+        <source>Map of the terms, snapshots and damage in this WAL</source>
+        <translation>此 WAL 中任期、快照和损坏位置的分布图</translation>
+    </message>
+    <message>
+        <source>Stopped at %1%</source>
+        <translation>已在 %1% 处停止</translation>
+    </message>
+    <message>
+        <source>Reading… %1%</source>
+        <translation>正在读取… %1%</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>%1 preallocated</source>
+        <translation>%1 已预分配</translation>
+    </message>
 </context>
 <context>
     <name>WalPanel</name>
@@ -11256,10 +12962,6 @@
     <message>
         <source>No files here</source>
         <translation>这里没有文件</translation>
-    </message>
-    <message>
-        <source>Folder</source>
-        <translation>文件夹</translation>
     </message>
     <message>
         <source>Write-ahead log</source>
@@ -11276,18 +12978,6 @@
     <message>
         <source>stopped, %1</source>
         <translation>已停止，%1</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>返回</translation>
-    </message>
-    <message>
-        <source>Open a write-ahead log</source>
-        <translation>打开预写日志</translation>
-    </message>
-    <message>
-        <source>Back to the cluster’s logs</source>
-        <translation>回到集群的日志</translation>
     </message>
     <message>
         <source>Read any Raftarium or etcd WAL, even without a cluster</source>
@@ -11312,6 +13002,49 @@
     <message>
         <source>This node’s files are not on this machine. To view a different WAL, open its folder.</source>
         <translation>这个节点的文件不在本机。要读取别的日志，请打开文件夹。</translation>
+    </message>
+</context>
+<context>
+    <name>WalPlaceholder</name>
+    <message>
+        <source>No WAL records</source>
+        <translation>没有 WAL 记录</translation>
+    </message>
+    <message>
+        <source>A recording has no WAL</source>
+        <translation>录制文件没有 WAL</translation>
+    </message>
+    <message>
+        <source>Recordings do not include WAL files. Open the cluster or a WAL folder to view them.</source>
+        <translation>录像中没有日志文件；要查看它们，请打开集群本身或文件夹。</translation>
+    </message>
+    <message>
+        <source>A snapshot has no WAL</source>
+        <translation>快照没有 WAL</translation>
+    </message>
+    <message>
+        <source>A snapshot file holds only the keys. Open a member’s data directory to view its WAL.</source>
+        <translation>快照文件只包含键值数据。要查看 WAL，请打开成员的数据目录。</translation>
+    </message>
+    <message>
+        <source>No files here</source>
+        <translation>这里没有文件</translation>
+    </message>
+    <message>
+        <source>This node’s files are not on this machine. To view a different WAL, open its folder.</source>
+        <translation>这个节点的文件不在本机。要读取别的日志，请打开文件夹。</translation>
+    </message>
+    <message>
+        <source>No WAL is open</source>
+        <translation>未打开 WAL</translation>
+    </message>
+    <message>
+        <source>Start a cluster, or open a data directory of Raftarium or etcd.</source>
+        <translation>请启动集群，或打开 Raftarium 或 etcd 的数据目录。</translation>
+    </message>
+    <message>
+        <source>Open folder…</source>
+        <translation>打开文件夹…</translation>
     </message>
 </context>
 <context>
@@ -11382,6 +13115,17 @@
     <message>
         <source>Summary</source>
         <translation>摘要</translation>
+    </message>
+</context>
+<context>
+    <name>WalWorkspace</name>
+    <message>
+        <source>Filter</source>
+        <translation>筛选</translation>
+    </message>
+    <message>
+        <source>Go to index</source>
+        <translation>跳转到索引</translation>
     </message>
 </context>
 <context>
@@ -12101,6 +13845,29 @@
     </message>
 </context>
 <context>
+    <name>WorkspaceSwitch</name>
+    <message>
+        <source>Post-mortem</source>
+        <translation>事后分析</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>WAL</source>
+        <translation>WAL</translation>
+    </message>
+    <message>
+        <source>Workspace</source>
+        <translation>工作区</translation>
+    </message>
+</context>
+<context>
     <name>WriteButton</name>
     <message>
         <source>This connection is read-only. You can allow writes from the menu.</source>
@@ -12124,6 +13891,29 @@
     <message>
         <source>Put</source>
         <translation>写入</translation>
+    </message>
+</context>
+<context>
+    <name>WritesTable</name>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Stored on</source>
+        <translation>所在成员</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>None. Every write in these logs is also in a database.</source>
+        <translation>无。这些日志中的每次写入都已存入数据库。</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2</source>
+        <translation>条目 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -12377,10 +14167,6 @@
         <source>%1 is not a recording, WAL or snapshot.</source>
         <translation>%1 不是录像、WAL 或快照。</translation>
     </message>
-    <message>
-        <source>%1 does not contain a WAL or a cluster. Choose a subfolder or a file.</source>
-        <translation>%1 中没有 WAL 或集群。请选择子文件夹或文件。</translation>
-    </message>
 </context>
 <context>
     <name>raftarium::gui::ClusterVisit</name>
@@ -12564,6 +14350,52 @@
         <source>This record does not hold a log entry.</source>
         <translation>这条记录不包含日志条目。</translation>
     </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Log entry</source>
+        <translation>日志条目</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Watch event</source>
+        <translation>监听事件</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>来自 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n watchers</source>
+        <translation>
+            <numerusform>%n 个监听者</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Segment %1, byte %2</source>
+        <translation>段 %1，字节 %2</translation>
+    </message>
+    <message>
+        <source>Messages and watch events are not stored on disk.</source>
+        <translation>消息和监听事件不会保存在磁盘上。</translation>
+    </message>
+    <message>
+        <source>These files include no WAL.</source>
+        <translation>这些文件中没有 WAL。</translation>
+    </message>
+    <message>
+        <source>Searching the WAL…</source>
+        <translation>正在搜索 WAL…</translation>
+    </message>
+    <message>
+        <source>This member’s WAL does not contain the entry.</source>
+        <translation>此成员的 WAL 中没有该条目。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::DamageTrial</name>
@@ -12613,6 +14445,29 @@
     <message>
         <source>entry %1 (%2): in memory only on this node, but stored on other nodes</source>
         <translation>条目 %1（%2）：仅在内存中，但其他节点有它</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::EntryOutcomes</name>
+    <message>
+        <source>A later leader overwrote this entry, so it was never applied.</source>
+        <translation>此条目已被后来的领导者覆盖，因此从未被应用。</translation>
+    </message>
+    <message>
+        <source>Revision 1 is the empty store, which no entry created.</source>
+        <translation>修订版本 1 是空存储，不由任何条目产生。</translation>
+    </message>
+    <message>
+        <source>Replaying the WAL was canceled.</source>
+        <translation>已取消重放 WAL。</translation>
+    </message>
+    <message>
+        <source>Replaying the WAL…</source>
+        <translation>正在重放 WAL…</translation>
+    </message>
+    <message>
+        <source>The WAL has not been replayed this far.</source>
+        <translation>WAL 尚未重放到此处。</translation>
     </message>
 </context>
 <context>
@@ -12887,6 +14742,14 @@
         <source>Answer the question first. You can control the cluster once the answer is revealed.</source>
         <translation>请先回答问题。揭晓之后，集群就交给你了。</translation>
     </message>
+    <message>
+        <source>What do you think? Choose an answer.</source>
+        <translation>你觉得呢？请选择一个答案。</translation>
+    </message>
+    <message>
+        <source>Let’s see what happens.</source>
+        <translation>来看看会发生什么。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::LoadControl</name>
@@ -12897,6 +14760,45 @@
     <message>
         <source>This remote cluster is open in read-only mode.</source>
         <translation>这个远程集群以只读方式打开。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::LogChart</name>
+    <message>
+        <source>Entries %1 are folded.</source>
+        <translation>条目 %1 已折叠。</translation>
+    </message>
+    <message>
+        <source>On %1, a snapshot replaced entry %2.</source>
+        <translation>在 %1 上，条目 %2 已被快照取代。</translation>
+    </message>
+    <message>
+        <source>Whether %1 had entry %2 is unknown.</source>
+        <translation>无法确定 %1 是否有过条目 %2。</translation>
+    </message>
+    <message>
+        <source>%1 does not have entry %2.</source>
+        <translation>%1 没有条目 %2。</translation>
+    </message>
+    <message>
+        <source>conflicts with the newest log</source>
+        <translation>与最新的日志冲突</translation>
+    </message>
+    <message>
+        <source>in the database</source>
+        <translation>已存入数据库</translation>
+    </message>
+    <message>
+        <source>committed, but not in the database</source>
+        <translation>已提交，但未存入数据库</translation>
+    </message>
+    <message>
+        <source>on disk, no commit recorded</source>
+        <translation>已落盘，无提交记录</translation>
+    </message>
+    <message>
+        <source>Entry %1 of term %2 on %3: %4</source>
+        <translation>%3 上任期 %2 的条目 %1：%4</translation>
     </message>
 </context>
 <context>
@@ -13083,6 +14985,21 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::OfflineSource</name>
+    <message>
+        <source>Reading the database…</source>
+        <translation>正在读取数据库…</translation>
+    </message>
+    <message>
+        <source>Reading the WAL…</source>
+        <translation>正在读取 WAL…</translation>
+    </message>
+    <message>
+        <source>Replaying the WAL…</source>
+        <translation>正在重放 WAL…</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::Opening</name>
     <message>
         <source>Copying %1</source>
@@ -13148,6 +15065,21 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::PostMortem</name>
+    <message>
+        <source>Writes found only in the WAL</source>
+        <translation>仅存在于 WAL 的写入</translation>
+    </message>
+    <message>
+        <source>Writes found only in the WAL (%1)</source>
+        <translation>仅存在于 WAL 的写入（%1）</translation>
+    </message>
+    <message>
+        <source>Writes found only in the WAL (last %1 of %2)</source>
+        <translation>仅存在于 WAL 的写入（共 %2 次，显示最后 %1 次）</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::ProcessView</name>
     <message>
         <source>%1, up %2, %3</source>
@@ -13190,18 +15122,77 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::RecordDetails</name>
+    <message numerus="yes">
+        <source>%Ln bytes at 0x%1</source>
+        <translation>
+            <numerusform>%Ln 字节，位于 0x%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>entry %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>tag, length and %Ln bytes</source>
+        <translation>
+            <numerusform>标签、长度和 %Ln 字节</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln bytes</source>
+        <translation>
+            <numerusform>%Ln&#xa0;字节</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>0x%1 at 0x%2</source>
+        <translation>0x%1，位于 0x%2</translation>
+    </message>
+    <message>
+        <source>%1, hidden</source>
+        <translation>%1，已隐藏</translation>
+    </message>
+    <message>
+        <source>this record</source>
+        <translation>本记录</translation>
+    </message>
+    <message>
+        <source>stored %1, computed %2</source>
+        <translation>存储值 %1，计算值 %2</translation>
+    </message>
+    <message>
+        <source>%1 seeds this segment</source>
+        <translation>%1 是本段的初始值</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::RecordList</name>
+    <message>
+        <source>Enter the index of a log entry.</source>
+        <translation>请输入日志条目的索引。</translation>
+    </message>
+    <message>
+        <source>A later leader replaced this entry, so it was never applied.</source>
+        <translation>后来的领导者替换了此条目，因此它从未被应用。</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::RecordSearch</name>
-    <message>
-        <source>This log has no entries.</source>
-        <translation>这个日志没有条目。</translation>
-    </message>
-    <message>
-        <source>This log has no entry %1. It contains entries %2 to %3.</source>
-        <translation>这个日志没有条目 %1。它包含 %2 到 %3。</translation>
-    </message>
     <message>
         <source>No record contains “%1”.</source>
         <translation>没有记录包含“%1”。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::RecordTree</name>
+    <message>
+        <source>taken</source>
+        <translation>已执行</translation>
+    </message>
+    <message>
+        <source>%1, not taken</source>
+        <translation>%1，未执行</translation>
     </message>
 </context>
 <context>
@@ -13412,6 +15403,17 @@
     <message>
         <source>heartbeat %1, election %2</source>
         <translation>心跳 %1，选举 %2</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::TermMap</name>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>snapshot %1</source>
+        <translation>快照 %1</translation>
     </message>
 </context>
 <context>
@@ -13732,6 +15734,28 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::ValueLines</name>
+    <message>
+        <source>Decoded from Kubernetes protobuf</source>
+        <translation>已从 Kubernetes protobuf 解码</translation>
+    </message>
+    <message>
+        <source>Protobuf, decoded by field number</source>
+        <translation>Protobuf，按字段编号解码</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::VersionList</name>
+    <message>
+        <source>The value could not be read.</source>
+        <translation>无法读取值。</translation>
+    </message>
+    <message>
+        <source>Only the beginning was recorded</source>
+        <translation>只录制了开头部分</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::WalModel</name>
     <message>
         <source>metadata</source>
@@ -13784,6 +15808,67 @@
     <message>
         <source>%1 at offset %2: %3. This incomplete write will be truncated the next time the node starts.</source>
         <translation>%1，偏移 %2&#xa0;处：%3。下次启动会截掉这次写入。</translation>
+    </message>
+    <message>
+        <source>%1 (overwritten)</source>
+        <translation>%1（已被覆盖）</translation>
+    </message>
+    <message>
+        <source>Entry %1 is not in the part of the WAL that has been read.</source>
+        <translation>WAL 已读取的部分中没有条目 %1。</translation>
+    </message>
+    <message>
+        <source>This log has no entries.</source>
+        <translation>这个日志没有条目。</translation>
+    </message>
+    <message>
+        <source>This log has no entry %1. It contains entries %2 to %3.</source>
+        <translation>这个日志没有条目 %1。它包含 %2 到 %3。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::WalStatus</name>
+    <message numerus="yes">
+        <source>entries %1–%2 in %n terms</source>
+        <translation>
+            <numerusform>条目 %1–%2，共 %n 个任期</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>commit %1</source>
+        <translation>提交 %1</translation>
+    </message>
+    <message>
+        <source>voted for %1</source>
+        <translation>投票给 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln records</source>
+        <translation>
+            <numerusform>%Ln 条记录</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>✗ damaged in %Ln places</source>
+        <translation>
+            <numerusform>✗ %Ln 处损坏</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>CRC chain valid so far</source>
+        <translation>已读部分的 CRC 链有效</translation>
+    </message>
+    <message>
+        <source>CRC chain valid</source>
+        <translation>CRC 链完好</translation>
+    </message>
+    <message>
+        <source>Segment %1</source>
+        <translation>段 %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1，共&#xa0;%2</translation>
     </message>
 </context>
 <context>
