@@ -143,6 +143,27 @@ private Q_SLOTS:
         QCOMPARE(optionsOf(report), QStringList({"database m3 30 r27 at least 5 writes"}));
     }
 
+    void warnsAboutADatabaseThatMayBeIncomplete() {
+        for (const std::uint64_t id : {1, 2}) write(id, 30, 30, 30);
+        const std::string database = write(3, 35, 33, 31) + "/member/snap/db";
+        std::string content = readWholeFile(database);
+        content.at(16) ^= 1;  // the magic number of the first meta page
+        writeWholeFile(database, content);
+        const PostMortemReport report = examine();
+        QVERIFY(warns(report, WarningKind::damagedDatabase, "Member m3: A meta page"));
+        QCOMPARE(optionsOf(report).at(0), "quorum m3 m1 35 r32 no known writes");
+
+        std::filesystem::remove_all(path("d3/member/wal"));
+        QVERIFY(warns(examine(), WarningKind::damagedDatabase, "Member m3: The snapshot's SHA-256"));
+    }
+
+    void doesNotGuessWithoutAConsistentIndex() {
+        corruptText(write(3, 35, 33, 31) + "/member/snap/db", "consistent_index");
+        const PostMortemReport report = examine();
+        QVERIFY(warns(report, WarningKind::damagedDatabase, "no consistent index") && !report.recommended);
+        QCOMPARE(optionsOf(report), QStringList({"database m3 0 r28 unknown"}));
+    }
+
     void prefersTheHigherTermToTheLongerLog() {
         write(1, 35, 30, 30);
         FakeLog newer = m_log.upTo(31);

@@ -162,16 +162,20 @@ base::Status DatabaseFile::withProgress(const ProgressCallback& progress, const 
     return base::Error{done.error().code, m_path + ": " + done.error().text};
 }
 
+std::int64_t DatabaseFile::compactRevision() {
+    std::int64_t revision = 0;
+    for (const char* name : {"scheduledCompactRev", "finishedCompactRev"}) {
+        if (const auto row = mvcc::decodeRevision(get(mvcc::Bucket::meta, name).value_or(std::string_view())))
+            revision = std::max(revision, row->revision.main);
+    }
+    return revision;
+}
+
 base::Result<std::int64_t> DatabaseFile::readRevision(const ProgressCallback& progress) {
     std::int64_t revision = 1;
-    const auto raiseTo = [&](std::string_view rowKey) {
-        if (const auto row = mvcc::decodeRevision(rowKey)) revision = std::max(revision, row->revision.main);
-    };
     const auto scanned = withProgress(progress, [&] {
-        scan(mvcc::Bucket::key, {}, {}, [&](std::string_view key, std::string_view) { return raiseTo(key), true; });
-        // A compaction may have removed the newest rows.
-        for (const char* name : {"scheduledCompactRev", "finishedCompactRev"})
-            raiseTo(get(mvcc::Bucket::meta, name).value_or(std::string_view()));
+        scan(mvcc::Bucket::key, {}, {}, [](std::string_view, std::string_view) { return true; });
+        revision = std::max(m_scannedRevision, compactRevision());  // a compaction may have removed the newest rows
         return base::Status();
     });
     if (!scanned) return scanned.error();

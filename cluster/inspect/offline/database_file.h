@@ -56,6 +56,7 @@ public:
     std::uint64_t consistentTerm() { return counter("term"); }  // 0 for etcd 3.4
     // Returns the newest revision that the scans so far found no row for; 0 if there is none.
     std::int64_t lastMissingRevision() const { return m_lastMissingRevision; }
+    std::int64_t compactRevision();  // 0 if the store was never compacted
     // Scans all rows, but needs no key index.
     base::Result<std::int64_t> readRevision(const ProgressCallback& progress);
 

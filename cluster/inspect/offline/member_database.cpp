@@ -5,6 +5,7 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/storage/files/posix_file_system.h"
+#include "cluster/storage/snapshot/snapshot_checksum.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
 
 namespace raftarium::inspect {
@@ -27,7 +28,40 @@ base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles
     return DatabaseFile::open(received, false);
 }
 
-std::optional<base::Text> logMismatch(const MemberLog& log, raft::Index consistentIndex, raft::Term consistentTerm) {
+std::vector<base::Text> databaseWarnings(DatabaseFile& database) {
+    std::vector<base::Text> warnings;
+    if (database.hasDamagedMetaPage())
+        warnings.push_back(
+            {RAFTARIUM_TEXT("Offline", "A meta page of the database is damaged, so its last commit may be missing."),
+             {}});
+    // Only a compaction or a bound on a key's versions removes rows.
+    if (database.lastMissingRevision() > database.compactRevision() &&
+        !database.get(mvcc::Bucket::keyBounds, "dropped"))
+        warnings.push_back(
+            {RAFTARIUM_TEXT("Offline", "Revision {0} is missing from the database, so keys may be missing too."),
+             {database.lastMissingRevision()}});
+    return warnings;
+}
+
+base::Result<std::optional<base::Text>> checksumWarning(const DatabaseFile& database,
+                                                        const ProgressCallback& progress) {
+    using Warning = std::optional<base::Text>;
+    if (database.format() != DatabaseFormat::bbolt) return Warning();
+    const base::Status verified = storage::verifySnapshotChecksum(
+        storage::posixFileSystem(), database.path(), [&](std::uint64_t done, std::uint64_t total) {
+            return !progress || progress({LoadPhase::readingDatabase, done, total}) ? base::Status() : loadCanceled();
+        });
+    if (verified || verified.error().code == base::Errc::notFound) return Warning();
+    if (verified.error().code != base::Errc::corruption) return verified.error();
+    return Warning(base::Text{
+        RAFTARIUM_TEXT("Offline", "The snapshot's SHA-256 checksum does not match, so keys or values may be damaged."),
+        {}});
+}
+
+std::optional<base::Text> logMismatch(const MemberLog& log, raft::Index consistentIndex, raft::Term consistentTerm,
+                                      std::int64_t revision) {
+    if (consistentIndex == 0 && revision > 1)
+        return base::Text{RAFTARIUM_TEXT("Offline", "the database has keys but no consistent index"), {}};
     if (consistentIndex + 1 < log.firstIndex)
         return base::Text{RAFTARIUM_TEXT("Offline", "the database ends at index {0}, but the log starts at index {1}"),
                           {consistentIndex, log.firstIndex}};

@@ -17,7 +17,14 @@ namespace raftarium::inspect {
 // came with that snapshot instead, as etcd does.
 base::Result<std::unique_ptr<DatabaseFile>> openMemberDatabase(const MemberFiles& files);
 
-// Returns why the log cannot be applied to a database at this index and term, or nullopt if it can.
-std::optional<base::Text> logMismatch(const MemberLog& log, raft::Index consistentIndex, raft::Term consistentTerm);
+// Returns why a readable database may still be incomplete. Call this after a scan of all key rows.
+std::vector<base::Text> databaseWarnings(DatabaseFile& database);
+
+// Returns a warning if the file is a snapshot whose checksum does not match.
+base::Result<std::optional<base::Text>> checksumWarning(const DatabaseFile& database, const ProgressCallback& progress);
+
+// Returns why the log cannot be applied to a database at this index, term and revision, or nullopt if it can.
+std::optional<base::Text> logMismatch(const MemberLog& log, raft::Index consistentIndex, raft::Term consistentTerm,
+                                      std::int64_t revision);
 
 }  // namespace raftarium::inspect

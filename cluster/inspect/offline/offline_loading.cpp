@@ -4,8 +4,6 @@
 // This file implements the methods of OfflineStore that open the database and replay the WAL.
 #include "cluster/inspect/offline/member_database.h"
 #include "cluster/inspect/offline/offline_store_state.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/snapshot/snapshot_checksum.h"
 
 #include <algorithm>
 
@@ -41,21 +39,12 @@ base::Status OfflineStore::State::openDatabase(const ProgressCallback& progress)
     info.databasePath = database->path();
     info.format = database->format();
     info.consistentIndex = database->consistentIndex();
-    if (database->hasDamagedMetaPage())
-        info.warnings.push_back(
-            {RAFTARIUM_TEXT("Offline", "A meta page of the database is damaged, so its last commit may be missing."),
-             {}});
     replayed = std::make_unique<ReplayedStore>(options.wholeLog ? nullptr : database.get());
     if (auto indexed = database->withProgress(progress, [&] { return replayed->open(); }); !indexed) return indexed;
     const auto revision = options.wholeLog ? database->readRevision(progress) : replayed->store().revision();
     if (!revision) return revision.error();
     info.databaseRevision = *revision;
-    // Only a compaction or a bound on a key's versions removes rows.
-    if (!options.wholeLog && database->lastMissingRevision() > replayed->store().compactRevision() &&
-        !database->get(mvcc::Bucket::keyBounds, "dropped"))
-        info.warnings.push_back(
-            {RAFTARIUM_TEXT("Offline", "Revision {0} is missing from the database, so keys may be missing too."),
-             {database->lastMissingRevision()}});
+    for (base::Text& warning : databaseWarnings(*database)) info.warnings.push_back(std::move(warning));
     return {};
 }
 
@@ -101,9 +90,8 @@ base::Status OfflineStore::State::readLog(const ProgressCallback& progress) {
     if (const auto& problem = log->damage || files.inUse ? log->damage : log->tornTail)
         info.warnings.push_back(
             {RAFTARIUM_TEXT("Offline", "The WAL is readable only up to index {0} ({1})."), {log->lastIndex, *problem}});
-    auto mismatch = logMismatch(*log, replayed->store().consistentIndex(), replayed->store().consistentTerm());
-    if (!options.wholeLog && info.consistentIndex == 0 && info.databaseRevision > 1)
-        mismatch = {RAFTARIUM_TEXT("Offline", "the database has keys but no consistent index"), {}};
+    const auto mismatch = logMismatch(*log, replayed->store().consistentIndex(), replayed->store().consistentTerm(),
+                                      replayed->store().revision());
     if (mismatch)
         info.warnings.push_back({RAFTARIUM_TEXT("Offline", "The WAL was not replayed, because {0}."), {*mismatch}});
     replayEnded = mismatch.has_value();
@@ -111,19 +99,12 @@ base::Status OfflineStore::State::readLog(const ProgressCallback& progress) {
 }
 
 base::Status OfflineStore::State::verifyChecksum(const ProgressCallback& progress) {
-    if (replayEnded || info.format != DatabaseFormat::bbolt) return {};
-    const base::Status verified = storage::verifySnapshotChecksum(
-        storage::posixFileSystem(), info.databasePath, [&](std::uint64_t done, std::uint64_t total) {
-            return !progress || progress({LoadPhase::readingDatabase, done, total}) ? base::Status() : loadCanceled();
-        });
-    replayEnded = verified || verified.error().code == base::Errc::notFound;
-    if (replayEnded) return {};
-    if (verified.error().code != base::Errc::corruption) return verified;
+    if (replayEnded || !database) return {};
+    const auto warning = checksumWarning(*database, progress);
+    if (!warning) return warning.error();
     replayEnded = true;
     const std::lock_guard lock(mutex);
-    info.warnings.push_back(
-        {RAFTARIUM_TEXT("Offline", "The snapshot's SHA-256 checksum does not match, so keys or values may be damaged."),
-         {}});
+    if (*warning) info.warnings.push_back(**warning);
     return {};
 }
 

@@ -80,7 +80,7 @@ base::Status OutcomeReplay::State::startFromDatabase(const MemberLog& log, const
     table->restart(index + 1, store->store().revision(), logStartsTooLate());
     // The database of a running member can get ahead of the log that was read before it.
     if (files->inUse && index > log.lastIndex) return {};
-    if (const auto mismatch = logMismatch(log, index, store->store().consistentTerm())) {
+    if (const auto mismatch = logMismatch(log, index, store->store().consistentTerm(), store->store().revision())) {
         table->end({RAFTARIUM_TEXT("Offline", "The WAL was not replayed, because {0}."), {*mismatch}});
         ended = true;
     }

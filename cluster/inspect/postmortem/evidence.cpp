@@ -59,6 +59,7 @@ wire::Membership storedMembership(DatabaseFile& database) {
 struct DatabaseFacts {
     wire::Membership membership;
     raft::Term consistentTerm = 0;
+    std::vector<base::Text> warnings;
     bool hasLeases = false;
 };
 
@@ -69,7 +70,13 @@ base::Result<DatabaseFacts> describeDatabase(const MemberFiles& files, const Pro
     DatabaseFile& database = **opened;
     const auto revision = database.readRevision(progress);
     if (!revision) return revision.error();
-    DatabaseFacts facts{storedMembership(database), database.consistentTerm(), false};
+    DatabaseFacts facts{storedMembership(database), database.consistentTerm(), databaseWarnings(database), false};
+    // A running member changes its database, so a checksum means something only for a snapshot that was never started.
+    if (files.walDirectory.empty()) {
+        const auto warning = checksumWarning(database, progress);
+        if (!warning) return warning.error();
+        if (*warning) facts.warnings.push_back(**warning);
+    }
     database.scan(mvcc::Bucket::lease, {}, {}, [&](std::string_view, std::string_view) {
         facts.hasLeases = true;
         return false;
@@ -113,12 +120,13 @@ base::Result<MemberEvidence> readEvidence(const std::string& directory, const Pr
                                     {reasonOf(database.error())}};
         evidence.replayable = files->database.empty() && log.firstIndex == 1 && log.lastIndex > 0 && !log.restored;
     } else if (!log.segments.empty()) {
-        const auto mismatch = logMismatch(log, report.consistentIndex, database->consistentTerm);
+        const auto mismatch = logMismatch(log, report.consistentIndex, database->consistentTerm, report.revision);
         evidence.replayable = !mismatch;
         // A member applies only entries that are durable in its log, so a shorter log has lost its end.
         if (!log.damage) (report.consistentIndex > log.lastIndex ? log.damage : evidence.databaseProblem) = mismatch;
     }
     describeLog(log, !files->walDirectory.empty(), report);
+    if (database) evidence.databaseWarnings = database->warnings;
     evidence.hasLeases = database && database->hasLeases;
     report.usable = evidence.hasIntactWal() && !evidence.databaseProblem;
     evidence.history = MembershipHistory::read(

@@ -22,9 +22,10 @@ struct MemberEvidence {
     MemberReport report;
     MemberLog log;  // empty if the WAL is missing
     MembershipHistory history;
-    std::optional<base::Text> databaseProblem;
-    bool replayable = false;  // the readable part of the log continues the database
-    bool hasLeases = false;   // in the database
+    std::optional<base::Text> databaseProblem;  // prevents a restart
+    std::vector<base::Text> databaseWarnings;   // the database is readable, but may be incomplete
+    bool replayable = false;                    // the readable part of the log continues the database
+    bool hasLeases = false;                     // in the database
 
     bool hasIntactWal() const { return report.walHealth <= WalHealth::torn; }
     // Raft's order of logs (section 5.4.1 of the paper).

@@ -140,9 +140,13 @@ base::Status countLosses(Examination& exam, std::vector<RecoveryOption>& options
         }
     });
     for (RecoveryOption& option : options) {
+        const MemberEvidence& source = exam.members[option.members.front()];
         const bool exact = exam.hasQuorum && !hasWarning(exam, WarningKind::splitHistory) &&
-                           option.lostEntries.first >= exam.newestMember().report.firstIndex;
-        if (option.lostWrites == 0) {
+                           option.lostEntries.first >= exam.newestMember().report.firstIndex &&
+                           source.databaseWarnings.empty();
+        if (source.report.lacksConsistentIndex()) {
+            option.loses = {RAFTARIUM_TEXT("PostMortem", "unknown"), {}};
+        } else if (option.lostWrites == 0) {
             option.loses = {
                 exact ? RAFTARIUM_TEXT("PostMortem", "nothing") : RAFTARIUM_TEXT("PostMortem", "no known writes"), {}};
         } else {

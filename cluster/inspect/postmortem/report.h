@@ -59,6 +59,7 @@ struct MemberReport {
     base::Text walStatus;  // "CRC valid"
     base::Text remark;     // "1516 entries behind"
 
+    bool lacksConsistentIndex() const { return consistentIndex == 0 && revision > 1; }
     std::uint64_t termAt(std::uint64_t index) const;  // 0 if the WAL does not have the entry
 };
 

@@ -52,6 +52,8 @@ void warnAboutFiles(Examination& exam, MemberPosition position) {
         exam.warn(WarningKind::damagedDatabase,
                   {RAFTARIUM_TEXT("PostMortem", "{0} cannot restart with its database ({1})."),
                    {name, *member.databaseProblem}});
+    for (const base::Text& warning : member.databaseWarnings)
+        exam.warn(WarningKind::damagedDatabase, {RAFTARIUM_TEXT("PostMortem", "Member {0}: {1}"), {name, warning}});
 }
 
 void warnAboutLog(Examination& exam, MemberPosition position) {
