@@ -66,17 +66,6 @@ void onGuiThread(QObject* owner, Work work) {
 
 }  // namespace
 
-base::Result<std::string> freeClusterName(const std::string& like) {
-    const auto clusters = control::listClusters();
-    if (!clusters.ok()) return clusters.error();
-    const auto taken = [&](const std::string& name) {
-        return std::any_of(clusters->begin(), clusters->end(), [&](const auto& one) { return one.spec.name == name; });
-    };
-    std::string name = like;
-    for (int number = 2; taken(name); ++number) name = like + "-" + std::to_string(number);
-    return name;
-}
-
 ClusterLink::ClusterLink(Session* session, QObject* parent) : QObject(parent), m_session(session) {
     // While a cluster is shown, its recording is made already, or there is none.
     connect(session->marks(), &Marks::written, this, [this](qint64 atNs, const QString& name) {

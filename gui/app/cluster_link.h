@@ -30,9 +30,6 @@ struct OpenRequest {
     std::string snapshot;           // a file with whose keys a new cluster begins
 };
 
-// A name for a new cluster that is still free: "demo", "demo-2", ...
-base::Result<std::string> freeClusterName(const std::string& like = "demo");
-
 class ClusterLink : public QObject {
     Q_OBJECT
 

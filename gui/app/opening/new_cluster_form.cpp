@@ -6,7 +6,6 @@
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/supervisor/node_command.h"
-#include "gui/app/cluster_link.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/typed_path.h"
 
@@ -48,7 +47,7 @@ bool NewClusterForm::hasEtcd() { return control::findProgram("etcd").ok(); }
 void NewClusterForm::suggestName() {
     const std::string typed = m_name.toStdString();
     if (!m_name.isEmpty() && !QFileInfo::exists(QString::fromStdString(control::clusterDirectory(typed)))) return;
-    if (const auto free = freeClusterName(); free.ok()) m_name = QString::fromStdString(*free);
+    m_name = QString::fromStdString(control::unusedClusterName("demo"));
     emit changed();
 }
 

@@ -4,6 +4,7 @@
 #include "gui/app/opening/opening.h"
 
 #include "cluster/control/spec/copy_cluster.h"
+#include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/cluster_lock.h"
 #include "cluster/observe/trace/trace_file.h"
@@ -33,11 +34,10 @@ base::Result<std::string> copyOf(const QString& folder) {
             {RAFTARIUM_TEXT("Opening",
                             "The cluster in {0} cannot be copied while it is running. Stop the cluster first."),
              {spec->directory}});
-    const auto name = freeClusterName(spec->name);
-    if (!name) return name.error();
-    const auto copied = control::copyCluster(*spec, *name);
+    const std::string name = control::unusedClusterName(spec->name);
+    const auto copied = control::copyCluster(*spec, name);
     if (!copied) return copied.error();
-    return *name;
+    return name;
 }
 
 }  // namespace
@@ -78,10 +78,8 @@ void Opening::listen() {
         if (m_again) m_again();
     });
     connect(opener, &ClusterOpener::newAsked, this, [this](int nodes) {
-        const auto name = freeClusterName();
-        if (!name) return m_parts.session.fail(say(name.error()));
         control::CreateOptions options = m_asked.create;
-        options.name = *name;
+        options.name = control::unusedClusterName("demo");
         options.nodes = nodes;
         openNew(options, {}, true);
     });

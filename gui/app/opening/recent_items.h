@@ -18,7 +18,7 @@ namespace raftarium::gui {
 struct RecentItem {
     Q_GADGET
     QML_VALUE_TYPE(recentItem)
-    Q_PROPERTY(raftarium::gui::PathKinds::Kind kind MEMBER kind CONSTANT)  // Folder stands for a post-mortem
+    Q_PROPERTY(raftarium::gui::PathKinds::Kind kind MEMBER kind CONSTANT)  // Folder means a post-mortem
     Q_PROPERTY(QString place MEMBER place CONSTANT)                        // its name, path or address
     Q_PROPERTY(QString title READ title CONSTANT)
 
