@@ -5,6 +5,7 @@
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Dialog {
     id: root
@@ -26,18 +27,9 @@ Dialog {
     onRejected: if (going) work.cancel()
 
     Timer { id: soon; interval: 500; onTriggered: root.open() }
-    Rectangle {
+    ProgressTrack {
         width: parent.width
-        height: 8 * Theme.u
-        radius: height / 2
-        color: Theme.color.track
-        Accessible.role: Accessible.ProgressBar
+        fraction: root.work.all > 0 ? root.work.done / root.work.all : 0
         Accessible.name: root.title
-        Rectangle {
-            width: parent.width * (root.work.all > 0 ? root.work.done / root.work.all : 0)
-            height: parent.height
-            radius: parent.radius
-            color: Theme.color.accent
-        }
     }
 }

@@ -7,13 +7,6 @@
 
 namespace raftarium::gui {
 
-inspect::ProgressCallback ProgressTask::Run::callback() {
-    return [this](const inspect::LoadProgress& now) {
-        if (now.total != 0) fraction = static_cast<double>(now.done) / static_cast<double>(now.total);
-        return !canceled;
-    };
-}
-
 ProgressTask::ProgressTask(QObject* parent) : QObject(parent) {
     m_progressTimer.setInterval(100);
     connect(&m_progressTimer, &QTimer::timeout, this, &ProgressTask::progressChanged);
@@ -22,23 +15,23 @@ ProgressTask::ProgressTask(QObject* parent) : QObject(parent) {
 ProgressTask::~ProgressTask() { cancel(); }
 
 void ProgressTask::cancel() {
-    if (m_run) m_run->canceled = true;
+    if (m_run) m_run->cancel();
 }
 
 void ProgressTask::reset() { setState(nullptr, false, {}); }
 
-std::shared_ptr<ProgressTask::Run> ProgressTask::begin() {
-    auto run = std::make_shared<Run>();
+std::shared_ptr<LoadMonitor> ProgressTask::begin() {
+    auto run = std::make_shared<LoadMonitor>();
     setState(run, false, {});
     return run;
 }
 
 void ProgressTask::fail(const base::Error& error) {
-    const bool wasCanceled = m_run->canceled;
+    const bool wasCanceled = m_run->canceled();
     setState(nullptr, wasCanceled, wasCanceled ? QString() : say(error));
 }
 
-void ProgressTask::setState(std::shared_ptr<Run> run, bool canceled, const QString& error) {
+void ProgressTask::setState(std::shared_ptr<LoadMonitor> run, bool canceled, const QString& error) {
     cancel();
     m_run = std::move(run);
     m_canceled = canceled;

@@ -5,14 +5,13 @@
 // cancel the work. Use it on the GUI thread.
 #pragma once
 
-#include "cluster/inspect/offline/load_progress.h"
+#include "gui/models/load_monitor.h"
 #include "gui/models/on_pool.h"
 
 #include <QObject>
 #include <QTimer>
 #include <QtQml/qqmlregistration.h>
 
-#include <atomic>
 #include <memory>
 
 namespace raftarium::gui {
@@ -33,7 +32,7 @@ public:
     // `work` takes an inspect::ProgressCallback and returns a base::Result. `done` receives the value on success.
     template <typename Work, typename Done>
     void start(Work work, Done done) {
-        const std::shared_ptr<Run> run = begin();
+        const std::shared_ptr<LoadMonitor> run = begin();
         onPool(
             this, [run, work = std::move(work)] { return work(run->callback()); },
             [this, run, done = std::move(done)](auto result) {
@@ -49,25 +48,18 @@ public:
     bool running() const { return m_run != nullptr; }
     bool canceled() const { return m_canceled; }
     QString error() const { return m_error; }
-    qreal progress() const { return m_run ? m_run->fraction.load() : 0; }
+    qreal progress() const { return m_run ? m_run->fraction() : 0; }
 
 signals:
     void stateChanged();
     void progressChanged();
 
 private:
-    // The pool thread shares this with the GUI thread, which polls the progress.
-    struct Run {
-        std::atomic<bool> canceled = false;
-        std::atomic<double> fraction = 0;
-        inspect::ProgressCallback callback();
-    };
-
-    std::shared_ptr<Run> begin();
+    std::shared_ptr<LoadMonitor> begin();
     void fail(const base::Error& error);
-    void setState(std::shared_ptr<Run> run, bool canceled, const QString& error);
+    void setState(std::shared_ptr<LoadMonitor> run, bool canceled, const QString& error);
 
-    std::shared_ptr<Run> m_run;
+    std::shared_ptr<LoadMonitor> m_run;
     bool m_canceled = false;
     QString m_error;
     QTimer m_progressTimer;

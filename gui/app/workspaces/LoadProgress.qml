@@ -5,6 +5,7 @@
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Row {
     id: root
@@ -45,22 +46,12 @@ Row {
         quiet: true
         font.pixelSize: Theme.smallSize
     }
-    Rectangle {
+    ProgressTrack {
         anchors.verticalCenter: parent.verticalCenter
         visible: root.working
         width: (root.compact ? 70 : 120) * Theme.u
-        height: 6 * Theme.u
-        radius: height / 2
-        color: Theme.color.track
-        Accessible.role: Accessible.ProgressBar
+        fraction: root.fraction
         Accessible.name: label.text
-
-        Rectangle {
-            width: Math.max(height, parent.width * root.fraction)
-            height: parent.height
-            radius: parent.radius
-            color: Theme.color.accent
-        }
     }
     PushButton {
         objectName: "loadButton"

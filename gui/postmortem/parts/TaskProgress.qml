@@ -5,6 +5,7 @@
 import QtQuick
 import Raftarium.PostMortem
 import Raftarium.Theme
+import Raftarium.Widgets
 
 FocusScope {
     id: root
@@ -20,22 +21,12 @@ FocusScope {
         height: track.y
         text: root.text
     }
-    Rectangle {
+    ProgressTrack {
         id: track
         y: root.height - height - Theme.gapSmall
         width: cancel.x - 1.5 * Theme.gap
-        height: Theme.gapSmall
-        radius: height / 2
-        color: Theme.color.track
-        Accessible.role: Accessible.ProgressBar
+        fraction: root.task.progress
         Accessible.name: root.text
-
-        Rectangle {
-            width: track.width * root.task.progress
-            height: track.height
-            radius: track.radius
-            color: Theme.color.accent
-        }
     }
     PushButton {
         id: cancel
