@@ -18,6 +18,7 @@ Item {
     property LessonPlayer lessons: null
     property Laboratory laboratory: null
     property string workspace: "cluster"
+    property string postMortemVersion  // of the etcd cluster that the post-mortem shows
     property bool controlsShown
     property bool inspectorShown
     property bool feedShown
@@ -38,6 +39,7 @@ Item {
     readonly property bool empty: session.phase === Session.Empty
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool stageShown: workspace === "cluster" && !offline
+    readonly property string etcdVersion: offline ? postMortemVersion : remoteVersion.version
     readonly property var named: teaching ? lessons.named : []
     readonly property real room: width / Theme.u / (Theme.dark ? 1 : 1.12)  // Projector's texts are larger
 
@@ -64,6 +66,10 @@ Item {
     RemoteAccess {
         id: remote
         session: root.session
+    }
+    RemoteVersion {
+        id: remoteVersion
+        session: remote.guest ? root.session : null
     }
     Row {
         id: names
@@ -111,12 +117,22 @@ Item {
         spacing: Theme.gap
 
         TextLabel {
+            id: sourceName
             objectName: "sourceName"
             anchors.verticalCenter: parent.verticalCenter
             visible: !root.empty && root.session.clusterName.length > 0 && source.nameWidth > 56 * Theme.u
             width: Math.min(implicitWidth, source.nameWidth)
             text: root.description()
             isData: root.offline && text === root.session.clusterName
+            quiet: true
+        }
+        TextLabel {
+            objectName: "etcdVersion"
+            anchors.verticalCenter: parent.verticalCenter
+            visible: root.etcdVersion.length > 0
+                     && sourceName.implicitWidth + source.spacing + implicitWidth <= source.nameWidth
+            text: `· etcd ${root.etcdVersion}`
+            isData: true
             quiet: true
         }
         MemberChooser {

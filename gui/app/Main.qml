@@ -67,6 +67,7 @@ T.ApplicationWindow {
         height: panes.stageAlone && workspaces.stageShown ? 0 : implicitHeight
         visible: height > 0 && !window.sheet
         workspace: workspaces.current
+        postMortemVersion: workspaces.postMortemItem?.etcdVersion ?? ""
         onWorkspaceRequested: name => workspaces.show(name)
         session: window.session
         caption: caption.story

@@ -25,20 +25,20 @@ Q_IMPORT_QML_PLUGIN(Raftarium_ExportPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_FilesPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_GlyphsPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_GuidePlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_KeysPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_LaboratoryPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_LessonsPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_LogsPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_ModelsPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_KeysPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_PanelsPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_PostMortemPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_WalPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_WidgetsPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_SpaceTimePlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_StagePlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_ThemePlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_TimelinePlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_ViewsPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_WalPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_WidgetsPlugin)
 
 namespace raftarium::gui {
 
@@ -127,11 +127,15 @@ bool MainWindow::eventFilter(QObject* object, QEvent* event) {
 }
 
 QJsonObject MainWindow::shown() const {
+    const QString workspace = m_window->property("workspace").toString();
     QJsonObject shown{
-        {QStringLiteral("workspace"), m_window->property("workspace").toString()},
+        {QStringLiteral("workspace"), workspace},
         {QStringLiteral("view"), ViewList::names().value(m_window->property("picture").toInt())},
         {QStringLiteral("theme"), Theme::instance()->dark() ? QStringLiteral("night") : QStringLiteral("projector")}};
-    if (m_window->property("inspectorShown").toBool())
+    // Scripts that predate the workspaces expect "tab": "wal" after --wal.
+    if (tabNames().contains(workspace))
+        shown[QStringLiteral("tab")] = workspace;
+    else if (m_window->property("inspectorShown").toBool())
         shown[QStringLiteral("tab")] = tabNames().value(m_window->property("tab").toInt());
     return shown;
 }

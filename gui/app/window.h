@@ -39,7 +39,8 @@ public:
     MainWindow(Session* session, ClusterOpener* opener, const QSize& size);
     QQuickWindow* window() const { return m_window; }  // null if the QML failed to load; the reason is on stderr
     base::Status save(const QString& path) const;
-    // What of it is shown, for stateJson(): "view", "tab" (if the inspector is open), "theme", "workspace".
+    // Returns "workspace", "view", "theme" and, if a panel or the Keys or WAL workspace is shown, "tab" for
+    // stateJson().
     QJsonObject shown() const;
     bool isLoading() const;  // the workspace is still reading files
 

@@ -12,16 +12,17 @@ FocusScope {
     id: root
 
     required property Session session
-    readonly property var hints: !ready ? []
-        : logs.activeFocus ? [{ keys: "Enter", text: qsTr("Open in WAL") }]
-        : nextSteps.activeFocus ? [{ keys: "Ctrl+C", text: qsTr("Copy command") }] : []
     readonly property bool busy: analysis.examination.running
     readonly property real unit: Theme.smallSize / 13
     readonly property bool compact: height < 690 * unit
     readonly property bool ready: analysis.ready
+    readonly property string etcdVersion: analysis.etcdVersion
 
     signal clusterRequested(string name)
 
+    function openMember(workspace: string) {
+        analysis.openMember(workspace)
+    }
     function focusNextPane() {
         if (!analysis.ready) {
             status.takeFocus()

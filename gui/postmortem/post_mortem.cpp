@@ -97,6 +97,13 @@ void PostMortem::showReport() {
     emit entrySelected();
 }
 
+QString PostMortem::etcdVersion() const {
+    if (!m_report ||
+        std::ranges::count(m_report->members, inspect::DatabaseFormat::bbolt, &inspect::MemberReport::format) == 0)
+        return {};
+    return QString::fromStdString(m_report->clusterVersion).section(u'.', 0, 1);  // the files have no patch version
+}
+
 ReportMemberRow PostMortem::longestMember() const {
     ReportMemberRow longest;
     for (const ReportMemberRow& row : m_members.rows()) {

@@ -22,6 +22,7 @@ class PostMortem : public QObject {
     Q_PROPERTY(raftarium::gui::ProgressTask* clusterCopy READ clusterCopy CONSTANT)
     Q_PROPERTY(bool ready READ ready NOTIFY reportChanged)
     Q_PROPERTY(raftarium::gui::ReportVerdict verdict READ verdict NOTIFY reportChanged)
+    Q_PROPERTY(QString etcdVersion READ etcdVersion NOTIFY reportChanged)  // "3.5"; empty if unknown or not etcd
     Q_PROPERTY(raftarium::gui::Rows* members READ members CONSTANT)
     Q_PROPERTY(raftarium::gui::Rows* writes READ writes CONSTANT)
     Q_PROPERTY(raftarium::gui::Rows* terms READ terms CONSTANT)
@@ -50,6 +51,7 @@ public:
     bool ready() const { return m_report != nullptr; }
     const std::shared_ptr<const inspect::PostMortemReport>& report() const { return m_report; }
     ReportVerdict verdict() const { return m_report ? reportVerdict(*m_report) : ReportVerdict(); }
+    QString etcdVersion() const;
     RowModel<ReportMemberRow>* members() { return &m_members; }
     RowModel<ReportWriteRow>* writes() { return &m_writes; }
     RowModel<ReportTermRow>* terms() { return &m_terms; }

@@ -98,6 +98,7 @@ void TestWorkspaces::switchingKeepsStateAndSilencesTheStage() {
 
     press(Qt::Key_3, Qt::ControlModifier);
     QCOMPARE(m_window->shown()["workspace"].toString(), "wal");
+    QCOMPARE(m_window->shown()["tab"].toString(), "wal");
     QVERIFY(keys && !keys->isVisible());
     press(Qt::Key_2, Qt::ControlModifier);
     QCOMPARE(window()->property("workspaceItem").value<QQuickItem*>(), keys.data());
@@ -163,7 +164,10 @@ void TestWorkspaces::filesReplaceTheClusterAndStayUnchanged() {
         QCOMPARE(workspace(), "cluster");
         QCOMPARE(m_session->clusterName(), "dead cluster");
         QCOMPARE(m_opener->lately().front().title(), "m1, m2");
+        QTRY_VERIFY(named("postMortem")->property("ready").toBool());
+        press(Qt::Key_Down);
         press(Qt::Key_2, Qt::ControlModifier);
+        QCOMPARE(m_session->offline()->path(), path("dead cluster/m2"));
         QTRY_COMPARE(m_session->offline()->revision(), 6.0);
     }
     close();

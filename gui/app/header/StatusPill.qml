@@ -21,22 +21,22 @@ Rectangle {
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool live: session.phase === Session.Live
     readonly property bool past: live && session.player.past
-    readonly property bool tight: workspace === "cluster" && !offline && room < 20 * Theme.bodySize  // no icon
+    readonly property bool aboveStage: workspace === "cluster" && !offline
     readonly property real inset: 12 * Theme.u
     // The parts are listed in order of importance.
     readonly property var wanted: {
         if (offline)
             return session.offline.readable && workspace !== "cluster" ? [phase, revision] : [phase, idle]
-        const all = workspace === "cluster" ? [leader, term, commit, phase, revision, running]
+        const all = workspace === "cluster" ? [leader, term, commit, revision, phase, running]
                                             : [phase, workspace === "keys" ? revision : term, leader, running]
         return Array.from(all).filter(part => part !== running || !remote)
     }
     readonly property var parts: {
-        let used = icon.width + 2 * inset
+        let used = 2 * inset
         return wanted.filter(part => (used += part.implicitWidth) <= room)
     }
 
-    implicitWidth: row.width + 2 * inset
+    implicitWidth: row.x + row.width + inset
     implicitHeight: Theme.controlHeight
     radius: height / 2
     color: Theme.color.panel
@@ -49,42 +49,42 @@ Rectangle {
     }
     Row {
         id: row
-        x: root.inset
+        x: root.inset - (phase.visible ? 0 : leader.dividerWidth)
         height: parent.height
 
-        Item {
-            id: icon
-            anchors.verticalCenter: parent.verticalCenter
-            width: root.tight ? 0 : 20 * Theme.u
-            visible: !root.tight
-            height: 18 * Theme.u
-
-            Repeater {
-                model: 3
-
-                Rectangle {
-                    required property int index
-
-                    x: index * (icon.width - width) / 2
-                    y: index === 1 ? 0 : icon.height - height
-                    width: 8 * Theme.u
-                    height: width
-                    radius: width / 2
-                    color: root.offline || root.caption.leader.length === 0 ? "transparent"
-                                                                            : Theme.termFill(root.caption.term)
-                    border.width: 1
-                    border.color: Theme.color.dim
-                }
-            }
-        }
         TextLabel {
             id: phase
             height: parent.height
             visible: root.parts.includes(phase)
-            leftPadding: Theme.gap
+            leftPadding: icon.width + Theme.gap
             text: root.offline ? qsTr("Offline") : !root.live ? qsTr("Replay") : root.past ? qsTr("Past") : qsTr("Live")
             color: root.past ? Theme.color.warning : root.live ? Theme.color.accent : Theme.color.text
             font.weight: Font.Medium
+
+            Item {
+                id: icon
+                anchors.verticalCenter: parent.verticalCenter
+                width: 20 * Theme.u
+                height: 18 * Theme.u
+
+                Repeater {
+                    model: 3
+
+                    Rectangle {
+                        required property int index
+
+                        x: index * (icon.width - width) / 2
+                        y: index === 1 ? 0 : icon.height - height
+                        width: 8 * Theme.u
+                        height: width
+                        radius: width / 2
+                        color: root.offline || root.caption.leader.length === 0 ? "transparent"
+                                                                                : Theme.termFill(root.caption.term)
+                        border.width: 1
+                        border.color: Theme.color.dim
+                    }
+                }
+            }
         }
         TextLabel {
             id: running
@@ -103,7 +103,8 @@ Rectangle {
         StatusValue {
             id: leader
             visible: root.parts.includes(leader)
-            divider: !root.tight
+            large: root.aboveStage
+            dividerShown: phase.visible
             name: qsTr("leader")
             value: root.caption.leader.length > 0 ? root.caption.leader : qsTr("none")
             isData: root.caption.leader.length > 0
@@ -112,6 +113,7 @@ Rectangle {
         StatusValue {
             id: term
             visible: root.parts.includes(term)
+            large: root.aboveStage
             name: qsTr("term")
             value: root.caption.term
             dot: Theme.termFill(root.caption.term)
@@ -120,6 +122,7 @@ Rectangle {
         StatusValue {
             id: commit
             visible: root.parts.includes(commit)
+            large: root.aboveStage
             name: qsTr("commit")
             value: root.session.summary.commitIndex.toFixed(0)
             widest: "0000"
@@ -127,6 +130,7 @@ Rectangle {
         StatusValue {
             id: revision
             visible: root.parts.includes(revision)
+            large: root.aboveStage
             name: qsTr("revision")
             value: (root.offline ? root.session.offline.revision : root.session.summary.revision).toFixed(0)
             widest: "0000"

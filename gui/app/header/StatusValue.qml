@@ -12,8 +12,10 @@ Item {
     property string value
     property string widest      // a value up to this width moves nothing
     property bool isData: true  // the value; see TextLabel
-    property bool divider: true
+    property bool dividerShown: true
+    property bool large: false  // readable from the back of a classroom
     property color dot: "transparent"
+    readonly property real dividerWidth: 2 * Theme.gap
 
     // This does not use a Row, because the pill needs the width of a value that is hidden.
     implicitWidth: Math.ceil(number.x + Math.max(number.implicitWidth, longest.advanceWidth))
@@ -27,7 +29,7 @@ Item {
         text: root.widest
     }
     Rectangle {
-        visible: root.divider
+        visible: root.dividerShown
         x: Theme.gap
         anchors.verticalCenter: parent.verticalCenter
         width: 1
@@ -36,7 +38,7 @@ Item {
     }
     TextLabel {
         id: label
-        x: root.divider ? 2 * Theme.gap : 0
+        x: root.dividerWidth
         anchors.baseline: number.baseline
         text: root.name
         quiet: true
@@ -60,6 +62,7 @@ Item {
         text: root.value
         isData: root.isData
         fixed: true
+        font.pixelSize: root.large ? Theme.titleSize : Theme.bodySize
         font.weight: Font.Medium
     }
 }

@@ -28,15 +28,18 @@ FocusScope {
         : postMortem.shown ? postMortem.item : null) as Item
     readonly property KeysWorkspace keysItem: currentItem as KeysWorkspace
     readonly property WalWorkspace walItem: currentItem as WalWorkspace
+    readonly property PostMortemWorkspace postMortemItem: currentItem as PostMortemWorkspace
 
     function show(name: string) {
+        // Keys and WAL open the member that is selected in the post-mortem.
+        if (name !== "cluster" && postMortemItem?.ready)
+            postMortemItem.openMember(name)
         navigator.show(name)
     }
     function focusNextPane() {
         keysItem?.focusNextPane()
         walItem?.focusNextPane()
-        const report = currentItem as PostMortemWorkspace
-        report?.focusNextPane()
+        postMortemItem?.focusNextPane()
     }
 
     visible: !stageShown
@@ -137,15 +140,15 @@ FocusScope {
 
     Shortcut {
         sequence: "Ctrl+1"
-        onActivated: navigator.show("cluster")
+        onActivated: root.show("cluster")
     }
     Shortcut {
         sequence: "Ctrl+2"
-        onActivated: navigator.show("keys")
+        onActivated: root.show("keys")
     }
     Shortcut {
         sequence: "Ctrl+3"
-        onActivated: navigator.show("wal")
+        onActivated: root.show("wal")
     }
     Shortcut {
         sequence: "Alt+Left"

@@ -5,6 +5,7 @@
 import QtQuick
 import Raftarium.PostMortem
 import Raftarium.Theme
+import Raftarium.Widgets
 
 ReportCard {
     id: root
@@ -16,8 +17,17 @@ ReportCard {
     title: qsTr("Where the logs end")
     remark: postMortem.verdict.divergence
     remarkColor: postMortem.verdict.diverges ? Theme.color.warning : Theme.color.dim
+    remarkMargin: enterHint.visible ? enterHint.width + Theme.gap : 0
     implicitHeight: writes.y + writes.implicitHeight + 5 * Theme.u
 
+    KeyHint {
+        id: enterHint
+        x: root.width - root.inset - width
+        y: (root.headingHeight + 3 * Theme.u - height) / 2
+        visible: root.activeFocus
+        keys: "Enter"
+        text: qsTr("Open in WAL")
+    }
     LogChart {
         id: chart
         objectName: "logChart"

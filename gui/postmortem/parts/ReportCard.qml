@@ -14,6 +14,7 @@ FocusScope {
     property string title
     property string remark
     property color remarkColor: Theme.color.dim
+    property real remarkMargin: 0  // keeps the right end of the heading free
     readonly property real inset: 14 * Theme.u
     readonly property real innerWidth: width - 2 * inset
     readonly property real headingHeight: Math.round(Theme.smallSize * (compact ? 1.9 : 2.5))
@@ -39,7 +40,7 @@ FocusScope {
     SmallText {
         x: heading.x + heading.width + Theme.gap
         anchors.baseline: heading.baseline
-        width: root.width - root.inset - x
+        width: root.width - root.inset - root.remarkMargin - x
         text: root.remark
         color: root.remarkColor
     }
