@@ -21,7 +21,11 @@ private Q_SLOTS:
         QVERIFY(cluster.waitHealthy());
         for (const char* value : {"plain", "\x08\x07", R"({"a":["b  c"]})"})
             QCOMPARE(runProgram("raftariumctl", {"--endpoints", cluster.endpoint(0), "put", "k", value}).exitCode, 0);
+        QCOMPARE(runProgram("raftariumctl", {"--endpoints", cluster.endpoint(0), "put", "gone", "v"}).exitCode, 0);
+        QCOMPARE(runProgram("raftariumctl", {"--endpoints", cluster.endpoint(0), "del", "gone"}).exitCode, 0);
         cluster.terminate(0);
+        const Output deleted = runProgram("raftariumctl", {"db", "get", cluster.dataDir(0), "gone"});
+        QVERIFY2(deleted.out.isEmpty() && deleted.err.contains("deleted at revision 6; add --rev 5"), deleted.err);
         const auto read = [&](const QString& command, const QStringList& flags) {
             return runProgram("raftariumctl", QStringList{"db", command, cluster.dataDir(0), "k"} + flags);
         };

@@ -9,6 +9,7 @@
 #include "gui/keys/tree/key_tree.h"
 #include "gui/keys/value/change_summary.h"
 #include "gui/keys/value/value_lines.h"
+#include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"
 
 #include <QTemporaryDir>
@@ -51,6 +52,17 @@ class TestKeyVersions : public QObject {
                         .arg(kv.modRevision);
         return text;
     }
+    // Puts 100 keys below `branch` at revisions 2 to 101, and then "other/1". Only the WAL deletes the key "7".
+    static QString writeMember(const QString& path, const std::string& branch) {
+        fixture::FakeLog log;
+        for (int i = 0; i < 100; ++i) log.put(branch + std::to_string(i), "v");
+        const auto stored = log.put("other/1", "v");
+        etcdserverpb::DeleteRangeRequest remove;
+        remove.set_key(branch + "7");
+        const auto last = log.request(wire::RequestField::deleteRange, remove);
+        fixture::FakeMember{.log = log, .commit = last, .applied = stored}.write(path.toStdString());
+        return path;
+    }
     // Returns the results of the reads that the models make.
     static QStringList readEverything(const KeyReader& reader) {
         QStringList results;
@@ -74,6 +86,7 @@ class TestKeyVersions : public QObject {
             const client::KeyPast past = reader.history("a", max, nullptr).value().past;
             results << describe(past.changes) + (past.whole ? "whole" : "truncated");
         }
+        for (const std::int64_t from : {1, 7}) results << describe(reader.changes(from, 2).value().changes);
         results << reader.value("a", 3, 4).value().bytes.c_str() << QString::number(reader.compactRevision());
         return results;
     }
@@ -191,6 +204,64 @@ private slots:
         QVERIFY(tree.rowOf("a") < 0 && tree.rowOf("c") >= 0 && tree.rowOf("d") < 0);
         tree.setRevision(2);
         QTRY_COMPARE_WITH_TIMEOUT(tree.compactRevision(), 4.0, kWithinMs);
+    }
+
+    void filesShowRowsBeforeCounts() {
+        const QTemporaryDir directory;
+        Session session([] { return base::SystemClock().monotonicNow(); });
+        session.startOffline("files", {writeMember(directory.filePath("m"), "big/")});
+        QTRY_COMPARE_WITH_TIMEOUT(session.offline()->state(), OfflineSource::Loaded, kWithinMs);
+        KeySource source;
+        source.setSession(&session);
+        KeyTree tree;
+        double firstCount = 0;
+        connect(&tree, &KeyTree::rowsInserted, &tree,
+                [&] { firstCount = tree.index(0).data(KeyRows::KeysRole).toDouble(); });
+        tree.setSource(&source);
+        tree.setActive(true);
+        QTRY_COMPARE_WITH_TIMEOUT(tree.totalKeys(), 100.0, kWithinMs);
+        QCOMPARE(firstCount, -1.0);
+        QCOMPARE(tree.item(0)->keys, std::int64_t{99});
+
+        const OfflineReader reader(session.offline()->store());
+        QCOMPARE(reader.changedSince({{"big/", true}, {"other/", true}}, 102), std::vector<bool>({true, false}));
+    }
+
+    void filesAreSearchedForDeletedKeys() {
+        const QTemporaryDir directory;
+        Session session([] { return base::SystemClock().monotonicNow(); });
+        session.startOffline("files", {writeMember(directory.filePath("m"), "big/")});
+        KeySource source;
+        source.setSession(&session);
+        KeyTree tree;
+        tree.setSource(&source);
+        tree.setWhere(KeyTree::Deleted);
+        tree.setActive(true);
+        KeyHistory history;
+        history.setSource(&source);
+        history.setActive(true);
+        session.selection()->selectRevision(103);  // the deletion, which only the WAL has
+        QTRY_COMPARE_WITH_TIMEOUT(tree.foundKeys(), 1.0, kWithinMs);
+        QCOMPARE(tree.keyAt(0), QByteArray("big/7"));
+        QTRY_COMPARE_WITH_TIMEOUT(history.b(), 9.0, kWithinMs);
+        QCOMPARE(history.key(), QByteArray("big/7"));
+    }
+
+    void aReadOfTheClosedFileIsDropped() {
+        const QTemporaryDir directory;
+        Session session([] { return base::SystemClock().monotonicNow(); });
+        session.startOffline("first", {writeMember(directory.filePath("m1"), "first/")});
+        QTRY_COMPARE_WITH_TIMEOUT(session.offline()->state(), OfflineSource::Loaded, kWithinMs);
+        KeySource source;
+        source.setSession(&session);
+        KeyTree tree;
+        bool showedFirst = false;
+        connect(&tree, &KeyTree::rowsInserted, &tree, [&] { showedFirst |= tree.branchRow("first/") >= 0; });
+        tree.setSource(&source);
+        tree.setActive(true);
+        session.startOffline("second", {writeMember(directory.filePath("m2"), "second/")});
+        QTRY_VERIFY_WITH_TIMEOUT(tree.branchRow("second/") >= 0, kWithinMs);
+        QVERIFY(!showedFirst);
     }
 };
 

@@ -77,15 +77,15 @@ QStringList texts(const KeyRows& rows, int role = KeyRows::NameRole) {
 
 // Reads a level to its end.
 void readLevel(KeyRows& rows, const RangeCall& range, const std::string& level, std::size_t itemsMax = 400) {
-    KeyQuestion question;
-    question.prefix = level;
-    question.itemsMax = itemsMax;
+    KeyPageQuery query;
+    query.prefix = level;
+    query.itemsMax = itemsMax;
     do {
-        const auto page = readKeyPage(range, question);
+        const auto page = readKeyPage(range, query);
         QVERIFY(page.ok());
         rows.take(level, *page);
-        question.from = page->next;
-    } while (!question.from.empty());
+        query.from = page->next;
+    } while (!query.from.empty());
 }
 
 void openBranch(KeyRows& rows, const RangeCall& range, const std::string& branch) {
@@ -116,15 +116,34 @@ private slots:
         TestStore store;
         for (int i = 0; i < 30'000; ++i) store.put("big/" + std::to_string(100'000 + i));
         for (const char* key : {"a", "big", "small/1", "small/2", "z"}) store.put(key);
-        KeyQuestion question;
-        const auto page = readKeyPage(store.range(), question);
+        KeyPageQuery query;
+        const auto page = readKeyPage(store.range(), query);
         QVERIFY(page.ok());
         std::vector<std::string> names;
         for (const KeyItem& item : page->items) names.push_back(item.key + "=" + std::to_string(item.keys));
         QCOMPARE(names, (std::vector<std::string>{"a=1", "big=1", "big/=30000", "small/=2", "z=1"}));
         QCOMPARE(page->keys, std::int64_t{30'005});
         QVERIFY(page->next.empty());
-        QVERIFY2(store.calls <= 4 && store.pairs < 200, qPrintable(QString::number(store.pairs)));
+        QVERIFY2(store.calls == 2 && store.pairs < 200, qPrintable(QString::number(store.pairs)));
+    }
+
+    void aSlowLevelArrivesInShortPages() {
+        TestStore store;
+        for (const std::string branch : {"a/", "b/", "c/"})
+            for (int i = 0; i < 100 + branch[0] - 'a'; ++i) store.put(branch + std::to_string(i));
+        KeyPageQuery query;
+        query.timeLimit = {};
+        KeyRows rows;
+        for (int pages = 1; pages <= 3; ++pages) {
+            const KeyPage page = readKeyPage(store.range(), query).value();
+            rows.take({}, page);
+            QCOMPARE(page.items.size(), std::size_t{1});
+            QCOMPARE(page.next.empty(), pages == 3);
+            query.from = page.next;
+        }
+        QCOMPARE(texts(rows, KeyRows::KeysRole), QStringList({"100", "101", "102"}));
+        query.itemsMin = 2;
+        QCOMPARE(readKeyPage(store.range(), query)->items.size(), std::size_t{2});
     }
 
     // Page by page the same rows come as at once, in the order of the store.
@@ -211,19 +230,19 @@ private slots:
         for (int i = 10; i < 30; ++i) store.put("k" + std::to_string(i));
         KeyRows rows;
         rows.begin({});
-        KeyQuestion question;
-        question.itemsMax = 10;
-        rows.take({}, *readKeyPage(store.range(), question));
+        KeyPageQuery query;
+        query.itemsMax = 10;
+        rows.take({}, *readKeyPage(store.range(), query));
         QCOMPARE(rows.rowCount(), 11);
         QCOMPARE(rows.kind(10), KeyRows::More);
-        question.from = rows.unreadFrom({});
-        const KeyPage page = *readKeyPage(store.range(), question);
+        query.from = rows.unreadFrom({});
+        const KeyPage page = *readKeyPage(store.range(), query);
         const client::KeyValue made = store.put("k205"), gone = store.remove("k21");
         rows.change(made, false);  // not read yet: no row
         rows.change(gone, true);
         rows.take({}, page);
         for (const auto& [kv, deleted] : {std::pair(made, false), std::pair(gone, true)})
-            rows.changeInPage(kv, deleted, {}, question.from, page);
+            rows.changeInPage(kv, deleted, {}, query.from, page);
         QCOMPARE(texts(rows).mid(10, 3), QStringList({"k20", "k205", "k22"}));
     }
 
@@ -375,12 +394,12 @@ private slots:
         store.remove("b");
         store.put("d");
         QCOMPARE(countChangedSince(store.range(), {}, then), std::int64_t{3});
-        KeyQuestion question;
-        question.revision = then;
-        const auto page = readKeyPage(store.range(), question);
+        KeyPageQuery query;
+        query.revision = then;
+        const auto page = readKeyPage(store.range(), query);
         QStringList later;
-        for (const KeyDetail& detail : readKeyDetails(store.range(), page->items, then))
-            if (detail.changedLater) later << QString::fromStdString(detail.key);
+        for (const KeyItem& item : page->items)
+            if (hasChangedSince(store.range(), item, then)) later << QString::fromStdString(item.key);
         QCOMPARE(later, QStringList({"a", "b"}));
     }
 
@@ -440,7 +459,7 @@ private slots:
         history.setAsOf(20);
         QVERIFY(!history.exists() && history.written());
         QCOMPARE(history.modified(), 18.0);
-        QCOMPARE(history.keptWith(3), QVariantList({38.0, 27.0}));
+        QCOMPARE(history.keptWith(3), QList<qreal>({38.0, 27.0}));
         QCOMPARE(history.versionsStored(), 4);
     }
 

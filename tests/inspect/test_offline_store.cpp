@@ -103,6 +103,9 @@ private Q_SLOTS:
         QCOMPARE(valueOf(*store, "b"), "(none)");
         QCOMPARE(store->history("b")->versions.at(0).version, 0);
         QCOMPARE(store->history("a")->versions.size(), 1U);
+        const KeyPage first = store->changes(1, 2).value(), rest = store->changes(5, 2).value();
+        QVERIFY(first.more && first.versions.size() == 2 && first.versions.front().modRevision == 3);
+        QVERIFY(!rest.more && rest.versions.at(0).key == "b" && rest.versions.at(0).version == 0);
         QCOMPARE(valueOf(*store, "a", 2), "revision 2 has been compacted; the oldest available revision is 3");
         QCOMPARE(valueOf(*store, "a", 6), "revision 6 is a future revision; the latest revision is 5");
         QCOMPARE(OfflineStore::load(path(), {.lastIndex = leased}).value()->leaseTtlSeconds(7).value_or(0), 60);

@@ -4,6 +4,7 @@
 // This file implements the methods of OfflineStore that read the loaded state.
 #include "cluster/base/api_error.h"
 #include "cluster/inspect/offline/offline_store_state.h"
+#include "cluster/mvcc/index/row_key.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_database.h"
 
@@ -130,6 +131,27 @@ base::Result<KeyPage> OfflineStore::history(std::string_view key, std::int64_t b
     if (!more) return m_state->explain(more.error(), 0);
     sink.page.more = *more;
     return m_state->finishPage(std::move(sink.page));
+}
+
+base::Result<KeyPage> OfflineStore::changes(std::int64_t fromRevision, std::size_t limit) const {
+    const std::lock_guard lock(m_state->mutex);
+    const mvcc::RowKey first({std::max(fromRevision, m_state->replayed->store().compactRevision()), 0}, false);
+    KeyPage page;
+    m_state->replayed->backend().scan(
+        mvcc::Bucket::key, first.view(), {}, [&](std::string_view rowKey, std::string_view record) {
+            const auto row = mvcc::decodeRevision(rowKey);
+            mvcc::KeyValueView kv;
+            // `snapshot restore --bump-revision` writes a row without a key.
+            if (!row || !mvcc::decodeKeyValue(record, kv) || kv.key.empty()) return true;
+            const std::int64_t revision = row->revision.main;
+            page.more =
+                page.versions.size() >= std::max<std::size_t>(limit, 1) && revision != page.versions.back().modRevision;
+            if (page.more) return false;
+            if (row->tombstone) kv = {kv.key, {}, 0, revision, 0, 0};
+            page.versions.push_back({std::string(kv.key), {}, kv.createRevision, revision, kv.version, kv.lease});
+            return true;
+        });
+    return m_state->finishPage(std::move(page));
 }
 
 std::optional<std::int64_t> OfflineStore::leaseTtlSeconds(std::int64_t lease) const {

@@ -51,6 +51,9 @@ public:
     base::Result<std::int64_t> count(const RangeQuery& query) const;  // ignores the limit
     // Returns the versions of a key below `beforeRevision` (0 for all), newest first, including deletions.
     base::Result<KeyPage> history(std::string_view key, std::int64_t beforeRevision = 0, std::size_t limit = 100) const;
+    // Returns the puts and deletions of all keys from `fromRevision` on, in revision order and without values.
+    // Compacted revisions are skipped. A page ends after the revision in which it reaches `limit`.
+    base::Result<KeyPage> changes(std::int64_t fromRevision, std::size_t limit) const;
     std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const;  // as granted; nullopt if it was revoked
 
     // Returns nullopt for an entry that was not replayed. The outcome is that of the entry in the final log, not of an

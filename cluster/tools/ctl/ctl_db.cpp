@@ -135,6 +135,16 @@ private:
     std::string m_pending;
 };
 
+// Tells an operator who reads a deleted key where its last value is.
+void noteDeletion(const inspect::OfflineStore& store, const Arguments& arguments) {
+    const auto page = store.history(arguments.key, 0, 1);
+    if (!page || page->versions.empty() || page->versions.front().version != 0) return;
+    const std::int64_t deleted = page->versions.front().modRevision;
+    const bool readable = deleted > store.info().compactRevision;
+    printNote("Note: " + base::byteText(arguments.key) + " was deleted at revision " + std::to_string(deleted) +
+              (readable ? "; add --rev " + std::to_string(deleted - 1) + " to read its last value" : ""));
+}
+
 base::Status runGet(const Arguments& arguments) {
     if (arguments.key.empty() && !arguments.prefix) return usage("the key is empty; add --prefix to read all keys");
     const auto store = loadStore(arguments.path);
@@ -149,6 +159,8 @@ base::Status runGet(const Arguments& arguments) {
         more = page->more;
         if (more) query.key = page->versions.back().key + '\0';
     }
+    if (printer.count == 0 && !arguments.prefix && arguments.revision == 0 && !arguments.json)
+        noteDeletion(**store, arguments);
     if (printer.walOnly > 0 && !arguments.json)
         printNote("Note: values found only in the WAL: " + std::to_string(printer.walOnly) +
                   " (beyond the recorded commit: " + std::to_string(printer.beyondCommit) + ")");

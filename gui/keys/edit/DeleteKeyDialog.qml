@@ -10,7 +10,7 @@ import Raftarium.Theme
 Dialog {
     required property Session session
     required property KeyHistory history
-    property var key
+    property var key  // bytes, for which QML has no type
     property real revision: 0
 
     function ask() {

@@ -13,7 +13,13 @@ KeyActs::KeyActs(QObject* parent) : QObject(parent) {}
 
 void KeyActs::setSource(KeySource* source) {
     if (source == m_source) return;
+    if (m_source) m_source->disconnect(this);
     m_source = source;
+    if (source)
+        connect(source, &KeySource::replaced, this, [this] {
+            m_prepared.reset();
+            cancelExport();  // its remaining pages would come from the other store
+        });
     emit sourceChanged();
 }
 

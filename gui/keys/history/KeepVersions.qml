@@ -11,7 +11,7 @@ Row {
 
     required property KeyHistory history
     required property KeyActs acts
-    readonly property var numbers: [0, 10, 5, 3]
+    readonly property list<int> numbers: [0, 10, 5, 3]
 
     // "38 and 31 stay": what is left of the versions that are stored now.
     function effect(versions: int): string {

@@ -57,8 +57,15 @@ void KeyHistory::setActive(bool active) {
     followSelection();
 }
 
+void KeyHistory::clear() {
+    ++m_findRound;
+    setKey({});
+}
+
 void KeyHistory::setKey(const QByteArray& key) {
     if (key == m_key) return;
+    ++m_keyRound;
+    ++m_findRound;
     m_key = key;
     m_past = {};
     m_known = false;
@@ -173,10 +180,10 @@ void KeyHistory::refresh() {
         [key = m_key.toStdString(), known, max = m_max](const KeyReader& reader) {
             return ask(reader, key, known.get(), max);
         },
-        [this, key = m_key](Answer answer) {
+        [this, round = m_keyRound](Answer answer) {
             m_asking = false;
             const bool again = std::exchange(m_again, false);
-            if (key != m_key) return refresh();
+            if (round != m_keyRound) return refresh();
             if (again) m_soon.start();
             if (!answer.past) {
                 m_error = say(answer.past.error());
@@ -214,8 +221,8 @@ void KeyHistory::take(client::KeyPast past, std::int64_t newestRevision) {
     layOut();
 }
 
-QVariantList KeyHistory::keptWith(int versions) const {
-    QVariantList out;
+QList<qreal> KeyHistory::keptWith(int versions) const {
+    QList<qreal> out;
     for (const client::KeyValue& kv : m_past.changes) {
         if (out.size() + 1 >= versions) break;
         if (kv.version != 0) out.append(static_cast<double>(kv.modRevision));

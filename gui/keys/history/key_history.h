@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// One key through all its generations: what changed when, laid out on an axis of revisions, and which two of its values
-// are looked at. A is the older one, B the one that a click chooses.
+// KeyHistory holds the changes of one key through all its generations, their layout on the revision axis, and the two
+// versions that are compared. A click chooses B, and A is the version that B is compared with.
 #pragma once
 
 #include "gui/keys/history/axis_rows.h"
@@ -10,11 +10,11 @@
 #include "gui/keys/source/key_source.h"
 
 #include <QByteArray>
+#include <QList>
 #include <QObject>
 #include <QPointer>
 #include <QQmlEngine>
 #include <QTimer>
-#include <QVariantList>
 
 namespace raftarium::gui {
 
@@ -121,7 +121,7 @@ public:
 
     Q_INVOKABLE void refresh();
     Q_INVOKABLE void choose(const QByteArray& key);  // also selects its revision in the window, once that is known
-    Q_INVOKABLE void clear() { setKey({}); }
+    Q_INVOKABLE void clear();
     Q_INVOKABLE void refreshSoon() {  // the store has changed
         if (!m_soon.isActive()) m_soon.start();
     }
@@ -134,7 +134,7 @@ public:
     Q_INVOKABLE void scroll(int changes);  // the axis, to older ones (1) or newer ones (-1)
     Q_INVOKABLE double revisionAt(double x) const { return static_cast<double>(m_axis.revisionAt(x)); }
     // The revisions that stay if so many versions are kept and the key is put once more; the newest first.
-    Q_INVOKABLE QVariantList keptWith(int versions) const;
+    Q_INVOKABLE QList<qreal> keptWith(int versions) const;
     Q_INVOKABLE int versionsStored() const;
     // The key that was changed at a revision becomes the chosen one, and its change B.
     Q_INVOKABLE void findRevision(double revision);
@@ -184,7 +184,8 @@ private:
     RowModel<AxisBandRow> m_bands;
     std::size_t m_max = kChangesMax;
     bool m_comparesWithPrevious = false, m_selectsWhenLoaded = false;
-    bool m_reload = false;  // the next read must not build on `m_past`
+    bool m_reload = false;                    // the next read must not build on `m_past`
+    quint64 m_keyRound = 0, m_findRound = 0;  // responses from earlier rounds are dropped
     int m_shift = 0, m_keepVersions = -1;
     bool m_active = false, m_asking = false, m_again = false, m_known = false, m_follows = true;
 };

@@ -120,11 +120,13 @@ void KeyHistory::followSelection() {
     if (!m_active || !m_source || !m_source->selection() || !m_source->ready()) return;
     const auto* revision = std::get_if<observe::RevisionRef>(&m_source->session()->selection()->subject());
     const std::int64_t now = revision ? revision->main : 0;
+    if (m_source->offline() && static_cast<double>(now) > m_source->offlineRevision()) return;  // not replayed yet
     if (std::exchange(m_source->selection()->handledRevision, now) != now) findRevision(static_cast<double>(now));
 }
 
 void KeyHistory::findRevision(double revision) {
     const auto wanted = static_cast<std::int64_t>(revision);
+    ++m_findRound;
     if (!m_source || wanted <= 0 || wanted == m_b) return;
     if (putAt(wanted)) {
         m_b = wanted;
@@ -133,18 +135,10 @@ void KeyHistory::findRevision(double revision) {
         return;
     }
     m_source->run<QByteArray>(
-        this,
-        [wanted](const KeyReader& reader) {
-            client::RangeOptions at;
-            const std::string from = beginRange({}, at);
-            at.revision = at.minModRevision = at.maxModRevision = wanted;
-            at.limit = 1;
-            at.serializable = at.keysOnly = true;
-            const auto found = reader.range(from, at);
-            return found && !found->kvs.empty() ? QByteArray::fromStdString(found->kvs.front().key) : QByteArray();
-        },
-        [this, wanted](QByteArray key) {
-            // The store has no pair of a delete, but the events tell of it.
+        this, [wanted](const KeyReader& reader) { return QByteArray::fromStdString(reader.keyChangedAt(wanted)); },
+        [this, wanted, round = m_findRound](QByteArray key) {
+            if (round != m_findRound) return;
+            // A range request cannot find a deletion, but the telemetry may have reported it.
             if (const Session* session = m_source ? m_source->session() : nullptr; session && key.isEmpty())
                 key = QByteArray::fromStdString(
                     observe::keyChangedAt(session->history(), {wanted, 0}, session->history().endNs()));

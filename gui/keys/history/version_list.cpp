@@ -25,6 +25,7 @@ void VersionList::setHistory(KeyHistory* history) {
             rebuild();
         });
         connect(history, &KeyHistory::activeChanged, this, &VersionList::readVisibleRows);
+        connect(history, &KeyHistory::stateChanged, this, &VersionList::readVisibleRows);  // a node may be back
     }
     reload();
 }

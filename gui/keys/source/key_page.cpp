@@ -20,84 +20,87 @@ KeyItem keyItemOf(const client::KeyValue& kv) {
     return {kv.key, false, 1, kv.version, kv.createRevision, kv.modRevision, kv.lease};
 }
 
-// Reads one level, call by call.
+// LevelReader reads one page of a level. A range response counts all keys up to the end of the level, so the size of a
+// skipped branch is the difference between two counts.
 class LevelReader {
 public:
-    LevelReader(const RangeCall& range, const KeyQuestion& question) : m_range(range), m_question(question) {
-        m_at = beginRange(question.prefix, m_options);
-        if (!question.from.empty()) m_at = question.from;
-        m_options.revision = question.revision;
+    LevelReader(const RangeCall& range, const KeyPageQuery& query) : m_range(range), m_query(query) {
+        m_at = beginRange(query.prefix, m_options);
+        if (!query.from.empty()) m_at = query.from;
+        m_options.revision = query.revision;
         m_options.serializable = m_options.keysOnly = true;
         m_options.limit = kKeysReadFirst;
     }
 
     base::Result<KeyPage> read() {
         while (true) {
-            const auto answer = m_range(m_at, m_options);
-            if (!answer) return answer.error();
+            const auto response = m_range(m_at, m_options);
+            if (!response) return response.error();
             if (m_page.revision == 0) {
-                m_page.revision = m_question.revision != 0 ? m_question.revision : answer->header.revision;
-                m_page.keys = answer->count;
-                m_options.revision = m_page.revision;  // one level is of one revision
+                m_page.revision = m_query.revision != 0 ? m_query.revision : response->header.revision;
+                m_page.keys = response->count;
+                m_options.revision = m_page.revision;  // the whole page comes from one revision
             }
-            bool jumped = false;
-            const auto problem = take(*answer, jumped);
-            if (!problem) return problem.error();
-            if (!answer->more && m_taken == answer->kvs.size()) return std::move(m_page);
-            if (m_page.items.size() >= m_question.itemsMax) {
+            if (const auto before = std::exchange(m_keysFromBranch, std::nullopt); before && response->count >= 0)
+                m_page.items.back().keys = *before - response->count;
+            const bool late = isLate();
+            const bool tookAll = addItems(*response, late);
+            if (tookAll && !response->more) return std::move(m_page);
+            if (m_keysFromBranch) continue;
+            if (late || m_page.items.size() >= m_query.itemsMax) {
                 m_page.next = m_at;
                 return std::move(m_page);
             }
-            if (!jumped) m_options.limit = std::min(m_options.limit * 4, kKeysReadMost);
+            m_options.limit = std::min(m_options.limit * 4, kKeysReadMost);
         }
     }
 
 private:
-    // The rows of one answer. `jumped`: its end is behind a branch that goes beyond it.
-    base::Status take(const client::RangeResult& answer, bool& jumped) {
-        const auto& kvs = answer.kvs;
-        for (m_taken = 0; m_taken < kvs.size() && m_page.items.size() < m_question.itemsMax;) {
-            const client::KeyValue& kv = kvs[m_taken];
-            const std::size_t cut =
-                m_question.flat ? std::string::npos : kv.key.find(kKeySeparator, m_question.prefix.size());
+    bool isLate() const {
+        const auto elapsed = std::chrono::steady_clock::now() - m_start;
+        return m_page.items.size() >= std::max<std::size_t>(1, m_query.itemsMin) &&
+               std::chrono::floor<std::chrono::milliseconds>(elapsed) >= m_query.timeLimit;
+    }
+
+    // Returns false if the page is full first. If it is `late`, stops before a branch that needs another request.
+    bool addItems(const client::RangeResult& response, bool late) {
+        const auto& kvs = response.kvs;
+        for (auto kv = kvs.begin(); kv != kvs.end();) {
+            if (m_page.items.size() >= m_query.itemsMax) return false;
+            const std::size_t cut = kv->key.find(kKeySeparator, m_query.prefix.size());
             if (cut == std::string::npos) {
-                m_page.items.push_back(keyItemOf(kv));
-                m_at = kv.key + '\0';
-                ++m_taken;
+                m_page.items.push_back(keyItemOf(*kv));
+                m_at = kv++->key + '\0';
                 continue;
             }
-            KeyItem branch{kv.key.substr(0, cut + 1), true};
-            const auto first = kvs.begin() + static_cast<std::ptrdiff_t>(m_taken);
-            const auto behind = std::find_if(
-                first, kvs.end(), [&](const client::KeyValue& one) { return !one.key.starts_with(branch.key); });
-            branch.keys = behind - first;
-            m_taken = static_cast<std::size_t>(behind - kvs.begin());
-            m_at = client::prefixEnd(branch.key);
-            if (behind == kvs.end() && answer.more) {
-                client::RangeOptions count = m_options;
-                count.rangeEnd = m_at;
-                count.limit = 0;
-                count.countOnly = true;
-                const auto counted = m_range(branch.key, count);
-                if (!counted) return counted.error();
-                branch.keys = counted->count;
-                jumped = true;
+            KeyItem branch{kv->key.substr(0, cut + 1), true};
+            const auto end = std::find_if(
+                kv, kvs.end(), [&](const client::KeyValue& other) { return !other.key.starts_with(branch.key); });
+            branch.keys = end - kv;
+            if (end == kvs.end() && response.more) {
+                if (late) return false;
+                branch.keys = kUncounted;
+                m_keysFromBranch = response.count - (kv - kvs.begin());
             }
+            m_at = client::prefixEnd(branch.key);
             m_page.items.push_back(std::move(branch));
+            kv = end;
         }
-        return {};
+        return true;
     }
 
     const RangeCall& m_range;
-    const KeyQuestion& m_question;
+    const KeyPageQuery& m_query;
+    const std::chrono::steady_clock::time_point m_start = std::chrono::steady_clock::now();
     client::RangeOptions m_options;
     KeyPage m_page;
     std::string m_at;
-    std::size_t m_taken = 0;
+    std::optional<std::int64_t> m_keysFromBranch;  // set while the last item is a branch that is being skipped
 };
 
-// Whether a key, or one below a branch, is now another than at `revision`.
-bool keyChangedSince(const RangeCall& range, const KeyItem& item, std::int64_t revision) {
+}  // namespace
+
+bool hasChangedSince(const RangeCall& range, const KeyItem& item, std::int64_t revision) {
     client::RangeOptions now;
     now.serializable = now.keysOnly = true;
     if (!item.branch) {
@@ -109,14 +112,19 @@ bool keyChangedSince(const RangeCall& range, const KeyItem& item, std::int64_t r
     now.limit = 1;
     const auto found = range(item.key, now);
     if (found && !found->kvs.empty()) return true;
-    client::RangeOptions count;
-    count.rangeEnd = now.rangeEnd;
-    count.serializable = count.countOnly = true;
-    const auto left = range(item.key, count);
-    return left && left->count != item.keys;  // some were deleted
+    const auto left = countKeys(range, item.key, 0);
+    return left && *left != item.keys;  // some were deleted
 }
 
-}  // namespace
+base::Result<std::int64_t> countKeys(const RangeCall& range, const std::string& prefix, std::int64_t revision) {
+    client::RangeOptions options;
+    const std::string from = beginRange(prefix, options);
+    options.revision = revision;
+    options.serializable = options.countOnly = true;
+    const auto response = range(from, options);
+    if (!response) return response.error();
+    return response->count;
+}
 
 std::optional<std::string> objectLabel(std::string_view value) {
     const bool protobuf = value.starts_with(std::string_view("k8s\0", 4));
@@ -131,8 +139,8 @@ std::string beginRange(const std::string& prefix, client::RangeOptions& options)
     return prefix.empty() ? std::string(1, '\0') : prefix;
 }
 
-base::Result<KeyPage> readKeyPage(const RangeCall& range, const KeyQuestion& question) {
-    return LevelReader(range, question).read();
+base::Result<KeyPage> readKeyPage(const RangeCall& range, const KeyPageQuery& query) {
+    return LevelReader(range, query).read();
 }
 
 std::vector<KeyDetail> readKeyDetails(const RangeCall& range, const std::vector<KeyItem>& items,
@@ -144,11 +152,12 @@ std::vector<KeyDetail> readKeyDetails(const RangeCall& range, const std::vector<
         detail.branch = item.branch;
         if (!item.branch) {
             client::RangeOptions at;
-            at.revision = item.isDeleted() ? item.modified - 1 : revision;  // what it held last
+            at.revision = item.isDeleted() ? item.modified - 1 : revision;  // a deleted key shows its last value
             at.serializable = true;
             const auto found = range(item.key, at);
-            if (!found) continue;
-            if (!found->kvs.empty()) {
+            const bool compacted = !found && item.isDeleted() && found.error().code == base::Errc::outOfRange;
+            if (!found && !compacted) continue;
+            if (found && !found->kvs.empty()) {
                 const client::KeyValue& kv = found->kvs.front();
                 const auto label = objectLabel(kv.value);
                 detail.beginning = label.value_or(kv.value.substr(0, kBeginningMax));
@@ -156,31 +165,24 @@ std::vector<KeyDetail> readKeyDetails(const RangeCall& range, const std::vector<
                 detail.modified = item.isDeleted() ? item.modified : kv.modRevision;
             }
         }
-        detail.changedLater = revision != 0 && !item.isDeleted() && keyChangedSince(range, item, revision);
         out.push_back(std::move(detail));
     }
     return out;
 }
 
 std::int64_t countChangedSince(const RangeCall& range, const std::string& prefix, std::int64_t revision) {
-    client::RangeOptions then;
-    const std::string from = beginRange(prefix, then);
-    then.revision = revision;
-    then.serializable = then.countOnly = true;
-    const auto before = range(from, then);
-    then.revision = 0;
-    const auto now = range(from, then);
-    if (!before || !now || before->count > kComparedMax || now->count > kComparedMax) return -1;
+    const auto before = countKeys(range, prefix, revision), now = countKeys(range, prefix, 0);
+    if (!before || !now || *before > kComparedMax || *now > kComparedMax) return -1;
     client::RangeOptions changed;
-    changed.rangeEnd = then.rangeEnd;
+    const std::string from = beginRange(prefix, changed);
     changed.serializable = changed.keysOnly = true;
     changed.minModRevision = revision + 1;
     const auto later = range(from, changed);
     if (!later) return -1;
     const auto made = std::count_if(later->kvs.begin(), later->kvs.end(),
                                     [&](const client::KeyValue& kv) { return kv.createRevision > revision; });
-    // Those that were there and are not now; a key that was made again counts once.
-    const std::int64_t gone = std::max<std::int64_t>(0, before->count - (now->count - made));
+    // These keys were deleted. A key that was recreated counts once.
+    const std::int64_t gone = std::max<std::int64_t>(0, *before - (*now - made));
     return static_cast<std::int64_t>(later->kvs.size()) + gone;
 }
 

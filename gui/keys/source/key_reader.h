@@ -12,6 +12,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace raftarium::gui {
 
@@ -43,6 +44,13 @@ public:
     virtual std::int64_t compactRevision() const = 0;  // 0 if there is none, or if it cannot be read
     // Returns the granted TTL, or nullopt if the lease is gone or the store does not know it.
     virtual std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const = 0;
+
+    // The defaults of the next three use range(). Files have cheaper ways.
+    virtual base::Result<KeyPage> page(const KeyPageQuery& query) const;
+    // Returns for each item, as read at `revision`, whether the key or a key below the branch has changed since.
+    virtual std::vector<bool> changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const;
+    // Returns a key that was changed at this revision, or an empty string. The default cannot find a deletion.
+    virtual std::string keyChangedAt(std::int64_t revision) const;
 
     RangeCall rangeCall() const {
         return [this](const std::string& key, const client::RangeOptions& options) { return range(key, options); };

@@ -3,8 +3,6 @@
 
 #include "gui/keys/source/offline_reader.h"
 
-#include "cluster/base/text.h"
-
 #include <algorithm>
 
 namespace raftarium::gui {
@@ -42,13 +40,30 @@ base::Result<std::int64_t> OfflineReader::countFrom(const inspect::RangeQuery& q
 
 base::Result<client::RangeResult> OfflineReader::range(const std::string& key,
                                                        const client::RangeOptions& options) const {
+    auto result = uncountedRange(key, options);
+    if (!result || result->count != kUncounted) return result;
+    const inspect::RangeQuery whole{.key = key,
+                                    .rangeEnd = options.rangeEnd,
+                                    .revision = options.revision > 0 ? options.revision : result->header.revision};
+    const auto count = options.countOnly ? m_store->count(whole) : countFrom(whole);
+    if (!count) return count.error();
+    result->count = *count;
+    return result;
+}
+
+base::Result<KeyPage> OfflineReader::page(const KeyPageQuery& query) const {
+    return readKeyPage([this](const auto& key, const auto& options) { return uncountedRange(key, options); }, query);
+}
+
+base::Result<client::RangeResult> OfflineReader::uncountedRange(const std::string& key,
+                                                                const client::RangeOptions& options) const {
     client::RangeResult result;
     result.header.revision = m_store->info().revision;
-    inspect::RangeQuery whole{.key = key, .rangeEnd = options.rangeEnd, .keysOnly = options.keysOnly};
-    whole.revision = options.revision > 0 ? options.revision : result.header.revision;
+    inspect::RangeQuery query{.key = key, .rangeEnd = options.rangeEnd, .keysOnly = options.keysOnly};
+    query.revision = options.revision > 0 ? options.revision : result.header.revision;
     const bool filtered = options.minModRevision != 0 || options.maxModRevision != 0;
     const std::size_t limit = options.limit > 0 ? static_cast<std::size_t>(options.limit) : SIZE_MAX;
-    for (inspect::RangeQuery query = whole; !options.countOnly;) {
+    while (!options.countOnly) {
         query.limit = filtered ? kOfflinePageKeys : std::min(kOfflinePageKeys, limit - result.kvs.size());
         auto page = m_store->range(query);
         if (!page) return page.error();
@@ -65,9 +80,7 @@ base::Result<client::RangeResult> OfflineReader::range(const std::string& key,
         if (!result.more) return result;
         if (result.kvs.size() == limit) break;
     }
-    const auto count = options.countOnly ? m_store->count(whole) : countFrom(whole);
-    if (!count) return count.error();
-    result.count = *count;
+    result.count = kUncounted;
     return result;
 }
 
@@ -95,11 +108,44 @@ base::Result<StoredValue> OfflineReader::value(const std::string& key, std::int6
     return StoredValue{std::move(version.value), size, version.origin, version.entryIndex};
 }
 
-base::Result<KeyChanges> OfflineReader::changes(std::int64_t, std::size_t) const {
-    return base::sayError(
-        base::Errc::unavailable,
-        {RAFTARIUM_TEXT("Offline", "cannot search files for deleted keys; choose an earlier revision to see them"),
-         {}});
+base::Result<KeyChanges> OfflineReader::changes(std::int64_t from, std::size_t max) const {
+    auto page = m_store->changes(from, max);
+    if (!page) return page.error();
+    KeyChanges result;
+    result.first = std::max(from, compactRevision());
+    result.newest = page->revision;
+    if (page->more) result.next = page->versions.back().modRevision + 1;
+    for (inspect::KeyVersion& version : page->versions) result.changes.push_back(keyValueOf(std::move(version)));
+    return result;
+}
+
+// Reads the later changes once, in file order, instead of looking up every key below each branch.
+std::vector<bool> OfflineReader::changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const {
+    std::vector<bool> changed(items.size());
+    std::vector<std::size_t> branches;  // that have no known change yet
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        if (items[i].branch)
+            branches.push_back(i);
+        else
+            changed[i] = hasChangedSince(rangeCall(), items[i], revision);
+    }
+    for (std::int64_t from = revision + 1; !branches.empty();) {
+        const auto page = m_store->changes(from, kOfflinePageKeys);
+        if (!page) break;
+        for (const inspect::KeyVersion& version : page->versions)
+            for (const std::size_t i : branches)
+                if (version.key.starts_with(items[i].key)) changed[i] = true;
+        if (!page->more) break;
+        std::erase_if(branches, [&](std::size_t i) -> bool { return changed[i]; });
+        from = page->versions.back().modRevision + 1;
+    }
+    return changed;
+}
+
+std::string OfflineReader::keyChangedAt(std::int64_t revision) const {
+    const auto page = m_store->changes(revision, 1);
+    const bool found = page && !page->versions.empty() && page->versions.front().modRevision == revision;
+    return found ? page->versions.front().key : std::string();
 }
 
 std::int64_t OfflineReader::compactRevision() const { return m_store->info().compactRevision; }

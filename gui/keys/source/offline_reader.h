@@ -25,8 +25,13 @@ public:
     base::Result<KeyChanges> changes(std::int64_t from, std::size_t max) const override;
     std::int64_t compactRevision() const override;
     std::optional<std::int64_t> leaseTtlSeconds(std::int64_t lease) const override;
+    base::Result<KeyPage> page(const KeyPageQuery& query) const override;  // leaves large branches uncounted
+    std::vector<bool> changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const override;
+    std::string keyChangedAt(std::int64_t revision) const override;
 
 private:
+    // Reports the count as kUncounted unless it has visited the whole range anyway.
+    base::Result<client::RangeResult> uncountedRange(const std::string& key, const client::RangeOptions& options) const;
     base::Result<std::int64_t> countFrom(const inspect::RangeQuery& query) const;
 
     std::shared_ptr<const inspect::OfflineStore> m_store;

@@ -39,7 +39,7 @@ FocusScope {
         if (item.branch)
             tree.toggle(row)
         else if (item.kind === KeyTree.Key)
-            picked(item.keyBytes)
+            picked(tree.keyAt(row))
     }
     function walk(to: int) {
         if (list.count === 0)
@@ -49,7 +49,7 @@ FocusScope {
         list.positionViewAtIndex(row, ListView.Contain)
         const item = list.itemAtIndex(row) as KeyRow
         if (item && item.kind === KeyTree.Key)
-            picked(item.keyBytes)
+            picked(tree.keyAt(row))
     }
     function seen() {
         if (list.count > 0 && list.visible)
@@ -62,8 +62,12 @@ FocusScope {
         inset: Theme.gapSmall
         columns: root.overview ? [
             {title: qsTr("Key")},
+            {title: "", from: Infinity},  // the overview has no values and no versions
+            {title: "", from: Infinity},
             {title: "", width: 10},
-            {title: qsTr("Count"), width: Math.max(40, String(root.tree.total).length * 11.5), right: true}
+            root.tree.where === KeyTree.Deleted
+                ? {title: qsTr("Deleted at"), width: 72, right: true}
+                : {title: qsTr("Count"), width: Math.max(40, String(root.tree.total).length * 11.5), right: true}
         ] : [
             {title: qsTr("Key")},
             {title: qsTr("Value"), width: Math.max(90, width / Theme.u * 0.32)},
@@ -126,8 +130,8 @@ FocusScope {
             width: ListView.view.width
             height: root.rowHeight
             session: root.session
-            readonly property var unused: ({x: 0, width: 0, right: false})
-            places: root.overview ? [head.places[0], unused, unused, head.places[2], head.places[1]] : head.places
+            table: head
+            searched: root.tree.searches
             overview: root.overview
             walOnly: root.databaseRevision > 0 && modified > root.databaseRevision
             canChoose: !root.overview && root.session.phase !== Session.Replay

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A row of the tree of keys: a branch with the number of its keys, or a key with the beginning of its value.
+// KeyRow is one row of the key tree: a branch with its number of keys, or a key with the start of its value.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -17,7 +17,6 @@ Rectangle {
     required property int kind
     required property string name
     required property string fullName
-    required property var keyBytes
     required property int depth
     required property bool open
     required property real keys
@@ -32,13 +31,15 @@ Rectangle {
     required property bool partly
 
     property Session session
-    property var places            // of the table's columns
+    required property TableHead table
+    property bool searched: false  // the rows are search results
     property bool current: false   // its history is shown below
     property bool pointed: false   // the keyboard is here
     property bool canChoose: true
     property bool overview: false  // see KeyList
     property bool walOnly: false
     readonly property bool branch: kind === KeyTree.Branch
+    readonly property string countText: keys < 0 ? "" : qsTr("%Ln keys", "", keys)
     readonly property bool isData: true
     signal picked()
     signal ticked()
@@ -55,7 +56,7 @@ Rectangle {
     border.color: Theme.color.accent
     Accessible.role: Accessible.TreeItem
     Accessible.name: fullName
-    Accessible.description: branch ? qsTr("%Ln keys", "", keys) : value
+    Accessible.description: branch ? countText : value
     Accessible.onPressAction: picked()
 
     HoverHandler { id: hover }
@@ -64,7 +65,7 @@ Rectangle {
     TickBox {
         id: box
         anchors.verticalCenter: parent.verticalCenter
-        x: row.places[0].x
+        x: row.table.places[0].x
         visible: row.kind !== KeyTree.More && row.canChoose
         ticked: row.chosen === 1
         covered: row.chosen === 2
@@ -84,9 +85,10 @@ Rectangle {
     }
     TextLabel {
         id: label
-        readonly property var lastColumn: row.places[row.overview && !row.branch && !row.later && !row.walOnly ? 3 : 0]
+        // In the overview, a name also takes the columns that its row leaves empty.
+        readonly property int lastColumn: row.overview && !row.later && number.text.length === 0 ? 4 : 0
         x: arrow.x + arrow.width
-        width: Math.max(0, lastColumn.x + lastColumn.width - x)
+        width: Math.max(0, row.table.places[lastColumn].x + row.table.places[lastColumn].width - x)
         height: parent.height
         text: row.escaped ? row.markup(row.name) : row.name
         textFormat: row.escaped ? Text.StyledText : Text.PlainText
@@ -102,14 +104,14 @@ Rectangle {
         visible: row.kind === KeyTree.More
         x: label.x
         height: parent.height
-        text: row.depth > 0 ? qsTr("Loading…") : qsTr("Searching…")
+        text: row.searched ? qsTr("Searching…") : qsTr("Loading…")
         quiet: true
         font.pixelSize: Theme.smallSize
     }
 
     Item {
-        x: row.places[1].x
-        width: row.places[1].width
+        x: row.table.places[1].x
+        width: row.table.places[1].width
         height: parent.height
         visible: width > 0
         clip: true
@@ -129,7 +131,7 @@ Rectangle {
             x: tagFrame.visible ? tagFrame.width + Theme.gapSmall : 0
             width: Math.max(0, parent.width - x - (leaseMark.visible ? leaseMark.width + Theme.gapSmall : 0))
             height: parent.height
-            text: row.branch ? qsTr("%Ln keys", "", row.keys) : row.value
+            text: row.branch ? row.countText : row.value
             isData: !row.branch
             fixed: !row.branch
             quiet: true
@@ -144,18 +146,26 @@ Rectangle {
             LeaseClock { id: clock; session: leaseMark.visible ? row.session : null; lease: row.lease }
         }
     }
-    TableCell { at: row.places[2]; text: row.kind !== KeyTree.Key ? "" : row.version > 0 ? `${row.version}` : "✕"; isData: true; fixed: true; quiet: true }
     TableCell {
-        at: row.places[3]
-        text: !row.overview ? (row.kind === KeyTree.Key ? `${row.modified}` : "")
-            : row.branch ? row.keys.toLocaleString(Qt.locale("en_US"), "f", 0) : row.walOnly ? "WAL" : ""
+        at: row.table.places[2]
+        text: row.kind !== KeyTree.Key ? "" : row.version > 0 ? `${row.version}` : "✕"
         isData: true
         fixed: true
-        color: !row.overview ? Theme.color.text : row.branch ? Theme.color.dim : Theme.color.warning
+        quiet: true
+    }
+    TableCell {
+        id: number
+        at: row.table.places[row.overview ? 4 : 3]
+        text: !row.overview ? (row.kind === KeyTree.Key ? `${row.modified}` : "")
+            : row.branch ? (row.keys < 0 ? "…" : row.keys.toLocaleString(Qt.locale("en_US"), "f", 0))
+            : row.kind === KeyTree.Key && row.version === 0 ? `${row.modified}` : row.walOnly ? "WAL" : ""
+        isData: true
+        fixed: true
+        color: !row.overview ? Theme.color.text : row.walOnly ? Theme.color.warning : Theme.color.dim
         font.pixelSize: row.overview ? Theme.smallSize : Theme.bodySize
     }
     TextLabel {
-        x: row.places[4].x
+        x: row.table.places[row.overview ? 3 : 4].x
         height: parent.height
         visible: row.later
         text: "◆"

@@ -10,7 +10,8 @@ PushButton {
     id: root
 
     property int where: KeyTree.Beginning
-    readonly property var names: [qsTr("Starts with"), qsTr("Contains"), qsTr("In values"), qsTr("Deleted keys")]
+    readonly property list<string> names: [qsTr("Starts with"), qsTr("Contains"), qsTr("In values"),
+                                           qsTr("Deleted keys")]
 
     width: Math.max(...names.map(name => metrics.advanceWidth(name))) + 2 * Theme.gapLarge + Theme.bodySize
     text: names[where] + " ▾"

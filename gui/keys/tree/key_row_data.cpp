@@ -44,8 +44,6 @@ QVariant KeyRows::data(const QModelIndex& index, int role) const {
             return row.kind == More ? QString() : nameOf(row, false);
         case FullNameRole:
             return row.kind == More ? QString() : nameOf(row, true);
-        case BytesRole:
-            return QByteArray::fromStdString(row.item.key);
         case DepthRole:
             return row.depth;
         case OpenRole:
@@ -87,10 +85,10 @@ QVariant KeyRows::data(const QModelIndex& index, int role) const {
 }
 
 QHash<int, QByteArray> KeyRows::roleNames() const {
-    return {{KindRole, "kind"},   {NameRole, "name"},       {FullNameRole, "fullName"}, {BytesRole, "keyBytes"},
-            {DepthRole, "depth"}, {OpenRole, "open"},       {KeysRole, "keys"},         {ValueRole, "value"},
-            {TagRole, "tag"},     {EscapedRole, "escaped"}, {VersionRole, "version"},   {ModifiedRole, "modified"},
-            {LeaseRole, "lease"}, {LaterRole, "later"},     {ChosenRole, "chosen"},     {PartlyRole, "partly"}};
+    return {{KindRole, "kind"},       {NameRole, "name"},       {FullNameRole, "fullName"}, {DepthRole, "depth"},
+            {OpenRole, "open"},       {KeysRole, "keys"},       {ValueRole, "value"},       {TagRole, "tag"},
+            {EscapedRole, "escaped"}, {VersionRole, "version"}, {ModifiedRole, "modified"}, {LeaseRole, "lease"},
+            {LaterRole, "later"},     {ChosenRole, "chosen"},   {PartlyRole, "partly"}};
 }
 
 }  // namespace raftarium::gui

@@ -65,6 +65,7 @@ void KeyRows::begin(std::string prefix, std::optional<std::string> needle) {
     m_prefix = std::move(prefix);
     m_needle = std::move(needle);
     m_total = m_totalAt = 0;
+    m_totalCounted = true;
     endResetModel();
 }
 
@@ -78,6 +79,7 @@ void KeyRows::take(const std::string& parent, const KeyPage& page) {
     }
     if (parent == m_prefix && unread == m_unread.end()) {
         m_total = page.keys;
+        m_totalCounted = page.keys != kUncounted;
         m_totalAt = page.revision;
     }
     Rows rows;
@@ -88,6 +90,7 @@ void KeyRows::take(const std::string& parent, const KeyPage& page) {
         row->depth = depth;
         row->parentSize = parent.size();
         row->countedAt = page.revision;
+        row->counted = item.keys != kUncounted;
         rows.push_back(std::move(row));
     }
     if (page.next.empty()) {
@@ -130,14 +133,16 @@ void KeyRows::adopt(KeyRows& other) {
             now.valueSize = old.valueSize;
             now.later = old.later;
         }
+        if (!now.counted) now.item.keys = old.item.keys;  // so that the count does not flicker
         old = std::move(now);
         touched(static_cast<int>(at++));
     }
     remove(at, m_rows.size());
+    if (other.m_totalCounted || m_prefix != other.m_prefix || m_totalAt == 0) m_total = other.m_total;
+    m_totalCounted = other.m_totalCounted;
     m_prefix = other.m_prefix;
     m_needle = other.m_needle;
     m_unread = other.m_unread;
-    m_total = other.m_total;
     m_totalAt = other.m_totalAt;
     for (const control::KeySet& set : m_choice.sets())
         if (const int row = find(set.key, set.prefix ? Branch : Key); row >= 0)
@@ -187,11 +192,32 @@ void KeyRows::take(const KeyDetail& detail) {
     if (row < 0) return;
     Row& target = *m_rows[static_cast<std::size_t>(row)];
     target.detailed = true;
-    if (target.kind == Key && detail.modified < target.item.modified) return;  // of an older one
+    if (target.kind == Key && detail.modified < target.item.modified) return;  // a newer version has arrived
     target.beginning = detail.beginning;
     target.valueSize = detail.valueSize;
     target.later = detail.changedLater;
     touched(row);
+}
+
+std::vector<std::string> KeyRows::uncountedBranches() const {
+    std::vector<std::string> branches;
+    for (const auto& row : m_rows)
+        if (!row->counted) branches.push_back(row->item.key);
+    if (!m_totalCounted) branches.push_back(m_prefix);
+    return branches;
+}
+
+void KeyRows::setCount(const std::string& branch, std::int64_t keys) {
+    if (branch == m_prefix) {
+        m_total = keys;
+        m_totalCounted = true;
+    } else if (const int row = find(branch, Branch); row >= 0) {
+        Row& target = *m_rows[static_cast<std::size_t>(row)];
+        target.item.keys = keys;
+        target.counted = true;
+        recountChosen(target.item, keys);
+        touched(row);
+    }
 }
 
 void KeyRows::forgetLater() {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The rows of the tree of keys: those of the open branches, one below the other. A branch is followed by what is in it.
-// That is also the order of the bytes of the keys, so the place of each key is found by halving, and a change of the
-// store changes one row. Where a level is not read to its end, a row of kind More stands for the rest.
-// Nothing is asked here: see KeyTree.
+// KeyRows holds the visible rows of the key tree, each open branch followed by its contents. That is also the byte
+// order of the keys, so a binary search finds any row. A row of kind More represents the unread rest of a level. This
+// class reads nothing itself; KeyTree does.
 #pragma once
 
 #include "cluster/client/etcd_types.h"
@@ -37,10 +36,9 @@ class KeyRows : public QAbstractListModel {
         KindRole = Qt::UserRole + 1,
         NameRole,      // the part of the key below its branch, as byteText() shows it
         FullNameRole,  // the whole key
-        BytesRole,
         DepthRole,
         OpenRole,
-        KeysRole,     // how many are below a branch
+        KeysRole,     // the number of keys below a branch, or kUncounted
         ValueRole,    // the beginning of the value; empty until it is read
         TagRole,      // what the key is if its picture is not the key itself: "5 bytes, not text"
         EscapedRole,  // the name has bytes that are no text
@@ -71,7 +69,8 @@ class KeyRows : public QAbstractListModel {
     void changeInPage(const client::KeyValue& kv, bool deleted, const std::string& parent, const std::string& from,
                       const KeyPage& page);
     void take(const KeyDetail& detail);
-    void forgetLater();  // the marks of what changed later
+    void setCount(const std::string& branch, std::int64_t keys);  // of a branch row, or of the whole prefix
+    void forgetLater();                                           // the marks of what changed later
 
     const KeyItem* item(int row) const;
     Kind kind(int row) const { return m_rows[static_cast<std::size_t>(row)]->kind; }
@@ -83,7 +82,8 @@ class KeyRows : public QAbstractListModel {
     std::string unreadFrom(const std::string& parent) const;  // empty: the level is read to its end
     std::size_t rowsOf(const std::string& parent) const;      // how many rows of a level are there
     std::vector<std::string> openBranches() const;
-    std::int64_t total() const { return m_total; }
+    std::int64_t total() const { return m_total; }       // may be kUncounted
+    std::vector<std::string> uncountedBranches() const;  // followed by the prefix if the total is uncounted
 
     void toggleChosen(int row);
     void clearChosen();
@@ -100,6 +100,7 @@ private:
         std::size_t parentSize = 0;  // the level's prefix is the beginning of the key
         bool open = false;
         std::int64_t countedAt = 0;  // revision of `item.keys`
+        bool counted = true;         // if false, `item.keys` is kUncounted or left from an earlier read
         bool detailed = false, later = false;
         std::string beginning;
         std::size_t valueSize = 0;
@@ -115,7 +116,7 @@ private:
     bool changeBranch(int row, const client::KeyValue& kv, bool deleted);
     bool isUnread(const std::string& parent, const std::string& key) const;
     void recountChosen(const KeyItem& item, std::int64_t keys) {
-        if (m_choice.recount(item.key, item.branch, keys)) emit choiceChanged();
+        if (keys != kUncounted && m_choice.recount(item.key, item.branch, keys)) emit choiceChanged();
     }
     void touched(int row) { emit dataChanged(index(row), index(row)); }
     QString nameOf(const Row& row, bool whole) const;
@@ -125,6 +126,7 @@ private:
     std::optional<std::string> m_needle;
     std::map<std::string, std::string> m_unread;  // by level: where what was not read begins
     std::int64_t m_total = 0, m_totalAt = 0;      // keys below the prefix, and the revision they were counted at
+    bool m_totalCounted = true;
     KeyChoice m_choice;
 };
 

@@ -15,8 +15,8 @@ namespace raftarium::gui {
 namespace {
 
 constexpr std::size_t kKeysAPageMin = 400, kKeysAPageMax = 4000;
-constexpr int kKeyRowsAhead = 40;  // rows read before they come into view
-constexpr std::size_t kDetailsAtOnce = 40;
+// A server counts the rest of the level for each branch that is skipped, so a full page of a large store takes seconds.
+constexpr std::chrono::milliseconds kPageTimeLimit{100};
 constexpr int kKeysAgainMs = 1000;
 
 }  // namespace
@@ -45,12 +45,12 @@ void KeyTree::setSource(KeySource* source) {
 }
 
 void KeyTree::clear() {
-    ++m_round;
+    m_storeRound = ++m_round;
     m_feed.stop();
     begin(prefix());
     clearChosen();
     m_error.clear();
-    m_shownRevision = m_compactRevision = 0;
+    m_shownRevision = m_compactRevision = m_searched = m_toSearch = 0;
     m_denied = m_searching = m_mainBranchOpened = false;
     emit stateChanged();
 }
@@ -68,7 +68,7 @@ void KeyTree::setActive(bool active) {
 void KeyTree::setTyped(const QString& typed) {
     if (typed == m_typed) return;
     m_typed = typed;
-    emit questionChanged();
+    emit queryChanged();
     reload();
 }
 
@@ -76,7 +76,7 @@ void KeyTree::setWhere(Where where) {
     if (where == m_where) return;
     const bool searched = searches();
     m_where = where;
-    emit questionChanged();
+    emit queryChanged();
     if (searched || searches() || !m_typed.isEmpty()) reload();
 }
 
@@ -86,7 +86,7 @@ void KeyTree::setRevision(double revision) {
     m_revision = wanted;
     m_changedLater = -1;
     forgetLater();
-    emit questionChanged();
+    emit queryChanged();
     reload();
 }
 
@@ -110,40 +110,46 @@ void KeyTree::reload() {
     if (!m_reading) readAll();
 }
 
-// The first level, and those that are open, each as far as it was read.
+KeyPageQuery KeyTree::queryOf(const std::string& level) const {
+    KeyPageQuery query;
+    query.prefix = level;
+    query.revision = m_revision;
+    query.itemsMax = std::clamp(rowsOf(level), kKeysAPageMin, kKeysAPageMax);
+    query.timeLimit = kPageTimeLimit;
+    return query;
+}
+
+// Reads the top level and the open branches again, each at least as far as before.
 void KeyTree::readAll() {
-    std::vector<KeyQuestion> questions;
+    std::vector<KeyPageQuery> queries;
     const auto ask = [&](const std::string& level) {
-        KeyQuestion question;
-        question.prefix = level;
-        question.revision = m_revision;
-        question.itemsMax = std::clamp(rowsOf(level), kKeysAPageMin, kKeysAPageMax);
-        questions.push_back(std::move(question));
+        queries.push_back(queryOf(level));
+        queries.back().itemsMin = rowsOf(level);
     };
     ask(prefix());
     for (const std::string& branch : openBranches())
         if (branch.starts_with(prefix()) && branch != prefix()) ask(branch);
     m_reading = m_source->run<Levels>(
-        this, [questions](const KeyReader& reader) { return readLevels(reader, questions); },
+        this, [queries](const KeyReader& reader) { return readLevels(reader, queries); },
         [this, round = m_round](Levels levels) { finish(std::move(levels), round); });
     emit stateChanged();
 }
 
-KeyTree::Levels KeyTree::readLevels(const KeyReader& reader, const std::vector<KeyQuestion>& questions) {
+KeyTree::Levels KeyTree::readLevels(const KeyReader& reader, const std::vector<KeyPageQuery>& queries) {
     Levels out;
     std::int64_t revision = 0;
-    for (KeyQuestion question : questions) {
-        if (question.revision == 0) question.revision = revision;  // all levels are of one revision
-        auto page = readKeyPage(reader.rangeCall(), question);
+    for (KeyPageQuery query : queries) {
+        if (query.revision == 0) query.revision = revision;  // all levels are of one revision
+        auto page = reader.page(query);
         if (page) {
             revision = page->revision;
-            out.pages.emplace_back(question.prefix, std::move(*page));
+            out.pages.emplace_back(query.prefix, std::move(*page));
             continue;
         }
         out.status = page.error();
-        if (page.error().code == base::Errc::outOfRange && question.revision > 0) {
+        if (page.error().code == base::Errc::outOfRange && query.revision > 0) {
             const std::int64_t boundary = reader.compactRevision();
-            if (question.revision < boundary) out.compactRevision = boundary;
+            if (query.revision < boundary) out.compactRevision = boundary;
         }
         break;
     }
@@ -155,7 +161,8 @@ void KeyTree::finish(Levels levels, quint64 round) {
     const bool searching = searches();
     const bool stale = round != m_round;
     if (std::exchange(m_again, false) && m_active && !searching) readAll();
-    // What was asked before is shown on the way, if it is of the same keys.
+    if (round < m_storeRound) return;
+    // An outdated response for the same prefix is still shown, so that the tree follows the slider.
     if (stale && (searching || !levels.status || levels.pages.front().first != prefix())) return;
     if (!levels.status) {
         fail(levels.status.error(), levels.compactRevision);
@@ -184,8 +191,9 @@ void KeyTree::finish(Levels levels, quint64 round) {
     emit stateChanged();
     if (stale) return;
     follow();
+    countBranches();
     countLater();
-    readDetails();
+    show(m_first, m_last);
     revealOn();
     openMainBranch();
 }
@@ -230,92 +238,39 @@ void KeyTree::toggle(int row) {
     readMore(branch);
 }
 
-int KeyTree::parentRow(int row) const { return item(row) ? branchRow(parentOf(row)) : -1; }
-
-void KeyTree::show(int first, int last) {
-    m_first = std::max(0, first);
-    m_last = last;
-    if (!m_active) return;
-    std::vector<std::string> levels;
-    for (int row = std::max(0, first - kKeyRowsAhead); row <= std::min(rowCount() - 1, last + kKeyRowsAhead); ++row)
-        if (kind(row) == More) levels.push_back(parentOf(row));
-    if (!searches())
-        for (const std::string& level : levels) readMore(level);
-    readDetails();
+QByteArray KeyTree::keyAt(int row) const {
+    return item(row) ? QByteArray::fromStdString(item(row)->key) : QByteArray();
 }
+
+int KeyTree::parentRow(int row) const { return item(row) ? branchRow(parentOf(row)) : -1; }
 
 void KeyTree::readMore(const std::string& parent) {
     const QByteArray level = QByteArray::fromStdString(parent);
     if (!m_source || m_levelsAsked.contains(level)) return;
-    KeyQuestion question;
-    question.prefix = parent;
-    question.from = unreadFrom(parent);
-    question.revision = m_revision;
-    question.itemsMax = std::clamp(rowsOf(parent), kKeysAPageMin, kKeysAPageMax);
-    if (question.from.empty()) return;
-    if (question.from == parent) question.from.clear();  // the first page
+    KeyPageQuery query = queryOf(parent);
+    query.from = unreadFrom(parent);
+    if (query.from.empty()) return;
+    if (query.from == parent) query.from.clear();  // the first page
     const bool asked = m_source->run<base::Result<KeyPage>>(
-        this, [question](const KeyReader& reader) { return readKeyPage(reader.rangeCall(), question); },
-        [this, level, question, round = m_round](base::Result<KeyPage> page) {
+        this, [query](const KeyReader& reader) { return reader.page(query); },
+        [this, level, query, round = m_round](base::Result<KeyPage> page) {
             if (round != m_round || !m_levelsAsked.remove(level)) return;
             if (!page) {
                 m_retry.start();
                 return;
             }
-            if (unreadFrom(question.prefix).empty()) return;  // closed meanwhile
-            take(question.prefix, *page);
+            if (unreadFrom(query.prefix).empty()) return;  // closed meanwhile
+            take(query.prefix, *page);
             for (const client::WatchEvent& event : m_meanwhile)
-                changeInPage(event.kv, event.deleted, question.prefix, question.from, *page);
+                changeInPage(event.kv, event.deleted, query.prefix, query.from, *page);
             if (m_levelsAsked.isEmpty()) m_meanwhile.clear();
             emit stateChanged();
             revealOn();
             openMainBranch();
-            readDetails();
+            countBranches();
+            show(m_first, m_last);
         });
     if (asked) m_levelsAsked.insert(level);
-}
-
-// Values, and what changed later, of the rows in view; then of those around them.
-void KeyTree::readDetails() {
-    // While the levels are being read, the rows still have the counts of another revision.
-    if (m_detailing || !m_source || !m_active || (m_reading && !searches())) return;
-    std::vector<KeyItem> wanted;
-    for (const int ahead : {0, kKeyRowsAhead}) {
-        const int behind = std::min(m_last + ahead, rowCount() - 1) + 1;
-        for (int row = std::max(0, m_first - ahead); row < behind && wanted.size() < kDetailsAtOnce; ++row)
-            if (kind(row) != More && !hasDetail(row) && (kind(row) == Key || m_revision != 0))
-                wanted.push_back(*item(row));
-        if (!wanted.empty()) break;
-    }
-    if (wanted.empty()) return;
-    m_detailing = m_source->run<std::vector<KeyDetail>>(
-        this,
-        [wanted, revision = m_revision](const KeyReader& reader) {
-            return readKeyDetails(reader.rangeCall(), wanted, revision);
-        },
-        [this, revision = m_revision, asked = wanted.size()](const std::vector<KeyDetail>& details) {
-            m_detailing = false;
-            if (revision == m_revision)
-                for (const KeyDetail& detail : details) take(detail);
-            if (details.size() == asked || revision != m_revision)
-                readDetails();  // others have come into view
-            else
-                QTimer::singleShot(3 * kKeysAgainMs, this, &KeyTree::readDetails);  // large values, a slow member
-        });
-}
-
-void KeyTree::countLater() {
-    if (m_revision == 0 || !m_source) return;
-    m_source->run<std::int64_t>(
-        this,
-        [from = prefix(), revision = m_revision](const KeyReader& reader) {
-            return countChangedSince(reader.rangeCall(), from, revision);
-        },
-        [this, revision = m_revision](std::int64_t count) {
-            if (revision != m_revision) return;
-            m_changedLater = count;
-            emit stateChanged();
-        });
 }
 
 }  // namespace raftarium::gui

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The tree of keys: what is open is read a page at a time, and then follows the store by a watch. At an older revision
-// it stands still, and says what has changed since. While `active` is false it asks nothing.
+// KeyTree reads the open branches of the key tree a page at a time, and then follows the store with a watch. At an
+// older revision it marks what has changed since. It sends no requests while `active` is false.
 #pragma once
 
 #include "gui/keys/source/key_feed.h"
@@ -15,7 +15,7 @@
 #include <QSet>
 #include <QTimer>
 
-#include <deque>
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <string>
@@ -30,11 +30,10 @@ class KeyTree : public raftarium::gui::KeyRows {
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::KeySource* source READ source WRITE setSource NOTIFY sourceChanged)
     Q_PROPERTY(bool active READ active WRITE setActive NOTIFY activeChanged)
-    Q_PROPERTY(
-        QString typed READ typed WRITE setTyped NOTIFY questionChanged)  // what is looked for, as a person typed it
-    Q_PROPERTY(Where where READ where WRITE setWhere NOTIFY questionChanged)
-    Q_PROPERTY(bool searches READ searches NOTIFY questionChanged)  // all keys are gone through, part by part
-    Q_PROPERTY(double revision READ revision WRITE setRevision NOTIFY questionChanged)  // 0: now
+    Q_PROPERTY(QString typed READ typed WRITE setTyped NOTIFY queryChanged)  // what is looked for, as a person typed it
+    Q_PROPERTY(Where where READ where WRITE setWhere NOTIFY queryChanged)
+    Q_PROPERTY(bool searches READ searches NOTIFY queryChanged)  // all keys are gone through, part by part
+    Q_PROPERTY(double revision READ revision WRITE setRevision NOTIFY queryChanged)  // 0: now
     Q_PROPERTY(double total READ totalKeys NOTIFY stateChanged)  // keys that begin with what was typed
     Q_PROPERTY(double shownRevision READ shownRevision NOTIFY stateChanged)
     Q_PROPERTY(bool loading READ loading NOTIFY stateChanged)  // nothing is there to show yet
@@ -73,7 +72,7 @@ public:
     double revision() const { return static_cast<double>(m_revision); }
     void setRevision(double revision);
 
-    double totalKeys() const { return static_cast<double>(total()); }
+    double totalKeys() const { return static_cast<double>(std::max<std::int64_t>(0, total())); }
     double shownRevision() const { return static_cast<double>(m_shownRevision); }
     bool loading() const { return m_reading && m_shownRevision == 0; }
     QString error() const { return m_error; }
@@ -94,32 +93,36 @@ public:
     Q_INVOKABLE void cancelSearch();
     Q_INVOKABLE void choose(int row) { toggleChosen(row); }
     Q_INVOKABLE void chooseNone() { clearChosen(); }
+    Q_INVOKABLE QByteArray keyAt(int row) const;
     Q_INVOKABLE int parentRow(int row) const;  // of the branch that a row is in; -1
 
 signals:
     void sourceChanged();
     void activeChanged();
-    void questionChanged();
+    void queryChanged();
     void stateChanged();
     void revealed(int row);
 
 private:
     struct Levels {
         std::vector<std::pair<std::string, KeyPage>> pages;  // by branch, those above first
-        std::int64_t compactRevision = 0;                    // set where the question was refused for it
+        std::int64_t compactRevision = 0;                    // set where the query was refused for it
         base::Status status;
     };
-    static Levels readLevels(const KeyReader& reader, const std::vector<KeyQuestion>& questions);
+    static Levels readLevels(const KeyReader& reader, const std::vector<KeyPageQuery>& queries);
 
     void clear();
     void openMainBranch();
+    KeyPageQuery queryOf(const std::string& level) const;
     void readAll();
     void finish(Levels levels, quint64 round);
     void fail(const base::Error& error, std::int64_t compactRevision);
     void readMore(const std::string& parent);
     void readDetails();
+    void countBranches();
     void countLater();
     void revealOn();
+    void readUpTo(const std::string& level, const std::string& key);
     void beginSearch();
     void searchOn();
     void showFound(const KeyPage& page);
@@ -147,8 +150,10 @@ private:
     std::int64_t m_revision = 0, m_shownRevision = 0, m_compactRevision = 0, m_seen = 0, m_changedLater = -1;
     std::int64_t m_searched = 0, m_toSearch = 0;
     bool m_denied = false, m_reading = false, m_again = false, m_searching = false, m_detailing = false;
-    bool m_partInFlight = false;                  // of a search through keys or values
-    quint64 m_round = 0;                          // of the question; answers to older ones are dropped
+    bool m_partInFlight = false;  // of a search through keys or values
+    bool m_counting = false;
+    quint64 m_storeRound = 0;                     // the first round in the current store
+    quint64 m_round = 0;                          // of the query; answers to older ones are dropped
     QSet<QByteArray> m_levelsAsked;               // whose next page is on its way
     std::vector<client::WatchEvent> m_meanwhile;  // changes while pages are on their way
     int m_first = 0, m_last = -1;                 // rows in view

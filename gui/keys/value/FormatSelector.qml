@@ -9,11 +9,10 @@ import Raftarium.Theme
 Segments {
     required property ValueLines lines
     property bool offersEscaped: false
-    readonly property var formats: [ValueLines.Decoded, ValueLines.Text, ValueLines.Json, ValueLines.Hex,
-                                    ValueLines.Escaped]
-    readonly property var names: [qsTr("Decoded"), qsTr("Text"), qsTr("JSON"), qsTr("Hex"), qsTr("Escaped")]
+    readonly property list<int> formats: [ValueLines.Decoded, ValueLines.Text, ValueLines.Json, ValueLines.Hex,
+                                          ValueLines.Escaped]
 
-    choices: names.slice(0, offersEscaped ? 5 : 4)
+    choices: [qsTr("Decoded"), qsTr("Text"), qsTr("JSON"), qsTr("Hex"), qsTr("Escaped")].slice(0, offersEscaped ? 5 : 4)
     letters: Theme.smallSize
     current: formats.indexOf(lines.shownForm)
     enabled: lines.b > 0

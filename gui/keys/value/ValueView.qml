@@ -14,7 +14,7 @@ Item {
     required property KeySource source
     required property KeyHistory history
     property bool active: true
-    readonly property var value: lines.value
+    readonly property alias value: lines.value
     readonly property alias editable: lines.editable
     readonly property alias reading: lines.loading
     readonly property bool compares: history.a > 0

@@ -79,14 +79,19 @@ void ValueLines::setSource(KeySource* source) {
     if (source == m_source) return;
     if (m_source) m_source->disconnect(this);
     m_source = source;
-    if (source) connect(source, &KeySource::replaced, this, [this] { m_values.reset(); });
+    if (source) {
+        connect(source, &KeySource::replaced, this, [this] { m_values.reset(); });
+        connect(source, &KeySource::changed, this, [this] {
+            if (m_outdated && !m_asking) ask();  // no node was reachable for the last read
+        });
+    }
     ask();
 }
 
 void ValueLines::setActive(bool active) {
     if (active == m_active) return;
     m_active = active;
-    emit questionChanged();
+    emit queryChanged();
     if (m_outdated) ask();  // otherwise the scroll position and the expanded folds are kept
 }
 
@@ -127,7 +132,7 @@ void ValueLines::setColumns(int columns) {
 void ValueLines::ask() {
     ++m_round;
     m_outdated = true;
-    emit questionChanged();
+    emit queryChanged();
     emit valueChanged();
     if (std::exchange(m_waiting, true)) return;
     QMetaObject::invokeMethod(

@@ -25,16 +25,16 @@ namespace raftarium::gui {
 class ValueLines : public QAbstractListModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(raftarium::gui::KeySource* source READ source WRITE setSource NOTIFY questionChanged)
-    Q_PROPERTY(bool active READ active WRITE setActive NOTIFY questionChanged)
-    Q_PROPERTY(QByteArray key READ key WRITE setKey NOTIFY questionChanged)
-    Q_PROPERTY(double a READ a WRITE setA NOTIFY questionChanged)  // 0: B alone
-    Q_PROPERTY(double b READ b WRITE setB NOTIFY questionChanged)  // 0: nothing
+    Q_PROPERTY(raftarium::gui::KeySource* source READ source WRITE setSource NOTIFY queryChanged)
+    Q_PROPERTY(bool active READ active WRITE setActive NOTIFY queryChanged)
+    Q_PROPERTY(QByteArray key READ key WRITE setKey NOTIFY queryChanged)
+    Q_PROPERTY(double a READ a WRITE setA NOTIFY queryChanged)  // 0: B alone
+    Q_PROPERTY(double b READ b WRITE setB NOTIFY queryChanged)  // 0: nothing
     // The oldest revision that can be read: there a value that a compaction kept is found.
-    Q_PROPERTY(double oldest READ oldest WRITE setOldest NOTIFY questionChanged)
-    Q_PROPERTY(Form form READ form WRITE setForm NOTIFY questionChanged)
-    Q_PROPERTY(int columns READ columns WRITE setColumns NOTIFY questionChanged)  // characters a line has room for
-    Q_PROPERTY(Form shownForm READ shownForm NOTIFY stateChanged)  // what Automatic chose; never Automatic
+    Q_PROPERTY(double oldest READ oldest WRITE setOldest NOTIFY queryChanged)
+    Q_PROPERTY(Form form READ form WRITE setForm NOTIFY queryChanged)
+    Q_PROPERTY(int columns READ columns WRITE setColumns NOTIFY queryChanged)  // characters a line has room for
+    Q_PROPERTY(Form shownForm READ shownForm NOTIFY stateChanged)              // what Automatic chose; never Automatic
     Q_PROPERTY(bool loading READ loading NOTIFY stateChanged)
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)
     Q_PROPERTY(double shownBytes READ shownBytes NOTIFY stateChanged)  // fewer, where a recording has its beginning
@@ -52,7 +52,7 @@ class ValueLines : public QAbstractListModel {
     Q_PROPERTY(QString apiVersion READ apiVersion NOTIFY stateChanged)
     Q_PROPERTY(QString note READ note NOTIFY stateChanged)   // how B was decoded, or why it was not
     Q_PROPERTY(bool secret READ secret NOTIFY stateChanged)  // A or B is a Kubernetes Secret
-    Q_PROPERTY(bool revealed READ revealed WRITE setRevealed NOTIFY questionChanged)  // resets with the key
+    Q_PROPERTY(bool revealed READ revealed WRITE setRevealed NOTIFY queryChanged)  // resets with the key
     // The format cannot mask single fields of a Secret, so there are no lines until the user reveals it.
     Q_PROPERTY(bool concealed READ concealed NOTIFY stateChanged)
 
@@ -137,7 +137,7 @@ public:
     Q_INVOKABLE QString textBetween(int firstRow, int firstColumn, int lastRow, int lastColumn) const;
 
 signals:
-    void questionChanged();
+    void queryChanged();
     void stateChanged();
     void valueChanged();
 

@@ -14,8 +14,8 @@ Row {
     required property ValueLines lines
     readonly property KeyHistory history: browser.history
     readonly property KeyActs acts: browser.acts
-    readonly property var compared: [{side: "A", revision: history.a}, {side: "B", revision: history.b}]
-    readonly property var restorable: compared.filter(one => one.revision > 0 && one.revision !== history.newest)
+    readonly property bool canRestoreA: history.a > 0 && history.a !== history.newest
+    readonly property bool canRestoreB: history.b > 0 && history.b !== history.newest
     signal editRequested()
 
     spacing: Theme.gap
@@ -37,8 +37,9 @@ Row {
     }
     LockableButton {
         source: root.browser.source
-        text: root.restorable.length === 1 ? qsTr("Restore %1…").arg(root.restorable[0].side) : qsTr("Restore…")
-        available: root.restorable.length > 0
+        text: root.canRestoreA === root.canRestoreB ? qsTr("Restore…")
+                                                    : qsTr("Restore %1…").arg(root.canRestoreA ? "A" : "B")
+        available: root.canRestoreA || root.canRestoreB
         onClicked: restoreDialog.ask()
     }
     LockableButton {
@@ -58,22 +59,24 @@ Row {
         id: restoreDialog
 
         // These are fixed when the dialog opens, so a write in the meantime makes the restore fail.
-        property var versions: []
-        property var key
+        property real a: 0
+        property real b: 0
+        property var key  // bytes, for which QML has no type
         property real lastChange: 0
         property bool exists: false
 
         function ask() {
-            versions = root.restorable
+            a = root.canRestoreA ? root.history.a : 0
+            b = root.canRestoreB ? root.history.b : 0
             key = root.history.key
             lastChange = root.history.lastChange
             exists = root.history.newest > 0
             title = qsTr("Restore %1?").arg(root.history.shortText)
-            choose(versions.length - 1)
+            choose(b > 0 ? 1 : 0)
             open()
         }
         function choose(index: int) {
-            const revision = versions[index].revision
+            const revision = index === 0 ? a : b
             side.current = index
             body = exists
                 ? qsTr("Restores the value from revision %1, but only if the key is unchanged since revision %2.")
@@ -91,9 +94,9 @@ Row {
         Segments {
             id: side
             width: parent.width
-            visible: choices.length > 1
+            visible: restoreDialog.a > 0 && restoreDialog.b > 0
             isData: true
-            choices: restoreDialog.versions.map(version => `${version.side} ${version.revision}`)
+            choices: [`A ${restoreDialog.a}`, `B ${restoreDialog.b}`]
             onChosen: index => restoreDialog.choose(index)
         }
     }

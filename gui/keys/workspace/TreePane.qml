@@ -89,8 +89,7 @@ FocusScope {
                 id: scope
                 letters: Theme.smallSize
                 Layout.fillWidth: true
-                choices: root.browser.source.offline ? [qsTr("Keys"), qsTr("Values")]
-                                                     : [qsTr("Keys"), qsTr("Values"), qsTr("Deleted")]
+                choices: [qsTr("Keys"), qsTr("Values"), qsTr("Deleted")]
                 onChosen: index => current = index
             }
             LockableButton {

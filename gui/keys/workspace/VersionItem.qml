@@ -12,7 +12,7 @@ Rectangle {
 
     required property versionRow row
     required property KeyHistory history
-    required property var places  // of the list's columns
+    required property TableHead table
     property bool focused: false
     readonly property bool tombstone: row.kind === VersionList.Tombstone
     readonly property string side: tombstone ? ""
@@ -60,13 +60,13 @@ Rectangle {
         }
     }
     SideBadge {
-        x: root.places[0].x
+        x: root.table.places[0].x
         anchors.verticalCenter: parent.verticalCenter
         side: root.side
     }
     TableCell {
         readonly property bool later: root.history.asOf > 0 && root.row.revision > root.history.asOf
-        at: root.places[0]
+        at: root.table.places[0]
         horizontalAlignment: Text.AlignHCenter
         text: root.side.length > 0 ? "" : later ? "◆" : root.tombstone ? "✕" : ""
         isData: true
@@ -74,22 +74,22 @@ Rectangle {
         font.pixelSize: Theme.smallSize
     }
     Cell {
-        at: root.places[1]
+        at: root.table.places[1]
         text: String(root.row.revision)
         elide: Text.ElideNone
         color: root.tombstone ? Theme.color.danger : Theme.color.text
     }
     Cell {
-        at: root.places[2]
+        at: root.table.places[2]
         text: root.tombstone ? "" : String(root.row.version)
     }
     Cell {
-        at: root.places[3]
+        at: root.table.places[3]
         text: root.tombstone ? "" : root.row.size
         fontSizeMode: Text.HorizontalFit
     }
     Cell {
-        at: root.places[4]
+        at: root.table.places[4]
         text: root.tombstone ? "" : root.row.lease.length === 0 ? qsTr("none")
             : root.row.ttlSeconds > 0 ? qsTr("%1 s").arg(String(root.row.ttlSeconds)) : `…${root.row.lease.slice(-4)}`
         fixed: false
@@ -106,7 +106,7 @@ Rectangle {
     TextLabel {
         id: summaryLabel
         readonly property bool inline: root.tombstone && !origin.visible
-        x: root.places[inline ? 2 : 1].x
+        x: root.table.places[inline ? 2 : 1].x
         y: root.height - height - Theme.gapSmall - 1
         width: (origin.visible ? origin.x : root.width) - x - Theme.gapSmall
         height: root.lineHeight

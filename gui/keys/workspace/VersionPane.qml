@@ -136,7 +136,7 @@ FocusScope {
                     visible: entry.isChange
                     row: entry.row
                     history: root.history
-                    places: head.places
+                    table: head
                     focused: list.activeFocus
                     onPressed: root.takeFocus()
                 }
