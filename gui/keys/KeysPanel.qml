@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The Keys panel: the tree of keys, at any revision, and the history of one of them below it.
+// The Keys panel shows the key tree at any revision, and below it the history of the selected key.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -104,7 +104,8 @@ Item {
     Dialog {
         id: importDialog
         title: qsTr("Import keys")
-        body: qsTr("Choose a file exported from Raftarium, or a file containing the output of etcdctl with “-w json”. If any line is invalid, nothing is imported.")
+        body: qsTr("Choose a file exported from Raftarium, or a file containing the output of etcdctl with “-w json”. "
+            + "If any line is invalid, nothing is imported.")
         yes: qsTr("Import")
         ready: file.text.length > 0
         onAboutToShow: overwrite.checked = false
@@ -124,7 +125,8 @@ Item {
         id: list
         anchors { left: parent.left; right: parent.right; top: top.bottom; topMargin: Theme.gapSmall }
         // Its head and one row stay, however high the form above it grows: what is below gives way.
-        height: Math.max(2 * rowHeight, (detail.visible ? root.height * root.share : root.height) - y - foot.height - Theme.gapSmall)
+        height: Math.max(2 * rowHeight,
+            (detail.visible ? root.height * root.share : root.height) - y - foot.height - Theme.gapSmall)
         session: root.session
         tree: root.tree
         ready: browser.source.ready
@@ -163,7 +165,13 @@ Item {
         height: Theme.gap + 4
         visible: root.history.keyText.length > 0
         Rectangle { anchors.centerIn: parent; width: parent.width; height: 1; color: Theme.color.line }
-        Rectangle { anchors.centerIn: parent; width: 36; height: 3; radius: 1.5; color: borderArea.containsMouse || borderArea.pressed ? Theme.color.accent : Theme.color.strongLine }
+        Rectangle {
+            anchors.centerIn: parent
+            width: 36
+            height: 3
+            radius: 1.5
+            color: borderArea.containsMouse || borderArea.pressed ? Theme.color.accent : Theme.color.strongLine
+        }
         MouseArea {
             id: borderArea
             anchors { fill: parent; margins: -3 }

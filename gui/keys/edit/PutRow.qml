@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Creates or edits one key, in its place above the tree; for a long value the same takes most of the window. Return writes,
-// Shift+Return begins a new line of the value; in the large form Return begins a line, and Ctrl+Return writes.
+// This form creates or edits one key, either above the tree or in a large editor. Above the tree, Return saves and
+// Shift+Return starts a new line. In the large editor, Return starts a new line and Ctrl+Return saves.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -22,7 +22,8 @@ Item {
     signal written(key: var)
     signal importAsked()
 
-    readonly property bool canWrite: keyField.text.length > 0 && keyField.readable && area.value.problem.length === 0 && session.api.writable
+    readonly property bool canWrite: keyField.text.length > 0 && keyField.readable && area.value.problem.length === 0
+        && session.api.writable
 
     // Starts a new key. The form is empty and in text mode.
     function create() {
@@ -152,7 +153,8 @@ Item {
             x: root.large ? 0 : keyField.width + Theme.gapSmall
             y: root.large ? tools.y + tools.height + Theme.gap : 0
             width: root.large ? form.width : form.width - x - actions.width - Theme.gapSmall
-            height: root.large ? room.height - y - foot.height - Theme.gap : Math.min(Math.max(Theme.controlHeight, wanted), 7 * Theme.controlHeight)
+            height: root.large ? room.height - y - foot.height - Theme.gap
+                : Math.min(Math.max(Theme.controlHeight, wanted), 7 * Theme.controlHeight)
             numbered: root.large
             returnWrites: !root.large
             onDone: root.write()
@@ -173,7 +175,8 @@ Item {
                 visible: area.value.form !== TypedBytes.Text
                 text: area.value.form === TypedBytes.Base64 ? qsTr("Base64 mode: the decoded bytes are stored.")
                     : area.value.automaticHex
-                      ? qsTr("This value cannot be edited as text, so it is shown in hex. Each pair of digits is one byte.")
+                      ? qsTr("This value cannot be edited as text, so it is shown in hex. Each pair of digits is one "
+                          + "byte.")
                       : qsTr("Hex mode: each pair of digits is stored as one byte.")
                 color: Theme.color.warning
                 wrapMode: Text.Wrap
@@ -202,7 +205,11 @@ Item {
                     anchors.verticalCenter: parent.verticalCenter
                     spacing: Theme.gapSmall
                     visible: root.large || draft.lease.length > 0 || clock.lease.length > 0
-                    TextLabel { anchors.verticalCenter: parent.verticalCenter; text: qsTr("Lease"); font.pixelSize: Theme.smallSize }
+                    TextLabel {
+                        anchors.verticalCenter: parent.verticalCenter
+                        text: qsTr("Lease")
+                        font.pixelSize: Theme.smallSize
+                    }
                     Field {
                         id: leaseField
                         width: Math.min(17 * 0.62 * Theme.bodySize + 2 * Theme.gap, form.width * 0.4)
@@ -212,15 +219,29 @@ Item {
                         onTextEdited: draft.lease = text
                         validator: RegularExpressionValidator { regularExpression: /[0-9a-fA-F]{0,16}/ }
                     }
-                    TextLabel { anchors.verticalCenter: parent.verticalCenter; visible: clock.seconds >= 0; text: qsTr("%1 s").arg(clock.seconds); color: Theme.color.vote; font.pixelSize: Theme.smallSize }
+                    TextLabel {
+                        anchors.verticalCenter: parent.verticalCenter
+                        visible: clock.seconds >= 0
+                        text: qsTr("%1 s").arg(clock.seconds)
+                        color: Theme.color.vote
+                        font.pixelSize: Theme.smallSize
+                    }
                     LeaseClock { id: clock; session: root.visible ? root.session : null; lease: draft.lease }
                 }
                 TextLabel {
-                    anchors { left: leaseRow.visible ? leaseRow.right : parent.left; leftMargin: leaseRow.visible ? Theme.gap : 0; right: others.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
+                    anchors.left: leaseRow.visible ? leaseRow.right : parent.left
+                    anchors.leftMargin: leaseRow.visible ? Theme.gap : 0
+                    anchors.right: others.left
+                    anchors.rightMargin: Theme.gap
+                    anchors.verticalCenter: parent.verticalCenter
                     readonly property bool looked: draft.modRevision > 0
-                    text: !root.large ? (looked ? qsTr("Saved only if the key is unchanged since revision %1.").arg(String(draft.modRevision))
-                                                : qsTr("Press Enter to save, or Shift+Enter for a new line."))
-                        : looked ? qsTr("The value is saved only if the key is unchanged since revision %1. Press Ctrl+Enter to save.").arg(String(draft.modRevision)) : qsTr("Press Ctrl+Enter to save.")
+                    text: !looked
+                        ? (root.large ? qsTr("Press Ctrl+Enter to save.")
+                                      : qsTr("Press Enter to save, or Shift+Enter for a new line."))
+                        : (root.large ? qsTr("The value is saved only if the key is unchanged since revision %1. "
+                                             + "Press Ctrl+Enter to save.")
+                                      : qsTr("Saved only if the key is unchanged since revision %1."))
+                            .arg(String(draft.modRevision))
                     quiet: true
                     wrapMode: Text.Wrap
                     maximumLineCount: 2
@@ -230,7 +251,12 @@ Item {
                     id: others
                     anchors.right: parent.right
                     spacing: Theme.gapSmall
-                    IconButton { visible: !root.large; text: "⤢"; hint: qsTr("Expand the editor"); onClicked: root.large = true }
+                    IconButton {
+                        visible: !root.large
+                        text: "⤢"
+                        hint: qsTr("Expand the editor")
+                        onClicked: root.large = true
+                    }
                     WriteButton {
                         session: root.session
                         visible: !root.large

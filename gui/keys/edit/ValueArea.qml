@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A field of several lines for a value, with the numbers of its lines where there is room for them.
+// ValueArea is a multiline field for a value. It shows line numbers if there is room.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -55,7 +55,8 @@ Rectangle {
     Item {
         id: numbers
         readonly property int first: visible ? value.lineAt(flick.contentY - area.topPadding) : 0
-        readonly property int shown: visible ? Math.min(value.lines - first, Math.ceil(height / (Theme.bodySize * 1.2)) + 1) : 0
+        readonly property int shown: visible
+            ? Math.min(value.lines - first, Math.ceil(height / (Theme.bodySize * 1.2)) + 1) : 0
         anchors { left: parent.left; top: parent.top; bottom: parent.bottom; margins: 2 }
         width: visible ? (String(value.firstLine + value.lines).length + 1) * Theme.bodySize * 0.62 + Theme.gapSmall : 0
         visible: root.numbered
@@ -123,7 +124,8 @@ Rectangle {
             }
             // qmllint enable unqualified
             function writeOr(event: var) {
-                const writes = root.returnWrites ? !(event.modifiers & Qt.ShiftModifier) : event.modifiers & Qt.ControlModifier
+                const writes = root.returnWrites ? !(event.modifiers & Qt.ShiftModifier)
+                    : event.modifiers & Qt.ControlModifier
                 if (writes) {
                     root.done()
                     return

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Above a large field for a value: how its text is read, search, and what it is.
+// This toolbar above the large editor has the value's format, a search field and its size.
 import QtQuick
 import Raftarium.Keys
 import Raftarium.Models
@@ -39,17 +39,22 @@ Item {
             id: number
             anchors { right: parent.right; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
             visible: sought.text.length > 0
-            text: root.value.found === 0 ? qsTr("no matches") : qsTr("%1 of %2").arg(Math.max(1, root.area.sought)).arg(root.value.found)
+            text: root.value.found === 0 ? qsTr("no matches")
+                : qsTr("%1 of %2").arg(Math.max(1, root.area.sought)).arg(root.value.found)
             quiet: true
             font.pixelSize: Theme.smallSize
         }
     }
     TextLabel {
         id: state
-        anchors { right: format.left; rightMargin: format.visible ? Theme.gap : 0; verticalCenter: parent.verticalCenter }
-        text: root.value.jsonFaultLine > 0 ? qsTr("Invalid JSON at line %1, column %2").arg(root.value.jsonFaultLine).arg(root.value.jsonFaultColumn)
+        anchors.right: format.left
+        anchors.rightMargin: format.visible ? Theme.gap : 0
+        anchors.verticalCenter: parent.verticalCenter
+        text: root.value.jsonFaultLine > 0
+            ? qsTr("Invalid JSON at line %1, column %2").arg(root.value.jsonFaultLine).arg(root.value.jsonFaultColumn)
             : root.value.jsonFaultLine === 0 ? qsTr("JSON, %Ln bytes", "", root.value.bytes)
-            : root.value.windowsLines ? qsTr("%Ln bytes, CRLF line endings", "", root.value.bytes) : qsTr("%Ln bytes", "", root.value.bytes)
+            : root.value.windowsLines ? qsTr("%Ln bytes, CRLF line endings", "", root.value.bytes)
+                : qsTr("%Ln bytes", "", root.value.bytes)
         color: root.value.jsonFaultLine > 0 ? Theme.color.warning : Theme.color.dim
         font.pixelSize: Theme.smallSize
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What is done to many keys, and to old versions of one. A question first prepares an act, whose command it shows; a
-// yes then does it. Writes are the session's actions; an export only reads.
+// KeyActs runs the actions on several keys or on old versions. A dialog first prepares an action and shows its command,
+// and act() runs it after the user confirms. Writes go through the session, and an export only reads.
 #pragma once
 
 #include "cluster/control/action/action.h"

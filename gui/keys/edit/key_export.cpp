@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Keys into a file, a page at a time, so that it can be cancelled; and from there into another cluster.
+// This file holds the part of KeyActs that exports keys to a file, page by page so that the user can cancel, and that
+// copies them to another cluster.
 #include "cluster/control/controller.h"
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/store/key_file.h"

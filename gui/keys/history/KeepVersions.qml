@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// How many versions of the key the store keeps. The pointer on a number tells what would go before it is chosen.
+// This control sets how many versions of the key the store keeps. Hovering over a number says what would be discarded.
 import QtQuick
 import Raftarium.Keys
 import Raftarium.Theme
@@ -21,19 +21,27 @@ Row {
         const kept = history.keptWith(versions)
         const gone = stored - kept.length
         if (history.truncated && gone > 0)
-            return qsTr("At least %1 versions will be discarded. History before revision %2 will no longer be readable.")
+            return qsTr("At least %1 versions will be discarded. History before revision %2 will no longer be "
+                + "readable.")
                 .arg(gone).arg(String(kept.length > 0 ? kept[kept.length - 1] : history.newest))
         return gone <= 0 ? qsTr("Only %Ln versions are stored, so nothing will be discarded yet.", "", stored)
-                         : qsTr("%Ln versions will be discarded. History before revision %1 will no longer be readable.", "", gone).arg(kept.length > 0 ? kept[kept.length - 1] : history.newest)
+                         : qsTr("%Ln versions will be discarded. History before revision %1 will no longer be "
+                             + "readable.", "", gone).arg(kept.length > 0 ? kept[kept.length - 1] : history.newest)
     }
 
     spacing: Theme.gap
     height: Math.max(choice.height, 2.6 * Theme.smallSize)  // two lines of what it does
-    TextLabel { id: name; anchors.verticalCenter: parent.verticalCenter; text: qsTr("Versions to keep"); font.pixelSize: Theme.smallSize }
+    TextLabel {
+        id: name
+        anchors.verticalCenter: parent.verticalCenter
+        text: qsTr("Versions to keep")
+        font.pixelSize: Theme.smallSize
+    }
     Segments {
         id: choice
         anchors.verticalCenter: parent.verticalCenter
-        property int pointed: pointer.hovered ? Math.min(3, Math.max(0, Math.floor(pointer.point.position.x / width * 4))) : -1
+        property int pointed: pointer.hovered
+            ? Math.min(3, Math.max(0, Math.floor(pointer.point.position.x / width * 4))) : -1
         width: 150 * Theme.u
         height: Theme.controlHeight * 0.85
         choices: [qsTr("all"), "10", "5", "3"]
@@ -45,7 +53,8 @@ Row {
         width: root.width - name.width - choice.width - 2 * Theme.gap
         anchors.verticalCenter: parent.verticalCenter
         text: choice.pointed >= 0 ? root.effect(root.numbers[choice.pointed])
-            : root.history.keepVersions > 0 ? qsTr("The newest %Ln versions are kept.", "", root.history.keepVersions) : ""
+            : root.history.keepVersions > 0 ? qsTr("The newest %Ln versions are kept.", "", root.history.keepVersions)
+                : ""
         quiet: true
         wrapMode: Text.Wrap
         maximumLineCount: 2
@@ -59,7 +68,8 @@ Row {
         function ask(versions: int) {
             dialog.versions = versions
             danger = versions > 0
-            title = versions === 0 ? qsTr("Keep all versions of %1?").arg(root.history.shortText) : qsTr("Keep %1 versions of %2?").arg(versions).arg(root.history.shortText)
+            title = versions === 0 ? qsTr("Keep all versions of %1?").arg(root.history.shortText)
+                : qsTr("Keep %1 versions of %2?").arg(versions).arg(root.history.shortText)
             body = qsTr("The key will be rewritten with this version limit. %1").arg(root.effect(versions))
             command = root.acts.keepVersions(root.history.key, versions)
             open()

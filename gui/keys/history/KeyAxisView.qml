@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The history of a key on an axis of revisions. A click chooses B, Shift+click A; the flag is the revision at which the
-// whole tree is shown, and can be drawn.
+// This item shows the history of a key on a revision axis. A click chooses B, and Shift+click chooses A. The flag marks
+// the "as of" revision and can be dragged.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -124,7 +124,8 @@ Item {
                 text: mark.row.version
                 isData: true
                 fixed: true
-                color: mark.side === "B" ? Theme.color.onAccent : mark.kind === "gone" ? Theme.color.dim : Theme.color.text
+                color: mark.side === "B" ? Theme.color.onAccent : mark.kind === "gone" ? Theme.color.dim
+                    : Theme.color.text
                 font.pixelSize: Math.floor(Theme.smallSize * Math.min(1, axis.maxDigits / text.length))
                 font.weight: Font.DemiBold
             }
@@ -162,13 +163,26 @@ Item {
         y: labels.height
         width: Math.max(flagText.implicitWidth + 2 * Theme.gap, 20)
         height: parent.height - y
-        Rectangle { x: root.history.flag - flag.x; y: root.badge / 2; width: 2; height: parent.height - y - Theme.smallSize; color: Theme.color.knob }
+        Rectangle {
+            x: root.history.flag - flag.x
+            y: root.badge / 2
+            width: 2
+            height: parent.height - y - Theme.smallSize
+            color: Theme.color.knob
+        }
         Rectangle {
             width: parent.width
             height: root.badge
             radius: height / 2
             color: Theme.color.knob
-            TextLabel { id: flagText; anchors.centerIn: parent; text: qsTr("as of %1").arg(String(root.history.asOf)); color: Theme.color.window; font.pixelSize: Theme.smallSize; font.weight: Font.DemiBold }
+            TextLabel {
+                id: flagText
+                anchors.centerIn: parent
+                text: qsTr("as of %1").arg(String(root.history.asOf))
+                color: Theme.color.window
+                font.pixelSize: Theme.smallSize
+                font.weight: Font.DemiBold
+            }
         }
         MouseArea {
             anchors.fill: parent
@@ -189,7 +203,13 @@ Item {
                                          : qsTr("%Ln older changes", "", root.history.older)
             onClicked: root.history.scroll(5)
         }
-        IconButton { size: Theme.smallSize * 1.6; text: "›"; enabled: root.history.shift > 0; hint: qsTr("%Ln newer changes", "", root.history.shift); onClicked: root.history.scroll(-5) }
+        IconButton {
+            size: Theme.smallSize * 1.6
+            text: "›"
+            enabled: root.history.shift > 0
+            hint: qsTr("%Ln newer changes", "", root.history.shift)
+            onClicked: root.history.scroll(-5)
+        }
     }
     WheelHandler { onWheel: event => root.history.scroll(event.angleDelta.y > 0 ? 1 : -1) }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The chosen key: what it is, its history, its value, and what can be done to it.
+// KeyDetail shows the selected key in the Keys panel, with its history, its value and its actions.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -21,7 +21,8 @@ Item {
     readonly property alias shownValue: value.value
     readonly property bool writes: session.phase !== Session.Replay
     // The version that would come back: A, or B where that is an old one.
-    readonly property real restorable: history.a > 0 && history.a !== history.newest ? history.a : history.b !== history.newest ? history.b : 0
+    readonly property real restorable: history.a > 0 && history.a !== history.newest ? history.a
+        : history.b !== history.newest ? history.b : 0
     signal moved(real revision)
     signal edit()
 
@@ -51,7 +52,8 @@ Item {
                 session: root.session
                 text: qsTr("Edit")
                 available: root.source.ready && (value.editable || root.history.b === 0)
-                purpose: root.history.b > 0 && !value.editable && !value.reading ? qsTr("This value is too long to edit here. To replace it, import a file.") : ""
+                purpose: root.history.b > 0 && !value.editable && !value.reading
+                    ? qsTr("This value is too long to edit here. To replace it, import a file.") : ""
                 onClicked: root.edit()
             }
             WriteButton {
@@ -71,16 +73,27 @@ Item {
         TextLabel {
             text: root.history.loading ? qsTr("Loading history…")
                 : !root.history.written ? ""
-                : root.history.exists ? (root.history.asOf > 0 ? qsTr("At revision %4: version %1 · created %2 · modified %3").arg(root.history.version).arg(String(root.history.created)).arg(String(root.history.modified)).arg(String(root.history.asOf))
-                                                             : qsTr("Now: version %1 · created %2 · modified %3").arg(root.history.version).arg(String(root.history.created)).arg(String(root.history.modified)))
+                : root.history.exists ? (root.history.asOf > 0
+                    ? qsTr("At revision %4: version %1 · created %2 · modified %3").arg(root.history.version)
+                        .arg(String(root.history.created)).arg(String(root.history.modified))
+                        .arg(String(root.history.asOf))
+                    : qsTr("Now: version %1 · created %2 · modified %3").arg(root.history.version)
+                        .arg(String(root.history.created)).arg(String(root.history.modified)))
                 : root.history.modified > 0 ? qsTr("Deleted at revision %1").arg(String(root.history.modified))
-                : root.history.truncated ? qsTr("Revision %1 is older than the loaded history").arg(String(root.history.asOf))
+                : root.history.truncated
+                    ? qsTr("Revision %1 is older than the loaded history").arg(String(root.history.asOf))
                 : qsTr("Did not exist at revision %1").arg(String(root.history.asOf))
             quiet: true
             font.pixelSize: Theme.smallSize
             anchors.verticalCenter: parent.verticalCenter
         }
-        LeaseRing { anchors.verticalCenter: parent.verticalCenter; visible: root.history.lease.length > 0 && root.history.asOf === 0; width: 14 * Theme.u; height: width; share: lease.share }
+        LeaseRing {
+            anchors.verticalCenter: parent.verticalCenter
+            visible: root.history.lease.length > 0 && root.history.asOf === 0
+            width: 14 * Theme.u
+            height: width
+            share: lease.share
+        }
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
             visible: root.history.lease.length > 0 && root.history.asOf === 0
@@ -102,7 +115,12 @@ Item {
     }
     ValueView {
         id: value
-        anchors { top: axis.bottom; topMargin: Theme.gapSmall; left: parent.left; right: parent.right; bottom: acts.top; bottomMargin: acts.visible ? Theme.gap : 0 }
+        anchors.top: axis.bottom
+        anchors.topMargin: Theme.gapSmall
+        anchors.left: parent.left
+        anchors.right: parent.right
+        anchors.bottom: acts.top
+        anchors.bottomMargin: acts.visible ? Theme.gap : 0
         visible: root.history.written && height > 60 * Theme.u
         source: root.source
         history: root.history
@@ -125,15 +143,19 @@ Item {
                 available: root.source.ready
                 onClicked: {
                     // What a compaction kept is found at its revision.
-                    root.acts.restore(root.history.key, Math.max(root.restorable, root.history.compactRevision), root.history.lastChange)
+                    root.acts.restore(root.history.key, Math.max(root.restorable, root.history.compactRevision),
+                        root.history.lastChange)
                     root.acts.act()
                 }
             }
             TextLabel {
                 width: parent.width - restore.width - Theme.gap
                 anchors.verticalCenter: parent.verticalCenter
-                text: root.history.newest > 0 ? qsTr("Restores the value from revision %1, but only if the key is unchanged since revision %2.").arg(root.restorable).arg(root.history.lastChange)
-                                              : qsTr("Recreates the key with the value from revision %1, unless another client has already recreated the key.").arg(root.restorable)
+                text: root.history.newest > 0
+                    ? qsTr("Restores the value from revision %1, but only if the key is unchanged since revision %2.")
+                        .arg(String(root.restorable)).arg(String(root.history.lastChange))
+                    : qsTr("Recreates the key with the value from revision %1, "
+                           + "unless another client has already recreated the key.").arg(String(root.restorable))
                 quiet: true
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.smallSize

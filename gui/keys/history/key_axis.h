@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The past of a key on an axis of revisions: where each change stands, how long each generation and each lease lasted,
-// and where the compaction cut. Two changes stand at least `pitch` apart; a longer time between them is drawn longer,
-// but not in proportion: revisions 5, 6 and 90,000 all have their place. What does not fit is left out at the old end.
-// Pure.
+// layOutKeyAxis() places the changes, generations and leases of a key, and the compaction boundary, on a revision axis.
+// Changes are at least `pitch` apart, and longer gaps are not to scale, so revisions 5, 6 and 90,000 all fit. The
+// oldest changes are left out if there is no room.
 #pragma once
 
 #include "cluster/client/key_past.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The axis of a key's history, drawn: what was compacted is hatched, a generation is a band, a put a square, a delete a
-// crossed ring, a lease a bar below. The numbers stand in QML.
+// KeyAxisItem draws the axis of a key's history. Compacted revisions are hatched, a generation is a band, a put a
+// square, a deletion a crossed ring, and a lease a bar below. QML adds the labels.
 #pragma once
 
 #include "gui/keys/history/key_history.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The axis of a key's history, for QML.
+// This file holds the part of KeyHistory that provides the revision axis to QML.
 #include "gui/keys/history/key_history.h"
 
 #include <algorithm>

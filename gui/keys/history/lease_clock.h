@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// How long a lease lasts at the playhead, as the member that counts it says. It changes once a second.
+// LeaseClock reports the remaining TTL of a lease at the playhead, according to the leader. It changes once a second.
 #pragma once
 
 #include "gui/models/followed_session.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What changes in the store, by one watch on all keys, a batch at a time. Values are cut to their beginning on the
-// client's thread. If more changes wait than can be shown, they are dropped, and overrun() says that all is to be read
-// again. Lives on the GUI thread.
+// KeyFeed watches all keys and delivers their changes in batches. It truncates values on the client's thread. If too
+// many changes are waiting, it drops them and emits overrun(), and the caller must read everything again. Use it on the
+// GUI thread.
 #pragma once
 
 #include "cluster/client/etcd_client.h"

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The keys that a recording knows: those that changed while it was made, with the beginnings of their values. It
-// answers as a member does, so that the panel reads both alike. No threads: whoever shares it does not change it any
-// more.
+// RecordedStore holds the keys that changed during a recording, with the start of each value, and serves range requests
+// as a node does. It has no locks, so it must not change once it is shared.
 #pragma once
 
 #include "cluster/client/key_past.h"

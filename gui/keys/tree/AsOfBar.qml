@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// At which revision the whole tree is shown, and what has changed since. It follows the playhead until it is drawn.
+// AsOfBar sets the revision at which the tree is shown, and counts the keys that changed since. It follows the playhead
+// until the user drags it.
 import QtQuick
 import Raftarium.Keys
 import Raftarium.Theme

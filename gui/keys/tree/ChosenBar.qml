@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What can be done to the keys that are ticked. Each act that writes asks once, and says what it does.
+// This bar offers the actions on the checked keys. Each write asks for confirmation.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -37,7 +37,11 @@ Rectangle {
     component Act: PushButton { width: contentItem.implicitWidth + 2 * Theme.gap }  // so that all stand in one row
     Flow {
         id: buttons
-        anchors { left: number.right; leftMargin: Theme.gap; right: none.left; rightMargin: Theme.gapSmall; verticalCenter: parent.verticalCenter }
+        anchors.left: number.right
+        anchors.leftMargin: Theme.gap
+        anchors.right: none.left
+        anchors.rightMargin: Theme.gapSmall
+        anchors.verticalCenter: parent.verticalCenter
         layoutDirection: Qt.RightToLeft
         spacing: Theme.gapSmall
         WriteButton {
@@ -78,7 +82,8 @@ Rectangle {
             root.tree.chooseNone()
         }
         function ask() {
-            body = qsTr("The keys are deleted atomically, and only if none of them has changed since revision %1. Their history remains readable until the store is compacted.").arg(String(root.newest))
+            body = qsTr("The keys are deleted atomically, and only if none of them has changed since revision %1. "
+                + "Their history remains readable until the store is compacted.").arg(String(root.newest))
             command = root.acts.deleteChosen(root.tree, root.newest)
             open()
         }
@@ -86,7 +91,8 @@ Rectangle {
     Dialog {
         id: backDialog
         title: qsTr("Restore these keys to revision %1?").arg(String(root.asOf))
-        body: qsTr("Keys changed since then get their old values back, deleted keys are recreated, and keys created since then are deleted. Unchanged keys are left as they are.")
+        body: qsTr("Keys changed since then get their old values back, deleted keys are recreated, and keys created "
+            + "since then are deleted. Unchanged keys are left as they are.")
         yes: qsTr("Restore")
         danger: true
         concerned: root.count
@@ -102,7 +108,9 @@ Rectangle {
     Dialog {
         id: exportDialog
         title: qsTr("Export %Ln keys", "", root.count)
-        body: root.asOf > 0 ? qsTr("Exports the keys as of revision %1, as JSON with one key per line.").arg(String(root.asOf)) : qsTr("Exports the keys as JSON, one key per line.")
+        body: root.asOf > 0
+            ? qsTr("Exports the keys as of revision %1, as JSON with one key per line.").arg(String(root.asOf))
+            : qsTr("Exports the keys as JSON, one key per line.")
         yes: qsTr("Save")
         ready: path.text.length > 0
         onAccepted: {
@@ -114,13 +122,20 @@ Rectangle {
             open()
             path.forceActiveFocus()
         }
-        PathField { id: path; width: parent.width; saves: true; placeholderText: qsTr("file"); onAccepted: exportDialog.accept() }
+        PathField {
+            id: path
+            width: parent.width
+            saves: true
+            placeholderText: qsTr("file")
+            onAccepted: exportDialog.accept()
+        }
     }
     Dialog {
         id: copyDialog
         property string chosen
         title: qsTr("Copy %Ln keys to another cluster", "", root.count)
-        body: root.acts.clusters.length === 0 ? qsTr("No other cluster is running. Start another cluster and try again.") : ""
+        body: root.acts.clusters.length === 0
+            ? qsTr("No other cluster is running. Start another cluster and try again.") : ""
         yes: root.acts.clusters.length === 0 ? "" : qsTr("Copy")
         ready: chosen.length > 0
         onAccepted: {
@@ -135,7 +150,10 @@ Rectangle {
         }
         Connections {
             target: root.acts
-            function onClustersChanged() { if (root.acts.clusters.length === 1) copyDialog.chosen = root.acts.clusters[0] }
+            function onClustersChanged() {
+                if (root.acts.clusters.length === 1)
+                    copyDialog.chosen = root.acts.clusters[0]
+            }
         }
         Repeater {
             model: root.acts.clusters

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The tree of keys with its heads, and what stands in its place while there is none. Arrow keys walk through it, Right
-// and Left open and close branches, Space ticks.
+// KeyList shows the key tree with its column headers, or its loading, empty or error state. Up and Down move through
+// the rows, Right and Left open and close a branch, and Space checks a row.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -53,7 +53,8 @@ FocusScope {
     }
     function seen() {
         if (list.count > 0 && list.visible)
-            tree.show(Math.floor((list.contentY - list.originY) / rowHeight), Math.ceil((list.contentY - list.originY + list.height) / rowHeight))
+            tree.show(Math.floor((list.contentY - list.originY) / rowHeight),
+                Math.ceil((list.contentY - list.originY + list.height) / rowHeight))
     }
 
     TableHead {
@@ -160,7 +161,8 @@ FocusScope {
         radius: Theme.radiusSmall
         TextLabel {
             anchors { fill: parent; leftMargin: Theme.gap; rightMargin: Theme.gap }
-            text: qsTr("No node is reachable, so the keys are shown as of revision %1.").arg(String(root.tree.shownRevision))
+            text: qsTr("No node is reachable, so the keys are shown as of revision %1.")
+                .arg(String(root.tree.shownRevision))
             color: Theme.color.warning
             font.pixelSize: Theme.smallSize
             HoverHandler { id: whyHover }
@@ -170,7 +172,9 @@ FocusScope {
     ErrorBox {
         anchors { left: list.left; right: list.right; top: list.top; topMargin: Theme.gap }
         visible: list.count === 0 && root.tree.error.length > 0 && root.tree.compactRevision === 0
-        text: root.tree.denied ? qsTr("You don’t have permission to read all keys. Enter a prefix that you are allowed to read.") : qsTr("The keys could not be read.")
+        text: root.tree.denied
+            ? qsTr("You don’t have permission to read all keys. Enter a prefix that you are allowed to read.")
+            : qsTr("The keys could not be read.")
         server: root.tree.error
         grave: !root.tree.denied
         onAgain: root.tree.reload()
@@ -183,7 +187,8 @@ FocusScope {
         EmptyState {
             anchors.horizontalCenter: parent.horizontalCenter
             title: qsTr("Revision %1 has been compacted").arg(String(root.tree.revision))
-            text: qsTr("The keys at that revision are no longer available. The oldest readable revision is %1.").arg(String(root.tree.compactRevision))
+            text: qsTr("The keys at that revision are no longer available. The oldest readable revision is %1.")
+                .arg(String(root.tree.compactRevision))
         }
         PushButton {
             anchors.horizontalCenter: parent.horizontalCenter
@@ -196,12 +201,16 @@ FocusScope {
         anchors.centerIn: list
         visible: !root.opening && list.count === 0 && !root.tree.loading
             && !root.tree.searching && root.tree.error.length === 0
-        title: !root.ready ? (root.session.phase === Session.Replay ? qsTr("Searching the recording…") : qsTr("No node is reachable"))
-             : root.tree.typed.length > 0 ? [qsTr("No key starts with “%1”"), qsTr("No key contains “%1”"), qsTr("No value contains “%1”"), qsTr("No deleted key contains “%1”")][root.tree.where].arg(root.tree.typed)
-             : root.tree.where === KeyTree.Deleted ? qsTr("No keys have been deleted")
-             : root.session.phase === Session.Replay ? qsTr("No keys have changed yet") : qsTr("The store is empty")
+        title: !root.ready
+            ? (root.session.phase === Session.Replay ? qsTr("Searching the recording…") : qsTr("No node is reachable"))
+            : root.tree.typed.length > 0
+            ? [qsTr("No key starts with “%1”"), qsTr("No key contains “%1”"), qsTr("No value contains “%1”"),
+               qsTr("No deleted key contains “%1”")][root.tree.where].arg(root.tree.typed)
+            : root.tree.where === KeyTree.Deleted ? qsTr("No keys have been deleted")
+            : root.session.phase === Session.Replay ? qsTr("No keys have changed yet") : qsTr("The store is empty")
         text: !root.ready ? (root.session.phase === Session.Replay ? "" : qsTr("Start a node or heal the partition."))
-            : root.session.phase === Session.Replay ? qsTr("A recording contains only the keys that changed while it was being recorded.")
+            : root.session.phase === Session.Replay
+                ? qsTr("A recording contains only the keys that changed while it was being recorded.")
             : root.tree.typed.length > 0 || root.overview ? ""
             : qsTr("Add a key using the form above, or run etcdctl put in a terminal.")
     }

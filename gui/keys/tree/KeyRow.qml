@@ -47,7 +47,8 @@ Rectangle {
     // The bytes that are no text, in a second colour.
     function markup(text: string): string {
         const safe = text.replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/ /g, "&nbsp;")
-        return safe.replace(/\\(\\|n|t|r|x[0-9a-f]{2})/g, one => one === "\\\\" ? one : "<font color=\"" + Theme.color.warning + "\">" + one + "</font>")
+        return safe.replace(/\\(\\|n|t|r|x[0-9a-f]{2})/g,
+            one => one === "\\\\" ? one : "<font color=\"" + Theme.color.warning + "\">" + one + "</font>")
     }
 
     radius: Theme.radiusSmall
@@ -125,7 +126,14 @@ Rectangle {
             color: "transparent"
             border.width: 1
             border.color: Theme.color.strongLine
-            TextLabel { id: tagText; anchors.centerIn: parent; width: Math.min(implicitWidth, parent.width - Theme.gapSmall); text: row.tag; quiet: true; font.pixelSize: Theme.smallSize }
+            TextLabel {
+                id: tagText
+                anchors.centerIn: parent
+                width: Math.min(implicitWidth, parent.width - Theme.gapSmall)
+                text: row.tag
+                quiet: true
+                font.pixelSize: Theme.smallSize
+            }
         }
         TextLabel {
             x: tagFrame.visible ? tagFrame.width + Theme.gapSmall : 0

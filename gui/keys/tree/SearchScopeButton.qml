@@ -21,9 +21,25 @@ PushButton {
     FontMetrics { id: metrics; font.family: Theme.sans; font.pixelSize: Theme.bodySize }
     PopupMenu {
         id: menu
-        MenuEntry { text: root.names[0]; ticked: root.where === KeyTree.Beginning; onTriggered: root.where = KeyTree.Beginning }
-        MenuEntry { text: root.names[1]; ticked: root.where === KeyTree.Anywhere; onTriggered: root.where = KeyTree.Anywhere }
-        MenuEntry { text: root.names[2]; ticked: root.where === KeyTree.Values; onTriggered: root.where = KeyTree.Values }
-        MenuEntry { text: root.names[3]; ticked: root.where === KeyTree.Deleted; onTriggered: root.where = KeyTree.Deleted }
+        MenuEntry {
+            text: root.names[0]
+            ticked: root.where === KeyTree.Beginning
+            onTriggered: root.where = KeyTree.Beginning
+        }
+        MenuEntry {
+            text: root.names[1]
+            ticked: root.where === KeyTree.Anywhere
+            onTriggered: root.where = KeyTree.Anywhere
+        }
+        MenuEntry {
+            text: root.names[2]
+            ticked: root.where === KeyTree.Values
+            onTriggered: root.where = KeyTree.Values
+        }
+        MenuEntry {
+            text: root.names[3]
+            ticked: root.where === KeyTree.Deleted
+            onTriggered: root.where = KeyTree.Deleted
+        }
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A box that is ticked or not.
+// TickBox is the check box of a row in the key tree.
 import QtQuick
 import Raftarium.Theme
 
@@ -36,5 +36,11 @@ Rectangle {
         font.pixelSize: root.height * 0.8
         font.weight: Font.Bold
     }
-    MouseArea { id: area; anchors.fill: parent; anchors.margins: -5 * Theme.u; hoverEnabled: true; onClicked: root.clicked() }
+    MouseArea {
+        id: area
+        anchors.fill: parent
+        anchors.margins: -5 * Theme.u
+        hoverEnabled: true
+        onClicked: root.clicked()
+    }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The keys and branches that are ticked. A branch stands for all keys below it, also for those that were never read.
-// What is unticked below it is left out, and there again something may be ticked: the mark next above decides.
+// KeyChoice holds the checked keys and branches. A branch includes all keys below it, even those that were never read.
+// Rows below it can be unchecked and checked again, and the nearest marked ancestor decides.
 #pragma once
 
 #include "cluster/control/action/key_set.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// How one change of the store changes the rows of the tree.
+// This file holds the part of KeyRows that applies a change of the store to the rows.
 #include "gui/keys/tree/key_rows.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the rows of the tree of keys say.
+// This file holds the part of KeyRows that provides the roles of each row.
 #include "cluster/base/lease_id.h"
 #include "gui/keys/tree/key_rows.h"
 #include "gui/models/text/byte_text.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The searches of the tree: all keys are read, a part at a time, until enough is found or a person stops it.
+// This file holds the part of KeyTree that searches in batches, until it has enough results or the user cancels.
 #include "gui/keys/tree/key_tree.h"
 
 #include <utility>

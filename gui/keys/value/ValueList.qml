@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The lines of a value. They can be selected with the mouse, over as many lines as there are, and copied.
+// ValueList shows the lines of a value or a diff. The user can select text across lines and copy it.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -110,7 +110,8 @@ ListView {
         textX: root.textX
         current: index === root.currentChange
         from: index < root.first.x || !root.selects ? 0 : index > root.first.x ? 0 : root.first.y
-        to: !root.selects || index < root.first.x || index > root.last.x ? 0 : index < root.last.x ? length : Math.min(length, root.last.y)
+        to: !root.selects || index < root.first.x || index > root.last.x ? 0 : index < root.last.x ? length
+            : Math.min(length, root.last.y)
     }
 
     MouseArea {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The value of a key, or how it differs from an older one: as text, JSON, hex or escaped bytes; of JSON also by path.
+// ValueView shows a key's value in the Keys panel, or its diff from an older version, by line and for JSON also by
+// path.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -38,7 +39,8 @@ Item {
         height: Theme.controlHeight
         text: lines.loading ? qsTr("Loading the value…")
             : root.history.b === 0 || lines.error.length > 0 ? ""
-            : lines.shownBytes < lines.bytes ? qsTr("The recording contains only %1 of %Ln bytes", "", lines.bytes).arg(lines.shownBytes)
+            : lines.shownBytes < lines.bytes
+                ? qsTr("The recording contains only %1 of %Ln bytes", "", lines.bytes).arg(lines.shownBytes)
             : lines.same ? qsTr("Revisions %1 and %2 have the same value").arg(root.history.a).arg(root.history.b)
             : root.compares ? qsTr("Changes from revision %1 to %2").arg(root.history.a).arg(root.history.b)
             : qsTr("Revision %1 · %Ln bytes", "", lines.bytes).arg(root.history.b)
@@ -67,7 +69,10 @@ Item {
 
     Rectangle {
         id: paper
-        anchors { left: parent.left; top: title.bottom; bottom: parent.bottom; bottomMargin: root.byPath && !root.wide ? root.height * 0.34 : 0 }
+        anchors.left: parent.left
+        anchors.top: title.bottom
+        anchors.bottom: parent.bottom
+        anchors.bottomMargin: root.byPath && !root.wide ? root.height * 0.34 : 0
         width: root.byPath && root.wide ? parent.width * 0.56 : parent.width
         radius: Theme.radiusSmall
         color: Theme.color.sunken
@@ -95,7 +100,16 @@ Item {
         height: root.wide ? paper.height : root.height * 0.34 - Theme.gapSmall
         radius: Theme.radiusSmall
         color: Theme.color.sunken
-        TextLabel { id: pathHead; x: Theme.gap; y: Theme.gapSmall; text: lines.pathCount > 0 ? qsTr("%Ln JSON fields changed", "", lines.pathCount) : qsTr("No JSON fields changed. The values differ only in whitespace or field order."); width: parent.width - 2 * x; quiet: true; font.pixelSize: Theme.smallSize }
+        TextLabel {
+            id: pathHead
+            x: Theme.gap
+            y: Theme.gapSmall
+            text: lines.pathCount > 0 ? qsTr("%Ln JSON fields changed", "", lines.pathCount)
+                : qsTr("No JSON fields changed. The values differ only in whitespace or field order.")
+            width: parent.width - 2 * x
+            quiet: true
+            font.pixelSize: Theme.smallSize
+        }
         PathChanges {
             anchors { fill: parent; leftMargin: Theme.gap; rightMargin: Theme.gap }
             anchors.topMargin: pathHead.height + 2 * Theme.gapSmall

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Two JSON documents compared by the places in them. Their numbers and texts are compared as they are written: 1.10 is
-// not 1.1, a number of forty digits is not the nearest one that a processor knows, and a name may stand twice.
+// This file compares two JSON documents by path. Numbers and strings are compared as written, so 1.10 differs from 1.1
+// and long numbers are not rounded. A name may occur twice in an object.
 #include "gui/keys/value/text_lines.h"
 
 #include <nlohmann/json.hpp>

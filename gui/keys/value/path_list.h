@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// All changes between two JSON documents, by path, for a list on the screen.
+// PathList is the list model of the changes between two values, by path.
 #pragma once
 
 #include "gui/keys/value/text_lines.h"

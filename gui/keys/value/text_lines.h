@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A value as lines of text, in four forms, and two of them compared. Made for values of many megabytes: no step is
-// recursive or worse than linear but the comparison, which gives up looking for the shortest answer in time. Pure.
+// These functions split a value into lines in one of four formats, and compare two lists of lines. Values can have many
+// megabytes, so every step is linear except the comparison, which settles for a longer diff if it must.
 #pragma once
 
 #include <cstddef>

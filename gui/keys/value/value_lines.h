@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The value of a key at revision B as lines, or how it differs from that at A. Values are read, cut into lines and
-// compared on a pool thread, so one of many megabytes keeps nobody waiting.
+// ValueLines is the list model of a key's value at revision B, or of its diff from revision A. Values are read, split
+// and compared on a pool thread, because they can have many megabytes.
 #pragma once
 
 #include "cluster/inspect/values/decoded_value.h"
