@@ -114,7 +114,7 @@ private:
         if (!walked) return walked.error();
         m_problems = std::move(walked->problems);
         m_end = walked->next;
-        const auto lost = findLostPart(m_fs, m_source.segments, m_end);
+        const auto lost = findLostPart(m_fs, m_source.segments, m_end, OffsetFormat::decimal);
         if (!lost) return lost.error();
         if (!*lost) return {};
         // This problem is more exact than the one that reading found at the same place.
@@ -134,9 +134,12 @@ private:
         });
     }
 
-    base::Status records(bool results, const std::function<base::Status(const WalRecordInfo&)>& show) {
-        if (auto surveyed = survey(); !surveyed) return surveyed;
-        if (results) m_log.replay(m_source.name);
+    // Plain JSON needs neither names nor results, so it streams in one pass.
+    base::Status records(const std::function<base::Status(const WalRecordInfo&)>& show) {
+        if (!m_options.json || m_options.summary || !m_filter.empty()) {
+            if (auto surveyed = survey(); !surveyed) return surveyed;
+        }
+        if (m_options.summary) m_log.replay(m_source.name);
         return walk([&](const WalSeen& seen) -> base::Result<WalNext> {
             const WalMark mark = markOf(seen);
             if (!m_filter.matches(mark, seen.frame.data, m_log.names)) return WalNext::goOn;
@@ -159,15 +162,14 @@ private:
     }
 
     base::Status raw() {
-        auto shown = records(false, [this](const WalRecordInfo& record) {
-            return m_out.add(rawLine(record, m_log.annotate(record)) + '\n');
-        });
+        auto shown = records(
+            [this](const WalRecordInfo& record) { return m_out.add(rawLine(record, m_log.annotate(record)) + '\n'); });
         return shown ? problems() : shown;
     }
 
     base::Status summaries() {
         if (auto begun = m_out.add(kSummaryHeading); !begun) return begun;
-        auto shown = records(true, [this](const WalRecordInfo& record) -> base::Status {
+        auto shown = records([this](const WalRecordInfo& record) -> base::Status {
             if (record.kind == WalRecordKind::state && !m_filter.requests(WalType::hardState)) return {};
             return m_out.add(summaryLine(record, m_log.annotate(record)) + '\n');
         });
@@ -187,8 +189,10 @@ private:
         if (auto begun = m_out.add("{\n  \"directory\": " + text(m_source.name) + ",\n  \"records\": ["); !begun)
             return begun;
         bool first = true;
-        auto shown = records(true, [&](const WalRecordInfo& record) {
-            return m_out.add(inList(recordJson(record, m_log.annotate(record)), std::exchange(first, false)));
+        auto shown = records([&](const WalRecordInfo& record) {
+            nlohmann::json json = recordJson(record);
+            if (m_options.summary) addSummaryJson(record, m_log.annotate(record), json);
+            return m_out.add(inList(json, std::exchange(first, false)));
         });
         if (!shown) return shown;
         std::string end = std::string(first ? "" : "\n  ") + "],\n  \"problems\": [";

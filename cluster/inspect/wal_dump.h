@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // `raftariumctl wal dump`: a log as text, in the form of etcd-dump-logs, or as JSON. A log of any length takes little
-// memory, except that summaries and JSON include results, for which the log is first replayed in memory.
+// memory, except with `summary`, because results require replaying the log in memory.
 #pragma once
 
 #include "cluster/base/result.h"
@@ -26,7 +26,7 @@ struct WalDumpOptions {
     std::uint64_t endIndex = UINT64_MAX;  // entries before this index, as etcd-dump-logs has it
     std::string walDir = {};              // where the log is, if not in the data directory
     std::string filter = {};              // see wal_filter.h
-    bool summary = false;                 // text: summaries and results instead of the format of etcd-dump-logs
+    bool summary = false;                 // print summaries and results; in JSON, add them to each record
 };
 
 // Takes the dump in pieces of some ten kilobytes, the first after the first line. An error of its own ends the dump.

@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/wal_files.h"
 
+#include "cluster/base/coding.h"
 #include "cluster/inspect/wal_record.h"
 #include "cluster/inspect/wal_walk.h"
 #include "cluster/storage/wal/wal_hole.h"
@@ -70,15 +71,21 @@ base::Result<WalRead> readWalRecords(base::FileSystem& fs, const std::string& di
     return read;
 }
 
+base::Text recordsBeyondText(const storage::WalRecordsBeyond& beyond, OffsetFormat format) {
+    base::Text text = storage::textOf(beyond);
+    if (format == OffsetFormat::hex) text.values.front() = "0x" + base::hexId(beyond.offset);
+    return text;
+}
+
 base::Result<std::optional<WalProblem>> findLostPart(base::FileSystem& fs, const std::string& directory,
-                                                     const WalPosition& end) {
+                                                     const WalPosition& end, OffsetFormat format) {
     const auto segments = storage::listWalSegments(fs, directory);
     if (!segments) return segments.error();
-    return findLostPart(fs, *segments, end);
+    return findLostPart(fs, *segments, end, format);
 }
 
 base::Result<std::optional<WalProblem>> findLostPart(base::FileSystem& fs, const std::vector<WalSegment>& segments,
-                                                     const WalPosition& end) {
+                                                     const WalPosition& end, OffsetFormat format) {
     std::optional<WalProblem> problem;
     if (segments.empty() || segments.back().name.sequence != end.sequence) return problem;
     const WalSegment& segment = segments.back();
@@ -104,7 +111,7 @@ base::Result<std::optional<WalProblem>> findLostPart(base::FileSystem& fs, const
         {RAFTARIUM_TEXT("Wal",
                         "{0}, but {1}. If the store has already applied these entries, a disk sector was lost and the "
                         "node will refuse to load the log. Otherwise, a power failure interrupted the last write"),
-         {reason.text, storage::textOf(**beyond)}},
+         {reason.text, recordsBeyondText(**beyond, format)}},
         false,
         reason.crcDiffers,
         reason.crcStored,

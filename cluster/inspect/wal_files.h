@@ -9,6 +9,7 @@
 #include "cluster/base/result.h"
 #include "cluster/inspect/wal_values.h"
 #include "cluster/inspect/wal_walk.h"
+#include "cluster/storage/wal/wal_hole.h"
 
 #include <cstdint>
 #include <optional>
@@ -37,13 +38,17 @@ base::Result<WalRead> readWalRecords(base::FileSystem& fs, const std::string& di
 // All of a record on a walk (wal_walk.h).
 base::Result<WalRecordInfo> readSeen(const WalSeen& seen);
 
+// The app shows offsets in hex. A node's log and `wal dump` print them in decimal.
+enum class OffsetFormat : std::uint8_t { decimal, hex };
+base::Text recordsBeyondText(const storage::WalRecordsBeyond& beyond, OffsetFormat format);
+
 // Whole records behind the place `end` (the last WalRead::next) where reading stopped: the data in between is lost
 // (storage/wal/wal_hole.h). Nullopt if there are none, or if the log has grown meanwhile.
 base::Result<std::optional<WalProblem>> findLostPart(base::FileSystem& fs, const std::string& directory,
-                                                     const WalPosition& end);
+                                                     const WalPosition& end, OffsetFormat format);
 base::Result<std::optional<WalProblem>> findLostPart(base::FileSystem& fs,
                                                      const std::vector<storage::WalSegment>& segments,
-                                                     const WalPosition& end);
+                                                     const WalPosition& end, OffsetFormat format);
 
 // The log directory of `path`: `path` itself if it contains segments, or member/wal or wal below it. Errc::notFound if
 // there is none.

@@ -77,12 +77,12 @@ std::string rawLine(const WalRecordInfo& record, const AnnotatedRecord& annotate
         line += "term " + std::to_string(record.term) + " index " + std::to_string(record.index) + "  ";
     }
     line += annotated.summary.line().english();
-    if (annotated.overwritten) line += "  (overwritten)";
+    if (annotated.result && (annotated.outcome || annotated.overwritten)) line += "  => " + annotated.result->english();
     if (!record.crcOk) line += "  (computed CRC is " + base::hexDigits(record.crcComputed, 8) + ")";
     return line;
 }
 
-nlohmann::json recordJson(const WalRecordInfo& record, const AnnotatedRecord& annotated) {
+nlohmann::json recordJson(const WalRecordInfo& record) {
     nlohmann::json json = {{"segment", record.sequence},
                            {"offset", record.offset},
                            {"length", record.length},
@@ -98,6 +98,15 @@ nlohmann::json recordJson(const WalRecordInfo& record, const AnnotatedRecord& an
         json["term"] = record.term;
         json["index"] = record.index;
     }
+    if (record.kind == WalRecordKind::state) {
+        json["term"] = record.term;
+        json["vote"] = base::hexId(record.vote);
+        json["commit"] = record.index;
+    }
+    return json;
+}
+
+void addSummaryJson(const WalRecordInfo& record, const AnnotatedRecord& annotated, nlohmann::json& json) {
     json["summaryType"] = annotated.summary.typeName();
     json["summary"] = annotated.summary.text.english();
     if (annotated.result) json["result"] = annotated.result->english();
@@ -107,12 +116,6 @@ nlohmann::json recordJson(const WalRecordInfo& record, const AnnotatedRecord& an
         if (outcome->branch != TxnBranch::none) json["succeeded"] = outcome->branch == TxnBranch::success;
         if (!outcome->error.empty()) json["error"] = outcome->error;
     }
-    if (record.kind == WalRecordKind::state) {
-        json["term"] = record.term;
-        json["vote"] = base::hexId(record.vote);
-        json["commit"] = record.index;
-    }
-    return json;
 }
 
 std::string problemText(const WalProblem& problem) {

@@ -34,7 +34,8 @@ EntryLine entryLine(std::string_view data);
 inline constexpr std::string_view kSummaryHeading = "term      index  type             summary\n";
 std::string summaryLine(const WalRecordInfo& record, const AnnotatedRecord& annotated);
 std::string rawLine(const WalRecordInfo& record, const AnnotatedRecord& annotated);
-nlohmann::json recordJson(const WalRecordInfo& record, const AnnotatedRecord& annotated);
+nlohmann::json recordJson(const WalRecordInfo& record);
+void addSummaryJson(const WalRecordInfo& record, const AnnotatedRecord& annotated, nlohmann::json& json);
 std::string problemText(const WalProblem& problem);
 nlohmann::json problemJson(const WalProblem& problem);
 

@@ -114,7 +114,7 @@ WalLog::Reading WalLog::read(const std::string& folder, const std::vector<WalMar
     out.segments = std::move(*segments);
     if (known.size() == 3) {
         // Old segments are deleted when the log grows long.
-        out.rewritten = out.segments.front().sequence > known[0].segment;
+        out.rewritten = out.segments.empty() || out.segments.front().sequence > known[0].segment;
         const auto same = inspect::readWalMarks(fs, out.directory, positionOf(known[2], &known[1]), 1);
         out.rewritten = out.rewritten || !same || same->marks.empty() || !(same->marks.front() == known[2]);
         if (out.rewritten) return out;
@@ -133,7 +133,7 @@ WalLog::Reading WalLog::read(const std::string& folder, const std::vector<WalMar
     out.read.next = walked->next;
     out.read.more = walked->more;
     if (quiet && out.read.marks.empty()) {
-        auto lost = inspect::findLostPart(fs, out.directory, out.read.next);
+        auto lost = inspect::findLostPart(fs, out.directory, out.read.next, inspect::OffsetFormat::hex);
         if (lost) out.lost = std::move(*lost);
     }
     return out;

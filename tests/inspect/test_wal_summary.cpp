@@ -64,9 +64,10 @@ class TestWalSummary : public QObject {
     std::string m_directory;
     std::vector<WalRecordInfo> m_records;
 
-    QString dump(const std::string& filter) const {
+    QString summaries(const std::string& filter) const { return dump({.filter = filter, .summary = true}); }
+    QString dump(const WalDumpOptions& options) const {
         std::string out;
-        const auto dumped = dumpWal(m_directory, {.filter = filter, .summary = true}, [&out](std::string_view piece) {
+        const auto dumped = dumpWal(m_directory, options, [&out](std::string_view piece) {
             out += piece;
             return base::Status();
         });
@@ -89,7 +90,7 @@ private slots:
     }
 
     void summariesNameKeysMembersAndResults() {
-        const QString out = dump("");
+        const QString out = summaries("");
         for (const char* line :
              {"node m1, cluster c1", "add voter m2", "/a/one = Hello World  => rev 2",
               "/a/one  if mod = 2 then put; delete /b, else range  => success, rev 3",
@@ -99,6 +100,13 @@ private slots:
             QVERIFY2(out.contains(QString::fromUtf8(line)), qPrintable(line + (" is not in\n" + out)));
         QVERIFY(!out.contains("hunter2") && !out.contains("topsecret") && !out.contains("HardState"));
         QCOMPARE(resultText(WalType::put, std::nullopt, false)->english(), std::string("unknown"));
+    }
+
+    // Programs read the plain JSON, which must stay a single pass over the files.
+    void jsonHasResultsOnlyOnRequest() {
+        const QString plain = dump({.json = true}), full = dump({.json = true, .summary = true});
+        for (const char* key : {"\"summary\"", "\"result\"", "\"overwritten\": true", "\"revision\": 3"})
+            QVERIFY2(!plain.contains(key) && full.contains(key), key);
     }
 
     void filters_data() {
@@ -122,7 +130,7 @@ private slots:
     }
     void filters() {
         QFETCH(QString, indexes);
-        const QStringList lines = dump(QTest::currentDataTag()).split('\n', Qt::SkipEmptyParts);
+        const QStringList lines = summaries(QTest::currentDataTag()).split('\n', Qt::SkipEmptyParts);
         QVERIFY2(lines.front().startsWith("term "), qPrintable(lines.front()));
         QStringList found;
         for (const QString& line : lines.mid(1)) found << line.simplified().section(' ', 1, 1);
@@ -132,8 +140,8 @@ private slots:
         for (const char* filter :
              {"term:x", "index:9-2", "index:1,", "index:-", "key:", "-", "\"open", "a\\q", "type:,"})
             QVERIFY2(!WalFilter::parse(filter), filter);
-        QVERIFY(dump("type:get").contains("unknown type \"get\"; use one of Entry, Put"));
-        QVERIFY(dump("rev:3").contains("unknown filter \"rev:\""));
+        QVERIFY(summaries("type:get").contains("unknown type \"get\"; use one of Entry, Put"));
+        QVERIFY(summaries("rev:3").contains("unknown filter \"rev:\""));
     }
 
     // Each record is also checked with each of its data bytes damaged.

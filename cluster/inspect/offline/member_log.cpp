@@ -157,8 +157,9 @@ base::Status judgeLogEnd(MemberLog& log, const WalWalked& walked,
     if (!beyond) return beyond.error();
     if (!*beyond) return {};
     log.lastIndexAfterDamage = (*beyond)->lastIndex;
-    log.tornTail = problemAt(storage::walSegmentName(last.name), walked.next.offset,
-                             {RAFTARIUM_TEXT("Offline", "the log has a gap, and {0}"), {storage::textOf(**beyond)}});
+    log.tornTail = problemAt(
+        storage::walSegmentName(last.name), walked.next.offset,
+        {RAFTARIUM_TEXT("Offline", "the log has a gap, and {0}"), {recordsBeyondText(**beyond, OffsetFormat::hex)}});
     return {};
 }
 

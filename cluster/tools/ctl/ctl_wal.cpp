@@ -58,7 +58,8 @@ void addWalCommands(Commands& commands) {
     dump->add_option("path", *path, "Data directory, WAL directory or .wal file");
     dump->add_option("--wal-dir", options->walDir, "WAL directory, if it is outside the data directory");
     dump->add_flag("--raw", options->raw, "Instead of log entries, print every WAL record with its offset and CRC");
-    dump->add_flag("--summary", options->summary, "Print a one-line summary of each record, and its result if known");
+    dump->add_flag("--summary", options->summary,
+                   "Print each record's summary and result; this replays the log in memory first");
     dump->add_option("--filter", options->filter,
                      "Print only matching records, such as 'type:txn index:10-20 -key:/a'");
     dump->add_option("--start-index", options->startIndex, "Index of the first entry to print");
