@@ -113,6 +113,7 @@ void addSummaryJson(const WalRecordInfo& record, const AnnotatedRecord& annotate
     if (record.kind == WalRecordKind::entry) json["overwritten"] = annotated.overwritten;
     if (const auto& outcome = annotated.outcome) {
         if (outcome->changedKeys) json["revision"] = outcome->revision;
+        if (outcome->deletedKeys > 0) json["deleted"] = outcome->deletedKeys;
         if (outcome->branch != TxnBranch::none) json["succeeded"] = outcome->branch == TxnBranch::success;
         if (!outcome->error.empty()) json["error"] = outcome->error;
     }

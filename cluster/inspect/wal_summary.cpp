@@ -149,6 +149,8 @@ std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutc
     if (!outcome) return base::Text{RAFTARIUM_TEXT("Wal", "unknown"), {}};
     base::Text text = outcome->changedKeys ? untranslated("rev {0}", {outcome->revision})
                                            : base::Text{RAFTARIUM_TEXT("Wal", "no change"), {}};
+    if (outcome->deletedKeys == 1) text = {RAFTARIUM_TEXT("Wal", "1 key, {0}"), {text}};
+    if (outcome->deletedKeys > 1) text = {RAFTARIUM_TEXT("Wal", "{0} keys, {1}"), {outcome->deletedKeys, text}};
     if (outcome->branch == TxnBranch::success)
         text = untranslated("{0}, {1}", {styled(TextStyle::good, "success"), text});
     if (outcome->branch == TxnBranch::failure)

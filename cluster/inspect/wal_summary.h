@@ -44,8 +44,8 @@ WalSummary summarizeRecord(WalRecordKind kind, std::string_view data, const Memb
 base::Text memberText(std::uint64_t id, const MemberNames& names);  // the name, or the ID if the name is unknown
 base::Text storedValueText(std::string_view value);                 // "bar", "Kubernetes Pod, v1" or "71 bytes"
 
-// Returns "rev 5", "success, rev 4", an error, "overwritten" or "unknown". Returns nullopt for a record that has no
-// result worth showing, such as a HardState.
+// Returns "rev 5", "success, rev 4", "2 keys, rev 6", an error, "overwritten" or "unknown". Returns nullopt for a
+// record that has no result worth showing, such as a HardState.
 std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutcome>& outcome, bool overwritten);
 
 }  // namespace raftarium::inspect

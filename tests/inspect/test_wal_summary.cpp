@@ -96,7 +96,7 @@ private slots:
               "/a/one  if mod = 2 then put; delete /b, else range  => success, rev 3",
               "else range  => failure, no change", "lost = 1  => overwritten", "xxx…yyy",
               "= Kubernetes Secret, v1  => rev 4", "authenticate root  => authentication is not enabled",
-              "/a/ (prefix)  => rev 5 if committed", "remove m3"})
+              "/a/ (prefix)  => 1 key, rev 5 if committed", "remove m3"})
             QVERIFY2(out.contains(QString::fromUtf8(line)), qPrintable(line + (" is not in\n" + out)));
         QVERIFY(!out.contains("hunter2") && !out.contains("topsecret") && !out.contains("HardState"));
         QCOMPARE(resultText(WalType::put, std::nullopt, false)->english(), std::string("unknown"));

@@ -67,7 +67,8 @@ struct EntryOutcome {
     std::int64_t revision = 0;  // of the store after the entry
     bool changedKeys = false;   // the entry created `revision`
     TxnBranch branch = TxnBranch::none;
-    std::string error;  // etcd's message if the request failed, such as "etcdserver: permission denied"
+    std::uint32_t deletedKeys = 0;  // by a DeleteRange request; deletions inside a transaction don't count
+    std::string error;              // etcd's message if the request failed, such as "etcdserver: permission denied"
     ChangeOrigin origin = ChangeOrigin::database;
 };
 

@@ -75,6 +75,9 @@ base::Status ReplayedStore::apply(const raft::Entry& entry) {
             outcome.error = error.api != 0 ? static_cast<std::uint8_t>(error.api) : kInvalidRequestOutcome;
         } else if (const auto* txn = std::get_if<mvcc::TxnResult>(&*response)) {
             outcome.branch = txn->succeeded ? TxnBranch::success : TxnBranch::failure;
+        } else if (const auto* deletion = std::get_if<mvcc::DeleteResult>(&*response)) {
+            m_deletions.push_back(
+                {static_cast<std::uint32_t>(m_outcomes.size()), static_cast<std::uint32_t>(deletion->deleted)});
         }
     }
     m_store.setConsistent(entry.index, entry.term);
@@ -91,12 +94,16 @@ std::int64_t ReplayedStore::revisionAfter(raft::Index index) const {
 
 std::optional<EntryOutcome> ReplayedStore::outcome(raft::Index index) const {
     if (index <= m_startIndex || index - m_startIndex > m_outcomes.size()) return std::nullopt;
-    const StoredOutcome& stored = m_outcomes[index - m_startIndex - 1];
+    const std::size_t position = index - m_startIndex - 1;
+    const StoredOutcome& stored = m_outcomes[position];
     EntryOutcome outcome;
     outcome.index = index;
     outcome.revision = revisionAfter(index);
     outcome.changedKeys = outcome.revision != revisionAfter(index - 1);
     outcome.branch = stored.branch;
+    const auto deletion = std::partition_point(m_deletions.begin(), m_deletions.end(),
+                                               [position](const Deletion& each) { return each.position < position; });
+    if (deletion != m_deletions.end() && deletion->position == position) outcome.deletedKeys = deletion->keys;
     if (stored.error == kInvalidRequestOutcome) {
         outcome.error = "invalid request";
     } else if (stored.error != 0) {

@@ -39,6 +39,10 @@ private:
         std::uint8_t error = 0;          // a base::ApiError
         TxnBranch branch = TxnBranch::none;
     };
+    struct Deletion {
+        std::uint32_t position = 0;  // in m_outcomes
+        std::uint32_t keys = 0;
+    };
 
     base::Result<mvcc::Response> applyRequest(const raft::Entry& entry, const wire::DecodedRequest& request);
 
@@ -49,6 +53,7 @@ private:
     raft::Index m_startIndex = 0;
     std::int64_t m_startRevision = 1;
     std::deque<StoredOutcome> m_outcomes;
+    std::deque<Deletion> m_deletions;  // kept apart, because most entries delete nothing
 };
 
 }  // namespace raftarium::inspect

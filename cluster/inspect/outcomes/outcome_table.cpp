@@ -17,9 +17,9 @@ void OutcomeTable::restart(std::uint64_t firstIndex, std::int64_t startRevision,
 
 void OutcomeTable::append(const EntryOutcome& outcome, std::uint64_t term) {
     const std::lock_guard lock(m_mutex);
-    const auto error = static_cast<std::uint32_t>(std::ranges::find(m_errors, outcome.error) - m_errors.begin());
+    const auto error = static_cast<std::uint16_t>(std::ranges::find(m_errors, outcome.error) - m_errors.begin());
     if (error == m_errors.size()) m_errors.push_back(outcome.error);
-    m_rows.push_back({outcome.revision, error, outcome.branch, outcome.changedKeys});
+    m_rows.push_back({outcome.revision, outcome.deletedKeys, error, outcome.branch, outcome.changedKeys});
     ++m_coverage.lastIndex;
     if (m_termStarts.empty() || m_termStarts.rbegin()->second != term) m_termStarts[m_coverage.lastIndex] = term;
 }
@@ -49,7 +49,7 @@ std::optional<EntryOutcome> OutcomeTable::outcome(std::uint64_t index) const {
     const std::lock_guard lock(m_mutex);
     if (!contains(index)) return std::nullopt;
     const Row& row = m_rows[index - m_coverage.firstIndex];
-    EntryOutcome outcome{index, row.revision, row.changedKeys, row.branch, m_errors[row.error]};
+    EntryOutcome outcome{index, row.revision, row.changedKeys, row.branch, row.deletedKeys, m_errors[row.error]};
     if (index > m_consistentIndex)
         outcome.origin = index <= m_commit ? ChangeOrigin::walCommitted : ChangeOrigin::walBeyondCommit;
     return outcome;

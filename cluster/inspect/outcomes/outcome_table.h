@@ -42,7 +42,8 @@ public:
 private:
     struct Row {
         std::int64_t revision = 0;
-        std::uint32_t error = 0;  // a position in m_errors
+        std::uint32_t deletedKeys = 0;
+        std::uint16_t error = 0;  // a position in m_errors
         TxnBranch branch = TxnBranch::none;
         bool changedKeys = false;
     };
