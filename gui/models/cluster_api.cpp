@@ -4,15 +4,14 @@
 #include "gui/models/cluster_api.h"
 
 #include "gui/models/app_watch_id.h"
+#include "gui/models/on_pool.h"
 
 #include <QCoreApplication>
-#include <QThreadPool>
 
 namespace raftarium::gui {
 
 namespace {
 constexpr int kReadTimeoutMs = 4000;
-constexpr int kThreadsMin = 8;  // they mostly wait for answers: by default there are only as many as processors
 }  // namespace
 
 void ClusterApi::setEndpoints(const QStringList& endpoints, const client::Credentials& credentials) {
@@ -54,11 +53,7 @@ std::unique_ptr<client::WatchHandle> ClusterApi::watch(const std::string& key, c
     return std::make_unique<Kept>(m_shared, std::move(handle));
 }
 
-void ClusterApi::start(std::function<void()> job) {
-    QThreadPool* const pool = QThreadPool::globalInstance();
-    if (pool->maxThreadCount() < kThreadsMin) pool->setMaxThreadCount(kThreadsMin);
-    pool->start(std::move(job));
-}
+void ClusterApi::start(std::function<void()> job) { backgroundPool()->start(std::move(job)); }
 
 void ClusterApi::post(std::function<void()> call) {
     QMetaObject::invokeMethod(QCoreApplication::instance(), std::move(call), Qt::QueuedConnection);

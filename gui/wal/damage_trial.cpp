@@ -12,7 +12,6 @@
 #include <QDir>
 #include <QStandardPaths>
 #include <QTemporaryDir>
-#include <QThreadPool>
 
 #include <utility>
 
@@ -110,11 +109,7 @@ void DamageTrial::run(std::function<base::Status(const std::string& segment)> da
             const QTemporaryDir folder(place);
             if (!folder.isValid()) return Tried{base::Error{base::Errc::ioError, folder.errorString().toStdString()}};
             request.folder = folder.path().toStdString();
-            // This thread waits for seconds: the pool starts another one in its place.
-            QThreadPool::globalInstance()->releaseThread();
-            Tried tried{control::tryStart(request, *canceled)};
-            QThreadPool::globalInstance()->reserveThread();
-            return tried;
+            return Tried{control::tryStart(request, *canceled)};
         },
         [this, canceled = m_canceled](const Tried& tried) {
             if (canceled == m_canceled) take(tried);

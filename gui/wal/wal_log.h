@@ -58,7 +58,7 @@ signals:
     void changed();  // anything but the marks
 
 private:
-    // Batches are small because reading the rows on screen may have to wait for the same pool thread.
+    // Batches are small so that the first rows appear at once, and adding one does not delay a frame.
     static constexpr std::size_t kRecordsPerRead = 20'000, kBytesPerRead = 8 << 20;
 
     struct Reading {
