@@ -138,11 +138,12 @@ QString CrossLinks::placeOf(Chip chip, const Subject& subject) {
         }
         case Record: {
             const auto& place = std::get<observe::WalRecordRef>(subject);
-            if (offline()) return tr("Segment %1, byte %2").arg(place.segment).arg(place.offset);
+            const QString offset = QStringLiteral("0x%1").arg(place.offset, 4, 16, QLatin1Char('0'));
+            if (offline()) return tr("Segment %1, byte %2").arg(place.segment).arg(offset);
             return tr("In %1’s WAL: segment %2, byte %3")
                 .arg(m_roster.nameOf(place.node))
                 .arg(place.segment)
-                .arg(place.offset);
+                .arg(offset);
         }
         case Revision:
             if (const auto known = entry()) return tr("The revision created by entry %1").arg(known->index);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The bytes of a record, eight to a row, each field in its colour, and what they mean on the same line. Pointing at a
-// byte outlines its field; pointing at a meaning outlines its bytes. A click takes hold of a byte.
+// BytesView shows the bytes of a record, eight to a row, next to their meaning. Hovering over a byte or a meaning
+// outlines its field, and a click selects a byte.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -22,7 +22,7 @@ ListView {
     readonly property int letterSize: narrow ? Theme.smallSize : Theme.bodySize
     readonly property real cell: 3 * letter.advanceWidth  // of a byte with the gap behind it
     readonly property real rowHeight: 1.5 * Theme.bodySize
-    readonly property int placeDigits: Math.max(4, Number(bytes.offset).toString(16).length)
+    readonly property int placeDigits: Math.max(4, bytes.offset.length - 2)
     readonly property real placeWidth: narrow ? 0 : (placeDigits + 1.3) * letter.advanceWidth * Theme.smallSize / letterSize
 
     implicitHeight: rows * rowHeight
@@ -52,11 +52,9 @@ ListView {
     TextMetrics { id: letter; font.family: Theme.mono; font.pixelSize: root.letterSize; text: "0" }
 
     delegate: Item {
-        id: row
+        id: line
         required property int index
-        required property string place
-        required property var runs
-        required property var meanings
+        required property walByteRow row
         readonly property int begin: 8 * index
         // The part of the field at hand that stands in this row.
         readonly property int markBegin: Math.max(begin, root.bytes.fieldBegin)
@@ -66,21 +64,21 @@ ListView {
         height: root.rowHeight
         readonly property bool isData: true  // its name, see TextLabel
         Accessible.role: Accessible.ListItem
-        Accessible.name: place + ": " + runs.map(run => run.text).join(" ")
-        Accessible.description: meanings.map(meaning => meaning.text).join(", ")
+        Accessible.name: row.offset + ": " + Array.from(row.runs, run => run.text).join(" ")
+        Accessible.description: Array.from(row.meanings, meaning => meaning.text).join(", ")
 
-        TextLabel { width: root.placeWidth; visible: width > 0; height: parent.height; text: row.place; isData: true; fixed: true; quiet: true; font.pixelSize: Theme.smallSize }
+        TextLabel { width: root.placeWidth; visible: width > 0; height: parent.height; text: line.row.offset; isData: true; fixed: true; quiet: true; font.pixelSize: Theme.smallSize }
         Item {
             id: cells
             x: root.placeWidth
             width: 8 * root.cell
             height: parent.height
             Repeater {
-                model: row.runs
+                model: line.row.runs
                 Rectangle {
                     id: run
-                    required property var modelData
-                    x: (modelData.begin - row.begin) * root.cell
+                    required property walByteLabel modelData
+                    x: (modelData.begin - line.begin) * root.cell
                     width: (modelData.text.length + 1) / 3 * root.cell
                     height: cells.height
                     color: Qt.alpha(root.inks[modelData.part], 0.1)
@@ -98,9 +96,9 @@ ListView {
                 }
             }
             Rectangle {
-                visible: row.markEnd > row.markBegin
-                x: (row.markBegin - row.begin) * root.cell
-                width: (row.markEnd - row.markBegin) * root.cell
+                visible: line.markEnd > line.markBegin
+                x: (line.markBegin - line.begin) * root.cell
+                width: (line.markEnd - line.markBegin) * root.cell
                 height: parent.height
                 color: "transparent"
                 border.width: Math.max(1, 1.5 * Theme.u)
@@ -108,8 +106,8 @@ ListView {
                 radius: 2 * Theme.u
             }
             Rectangle {
-                visible: Math.floor(root.held / 8) === row.index
-                x: (root.held - row.begin) * root.cell
+                visible: Math.floor(root.held / 8) === line.index
+                x: (root.held - line.begin) * root.cell
                 width: root.cell
                 height: parent.height
                 color: "transparent"
@@ -120,7 +118,7 @@ ListView {
             MouseArea {
                 anchors.fill: parent
                 hoverEnabled: true
-                function byteAt(x) { return row.begin + Math.max(0, Math.min(7, Math.floor(x / root.cell))) }
+                function byteAt(x) { return line.begin + Math.max(0, Math.min(7, Math.floor(x / root.cell))) }
                 onPositionChanged: event => root.bytes.pointed = byteAt(event.x)
                 onExited: root.bytes.pointed = root.held
                 onClicked: event => {
@@ -136,10 +134,10 @@ ListView {
             spacing: 1.5 * Theme.gap
             clip: true
             Repeater {
-                model: row.meanings
+                model: line.row.meanings
                 TextLabel {
                     id: meaning
-                    required property var modelData
+                    required property walByteLabel modelData
                     width: Math.min(implicitWidth, Math.max(0, words.width - x))
                     height: words.height
                     text: modelData.text

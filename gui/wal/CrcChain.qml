@@ -10,7 +10,7 @@ Column {
     id: root
 
     required property RecordBytes bytes
-    readonly property var crc: bytes.crc
+    readonly property walCrcs crc: bytes.crc
 
     spacing: 2 * Theme.u
 
@@ -41,20 +41,20 @@ Column {
     }
     TextLabel {
         width: parent.width
-        text: root.crc.whole ? qsTr("CRC chain valid") : qsTr("CRC chain breaks here")
-        color: root.crc.whole ? Theme.color.text : Theme.color.danger
+        text: root.crc.valid ? qsTr("CRC chain valid") : qsTr("CRC chain breaks here")
+        color: root.crc.valid ? Theme.color.text : Theme.color.danger
         font.weight: Font.DemiBold
     }
-    Link { width: parent.width; number: root.bytes.number - 1; value: root.crc.before ?? "" }
+    Link { width: parent.width; number: root.bytes.number - 1; value: root.crc.before }
     Link {
         width: parent.width
-        whole: root.crc.whole ?? true
+        whole: root.crc.valid
         number: root.bytes.number
-        value: root.crc.own ?? ""
+        value: root.crc.own
         own: true
         // A crc record has no data: it repeats the value of the record before.
-        note: root.crc.carries ? (root.crc.before ? qsTr("continued from the previous segment") : qsTr("start of the chain"))
-            : root.crc.whole ? qsTr("= crc(%1, data)").arg(root.crc.before ?? "0") : qsTr("computed from data: %1").arg(root.crc.computed ?? "")
+        note: root.crc.seed ? (root.crc.before ? qsTr("continued from the previous segment") : qsTr("start of the chain"))
+            : root.crc.valid ? qsTr("= crc(%1, data)").arg(root.crc.before || "0") : qsTr("computed from data: %1").arg(root.crc.computed)
     }
-    Link { width: parent.width; number: root.bytes.number + 1; value: root.crc.after ?? "" }
+    Link { width: parent.width; number: root.bytes.number + 1; value: root.crc.after }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Damages a copy of the log: one bit of the byte that is held, or its end cut off there. Says what became of the copy.
+// DamageBox flips a bit of the selected byte in a copy of the WAL, or truncates the copy there, and shows the result.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -13,6 +13,7 @@ Column {
 
     required property RecordBytes bytes
     property int held: -1  // a byte of the record
+    readonly property string bits: bytes.any ? bytes.bitsAt(held) : ""
     readonly property real toldBottom: box.visible ? box.y + box.height : 0  // of what became of the copy
 
     spacing: Theme.gap
@@ -35,12 +36,16 @@ Column {
         width: parent.width
         visible: root.held >= 0
         spacing: Theme.gapSmall
-        TextLabel { height: 0.82 * Theme.controlHeight; rightPadding: Theme.gapSmall; text: qsTr("Flip a bit in a copy:") }
+        TextLabel {
+            height: 0.82 * Theme.controlHeight
+            rightPadding: Theme.gapSmall
+            text: root.bits.length > 0 ? qsTr("Flip a bit in a copy:") : qsTr("This byte is hidden.")
+        }
         Row {
             rightPadding: Theme.gapSmall
             spacing: 2 * Theme.u
             Repeater {
-                model: root.bytes.bitsAt(root.held).split("")
+                model: root.bits.split("")
                 PushButton {
                     required property int index
                     required property string modelData

@@ -30,7 +30,7 @@ Column {
         spacing: Theme.gap
         TextLabel {
             rightPadding: Theme.gap
-            text: qsTr("Record %1, at %2").arg(root.bytes.number).arg(String(root.bytes.offset))
+            text: qsTr("Record %1, at %2").arg(root.bytes.number).arg(root.bytes.offset)
             font.weight: Font.DemiBold
             Accessible.role: Accessible.Heading
             Accessible.name: text
@@ -63,6 +63,7 @@ Column {
         TextLabel { text: root.bytes.bits; isData: true; fixed: true; font.pixelSize: Theme.smallSize }
         TextLabel { width: parent.width - x; text: root.bytes.pointed < 0 ? qsTr("Hover over a byte to see its bits.") : root.bytes.bitsText; quiet: true; font.pixelSize: Theme.smallSize }
     }
+    SecretButton { bytes: root.bytes }
     DamageBox {
         id: damage
         width: parent.width
@@ -88,10 +89,7 @@ Column {
                 TextLabel {
                     width: parent.width - x
                     height: name.height
-                    readonly property var last: plot.last
-                    text: last.vote === undefined ? qsTr("none yet")
-                        : last.vote.length > 0 ? qsTr("commit %1, term %2, vote %3").arg(String(last.commitMost)).arg(last.term).arg(last.vote)
-                                               : qsTr("commit %1, term %2, no vote").arg(String(last.commitMost)).arg(last.term)
+                    text: plot.summary
                     quiet: true
                     font.pixelSize: Theme.smallSize
                 }
@@ -105,11 +103,10 @@ Column {
                 moment: root.moment
                 Accessible.role: Accessible.Graphic
                 Accessible.name: qsTr("Plot of the commit index and term at each record")
-                readonly property var scale: last
                 MouseArea { anchors.fill: parent; onClicked: event => root.log.choose(plot.recordAt(event.x)) }
                 // The commit indexes at the ends of its scale.
-                TextLabel { id: most; anchors.right: parent.left; anchors.rightMargin: Theme.gapSmall; text: plot.scale.commitMost ?? ""; isData: true; quiet: true; font.pixelSize: Theme.smallSize }
-                TextLabel { id: least; anchors.right: parent.left; anchors.rightMargin: Theme.gapSmall; y: plot.height - 12 * Theme.u - height / 2; text: plot.scale.commitLeast ?? ""; isData: true; quiet: true; font.pixelSize: Theme.smallSize }
+                TextLabel { id: most; anchors.right: parent.left; anchors.rightMargin: Theme.gapSmall; text: plot.lastCommit; isData: true; quiet: true; font.pixelSize: Theme.smallSize }
+                TextLabel { id: least; anchors.right: parent.left; anchors.rightMargin: Theme.gapSmall; y: plot.height - 12 * Theme.u - height / 2; text: plot.firstCommit; isData: true; quiet: true; font.pixelSize: Theme.smallSize }
             }
         }
     }

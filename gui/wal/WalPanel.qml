@@ -107,7 +107,7 @@ Item {
                 model: wal.problems
                 TextLabel {
                     id: problem
-                    required property var modelData
+                    required property walProblemRow modelData
                     width: overview.width
                     text: modelData.text
                     color: modelData.torn ? Theme.color.warning : Theme.color.danger

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The segments of a log, how far each is filled, and the records of the chosen one as a strip.
+// WalSegments shows how full each segment of a WAL is, and the records of the selected segment as a strip.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -14,9 +14,7 @@ Column {
     required property WalModel log
     required property DiskMoment moment
     property real segment: -1  // that the table shows; -1: the newest
-    readonly property var segments: log.segments
-    readonly property var last: segments.filter(one => !one.reserved).slice(-1)[0]
-    readonly property var current: segments.find(one => !one.reserved && one.sequence === segment) ?? last
+    readonly property walSegmentRow current: log.segmentOrNewest(log.total > 0 ? segment : -1)
     signal picked(real segment, real offset)
 
     spacing: Theme.gapSmall
@@ -25,33 +23,32 @@ Column {
         id: files
         width: parent.width
         spacing: Theme.gap
-        readonly property real fileWidth: (width - (root.log.segments.length - 1) * spacing) / Math.max(1, root.log.segments.length)
+        readonly property real fileWidth: (width - (root.log.segments.count - 1) * spacing) / Math.max(1, root.log.segments.count)
 
         Repeater {
-            model: root.log.segments.length  // so that they stay while their fill grows
+            model: root.log.segments
             Rectangle {
                 id: file
-                required property int index
+                required property walSegmentRow row
                 readonly property bool isData: true  // its name, see TextLabel
-                readonly property var about: root.log.segments[index] ?? {name: "", sequence: -1, from: 0, used: 0, size: 0, reserved: true}
-                readonly property bool chosen: root.current !== undefined && !about.reserved && about.sequence === root.current.sequence
+                readonly property bool chosen: !row.reserved && row.sequence === root.current.sequence
 
                 width: files.fileWidth
                 height: 1.7 * Theme.smallSize
                 radius: 3 * Theme.u
                 clip: true
-                color: about.reserved ? "transparent" : Theme.color.track
-                border.width: chosen ? 2 * Theme.u : about.reserved ? 1 : 0
+                color: row.reserved ? "transparent" : Theme.color.track
+                border.width: chosen ? 2 * Theme.u : row.reserved ? 1 : 0
                 border.color: chosen ? Theme.color.accent : Theme.color.strongLine
-                activeFocusOnTab: !about.reserved
+                activeFocusOnTab: !row.reserved
                 Accessible.role: Accessible.Button
-                Accessible.name: about.name
+                Accessible.name: row.name
                 Keys.onSpacePressed: tap.pick()
-                HatchArea { anchors.fill: parent; visible: file.about.reserved; color: Theme.color.line }
+                HatchArea { anchors.fill: parent; visible: file.row.reserved; color: Theme.color.line }
                 Rectangle {
                     x: 2 * Theme.u
                     y: x
-                    width: Math.max(0, (parent.width - 2 * x) * Math.min(1, file.about.used / Math.max(1, file.about.size)))
+                    width: Math.max(0, (parent.width - 2 * x) * Math.min(1, file.row.used / Math.max(1, file.row.size)))
                     height: parent.height - 2 * y
                     radius: 2 * Theme.u
                     color: Theme.color.selection
@@ -64,22 +61,22 @@ Column {
                     leftPadding: tight ? 0 : Theme.gap
                     rightPadding: leftPadding
                     horizontalAlignment: tight ? Text.AlignHCenter : Text.AlignLeft
-                    isData: tight || whole && !file.about.reserved
-                    text: file.about.reserved ? tight ? "" : qsTr("%1 (preallocated)").arg(file.about.name)
-                        : whole ? file.about.name
-                        : tight ? file.about.sequence
-                        : qsTr("%1, first index %2").arg(file.about.sequence).arg(file.about.from)
+                    isData: tight || whole && !file.row.reserved
+                    text: file.row.reserved ? tight ? "" : qsTr("%1 (preallocated)").arg(file.row.name)
+                        : whole ? file.row.name
+                        : tight ? file.row.sequence
+                        : qsTr("%1, first index %2").arg(file.row.sequence).arg(file.row.firstIndex)
                     fixed: true
-                    quiet: file.about.reserved
+                    quiet: file.row.reserved
                     font.pixelSize: Theme.smallSize
                 }
                 HoverHandler { id: hover }
-                Hint { shown: hover.hovered; isData: true; text: file.about.name }
+                Hint { shown: hover.hovered; isData: true; text: file.row.name }
                 TapHandler {
                     id: tap
                     function pick() {
-                        if (!file.about.reserved)
-                            root.picked(file.about.sequence, 0)
+                        if (!file.row.reserved)
+                            root.picked(file.row.sequence, 0)
                     }
                     onTapped: pick()
                 }
@@ -92,7 +89,7 @@ Column {
         height: 22 * Theme.u
         log: root.log
         moment: root.moment
-        segment: root.current ? root.current.sequence : 0
+        segment: root.current.sequence
         Accessible.role: Accessible.Graphic
         Accessible.name: qsTr("Records in this segment. Each record’s width is proportional to its size.")
         MouseArea {
@@ -105,7 +102,7 @@ Column {
     Item {
         width: parent.width
         height: 1.4 * Theme.smallSize
-        visible: root.current !== undefined
+        visible: root.current.name.length > 0
         Row {
             id: signs
             height: parent.height
@@ -121,7 +118,7 @@ Column {
             anchors.right: parent.right
             height: parent.height
             function grouped(bytes: real): string { return bytes.toLocaleString(Qt.locale("en_US"), "f", 0) }
-            text: root.current ? qsTr("%1 of %2 bytes used").arg(grouped(root.current.used)).arg(grouped(root.current.size)) : ""
+            text: qsTr("%1 of %2 bytes used").arg(grouped(root.current.used)).arg(grouped(root.current.size))
             quiet: true
             font.pixelSize: Theme.smallSize
         }

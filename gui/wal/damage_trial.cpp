@@ -10,6 +10,7 @@
 #include "gui/models/text/say.h"
 
 #include <QDir>
+#include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 
@@ -24,6 +25,16 @@ struct DamageTrial::Tried {
 namespace {
 
 QString byteHex(char byte) { return QString::fromStdString(base::hexBytes({&byte, 1})); }
+
+// A node logs offsets in decimal, so its message gets the hex form that the list of records shows.
+QString withHexOffsets(const QString& message) {
+    static const QRegularExpression kOffset(QStringLiteral("\\boffset (\\d+)\\b"));
+    QString text = message;
+    for (const QRegularExpressionMatch& match : kOffset.globalMatch(message))
+        text.insert(match.capturedEnd() + text.size() - message.size(),
+                    QStringLiteral(" (%1)").arg(walOffsetWithPrefix(match.captured(1).toULongLong())));
+    return text;
+}
 
 base::Status writeByte(const std::string& file, std::uint64_t offset, char byte) {
     const auto opened = inspect::localFiles().open(file, base::OpenMode::readWrite);
@@ -72,7 +83,7 @@ void DamageTrial::flip(int byte, int bit) {
     const char before = raw[at], after = static_cast<char>(before ^ (1 << bit));
     raw[at] = after;
     const std::uint64_t offset = record->offset + at;
-    m_change = tr("byte %1: %2 → %3").arg(QString::number(offset, 16), byteHex(before), byteHex(after));
+    m_change = tr("byte %1: %2 → %3").arg(walOffsetWithPrefix(offset), byteHex(before), byteHex(after));
     const auto now = inspect::textOfRecordBytes(std::move(raw));
     const QString was = say(inspect::summarizeRecord(record->kind, record->dataBytes(), {}).line()),
                   is = now ? say(*now) : QString();
@@ -85,7 +96,7 @@ void DamageTrial::cut(int byte) {
     if (!record || byte < 0 || byte >= m_bytes->size()) return;
     clear();
     const std::uint64_t offset = record->offset + static_cast<std::uint64_t>(byte);
-    m_change = tr("truncated at byte %1").arg(QString::number(offset, 16));
+    m_change = tr("truncated at byte %1").arg(walOffsetWithPrefix(offset));
     run([offset](const std::string& segment) { return cutFile(segment, offset); });
 }
 
@@ -123,7 +134,7 @@ void DamageTrial::take(const Tried& tried) {
         m_said = say(tried.outcome.error());
     } else {
         m_outcome = !tried.outcome->serves ? Refused : tried.outcome->repaired ? Repaired : Unnoticed;
-        m_said = QString::fromStdString(tried.outcome->said);
+        m_said = withHexOffsets(QString::fromStdString(tried.outcome->said));
     }
     emit changed();
 }

@@ -13,7 +13,6 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr qint64 kMomentMs = 100;  // what changes faster cannot be read
 constexpr int kKillSignal = 9;
 
 }  // namespace
@@ -23,36 +22,24 @@ void DiskMoment::setLog(WalModel* log) {
     if (m_log) m_log->disconnect(this);
     m_log = log;
     if (log) {
-        connect(log, &WalModel::sessionChanged, this, &DiskMoment::join);
-        connect(log, &WalModel::sourceChanged, this, &DiskMoment::refresh);
-        connect(log, &WalModel::stateChanged, this, &DiskMoment::refresh);
-        connect(log, &WalModel::activeChanged, this, &DiskMoment::refresh);
+        for (const auto signal :
+             {&WalModel::sessionChanged, &WalModel::activeChanged, &WalModel::sourceChanged, &WalModel::stateChanged})
+            connect(log, signal, this, &DiskMoment::followLog);
     }
     emit logChanged();
-    join();
+    followLog();
 }
 
-void DiskMoment::join() {
-    if (m_session) m_session->disconnect(this);
-    m_session = m_log ? m_log->session() : nullptr;
-    if (m_session) connect(m_session, &Session::frameAdvanced, this, &DiskMoment::frame);
-    refresh();
-}
-
-void DiskMoment::frame() {
-    if (!m_log || !m_log->active() || m_seen == m_session->viewCount()) return;
-    if (m_shownAt.isValid() && m_shownAt.elapsed() < kMomentMs && !m_session->player()->past()) return;
-    refresh();
+void DiskMoment::followLog() {
+    setActive(m_log && m_log->active());
+    setSession(m_log ? m_log->session() : nullptr);
+    refreshNow();
 }
 
 void DiskMoment::refresh() {
-    Shown shown;
-    if (m_session && m_log && m_log->active() && !m_log->member().isEmpty()) {
-        m_seen = m_session->viewCount();
-        m_shownAt.start();
-        if (const auto* node = m_session->view().node(m_session->roster()->idOf(m_log->member())))
-            shown = momentOf(*node);
-    }
+    const auto* node =
+        m_log && m_log->live() ? session()->view().node(session()->roster()->idOf(m_log->member())) : nullptr;
+    Shown shown = node ? momentOf(*node) : Shown();
     if (shown == m_shown) return;
     m_shown = std::move(shown);
     emit changed();
@@ -60,7 +47,7 @@ void DiskMoment::refresh() {
 
 DiskMoment::Shown DiskMoment::momentOf(const observe::NodeState& node) const {
     Shown shown;
-    const Player& player = *m_session->player();
+    const Player& player = *session()->player();
     shown.ended = node.process == observe::ProcessState::stopped;
     shown.any = node.lastSyncNs > 0 && (shown.ended || player.past());
     if (!shown.any) return shown;
@@ -79,7 +66,7 @@ DiskMoment::Shown DiskMoment::momentOf(const observe::NodeState& node) const {
 
 void DiskMoment::addMemory(const observe::NodeState& node, Shown& shown) const {
     const observe::LogView& log = node.log;
-    const std::uint64_t committed = m_session->view().commitIndex;
+    const std::uint64_t committed = session()->view().commitIndex;
     for (std::uint64_t index = log.durableIndex + 1; index <= log.lastIndex; ++index) {
         if (shown.memory.size() == static_cast<qsizetype>(kListedMax)) {
             shown.memory << tr("and everything up to entry %1").arg(log.lastIndex);
@@ -87,7 +74,7 @@ void DiskMoment::addMemory(const observe::NodeState& node, Shown& shown) const {
         }
         const observe::LogEntry* entry = log.find(index);
         const QString text = entry
-                                 ? withNames(QString::fromStdString(summaryOf(*entry->operation)), *m_session->roster())
+                                 ? withNames(QString::fromStdString(summaryOf(*entry->operation)), *session()->roster())
                                  : tr("contents not reported");
         shown.memory << (index <= committed
                              ? tr("entry %1 (%2): in memory only on this node, but stored on other nodes")

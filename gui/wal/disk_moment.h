@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// How much of a member's log was on its disk at the instant that is shown, and what only its memory had when it ended.
-// There is nothing to say of a member that runs now: all that its files hold is on the disk, or will be in a moment.
+// DiskMoment reports how much of a node's log was durable at the playhead, and what was only in memory when the node
+// stopped. It reports nothing for a node that is running now, because that node's writes are about to be synced.
 #pragma once
 
 #include "gui/wal/wal_model.h"
+#include "gui/widgets/playhead_follower.h"
 
-#include <QElapsedTimer>
-#include <QObject>
 #include <QPointer>
 #include <QStringList>
 #include <QtQml/qqmlregistration.h>
 
 namespace raftarium::gui {
 
-class DiskMoment : public QObject {
+class DiskMoment : public raftarium::gui::PlayheadFollower {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::WalModel* log READ log WRITE setLog NOTIFY logChanged)
@@ -31,7 +30,7 @@ class DiskMoment : public QObject {
 public:
     static constexpr std::size_t kListedMax = 3;
 
-    using QObject::QObject;
+    using PlayheadFollower::PlayheadFollower;
     WalModel* log() const { return m_log; }
     void setLog(WalModel* log);
     bool any() const { return m_shown.any; }
@@ -54,17 +53,13 @@ private:
         QStringList memory;
         friend bool operator==(const Shown&, const Shown&) = default;
     };
-    void join();  // the session of the log
-    void frame();
-    void refresh();
+    void followLog();
+    void refresh() override;
     Shown momentOf(const observe::NodeState& node) const;
     void addMemory(const observe::NodeState& node, Shown& shown) const;
 
     QPointer<WalModel> m_log;
-    QPointer<Session> m_session;
     Shown m_shown;
-    std::uint64_t m_seen = 0;
-    QElapsedTimer m_shownAt;
 };
 
 }  // namespace raftarium::gui

@@ -3,6 +3,7 @@
 
 #include "gui/wal/state_plot.h"
 
+#include "gui/models/text/say.h"
 #include "gui/theme/theme.h"
 
 #include <algorithm>
@@ -24,6 +25,7 @@ void StatePlot::setLog(WalModel* log) {
         connect(log, &WalModel::modelReset, this, [this] {
             m_bends.clear();
             m_read = 0;
+            emit changed();
         });
         connect(log, &WalModel::stateChanged, this, &StatePlot::read);
         connect(log, &WalModel::chosenChanged, this, [this] { redraw(); });
@@ -70,16 +72,13 @@ void StatePlot::thin() {
     m_bendsMost = std::max(kBendsMost, 2 * kept);
 }
 
-QVariantMap StatePlot::last() const {
-    if (m_bends.empty()) return {};
-    const Bend& bend = m_bends.back();
-    QString vote;
-    if (bend.vote != 0 && m_log->session()) vote = m_log->session()->roster()->nameOf(bend.vote);
-    if (bend.vote != 0 && vote.isEmpty()) vote = QString::number(bend.vote, 16);
-    return {{"commitLeast", static_cast<double>(m_bends.front().commit)},
-            {"commitMost", static_cast<double>(bend.commit)},
-            {"term", static_cast<double>(bend.term)},
-            {"vote", vote}};
+QString StatePlot::summary() const {
+    if (m_bends.empty() || !m_log) return tr("none yet");
+    const Bend& last = m_bends.back();
+    const QString term = QString::number(last.term);
+    if (last.vote == 0) return tr("commit %1, term %2, no vote").arg(lastCommit(), term);
+    return tr("commit %1, term %2, vote %3")
+        .arg(lastCommit(), term, say(inspect::memberText(last.vote, m_log->log().names())));
 }
 
 qreal StatePlot::xOf(double record) const { return width() * record / std::max(1.0, static_cast<double>(m_read) - 1); }

@@ -18,8 +18,10 @@ class StatePlot : public raftarium::gui::ShapeItem {
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::WalModel* log READ log WRITE setLog NOTIFY changed)
     Q_PROPERTY(raftarium::gui::DiskMoment* moment READ moment WRITE setMoment NOTIFY changed)
-    // Of the states in the log: {commitLeast, commitMost, term, vote}; vote is a name, empty if there is none.
-    Q_PROPERTY(QVariantMap last READ last NOTIFY changed)
+    Q_PROPERTY(QString summary READ summary NOTIFY changed)  // of the last HardState
+    // These commit indexes label the ends of the scale. They are empty if the log has no HardState.
+    Q_PROPERTY(QString firstCommit READ firstCommit NOTIFY changed)
+    Q_PROPERTY(QString lastCommit READ lastCommit NOTIFY changed)
 
 public:
     explicit StatePlot(QQuickItem* parent = nullptr);
@@ -27,7 +29,9 @@ public:
     void setLog(WalModel* log);
     DiskMoment* moment() const { return m_moment; }
     void setMoment(DiskMoment* moment);
-    QVariantMap last() const;
+    QString summary() const;
+    QString firstCommit() const { return m_bends.empty() ? QString() : QString::number(m_bends.front().commit); }
+    QString lastCommit() const { return m_bends.empty() ? QString() : QString::number(m_bends.back().commit); }
     Q_INVOKABLE double recordAt(qreal x) const;
 
 signals:

@@ -31,7 +31,7 @@ void WalModel::useLog(const QString& folder) {
     connect(m_log.get(), &WalLog::restarted, this, &WalModel::restart);
     connect(m_log.get(), &WalLog::grown, this, &WalModel::grow);
     connect(m_log.get(), &WalLog::changed, this, [this] {
-        if (m_active) emit stateChanged();
+        if (m_active) publishState();
     });
     connect(&m_log->summaries(), &WalSummaries::loaded, this, &WalModel::showSummaries);
     if (m_active) m_log->addReaders(1);
@@ -97,7 +97,7 @@ void WalModel::findSource() {
     if (same) return;
     emit sourceChanged();
     grow();
-    emit stateChanged();
+    publishState();
 }
 
 void WalModel::setActive(bool active) {
@@ -108,7 +108,7 @@ void WalModel::setActive(bool active) {
     if (!active) return;
     findSource();
     grow();
-    emit stateChanged();
+    publishState();
     follow();
 }
 

@@ -7,6 +7,8 @@
 
 #include "gui/models/entry_outcomes.h"
 #include "gui/models/followed_session.h"
+#include "gui/models/row_model.h"
+#include "gui/wal/record_rows.h"
 #include "gui/wal/wal_log.h"
 #include "gui/wal/wal_rows.h"
 
@@ -37,10 +39,8 @@ class WalModel : public QAbstractListModel {
     Q_PROPERTY(bool keepsSelection MEMBER m_keepsSelection NOTIFY sourceChanged)
     Q_PROPERTY(bool replays MEMBER m_replays NOTIFY sourceChanged)  // outcomes are worked out while the model is active
     Q_PROPERTY(double total READ total NOTIFY stateChanged)         // records
-    // Oldest first: {name, sequence, from, used, size, reserved}. `from`: the index of its first entry.
-    Q_PROPERTY(QVariantList segments READ segments NOTIFY stateChanged)
-    // {text, record, torn}. torn: a write that was interrupted, which the next start cuts off.
-    Q_PROPERTY(QVariantList problems READ problems NOTIFY stateChanged)
+    Q_PROPERTY(raftarium::gui::Rows* segments READ segments CONSTANT)  // oldest first
+    Q_PROPERTY(QList<raftarium::gui::WalProblemRow> problems READ problems NOTIFY stateChanged)
     Q_PROPERTY(double chosen READ chosen WRITE choose NOTIFY chosenChanged)  // number of a record; -1 = none
 
 public:
@@ -73,8 +73,10 @@ public:
     QString error() const { return m_log->error(); }
     bool reading() const { return m_log->reading(); }
     double total() const { return static_cast<double>(m_log->marks().size()); }
-    QVariantList segments() const;
-    QVariantList problems() const;
+    Rows* segments() { return &m_segments; }
+    Q_INVOKABLE raftarium::gui::WalSegmentRow segmentOrNewest(double sequence) const;
+    QList<WalProblemRow> problems() const;
+    Q_INVOKABLE raftarium::gui::WalProblemRow problemAt(int position) const;  // its text is empty if there is none
     double chosen() const { return static_cast<double>(m_chosen); }
     Q_INVOKABLE int chosenRow() const { return m_chosen < 0 ? -1 : m_rows.rowOf(static_cast<std::size_t>(m_chosen)); }
     const WalLog& log() const { return *m_log; }
@@ -111,6 +113,7 @@ signals:
 
 private:
     void frame();
+    void publishState();
     void findSource();
     void restart();
     void useLog(const QString& folder);
@@ -130,6 +133,7 @@ private:
     std::shared_ptr<WalLog> m_log;
     QPointer<EntryOutcomes> m_outcomes;
     WalRows m_rows;
+    RowModel<WalSegmentRow> m_segments{this};
     qint64 m_chosen = -1;
     std::uint64_t m_seen = 0;         // the view count of the session when the source was looked for
     inspect::WalPosition m_chosenAt;  // to find it again when the log is read anew

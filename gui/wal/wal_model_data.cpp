@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the rows say.
+// This file has the methods of WalModel that build its rows and their text.
 #include "gui/models/text/say.h"
 #include "gui/wal/wal_model.h"
 
@@ -116,34 +116,45 @@ QString WalModel::missingEntryText(std::uint64_t index) const {
         .arg(digits(index), digits(overview.firstIndex()), digits(overview.lastIndex()));
 }
 
-QVariantList WalModel::segments() const {
-    QVariantList out;
-    for (const auto& segment : m_log->segments())
-        out << QVariantMap{{"name", QString::fromStdString(segment.name)},
-                           {"sequence", static_cast<double>(segment.sequence)},
-                           {"from", static_cast<double>(segment.firstIndex)},
-                           {"used", segment.reserved ? 0.0 : static_cast<double>(m_log->bytesRead(segment.sequence))},
-                           {"size", static_cast<double>(segment.bytes)},
-                           {"reserved", segment.reserved}};
-    return out;
+void WalModel::publishState() {
+    std::vector<WalSegmentRow> rows;
+    for (const auto& segment : m_log->segments()) {
+        const std::uint64_t used = segment.reserved ? 0 : m_log->bytesRead(segment.sequence);
+        rows.push_back({QString::fromStdString(segment.name), static_cast<double>(segment.sequence),
+                        static_cast<double>(segment.firstIndex), static_cast<double>(used),
+                        static_cast<double>(segment.bytes), segment.reserved});
+    }
+    m_segments.show(std::move(rows));
+    emit stateChanged();
 }
 
-QVariantList WalModel::problems() const {
-    QVariantList out;
-    for (const auto& problem : m_log->problems()) {
-        if (out.size() == kProblemsListed) break;
-        const QString text = say(problem.text), place = digits(problem.offset);
-        const QString segment = QString::fromStdString(problem.segment);
-        out << QVariantMap{
-            {"text",
-             problem.unfinished
-                 ? tr("%1 at offset %2: %3. This incomplete write will be truncated the next time the node starts.")
-                       .arg(segment, place, text)
-                 : tr("%1 at offset %2: %3").arg(segment, place, text)},
-            {"record", static_cast<double>(m_log->recordAt(problem.sequence, problem.offset))},
-            {"torn", problem.unfinished}};
+WalSegmentRow WalModel::segmentOrNewest(double sequence) const {
+    WalSegmentRow found;
+    for (const WalSegmentRow& row : m_segments.rows()) {
+        if (row.reserved) continue;
+        found = row;
+        if (row.sequence == sequence) break;
     }
-    return out;
+    return found;
+}
+
+QList<WalProblemRow> WalModel::problems() const {
+    QList<WalProblemRow> rows;
+    while (rows.size() < std::min<qsizetype>(kProblemsListed, std::ssize(m_log->problems())))
+        rows << problemAt(static_cast<int>(rows.size()));
+    return rows;
+}
+
+WalProblemRow WalModel::problemAt(int position) const {
+    if (position < 0 || position >= std::ssize(m_log->problems())) return {};
+    const inspect::WalProblem& problem = m_log->problems()[static_cast<std::size_t>(position)];
+    const QString pattern =
+        problem.unfinished
+            ? tr("%1 at offset %2: %3. This incomplete write will be truncated the next time the node starts.")
+            : tr("%1 at offset %2: %3");
+    return {
+        pattern.arg(QString::fromStdString(problem.segment), walOffsetWithPrefix(problem.offset), say(problem.text)),
+        static_cast<double>(m_log->recordAt(problem.sequence, problem.offset)), problem.unfinished};
 }
 
 }  // namespace raftarium::gui

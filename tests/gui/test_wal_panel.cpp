@@ -53,16 +53,17 @@ public:
         for (int i = 0; i < count; ++i) append("k", term);
         if (!m_wal->flush(true)) qFatal("cannot write the log");
     }
-    void write(const std::string& key) {
-        append(key, 1);
+    void write(const std::string& key, const std::string& value = "v") {
+        append(key, 1, value);
         if (!m_wal->flush(true)) qFatal("cannot write the log");
     }
 
 private:
-    // InternalRaftRequest{put{key, value "v"}}
-    void append(const std::string& key, std::uint64_t term) {
+    // InternalRaftRequest{put{key, value}}
+    void append(const std::string& key, std::uint64_t term, const std::string& value = "v") {
         ++m_index;
-        const std::string put = "\x0a" + std::string(1, static_cast<char>(key.size())) + key + "\x12\x01v";
+        const std::string put = "\x0a" + std::string(1, static_cast<char>(key.size())) + key + "\x12" +
+                                static_cast<char>(value.size()) + value;
         m_wal->append({{term, m_index, raft::EntryType::normal,
                         base::Bytes("\x22" + std::string(1, static_cast<char>(put.size())) + put)}},
                       {term, 0xabc, m_index});
@@ -70,6 +71,15 @@ private:
     std::unique_ptr<storage::Wal> m_wal;
     std::uint64_t m_index = 0;
 };
+
+QString textOfRows(const RecordBytes& bytes, QList<WalByteLabel> WalByteRow::*labels) {
+    QString text;
+    for (int at = 0; at < bytes.rowCount(); ++at) {
+        const auto row = bytes.index(at).data(RecordBytes::kRowRole).value<WalByteRow>();
+        for (const WalByteLabel& label : row.*labels) text += label.text;
+    }
+    return text.remove(' ');
+}
 
 int rowSaying(const WalModel& model, const QString& text) {
     for (int row = 0; row < model.rowCount(); ++row)
@@ -156,8 +166,7 @@ private slots:
         QCOMPARE(&second.log(), &model.log());
         StatePlot plot;
         plot.setLog(&model);
-        QCOMPARE(plot.last()["commitMost"].toDouble(), 305.0);
-        QCOMPARE(plot.last()["term"].toDouble(), 2.0);
+        QCOMPARE(plot.summary(), QString("commit 305, term 2, vote abc"));
     }
 
     void bytesOfTheChosenRecord() {
@@ -172,12 +181,9 @@ private slots:
         model.chooseEntry();
         QTRY_COMPARE_WITH_TIMEOUT(bytes.number(), 5.0, kPatienceMs);
         QCOMPARE(bytes.rowCount(), bytes.size() / 8);
-        QString hex;
-        for (int row = 0; row < bytes.rowCount(); ++row)
-            for (const QVariant& run : bytes.index(row).data(RecordBytes::RunsRole).toList())
-                hex += run.toMap()["text"].toString().remove(' ');
+        const QString hex = textOfRows(bytes, &WalByteRow::runs);
         QCOMPARE(QByteArray::fromHex(hex.toLatin1()).toStdString(), bytes.record()->raw);
-        QVERIFY(bytes.crc()["whole"].toBool());
+        QVERIFY(bytes.crc().valid);
         const int key = static_cast<int>(hex.indexOf("0a016b") / 2);
         bytes.point(key + 2);
         QCOMPARE(bytes.fieldBegin(), key);
@@ -186,6 +192,29 @@ private slots:
         QVERIFY2(bytes.bitsText().endsWith(" k"), qPrintable(bytes.bitsText()));
         model.choose(-1);
         QVERIFY(!bytes.any());
+    }
+
+    void aSecretStaysHiddenUntilItIsRevealed() {
+        const QTemporaryDir folder;
+        WrittenLog(folder.path()).write("s", R"({"kind":"Secret","apiVersion":"v1","data":{"pw":"ZZZZZZZZZZZZZZZZ"}})");
+        WalModel model;
+        model.setFolder(folder.path());
+        QTRY_COMPARE_WITH_TIMEOUT(model.total(), 5.0, kPatienceMs);
+        RecordBytes bytes;
+        bytes.setLog(&model);
+        model.chooseEntry();
+        QTRY_VERIFY_WITH_TIMEOUT(bytes.hasSecrets(), kPatienceMs);
+        const auto secret = static_cast<int>(bytes.record()->raw.find("ZZZZ"));
+        const auto leaks = [&] {
+            bytes.point(secret);
+            return QList<bool>{textOfRows(bytes, &WalByteRow::runs).contains("5a5a5a"),
+                               textOfRows(bytes, &WalByteRow::meanings).contains("ZZZ"), bytes.bits() == "0101 1010",
+                               bytes.bitsText().endsWith('Z'), !bytes.bitsAt(secret).isEmpty()};
+        };
+        QCOMPARE(leaks(), QList<bool>(5, false));
+        bytes.setRevealed(true);
+        QTRY_VERIFY_WITH_TIMEOUT(bytes.revealed(), kPatienceMs);
+        QCOMPARE(leaks(), QList<bool>(5, true));
     }
 
     void damageIsSaidWithItsPlace() {
@@ -203,14 +232,14 @@ private slots:
         model.setFolder(folder.path());
         QTRY_COMPARE_WITH_TIMEOUT(model.total(), 21.0, kPatienceMs);
         QCOMPARE(model.problems().size(), 1);
-        const QVariantMap problem = model.problems()[0].toMap();
-        QVERIFY(!problem["torn"].toBool());
-        QCOMPARE(problem["record"].toDouble(), 8.0);
-        QVERIFY(problem["text"].toString().contains(QString("offset %1: CRC mismatch").arg(hurt.offset)));
+        const WalProblemRow problem = model.problemAt(0);
+        QVERIFY(!problem.torn);
+        QCOMPARE(problem.record, 8.0);
+        QVERIFY(problem.text.contains(QString("offset 0x%1: CRC mismatch").arg(hurt.offset, 4, 16, QChar('0'))));
         // What a cut leaves is an unfinished write.
         QVERIFY(file.resize(static_cast<qint64>(hurt.offset) + 12));
         QTRY_VERIFY_WITH_TIMEOUT(model.total() == 8 && model.problems().size() == 1, kPatienceMs);
-        QVERIFY(model.problems()[0].toMap()["torn"].toBool());
+        QVERIFY(model.problemAt(0).torn);
     }
 
     void recordsAreFound() {

@@ -128,18 +128,14 @@ FocusScope {
         width: root.width - 2 * x
         spacing: Theme.gap
 
-        WalButton {
-            visible: root.tree.hasSecrets
-            text: root.tree.revealed ? qsTr("Hide the Secret’s data") : qsTr("Show the Secret’s data")
-            onClicked: root.tree.revealed = !root.tree.revealed
-        }
+        SecretButton { bytes: root.tree.bytes }
         DamageSection {
             id: damage
             width: footer.width
             maximumHeight: 0.65 * root.height
             visible: false
             bytes: root.tree.bytes
-            selectedByte: root.details.cursorHidden ? -1 : root.tree.cursor
+            selectedByte: root.tree.cursor
             onCloseRequested: visible = false
         }
     }

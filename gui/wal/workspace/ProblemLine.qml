@@ -11,8 +11,8 @@ Item {
 
     required property WalModel log
     property int shown: 0
-    readonly property var problems: log.problems
-    readonly property var problem: problems.length > 0 ? problems[shown % problems.length] : null
+    readonly property int count: log.problems.length
+    readonly property walProblemRow problem: log.problemAt(shown % Math.max(1, log.problems.length))
 
     function showRecord() {
         if (problem.record >= 0)
@@ -20,14 +20,14 @@ Item {
     }
 
     height: Math.max(message.height, buttons.height) + Theme.gapSmall
-    visible: log.total > 0 && (problem !== null || log.error.length > 0)
+    visible: log.total > 0 && (count > 0 || log.error.length > 0)
 
     WalText {
         id: message
         y: (root.height - Theme.gapSmall - height) / 2
         width: buttons.x - Theme.gap
-        text: root.log.error || (root.problem?.text ?? "")
-        color: root.problem?.torn ? Theme.color.warning : Theme.color.danger
+        text: root.log.error || root.problem.text
+        color: root.problem.torn ? Theme.color.warning : Theme.color.danger
         wrapMode: Text.Wrap
         maximumLineCount: 3
         Accessible.role: Accessible.AlertMessage
@@ -40,13 +40,13 @@ Item {
 
         WalButton {
             height: 22 * Theme.u
-            visible: (root.problem?.record ?? -1) >= 0
+            visible: root.problem.record >= 0
             text: qsTr("Show record")
             onClicked: root.showRecord()
         }
         WalButton {
             height: 22 * Theme.u
-            visible: root.problems.length > 1
+            visible: root.count > 1
             text: qsTr("Next problem")
             onClicked: {
                 ++root.shown

@@ -111,7 +111,7 @@ void HexView::drawSelection(ShapeList& shapes, const Column& column, int first, 
 
 void HexView::drawByte(ShapeList& shapes, int byte) const {
     const Palette& palette = Theme::instance()->color();
-    const RecordTree::Decoded& decoded = m_tree->decoded();
+    const DecodedRecord& decoded = m_tree->decoded();
     const auto at = static_cast<std::size_t>(byte);
     const inspect::WalNode& node = m_tree->node(decoded.tree.owners[at]);
     const bool hidden = decoded.tree.hidden[at], request = node.layer == inspect::WalLayer::request;

@@ -68,8 +68,7 @@ void RecordDetails::describeSelection() {
 }
 
 std::vector<WalBitGroup> RecordDetails::describeByte() {
-    const RecordTree::Decoded& decoded = m_tree->decoded();
-    m_cursorHidden = m_tree->cursor() >= 0 && decoded.tree.hidden[static_cast<std::size_t>(m_tree->cursor())];
+    const DecodedRecord& decoded = m_tree->decoded();
     const int byte = m_pointed >= 0 && m_pointed < m_tree->size() ? m_pointed : m_tree->cursor();
     if (byte < 0) return {};
     const auto at = static_cast<std::uint32_t>(byte);

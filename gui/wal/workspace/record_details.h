@@ -52,7 +52,6 @@ class RecordDetails : public QObject {
     Q_PROPERTY(QString range MEMBER m_range NOTIFY changed)
     Q_PROPERTY(QString byteText MEMBER m_byteText NOTIFY changed)  // "0x12 at 0x0735"
     Q_PROPERTY(QString explanation MEMBER m_explanation NOTIFY changed)
-    Q_PROPERTY(bool cursorHidden MEMBER m_cursorHidden NOTIFY changed)
     Q_PROPERTY(raftarium::gui::Rows* bits READ bits CONSTANT)
     Q_PROPERTY(raftarium::gui::Rows* chain READ chain CONSTANT)
     Q_PROPERTY(bool valid MEMBER m_valid NOTIFY changed)
@@ -85,7 +84,7 @@ private:
     RowModel<WalChainLink> m_chain{this};
     QString m_position, m_path, m_field, m_range, m_byteText, m_explanation, m_formula;
     int m_pointed = -1;
-    bool m_valid = true, m_cursorHidden = false;
+    bool m_valid = true;
 };
 
 }  // namespace raftarium::gui

@@ -3,7 +3,6 @@
 
 #include "gui/wal/workspace/record_tree.h"
 
-#include "gui/models/on_pool.h"
 #include "gui/theme/theme.h"
 
 namespace raftarium::gui {
@@ -17,29 +16,14 @@ void RecordTree::setBytes(RecordBytes* bytes) {
     if (bytes == m_bytes) return;
     if (m_bytes) m_bytes->disconnect(this);
     m_bytes = bytes;
-    if (bytes) connect(bytes, &RecordBytes::recordChanged, this, [this] { decode(false); });
+    if (bytes) connect(bytes, &RecordBytes::recordChanged, this, &RecordTree::showRecord);
     emit bytesChanged();
-    decode(false);
+    showRecord();
 }
 
-void RecordTree::decode(bool revealed) {
-    ++m_generation;
-    if (!log() || !m_bytes->record()) return show({});
-    connect(log(), &WalModel::detailsChanged, this, &RecordTree::listVisible, Qt::UniqueConnection);
-    onPool(
-        this,
-        [decoded = Decoded{static_cast<int>(m_bytes->number()), revealed, *m_bytes->record(), {}},
-         names = log()->log().names()]() mutable {
-            decoded.tree = inspect::walTree(decoded.record, names, decoded.revealed);
-            return std::move(decoded);
-        },
-        [this, generation = m_generation](Decoded decoded) {
-            if (generation == m_generation) show(std::move(decoded));
-        });
-}
-
-void RecordTree::show(Decoded decoded) {
-    m_decoded = std::move(decoded);
+void RecordTree::showRecord() {
+    if (log()) connect(log(), &WalModel::detailsChanged, this, &RecordTree::listVisible, Qt::UniqueConnection);
+    m_decoded = m_bytes && m_bytes->any() ? m_bytes->decoded() : std::make_shared<const DecodedRecord>();
     m_selected = m_cursor = -1;
     listVisible();
     for (const int index : m_visible)
@@ -72,7 +56,7 @@ bool RecordTree::isOpen(int index) const {
 
 void RecordTree::listVisible() {
     m_visible.clear();
-    const auto count = static_cast<int>(m_decoded.tree.nodes.size());
+    const auto count = static_cast<int>(m_decoded->tree.nodes.size());
     for (int index = 0; index < count; index = isOpen(index) ? index + 1 : node(index).end) m_visible.push_back(index);
     m_window.setCount(static_cast<int>(m_visible.size()));
     refreshRows();
@@ -99,13 +83,13 @@ void RecordTree::setSelection(int index, int cursor) {
 }
 
 void RecordTree::select(int index) {
-    if (index >= 0 && index < static_cast<int>(m_decoded.tree.nodes.size())) setSelection(index, -1);
+    if (index >= 0 && index < static_cast<int>(m_decoded->tree.nodes.size())) setSelection(index, -1);
 }
 
 void RecordTree::selectByte(int byte) {
     if (size() == 0) return;
     byte = std::clamp(byte, 0, size() - 1);
-    setSelection(m_decoded.tree.owners[static_cast<std::size_t>(byte)], byte);
+    setSelection(m_decoded->tree.owners[static_cast<std::size_t>(byte)], byte);
 }
 
 void RecordTree::step(int rows) {
@@ -115,7 +99,7 @@ void RecordTree::step(int rows) {
 }
 
 void RecordTree::toggle(int index) {
-    if (index < 0 || index >= static_cast<int>(m_decoded.tree.nodes.size()) || !isBranch(index)) return;
+    if (index < 0 || index >= static_cast<int>(m_decoded->tree.nodes.size()) || !isBranch(index)) return;
     const bool open = !isOpen(index);
     m_open[pathOf(index)] = open;
     listVisible();

@@ -49,22 +49,14 @@ class RecordTree : public QObject {
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::RecordBytes* bytes READ bytes WRITE setBytes NOTIFY bytesChanged)
     Q_PROPERTY(raftarium::gui::RowWindow* window READ window CONSTANT)
-    Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)  // those inside the window
-    Q_PROPERTY(int number READ number NOTIFY recordChanged)    // of the record; -1 if there is none
-    Q_PROPERTY(bool hasSecrets READ hasSecrets NOTIFY recordChanged)
-    Q_PROPERTY(bool revealed READ revealed WRITE setRevealed NOTIFY recordChanged)  // lasts until the next record
-    Q_PROPERTY(int selected READ selected NOTIFY selectionChanged)                  // a node, or -1
-    Q_PROPERTY(int cursor READ cursor NOTIFY selectionChanged)                      // a byte, or -1
+    Q_PROPERTY(raftarium::gui::Rows* rows READ rows CONSTANT)       // those inside the window
+    Q_PROPERTY(int number READ number NOTIFY recordChanged)         // of the record; -1 if there is none
+    Q_PROPERTY(int selected READ selected NOTIFY selectionChanged)  // a node, or -1
+    Q_PROPERTY(int cursor READ cursor NOTIFY selectionChanged)      // a byte, or -1
 
 public:
     enum CopyFormat { Summary, FieldValue, FieldHex, RecordHex, RecordFields };
     Q_ENUM(CopyFormat)
-    struct Decoded {
-        int number = -1;
-        bool revealed = false;
-        inspect::WalRecordInfo record;
-        inspect::WalTree tree;
-    };
 
     explicit RecordTree(QObject* parent = nullptr);
 
@@ -73,13 +65,10 @@ public:
     WalModel* log() const { return m_bytes ? m_bytes->log() : nullptr; }
     RowWindow* window() { return &m_window; }
     Rows* rows() { return &m_rows; }
-    const Decoded& decoded() const { return m_decoded; }
-    const inspect::WalNode& node(int index) const { return m_decoded.tree.nodes[static_cast<std::size_t>(index)]; }
-    int number() const { return m_decoded.number; }
-    int size() const { return static_cast<int>(m_decoded.record.raw.size()); }
-    bool hasSecrets() const { return m_decoded.tree.hasSecrets; }
-    bool revealed() const { return m_decoded.revealed; }
-    void setRevealed(bool revealed) { decode(revealed); }
+    const DecodedRecord& decoded() const { return *m_decoded; }
+    const inspect::WalNode& node(int index) const { return m_decoded->tree.nodes[static_cast<std::size_t>(index)]; }
+    int number() const { return static_cast<int>(m_decoded->number); }
+    int size() const { return static_cast<int>(m_decoded->record.raw.size()); }
     int selected() const { return m_selected; }
     int cursor() const { return m_cursor; }
     inspect::ByteSpan selectedBytes() const;  // of the enclosing value for a field that has no bytes of its own
@@ -98,8 +87,7 @@ signals:
     void selectionChanged();
 
 private:
-    void decode(bool revealed);
-    void show(Decoded decoded);
+    void showRecord();
     std::string pathOf(int index) const;
     bool isBranch(int index) const { return node(index).end > index + 1; }
     bool isOpen(int index) const;
@@ -115,11 +103,11 @@ private:
     QPointer<RecordBytes> m_bytes;
     RowWindow m_window{this};
     RowModel<WalFieldRow> m_rows{this};
-    Decoded m_decoded;
-    std::vector<int> m_visible;  // ascending
+    std::shared_ptr<const DecodedRecord> m_decoded = std::make_shared<DecodedRecord>();  // never null
+    std::vector<int> m_visible;                                                          // ascending
     std::map<std::string, bool> m_open;
     std::string m_selectedPath;
-    int m_selected = -1, m_cursor = -1, m_generation = 0;
+    int m_selected = -1, m_cursor = -1;
 };
 
 }  // namespace raftarium::gui

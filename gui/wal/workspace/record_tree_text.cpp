@@ -39,8 +39,8 @@ WalFieldRow RecordTree::rowOf(int index) const {
     row.open = isOpen(index);
     if (field.role == Role::none) return row;
     if (field.role == Role::crc) {
-        row.value << (m_decoded.record.crcOk ? WalSpan{QStringLiteral(" ✓"), QStringLiteral("good")}
-                                             : WalSpan{QStringLiteral(" ✗"), QStringLiteral("bad")});
+        row.value << (m_decoded->record.crcOk ? WalSpan{QStringLiteral(" ✓"), QStringLiteral("good")}
+                                              : WalSpan{QStringLiteral(" ✗"), QStringLiteral("bad")});
         return row;
     }
     const inspect::TxnBranch taken = takenBranch();
@@ -60,9 +60,9 @@ WalFieldRow RecordTree::rowOf(int index) const {
 }
 
 QString RecordTree::hexText(inspect::ByteSpan span) const {
-    std::string hex = base::hexBytes(std::string_view(m_decoded.record.raw).substr(span.offset, span.length));
+    std::string hex = base::hexBytes(std::string_view(m_decoded->record.raw).substr(span.offset, span.length));
     for (std::size_t at = 0; at < span.length; ++at)
-        if (m_decoded.tree.hidden[span.offset + at]) hex.replace(2 * at, 2, "**");
+        if (m_decoded->tree.hidden[span.offset + at]) hex.replace(2 * at, 2, "**");
     return QString::fromStdString(hex);
 }
 
@@ -70,11 +70,11 @@ QString RecordTree::valueText(int index) const {
     const inspect::WalNode& field = node(index);
     if (!field.fullValue.empty()) return QString::fromStdString(field.fullValue);
     const inspect::ByteSpan span = field.payload();
-    const auto hidden = m_decoded.tree.hidden.begin() + span.offset;
+    const auto hidden = m_decoded->tree.hidden.begin() + span.offset;
     if (isBranch(index) || std::find(hidden, hidden + span.length, true) != hidden + span.length)
         return say(field.value);
     return QString::fromStdString(
-        base::byteText(std::string_view(m_decoded.record.raw).substr(span.offset, span.length)));
+        base::byteText(std::string_view(m_decoded->record.raw).substr(span.offset, span.length)));
 }
 
 QString RecordTree::fieldsText(int first, int end) const {
@@ -90,11 +90,11 @@ QString RecordTree::fieldsText(int first, int end) const {
 
 QString RecordTree::text(CopyFormat format) const {
     if (number() < 0 || !log()) return {};
-    const inspect::WalRecordInfo& record = m_decoded.record;
+    const inspect::WalRecordInfo& record = m_decoded->record;
     if (format == Summary)
         return say(inspect::summarizeRecord(record.kind, record.dataBytes(), log()->log().names()).line());
     if (format == RecordHex) return hexText({0, static_cast<std::uint32_t>(size())});
-    if (format == RecordFields) return fieldsText(0, static_cast<int>(m_decoded.tree.nodes.size()));
+    if (format == RecordFields) return fieldsText(0, static_cast<int>(m_decoded->tree.nodes.size()));
     if (m_selected < 0) return {};
     if (format == FieldHex) return hexText(selectedBytes());
     return isBranch(m_selected) ? fieldsText(m_selected, node(m_selected).end) : valueText(m_selected);

@@ -27,6 +27,4 @@ public:
 // Translates the text and splits it wherever its style changes.
 QList<WalSpan> walSpans(const base::Text& text);
 
-inline QString walOffsetText(std::uint64_t offset) { return QStringLiteral("%1").arg(offset, 4, 16, QLatin1Char('0')); }
-
 }  // namespace raftarium::gui

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These structs are the rows and values that the WAL models give to the compact panel.
+#pragma once
+
+#include <QList>
+#include <QObject>
+#include <QString>
+#include <QtQml/qqmlregistration.h>
+
+#include <cstdint>
+
+namespace raftarium::gui {
+
+struct WalSegmentRow {
+    Q_GADGET
+    QML_VALUE_TYPE(walSegmentRow)
+    Q_PROPERTY(QString name MEMBER name CONSTANT)  // empty if there is no such segment
+    Q_PROPERTY(double sequence MEMBER sequence CONSTANT)
+    Q_PROPERTY(double firstIndex MEMBER firstIndex CONSTANT)
+    Q_PROPERTY(double used MEMBER used CONSTANT)  // bytes
+    Q_PROPERTY(double size MEMBER size CONSTANT)
+    Q_PROPERTY(bool reserved MEMBER reserved CONSTANT)  // the file is preallocated for the next segment
+
+public:
+    QString name;
+    double sequence = 0, firstIndex = 0, used = 0, size = 0;
+    bool reserved = false;
+    friend bool operator==(const WalSegmentRow&, const WalSegmentRow&) = default;
+};
+
+struct WalProblemRow {
+    Q_GADGET
+    QML_VALUE_TYPE(walProblemRow)
+    Q_PROPERTY(QString text MEMBER text CONSTANT)
+    Q_PROPERTY(double record MEMBER record CONSTANT)  // -1 if no readable record is there
+    Q_PROPERTY(bool torn MEMBER torn CONSTANT)        // an interrupted write, which the next start truncates
+
+public:
+    QString text;
+    double record = -1;
+    bool torn = false;
+    friend bool operator==(const WalProblemRow&, const WalProblemRow&) = default;
+};
+
+// A WalByteLabel holds the hex digits of some bytes, or their meaning.
+struct WalByteLabel {
+    Q_GADGET
+    QML_VALUE_TYPE(walByteLabel)
+    Q_PROPERTY(QString text MEMBER text CONSTANT)
+    Q_PROPERTY(int begin MEMBER begin CONSTANT)  // the first byte, counted from the start of the record
+    Q_PROPERTY(int part MEMBER part CONSTANT)    // an inspect::WalPart
+    Q_PROPERTY(bool isData MEMBER isData CONSTANT)
+
+public:
+    QString text;
+    int begin = 0, part = 0;
+    bool isData = false;
+    friend bool operator==(const WalByteLabel&, const WalByteLabel&) = default;
+};
+
+struct WalByteRow {
+    Q_GADGET
+    QML_VALUE_TYPE(walByteRow)
+    Q_PROPERTY(QString offset MEMBER offset CONSTANT)                          // in the segment, in hex
+    Q_PROPERTY(QList<raftarium::gui::WalByteLabel> runs MEMBER runs CONSTANT)  // one for each color
+    Q_PROPERTY(QList<raftarium::gui::WalByteLabel> meanings MEMBER meanings CONSTANT)
+
+public:
+    QString offset;
+    QList<WalByteLabel> runs, meanings;
+    friend bool operator==(const WalByteRow&, const WalByteRow&) = default;
+};
+
+// WalCrcs holds the CRCs of a record and its neighbors in hex. A missing neighbor has an empty string.
+struct WalCrcs {
+    Q_GADGET
+    QML_VALUE_TYPE(walCrcs)
+    Q_PROPERTY(QString before MEMBER before CONSTANT)
+    Q_PROPERTY(QString own MEMBER own CONSTANT)
+    Q_PROPERTY(QString after MEMBER after CONSTANT)
+    Q_PROPERTY(QString computed MEMBER computed CONSTANT)
+    Q_PROPERTY(bool seed MEMBER seed CONSTANT)  // the record only carries the running CRC into a segment
+    Q_PROPERTY(bool valid MEMBER valid CONSTANT)
+
+public:
+    QString before, own, after, computed;
+    bool seed = false, valid = true;
+    friend bool operator==(const WalCrcs&, const WalCrcs&) = default;
+};
+
+inline QString walOffsetText(std::uint64_t offset) { return QStringLiteral("%1").arg(offset, 4, 16, QLatin1Char('0')); }
+inline QString walOffsetWithPrefix(std::uint64_t offset) { return QStringLiteral("0x") + walOffsetText(offset); }
+
+}  // namespace raftarium::gui
