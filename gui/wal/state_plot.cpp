@@ -28,6 +28,7 @@ void StatePlot::setLog(WalModel* log) {
             emit changed();
         });
         connect(log, &WalModel::stateChanged, this, &StatePlot::read);
+        connect(log, &WalModel::detailsChanged, this, &StatePlot::changed);
         connect(log, &WalModel::chosenChanged, this, [this] { redraw(); });
     }
     emit changed();

@@ -3,6 +3,7 @@
 
 #include "gui/wal/wal_model.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -13,7 +14,10 @@ namespace raftarium::gui {
 using inspect::WalMark;
 using inspect::WalRecordKind;
 
-WalModel::WalModel(QObject* parent) : QAbstractListModel(parent) { useLog({}); }
+WalModel::WalModel(QObject* parent) : QAbstractListModel(parent) {
+    useLog({});
+    QCoreApplication::instance()->installEventFilter(this);
+}
 
 WalModel::~WalModel() {
     if (m_active) m_log->addReaders(-1);

@@ -109,9 +109,10 @@ signals:
     void activeChanged();
     void stateChanged();
     void chosenChanged();
-    void detailsChanged();  // summaries or outcomes
+    void detailsChanged();  // summaries, outcomes or the language
 
 private:
+    bool eventFilter(QObject* object, QEvent* event) override;
     void frame();
     void publishState();
     void findSource();

@@ -5,6 +5,8 @@
 #include "gui/models/text/say.h"
 #include "gui/wal/wal_model.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 
 namespace raftarium::gui {
@@ -114,6 +116,14 @@ QString WalModel::missingEntryText(std::uint64_t index) const {
     if (overview.firstIndex() == 0) return tr("This log has no entries.");
     return tr("This log has no entry %1. It contains entries %2 to %3.")
         .arg(digits(index), digits(overview.firstIndex()), digits(overview.lastIndex()));
+}
+
+bool WalModel::eventFilter(QObject* object, QEvent* event) {
+    if (event->type() != QEvent::LanguageChange || object != QCoreApplication::instance()) return false;
+    if (rowCount() > 0) emit dataChanged(index(0), index(rowCount() - 1));
+    if (m_active) publishState();
+    emit detailsChanged();
+    return false;
 }
 
 void WalModel::publishState() {

@@ -124,7 +124,9 @@ void RecordList::searchBatch() {
 }
 
 void RecordList::publish() {
-    m_window.setCount(static_cast<int>(m_shown.count()), m_log && m_log->live());
+    m_window.setCount(static_cast<int>(m_shown.count()), m_log && m_log->live() && !m_holdsPosition);
+    // From now on, the list follows new records again once the user scrolls to its end.
+    if (m_window.end() < m_window.count()) m_holdsPosition = false;
     if (m_revealPending) revealSelection();
     refreshRows();
     emit changed();
@@ -133,8 +135,11 @@ void RecordList::publish() {
 void RecordList::revealSelection() {
     const double chosen = m_log ? m_log->chosen() : -1;
     m_revealPending = chosen >= static_cast<double>(m_shown.size());
-    if (chosen >= 0 && !m_revealPending)
-        m_window.reveal(static_cast<int>(m_shown.countBefore(static_cast<std::size_t>(chosen))));
+    m_holdsPosition = false;
+    if (chosen < 0 || m_revealPending) return;
+    const auto row = static_cast<int>(m_shown.countBefore(static_cast<std::size_t>(chosen)));
+    m_window.reveal(row);
+    m_holdsPosition = row + 1 < m_window.count() && m_window.end() == m_window.count();
 }
 
 void RecordList::step(int rows) {

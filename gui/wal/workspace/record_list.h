@@ -101,6 +101,7 @@ private:
     QString m_filterText, m_error;
     int m_generation = 0;
     bool m_hideHardStates = true, m_busy = false, m_canceled = false;
+    bool m_holdsPosition = false;  // the next new records must not scroll the selected record away
     bool m_revealPending = false;  // the filter has not reached the selected record yet
 };
 

@@ -97,6 +97,7 @@ Item {
             mouseClick(flip())
             tryVerify(() => Find.label(wal, "The node fails to start from the damaged copy") !== null, patience)
             verify(said(wal, "0000000000000000-0000000000000000.wal at offset ") !== null, "in its own words")
+            verify(said(wal, " (0x") !== null, "with the offset in hex too")
             mouseClick(Find.button(wal, "Truncate the copy here"))
             tryVerify(() => said(wal, "truncated at byte ") !== null, patience)
             tryVerify(() => said(wal, "entries that this member acknowledged are missing from the log") !== null, patience)

@@ -102,6 +102,23 @@ Item {
 
             mouseClick(Find.button(workspace, "Damage a copy…"))
             shows("Truncate the copy here")
+
+            // The list follows new records, but not after the user has selected an older one.
+            const grow = count => {
+                const wanted = list.count + count
+                for (let i = 0; i < count; ++i)
+                    bench.session.actions.put("more", "1")
+                tryVerify(() => list.count >= wanted, patience)
+            }
+            list.forceActiveFocus()
+            keyClick(Qt.Key_End)
+            grow(15)
+            const first = list.rows.first
+            compare(first, list.count - list.rows.size)
+            keyClick(Qt.Key_End)
+            keyClick(Qt.Key_Up)
+            grow(3)
+            compare(list.rows.first, first)
         }
     }
 }
