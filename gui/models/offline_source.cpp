@@ -24,7 +24,7 @@ struct OfflineSource::Data {
     bool hasDatabase = false;
     base::Status status;
     State state = Closed;
-    std::shared_ptr<inspect::OfflineStore> store;
+    std::shared_ptr<inspect::OfflineStore> store, preview;
     inspect::OfflineInfo info;
     std::shared_ptr<Load> load;  // the results of any other load are ignored
     QTimer progressTimer;
@@ -128,6 +128,8 @@ void OfflineSource::startLoad() {
     const auto load = m_data->load = std::make_shared<Load>();
     setState(Loading);
     if (m_data->store) return replay(load);
+    constexpr int kPreviewDelayMs = 100;  // most databases are open by then
+    QTimer::singleShot(kPreviewDelayMs, this, [this, load] { startPreview(load); });
     onPool(
         this,
         [load, path = m_data->path.toStdString()] { return inspect::OfflineStore::open(path, {}, load->callback()); },
@@ -135,8 +137,23 @@ void OfflineSource::startLoad() {
             if (load != m_data->load) return;
             if (!opened) return finish(opened.error());
             m_data->store = std::move(*opened);
+            m_data->preview.reset();
             m_data->info = m_data->store->info();
             replay(load);
+            emit storeChanged();
+        });
+}
+
+void OfflineSource::startPreview(const std::shared_ptr<Load>& load) {
+    constexpr std::int64_t kPreviewRevisions = 2000;
+    const auto isWanted = [this, load] { return load == m_data->load && m_data->state == Loading && !m_data->store; };
+    if (!isWanted()) return;
+    onPool(
+        this, [path = m_data->path.toStdString()] { return inspect::OfflineStore::preview(path, kPreviewRevisions); },
+        [this, isWanted](std::unique_ptr<inspect::OfflineStore> preview) {
+            if (!preview || !isWanted()) return;
+            m_data->info = preview->info();
+            m_data->preview = std::move(preview);
             emit storeChanged();
         });
 }
@@ -165,6 +182,7 @@ void OfflineSource::setState(State state, const base::Status& status) {
         m_data->progressTimer.start();
     else
         m_data->progressTimer.stop();
+    if (state != Loading && std::exchange(m_data->preview, nullptr)) emit storeChanged();
     emit stateChanged();
     emit progressChanged();
 }
@@ -195,6 +213,7 @@ qreal OfflineSource::progress() const { return m_data->load ? m_data->load->frac
 
 QString OfflineSource::progressText() const {
     if (m_data->state != Loading) return {};
+    if (m_data->preview) return tr("Reading the database; only the latest changes are listed so far…");
     switch (m_data->load->phase()) {
         case inspect::LoadPhase::readingDatabase:
             return tr("Reading the database…");
@@ -207,6 +226,8 @@ QString OfflineSource::progressText() const {
 }
 
 std::shared_ptr<const inspect::OfflineStore> OfflineSource::store() const { return m_data->store; }
+
+std::shared_ptr<const inspect::OfflineStore> OfflineSource::preview() const { return m_data->preview; }
 
 const inspect::OfflineInfo& OfflineSource::info() const { return m_data->info; }
 

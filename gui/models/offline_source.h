@@ -69,7 +69,9 @@ public:
     QString progressText() const;
 
     std::shared_ptr<const inspect::OfflineStore> store() const;  // null until it is readable; usable on any thread
-    const inspect::OfflineInfo& info() const;                    // as of the last storeChanged()
+    // Has only the latest changes of a large database, until store() is readable. At other times it is null.
+    std::shared_ptr<const inspect::OfflineStore> preview() const;
+    const inspect::OfflineInfo& info() const;  // as of the last storeChanged()
 
 signals:
     void pathsChanged();
@@ -85,6 +87,7 @@ private:
     void unload();
     void releaseStore();
     void startLoad();
+    void startPreview(const std::shared_ptr<Load>& load);
     void replay(const std::shared_ptr<Load>& load);
     void finish(const base::Status& status);
     void setState(State state, const base::Status& status = {});

@@ -78,6 +78,30 @@ private Q_SLOTS:
         QVERIFY(directoryContent(path()) == before);
     }
 
+    void previewsTheNewestRevisions_data() { marksWhatOnlyTheWalHas_data(); }
+    void previewsTheNewestRevisions() {
+        QFETCH(bool, lmdb);
+        FakeLog log;
+        for (const char* key : {"old", "changed", "deleted"}) log.put(key, "1");
+        log.puts(300);
+        log.put("changed", "2");
+        etcdserverpb::DeleteRangeRequest erase;
+        erase.set_key("deleted");
+        log.request(RequestField::deleteRange, erase);
+        const auto last = log.put("new", "3");
+        FakeMember{.log = log, .commit = last, .applied = last, .lmdb = lmdb}.write(path());
+
+        const auto preview = OfflineStore::preview(path(), 3);
+        QVERIFY(preview);
+        QCOMPARE(preview->info().revision, OfflineStore::open(path()).value()->info().revision);
+        QCOMPARE(preview->count(allKeys()).value(), 2);
+        QCOMPARE(valueOf(*preview, "changed"), "2");
+        QCOMPARE(valueOf(*preview, "new"), "3");
+        QVERIFY(OfflineStore::preview(path(), 305));
+        QVERIFY(!OfflineStore::preview(path(), 306));  // open() would read no more
+        QVERIFY(!OfflineStore::preview(path("missing"), 3));
+    }
+
     void replaysTransactionsLeasesAndCompactions() {
         FakeLog log;
         const auto stored = log.put("a", "1");

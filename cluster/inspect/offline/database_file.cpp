@@ -118,6 +118,7 @@ std::optional<std::string_view> DatabaseFile::get(mvcc::Bucket bucket, std::stri
 void DatabaseFile::scan(mvcc::Bucket bucket, std::string_view from, std::string_view to, const Visitor& visit) {
     constexpr std::uint64_t kRowsPerReport = 4096;
     if (m_canceled) return;
+    if (bucket == mvcc::Bucket::key) from = std::max<std::string_view>(from, m_firstKeyRow);
     m_view->scan(bucket, from, to, [&](std::string_view key, std::string_view value) {
         noteRead(key.size() + value.size());
         if (bucket == mvcc::Bucket::key && !isConsistentKeyRow(key, value))
@@ -132,6 +133,25 @@ void DatabaseFile::scan(mvcc::Bucket bucket, std::string_view from, std::string_
         if (m_scannedRows++ % kRowsPerReport == 0 && std::this_thread::get_id() == m_progressThread) reportProgress();
         return !m_canceled && visit(key, value);
     });
+}
+
+bool DatabaseFile::skipOlderRevisions(std::int64_t count) {
+    const auto rowKeyOf = [](std::int64_t revision) { return std::string(mvcc::RowKey({revision, 0}, false).view()); };
+    const auto firstRowFrom = [this](const std::string& from) {
+        std::string first;
+        m_view->scan(mvcc::Bucket::key, from, {}, [&first](std::string_view key, std::string_view) {
+            first = key;
+            return false;
+        });
+        return first;
+    };
+    // A view only scans forward, so the newest revision is found one bit at a time.
+    std::int64_t newest = 0;
+    for (std::int64_t bit = std::int64_t{1} << 62; bit > 0; bit /= 2)
+        if (!firstRowFrom(rowKeyOf(newest + bit)).empty()) newest += bit;
+    if (newest <= count) return false;
+    m_firstKeyRow = rowKeyOf(newest - count + 1);
+    return firstRowFrom({}) < m_firstKeyRow;
 }
 
 void DatabaseFile::reportProgress() {

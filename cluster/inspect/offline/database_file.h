@@ -57,6 +57,8 @@ public:
     // Returns the newest revision that the scans so far found no row for; 0 if there is none.
     std::int64_t lastMissingRevision() const { return m_lastMissingRevision; }
     std::int64_t compactRevision();  // 0 if the store was never compacted
+    // Makes scans skip all but the newest `count` revisions. Returns false if there is nothing to skip.
+    bool skipOlderRevisions(std::int64_t count);
     // Scans all rows, but needs no key index.
     base::Result<std::int64_t> readRevision(const ProgressCallback& progress);
 
@@ -77,6 +79,7 @@ private:
     std::unique_ptr<TemporaryFile> m_copy;
     std::unique_ptr<storage::CheckedView> m_view;
     DatabaseFormat m_format = DatabaseFormat::none;
+    std::string m_firstKeyRow;  // scans of the key bucket start no earlier
     ResidentBudget m_budget;
     const ProgressCallback* m_progress = nullptr;
     std::thread::id m_progressThread;

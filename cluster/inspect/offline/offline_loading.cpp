@@ -68,6 +68,20 @@ base::Result<std::unique_ptr<OfflineStore>> OfflineStore::open(const std::string
     return std::unique_ptr<OfflineStore>(new OfflineStore(std::move(state)));
 }
 
+std::unique_ptr<OfflineStore> OfflineStore::preview(const std::string& path, std::int64_t revisions) {
+    auto files = findMemberFiles(path);
+    if (!files || files->inUse || files->database.empty()) return nullptr;
+    auto database = openMemberDatabase(*files);
+    if (!database || !(*database)->skipOlderRevisions(revisions)) return nullptr;
+    auto state = std::make_unique<State>();
+    state->files = std::move(*files);
+    state->database = std::move(*database);
+    state->replayed = std::make_unique<ReplayedStore>(state->database.get());
+    if (!state->replayed->open() || !state->databaseStatus()) return nullptr;
+    state->info.databaseRevision = state->replayed->store().revision();
+    return std::unique_ptr<OfflineStore>(new OfflineStore(std::move(state)));
+}
+
 base::Result<std::unique_ptr<OfflineStore>> OfflineStore::load(const std::string& path, const OfflineOptions& options,
                                                                const ProgressCallback& progress) {
     auto store = open(path, options, progress);

@@ -34,6 +34,10 @@ public:
     // `path` is a data directory, its `member` folder, a database file or a snapshot file.
     static base::Result<std::unique_ptr<OfflineStore>> open(const std::string& path, const OfflineOptions& options = {},
                                                             const ProgressCallback& progress = {});
+    // Quickly indexes only the newest `revisions` of the database, to have something to show while open() runs. Keys
+    // and versions are missing from it, but the ones it lists are the database's newest. Do not call replay() on it.
+    // Returns null if there are no older revisions, or if the files are in use or cannot be read.
+    static std::unique_ptr<OfflineStore> preview(const std::string& path, std::int64_t revisions);
     // Calls open() and replay().
     static base::Result<std::unique_ptr<OfflineStore>> load(const std::string& path, const OfflineOptions& options = {},
                                                             const ProgressCallback& progress = {});

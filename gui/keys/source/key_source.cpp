@@ -74,8 +74,10 @@ void KeySource::openStore() {
     m_reader.reset();
     m_recording = recorded() ? std::make_shared<RecordedStore>() : nullptr;
     m_indexedEvents = 0;
-    if (offline() && m_session->offline()->readable())
-        m_reader = std::make_shared<OfflineReader>(m_session->offline()->store());
+    const auto preview = offline() ? m_session->offline()->preview() : nullptr;
+    if (offline() && (preview || m_session->offline()->readable()))
+        m_reader = std::make_shared<OfflineReader>(preview ? preview : m_session->offline()->store());
+    if (std::exchange(m_previewing, preview != nullptr)) m_store.clear();  // what was read is incomplete
     detectReplacement();
     updateCompactRevision();
     emit changed();

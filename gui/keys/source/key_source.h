@@ -95,6 +95,7 @@ private:
     std::shared_ptr<RecordedStore> m_recording;  // while the recording is being indexed
     std::size_t m_indexedEvents = 0;
     std::int64_t m_compacted = 0;
+    bool m_previewing = false;  // m_reader reads OfflineSource::preview()
 };
 
 }  // namespace raftarium::gui
