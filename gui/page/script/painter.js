@@ -5,6 +5,8 @@
 // This script draws the output of player/drawing_data.cpp. The shape kinds match gui/theme/shape_list.h.
 
 const DISC = 0, ARC = 1, POLYLINE = 2, TRAIL = 3, CONVEX = 4, RECT = 5
+// The views measure text in the app's font. The browser's font can be this much wider, and is then shrunk to fit.
+const WIDEST_FONT = 1.25
 const SANS = 'system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans SC", "PingFang SC", sans-serif'
 const MONO = 'ui-monospace, SFMono-Regular, Menlo, Consolas, "DejaVu Sans Mono", monospace'
 const LEAST_LETTERS = 8
@@ -85,7 +87,7 @@ function paintText(canvas, one) {
   canvas.font = `${one.weight} ${one.pixels}px ${family}`
   let text = one.text
   const width = canvas.measureText(text).width
-  if (width > room && one.shrinks)
+  if (width > room && (one.shrinks || width <= room * WIDEST_FONT))
     canvas.font = `${one.weight} ${Math.max(LEAST_LETTERS, Math.floor(one.pixels * room / width))}px ${family}`
   if (canvas.measureText(text).width > room + 1) text = elided(canvas, text, room)
   const left = one.x / 4, y = (one.y + one.height / 2) / 4
