@@ -84,7 +84,8 @@ void Session::reset() {
     observe::HistoryOptions options;
     options.folder = m_historyFolder;
     if (!m_historyFolder.empty()) options.eventsMax = kEventsInFileMax;
-    m_history = std::make_unique<observe::History>(options);
+    // The models below emit signals while they still point to the previous history, so it must outlive them.
+    const auto previous = std::exchange(m_history, std::make_unique<observe::History>(options));
     m_history->setExecutor([](std::function<void()> job) { QThreadPool::globalInstance()->start(std::move(job)); });
     m_timeline = {};
     m_marks.open({});

@@ -211,6 +211,11 @@ void TestWorkspaces::oldRecordsAreLinkedOffline() {
         QCOMPARE(links->index(), 4.0);
         session.selection()->selectEntry(1, 2);
         QCOMPARE(links->chips()[CrossLinks::Revision].toMap()["hint"].toString(), "This entry changed no keys.");
+
+        // The window reads the links while the files are closed. This must not touch a freed history.
+        connect(links, &CrossLinks::changed, links, [links] { links->write(); });
+        session.opening("recovered", {});
+        QVERIFY(links->chips().isEmpty());
     }
 }
 
