@@ -96,6 +96,18 @@ private Q_SLOTS:
         QVERIFY(directoryContent(path()) == before);
     }
 
+    void forcesTheMemberWithTheHighestCommit() {
+        write(1, 35, 33, 25);
+        write(2, 35, 29, 29);
+        write(3, 19, 18, 15);
+        const PostMortemReport report = examine();
+        QCOMPARE(recommendedName(report), "m2");
+        QCOMPARE(optionsOf(report).at(1), "force-new-cluster m1 33 r30 2 writes");
+        QVERIFY(report.options[0].notes.empty());  // m3 cannot win an election
+        std::filesystem::remove_all(path("d2"));
+        QVERIFY(examine().options.at(0).notes.at(0).english().ends_with("older log could otherwise win."));
+    }
+
     void saysWhatMissingMembersHide() {
         write(3, 35, 33, 31);
         const PostMortemReport report = examine();

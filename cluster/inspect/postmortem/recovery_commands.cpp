@@ -140,6 +140,19 @@ void addRestoreSteps(const Examination& exam, RecoveryOption& option) {
                      true}};
 }
 
+// A member grants its vote only to a log that is at least as up to date as its own. A missing log may be older.
+bool olderLogCanWin(const Examination& exam, const MemberEvidence& source) {
+    return std::any_of(exam.configurations.begin(), exam.configurations.end(), [&](const Configuration& each) {
+        MemberIds older;
+        for (const auto& [id, member] : each.membership.members) older.insert(id);
+        for (const MemberPosition position : exam.ranked) {
+            const MemberEvidence& other = exam.members[position];
+            if (other.hasIntactWal() && other.logEnd() >= source.logEnd()) older.erase(other.report.id);
+        }
+        return each.hasQuorum(older);
+    });
+}
+
 void addOptionNotes(const Examination& exam, RecoveryOption& option, bool hasLeases) {
     const MemberEvidence& source = exam.members[option.members.front()];
     const MemberReport& member = source.report;
@@ -155,10 +168,15 @@ void addOptionNotes(const Examination& exam, RecoveryOption& option, bool hasLea
              {entryCountText(option.lostEntries.size()), indexRangeText(option.lostEntries)});
     }
     if (option.notes.size() > position) option.lossNote = position;
+    if (const MemberPosition best = exam.ranked.front();
+        option.kind == RecoveryKind::forceNewCluster && source.knownCommit() > exam.members[best].knownCommit())
+        note(RAFTARIUM_TEXT("PostMortem", "This uses {0}, because it recorded a higher commit index than {1}."),
+             {exam.nameOf(option.members.front()), exam.nameOf(best)});
     if (option.kind != RecoveryKind::quorum) {
         note(RAFTARIUM_TEXT("PostMortem",
                             "Keep the other members stopped, and add them back later with empty data directories."));
-    } else if (exam.configurations.back().membership.members.size() > option.members.size()) {
+    } else if (exam.configurations.back().membership.members.size() > option.members.size() &&
+               olderLogCanWin(exam, source)) {
         note(RAFTARIUM_TEXT("PostMortem",
                             "Start the remaining members only after a leader is elected, because a member with an "
                             "older log could otherwise win."));

@@ -73,7 +73,14 @@ std::optional<RecoveryOption> quorumOption(const Examination& exam) {
     return option;
 }
 
+raft::Index firstLostIndex(const Examination& exam, const RecoveryOption& option) {
+    const raft::Index conflict = exam.members[option.members.front()].report.divergesAt;
+    return conflict != 0 ? std::min(conflict, option.upToIndex + 1) : option.upToIndex + 1;
+}
+
+// The recommended member may have recorded a lower commit than another member, and would then lose more.
 std::optional<RecoveryOption> forceNewOption(const Examination& exam) {
+    std::optional<RecoveryOption> best;
     for (const MemberPosition position : exam.ranked) {
         const MemberEvidence& member = exam.members[position];
         // etcd cannot force a cluster from a learner, and it discards the entries beyond its recorded commit.
@@ -84,9 +91,9 @@ std::optional<RecoveryOption> forceNewOption(const Examination& exam) {
         option.title = {RAFTARIUM_TEXT("PostMortem", "{0} alone"), {exam.nameOf(position)}};
         option.members = {position};
         option.upToIndex = etcd ? member.knownCommit() : std::max(member.knownCommit(), member.report.lastIndex);
-        return option;
+        if (!best || firstLostIndex(exam, option) > firstLostIndex(exam, *best)) best = std::move(option);
     }
-    return std::nullopt;
+    return best;
 }
 
 std::optional<RecoveryOption> databaseOption(const Examination& exam) {
@@ -116,11 +123,6 @@ std::optional<RecoveryOption> replayOption(const Examination& exam) {
         option->upToIndex = member.report.lastIndex;
     }
     return option;
-}
-
-raft::Index firstLostIndex(const Examination& exam, const RecoveryOption& option) {
-    const raft::Index conflict = exam.members[option.members.front()].report.divergesAt;
-    return conflict != 0 ? std::min(conflict, option.upToIndex + 1) : option.upToIndex + 1;
 }
 
 base::Status countLosses(Examination& exam, std::vector<RecoveryOption>& options) {
