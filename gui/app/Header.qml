@@ -122,15 +122,21 @@ Item {
             anchors.verticalCenter: parent.verticalCenter
             visible: !root.empty && root.session.clusterName.length > 0 && source.nameWidth > 56 * Theme.u
             width: Math.min(implicitWidth, source.nameWidth)
-            text: root.description()
-            isData: root.offline && text === root.session.clusterName
+            text: fullName.advanceWidth <= source.nameWidth ? fullName.text : root.session.clusterName
+            isData: text === root.session.clusterName
             quiet: true
+
+            TextMetrics {
+                id: fullName
+                font: sourceName.font
+                text: root.description()
+            }
         }
         TextLabel {
             objectName: "etcdVersion"
             anchors.verticalCenter: parent.verticalCenter
             visible: root.etcdVersion.length > 0
-                     && sourceName.implicitWidth + source.spacing + implicitWidth <= source.nameWidth
+                     && fullName.advanceWidth + source.spacing + implicitWidth <= source.nameWidth
             text: `· etcd ${root.etcdVersion}`
             isData: true
             quiet: true
@@ -138,7 +144,7 @@ Item {
         MemberChooser {
             id: chooser
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.session.offline.postMortem && root.workspace !== "cluster"
+            visible: root.session.offline.postMortem && root.workspace === "keys"  // WAL has its own switch
             source: root.session.offline
         }
         AccessBadge {
@@ -212,7 +218,8 @@ Item {
         caption: root.caption
         workspace: root.workspace
         remote: remote.guest
-        room: buttons.x - Theme.gap - source.x - source.badgesWidth - (root.room > 1220 ? 66 * Theme.u : 0)
+        room: buttons.x - Theme.gap - source.x - source.badgesWidth
+              - (root.room > (root.stageShown ? 1400 : 1220) ? 66 * Theme.u : 0)
     }
     Row {
         id: buttons

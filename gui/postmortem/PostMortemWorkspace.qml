@@ -39,7 +39,13 @@ FocusScope {
         objectName: "postMortem"
         session: root.session
         active: root.visible
-        onClusterCreated: name => root.clusterRequested(name)
+        onClusterCreated: name => {
+            const revision = analysis.plan.revision  // opening the cluster closes the report
+            root.clusterRequested(name)
+            if (revision.length > 0)
+                root.session.actions.say(qsTr("Created %1 from a copy, at revision %2.").arg(name).arg(revision), "",
+                                         false)
+        }
     }
     ExaminationStatus {
         id: status

@@ -98,7 +98,7 @@ Rectangle {
         StatusValue {
             id: idle
             visible: root.parts.includes(idle)
-            name: qsTr("nothing was started")
+            name: qsTr("files on disk")
         }
         StatusValue {
             id: leader

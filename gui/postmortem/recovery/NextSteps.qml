@@ -73,6 +73,7 @@ ReportCard {
             }
             OptionList {
                 id: options
+                enabled: !root.postMortem.clusterCopy.running
                 width: steps.width
                 postMortem: root.postMortem
                 compact: root.compact

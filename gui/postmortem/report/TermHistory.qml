@@ -15,7 +15,8 @@ ReportCard {
     // Every term gets the minimum width, and the terms share the rest in proportion to their entries.
     readonly property reportTermRow totals: postMortem.termTotals
     readonly property real em: Theme.smallSize * (compact ? 1 : 1.2)
-    readonly property real spareWidth: Math.max(0, list.width - (list.count - 1) * list.spacing - totals.widthMin * em)
+    readonly property real gapsWidth: (postMortem.terms.count - 1) * list.spacing
+    readonly property real spareWidth: Math.max(0, list.width - gapsWidth - totals.widthMin * em)
 
     function takeFocus() {
         list.forceActiveFocus(Qt.TabFocusReason)
