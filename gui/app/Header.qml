@@ -219,7 +219,7 @@ Item {
         workspace: root.workspace
         remote: remote.guest
         room: buttons.x - Theme.gap - source.x - source.badgesWidth
-              - (root.room > (root.stageShown ? 1400 : 1220) ? 66 * Theme.u : 0)
+              - (root.room > 1220 && !root.stageShown ? 66 * Theme.u : 0)
     }
     Row {
         id: buttons

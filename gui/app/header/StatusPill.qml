@@ -33,7 +33,8 @@ Rectangle {
     }
     readonly property var parts: {
         let used = 2 * inset
-        return wanted.filter(part => (used += part.implicitWidth) <= room)
+        const nameWidth = aboveStage ? 90 * Theme.u : 0  // the cluster's name is more important than the phase
+        return wanted.filter(part => (used += part.implicitWidth + (part === phase ? nameWidth : 0)) <= room)
     }
 
     implicitWidth: row.x + row.width + inset
