@@ -166,7 +166,7 @@ private Q_SLOTS:
         QCOMPARE(optionsOf(report).at(0), "quorum m3 m1 35 r32 no known writes");
 
         std::filesystem::remove_all(path("d3/member/wal"));
-        QVERIFY(warns(examine(), WarningKind::damagedDatabase, "Member m3: The snapshot's SHA-256"));
+        QVERIFY(warns(examine(), WarningKind::damagedDatabase, "Member d3: The snapshot's SHA-256"));
     }
 
     void doesNotGuessWithoutAConsistentIndex() {
