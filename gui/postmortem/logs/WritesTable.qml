@@ -18,6 +18,7 @@ Item {
     readonly property real rowHeight: Math.round(Theme.smallSize * (compact ? 1.45 : 1.6))
     readonly property real characterWidth: 0.62 * Theme.smallSize * 15 / Theme.bodySize
     readonly property int indexDigits: Math.max(5, postMortem.longestMember.lastIndex.length)
+    property real statusWidth: 6 * Theme.smallSize  // of the longest status shown so far, in pixels
 
     implicitHeight: head.height + rowHeight * Math.max(1, Math.min(list.count, compact ? 3 : 4))
 
@@ -31,7 +32,7 @@ Item {
             { title: qsTr("Index"), width: root.characterWidth * root.indexDigits },
             { title: root.postMortem.writesTitle },
             { title: qsTr("Stored on"), width: 110, from: 720 },
-            { title: qsTr("Status"), width: Math.min(41 * root.characterWidth, 0.4 * root.width) }
+            { title: qsTr("Status"), width: Math.min((root.statusWidth + 2) * 15 / Theme.bodySize, 0.4 * root.width) }
         ]
     }
     SmallText {
@@ -119,6 +120,7 @@ Item {
                 text: line.row.status
                 isData: false
                 color: line.row.committed ? Theme.color.text : Theme.color.warning
+                onImplicitWidthChanged: root.statusWidth = Math.max(root.statusWidth, Math.ceil(implicitWidth))
             }
         }
     }

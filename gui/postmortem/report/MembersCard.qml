@@ -12,8 +12,11 @@ import Raftarium.Widgets
 ReportCard {
     id: root
 
-    readonly property bool narrow: width < 48 * Theme.smallSize + 130 * Theme.u + head.nameWidth
-                                           + (compact ? 0 : head.folderWidth + 32 * Theme.u)
+    // The commands name folders, so the Folder column stays as long as it fits next to the short titles.
+    readonly property real spareWidth: width - 48 * Theme.smallSize - 130 * Theme.u - head.nameWidth
+    readonly property real folderSpace: head.folderWidth + 32 * Theme.u
+    readonly property bool foldersShown: spareWidth + 10 * Theme.smallSize >= folderSpace
+    readonly property bool narrow: spareWidth < (foldersShown ? folderSpace : 0)
     readonly property reportMemberRow longest: postMortem.longestMember
 
     function takeFocus() {
@@ -49,7 +52,8 @@ ReportCard {
         spacing: (root.width < 48 * Theme.smallSize ? 7 : root.compact ? 13 : 16) * Theme.u
         columns: [
             root.column(qsTr("Name"), Math.max(nameWidth, root.titleWidth), false),
-            Object.assign(root.column(qsTr("Folder"), folderWidth, false), { from: root.compact ? Infinity : 700 }),
+            Object.assign(root.column(qsTr("Folder"), folderWidth, false),
+                          { from: root.foldersShown ? 0 : Infinity }),
             root.column(root.narrow ? qsTr("Term") : qsTr("Last term"), 5 * digit, true),
             root.column(root.narrow ? qsTr("Index") : qsTr("Last index"), indexWidth, true),
             root.column(root.narrow ? qsTr("Commit") : qsTr("Recorded commit"), indexWidth, true),
