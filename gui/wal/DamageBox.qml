@@ -13,6 +13,7 @@ Column {
 
     required property RecordBytes bytes
     property int held: -1  // a byte of the record
+    property int flipped: -1  // the last bit that was tried, counted from the start of the record
     readonly property string bits: bytes.any ? bytes.bitsAt(held) : ""
     readonly property real toldBottom: box.visible ? box.y + box.height : 0  // of what became of the copy
 
@@ -21,7 +22,11 @@ Column {
     DamageTrial { id: trial; bytes: root.bytes }
     Connections {
         target: root.bytes
-        function onRecordChanged() { if (trial.outcome !== DamageTrial.Running) trial.clear() }
+        function onRecordChanged() {
+            root.flipped = -1
+            if (trial.outcome !== DamageTrial.Running)
+                trial.clear()
+        }
     }
 
     TextLabel {  // as high as what takes its place, so that a byte that is clicked stays where it is
@@ -50,6 +55,7 @@ Column {
                     required property int index
                     required property string modelData
                     small: true
+                    primary: trial.outcome !== DamageTrial.None && root.flipped === 8 * root.held + index
                     isData: true
                     leftPadding: 0
                     rightPadding: 0
@@ -57,7 +63,10 @@ Column {
                     text: modelData
                     enabled: trial.outcome !== DamageTrial.Running
                     hint: qsTr("Flip bit %1 of this byte in a copy of the WAL, then start a node from that copy").arg(7 - index)
-                    onClicked: trial.flip(root.held, 7 - index)
+                    onClicked: {
+                        root.flipped = 8 * root.held + index
+                        trial.flip(root.held, 7 - index)
+                    }
                 }
             }
         }
@@ -66,7 +75,10 @@ Column {
             text: qsTr("Truncate the copy here")
             enabled: trial.outcome !== DamageTrial.Running
             hint: qsTr("Cut off the copy just before this byte to simulate an interrupted write")
-            onClicked: trial.cut(root.held)
+            onClicked: {
+                root.flipped = -1
+                trial.cut(root.held)
+            }
         }
     }
     Rectangle {

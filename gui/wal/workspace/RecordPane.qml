@@ -75,7 +75,7 @@ FocusScope {
             width: heading.width - x
             height: heading.height
             visible: text.length > 0
-            text: root.list.error
+            text: root.list.error.charAt(0).toUpperCase() + root.list.error.slice(1)
             color: Theme.color.danger
             Accessible.role: Accessible.AlertMessage
             Accessible.name: text

@@ -83,6 +83,7 @@ SelectableRow {
         width: root.columns.crc - x + root.columns.letter
         height: root.height
         spans: root.row.result
+        onImplicitWidthChanged: root.columns.widestResult = Math.max(root.columns.widestResult, implicitWidth)
 
         HoverHandler { id: hover }
         Hint {
