@@ -41,6 +41,7 @@ FocusScope {
         x: title.x + title.width + Theme.gap
         width: copy.x - x - Theme.gapSmall
         text: root.details.position
+        elide: Text.ElideLeft  // the list shows the index too, but may have no room for the offset
         quiet: true
     }
     CopyMenuButton {
