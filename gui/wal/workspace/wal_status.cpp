@@ -30,7 +30,7 @@ QList<WalSpan> WalStatus::summary() const {
                 .arg(overview.firstIndex())
                 .arg(overview.lastIndex()));
     const inspect::WalMark& state = overview.hardState();
-    if (state.term != 0) add(tr("commit %1").arg(state.index));
+    if (state.term != 0) add(tr("recorded commit %1").arg(state.index));
     if (state.vote != 0 && !m_brief)
         add(tr("voted for %1").arg(say(inspect::memberText(state.vote, m_log->log().names()))));
     return {{tr("%Ln records", nullptr, static_cast<int>(m_log->total())), QStringLiteral("name")},
