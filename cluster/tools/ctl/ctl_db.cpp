@@ -120,6 +120,11 @@ public:
             m_pending += m_arguments.json ? (count > 0 ? "," : "") + versionJson(version, m_arguments)
                                           : m_textFormat(version, m_arguments);
             ++count;
+            if (!m_arguments.decode && !m_arguments.json && !m_suggestedDecode &&
+                version.value.starts_with(std::string_view("k8s\0", 4))) {
+                printNote("Note: add --decode to print Kubernetes objects as YAML");
+                m_suggestedDecode = true;
+            }
             if (version.origin != ChangeOrigin::database) ++walOnly;
             if (version.origin == ChangeOrigin::walBeyondCommit) ++beyondCommit;
         }
@@ -133,6 +138,7 @@ private:
     const Arguments& m_arguments;
     TextFormat m_textFormat;
     std::string m_pending;
+    bool m_suggestedDecode = false;
 };
 
 // Tells an operator who reads a deleted key where its last value is.
@@ -182,7 +188,9 @@ base::Status runHistory(const Arguments& arguments) {
         if (more) before = page->versions.back().modRevision;
     }
     if (arguments.json) return {};
-    if (printer.count == 0) printNote("Note: the store has no versions of " + base::byteText(arguments.key));
+    if (printer.count == 0)
+        printNote("Note: the store has no versions of " + base::byteText(arguments.key) +
+                  "; to list its keys, run db get PATH '' --prefix --keys-only");
     if (info.compactRevision > 0)
         printNote("Note: the history before revision " + std::to_string(info.compactRevision) + " has been compacted");
     return {};

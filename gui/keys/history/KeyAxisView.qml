@@ -82,15 +82,22 @@ Item {
                 required property axisBandRow row
                 readonly property real free: Math.max(compacted.visible ? compacted.x + compacted.width + Theme.gap : 0,
                                                       row.previousEnd < 0 ? 0 : row.previousEnd + Theme.gap)
-                // That of now may begin before its band, which is often short.
-                readonly property real least: row.deleted === 0 ? labels.width - implicitWidth - Theme.gapSmall
-                                                                : labels.width
+                // The label of the current generation may start before its band, which is often short.
+                readonly property real least: row.deleted !== 0 ? labels.width
+                    : labels.width - full.advanceWidth - Theme.gapSmall - 1
                 x: Math.max(Math.min(band.row.from - 10 * Theme.u, least), free)
                 width: Math.max(0, Math.min(band.row.to, labels.width) - x - Theme.gapSmall)
                 visible: width > 5 * Theme.smallSize
-                text: root.generationLabel(band.row.number, band.row.created, band.row.deleted)
+                text: full.advanceWidth <= width || row.number === 0 ? full.text : qsTr("Generation %1").arg(row.number)
+                elide: row.number === 0 ? Text.ElideRight : Text.ElideMiddle  // the number stays visible
                 quiet: band.row.deleted !== 0
                 font.pixelSize: Theme.smallSize
+
+                TextMetrics {
+                    id: full
+                    font: band.font
+                    text: root.generationLabel(band.row.number, band.row.created, band.row.deleted)
+                }
             }
         }
     }

@@ -80,6 +80,8 @@ Item {
                     : qsTr("Now: version %1 · created %2 · modified %3").arg(root.history.version)
                         .arg(String(root.history.created)).arg(String(root.history.modified)))
                 : root.history.modified > 0 ? qsTr("Deleted at revision %1").arg(String(root.history.modified))
+                : root.history.asOf > 0 && root.history.asOf < root.history.compactRevision
+                    ? qsTr("Revision %1 has been compacted").arg(String(root.history.asOf))
                 : root.history.truncated
                     ? qsTr("Revision %1 is older than the loaded history").arg(String(root.history.asOf))
                 : qsTr("Did not exist at revision %1").arg(String(root.history.asOf))

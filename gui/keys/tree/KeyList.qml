@@ -31,6 +31,10 @@ FocusScope {
         list.currentIndex = row
         list.positionViewAtIndex(row, ListView.Contain)
     }
+    function enter() {
+        list.forceActiveFocus()
+        walk(tree.searches ? 0 : list.currentIndex)
+    }
     function pick(row: int) {
         list.currentIndex = row
         const item = list.itemAtIndex(row) as KeyRow

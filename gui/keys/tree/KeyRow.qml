@@ -86,10 +86,12 @@ Rectangle {
     }
     TextLabel {
         id: label
-        // In the overview, a name also takes the columns that its row leaves empty.
-        readonly property int lastColumn: row.overview && !row.later && number.text.length === 0 ? 4 : 0
+        // In the overview, a name also takes the room that its row's count leaves free.
+        readonly property real end: row.overview && !row.later
+            ? number.x + number.width - number.implicitWidth - Theme.gap
+            : row.table.places[0].x + row.table.places[0].width
         x: arrow.x + arrow.width
-        width: Math.max(0, row.table.places[lastColumn].x + row.table.places[lastColumn].width - x)
+        width: Math.max(0, end - x)
         height: parent.height
         text: row.escaped ? row.markup(row.name) : row.name
         textFormat: row.escaped ? Text.StyledText : Text.PlainText

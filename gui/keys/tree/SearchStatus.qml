@@ -33,6 +33,9 @@ RowLayout {
             : root.stopped ? qsTr("Stopped after %1 of %Ln keys", "", root.tree.toSearch).arg(root.searched)
             : root.completeText
         quiet: true
+        wrapMode: Text.Wrap
+        fontSizeMode: Text.Fit
+        minimumPixelSize: 10
         font.pixelSize: Theme.smallSize
     }
     PushButton {

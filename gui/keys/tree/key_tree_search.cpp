@@ -54,7 +54,8 @@ void KeyTree::takeMatches(base::Result<KeyMatches> found, quint64 round) {
     m_partInFlight = false;
     if (!found) {
         m_searching = false;
-        fail(found.error(), 0);
+        const auto boundary = static_cast<std::int64_t>(m_source ? m_source->compactRevision() : 0);
+        fail(found.error(), m_revision > 0 && m_revision < boundary ? boundary : 0);
         return;
     }
     KeyPage page;

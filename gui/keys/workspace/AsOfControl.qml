@@ -21,11 +21,14 @@ ColumnLayout {
     enabled: browser.newest > 0
     opacity: enabled ? 1 : 0  // until the store has been read
 
-    RowLayout {
-        spacing: Theme.gapSmall + 2
+    // The rows use anchors, because a nested layout kept the widths from before the store was read.
+    Item {
+        Layout.fillWidth: true
+        implicitHeight: field.height
 
         TextLabel {
-            Layout.fillWidth: true
+            width: field.x - Theme.gapSmall
+            height: field.height
             text: qsTr("As of revision")
             font.pixelSize: Theme.smallSize
             font.weight: Font.DemiBold
@@ -34,6 +37,8 @@ ColumnLayout {
         }
         RevisionField {
             id: field
+            anchors.right: latest.left
+            anchors.rightMargin: Theme.gapSmall + 2
             revision: root.shown
             newest: root.browser.newest
             horizontalAlignment: TextInput.AlignHCenter
@@ -41,7 +46,9 @@ ColumnLayout {
             onRevisionEntered: revision => root.browser.pin(revision)
         }
         PushButton {
-            Layout.preferredHeight: field.height
+            id: latest
+            anchors.right: parent.right
+            height: field.height
             small: true
             text: qsTr("Latest")
             enabled: root.browser.pinned
@@ -55,8 +62,12 @@ ColumnLayout {
         newest: root.browser.newest
         onMoved: root.browser.pin(value)
     }
-    RowLayout {
+    Item {
+        Layout.fillWidth: true
+        implicitHeight: oldest.height
+
         TextLabel {
+            id: oldest
             text: String(root.browser.oldest)
             isData: true
             fixed: true
@@ -64,13 +75,17 @@ ColumnLayout {
             font.pixelSize: Theme.smallSize - 1
         }
         TextLabel {
-            Layout.fillWidth: true
+            anchors.left: oldest.right
+            anchors.right: newest.left
+            anchors.verticalCenter: parent.verticalCenter
             horizontalAlignment: Text.AlignHCenter
             text: root.browser.asOf > 0 ? qsTr("◆ changed since") : ""
             color: Theme.color.warning
             font.pixelSize: Theme.smallSize - 1
         }
         TextLabel {
+            id: newest
+            anchors.right: parent.right
             text: String(root.browser.newest)
             isData: true
             fixed: true

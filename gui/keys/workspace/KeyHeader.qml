@@ -16,6 +16,8 @@ Item {
     readonly property bool narrow: width < 800 * Theme.u
     readonly property string note: history.written && !history.exists && history.modified > 0
         ? qsTr("Deleted at revision %1").arg(String(history.modified))
+        : !history.exists && history.asOf > 0 && history.asOf < history.compactRevision
+        ? qsTr("Revision %1 has been compacted").arg(String(history.asOf))
         : history.written && !history.exists && !history.truncated
         ? qsTr("Did not exist at revision %1").arg(String(history.asOf))
         : lines.shownBytes < lines.bytes

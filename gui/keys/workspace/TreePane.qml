@@ -68,7 +68,8 @@ FocusScope {
             placeholderText: scope.current === 1 ? qsTr("Search values") : qsTr("Search keys")
             font.family: length > 0 ? Theme.mono : Theme.sans
             font.pixelSize: Theme.smallSize
-            Keys.onDownPressed: root.takeFocus()
+            Keys.onDownPressed: list.enter()
+            onAccepted: list.enter()
             Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape
             Keys.onEscapePressed: length > 0 ? clear() : root.takeFocus()
 

@@ -77,8 +77,7 @@ Item {
             keyClick(Qt.Key_F, Qt.ControlModifier)
             typeText("conf")
             shown("shop/config")
-            keyClick(Qt.Key_Down)
-            keyClick(Qt.Key_Down)
+            keyClick(Qt.Key_Return)
             comparesPair(second, third)
             tryCompare(bench.session.links, "revision", third, patience)
 
