@@ -41,8 +41,8 @@ public:
                 m_page.keys = response->count;
                 m_options.revision = m_page.revision;  // the whole page comes from one revision
             }
-            if (const auto before = std::exchange(m_keysFromBranch, std::nullopt); before && response->count >= 0)
-                m_page.items.back().keys = *before - response->count;
+            const std::int64_t before = std::exchange(m_keysFromBranch, std::nullopt).value_or(kUncounted);
+            if (before >= 0 && response->count >= 0) m_page.items.back().keys = before - response->count;
             const bool late = isLate();
             const bool tookAll = addItems(*response, late);
             if (tookAll && !response->more) return std::move(m_page);
