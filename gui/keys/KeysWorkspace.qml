@@ -57,6 +57,7 @@ FocusScope {
         session: root.session
         onWritten: key => {
             browser.pin(0)
+            browser.history.clear()  // so that the new version is selected even if the key already was
             browser.history.choose(key)
         }
     }

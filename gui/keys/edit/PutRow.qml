@@ -124,6 +124,11 @@ Item {
             after: area
             readOnly: root.editing
             onTextChanged: draft.dismiss()
+            Keys.onReturnPressed: event => {
+                event.accepted = (event.modifiers & Qt.ControlModifier) !== 0
+                if (event.accepted)
+                    root.write()
+            }
             onAccepted: area.begin()
             Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape  // else it is the window's
             Keys.onEscapePressed: root.leave()

@@ -153,9 +153,12 @@ Rectangle {
             Keys.onShortcutOverride: event => event.accepted = event.key === Qt.Key_Escape  // else it is the window's
             Keys.onEscapePressed: root.escaped()
             TextLabel {
-                anchors { fill: parent; leftMargin: Theme.gap }
+                anchors.fill: parent
+                anchors.leftMargin: Theme.gap
+                anchors.topMargin: area.topPadding
                 visible: area.length === 0
                 text: area.placeholderText
+                verticalAlignment: Text.AlignTop
                 quiet: true
                 fixed: true
             }

@@ -115,11 +115,12 @@ void KeyHistory::restoreSelection() {
     emit pairChanged();
 }
 
-// Shows the key of a revision that was selected elsewhere in the window, once per selection.
+// Shows the key of the revision, log entry or WAL record that was selected elsewhere, once per selection.
 void KeyHistory::followSelection() {
     if (!m_active || !m_source || !m_source->selection() || !m_source->ready()) return;
     const auto* revision = std::get_if<observe::RevisionRef>(&m_source->session()->selection()->subject());
-    const std::int64_t now = revision ? revision->main : 0;
+    const std::int64_t now =
+        revision ? revision->main : static_cast<std::int64_t>(m_source->session()->links()->revision());
     if (m_source->offline() && static_cast<double>(now) > m_source->offlineRevision()) return;  // not replayed yet
     if (std::exchange(m_source->selection()->handledRevision, now) != now) findRevision(static_cast<double>(now));
 }

@@ -63,6 +63,7 @@ void KeySource::setSession(Session* session) {
         connect(session, &Session::frameAdvanced, this, &KeySource::updateCompactRevision);
         connect(session->api(), &ClusterApi::endpointsChanged, this, &KeySource::changed);
         connect(session->selection(), &Selection::changed, this, &KeySource::selected);
+        connect(session->links(), &CrossLinks::changed, this, &KeySource::selected);  // its revision may be found later
         connect(m_selection, &KeySelection::pinnedRevisionChanged, this, &KeySource::pinnedRevisionChanged);
     }
     openStore();
