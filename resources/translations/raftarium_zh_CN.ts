@@ -1941,6 +1941,10 @@
         <source>The node starts without detecting any damage</source>
         <translation>副本启动了，没有检测到损坏</translation>
     </message>
+    <message>
+        <source>This byte is hidden.</source>
+        <translation>此字节已隐藏。</translation>
+    </message>
 </context>
 <context>
     <name>DamageSection</name>
@@ -3265,14 +3269,6 @@
         <source>Fields of the record</source>
         <translation>记录的字段</translation>
     </message>
-    <message>
-        <source>Hide the Secret’s data</source>
-        <translation>隐藏 Secret 的数据</translation>
-    </message>
-    <message>
-        <source>Show the Secret’s data</source>
-        <translation>显示 Secret 的数据</translation>
-    </message>
 </context>
 <context>
     <name>FilterBar</name>
@@ -4044,6 +4040,10 @@
         <source>Show older changes. Only the most recent history is loaded.</source>
         <translation>更早的变更。仅加载了最近的历史。</translation>
     </message>
+    <message>
+        <source>Generation %1</source>
+        <translation>第 %1 代</translation>
+    </message>
 </context>
 <context>
     <name>KeyDetail</name>
@@ -4119,6 +4119,10 @@
         <source>Recreates the key with the value from revision %1, unless another client has already recreated the key.</source>
         <translation>用修订版本&#xa0;%1 的值重新创建这个键，仅当其他人没有创建它时。</translation>
     </message>
+    <message>
+        <source>Revision %1 has been compacted</source>
+        <translation>修订版本&#xa0;%1 已被压缩</translation>
+    </message>
 </context>
 <context>
     <name>KeyHeader</name>
@@ -4139,6 +4143,10 @@
     <message>
         <source>Copy the key</source>
         <translation>复制键</translation>
+    </message>
+    <message>
+        <source>Revision %1 has been compacted</source>
+        <translation>修订版本&#xa0;%1 已被压缩</translation>
     </message>
 </context>
 <context>
@@ -4238,6 +4246,10 @@
     <message>
         <source>Count</source>
         <translation>数量</translation>
+    </message>
+    <message>
+        <source>Deleted at</source>
+        <translation>删除于</translation>
     </message>
 </context>
 <context>
@@ -5901,6 +5913,10 @@
     <message>
         <source>Where the logs end</source>
         <translation>各日志的末尾</translation>
+    </message>
+    <message>
+        <source>Open in WAL</source>
+        <translation>在 WAL 中打开</translation>
     </message>
 </context>
 <context>
@@ -7601,10 +7617,6 @@
         <translation>无法在 {0} 中写入临时文件：{1}；请把 TMPDIR 设为有剩余空间的目录</translation>
     </message>
     <message>
-        <source>cannot search files for deleted keys; choose an earlier revision to see them</source>
-        <translation>无法在文件中搜索已删除的键；请选择更早的修订版本来查看</translation>
-    </message>
-    <message>
         <source>This store is large, so older entries are replayed only on request.</source>
         <translation>此存储较大，因此更早的条目仅在请求时重放。</translation>
     </message>
@@ -8715,16 +8727,24 @@
         <source>The cluster is in a joint configuration, so a quorum needs a majority of both the old and the new voters.</source>
         <translation>集群处于联合配置中，因此法定人数同时需要新旧两组投票成员的多数派。</translation>
     </message>
+    <message>
+        <source>This uses {0}, because it recorded a higher commit index than {1}.</source>
+        <translation>此方案使用 {0}，因为它记录的提交索引高于 {1}。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Member {0}: {1}</source>
+        <translation>成员 {0}：{1}</translation>
+    </message>
 </context>
 <context>
     <name>PostMortemWorkspace</name>
     <message>
-        <source>Open in WAL</source>
-        <translation>在 WAL 中打开</translation>
-    </message>
-    <message>
-        <source>Copy command</source>
-        <translation>复制命令</translation>
+        <source>Created %1 from a copy, at revision %2.</source>
+        <translation>已从副本创建 %1，修订版本为 %2。</translation>
     </message>
 </context>
 <context>
@@ -9027,18 +9047,6 @@
     <message>
         <source>padding</source>
         <translation>填充</translation>
-    </message>
-    <message>
-        <source>none yet</source>
-        <translation>还没有</translation>
-    </message>
-    <message>
-        <source>commit %1, term %2, vote %3</source>
-        <translation>提交 %1，任期&#xa0;%2，投票 %3</translation>
-    </message>
-    <message>
-        <source>commit %1, term %2, no vote</source>
-        <translation>提交 %1，任期&#xa0;%2，未投票</translation>
     </message>
     <message>
         <source>Hover over a byte to see its bits.</source>
@@ -10285,6 +10293,17 @@
     </message>
 </context>
 <context>
+    <name>SecretButton</name>
+    <message>
+        <source>Hide the Secret’s data</source>
+        <translation>隐藏 Secret 的数据</translation>
+    </message>
+    <message>
+        <source>Show the Secret’s data</source>
+        <translation>显示 Secret 的数据</translation>
+    </message>
+</context>
+<context>
     <name>SecurityPanel</name>
     <message>
         <source>No cluster is open</source>
@@ -10975,10 +10994,6 @@
         <translation>%1/%2 运行中</translation>
     </message>
     <message>
-        <source>nothing was started</source>
-        <translation>未启动任何进程</translation>
-    </message>
-    <message>
         <source>leader</source>
         <translation>领导者</translation>
     </message>
@@ -10997,6 +11012,10 @@
     <message>
         <source>revision</source>
         <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>files on disk</source>
+        <translation>磁盘文件</translation>
     </message>
 </context>
 <context>
@@ -12908,6 +12927,14 @@
     <message>
         <source>proposed by {0}</source>
         <translation>由 {0} 提议</translation>
+    </message>
+    <message>
+        <source>1 key, {0}</source>
+        <translation>1 个键，{0}</translation>
+    </message>
+    <message>
+        <source>{0} keys, {1}</source>
+        <translation>{0} 个键，{1}</translation>
     </message>
 </context>
 <context>
@@ -14998,6 +15025,10 @@
         <source>Replaying the WAL…</source>
         <translation>正在重放 WAL…</translation>
     </message>
+    <message>
+        <source>Reading the database; only the latest changes are listed so far…</source>
+        <translation>正在读取数据库，目前只列出最新的更改…</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::Opening</name>
@@ -15361,6 +15392,21 @@
     <message>
         <source>%1 is stopped: %2</source>
         <translation>%1 已停止：%2</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::StatePlot</name>
+    <message>
+        <source>none yet</source>
+        <translation>还没有</translation>
+    </message>
+    <message>
+        <source>commit %1, term %2, no vote</source>
+        <translation>提交 %1，任期&#xa0;%2，未投票</translation>
+    </message>
+    <message>
+        <source>commit %1, term %2, vote %3</source>
+        <translation>提交 %1，任期&#xa0;%2，投票 %3</translation>
     </message>
 </context>
 <context>
@@ -15835,10 +15881,6 @@
         </translation>
     </message>
     <message>
-        <source>commit %1</source>
-        <translation>提交 %1</translation>
-    </message>
-    <message>
         <source>voted for %1</source>
         <translation>投票给 %1</translation>
     </message>
@@ -15869,6 +15911,10 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1，共&#xa0;%2</translation>
+    </message>
+    <message>
+        <source>recorded commit %1</source>
+        <translation>已记录的提交 %1</translation>
     </message>
 </context>
 <context>
