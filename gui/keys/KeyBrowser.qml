@@ -54,6 +54,8 @@ QtObject {
     function pin(revision: real) {
         source.pinnedRevision = revision >= newest ? 0 : revision
         history.followAsOf()
+        if (detailed && history.b > 0)
+            session.selection.selectRevision(history.b, 0)  // the cross-links lead to the version on screen
     }
 
     onNewestChanged: history.refreshSoon()

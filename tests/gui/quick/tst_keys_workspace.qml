@@ -100,6 +100,7 @@ Item {
             typeText(String(second))
             keyClick(Qt.Key_Return)
             comparesPair(first, second)
+            tryCompare(bench.session.links, "revision", second, patience)
             shown("◆")
 
             workspace.visible = false
