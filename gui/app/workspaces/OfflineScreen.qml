@@ -17,7 +17,6 @@ Card {
     readonly property bool forCluster: navigator.current === "cluster"
     readonly property bool walOnly: source.kind === OfflineSource.WalFolder
     readonly property bool restorable: forCluster && source.kind === OfflineSource.SnapshotFile && source.readable
-    readonly property bool working: replaying || source.state === OfflineSource.Loading
     signal openRequested()
     signal restoreRequested()
 
@@ -26,8 +25,8 @@ Card {
             return qsTr("No cluster is running")
         if (walOnly)
             return qsTr("There is no database")
-        if (working)
-            return replaying ? qsTr("Replaying the WAL…") : source.progressText
+        if (replaying)
+            return qsTr("Replaying the WAL…")
         return source.state === OfflineSource.Failed ? qsTr("The keys could not be read") : qsTr("Loading was canceled")
     }
     function explanation(): string {
@@ -35,7 +34,7 @@ Card {
             return qsTr("This folder contains only WAL segments. Open a data directory for keys and a post-mortem.")
         if (forCluster)
             return qsTr("This file contains keys and their history, but no Raft log.")
-        return working ? qsTr("Keys appear as soon as the database is indexed.") : ""
+        return replaying ? qsTr("Keys appear as soon as the database is indexed.") : ""
     }
 
     objectName: "offlineScreen"
@@ -67,7 +66,7 @@ Card {
                 onClicked: root.navigator.show(root.walOnly ? "wal" : "keys")
             }
             PushButton {
-                visible: root.forCluster || !root.working
+                visible: root.forCluster || !root.replaying
                 text: qsTr("Open…")
                 onClicked: root.openRequested()
             }

@@ -22,7 +22,8 @@ FocusScope {
     readonly property OfflineSource source: session.offline
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool stageShown: current === "cluster" && !offline
-    readonly property bool placeholderShown: offline && (current === "keys" ? !source.readable
+    readonly property bool hasKeys: source.readable || source.state === OfflineSource.Loading
+    readonly property bool placeholderShown: offline && (current === "keys" ? !hasKeys
         : current === "cluster" && source.kind !== OfflineSource.DataDirectory)
     readonly property Item currentItem: (keys.shown ? keys.item : wal.shown ? wal.item
         : postMortem.shown ? postMortem.item : null) as Item
