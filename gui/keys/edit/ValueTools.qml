@@ -4,7 +4,6 @@
 // This toolbar above the large editor has the value's format, a search field and its size.
 import QtQuick
 import Raftarium.Keys
-import Raftarium.Models
 import Raftarium.Theme
 
 Item {

@@ -18,7 +18,7 @@ Row {
         const stored = history.versionsStored()
         if (versions === 0)
             return qsTr("Every version is kept until the store is compacted.")
-        const kept = history.keptWith(versions)
+        const kept = Array.from(history.keptWith(versions))
         const gone = stored - kept.length
         if (history.truncated && gone > 0)
             return qsTr("At least %1 versions will be discarded. History before revision %2 will no longer be "
@@ -45,7 +45,7 @@ Row {
         width: 150 * Theme.u
         height: Theme.controlHeight * 0.85
         choices: [qsTr("all"), "10", "5", "3"]
-        current: root.history.keepVersions < 0 ? -1 : root.numbers.indexOf(root.history.keepVersions)
+        current: root.history.keepVersions < 0 ? -1 : Array.from(root.numbers).indexOf(root.history.keepVersions)
         onChosen: index => dialog.ask(root.numbers[index])
         HoverHandler { id: pointer }
     }

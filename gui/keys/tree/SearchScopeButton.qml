@@ -13,7 +13,7 @@ PushButton {
     readonly property list<string> names: [qsTr("Starts with"), qsTr("Contains"), qsTr("In values"),
                                            qsTr("Deleted keys")]
 
-    width: Math.max(...names.map(name => metrics.advanceWidth(name))) + 2 * Theme.gapLarge + Theme.bodySize
+    width: Math.max(...Array.from(names).map(name => metrics.advanceWidth(name))) + 2 * Theme.gapLarge + Theme.bodySize
     text: names[where] + " ▾"
     hint: menu.opened ? "" : qsTr("Search scope")
     onClicked: menu.popup(root, 0, root.height)

@@ -12,9 +12,10 @@ Segments {
     readonly property list<int> formats: [ValueLines.Decoded, ValueLines.Text, ValueLines.Json, ValueLines.Hex,
                                           ValueLines.Escaped]
 
-    choices: [qsTr("Decoded"), qsTr("Text"), qsTr("JSON"), qsTr("Hex"), qsTr("Escaped")].slice(0, offersEscaped ? 5 : 4)
+    choices: Array.from([qsTr("Decoded"), qsTr("Text"), qsTr("JSON"), qsTr("Hex"), qsTr("Escaped")])
+        .slice(0, offersEscaped ? 5 : 4)
     letters: Theme.smallSize
-    current: formats.indexOf(lines.shownForm)
+    current: Array.from(formats).indexOf(lines.shownForm)
     enabled: lines.b > 0
     onChosen: index => lines.form = formats[index]
 }
