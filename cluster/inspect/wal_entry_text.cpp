@@ -6,7 +6,7 @@
 #include "cluster/base/byte_text.h"
 #include "cluster/base/lease_id.h"
 #include "cluster/inspect/styled_text.h"
-#include "cluster/inspect/wal_summary.h"
+#include "cluster/inspect/wal_field_text.h"
 #include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>

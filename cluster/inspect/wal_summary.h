@@ -7,6 +7,7 @@
 
 #include "cluster/base/text.h"
 #include "cluster/inspect/offline/offline_values.h"
+#include "cluster/inspect/wal_field_text.h"
 #include "cluster/inspect/wal_request.h"
 #include "cluster/inspect/wal_values.h"
 
@@ -40,9 +41,6 @@ struct WalSummary {
 // `data` is the data field of the record.
 WalType walTypeOf(WalRecordKind kind, std::string_view data);
 WalSummary summarizeRecord(WalRecordKind kind, std::string_view data, const MemberNames& names);
-
-base::Text memberText(std::uint64_t id, const MemberNames& names);  // the name, or the ID if the name is unknown
-base::Text storedValueText(std::string_view value);                 // "bar", "Kubernetes Pod, v1" or "71 bytes"
 
 // Returns "rev 5", "success, rev 4", "2 keys, rev 6", an error, "overwritten" or "unknown". Returns nullopt for a
 // record that has no result worth showing, such as a HardState.

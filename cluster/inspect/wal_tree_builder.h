@@ -7,7 +7,8 @@
 
 #include "cluster/base/protobuf_fields.h"
 #include "cluster/inspect/values/decoded_value.h"
-#include "cluster/inspect/wal_tree.h"
+#include "cluster/inspect/wal_node.h"
+#include "cluster/inspect/wal_request.h"
 
 #include <string_view>
 

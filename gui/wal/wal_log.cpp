@@ -82,6 +82,11 @@ std::string WalLog::segmentPath(std::uint64_t segment) const {
     return {};
 }
 
+SummaryRequest WalLog::locate(std::size_t record) const {
+    const inspect::WalMark mark = m_marks[record];
+    return {record, segmentPath(mark.segment), mark};
+}
+
 void WalLog::restart() {
     m_marks = {};
     m_overview = {};

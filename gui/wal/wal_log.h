@@ -77,13 +77,14 @@ private:
     void takeRecords(Reading& reading);
     void takeProblems(const inspect::WalPosition& before, Reading& reading);
     void restart();
+    SummaryRequest locate(std::size_t record) const;
 
     QString m_folder, m_error;
     std::string m_directory;
     inspect::WalMarkList m_marks;
     inspect::WalOverview m_overview;
     inspect::MemberNames m_names;
-    WalSummaries m_summaries{*this};
+    WalSummaries m_summaries{[this](std::size_t record) { return locate(record); }, m_names};
     std::vector<inspect::WalSegmentInfo> m_segments;
     std::vector<inspect::WalProblem> m_problems;
     inspect::WalPosition m_next;

@@ -6,7 +6,6 @@
 #include "cluster/inspect/local_files.h"
 #include "cluster/inspect/wal_record.h"
 #include "gui/models/on_pool.h"
-#include "gui/wal/wal_log.h"
 
 #include <algorithm>
 #include <utility>
@@ -14,12 +13,6 @@
 namespace raftarium::gui {
 
 namespace {
-
-struct SummaryRequest {
-    std::size_t record = 0;
-    std::string path;
-    inspect::WalMark mark;
-};
 
 // Reads only the bytes of this record, because the rows of a filtered list can be far apart.
 inspect::WalSummary readWalSummary(const SummaryRequest& request, const inspect::MemberNames& names) {
@@ -37,7 +30,8 @@ inspect::WalSummary readWalSummary(const SummaryRequest& request, const inspect:
 
 }  // namespace
 
-WalSummaries::WalSummaries(const WalLog& log) : m_log(log) {
+WalSummaries::WalSummaries(Locator locate, const inspect::MemberNames& names)
+    : m_locate(std::move(locate)), m_names(names) {
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &WalSummaries::read);
 }
@@ -62,15 +56,14 @@ void WalSummaries::read() {
     std::vector<SummaryRequest> requests;
     for (const std::size_t record : std::exchange(m_wanted, {})) {
         if (m_cache.contains(record)) continue;
-        const inspect::WalMark mark = m_log.marks()[record];
-        requests.push_back({record, m_log.segmentPath(mark.segment), mark});
+        requests.push_back(m_locate(record));
     }
     if (requests.empty()) return;
     m_reading = true;
     using Summaries = std::map<std::size_t, inspect::WalSummary>;
     onPool(
         this,
-        [requests = std::move(requests), names = m_log.names()] {
+        [requests = std::move(requests), names = m_names] {
             Summaries summaries;
             for (const SummaryRequest& request : requests) summaries[request.record] = readWalSummary(request, names);
             return summaries;

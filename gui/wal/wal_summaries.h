@@ -4,23 +4,32 @@
 // WalSummaries reads the summaries of the records that are on screen, in the background, and caches them.
 #pragma once
 
+#include "cluster/inspect/wal_marks.h"
 #include "cluster/inspect/wal_summary.h"
 
 #include <QObject>
 #include <QTimer>
 
+#include <functional>
 #include <map>
+#include <string>
 #include <vector>
 
 namespace raftarium::gui {
 
-class WalLog;
+struct SummaryRequest {
+    std::size_t record = 0;
+    std::string path;
+    inspect::WalMark mark;
+};
 
 class WalSummaries : public QObject {
     Q_OBJECT
 
 public:
-    explicit WalSummaries(const WalLog& log);
+    using Locator = std::function<SummaryRequest(std::size_t record)>;
+
+    WalSummaries(Locator locate, const inspect::MemberNames& names);  // `names` must outlive this
 
     // Returns null if the summary has to be read first, in which case loaded() follows.
     const inspect::WalSummary* find(std::size_t record);
@@ -34,7 +43,8 @@ private:
 
     void read();
 
-    const WalLog& m_log;
+    const Locator m_locate;
+    const inspect::MemberNames& m_names;
     std::map<std::size_t, inspect::WalSummary> m_cache;
     std::vector<std::size_t> m_wanted;  // the newest request comes last
     int m_generation = 0;

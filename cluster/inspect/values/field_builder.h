@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/base/protobuf_fields.h"
-#include "cluster/inspect/values/decoded_value.h"
+#include "cluster/inspect/values/decoded_field.h"
 
 namespace raftarium::inspect::values {
 

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/models/entry_outcomes.h"
-
+#include "cluster/inspect/local_files.h"
 #include "cluster/inspect/outcomes/outcome_replay.h"
 #include "cluster/inspect/wal_files.h"
-#include "cluster/storage/files/posix_file_system.h"
+#include "gui/models/entry_outcomes.h"
 #include "gui/models/load_monitor.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/session.h"
@@ -21,7 +20,7 @@ namespace {
 constexpr std::uint64_t kLargeStoreVersions = 200'000;
 
 QString canonicalWalFolder(const QString& folder) {
-    const auto found = inspect::findWalDirectory(storage::posixFileSystem(), folder.toStdString());
+    const auto found = inspect::findWalDirectory(inspect::localFiles(), folder.toStdString());
     return found ? QFileInfo(QString::fromStdString(*found)).canonicalFilePath() : folder;
 }
 

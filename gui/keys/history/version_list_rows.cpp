@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/keys/history/version_rows.h"
-
 #include "cluster/base/lease_id.h"
 #include "gui/keys/history/version_list.h"
+#include "gui/keys/history/version_rows.h"
 
 #include <algorithm>
 
