@@ -470,7 +470,8 @@ void TestHistory::anExecutorPacksOldEvents() {
         std::vector<std::function<void()>> jobs;
         history.setExecutor([&jobs](std::function<void()> job) { jobs.push_back(std::move(job)); });
         constexpr std::ptrdiff_t kBatch = 1500;
-        auto next = events.begin();
+        auto next = events.begin() + kBatch;
+        history.append({events.begin(), next});  // the first events share a timestamp, so their order is their arrival
         for (; events.end() - next >= kBatch; next += kBatch) {
             history.append({next + 1, next + kBatch});
             QVERIFY(!jobs.empty());
