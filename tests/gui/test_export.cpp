@@ -110,7 +110,7 @@ void TestExport::drawingHasTexts() {
     QFile file(path("a.svg"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray svg = file.readAll();
-    for (const char* text : {">n1", ">n5", ">Raftarium"}) QVERIFY2(svg.contains(text), text);
+    for (const char* text : {">n1", ">n5", ">Cluster"}) QVERIFY2(svg.contains(text), text);
     QVERIFY2(svg.count("<path") + svg.count("<circle") + svg.count("<ellipse") > 20, "the picture's shapes");
 }
 
