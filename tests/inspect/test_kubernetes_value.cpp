@@ -15,7 +15,6 @@ using namespace raftarium::inspect;
 
 class TestKubernetesValue : public QObject {
     Q_OBJECT
-    static constexpr const char* kNoSchemas = "this build has no Kubernetes schemas (golang-k8s-api-dev)";
     static bool hasSchemas() { return !values::KubernetesSchemas::embedded().empty(); }
 
     // Returns the object's JSON with sorted keys, and without apiVersion and kind.
@@ -41,7 +40,7 @@ class TestKubernetesValue : public QObject {
 
 private slots:
     void podMatchesTheApiServer() {
-        if (!hasSchemas()) QSKIP(kNoSchemas);
+        RAFTARIUM_SKIP_WITHOUT(hasSchemas(), "needs the Kubernetes schemas (golang-k8s-api-dev)");
         const std::string stored = samples::pod();
         const DecodedValue pod = decodeValue(stored);
         QVERIFY(pod.format == ValueFormat::kubernetes && !pod.note);
@@ -60,7 +59,7 @@ private slots:
     }
 
     void groupsAndJsonNamesComeFromTheGoSources() {
-        if (!hasSchemas()) QSKIP(kNoSchemas);
+        RAFTARIUM_SKIP_WITHOUT(hasSchemas(), "needs the Kubernetes schemas (golang-k8s-api-dev)");
         using namespace samples;
         QCOMPARE(jsonOf("rbac.authorization.k8s.io/v1", "Role", ""), R"({"rules":null})");
         QVERIFY(jsonOf("admissionregistration.k8s.io/v1", "MutatingWebhookConfiguration", bytes(2, ""))
@@ -86,7 +85,7 @@ private slots:
     }
 
     void unknownFieldsAndKindsAreShownByNumber() {
-        if (!hasSchemas()) QSKIP(kNoSchemas);
+        RAFTARIUM_SKIP_WITHOUT(hasSchemas(), "needs the Kubernetes schemas (golang-k8s-api-dev)");
         using namespace samples;
         const std::string fields = number(90, 7) + bytes(91, "");
         QCOMPARE(jsonOf("v1", "ConfigMap", fields), R"({"90":7})");
@@ -99,7 +98,7 @@ private slots:
     void secretDataIsMarked() {
         const std::string json = R"({"apiVersion":"v1","kind":"Secret","data":{"key":"dGhyZWU="}})";
         QCOMPARE(maskedYaml(decodeValue(json)), "apiVersion: v1\nkind: Secret\ndata:\n  key: ***\n");
-        if (!hasSchemas()) QSKIP(kNoSchemas);
+        RAFTARIUM_SKIP_WITHOUT(hasSchemas(), "needs the Kubernetes schemas (golang-k8s-api-dev)");
         QCOMPARE(maskedYaml(decodeValue(secret())),
                  "apiVersion: v1\nkind: Secret\nmetadata:\n  name: db\n  annotations:\n"
                  "    kubectl.kubernetes.io/last-applied-configuration: |\n      ***\n      ***\ndata:\n  key: ***\n");
