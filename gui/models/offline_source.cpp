@@ -103,7 +103,7 @@ void OfflineSource::releaseStore() {
     m_data->store = nullptr;
     emit storeChanged();
     // Freeing a million keys would block the window.
-    QThreadPool::globalInstance()->start([store = std::move(store)]() mutable {
+    backgroundPool()->start([store = std::move(store)]() mutable {
         store.reset();
         releaseFreeMemory();
     });

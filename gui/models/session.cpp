@@ -5,9 +5,8 @@
 
 #include "cluster/base/clock.h"
 #include "gui/models/entry_outcomes.h"
+#include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
-
-#include <QThreadPool>
 
 #include <algorithm>
 #include <utility>
@@ -86,7 +85,7 @@ void Session::reset() {
     if (!m_historyFolder.empty()) options.eventsMax = kEventsInFileMax;
     // The models below emit signals while they still point to the previous history, so it must outlive them.
     const auto previous = std::exchange(m_history, std::make_unique<observe::History>(options));
-    m_history->setExecutor([](std::function<void()> job) { QThreadPool::globalInstance()->start(std::move(job)); });
+    m_history->setExecutor([](std::function<void()> job) { backgroundPool()->start(std::move(job)); });
     m_timeline = {};
     m_marks.open({});
     m_feed.clear();

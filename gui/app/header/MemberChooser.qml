@@ -13,7 +13,7 @@ PushButton {
 
     required property OfflineSource source
 
-    // Folders with the same name are told apart by their parents.
+    // Folders with the same name are distinguished by their parent folders.
     function titleOf(path: string): string {
         const names = new Set(Array.from(source.paths, other => other.split("/").pop()))
         return path.split("/").slice(names.size === source.paths.length ? -1 : -2).join("/")
