@@ -3,10 +3,9 @@
 
 #include "gui/theme/shape_item.h"
 
-#include <QImage>
-#include <QPainter>
+#include "gui/theme/raster_node.h"
+
 #include <QQuickWindow>
-#include <QSGImageNode>
 #include <QSGRendererInterface>
 
 #include <algorithm>
@@ -38,27 +37,11 @@ void ShapeItem::geometryChange(const QRectF& now, const QRectF& before) {
     redraw();
 }
 
-// Under the software renderer a picture is painted.
+// The software renderer cannot draw meshes.
 QSGNode* ShapeItem::paintPicture(QSGNode* old) const {
-    auto* node = static_cast<QSGImageNode*>(old);
-    const qreal ratio = window()->effectiveDevicePixelRatio();
-    const QSize size = (QSizeF(width(), height()) * ratio).toSize();
-    if (size.isEmpty()) {
-        delete node;
-        return nullptr;
-    }
-    QImage image(size, QImage::Format_ARGB32_Premultiplied);
-    image.setDevicePixelRatio(ratio);
-    image.fill(Qt::transparent);
-    QPainter painter(&image);
-    m_shapes.paint(painter);
-    painter.end();
-    if (!node) {
-        node = window()->createImageNode();
-        node->setOwnsTexture(true);
-    }
-    node->setTexture(window()->createTextureFromImage(image));
-    node->setRect(0, 0, width(), height());
+    auto* node = old ? static_cast<RasterNode*>(old) : new RasterNode;
+    node->show(m_shapes, m_revisions, *this,
+               m_pictureTimes > 0 ? m_pictureTimes : window()->effectiveDevicePixelRatio());
     return node;
 }
 

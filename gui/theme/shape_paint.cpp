@@ -2,14 +2,12 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file paints a shape list with QPainter, for the software renderer and for export.
-#include "gui/theme/shape_list.h"
+#include "gui/theme/shape_paint.h"
 
 #include <QPainter>
 #include <QPainterPath>
 
 namespace raftarium::gui {
-
-namespace {
 
 void paintShape(QPainter& painter, const ShapeList::Part& part, const ShapeList::Shape& shape) {
     using Kind = ShapeList::Kind;
@@ -63,8 +61,6 @@ void paintText(QPainter& painter, const LetteredText& text) {
     painter.drawText(written.start, written.text);
     painter.restore();
 }
-
-}  // namespace
 
 void ShapeList::paint(QPainter& painter) const {
     painter.setRenderHint(QPainter::Antialiasing);

@@ -56,6 +56,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_session_parts.cpp
   test_quorum_meter.cpp
   test_settings.cpp
+  test_shape_raster.cpp
   test_shown_numbers.cpp
   test_spacetime.cpp
   test_stage_scene.cpp
