@@ -22,6 +22,7 @@ namespace {
 // their neighbours again should not begin at a checkpoint.
 constexpr std::size_t kAnchorsMax = 4;
 constexpr TimeNs kAnchorSpacing = 25'000'000;
+constexpr TimeNs kAnchorPeriod = 1'000'000'000;  // copies are slow, so they are made only this long after a late event
 
 // Of instants whose events are in the file: checkpoints get sparser with their age, and keep the ends of the logs only.
 constexpr std::size_t kCheckpointsMax = 512;
@@ -60,6 +61,7 @@ struct History::Impl {
     FlightIndex flights;  // of the events in memory
     FlightStretch oldFlights;
     std::uint64_t slimmed = 0;  // checkpoints before this position have short logs
+    TimeNs anchorsUntilNs = 0;
     base::Status fileStatus;
 
     explicit Impl(const HistoryOptions& asked) : options(asked) {
@@ -80,6 +82,7 @@ struct History::Impl {
 
     // Takes off the events from `position` on, and all that was derived from them.
     std::vector<Event> takeOff(std::uint64_t position) {
+        anchorsUntilNs = live.state.nowNs + kAnchorPeriod;
         std::vector<Event> taken;
         taken.reserve(journal.end() - position);
         while (journal.end() > position) taken.push_back(journal.popBack());
@@ -105,6 +108,7 @@ struct History::Impl {
     }
 
     void anchor() {
+        if (live.state.nowNs > anchorsUntilNs) return anchors.clear();
         if (!anchors.empty() && live.state.nowNs - anchors.back().state.nowNs < kAnchorSpacing) return;
         if (!anchors.empty() && live.position - anchors.back().position < kCopyWorth / 4) return;
         anchors.push_back(live);

@@ -10,18 +10,16 @@
 namespace raftarium::observe {
 
 struct Journal::PackedBlock {
-    std::vector<Event> events;  // a copy that only the job uses
     std::string bytes;
     std::atomic<bool> ready = false;
 };
 
 void Journal::startPacking(Block& block, const Executor& executor) {
     block.packed = std::make_shared<PackedBlock>();
-    block.packed->events = block.events;
-    executor([weak = std::weak_ptr(block.packed)] {
+    executor([weak = std::weak_ptr(block.packed), events = block.events] {
         const auto packed = weak.lock();
         if (!packed) return;  // the block was written or changed before the job started
-        packed->bytes = EventFile::pack(std::move(packed->events));
+        packed->bytes = EventFile::pack(*events);
         packed->ready = true;
     });
 }
@@ -58,28 +56,29 @@ const std::vector<Event>& Journal::loaded(std::uint64_t number) const {
 void Journal::pushBack(Event event) {
     if (m_end % kBlock == 0) {
         m_blocks.emplace_back();
-        m_blocks.back().events.reserve(kBlock);
+        m_blocks.back().events = std::make_shared<std::vector<Event>>();
+        m_blocks.back().events->reserve(kBlock);
         m_blocks.back().firstNs = event.atNs;
     }
     Block& block = m_blocks.back();
     block.heaviest = std::max(block.heaviest, weightOf(event));
     block.kinds |= kindSetOf(event);
-    block.events.push_back(std::move(event));
+    block.events->push_back(std::move(event));
     ++m_end;
 }
 
 Event Journal::popBack() {
     Block& block = m_blocks.back();
-    if (block.events.empty()) {
-        block.events = readBlock(block);
+    if (!block.events) {
+        block.events = std::make_shared<std::vector<Event>>(readBlock(block));
         block.file.reset();
         m_inMemoryFrom = (m_end - 1) / kBlock * kBlock;
         std::erase_if(m_loaded, [&](const Loaded& one) { return one.number == m_inMemoryFrom / kBlock; });
     }
-    block.packed.reset();
-    Event event = std::move(block.events.back());
-    block.events.pop_back();
-    if (block.events.empty()) m_blocks.pop_back();
+    if (std::exchange(block.packed, nullptr)) block.events = std::make_shared<std::vector<Event>>(*block.events);
+    Event event = std::move(block.events->back());
+    block.events->pop_back();
+    if (block.events->empty()) m_blocks.pop_back();
     --m_end;
     return event;
 }
@@ -106,13 +105,15 @@ base::Status Journal::moveOut(std::uint64_t position, const std::string& folder,
             m_file = std::move(*made);
             m_fileBlocks = 0;
         }
-        const auto place = m_file->append(isPacked ? block.packed->bytes : EventFile::pack(block.events));
+        const auto place = m_file->append(isPacked ? block.packed->bytes : EventFile::pack(*block.events));
         if (!place.ok()) return place.error();
         ++m_fileBlocks;
         block.packed.reset();
         block.file = m_file;
         block.place = *place;
-        std::vector<Event>().swap(block.events);
+        // Freeing the events takes as long as writing them.
+        if (executor) executor([events = std::move(block.events)] {});
+        block.events.reset();
         m_inMemoryFrom = (number + 1) * kBlock;
     }
     for (std::uint64_t number = m_inMemoryFrom / kBlock; number < end; ++number)

@@ -32,7 +32,7 @@ public:
     // An event of a block in the file stays valid until kLoadedMax others of these were asked for.
     const Event& at(std::uint64_t position) const {
         const Block& block = blockOf(position);
-        return (block.events.empty() ? loaded(position / kBlock) : block.events)[position % kBlock];
+        return (block.events ? *block.events : loaded(position / kBlock))[position % kBlock];
     }
     const Event& back() const { return at(m_end - 1); }
 
@@ -56,7 +56,8 @@ public:
 private:
     struct PackedBlock;
     struct Block {
-        std::vector<Event> events;  // empty while it is in the file
+        // Null while the block is in the file. A packing job shares the events, which must not change while it does.
+        std::shared_ptr<std::vector<Event>> events;
         TimeNs firstNs = 0;
         Weight heaviest = Weight::detail;
         KindSet kinds = 0;

@@ -8,8 +8,9 @@ import QtQuick
 Timer {
     id: root
 
-    required property int count
-    property int value: 0
+    required property real count
+    property bool throttled: true
+    property real value: 0
 
     function catchUp() {
         if (value === count)
@@ -19,7 +20,7 @@ Timer {
     }
 
     interval: 250
-    onCountChanged: if (!running) catchUp()
+    onCountChanged: if (!running || !throttled) catchUp()
     onTriggered: catchUp()
     Component.onCompleted: value = count
 }
