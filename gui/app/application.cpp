@@ -47,9 +47,7 @@ void bindTheme(const Options& options, Settings& settings) {
     QObject::connect(theme, &Theme::changed, &settings, [&settings, theme] {
         settings.setLook(theme->dark() ? Settings::Night : Settings::Projector);
         settings.setScale(theme->scale());
-        // The software renderer forces reduced motion, so do not save it as the user's choice.
-        if (QQuickWindow::graphicsApi() != QSGRendererInterface::Software)
-            settings.setReducedMotion(theme->reducedMotion());
+        if (!forcesReducedMotion()) settings.setReducedMotion(theme->reducedMotion());
     });
 }
 

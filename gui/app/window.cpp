@@ -14,6 +14,7 @@
 #include <QMouseEvent>
 #include <QOffscreenSurface>
 #include <QOpenGLContext>
+#include <QOpenGLFunctions>
 #include <QQuickItem>
 #include <QScreen>
 #include <QtQml/qqmlextensionplugin.h>
@@ -50,6 +51,19 @@ void leaveTextField(const QQuickWindow& window, QPointF pressed) {
     if (!item->contains(item->mapFromScene(pressed))) item->setFocus(false, Qt::MouseFocusReason);
 }
 
+// OpenGL that is emulated on the CPU repaints the whole window for every frame, whereas Qt's software renderer repaints
+// only what has changed.
+bool hasAcceleratedOpenGl() {
+    QOpenGLContext context;
+    if (!context.create()) return false;
+    QOffscreenSurface surface;
+    surface.setFormat(context.format());
+    surface.create();
+    if (!surface.isValid() || !context.makeCurrent(&surface) || context.format().majorVersion() < 2) return false;
+    const QByteArray renderer(reinterpret_cast<const char*>(context.functions()->glGetString(GL_RENDERER)));
+    return !renderer.contains("llvmpipe") && !renderer.contains("softpipe");
+}
+
 }  // namespace
 
 void chooseRenderer() {
@@ -63,19 +77,13 @@ void checkRenderer() {
     const auto api = QQuickWindow::graphicsApi();
     const bool chosen = qEnvironmentVariableIsSet("QSG_RHI_BACKEND") || qEnvironmentVariableIsSet("QT_QUICK_BACKEND");
     if (chosen || (api != QSGRendererInterface::Unknown && api != QSGRendererInterface::OpenGL)) return;
-    QOpenGLContext context;
-    if (context.create()) {
-        QOffscreenSurface surface;
-        surface.setFormat(context.format());
-        surface.create();
-        if (surface.isValid() && context.makeCurrent(&surface) && context.format().majorVersion() >= 2) return;
-    }
-    if (QGuiApplication::platformName() != QLatin1String("offscreen"))  // nobody looks at the motion there
-        std::fprintf(
-            stderr, "raftarium: %s\n",
-            qPrintable(QCoreApplication::translate(
-                "Window", "OpenGL is unavailable, so the window uses software rendering with reduced motion.")));
+    if (hasAcceleratedOpenGl()) return;
     QQuickWindow::setGraphicsApi(QSGRendererInterface::Software);
+}
+
+bool forcesReducedMotion() {
+    return QGuiApplication::platformName() == QLatin1String("offscreen") &&
+           QQuickWindow::graphicsApi() == QSGRendererInterface::Software;
 }
 
 FirstPlace firstPlaceIn(const QRect& room) {
@@ -90,8 +98,7 @@ FirstPlace firstPlaceIn(const QRect& room) {
 MainWindow::MainWindow(Session* session, ClusterOpener* opener, const QSize& size) : m_session(session) {
     QCoreApplication::instance()->installEventFilter(this);
     Clip::setRunnable(&Actions::runnable);
-    // The software renderer draws no trails and pulses.
-    if (QQuickWindow::graphicsApi() == QSGRendererInterface::Software) Theme::instance()->setReducedMotion(true);
+    if (forcesReducedMotion()) Theme::instance()->setReducedMotion(true);
     m_engine.addImportPath(QStringLiteral("qrc:/qt/qml"));
     QVariantMap properties{{QStringLiteral("session"), QVariant::fromValue(session)},
                            {QStringLiteral("opener"), QVariant::fromValue(opener)}};

@@ -20,9 +20,11 @@ namespace raftarium::gui {
 
 // To be called before the QGuiApplication is made: without a display server the software renderer draws.
 void chooseRenderer();
-// And after that, before the first window: where OpenGL cannot be used, the software renderer draws, too. Qt itself
-// would end the process at the first frame.
+// Call this after that, before the first window. It selects the software renderer unless OpenGL is accelerated by a
+// GPU.
 void checkRenderer();
+// True for a window that nobody sees. This is not the user's choice, so it is not saved.
+bool forcesReducedMotion();
 
 inline constexpr QSize kWindowSize(1600, 1000);
 // Where the first window stands on a screen that has this room for windows: in the middle of it, or all over it.

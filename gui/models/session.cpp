@@ -7,6 +7,7 @@
 #include "gui/models/entry_outcomes.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
+#include "gui/models/time/frame_pacing.h"
 
 #include <algorithm>
 #include <utility>
@@ -22,8 +23,6 @@ constexpr std::size_t kEventsInFileMax = 100'000'000;  // some 2 GB on the disk:
 
 constexpr observe::TimeNs kTakeInNs = 12'000'000;  // of a frame, while a recording is read
 
-constexpr int kCalmMs = 100;    // numbers, rings and the tape: nothing that the eye follows
-constexpr int kBriskMs = 40;    // short effects, one after another
 constexpr int kAsleepMs = 250;  // nothing is drawn
 constexpr int kSoonMs = 16;     // more waits to be taken in
 // What takes less than this on the screen is over before it is seen.
@@ -256,16 +255,17 @@ int Session::frameWaitMs() const {
     if (!m_player.moving()) return kAsleepMs;
     const auto wall = [this](qreal seconds) { return static_cast<observe::TimeNs>(seconds * m_player.speed() * 1e9); };
     const observe::TimeNs now = m_player.atNs();
+    const FramePacing pacing = currentFramePacing();
     // Also what leaves before the next frame would come.
-    switch (m_history->motion(now, now + wall(kCalmMs / 1000.0), wall(kSeenS), wall(kEffectS))) {
+    switch (m_history->motion(now, now + wall(pacing.calmMs / 1000.0), wall(kSeenS), wall(kEffectS))) {
         case observe::Motion::flights:
-            return 0;
+            return pacing.flightMs;
         case observe::Motion::losses:
-            return kBriskMs;
+            return pacing.effectMs;
         case observe::Motion::none:
             break;
     }
-    return kCalmMs;
+    return pacing.calmMs;
 }
 
 void Session::advance(qreal seconds) {

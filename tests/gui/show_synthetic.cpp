@@ -56,8 +56,7 @@ int main(int argc, char** argv) {
     if (arguments.contains(QStringLiteral("--help"))) {
         std::puts(
             "show_synthetic [--nodes N] [--puts PER_SECOND] [--classroom] [--at SECONDS] [--pause] [--measure SECONDS] "
-            "[--keys N] [--watchers N] + the options of "
-            "raftarium");
+            "[--keys N] [--watchers N] [--reduce-motion] + the options of raftarium");
         return 0;
     }
     const auto takeFlag = [&](const QString& name) { return arguments.removeAll(name) > 0; };
@@ -87,6 +86,7 @@ int main(int argc, char** argv) {
     const testing::SyntheticStorage storage{static_cast<std::uint64_t>(takeValue(QStringLiteral("--keys"), 0)),
                                             static_cast<std::uint64_t>(takeValue(QStringLiteral("--watchers"), 0))};
     const bool pause = takeFlag(QStringLiteral("--pause"));
+    const bool reduceMotion = takeFlag(QStringLiteral("--reduce-motion"));
     const auto options = gui::parseOptions(arguments);
     if (!options.ok()) {
         std::fprintf(stderr, "%s\n", options.error().text.c_str());
@@ -119,6 +119,7 @@ int main(int argc, char** argv) {
     give();
     const gui::MainWindow window(&session, &opener, options->size);
     if (!window.window()) return 1;
+    if (measureS > 0) gui::Theme::instance()->setReducedMotion(reduceMotion);
     window.window()->setProperty("picture", options->view);
     // As in the app, events come from another thread.
     std::jthread giver([&give](const std::stop_token& stop) {

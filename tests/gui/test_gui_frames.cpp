@@ -8,6 +8,7 @@
 #include "cluster/storage/wal/wal.h"
 #include "gui/app/frame_stats.h"
 #include "gui/app/window.h"
+#include "gui/models/time/frame_pacing.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -86,7 +87,7 @@ void TestFrames::asOftenAsNeeded() {
     session.player()->pause();
     for (int i = 0; i < 3; ++i) session.player()->step(-1, true);
     session.player()->togglePlay();
-    QTRY_COMPARE_WITH_TIMEOUT(session.frameWaitMs(), 0, 60'000);
+    QTRY_COMPARE_WITH_TIMEOUT(session.frameWaitMs(), currentFramePacing().flightMs, 60'000);
     session.player()->pause();
     session.keepMoving(0.2);
     QCOMPARE(session.frameWaitMs(), 0);

@@ -12,6 +12,7 @@ constexpr int kUnseenMs = 500;
 
 FramePulse::FramePulse(QObject* parent) : QObject(parent) {
     m_timer.setSingleShot(true);
+    m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &FramePulse::beat);
     m_since.start();
 }
