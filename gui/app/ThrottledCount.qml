@@ -8,9 +8,8 @@ import QtQuick
 Timer {
     id: root
 
-    required property real count
-    property bool throttled: true
-    property real value: 0
+    required property int count
+    property int value: 0
 
     function catchUp() {
         if (value === count)
@@ -20,7 +19,7 @@ Timer {
     }
 
     interval: 250
-    onCountChanged: if (!running || !throttled) catchUp()
+    onCountChanged: if (!running) catchUp()
     onTriggered: catchUp()
     Component.onCompleted: value = count
 }

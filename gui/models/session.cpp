@@ -23,6 +23,10 @@ constexpr std::size_t kEventsInFileMax = 100'000'000;  // some 2 GB on the disk:
 
 constexpr observe::TimeNs kTakeInNs = 12'000'000;  // of a frame, while a recording is read
 
+// Under load, the header and the feed would change with every frame. Nobody can read that, and laying out text is slow.
+constexpr std::size_t kBusyFrameEvents = 100;
+constexpr observe::TimeNs kBusyTextPeriodNs = 200'000'000;
+
 constexpr int kAsleepMs = 250;  // nothing is drawn
 constexpr int kSoonMs = 16;     // more waits to be taken in
 // What takes less than this on the screen is over before it is seen.
@@ -271,22 +275,28 @@ int Session::frameWaitMs() const {
 void Session::advance(qreal seconds) {
     const bool moves = std::exchange(m_asked, false) || m_movingS > 0;
     m_movingS = std::max(0.0, m_movingS - seconds);
-    bool eventsCame = false;
+    bool eventsCame = false, skipsText = false;
     if (m_phase == Live || m_phase == Opening) {
         // What was there before the first frame is taken in as a whole.
         std::vector<observe::Event> events = m_history->size() == 0 ? m_queue.take() : m_queue.takeShare();
         eventsCame = !events.empty();
+        const bool busy = events.size() > kBusyFrameEvents && seconds > 0;
+        const observe::TimeNs period = m_history->endNs() / kBusyTextPeriodNs;
         take(std::move(events));
+        skipsText = busy && m_history->endNs() / kBusyTextPeriodNs == period;
     }
     if (m_phase == Replay) eventsCame = takeRecorded();
     if (m_phase != Live && m_phase != Replay) return;
     if (m_phase == Live) {
         // While events wait to be taken in, the cluster is known up to the newest that was.
         const bool behind = m_queue.isBehind();
-        m_feed.release(behind ? m_history->endNs() : m_clock(), m_history->live());
+        if (!skipsText) m_feed.release(behind ? m_history->endNs() : m_clock(), m_history->live());
         if (!behind) m_edgeNs = std::min(std::max(m_edgeNs, m_clock() - kEdgeLagNs), m_clock());
     }
-    if (refresh(seconds, eventsCame) || moves) emit frameAdvanced();
+    const bool changed = refresh(seconds, eventsCame);
+    if (!skipsText)
+        m_summary.refresh(*m_view, m_roster.nameOf(m_view->leader), m_history->live().revision, m_player.past());
+    if (changed || moves) emit frameAdvanced();
     if (eventsCame) m_invariants.refresh(m_phase == Live);
 }
 
@@ -302,7 +312,6 @@ bool Session::refresh(qreal seconds, bool eventsCame) {
     if (m_phase == Replay || m_player.exportsVideo()) m_views.followCaptions(m_player.atNs());
     if (differs) ++m_viewCount;
     if (eventsCame || differs) refreshEndpoints();
-    m_summary.refresh(*m_view, m_roster.nameOf(m_view->leader), m_history->live().revision, m_player.past());
     m_faults.refresh(*m_view);
     m_feed.showAt(m_player.atNs());
     if (eventsCame || moved || differs) m_invariants.showAt(m_player.atNs(), m_player.following());

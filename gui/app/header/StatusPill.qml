@@ -125,7 +125,7 @@ Rectangle {
             visible: root.parts.includes(commit)
             large: root.aboveStage
             name: qsTr("commit")
-            value: commitIndex.value.toFixed(0)
+            value: root.session.summary.commitIndex.toFixed(0)
             widest: "0000"
         }
         StatusValue {
@@ -133,18 +133,8 @@ Rectangle {
             visible: root.parts.includes(revision)
             large: root.aboveStage
             name: qsTr("revision")
-            value: (root.offline ? root.session.offline.revision : storeRevision.value).toFixed(0)
+            value: (root.offline ? root.session.offline.revision : root.session.summary.revision).toFixed(0)
             widest: "0000"
         }
-    }
-    ThrottledCount {
-        id: commitIndex
-        count: root.session.summary.commitIndex
-        throttled: root.session.player.mode === Player.Following
-    }
-    ThrottledCount {
-        id: storeRevision
-        count: root.session.summary.revision
-        throttled: root.session.player.mode === Player.Following
     }
 }
