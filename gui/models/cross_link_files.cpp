@@ -47,7 +47,8 @@ observe::NodeId CrossLinks::nodeWithFiles() const {
 
 EntryOutcomes* CrossLinks::outcomes() const {
     const std::string folder = folderOf(nodeWithFiles());
-    return folder.empty() || !session() ? nullptr : EntryOutcomes::of(session(), QString::fromStdString(folder));
+    return folder.empty() || !session() ? nullptr
+                                        : EntryOutcomes::of(session()->offline(), QString::fromStdString(folder));
 }
 
 void CrossLinks::filesChanged() {

@@ -17,7 +17,7 @@
 
 namespace raftarium::gui {
 
-class Session;
+class OfflineSource;
 
 class EntryOutcomes : public QObject {
     Q_OBJECT
@@ -30,10 +30,10 @@ class EntryOutcomes : public QObject {
     Q_PROPERTY(bool limited READ limited NOTIFY changed)
 
 public:
-    // `folder` is a data directory or a folder of segments. The result lives as long as the session, and is emptied
+    // `folder` is a data directory or a folder of segments. The result lives as long as `offline`, and is emptied
     // when the session opens something else. This call lists the folder, so keep the result.
-    static EntryOutcomes* of(Session* session, const QString& folder);
-    static void clearAll(Session* session);
+    static EntryOutcomes* of(OfflineSource* offline, const QString& folder);
+    static void clearAll(OfflineSource* offline);
     ~EntryOutcomes() override;
 
     // Starts the replay, or applies the entries written since the last call. Call it whenever new records appear.
@@ -62,7 +62,7 @@ private:
     struct Job;
     struct Data;
 
-    EntryOutcomes(Session* session, const QString& walFolder);
+    EntryOutcomes(OfflineSource* offline, const QString& walFolder);
     void clear(bool notify = true);
     bool belongsToOfflineStore() const;
     void updateFromOfflineStore();

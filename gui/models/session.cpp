@@ -68,7 +68,7 @@ Session::Session(Clock clock, Settings* settings, QObject* parent)
     connect(&m_roster, &Roster::selectionChanged, this, again);
     connect(this, &Session::phaseChanged, this, again);
     connect(&m_offline, &OfflineSource::selected, this, [this] {
-        EntryOutcomes::clearAll(this);
+        EntryOutcomes::clearAll(&m_offline);
         m_links.filesChanged();
     });
 }
@@ -97,7 +97,7 @@ void Session::reset() {
     m_cluster.reset();
     m_api.setEndpoints({});
     m_offline.close();
-    EntryOutcomes::clearAll(this);
+    EntryOutcomes::clearAll(&m_offline);
     m_load.setCluster({});
     m_chaos.setCluster({}, nullptr);
     m_actions.setCluster({}, nullptr);

@@ -45,7 +45,7 @@ void WalModel::useLog(const QString& folder) {
 void WalModel::updateOutcomes() {
     if (!m_replays || !m_active || !m_session || m_log->marks().empty()) return;
     if (!m_outcomes) {
-        m_outcomes = EntryOutcomes::of(m_session, m_log->folder());
+        m_outcomes = EntryOutcomes::of(m_session->offline(), m_log->folder());
         connect(m_outcomes, &EntryOutcomes::changed, this, &WalModel::detailsChanged);
     }
     m_outcomes->update();

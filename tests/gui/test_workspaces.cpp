@@ -222,8 +222,8 @@ void TestWorkspaces::oldRecordsAreLinkedOffline() {
 void TestWorkspaces::outcomesFollowARunningMember() {
     WorkspaceWal wal(path("running"), 3);
     Session session([] { return observe::TimeNs{0}; });
-    EntryOutcomes* const outcomes = EntryOutcomes::of(&session, path("running"));
-    QCOMPARE(EntryOutcomes::of(&session, path("running/member/wal")), outcomes);
+    EntryOutcomes* const outcomes = EntryOutcomes::of(session.offline(), path("running"));
+    QCOMPARE(EntryOutcomes::of(session.offline(), path("running/member/wal")), outcomes);
     outcomes->update();
     QTRY_VERIFY(outcomes->outcome(4) && !outcomes->loading());
 
@@ -252,7 +252,7 @@ void TestWorkspaces::outcomesSayWhyTheyAreUnknown() {
     { const WorkspaceWal wal(path("purged"), 200); }
     QVERIFY(QFile::remove(path("purged/member/wal/0000000000000000-0000000000000000.wal")));
     Session session([] { return observe::TimeNs{0}; });
-    EntryOutcomes* const outcomes = EntryOutcomes::of(&session, path("purged"));
+    EntryOutcomes* const outcomes = EntryOutcomes::of(session.offline(), path("purged"));
     outcomes->update();
     outcomes->cancel();
     QVERIFY(outcomes->whyUnknown(200).contains("canceled"));

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "gui/models/entry_outcomes.h"
+
 #include "cluster/inspect/local_files.h"
 #include "cluster/inspect/outcomes/outcome_replay.h"
 #include "cluster/inspect/wal_files.h"
-#include "gui/models/entry_outcomes.h"
 #include "gui/models/load_monitor.h"
+#include "gui/models/offline_source.h"
 #include "gui/models/on_pool.h"
-#include "gui/models/session.h"
 #include "gui/models/text/say.h"
 
 #include <QFileInfo>
@@ -40,7 +41,7 @@ struct EntryOutcomes::Job {
 };
 
 struct EntryOutcomes::Data {
-    Session* session = nullptr;
+    OfflineSource* offline = nullptr;
     QString folder, error;
     std::shared_ptr<Job> job;  // the results of any other job are ignored
     bool requested = false;    // update() was called, and its work has not started
@@ -50,21 +51,21 @@ struct EntryOutcomes::Data {
     QTimer progressTimer;
 };
 
-EntryOutcomes* EntryOutcomes::of(Session* session, const QString& folder) {
+EntryOutcomes* EntryOutcomes::of(OfflineSource* offline, const QString& folder) {
     const QString walFolder = canonicalWalFolder(folder);
-    for (EntryOutcomes* outcomes : session->findChildren<EntryOutcomes*>(Qt::FindDirectChildrenOnly))
+    for (EntryOutcomes* outcomes : offline->findChildren<EntryOutcomes*>(Qt::FindDirectChildrenOnly))
         if (outcomes->m_data->folder == walFolder) return outcomes;
-    return new EntryOutcomes(session, walFolder);
+    return new EntryOutcomes(offline, walFolder);
 }
 
-void EntryOutcomes::clearAll(Session* session) {
-    const auto all = session->findChildren<EntryOutcomes*>(Qt::FindDirectChildrenOnly);
+void EntryOutcomes::clearAll(OfflineSource* offline) {
+    const auto all = offline->findChildren<EntryOutcomes*>(Qt::FindDirectChildrenOnly);
     for (EntryOutcomes* outcomes : all) outcomes->clear();
 }
 
-EntryOutcomes::EntryOutcomes(Session* session, const QString& walFolder)
-    : QObject(session), m_data(std::make_unique<Data>()) {
-    m_data->session = session;
+EntryOutcomes::EntryOutcomes(OfflineSource* offline, const QString& walFolder)
+    : QObject(offline), m_data(std::make_unique<Data>()) {
+    m_data->offline = offline;
     m_data->folder = walFolder;
     m_data->job = std::make_shared<Job>(walFolder);
     m_data->pause.setSingleShot(true);
@@ -74,7 +75,7 @@ EntryOutcomes::EntryOutcomes(Session* session, const QString& walFolder)
         if (m_data->requested) update();
     };
     connect(&m_data->pause, &QTimer::timeout, this, continueUpdate);
-    connect(session->offline(), &OfflineSource::stateChanged, this, continueUpdate, Qt::QueuedConnection);
+    connect(offline, &OfflineSource::stateChanged, this, continueUpdate, Qt::QueuedConnection);
     connect(&m_data->progressTimer, &QTimer::timeout, this, &EntryOutcomes::changed);
 }
 
@@ -109,12 +110,12 @@ void EntryOutcomes::finish(const QString& error) {
     data.error = error;
     data.progressTimer.stop();
     data.pause.start(error.isEmpty() ? 100 : 2000);
-    if (std::exchange(data.storeUnloaded, false)) data.session->offline()->resume();
+    if (std::exchange(data.storeUnloaded, false)) data.offline->resume();
     emit changed();
 }
 
 bool EntryOutcomes::belongsToOfflineStore() const {
-    const OfflineSource* offline = m_data->session->offline();
+    const OfflineSource* offline = m_data->offline;
     if (offline->state() == OfflineSource::Failed) return false;  // the WAL may be readable without the database
     return offline->hasStore() && QFileInfo(offline->walFolder()).canonicalFilePath() == m_data->folder;
 }
@@ -139,7 +140,7 @@ void EntryOutcomes::update() {
 }
 
 void EntryOutcomes::updateFromOfflineStore() {
-    const OfflineSource* offline = m_data->session->offline();
+    const OfflineSource* offline = m_data->offline;
     if (m_data->replayed || offline->state() != OfflineSource::Loaded) return;
     const inspect::OfflineInfo& info = offline->info();
     const bool complete = info.consistentIndex == 0, large = isLargeStore(info);
@@ -160,7 +161,7 @@ void EntryOutcomes::updateFromOfflineStore() {
 
 void EntryOutcomes::replayWholeLog() {
     if (!limited()) return;
-    OfflineSource* offline = m_data->session->offline();
+    OfflineSource* offline = m_data->offline;
     const inspect::OfflineInfo info = offline->info();
     clear();
     m_data->storeUnloaded = true;
@@ -190,7 +191,7 @@ void EntryOutcomes::resume() {
     if (!canceled()) return;
     const bool storeUnloaded = m_data->storeUnloaded;
     clear();
-    if (storeUnloaded) m_data->session->offline()->resume();
+    if (storeUnloaded) m_data->offline->resume();
     update();
     emit changed();
 }
@@ -230,7 +231,7 @@ QString EntryOutcomes::whyNotReplayed(bool earlier) const {
 bool EntryOutcomes::loading() const {
     const Data& data = *m_data;
     if (data.replayed || data.canceled) return false;
-    return data.running || (data.requested && data.session->offline()->state() == OfflineSource::Loading);
+    return data.running || (data.requested && data.offline->state() == OfflineSource::Loading);
 }
 
 bool EntryOutcomes::canceled() const { return m_data->canceled; }
