@@ -1,5 +1,5 @@
 file(GLOB RAFTARIUM_LESSON_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp)
-# The names of buttons and menus: what a lesson tells people to click must stand there.
+# The app's button and menu labels, against which `lesson check` checks the labels that a lesson quotes.
 set(RAFTARIUM_SCREEN_LABELS ${CMAKE_CURRENT_BINARY_DIR}/screen_labels.cpp)
 set(RAFTARIUM_CHINESE ${PROJECT_SOURCE_DIR}/resources/translations/raftarium_zh_CN.ts)
 add_custom_command(OUTPUT ${RAFTARIUM_SCREEN_LABELS}

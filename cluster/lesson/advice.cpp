@@ -4,7 +4,6 @@
 #include "cluster/lesson/advice.h"
 
 #include "cluster/lesson/certainty.h"
-#include "cluster/lesson/deed.h"
 #include "cluster/lesson/glossary.h"
 #include "cluster/lesson/placeholders.h"
 
@@ -33,31 +32,37 @@ public:
         m_line = step.fileLine;
         for (const auto& [words, what] :
              {std::pair(&step.ask, "question"), {&step.task, "task"}, {&step.first, "text"}})
-            nameOnlyWhoIsKnown(*words, what);
-        for (const Choice& choice : step.choices) nameOnlyWhoIsKnown(choice.text, "choice");
-        if (!step.ask.empty() && !step.review && step.deeds.empty())
+            checkNodesAreKnown(*words, what);
+        for (const Choice& choice : step.choices) checkNodesAreKnown(choice.text, "choice");
+        if (!step.ask.empty() && !step.review && step.commands.empty())
             say("nothing happens after this question is answered; either add an action, or mark it as a review "
                 "question if it is about something already shown");
-        for (const std::vector<Deed>* deeds : {&step.deeds, &step.solution})
-            for (const Deed& deed : *deeds) deed.until ? noteWaited(deed.until->text()) : noteWrites(deed);
+        if (!step.task.empty() && step.mistakes.empty())
+            say("this task lists no \"mistakes\"; add wrong attempts, and check that the task rejects them with "
+                "'lesson run --mistakes'");
+        if (!step.task.empty() && step.ask.empty() && !step.commands.empty())
+            say("\"do\" is ignored in a task; move these commands to a setup step before it");
+        for (const std::vector<Command>* commands : {&step.commands, &step.solution})
+            for (const Command& command : *commands)
+                command.until() != nullptr ? noteWaited(command.until()->text()) : noteWrites(command);
         if (step.wait) noteWaited(step.wait->text());
-        nameOnlyWhatIsSure(step);
-        quoteOnlyLabels(step.task);
-        for (const Hint& hint : step.hints) quoteOnlyLabels(hint.text);
-        setWholeWordsApart(step);
+        checkCaptionIsGuaranteed(step);
+        checkQuotedLabels(step.task);
+        for (const Hint& hint : step.hints) checkQuotedLabels(hint.text);
+        checkTermIsWholeWord(step);
     }
 
 private:
     void say(std::string text) { out.push_back({m_line, std::move(text)}); }
 
     // These are shown before the step waits for anything.
-    void nameOnlyWhoIsKnown(const Words& words, const char* what) {
+    void checkNodesAreKnown(const LocalizedText& words, const char* what) {
         for (const std::string& missing : missingIn(words))
             say(together("the ", what, " uses {", missing, "}, which may not match any node; save it with ",
                          "\"remember\", which waits for a match"));
     }
 
-    void nameOnlyWhatIsSure(const Step& step) {
+    void checkCaptionIsGuaranteed(const Step& step) {
         for (const std::string& missing : missingIn(step.say)) {
             if (step.wait && !Certainty::canHoldWithout(*step.wait, missing)) continue;
             say(together("the caption uses {", missing, "}, but \"wait\" does not guarantee that such a node exists"));
@@ -67,7 +72,7 @@ private:
                 say(together("the caption mentions ", write, ", which is written in the background, but no ",
                              "\"wait\" checks for its entry; add entry(NODE, 'put ", write, "') > 0"));
     }
-    static std::vector<std::string> missingIn(const Words& words) {
+    static std::vector<std::string> missingIn(const LocalizedText& words) {
         std::vector<std::string> found;
         const auto placeholders = placeholdersOf(words.en);
         if (!placeholders) return found;
@@ -76,17 +81,16 @@ private:
         return found;
     }
 
-    // Nobody waits for what is written in the background: only a condition can tell that it is there.
-    void noteWrites(const Deed& deed) {
-        const auto doing = parseDeed(deed.line);
-        if (!doing) return;
+    // The step does not wait for a background write, so only a condition can guarantee that it has happened.
+    void noteWrites(const Command& command) {
         std::string write;
-        if (const auto* call = std::get_if<Call>(&*doing); call != nullptr && call->verb == Call::Verb::put)
-            write = together(call->key, " = ", call->value);
-        else if (const auto* action = std::get_if<control::Action>(&*doing))
-            if (const auto* put = std::get_if<control::Put>(action)) write = together(put->key, " = ", put->value);
-        if (write.empty()) return;
-        if (deed.background)
+        if (const ClientRequest* request = command.request();
+            request != nullptr && request->verb == ClientRequest::Verb::put)
+            write = together(request->key, " = ", request->value);
+        else if (const auto* put = command.action<control::Put>())
+            write = together(put->key, " = ", put->value);
+        if (write.empty() || has(write, "{")) return;  // the value of a placeholder is not known yet
+        if (command.background)
             m_unsure.insert(write);
         else
             m_unsure.erase(write);
@@ -96,8 +100,8 @@ private:
             it = has(condition, *it) ? m_unsure.erase(it) : std::next(it);
     }
 
-    // What a learner is told to click stands on the screen, letter by letter.
-    void quoteOnlyLabels(const Words& words) {
+    // A label that the student is told to click must appear on the screen with exactly that spelling.
+    void checkQuotedLabels(const LocalizedText& words) {
         const std::vector<std::string_view> en = quotedIn(words.en), zh = quotedIn(words.in(base::kChinese));
         if (en.size() != zh.size()) {
             say("the English and Chinese texts quote different numbers of labels in “…”");
@@ -125,7 +129,7 @@ private:
             text.remove_prefix(begin + kOpen.size());
             const std::size_t end = text.find(kClose);
             if (end == std::string_view::npos) return found;
-            // What a placeholder stands for is no label.
+            // A quoted placeholder is not a label.
             if (!has(text.substr(0, end), "{")) found.push_back(text.substr(0, end));
             text.remove_prefix(end);
         }
@@ -140,8 +144,8 @@ private:
         return label.substr(0, label.find_last_not_of(' ') + 1);
     }
 
-    // The caption sets the first place apart where it finds the new word, be it a piece of another one.
-    void setWholeWordsApart(const Step& step) {
+    // The caption highlights the first occurrence of the new term, even if that is part of another word.
+    void checkTermIsWholeWord(const Step& step) {
         for (const auto& [term, text] :
              {std::pair(&step.term.en, &step.say.en), {&step.term.in(base::kChinese), &step.say.in(base::kChinese)}}) {
             if (term->empty()) continue;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a lesson that works could say better, as far as a program can tell: `raftariumctl lesson check` prints it.
+// adviceOn() suggests improvements to a valid lesson. `raftariumctl lesson check` prints them.
 #pragma once
 
 #include "cluster/lesson/lesson.h"
@@ -19,7 +19,7 @@ struct Advice {
 
 std::vector<Advice> adviceOn(const Lesson& lesson);
 
-// What stands on buttons and in menus of the app, in both languages: resources/translations, compiled in.
+// The app's button and menu labels in both languages. They are generated from resources/translations.
 struct Label {
     const char *en, *zh;
 };

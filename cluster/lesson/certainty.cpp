@@ -12,9 +12,10 @@
 namespace raftarium::lesson {
 namespace {
 
-// These name somebody, or nobody: ''. All others are numbers, and 0 where there is nothing.
-constexpr std::array<std::string_view, 9> kTextFacts{"leader", "follower", "candidate", "newest", "vote",
-                                                     "role",   "process",  "progress",  "value"};
+// These facts are strings, and '' if they have no value. All others are numbers, and 0 if they have no value.
+constexpr std::array<std::string_view, 11> kTextFacts{"leader", "follower", "candidate",         "newest",
+                                                      "vote",   "role",     "process",           "progress",
+                                                      "value",  "lease",    "newest_watcher_key"};
 constexpr std::array<std::string_view, 6> kMayBeMissing{"leader", "follower", "candidate", "vote", "entry", "left"};
 
 bool isAmong(const auto& words, std::string_view word) {
@@ -27,7 +28,7 @@ std::int64_t wholeNumber(const Value& value) {
 
 }  // namespace
 
-// A value as far as it is known: which one, or at least that there is one.
+// A Guess is what is known about a value: the value itself, or only that there is one.
 struct Certainty::Guess {
     std::optional<Value> value;
     bool isThere = false;  // neither '' nor 0
@@ -65,12 +66,12 @@ bool Certainty::canHoldWithout(const Expression& condition, const std::string& m
 Certainty::Guess Certainty::guess(const Expression::Part& part, const std::string& missing) {
     using Kind = Expression::Kind;
     if (part.kind == Kind::value) return Guess::of(part.value);
-    // A step waits until there is somebody to remember.
+    // A step does not remember a name until it has a value.
     if (part.kind == Kind::name) return {std::nullopt, true};
     if (part.kind == Kind::fact) {
         const Value nothing = isAmong(kTextFacts, part.word) ? Value(std::string()) : Value(std::int64_t{0});
         if (Expression::written(part) == missing) return Guess::of(nothing);
-        // Everybody follows a leader then.
+        // In a calm cluster, all nodes follow a leader.
         const bool ofLeader = missing == "leader" || missing.starts_with("follower");
         if (part.word == "calm" && ofLeader) return Guess::of(false);
         const bool ofNobody = std::any_of(part.parts.begin(), part.parts.end(), [&](const Expression::Part& one) {
@@ -99,7 +100,7 @@ Certainty::Guess Certainty::guess(const Expression::Part& part, const std::strin
     if (sign == ">") return Guess::of(a > b);
     if (sign == "<=") return Guess::of(a <= b);
     if (sign == ">=") return Guess::of(a >= b);
-    return {};  // how much it is matters to no caption
+    return {};  // no caption depends on the result of arithmetic
 }
 
 }  // namespace raftarium::lesson

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a condition makes sure of, without a cluster to ask. "leader != old" also holds while nobody leads: a caption
-// that waited for it may not name the leader.
+// Certainty works out what a condition guarantees, without a cluster. For example, "leader != old" also holds while
+// there is no leader, so a caption that waits for it must not name the leader.
 #pragma once
 
 #include "cluster/lesson/expression.h"
@@ -14,10 +14,10 @@ namespace raftarium::lesson {
 
 class Certainty {
 public:
-    // What an expression asks of the cluster that there may not be, as it is written: "leader", "follower(2)",
+    // Lists the facts in an expression that may have no value, as they are written: "leader", "follower(2)",
     // "entry(n1, 'put x = 5')".
     static std::vector<std::string> mayBeMissing(const Expression& expression);
-    // Whether the condition can hold while there is no such thing.
+    // Returns true if the condition can hold while the fact `missing` has no value.
     static bool canHoldWithout(const Expression& condition, const std::string& missing);
 
 private:

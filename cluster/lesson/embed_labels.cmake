@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Writes what stands on the app's buttons and menus, in both languages, into a C++ source. Usage: cmake -DTRANSLATIONS=file.ts -DOUTPUT=file.cpp -P embed_labels.cmake
+# Writes the app's button and menu labels, in both languages, into a C++ source. Usage: cmake -DTRANSLATIONS=file.ts -DOUTPUT=file.cpp -P embed_labels.cmake
 cmake_minimum_required(VERSION 3.25)
 file(READ ${TRANSLATIONS} text)
 string(REPLACE "&quot;" "'" text "${text}")

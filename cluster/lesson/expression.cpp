@@ -15,9 +15,9 @@
 namespace raftarium::lesson {
 namespace {
 
-constexpr int kDepthMax = 40;  // of brackets: the reader calls itself
+constexpr int kDepthMax = 40;  // of parentheses, because the parser is recursive
 
-// A member's name is a text by itself: n1, n12.
+// A node name such as n1 or n12 is a string even without quotes.
 bool isMemberName(std::string_view word) {
     return word.size() >= 2 && word.size() <= 4 && word[0] == 'n' &&
            std::all_of(word.begin() + 1, word.end(), [](char c) { return absl::ascii_isdigit(c); });
@@ -97,7 +97,7 @@ private:
         next();
         return true;
     }
-    // A row of parts with the same kind of sign between them, from the left.
+    // Reads a left-associative chain of operators with the same precedence.
     template <typename Read>
     Part row(std::initializer_list<std::string_view> signs, Read read) {
         Part left = read();

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a lesson asks of the cluster:
+// An Expression is a condition or a value that is computed from the state of the cluster:
 //
 //     leader != old and term > 3         commit(n2) >= last(n2)         role(follower) == 'candidate'
 //
-// A value is a whole number or a text; a member is its name. Conditions are 1 and 0. What is not known (no leader, a
-// member that there is not) is '' or 0, so an expression always has a value. facts.h lists what can be asked.
+// A value is an integer or a string, and a node is represented by its name. True and false are 1 and 0. An unknown
+// value, such as the leader during an election, is '' or 0, so evaluation never fails. See facts.h for the facts.
 //
 //     condition  = both { "or" both }             comparison = sum [ ("==" | "!=" | "<" | "<=" | ">" | ">=") sum ]
 //     both       = part { "and" part }            sum        = product { ("+" | "-") product }
@@ -27,14 +27,14 @@ namespace raftarium::lesson {
 
 class Expression {
 public:
-    // Errc::invalidArgument with what is wrong and where.
+    // The error says what is wrong and where.
     static base::Result<Expression> parse(std::string_view text);
     static Expression constant(bool value);
 
     Value of(const observe::ClusterState& state, const Names& names) const;
     bool holds(const observe::ClusterState& state, const Names& names) const { return isTrue(of(state, names)); }
     const std::string& text() const { return m_text; }
-    // What it asks of the cluster, with the answers: "leases(leader) = 1, left(lease) = 0". For authors.
+    // Lists the facts and names with their values, for authors: "leases(leader) = 1, left(lease) = 0".
     std::string answers(const observe::ClusterState& state, const Names& names) const;
     // The remembered names that it uses.
     std::vector<std::string> names() const;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a lesson can ask of the cluster, by name. `raftariumctl lesson facts` prints this table.
+// A Fact is a named property of the cluster that conditions can use. `raftariumctl lesson facts` lists them all.
 #pragma once
 
 #include "cluster/lesson/value.h"
@@ -24,7 +24,7 @@ struct Fact {
 };
 
 std::span<const Fact> facts();
-const Fact* findFact(std::string_view name);  // null: there is none
+const Fact* findFact(std::string_view name);  // null if there is no such fact
 bool isReservedName(std::string_view name);
 
 }  // namespace raftarium::lesson

@@ -59,10 +59,10 @@ base::Result<std::vector<Term>> parseGlossary(const std::string& text, const std
         else
             yaml.note(item, "\"id\" is missing");
         if (!ids.insert(term.id).second) yaml.note(item, "duplicate term ID \"" + term.id + "\"");
-        term.name = texts.neededWords(item, "name", StepReader::kTitle);
+        term.name = texts.requiredText(item, "name", StepReader::kTitle);
         term.also = textList(yaml, item, "also");
         term.unlike = textList(yaml, item, "unlike");
-        term.says = texts.neededWords(item, "says", StepReader::kProse);
+        term.says = texts.requiredText(item, "says", StepReader::kProse);
         term.see = textList(yaml, item, "see");
         if (item["lesson"]) term.lesson = yaml.text(item["lesson"]);
         terms.push_back(std::move(term));

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A lesson as its file says it (resources/lessons/README.md teaches how to write one): a cluster of its own, and steps
-// that go on when the cluster has done what they wait for.
+// A Lesson holds the contents of a lesson file (resources/lessons/README.md): the options for its own cluster, and
+// steps that advance when the cluster reaches the state that they wait for.
 #pragma once
 
 #include "cluster/base/localized_text.h"
 #include "cluster/control/controller.h"
+#include "cluster/lesson/command.h"
 #include "cluster/lesson/expression.h"
 #include "cluster/observe/view_names.h"
 
@@ -18,99 +19,95 @@
 namespace raftarium::lesson {
 
 // In a lesson's texts, {EXPRESSION} is replaced by the expression's value when the text is shown.
-using Words = base::LocalizedText;
+using base::LocalizedText;
 
-// Something that is done to the cluster, or asked of it as a client: a line as lesson/deed.h reads it.
-struct Deed {
-    std::string line;
-    bool refused = false;     // it must fail: that is what the lesson shows
-    bool background = false;  // nobody waits for its end: a write that cannot commit, for instance
-    int fileLine = 0;
-    std::optional<Expression> until;  // instead of a line: what comes after it is done once this holds
-};
-
-// A way to go on with a task. Without `when` they come one after the other, while the learner has not got there; with
-// it, as long as the condition holds: that is for a slip, and says how to get back.
+// Hints without `when` appear one after another while a task is unsolved. A hint with `when` appears whenever its
+// condition holds, and helps the student undo a mistake.
 struct Hint {
-    Words text;
+    LocalizedText text;
     std::optional<Expression> when;
 };
 
+// A Mistake is a wrong attempt at a task. Only tests run it (mistakes.h).
+struct Mistake {
+    int fileLine = 0;
+    std::vector<Command> commands;  // empty if the student does nothing
+};
+
 struct Choice {
-    Words text;
-    // Whether it is what happened, asked of the cluster at the reveal. Exactly one choice of a question is.
+    LocalizedText text;
+    // This is evaluated once the outcome is known. It must hold for exactly one choice of a question.
     Expression right;
 };
 
-// What the window shows from this step on; empty: as it was.
+// A View says what the window shows from this step on. An empty field leaves the window as it is.
 struct View {
     std::string picture;  // one of observe::kViewNames
-    std::string tab;      // of the inspector, by its name for --tab
-    std::string select;   // a node; with {EXPRESSION}
-    // The index of a log entry, which is marked wherever it is shown; 0: none. Step::entry says which.
+    std::string tab;      // the inspector tab, named as for --tab
+    std::string select;   // a node; may have placeholders
+    // The index of the log entry to highlight, or 0. It is the value of Step::entry.
     std::int64_t entry = 0;
-    bool pause = false;   // the picture stands still while the caption is read; the cluster runs on
-    std::string disc;     // what stands in the members' discs: value (of the key written last) or term
-    bool timers = false;  // beside the picture, for this step: whose election timer ran out first
+    bool pause = false;   // freezes the view while the caption is shown; the cluster keeps running
+    std::string disc;     // what each node displays: "value" (of the latest key) or "term"
+    bool timers = false;  // shows whose election timer expired first, for this step only
     friend bool operator==(const View&, const View&) = default;
 };
 
-// All parts may be missing. They come in this order: names are remembered, the question is asked or the task set, what
-// comes now is said, the deeds are done, the condition is waited for, and then the caption stands until Next.
+// All parts of a step are optional. They take effect in the order of the fields below; run.h has the state machine.
 struct Step {
     int fileLine = 0;
     std::vector<std::pair<std::string, Expression>> remember;
 
-    Words ask;  // a question, before anything is shown
+    LocalizedText ask;  // a question that is asked before the commands run
     std::vector<Choice> choices;
 
-    Words task;  // something that the learner does, in any way that gets there
+    LocalizedText task;  // the student may make `wait` true in any way
     std::vector<Hint> hints;
-    std::vector<Deed> solution;  // one way that gets there
+    std::vector<Command> solution;
+    std::vector<Mistake> mistakes;
 
-    Words first;  // what will be done now: people read it before the first deed, and see it until the caption comes
+    LocalizedText first;  // announces the commands, and stays until the caption replaces it
 
-    std::vector<Deed> deeds;
+    std::vector<Command> commands;
     std::optional<Expression> wait;
-    std::int64_t withinMs = 30'000;  // not with a task
-    Words otherwise;                 // what to say if it does not come to that
+    std::int64_t withinMs = 30'000;  // in a task, it limits only the solution
+    LocalizedText otherwise;         // shown on a timeout
 
-    Words say;   // the caption
-    Words term;  // the step's new word, which stands in the caption
+    LocalizedText say;   // the caption
+    LocalizedText term;  // the new term that the caption introduces
     View view;
     // The view and the options in effect, including those kept from earlier steps. The node is View::select.
     observe::ViewChoice viewChoice;
-    std::optional<Expression> entry;  // asked when the step begins, and again with the caption
-    bool review = false;              // a question at the end, about all of the lesson
+    std::optional<Expression> entry;  // evaluated when the step starts, and again for the caption
+    bool review = false;              // one of the closing questions about the whole lesson
 };
 
 struct PlanPart {
     int minutes = 0;
-    Words text;
+    LocalizedText text;
 };
 struct Misconception {
-    Words wrong, right;
+    LocalizedText wrong, right;
 };
 
 struct Lesson {
-    std::string name;  // of its file, without the ending
-    // Its place in the course, "2.3"; 0: it stands in no part. What is in no part still opens by its name.
+    std::string name;  // the file name without its extension
+    // The position in the course, such as 2.3. A lesson with part 0 is not listed, but can be opened by name.
     int part = 0, place = 0;
-    int number = 0;  // by which it is known besides: its place before the course had parts
-    // How the window looks: "" with all its parts; "cells": the values stand in the logs' cells, what was there before
-    // the first write is one cell; "sheet": that, and nothing but the sentence, the picture and the way on. A sheet
-    // asks nothing and goes on by itself.
+    int number = 0;  // its position before the course had parts; the lesson can still be opened by it
+    // Empty for the full window. "cells" shows values in the log cells, and merges the entries before the first write
+    // into one cell. "sheet" also hides everything but the caption, the view and the button to continue.
     std::string looks;
-    Words title, about;
-    int minutes = 0;  // for one who takes it alone
+    LocalizedText title, about;
+    int minutes = 0;  // for a student who works alone
     control::CreateOptions cluster;
-    std::string played;          // the schedule that its first line "play" names; empty: it has no such line
-    std::vector<PlanPart> plan;  // of a class hour
+    std::string played;          // the schedule of the first "play" command, if there is one
+    std::vector<PlanPart> plan;  // for one class period
     std::vector<Misconception> misconceptions;
-    std::vector<Step> steps;  // the questions at the end are the last of them
+    std::vector<Step> steps;  // ends with the review questions
 
     std::size_t questions() const;
-    std::string label() const;  // "2.3"; without a place its number; empty: it has neither
+    std::string label() const;  // "2.3", or the number if there is no place, or empty if there is neither
 };
 
 }  // namespace raftarium::lesson

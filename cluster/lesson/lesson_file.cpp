@@ -3,6 +3,7 @@
 
 #include "cluster/lesson/lesson_file.h"
 
+#include "cluster/control/action/timer_actions.h"
 #include "cluster/control/text_blocks.h"
 #include "cluster/lesson/cluster_reader.h"
 #include "cluster/lesson/step_reader.h"
@@ -19,11 +20,11 @@ namespace {
 
 constexpr std::array<std::string_view, 2> kLooks{"cells", "sheet"};
 
-// "hold: timers": when the step has come to what it says, the members' timers are held, so that all stays as it is
-// however long a class talks. The next step that does something lets them go on, unless it says the same.
-class Timers {
+// TimerHolds turns "hold: timers" into commands. The timers are held once the step's condition holds, so nothing
+// changes during a discussion. The next step that runs or waits for something releases them, unless it holds them too.
+class TimerHolds {
 public:
-    explicit Timers(YamlReader& yaml) : m_yaml(yaml) {}
+    explicit TimerHolds(YamlReader& yaml) : m_yaml(yaml) {}
 
     void arrange(const YAML::Node& node, Step& step) {
         const bool holds = node.IsMap() && node["hold"];
@@ -33,31 +34,26 @@ public:
                 m_yaml.note(node["hold"], "a task cannot hold the timers, because the student controls the cluster");
             return;
         }
-        const bool byLine = std::any_of(step.deeds.begin(), step.deeds.end(), isHold);
-        if (m_held && !holds && !byLine && (!step.deeds.empty() || step.wait)) {
-            step.deeds.insert(step.deeds.begin(), lineOf(step, "hold '*' timers --off"));
+        const bool byCommand = std::any_of(step.commands.begin(), step.commands.end(), isHold);
+        if (m_held && !holds && !byCommand && (!step.commands.empty() || step.wait)) {
+            step.commands.insert(step.commands.begin(), atLineOf(step, *Command::parse("hold '*' timers --off")));
             m_held = false;
         }
-        if (holds && !m_held && !byLine) {
-            if (step.wait) {
-                Deed come = lineOf(step, "");
-                come.until = step.wait;
-                step.deeds.push_back(std::move(come));
-            }
-            step.deeds.push_back(lineOf(step, "hold '*' timers"));
+        if (holds && !m_held && !byCommand) {
+            if (step.wait) step.commands.push_back(atLineOf(step, Command(WaitUntil{*step.wait})));
+            step.commands.push_back(atLineOf(step, *Command::parse("hold '*' timers")));
         }
-        m_held = m_held || holds || byLine;
+        m_held = m_held || holds || byCommand;
     }
 
 private:
-    static bool isHold(const Deed& deed) {
-        return deed.line.starts_with("hold ") && deed.line.find(" timers") != std::string::npos;
+    static bool isHold(const Command& command) {
+        const auto* hold = command.action<control::HoldLink>();
+        return hold != nullptr && control::targetsTimers(hold->to);
     }
-    static Deed lineOf(const Step& step, const char* line) {
-        Deed deed;
-        deed.line = line;
-        deed.fileLine = step.fileLine;
-        return deed;
+    static Command atLineOf(const Step& step, Command command) {
+        command.fileLine = step.fileLine;
+        return command;
     }
 
     YamlReader& m_yaml;
@@ -70,17 +66,17 @@ void readExtras(StepReader& steps, YamlReader& yaml, const YAML::Node& root, Les
         part.minutes = static_cast<int>(yaml.number(item, "minutes", 1, 180, 0));
         if (part.minutes == 0 && !YamlReader::field(item, "minutes"))
             yaml.note(item, "each part of the lesson plan needs \"minutes\"");
-        part.text = steps.words(item, StepReader::kProse, {"minutes"});
+        part.text = steps.localizedText(item, StepReader::kProse, {"minutes"});
         lesson.plan.push_back(std::move(part));
     }
     for (const YAML::Node& item : yaml.list(root, "misconceptions")) {
         if (!yaml.isMap(item, "a misconception", {"wrong", "right"})) continue;
-        lesson.misconceptions.push_back({steps.neededWords(item, "wrong", StepReader::kProse),
-                                         steps.neededWords(item, "right", StepReader::kProse)});
+        lesson.misconceptions.push_back({steps.requiredText(item, "wrong", StepReader::kProse),
+                                         steps.requiredText(item, "right", StepReader::kProse)});
     }
 }
 
-// "2.3": the third of part 2. YAML itself takes 2.10 for 2.1.
+// "2.3" is the third lesson of part 2. It is read as a string, because 2.10 and 2.1 are the same number.
 void readPlace(YamlReader& yaml, const YAML::Node& node, Lesson& lesson) {
     const std::vector<std::string> numbers = absl::StrSplit(yaml.text(node), '.');
     if (numbers.size() != 2 || !absl::SimpleAtoi(numbers[0], &lesson.part) ||
@@ -119,12 +115,12 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
     if (const YAML::Node place = root["place"]) readPlace(yaml, place, lesson);
     lesson.minutes = static_cast<int>(yaml.number(root, "minutes", 1, 180, 10));
     lesson.looks = steps.oneOf(root, "looks", kLooks);
-    lesson.title = steps.neededWords(root, "title", StepReader::kTitle);
-    lesson.about = steps.neededWords(root, "about", StepReader::kProse);
+    lesson.title = steps.requiredText(root, "title", StepReader::kTitle);
+    lesson.about = steps.requiredText(root, "about", StepReader::kProse);
     lesson.cluster.name = "lesson-" + name;
     readCluster(yaml, root["cluster"], lesson.cluster);
     steps.setClusterSize(lesson.cluster.nodes);
-    Timers timers(yaml);
+    TimerHolds timers(yaml);
     for (const YAML::Node& item : yaml.list(root, "steps")) {
         lesson.steps.push_back(steps.read(item, false));
         timers.arrange(item, lesson.steps.back());

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Reads lesson files. Everything in them is checked here, so that a lesson that could be read can be taken: each line
-// does something, each condition can be asked, no text is missing in one of the languages or too long for its place. A
-// lesson of somebody's own may be in one language.
+// These functions read lesson files. They check every command, condition and text, so a lesson that loads has no syntax
+// errors, missing translations or texts that are too long. A user's own lesson may be written in one language.
 #pragma once
 
 #include "cluster/lesson/lesson.h"
@@ -13,8 +12,9 @@
 
 namespace raftarium::lesson {
 
-// Errc::invalidArgument with all that is wrong, one line each: "FILE:12: ...". `name`: of the lesson.
 enum class Languages : std::uint8_t { both, oneIsEnough };
+
+// The error lists all problems, one on each line: "FILE:12: ...". `name` becomes the name of the lesson.
 base::Result<Lesson> parseLesson(const std::string& text, const std::string& file, const std::string& name,
                                  Languages languages = Languages::both);
 base::Result<Lesson> readLesson(const std::string& path);

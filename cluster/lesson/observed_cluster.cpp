@@ -11,8 +11,8 @@
 namespace raftarium::lesson {
 namespace {
 
-constexpr std::chrono::milliseconds kLookEvery{50};
-constexpr std::int64_t kTriesForMs = 60'000;
+constexpr std::chrono::milliseconds kPollInterval{50};
+constexpr std::int64_t kRetryForMs = 60'000;
 
 }  // namespace
 
@@ -37,12 +37,12 @@ base::Result<std::unique_ptr<ObservedCluster>> ObservedCluster::start(const Opti
     observer.onEvents = [&self](std::vector<observe::Event> events) { self.m_order.push(std::move(events)); };
     observer.onEnded = [&self] { self.m_stopped = true; };
     self.m_feed.emplace(cluster, std::move(observer), self.m_recording);
-    self.m_performer.emplace(cluster, kTriesForMs);
+    self.m_executor.emplace(cluster, kRetryForMs);
     return base::Result<std::unique_ptr<ObservedCluster>>(std::move(out));
 }
 
-const observe::ClusterState& ObservedCluster::look(const std::function<void(const observe::Event&)>& each) {
-    for (const observe::Event& event : m_order.take(kLookEvery)) {
+const observe::ClusterState& ObservedCluster::poll(const std::function<void(const observe::Event&)>& each) {
+    for (const observe::Event& event : m_order.take(kPollInterval)) {
         observe::reduce(m_state, event);
         if (each) each(event);
     }
@@ -53,7 +53,7 @@ base::Status ObservedCluster::end() {
     m_feed.reset();
     m_recording.reset();
     if (m_own) m_own->stop();
-    m_performer.reset();  // its blocked requests were aborted when the members exited
+    m_executor.reset();  // its blocked requests were aborted when the members exited
     return m_written;
 }
 

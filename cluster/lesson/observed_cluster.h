@@ -30,12 +30,13 @@ public:
     ~ObservedCluster() { (void)end(); }
 
     // Processes new events, or waits briefly if there are none. `each` is called after each event has been applied.
-    const observe::ClusterState& look(const std::function<void(const observe::Event&)>& each = {});
+    const observe::ClusterState& poll(const std::function<void(const observe::Event&)>& each = {});
     const observe::ClusterState& state() const { return m_state; }
     bool stopped() const { return m_stopped; }  // stopped externally
 
     // Must not be called after end().
-    Outcome perform(const Deed& deed) { return m_performer->perform(deed); }
+    CommandResult execute(const Command& command) { return m_executor->execute(command); }
+    std::vector<std::string> backgroundErrors() const { return m_executor->backgroundErrors(); }
     control::ClusterSpec spec() const { return m_own->cluster()->status().spec; }
     control::Recording* recording() const { return m_recording.get(); }  // null if not recording
 
@@ -51,7 +52,7 @@ private:
     std::atomic<bool> m_stopped{false};
     control::EventOrder m_order;
     std::optional<control::LiveFeed> m_feed;
-    std::optional<Performer> m_performer;
+    std::optional<CommandExecutor> m_executor;
     observe::ClusterState m_state;
 };
 

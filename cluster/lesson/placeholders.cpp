@@ -9,7 +9,7 @@
 namespace raftarium::lesson {
 namespace {
 
-// Calls `take` for what stands between the brackets, and puts its answer there. False: a bracket is not closed.
+// Replaces each placeholder with the result of `take`. Returns false if a brace is not closed.
 bool replaceAll(std::string_view text, std::string& out, const std::function<std::string(std::string_view)>& take) {
     while (true) {
         const std::size_t begin = text.find('{');
@@ -51,14 +51,6 @@ std::string fillIn(std::string_view text, const observe::ClusterState& state, co
         return expression ? textOf(expression->of(state, names)) : "{" + std::string(inner) + "}";
     });
     return out;
-}
-
-std::optional<std::string> firstUnknown(std::string_view text, const observe::ClusterState& state, const Names& names) {
-    const auto placeholders = placeholdersOf(text);
-    if (!placeholders) return std::nullopt;
-    for (const Expression& one : *placeholders)
-        if (textOf(one.of(state, names)).empty()) return one.text();
-    return std::nullopt;
 }
 
 std::string fillWith(std::string_view text, const std::vector<std::string>& words) {

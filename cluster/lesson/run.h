@@ -1,114 +1,148 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A lesson that is being taken. Whoever runs it (the app, or a rehearsal without a screen) shows it the cluster from
-// time to time, does the lines that are due, and passes on what the learner does. No threads, no clock of its own.
+// Run is the state machine of a lesson in progress. It has no threads, clock or connection. Its owner (the app or
+// HeadlessRun) calls update() several times a second, executes the commands that takeCommand() returns, and passes on
+// the student's input.
 //
-//   asking ──answer──▶ doing ──▶ waiting ──▶ told ──next──▶ the next step ... ▶ ended
-//                        │          │                       (letting: like waiting, while the learner works on a task)
-//                        ╰──failed◀─╯  ──again──▶ tries it once more
+//   Phase      Lasts until                                  Next phase
+//   starting   each name in "remember" has a value          question, task or executing, depending on the step
+//   question   reveal()                                     executing
+//   executing  "first" has been read, and "do" has run      waiting
+//   waiting    "wait" holds                                 caption
+//   task       "wait" holds, by the student's actions       caption
+//              or after showSolution()
+//   caption    next(), or at once if there is no "say"      starting (the next step) or ended
+//   failed     retry()                                      the phase that failed
+//
+// Starting, executing, waiting and a task's solution can fail; failure.h lists the reasons.
 #pragma once
 
+#include "cluster/lesson/command_executor.h"
+#include "cluster/lesson/failure.h"
 #include "cluster/lesson/lesson.h"
-#include "cluster/lesson/performer.h"
+#include "cluster/lesson/state_freshness.h"
 
 #include <cstdint>
+#include <deque>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace raftarium::lesson {
 
-// A question as it was answered, for the sheet at the end.
-struct Mark {
+// An Answer records a question as it was shown, and how the student or the class answered it.
+struct Answer {
     std::size_t step = 0;
-    Words question;
-    std::vector<Words> choices;
-    // Votes of a class for each choice, before and after talking about it; empty: nobody counted.
+    LocalizedText question;
+    std::vector<LocalizedText> choices;
+    // The class's votes for each choice, before and after the discussion. They are empty if nobody counted.
     std::vector<int> before, after;
-    std::optional<std::size_t> chosen;  // of the choices
-    std::optional<std::size_t> actual;  // once it is revealed
+    std::optional<std::size_t> chosen;  // an index into `choices`
+    std::optional<std::size_t> actual;  // the correct choice, once it is known
     bool right() const { return chosen && chosen == actual; }
 };
 
 class Run {
 public:
-    enum class Phase : std::uint8_t { beginning, asking, letting, doing, waiting, told, failed, ended };
+    enum class Phase : std::uint8_t { starting, question, task, executing, waiting, caption, failed, ended };
 
     explicit Run(Lesson lesson);
 
-    // The cluster as it is now, and CLOCK_MONOTONIC. Several times a second; what a lesson waits for lasts longer.
-    void look(const observe::ClusterState& state, observe::TimeNs nowNs);
+    // `nowNs` is CLOCK_MONOTONIC.
+    void update(const observe::ClusterState& state, observe::TimeNs nowNs);
 
-    // The line that is to be done now, with its names filled in; nullopt: none, or one is being done, or it is not
-    // known yet whom the line is about ("kill {leader}" during an election). performed() must follow.
-    std::optional<Deed> take();
-    void performed(const Outcome& outcome);
+    // Returns the next command with its placeholders resolved; finishCommand() must follow. Returns nothing if no
+    // command is due, one is still running, or a placeholder has no value yet ("kill {leader}" during an election).
+    std::optional<Command> takeCommand();
+    void finishCommand(const CommandResult& result);
 
-    void answer(std::size_t choice);  // may be changed until the reveal
-    void count(std::size_t choice, bool afterTalking, int votes);
-    void reveal();        // of the answer; without one it does nothing
-    void revealAnyway();  // also without one
-    void showSolution();  // of the task
-    // Nobody reads: the deeds are done at once, without time for Step::first. Off at first.
-    void setHurried(bool on) { m_hurried = on; }
-    void next();   // from told; does nothing else
-    void again();  // from failed
+    // The student's input. Each call is ignored outside the phase that it belongs to.
+    void answer(std::size_t choice);  // can be changed until the reveal
+    void setVotes(std::size_t choice, bool afterDiscussion, int votes);
+    void reveal();        // only if a choice has been made
+    void revealAnyway();  // even without a choice
+    void showSolution();
+    void next();
+    void retry();
+    // Runs commands at once, without leaving time to read their announcement.
+    void setFastForward(bool on) { m_fastForward = on; }
+    void skipReadingTime() { m_readUntilNs = 0; }  // of the current announcement only
 
     const Lesson& lesson() const { return m_lesson; }
     Phase phase() const { return m_phase; }
     std::size_t step() const { return m_step; }
     const Step& current() const { return m_lesson.steps[m_step]; }
-    // The caption, question, task, problem, or what is said first, that stands now. It stays as it was filled in then.
-    const Words& text() const { return m_text; }
-    // What stands there is Step::first, of this step or of one before that had nothing else to say.
-    bool announces() const { return m_announces; }
-    const std::vector<Words>& choices() const { return m_choices; }  // of the question that is open
-    std::optional<Words> hint() const;                               // the latest that is due
-    const View& view() const { return m_view; }                      // of the current step, with its names filled in
+    // This is true until the lesson first has something to say, so that the window can hide the initial setup.
+    bool settingUp() const { return text().empty() && m_phase != Phase::ended; }
+    // The current caption, question, task, announcement or failure message. It does not change with the cluster.
+    const LocalizedText& text() const { return m_phase == Phase::failed ? m_failureMessage : m_text; }
+    // True if the text is an announcement (Step::first), from this step or from an earlier one without a caption.
+    bool isAnnouncing() const { return m_announcing && m_phase != Phase::failed; }
+    const std::vector<LocalizedText>& choices() const { return m_choices; }  // of this step's question
+    std::optional<LocalizedText> hint() const;                               // the latest one that is due
+    const View& view() const { return m_view; }                              // with placeholders filled in
     // The view, node and options in effect, with placeholders filled in. It has the pending request in every phase.
     const observe::ViewChoice& viewChoice() const { return m_viewChoice; }
-    const std::vector<Mark>& marks() const { return m_marks; }
-    const Mark* mark() const;  // of the current step's question; null if it asks none
-    // What went wrong, in English, with the line of the file; for authors.
+    const std::vector<Answer>& answers() const { return m_answers; }
+    const Answer* currentAnswer() const;  // null if this step has no question
+    const Names& names() const { return m_names; }
+    // True once all commands of the task's solution have run and their effects have been observed.
+    bool solutionFinished() const { return m_solving && !hasCommands() && isFresh(); }
+    // Tells the author, in English and with the line number, why the step failed or its caption is no longer true.
     const std::string& problem() const { return m_problem; }
 
 private:
-    Words filled(const Words& words) const;
-    bool isNews() const;
-    void begin();
-    void point();
+    // run.cpp: phases
+    void enter(Phase phase);
+    void startStep();
     bool remember();
-    void act(const std::vector<Deed>& deeds);
-    bool hasCome(const Deed& deed);
-    void deedDone();
-    void afterDeeds();
-    void tell();
-    void fail(Words text, const std::string& problem);
-    Mark* openMark();
+    void startCommands();
+    void checkWait();
+    void showCaption();
+    void checkCaption();
+    void fail(const Failure& failure);
+    void failWithOtherwise(Failure failure);
+    void setProblem(const std::string& detail);
+    bool timedOut() const;
+    bool isFresh() const { return m_freshness.isFresh(m_state, m_nowNs); }
+    // run_commands.cpp: the queue of commands
+    bool hasCommands() const { return !m_queue.empty(); }
+    bool passWaitUntil(const Command& command);
+    std::optional<Command> resolve(const Command& command);
+    void popCommand();
+    // run_display.cpp: texts, views and answers
+    LocalizedText filled(const LocalizedText& text) const;
+    void setText(const LocalizedText& text, bool announcing);
+    void startView();
+    void updateSelection();
+    void openQuestion();
+    bool gradeQuestion();
 
     const Lesson m_lesson;
-    Phase m_phase = Phase::beginning;
     std::size_t m_step = 0;
-    observe::ClusterState m_state;  // as it was looked at last
-    observe::TimeNs m_nowNs = 0, m_sinceNs = 0;
-    std::optional<observe::TimeNs> m_doneNs;    // when the deeds were done; 0: since the last look
-    std::int64_t m_revision = 0;                // of the store, as the deeds left it
-    observe::TimeNs m_unknownNs = 0;            // since when the next line cannot be done yet; 0: it can
-    std::optional<observe::TimeNs> m_solvedNs;  // when all of the task's solution had been done
+    Phase m_phase = Phase::starting;
+    Phase m_failedPhase = Phase::starting;
+
+    observe::ClusterState m_state;
+    StateFreshness m_freshness;
     Names m_names;
-    std::vector<Deed> m_deeds;  // to be done, in order
-    std::size_t m_deed = 0;
-    bool m_performing = false;
-    bool m_solving = false;  // the deeds are those of the solution
-    bool m_hurried = false;
-    bool m_announces = false;
-    observe::TimeNs m_readUntilNs = 0;  // before this nothing is done: people read what comes
-    Words m_text;
-    std::vector<Words> m_choices;
+    observe::TimeNs m_nowNs = 0;
+    std::optional<observe::TimeNs> m_timeoutFromNs;  // empty if the timeout starts at the next update()
+    observe::TimeNs m_taskFromNs = 0;
+    observe::TimeNs m_readUntilNs = 0;  // nothing happens before this, so that students can read the announcement
+    bool m_fastForward = false;
+
+    std::deque<Command> m_queue;       // the remaining commands of the step or its solution
+    std::optional<Command> m_running;  // the first of them, resolved, from takeCommand() to finishCommand()
+    bool m_solving = false;
+
+    LocalizedText m_text, m_failureMessage;
+    bool m_announcing = false;
+    std::vector<LocalizedText> m_choices;
     View m_view;
     observe::ViewChoice m_viewChoice;
-    std::vector<Mark> m_marks;
+    std::vector<Answer> m_answers;
     std::string m_problem;
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The reader of lesson files.
+// This header makes YamlReader available to the readers of lessons and the glossary without its namespace.
 #pragma once
 
 #include "cluster/yaml/yaml_reader.h"

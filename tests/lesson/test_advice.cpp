@@ -80,26 +80,37 @@ private slots:
             "{do: [{background: put x 5}], wait: \"entry(n1, 'put x = 5') > 0\", say: {en: x = 5 is there, zh_CN: x = "
             "5}}",
             "");
+        row("a task without mistakes", "{task: {en: T, zh_CN: T}, solution: [start], wait: calm}",
+            "lists no \"mistakes\"");
+        row("commands in a task", "{task: {en: T, zh_CN: T}, do: [heal], solution: [start], wait: calm}",
+            "\"do\" is ignored");
         row("a label",
-            "{task: {en: Choose “Start”, zh_CN: 选择“启动”}, solution: [start], wait: calm, say: {en: S, zh_CN: S}}",
+            "{task: {en: Choose “Start”, zh_CN: 选择“启动”}, solution: [start], mistakes: [[]], wait: calm, say: {en: "
+            "S, zh_CN: S}}",
             "");
         row("a label's beginning",
-            "{task: {en: Choose “Kill”, zh_CN: 选择“杀死”}, solution: [start], wait: calm, say: {en: S, zh_CN: S}}",
+            "{task: {en: Choose “Kill”, zh_CN: 选择“杀死”}, solution: [start], mistakes: [[]], wait: calm, say: {en: "
+            "S, zh_CN: S}}",
             "");
         row("a label in a lesson of one language",
-            "{task: {en: 选择“启动”, zh_CN: 选择“启动”}, solution: [start], wait: calm, say: {en: S, zh_CN: S}}", "");
+            "{task: {en: 选择“启动”, zh_CN: 选择“启动”}, solution: [start], mistakes: [[]], wait: calm, say: {en: S, "
+            "zh_CN: S}}",
+            "");
         row("no label",
-            "{task: {en: T, zh_CN: T}, hints: [{en: Choose “Fly”, zh_CN: 选择“起飞”}], solution: [start], wait: calm, "
+            "{task: {en: T, zh_CN: T}, hints: [{en: Choose “Fly”, zh_CN: 选择“起飞”}], solution: [start], mistakes: "
+            "[[]], wait: calm, "
             "say: {en: "
             "S, zh_CN: S}}",
             "no button or menu item in the app is labeled “Fly” and “起飞”");
         row("another label in Chinese",
-            "{task: {en: Choose “Transfer leadership”, zh_CN: 选择“移交领导权”}, solution: [start], wait: calm, say: "
+            "{task: {en: Choose “Transfer leadership”, zh_CN: 选择“移交领导权”}, solution: [start], mistakes: [[]], "
+            "wait: calm, say: "
             "{en: S, "
             "zh_CN: S}}",
             "the Chinese label is “把领导权移交给它”");
         row("a label in one language",
-            "{task: {en: Choose Start, zh_CN: 选择“启动”}, solution: [start], wait: calm, say: {en: S, zh_CN: S}}",
+            "{task: {en: Choose Start, zh_CN: 选择“启动”}, solution: [start], mistakes: [[]], wait: calm, say: {en: S, "
+            "zh_CN: S}}",
             "quote different numbers of labels");
         row("a piece of another word", "{say: {en: a key, zh_CN: 关键在于日志索引}, term: {en: key, zh_CN: 日志}}", "");
         row("inside a glossary word", "{say: {en: its index, zh_CN: 提交索引就是索引}, term: {en: index, zh_CN: 索引}}",

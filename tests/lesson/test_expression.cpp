@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What lessons ask of a cluster, and what they do to it.
-#include "cluster/lesson/deed.h"
+// These tests cover expressions and the facts that they use.
 #include "cluster/lesson/expression.h"
 #include "cluster/lesson/facts.h"
 #include "cluster/lesson/placeholders.h"
@@ -180,54 +179,50 @@ private slots:
         QCOMPARE(facts(), std::string(" 5, 2 0"));
     }
 
-    void deeds_data() {
-        QTest::addColumn<QString>("line");
-        QTest::addColumn<QString>("says");  // empty: it can be read
-        for (const auto& [line, says] : {std::pair("kill n2", ""),
-                                         {"partition n1,n2 n3", ""},
-                                         {"put x 5", ""},
-                                         {"at n1 get x --serializable as seen", ""},
-                                         {"at n1 txn x=6 y=7 if x@12 as done", ""},
-                                         {"at n1 watch 'd/*' --from 3 as w", ""},
-                                         {"at n1 fill d/ 300 1000", ""},
-                                         {"at n1 role student readwrite notes/*", ""},
-                                         {"at n1 user ada pen", ""},
-                                         {"at n1 user ada pen student --user root:top", ""},
-                                         {"at n1 auth on", ""},
-                                         {"stall catch-up n1 --off", ""},
-                                         {"catch-up n1 --batches 2", ""},
-                                         {"unstall '*'", ""},
-                                         {"at n1 del d/*", ""},
-                                         {"at n1 compact 7", ""},
-                                         {"at n1 cancel w", ""},
-                                         {"at n1 compact 0", "missing or invalid"},
-                                         {"stall lunch n1", "lunch"},
-                                         {"at n1 get x --user ada:pen as seen", ""},
-                                         {"at n1 role student eat notes/*", "missing or invalid"},
-                                         {"at n1 auth maybe", "missing or invalid"},
-                                         {"at n1 get x --user ada as seen", "NAME:PASSWORD"},
-                                         {"", "is empty"},
-                                         {"explode n2", "explode"},
-                                         {"kill", "kill"},
-                                         {"at n1 dance", "unknown client command \"dance\""},
-                                         {"at", "unknown client command \"\""},
-                                         {"at n1 get x", "needs a name"},
-                                         {"at n1 put x 5 as y", "no result"},
-                                         {"at n1 put x", "missing or invalid"},
-                                         {"at n1 put x 5 6", "\"6\" is an unexpected argument"},
-                                         {"at n1 grant soon as l", "missing or invalid"},
-                                         {"at n1 txn x=6 if z@1 as done", "missing or invalid"},
-                                         {"at n1 get x --revision as y", "missing or invalid"},
-                                         {"put x $HOME", "$"}})
-            QTest::newRow(line) << line << says;
+    void keyFactsTellVersionsAndPrefixes() {
+        test::StoreScript script;
+        const auto facts = [&script](const char* text) {
+            observe::History history;
+            history.append(script.events);
+            return fillIn(text, history.live(), {});
+        };
+        const char* const key =
+            "{exists(n1, 'x')} {version(n1, 'x')} {create_revision(n1, 'x')} {mod_revision(n1, 'x')} {lease(n1, 'x')}";
+        const char* const folder =
+            "{changed(n1, 'd/*')} {last_put(n1, 'd/*')} {changed(n1, 'd/')} {keys_under(n1, 'd/')}";
+        QCOMPARE(facts(key), std::string("0 0 0 0 "));
+        script.put("x", "a");
+        script.write({{"x", "b", 0xab}});
+        script.fill("d/", 2);
+        QCOMPARE(facts(key), std::string("1 2 2 3 ab"));
+        QCOMPARE(facts(folder), std::string("5 5 0 2"));
+        script.remove("d/1");
+        script.remove("x");
+        QCOMPARE(facts(key), std::string("0 0 0 0 "));
+        QCOMPARE(facts(folder), std::string("6 5 0 1"));
+        script.get("x", 2);
+        QCOMPARE(facts("{read_revision(n1, 'x')} {read_revision(n1, 'y')} {exists(n9, 'x')}"), std::string("2 0 0"));
     }
-    void deeds() {
-        QFETCH(QString, line);
-        QFETCH(QString, says);
-        const auto read = parseDeed(line.toStdString());
-        const QString problem = read ? QString() : QString::fromStdString(read.error().text);
-        QCOMPARE(problem.isEmpty(), says.isEmpty());
-        QVERIFY2(problem.contains(says), qPrintable(problem));
+
+    void watcherFactsFollowTheirKeys() {
+        test::WatchScript script;
+        const auto facts = [&script] {
+            observe::ClusterState state = script.history().live();
+            nodeOf(state, 1).process = observe::ProcessState::running;
+            return fillIn(
+                "{watching('*')} {watching('d/1')} {watching('d*')} {watching('y')}, {events('*')} {events('d/1')}, "
+                "{newest_watcher_key} {newest_watcher_events}",
+                state, {});
+        };
+        script.watch(telemetry::kAppWatchMark + 1, "y");
+        QCOMPARE(facts(), std::string("0 0 0 0, 0 0,  0"));
+        script.watch(2, "d/", "d0");
+        script.watch(1, "x");
+        script.put("d/2", "1");
+        script.put("y", "1");
+        QCOMPARE(facts(), std::string("2 1 1 0, 1 1, x 0"));
+        script.put("x", "1");
+        QCOMPARE(facts(), std::string("2 1 1 0, 2 1, x 1"));
     }
 
     void factsHaveNamesOfTheirOwn() {

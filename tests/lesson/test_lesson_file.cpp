@@ -63,8 +63,8 @@ private slots:
         QCOMPARE(lesson->steps.size(), std::size_t{2});
         QCOMPARE(lesson->questions(), std::size_t{1});
         QCOMPARE(lesson->steps[0].withinMs, std::int64_t{5000});
-        QCOMPARE(lesson->steps[0].deeds[0].line, std::string("kill {old}"));
-        QCOMPARE(lesson->steps[0].deeds[0].fileLine, 7);
+        QCOMPARE(lesson->steps[0].commands[0].line, std::string("kill {old}"));
+        QCOMPARE(lesson->steps[0].commands[0].fileLine, 7);
     }
 
     void badLessons_data() {
@@ -117,6 +117,17 @@ private slots:
         row("picture", with("within: 5s", "show: {picture: cake}"), "\"cake\" must be one of ring, logs, space-time");
         row("disc", with("within: 5s", "show: {disc: cake}"), "\"cake\" must be one of value, term");
         row("looks", with("number: 3", "looks: fine"), "bad.yaml:1: \"fine\" must be one of cells, sheet");
+        const auto task = [](const std::string& mistakes) {
+            return with("within: 5s",
+                        ("task: {en: T, zh_CN: T}\n    solution: [heal]\n    mistakes: " + mistakes).c_str());
+        };
+        row("mistakes without a task", with("within: 5s", "mistakes: [[heal]]"),
+            "\"mistakes\" is only allowed with \"task\"");
+        row("mistakes are no list", task("heal"), "bad.yaml:11: \"mistakes\" must be a list");
+        row("a mistake is no list", task("[heal]"), "bad.yaml:11: each mistake must be a list of commands");
+        row("bad command in a mistake", task("[[explode n1]]"), "bad.yaml:11: unknown action");
+        row("a name from another mistake", task("[[at n1 get x as seen], ['put y {seen}']]"), "unknown name \"seen\"");
+        row("a member from another mistake", task("[[add], [kill n4]]"), "there is no node \"n4\"");
         row("task without an end", with("within: 5s", "task: {en: \"Do it\", zh_CN: \"做\"}"), "a task needs \"wait\"");
     }
     void badLessons() {
@@ -278,6 +289,7 @@ private slots:
             QVERIFY2(!lesson.played.empty() || std::any_of(lesson.steps.begin(), lesson.steps.end(),
                                                            [](const Step& step) { return !step.task.empty(); }),
                      name);
+            for (const Step& step : lesson.steps) QVERIFY2(step.task.empty() || !step.mistakes.empty(), name);
             int minutes = 0;
             for (const PlanPart& part : lesson.plan) minutes += part.minutes;
             QVERIFY2(minutes == 45, name);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A lesson that is taken, on a model cluster.
+// These tests drive Run's state machine with a model cluster.
 #include "cluster/lesson/lesson_file.h"
 #include "cluster/lesson/run.h"
-#include "tests/lesson/model_cluster.h"
+#include "tests/lesson/model_run.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>
@@ -14,14 +14,6 @@ using namespace raftarium::lesson;
 using Phase = Run::Phase;
 
 namespace {
-
-constexpr observe::TimeNs kSecondNs = 1'000'000'000;
-
-Run runOf(const std::string& steps) {
-    auto lesson = parseLesson("title: {en: T, zh_CN: T}\nabout: {en: A, zh_CN: A}\nsteps:\n" + steps, "t.yaml", "t");
-    if (!lesson) qFatal("%s", lesson.error().text.c_str());
-    return Run(std::move(*lesson));
-}
 
 const char* const kKill = R"(
   - remember: {old: leader}
@@ -65,26 +57,26 @@ private slots:
     void doesWaitsAndTells() {
         Run run = runOf(kKill);
         observe::ClusterState state = modelCluster();
-        QVERIFY(!run.take());
-        run.look(state, kSecondNs);
-        QCOMPARE(run.phase(), Phase::doing);
-        QCOMPARE(run.take()->line, std::string("kill n1"));
-        QVERIFY(!run.take());  // one at a time
-        run.performed({});
-        QCOMPARE(run.take()->line, std::string("put x 1"));
-        run.performed({});
+        QVERIFY(!run.takeCommand());
+        run.update(state, kSecondNs);
+        QCOMPARE(run.phase(), Phase::executing);
+        QCOMPARE(run.takeCommand()->line, std::string("kill n1"));
+        QVERIFY(!run.takeCommand());  // one at a time
+        run.finishCommand({});
+        QCOMPARE(run.takeCommand()->line, std::string("put x 1"));
+        run.finishCommand({});
         QCOMPARE(run.phase(), Phase::waiting);
-        run.look(state, 2 * kSecondNs);
+        run.update(state, 2 * kSecondNs);
         QCOMPARE(run.phase(), Phase::waiting);
         run.next();  // too early
         passOn(state, 3);
-        run.look(state, 3 * kSecondNs);
-        QCOMPARE(run.phase(), Phase::told);
+        run.update(state, 3 * kSecondNs);
+        QCOMPARE(run.phase(), Phase::caption);
         QCOMPARE(run.text().en, std::string("n3 after n1"));
         QCOMPARE(run.text().in("zh_CN"), std::string("n1 之后是 n3"));
         run.next();
-        run.look(state, 4 * kSecondNs);
-        run.look(state, 4 * kSecondNs);
+        run.update(state, 4 * kSecondNs);
+        run.update(state, 4 * kSecondNs);
         QCOMPARE(run.text().en, std::string("Bye"));
         run.next();
         QCOMPARE(run.phase(), Phase::ended);
@@ -96,28 +88,49 @@ private slots:
             "  - first: {en: \"n1 dies\", zh_CN: n1}\n    do: [\"kill n1\"]\n"
             "  - wait: \"leader == n3\"\n    say: {en: S, zh_CN: S}\n");
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
+        run.update(state, kSecondNs);
         QCOMPARE(run.text().en, std::string("n1 dies"));
-        QVERIFY(run.announces() && !run.take());
-        run.look(state, 10 * kSecondNs);
-        QCOMPARE(run.take()->line, std::string("kill n1"));
-        run.performed({});
+        QVERIFY(run.isAnnouncing() && !run.takeCommand());
+        run.update(state, 10 * kSecondNs);
+        QCOMPARE(run.takeCommand()->line, std::string("kill n1"));
+        run.finishCommand({});
         state.nowNs = 11 * kSecondNs;
-        run.look(state, 11 * kSecondNs);
-        run.look(state, 12 * kSecondNs);
+        run.update(state, 11 * kSecondNs);
+        run.update(state, 12 * kSecondNs);
         QCOMPARE(run.step(), std::size_t{1});
-        QVERIFY(run.announces());
+        QVERIFY(run.isAnnouncing());
         QCOMPARE(run.text().en, std::string("n1 dies"));
         passOn(state, 3);
-        run.look(state, 13 * kSecondNs);
-        QCOMPARE(run.phase(), Phase::told);
-        QVERIFY(!run.announces());
+        run.update(state, 13 * kSecondNs);
+        QCOMPARE(run.phase(), Phase::caption);
+        QVERIFY(!run.isAnnouncing());
+    }
+    void setupLastsUntilTheFirstText() {
+        Run run =
+            runOf("  - do: [\"put x 1\"]\n  - {wait: \"leader == n2\", say: {en: S, zh_CN: S}}\n  - wait: calm\n");
+        observe::ClusterState state = modelCluster();
+        run.update(state, kSecondNs);
+        QVERIFY(run.takeCommand() && run.settingUp());
+        run.finishCommand({base::Error{base::Errc::unavailable, "not now"}, {}});
+        QVERIFY(!run.settingUp());  // a failure must be visible
+        run.retry();
+        QVERIFY(run.takeCommand() && run.settingUp());
+        run.finishCommand({});
+        for (int second = 2; second <= 3; ++second) run.update(state, state.nowNs = second * kSecondNs);
+        QCOMPARE(run.step(), std::size_t{1});
+        QVERIFY(run.settingUp());
+        passOn(state, 2);
+        run.update(state, 4 * kSecondNs);
+        QVERIFY(!run.settingUp());
+        run.next();
+        run.update(state, 5 * kSecondNs);
+        QVERIFY(!run.settingUp());  // a later step without a caption is not part of the setup
     }
     void nobodyReadsInAHurry() {
         Run run = runOf("  - {first: {en: F, zh_CN: F}, do: [\"kill n1\"], say: {en: S, zh_CN: S}}\n");
-        run.setHurried(true);
-        run.look(modelCluster(), kSecondNs);
-        QVERIFY(run.take());
+        run.setFastForward(true);
+        run.update(modelCluster(), kSecondNs);
+        QVERIFY(run.takeCommand());
     }
 
     void linesComeAfterWhatTheyWaitFor() {
@@ -125,34 +138,34 @@ private slots:
             "  - do: [\"kill n1\", {until: \"leader == n3\"}, \"pause n3\", {until: \"term == 4\"}]\n    within: 5s\n"
             "    say: {en: S, zh_CN: S}\n");
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
-        run.take();
-        run.performed({});
-        run.look(state, 2 * kSecondNs);
-        QVERIFY(!run.take());
+        run.update(state, kSecondNs);
+        run.takeCommand();
+        run.finishCommand({});
+        run.update(state, 2 * kSecondNs);
+        QVERIFY(!run.takeCommand());
         passOn(state, 3);
         state.nowNs = 3 * kSecondNs;
-        run.look(state, 3 * kSecondNs);
-        QCOMPARE(run.take()->line, std::string("pause n3"));
-        run.performed({});
-        run.look(state, 4 * kSecondNs);
-        QVERIFY(!run.take());
-        QCOMPARE(run.phase(), Phase::doing);
+        run.update(state, 3 * kSecondNs);
+        QCOMPARE(run.takeCommand()->line, std::string("pause n3"));
+        run.finishCommand({});
+        run.update(state, 4 * kSecondNs);
+        QVERIFY(!run.takeCommand());
+        QCOMPARE(run.phase(), Phase::executing);
         state.term = 4;
         state.nowNs = 5 * kSecondNs;
-        run.look(state, 5 * kSecondNs);
-        QVERIFY(!run.take());
+        run.update(state, 5 * kSecondNs);
+        QVERIFY(!run.takeCommand());
         state.nowNs = 6 * kSecondNs;
-        run.look(state, 6 * kSecondNs);
-        QCOMPARE(run.phase(), Phase::told);
+        run.update(state, 6 * kSecondNs);
+        QCOMPARE(run.phase(), Phase::caption);
     }
     void whatNeverComesIsNotWaitedForEver() {
         Run run = runOf("  - do: [{until: \"leader == n3\"}]\n    within: 5s\n    say: {en: S, zh_CN: S}\n");
         const observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
-        QVERIFY(!run.take());
-        run.look(state, 7 * kSecondNs);
-        QVERIFY(!run.take());
+        run.update(state, kSecondNs);
+        QVERIFY(!run.takeCommand());
+        run.update(state, 7 * kSecondNs);
+        QVERIFY(!run.takeCommand());
         QCOMPARE(run.phase(), Phase::failed);
         QVERIFY2(run.problem().find("\"leader == n3\" did not become true: leader = n1") != std::string::npos,
                  run.problem().c_str());
@@ -162,61 +175,61 @@ private slots:
         Run run = runOf(kKill);
         observe::ClusterState state = modelCluster();
         nodeOf(state, 1).role = observe::Role::follower;
-        run.look(state, kSecondNs);
-        QCOMPARE(run.phase(), Phase::beginning);
+        run.update(state, kSecondNs);
+        QCOMPARE(run.phase(), Phase::starting);
         nodeOf(state, 1).role = observe::Role::leader;
-        run.look(state, 2 * kSecondNs);
-        QCOMPARE(run.take()->line, std::string("kill n1"));
+        run.update(state, 2 * kSecondNs);
+        QCOMPARE(run.takeCommand()->line, std::string("kill n1"));
     }
 
     // "kill {leader}" during an election is about nobody yet.
     void linesWaitForWhomTheyAreAbout() {
         Run run = runOf("  - do: [\"put x 1\", \"kill {leader}\"]\n    within: 5s\n    say: {en: S, zh_CN: S}\n");
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
-        run.take();
-        run.performed({});
+        run.update(state, kSecondNs);
+        run.takeCommand();
+        run.finishCommand({});
         nodeOf(state, 1).role = observe::Role::follower;
-        run.look(state, 2 * kSecondNs);
-        QVERIFY(!run.take());
+        run.update(state, 2 * kSecondNs);
+        QVERIFY(!run.takeCommand());
         passOn(state, 2);
-        run.look(state, 3 * kSecondNs);
-        QCOMPARE(run.take()->line, std::string("kill n2"));
+        run.update(state, 3 * kSecondNs);
+        QCOMPARE(run.takeCommand()->line, std::string("kill n2"));
     }
     void whoIsNotThereIsNotWaitedForEver() {
         Run run = runOf("  - do: [\"kill {follower(3)}\"]\n    within: 5s\n    say: {en: S, zh_CN: S}\n");
         const observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
-        QVERIFY(!run.take());
-        run.look(state, 7 * kSecondNs);
-        QVERIFY(!run.take());
+        run.update(state, kSecondNs);
+        QVERIFY(!run.takeCommand());
+        run.update(state, 7 * kSecondNs);
+        QVERIFY(!run.takeCommand());
         QCOMPARE(run.phase(), Phase::failed);
         QVERIFY(run.problem().find("\"follower(3)\" has no value") != std::string::npos);
-        run.again();
-        run.look(state, 8 * kSecondNs);
-        QVERIFY(!run.take());
-        QCOMPARE(run.phase(), Phase::doing);
+        run.retry();
+        run.update(state, 8 * kSecondNs);
+        QVERIFY(!run.takeCommand());
+        QCOMPARE(run.phase(), Phase::executing);
     }
 
     void whatDoesNotComeIsSaid() {
         Run run = runOf(kKill);
         const observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
+        run.update(state, kSecondNs);
         for (int i = 0; i < 2; ++i) {
-            run.take();
-            run.performed({});
+            run.takeCommand();
+            run.finishCommand({});
         }
-        run.look(state, 2 * kSecondNs);
-        run.look(state, 6 * kSecondNs);
+        run.update(state, 2 * kSecondNs);
+        run.update(state, 6 * kSecondNs);
         QCOMPARE(run.phase(), Phase::waiting);
-        run.look(state, 8 * kSecondNs);
+        run.update(state, 8 * kSecondNs);
         QCOMPARE(run.phase(), Phase::failed);
         QCOMPARE(run.text().en, std::string("No n1"));
         QVERIFY(run.problem().find("step 1 (line 5)") != std::string::npos);
         QVERIFY2(run.problem().ends_with(": leader = n1, old = n1"), run.problem().c_str());
-        run.again();
+        run.retry();
         QCOMPARE(run.phase(), Phase::waiting);
-        run.look(state, 9 * kSecondNs);
+        run.update(state, 9 * kSecondNs);
         QCOMPARE(run.phase(), Phase::waiting);
     }
 
@@ -224,15 +237,15 @@ private slots:
     void oldNewsDoNotCount() {
         Run run = runOf("  - do: [\"put x 1\"]\n    wait: calm\n    say: {en: S, zh_CN: S}\n");
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
-        run.take();
-        run.performed({});
-        run.look(state, 2 * kSecondNs);
-        run.look(state, 2 * kSecondNs + 100'000'000);
+        run.update(state, kSecondNs);
+        run.takeCommand();
+        run.finishCommand({});
+        run.update(state, 2 * kSecondNs);
+        run.update(state, 2 * kSecondNs + 100'000'000);
         QCOMPARE(run.phase(), Phase::waiting);
         state.nowNs = 2 * kSecondNs + 1;
-        run.look(state, 2 * kSecondNs + 200'000'000);
-        QCOMPARE(run.phase(), Phase::told);
+        run.update(state, 2 * kSecondNs + 200'000'000);
+        QCOMPARE(run.phase(), Phase::caption);
     }
 
     // A busy machine tells late of what was written. Names remembered next must not stand for what was before.
@@ -240,65 +253,65 @@ private slots:
         Run run = runOf("  - do: [\"put x 1\"]\n    say: {en: S, zh_CN: S}\n");
         observe::ClusterState state = modelCluster();
         state.revision = 4;
-        run.look(state, kSecondNs);
-        run.take();
-        run.performed({{}, {}, 5});
-        run.look(state, 2 * kSecondNs);
+        run.update(state, kSecondNs);
+        run.takeCommand();
+        run.finishCommand({{}, {}, 5});
+        run.update(state, 2 * kSecondNs);
         state.nowNs = 3 * kSecondNs;
-        run.look(state, 3 * kSecondNs);
+        run.update(state, 3 * kSecondNs);
         QCOMPARE(run.phase(), Phase::waiting);
         state.revision = 5;
-        run.look(state, 3 * kSecondNs);
-        QCOMPARE(run.phase(), Phase::told);
+        run.update(state, 3 * kSecondNs);
+        QCOMPARE(run.phase(), Phase::caption);
     }
 
     void whatIsRefusedCanBeTriedAgain() {
         Run run = runOf(kKill);
-        run.look(modelCluster(), kSecondNs);
-        run.take();
-        run.performed({base::Error{base::Errc::unavailable, "not now"}, {}});
+        run.update(modelCluster(), kSecondNs);
+        run.takeCommand();
+        run.finishCommand({base::Error{base::Errc::unavailable, "not now"}, {}});
         QCOMPARE(run.phase(), Phase::failed);
         QVERIFY(run.text().en.find("not now") != std::string::npos);
-        QVERIFY(!run.take());
-        run.again();
-        QCOMPARE(run.take()->line, std::string("kill n1"));
+        QVERIFY(!run.takeCommand());
+        run.retry();
+        QCOMPARE(run.takeCommand()->line, std::string("kill n1"));
     }
 
     void whatMustBeRefusedMustBeRefused() {
         Run run = runOf("  - do: [{refused: \"put x 1\"}]\n    say: {en: S, zh_CN: S}\n");
-        run.look(modelCluster(), kSecondNs);
-        QVERIFY(run.take()->refused);
-        run.performed({});
+        run.update(modelCluster(), kSecondNs);
+        QVERIFY(run.takeCommand()->refused);
+        run.finishCommand({});
         QCOMPARE(run.phase(), Phase::failed);
-        run.again();
-        run.take();
-        run.performed({base::Error{base::Errc::noSpace, "full"}, {}});
+        run.retry();
+        run.takeCommand();
+        run.finishCommand({base::Error{base::Errc::noSpace, "full"}, {}});
         QCOMPARE(run.phase(), Phase::waiting);
     }
 
     void questionsComeBeforeTheReveal() {
         Run run = runOf(kAsk);
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
-        QCOMPARE(run.phase(), Phase::asking);
+        run.update(state, kSecondNs);
+        QCOMPARE(run.phase(), Phase::question);
         QCOMPARE(run.text().en, std::string("Who after n1?"));
         run.reveal();  // nothing is chosen
-        QCOMPARE(run.phase(), Phase::asking);
+        QCOMPARE(run.phase(), Phase::question);
         run.answer(7);
-        QVERIFY(!run.mark()->chosen);
+        QVERIFY(!run.currentAnswer()->chosen);
         run.answer(0);
         run.answer(1);
-        run.count(0, false, 14);
-        run.count(1, true, -3);
+        run.setVotes(0, false, 14);
+        run.setVotes(1, true, -3);
         run.reveal();
         run.answer(0);  // too late
-        QCOMPARE(run.take()->line, std::string("kill n1"));
-        run.performed({});
+        QCOMPARE(run.takeCommand()->line, std::string("kill n1"));
+        run.finishCommand({});
         passOn(state, 2);
         state.nowNs = 2 * kSecondNs;
-        run.look(state, 2 * kSecondNs);
-        QCOMPARE(run.phase(), Phase::told);
-        const Mark& mark = run.marks().at(0);
+        run.update(state, 2 * kSecondNs);
+        QCOMPARE(run.phase(), Phase::caption);
+        const Answer& mark = run.answers().at(0);
         QCOMPARE(*mark.chosen, std::size_t{1});
         QCOMPARE(*mark.actual, std::size_t{0});
         QVERIFY(!mark.right());
@@ -309,17 +322,17 @@ private slots:
     void aRevealWithoutAnAnswer() {
         Run run = runOf(kAsk);
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
+        run.update(state, kSecondNs);
         run.revealAnyway();
-        run.take();
-        run.performed({});
+        run.takeCommand();
+        run.finishCommand({});
         run.revealAnyway();  // only once
         passOn(state, 3);
         state.nowNs = 2 * kSecondNs;
-        run.look(state, 2 * kSecondNs);
-        QCOMPARE(run.phase(), Phase::told);
-        QVERIFY(!run.marks().at(0).chosen && !run.marks().at(0).right());
-        QCOMPARE(*run.marks().at(0).actual, std::size_t{1});
+        run.update(state, 2 * kSecondNs);
+        QCOMPARE(run.phase(), Phase::caption);
+        QVERIFY(!run.answers().at(0).chosen && !run.answers().at(0).right());
+        QCOMPARE(*run.answers().at(0).actual, std::size_t{1});
     }
 
     // Whom a step is about is known when its lines are done.
@@ -328,15 +341,15 @@ private slots:
             "  - do: [\"kill n1\"]\n    wait: \"leader == n3\"\n    say: {en: S, zh_CN: S}\n"
             "    show: {select: \"{leader}\", entry: \"term\"}\n");
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
+        run.update(state, kSecondNs);
         QCOMPARE(run.view().select, std::string("n1"));
-        run.take();
-        run.performed({});
+        run.takeCommand();
+        run.finishCommand({});
         passOn(state, 3);
         state.term = 3;
         state.nowNs = 2 * kSecondNs;
-        run.look(state, 2 * kSecondNs);
-        QCOMPARE(run.phase(), Phase::told);
+        run.update(state, 2 * kSecondNs);
+        QCOMPARE(run.phase(), Phase::caption);
         QCOMPARE(run.view().select, std::string("n3"));
         QCOMPARE(run.view().entry, std::int64_t{3});
     }
@@ -345,14 +358,14 @@ private slots:
     void aQuestionHasOneAnswer() {
         Run run = runOf(kAsk);
         observe::ClusterState state = modelCluster(4);
-        run.look(state, kSecondNs);
+        run.update(state, kSecondNs);
         run.answer(0);
         run.reveal();
-        run.take();
-        run.performed({});
+        run.takeCommand();
+        run.finishCommand({});
         passOn(state, 4);
         state.nowNs = 2 * kSecondNs;
-        run.look(state, 2 * kSecondNs);
+        run.update(state, 2 * kSecondNs);
         QCOMPARE(run.phase(), Phase::failed);
         QVERIFY(run.problem().find("0 choices are correct") != std::string::npos);
     }
@@ -366,39 +379,39 @@ private slots:
         observe::ClusterState state = modelCluster();
         auto look = [&, second = std::int64_t{1}]() mutable {
             state.nowNs = ++second * kSecondNs;
-            run.look(state, second * kSecondNs);
+            run.update(state, second * kSecondNs);
         };
         look();
-        run.take();
-        run.performed({});
+        run.takeCommand();
+        run.finishCommand({});
         look();
-        QVERIFY(!run.take());
+        QVERIFY(!run.takeCommand());
         passOn(state, 2);
         look();
-        QCOMPARE(run.take()->line, std::string("hold '*' timers"));
-        run.performed({});
+        QCOMPARE(run.takeCommand()->line, std::string("hold '*' timers"));
+        run.finishCommand({});
         look();
-        QCOMPARE(run.phase(), Phase::told);
+        QCOMPARE(run.phase(), Phase::caption);
         run.next();
         look();
         QCOMPARE(run.text().en, std::string("Still"));
-        QVERIFY(!run.take());
+        QVERIFY(!run.takeCommand());
         run.next();
         look();
-        QCOMPARE(run.take()->line, std::string("hold '*' timers --off"));
-        run.performed({});
-        QCOMPARE(run.take()->line, std::string("put x 1"));
+        QCOMPARE(run.takeCommand()->line, std::string("hold '*' timers --off"));
+        run.finishCommand({});
+        QCOMPARE(run.takeCommand()->line, std::string("put x 1"));
     }
     void aCaptionThatIsNotTrueAnyMoreIsFound() {
         Run run = runOf("  - {wait: \"running > 1\", say: {en: \"{leader} leads\", zh_CN: \"{leader}\"}}\n");
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
+        run.update(state, kSecondNs);
         QCOMPARE(run.text().en, std::string("n1 leads"));
-        run.look(state, 2 * kSecondNs);
+        run.update(state, 2 * kSecondNs);
         QCOMPARE(run.problem(), std::string());
         passOn(state, 2);
-        run.look(state, 3 * kSecondNs);
-        QCOMPARE(run.phase(), Phase::told);
+        run.update(state, 3 * kSecondNs);
+        QCOMPARE(run.phase(), Phase::caption);
         QVERIFY2(run.problem().find("would now say \"n2 leads\"") != std::string::npos, run.problem().c_str());
     }
 
@@ -411,32 +424,32 @@ private slots:
         QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
         Run run(std::move(*lesson));
         observe::ClusterState state = modelCluster();
-        run.look(state, 10 * kSecondNs);
+        run.update(state, 10 * kSecondNs);
         QCOMPARE(run.text().en, std::string("S"));
-        QVERIFY(run.announces() && !run.take());
-        run.look(state, 12 * kSecondNs);
-        QCOMPARE(run.take()->line, std::string("kill n1"));
-        run.performed({});
+        QVERIFY(run.isAnnouncing() && !run.takeCommand());
+        run.update(state, 12 * kSecondNs);
+        QCOMPARE(run.takeCommand()->line, std::string("kill n1"));
+        run.finishCommand({});
         passOn(state, 2);
         state.nowNs = 14 * kSecondNs;
-        run.look(state, 14 * kSecondNs);
+        run.update(state, 14 * kSecondNs);
         QCOMPARE(run.text().en, std::string("S"));
-        QCOMPARE(run.phase(), Phase::told);
+        QCOMPARE(run.phase(), Phase::caption);
     }
 
     void anyWayThatGetsThereIsAccepted() {
         Run run = runOf(kTask);
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
-        QCOMPARE(run.phase(), Phase::letting);
-        QVERIFY(!run.take() && !run.hint());
-        run.look(state, 30 * kSecondNs);
+        run.update(state, kSecondNs);
+        QCOMPARE(run.phase(), Phase::task);
+        QVERIFY(!run.takeCommand() && !run.hint());
+        run.update(state, 30 * kSecondNs);
         QCOMPARE(run.hint()->en, std::string("H1"));
-        run.look(state, 600 * kSecondNs);  // no limit
+        run.update(state, 600 * kSecondNs);  // no limit
         QCOMPARE(run.hint()->en, std::string("H2"));
         passOn(state, 2);
-        run.look(state, 601 * kSecondNs);
-        QCOMPARE(run.phase(), Phase::told);
+        run.update(state, 601 * kSecondNs);
+        QCOMPARE(run.phase(), Phase::caption);
     }
 
     // A slip is answered at once, and only as long as it lasts.
@@ -446,33 +459,33 @@ private slots:
             "Back}]\n"
             "    solution: [\"kill n1\"]\n    wait: \"leader != n1\"\n    say: {en: S, zh_CN: S}\n");
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
+        run.update(state, kSecondNs);
         QVERIFY(!run.hint());
         nodeOf(state, 2).process = nodeOf(state, 3).process = observe::ProcessState::stopped;
-        run.look(state, 2 * kSecondNs);
+        run.update(state, 2 * kSecondNs);
         QCOMPARE(run.hint()->en, std::string("Back"));
         nodeOf(state, 2).process = observe::ProcessState::running;
-        run.look(state, 3 * kSecondNs);
+        run.update(state, 3 * kSecondNs);
         QVERIFY(!run.hint());
-        run.look(state, 30 * kSecondNs);
+        run.update(state, 30 * kSecondNs);
         QCOMPARE(run.hint()->en, std::string("H1"));
-        run.look(state, 90 * kSecondNs);
+        run.update(state, 90 * kSecondNs);
         QCOMPARE(run.hint()->en, std::string("H1"));
     }
 
     void theSolutionEndsWhereItHasGotThere() {
         Run run = runOf(kTask);
         observe::ClusterState state = modelCluster();
-        run.look(state, kSecondNs);
+        run.update(state, kSecondNs);
         run.showSolution();
-        QCOMPARE(run.take()->line, std::string("kill n1"));
+        QCOMPARE(run.takeCommand()->line, std::string("kill n1"));
         passOn(state, 2);
-        run.look(state, 2 * kSecondNs);  // the line is not done yet
-        QCOMPARE(run.phase(), Phase::letting);
-        run.performed({});
-        run.look(state, 3 * kSecondNs);
-        QCOMPARE(run.phase(), Phase::told);
-        QVERIFY(!run.take());
+        run.update(state, 2 * kSecondNs);  // the line is not done yet
+        QCOMPARE(run.phase(), Phase::task);
+        run.finishCommand({});
+        run.update(state, 3 * kSecondNs);
+        QCOMPARE(run.phase(), Phase::caption);
+        QVERIFY(!run.takeCommand());
     }
 };
 

@@ -53,7 +53,7 @@ private slots:
         Run run(std::move(*lesson));
         CaptionLog log;
         const auto look = [&](observe::TimeNs now) {
-            run.look(modelCluster(), now);
+            run.update(modelCluster(), now);
             return log.look(run, now);
         };
         observe::ViewChoice expected{"store", "n1", {}, "", {"k2"}, "get x --rev=2"};

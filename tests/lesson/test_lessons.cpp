@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Each lesson to its end on real processes, every second one with wrong answers, by somebody who goes on at once; some
-// also with people who talk at each step for longer than a cluster that is not held would stay as it is. Captions must
-// be true as long as they stand. RAFTARIUM_LESSONS=a.yaml,b.yaml takes these files instead, and prints what they say;
-// RAFTARIUM_LESSONS_TALK=MS lets people talk so long at each step of all lessons.
+// These tests play each lesson to its end on real processes, every second one with wrong answers, and check that its
+// tasks reject their mistakes. Some lessons also pause at each step, because captions must stay true while they are
+// shown. RAFTARIUM_LESSONS=a.yaml,b.yaml plays these files instead and prints their captions, and
+// RAFTARIUM_LESSONS_TALK=MS pauses that long at each step of every lesson.
+#include "cluster/lesson/headless_run.h"
+#include "cluster/lesson/lesson_file.h"
 #include "cluster/lesson/library.h"
-#include "cluster/lesson/rehearsal.h"
+#include "cluster/lesson/mistakes.h"
 #include "tests/runner/test_class.h"
 
 #include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
+#include <future>
 
 using namespace raftarium;
 
@@ -38,26 +41,57 @@ private slots:
         QFETCH(QString, name);
         const auto found = lesson::findLesson(name.toStdString());
         QVERIFY2(found.ok(), found ? "" : found.error().text.c_str());
-        lesson::RehearsalOptions options;
+        lesson::HeadlessOptions options;
         if (qEnvironmentVariableIsSet("RAFTARIUM_LESSONS")) {
-            options.onDeed = [](const std::string& line) { qInfo("    $ %s", line.c_str()); };
-            options.onTold = [](const lesson::Run& run) { qInfo("%zu %s", run.step() + 1, run.text().en.c_str()); };
+            options.onCommand = [](const std::string& line) { qInfo("    $ %s", line.c_str()); };
+            options.onCaption = [](const lesson::Run& run) { qInfo("%zu %s", run.step() + 1, run.text().en.c_str()); };
         }
-        options.nodeProgram = qEnvironmentVariable("RAFTARIUM_BIN").toStdString() + "/raftarium-node";
+        options.nodeProgram = nodeProgram();
         options.wrongAnswers = found->number % 2 == 0;
-        options.talksForMs = qEnvironmentVariableIntValue("RAFTARIUM_LESSONS_TALK");
-        if (options.talksForMs == 0 && (name == "opener" || name == "split-vote")) {
+        options.pauseMs = qEnvironmentVariableIntValue("RAFTARIUM_LESSONS_TALK");
+        if (options.pauseMs == 0 && (name == "opener" || name == "split-vote")) {
             options.pace = {50, 500, 0};
-            options.talksForMs = 1100;
+            options.pauseMs = 1100;
         }
-        const auto marks = lesson::rehearse(*found, options);
-        QVERIFY2(marks.ok(), marks ? "" : marks.error().text.c_str());
-        QCOMPARE(marks->size(), found->questions());
-        QVERIFY(std::all_of(marks->begin(), marks->end(),
-                            [](const lesson::Mark& mark) { return mark.chosen && mark.actual; }));
+        // The mistakes run on their own clusters at the same time, so they add little to the duration of the test.
+        auto mistakes = std::async(std::launch::async, lesson::playMistakes, *found, options.nodeProgram);
+        const auto answers = lesson::runHeadless(*found, options);
+        QVERIFY2(answers.ok(), answers ? "" : answers.error().text.c_str());
+        QCOMPARE(answers->size(), found->questions());
+        QVERIFY(std::all_of(answers->begin(), answers->end(),
+                            [](const lesson::Answer& answer) { return answer.chosen && answer.actual; }));
+        for (const lesson::MistakeResult& mistake : mistakes.get())
+            QVERIFY2(mistake.status.ok(), mistake.status ? "" : mistake.status.error().text.c_str());
+    }
+
+    void aLooseTaskIsFound() {
+        const auto loose = lesson::parseLesson(R"yaml(
+title: T
+about: A
+cluster: {nodes: 3}
+steps:
+  - wait: "calm and running == 3"
+  - remember: {old: leader}
+    task: Write x
+    solution: ["put x 1"]
+    mistakes: [["put y 1"], ["at {old} put x 1", "del x"], ["partition {old}"], ["at n1 cancel w"]]
+    wait: "exists(old, 'x') or (in_touch(old) == 1 and leader != '' and leader != old)"
+)yaml",
+                                               "loose.yaml", "loose", lesson::Languages::oneIsEnough);
+        QVERIFY2(loose.ok(), loose ? "" : loose.error().text.c_str());
+        QStringList errors;
+        for (const lesson::MistakeResult& result : lesson::playMistakes(*loose, nodeProgram()))
+            errors.append(result.status ? "" : result.status.error().text.c_str());
+        QCOMPARE(errors.size(), 4);
+        QCOMPARE(errors[0], QString());
+        QVERIFY2(errors[1].contains("(line 10): the task accepts"), qPrintable(errors[1]));  // only briefly
+        QVERIFY2(errors[2].contains("(line 10): the task accepts"), qPrintable(errors[2]));  // only after an election
+        QVERIFY2(errors[3].startsWith("cannot play the mistake"), qPrintable(errors[3]));
     }
 
 private:
+    static std::string nodeProgram() { return qEnvironmentVariable("RAFTARIUM_BIN").toStdString() + "/raftarium-node"; }
+
     QTemporaryDir m_directory;
 };
 

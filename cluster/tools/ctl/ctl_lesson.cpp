@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl lesson: the lessons without a screen.
+// This file defines `raftariumctl lesson`, which checks and runs lessons without a window.
 #include "cluster/base/clock.h"
 #include "cluster/lesson/advice.h"
 #include "cluster/lesson/facts.h"
+#include "cluster/lesson/headless_run.h"
 #include "cluster/lesson/lesson_file.h"
 #include "cluster/lesson/library.h"
-#include "cluster/lesson/rehearsal.h"
+#include "cluster/lesson/mistakes.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
@@ -26,7 +27,7 @@ using lesson::Lesson;
 struct LessonArguments {
     std::vector<std::string> names;
     std::string nodeProgram, record = "lesson-soak.txt", language = "en";
-    bool wrongAnswers = false;
+    bool wrongAnswers = false, mistakes = false;
     std::int64_t talkSeconds = 0;
     int times = 20;
 };
@@ -78,38 +79,65 @@ base::Status checkLessons(const std::vector<std::string>& names) {
     return print(out);
 }
 
-base::Status runLesson(const LessonArguments& arguments) {
-    const auto found = lesson::findLesson(arguments.names.front());
-    if (!found) return found.error();
-    const auto said = [&](const lesson::Words& words) { return words.in(arguments.language); };
-    lesson::RehearsalOptions options;
+std::string elapsedSince(base::Nanoseconds begin) {
+    return goDuration((base::SystemClock().monotonicNow() - begin) / base::kMillisecond * base::kMillisecond);
+}
+
+base::Status runMistakes(const Lesson& chosen, const LessonArguments& arguments) {
+    const base::Nanoseconds begin = base::SystemClock().monotonicNow();
+    const std::vector<lesson::MistakeResult> results = lesson::playMistakes(chosen, arguments.nodeProgram);
+    if (results.empty()) return print(chosen.name + ": no task lists any mistakes\n");
+    std::string problems;
+    for (const lesson::MistakeResult& result : results) {
+        if (result.status)
+            std::printf("%3zu rejected: %s\n", result.step + 1, result.commands.c_str());
+        else
+            problems += (problems.empty() ? "" : "\n") + result.status.error().text;
+    }
+    std::fflush(stdout);
+    if (!problems.empty()) return base::Error{base::Errc::aborted, problems};
+    return print(chosen.name + ": done in " + elapsedSince(begin) + ", " + std::to_string(results.size()) +
+                 (results.size() == 1 ? " mistake" : " mistakes") + " rejected\n");
+}
+
+base::Status runSteps(const Lesson& chosen, const LessonArguments& arguments) {
+    const auto said = [&](const base::LocalizedText& words) { return words.in(arguments.language); };
+    lesson::HeadlessOptions options;
     options.nodeProgram = arguments.nodeProgram;
     options.wrongAnswers = arguments.wrongAnswers;
-    options.talksForMs = arguments.talkSeconds * 1000;
-    options.onDeed = [](const std::string& line) { std::printf("        $ %s\n", line.c_str()), std::fflush(stdout); };
-    options.onTold = [&](const lesson::Run& run) {
-        if (const lesson::Mark* mark = run.mark()) {
-            std::printf("    ? %s\n", said(mark->question).c_str());
-            for (std::size_t i = 0; i < mark->choices.size(); ++i)
-                std::printf("      %s %c  %s\n", mark->actual == i ? "*" : " ", static_cast<char>('A' + i),
-                            said(mark->choices[i]).c_str());
+    options.pauseMs = arguments.talkSeconds * 1000;
+    options.onCommand = [](const std::string& line) {
+        std::printf("        $ %s\n", line.c_str()), std::fflush(stdout);
+    };
+    options.onCaption = [&](const lesson::Run& run) {
+        if (const lesson::Answer* answer = run.currentAnswer()) {
+            std::printf("    ? %s\n", said(answer->question).c_str());
+            for (std::size_t i = 0; i < answer->choices.size(); ++i)
+                std::printf("      %s %c  %s\n", answer->actual == i ? "*" : " ", static_cast<char>('A' + i),
+                            said(answer->choices[i]).c_str());
         }
         if (!run.text().empty()) std::printf("%3zu %s\n", run.step() + 1, said(run.text()).c_str());
         std::fflush(stdout);
     };
-    const base::SystemClock clock;
-    const base::Nanoseconds begin = clock.monotonicNow();
-    const auto marks = lesson::rehearse(*found, options);
-    if (!marks) return marks.error();
-    const auto right =
-        std::count_if(marks->begin(), marks->end(), [](const lesson::Mark& mark) { return mark.right(); });
-    const base::Nanoseconds took = (clock.monotonicNow() - begin) / base::kMillisecond * base::kMillisecond;
-    return print(found->name + ": done in " + goDuration(took) + ", " + std::to_string(right) + " of " +
-                 std::to_string(marks->size()) + " answers correct\n");
+    const base::Nanoseconds begin = base::SystemClock().monotonicNow();
+    const auto answers = lesson::runHeadless(chosen, options);
+    if (!answers) return answers.error();
+    return print(chosen.name + ": done in " + elapsedSince(begin) + ", " +
+                 std::to_string(std::ranges::count_if(*answers, &lesson::Answer::right)) + " of " +
+                 std::to_string(answers->size()) + " answers correct\n");
 }
 
-// Every run is one line of the record, "NAME SECONDS" or "NAME failed: why". Runs that stand in it are not done again,
-// so that a soak that was interrupted goes on.
+base::Status runLesson(const LessonArguments& arguments) {
+    const auto found = lesson::findLesson(arguments.names.front());
+    if (!found) return found.error();
+    for (int time = 0; time < arguments.times; ++time)
+        if (auto ran = arguments.mistakes ? runMistakes(*found, arguments) : runSteps(*found, arguments); !ran)
+            return ran;
+    return {};
+}
+
+// Each run adds a line to the results file: "NAME SECONDS" or "NAME failed: why". Runs that are already listed are
+// skipped, so an interrupted soak can be resumed.
 base::Status soak(const LessonArguments& arguments) {
     const auto lessons = chosenLessons(arguments.names);
     if (!lessons) return lessons.error();
@@ -125,17 +153,17 @@ base::Status soak(const LessonArguments& arguments) {
     for (int time = 1; time <= arguments.times; ++time) {
         for (const Lesson& one : *lessons) {
             if (done[one.name] >= time) continue;
-            lesson::RehearsalOptions options;
+            lesson::HeadlessOptions options;
             options.nodeProgram = arguments.nodeProgram;
             options.wrongAnswers = time % 2 == 0;
-            options.talksForMs = arguments.talkSeconds * 1000;
+            options.pauseMs = arguments.talkSeconds * 1000;
             const base::Nanoseconds begin = clock.monotonicNow();
-            const auto marks = lesson::rehearse(one, options);
+            const auto answers = lesson::runHeadless(one, options);
             char seconds[32];
             std::snprintf(seconds, sizeof seconds, "%.1f",
                           static_cast<double>(clock.monotonicNow() - begin) / static_cast<double>(base::kSecond));
-            const std::string line = one.name + " " + (marks ? seconds : "failed: " + marks.error().text);
-            failures += marks ? 0 : 1;
+            const std::string line = one.name + " " + (answers ? seconds : "failed: " + answers.error().text);
+            failures += answers ? 0 : 1;
             ++done[one.name];
             record << line << std::endl;
             if (!record) return base::Error{base::Errc::ioError, "cannot write to " + arguments.record};
@@ -187,6 +215,12 @@ void addLessonCommands(Commands& commands) {
         ->required()
         ->expected(1);
     run->add_flag("--wrong-answers", running->wrongAnswers, "Answer the lesson's questions incorrectly");
+    run->add_flag("--mistakes", running->mistakes,
+                  "Play the wrong attempts that each task lists under 'mistakes', and fail if a task accepts one");
+    running->times = 1;
+    run->add_option("--times", running->times, "Number of runs; the first failure stops them")
+        ->check(CLI::Range(1, 10'000))
+        ->capture_default_str();
     run->add_option("--lang", running->language, "Output language: en or zh_CN")->check(CLI::IsMember({"en", "zh_CN"}));
     addTalk(run, *running);
     addNodeProgram(run, *running);

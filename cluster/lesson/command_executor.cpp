@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/lesson/command_executor.h"
+
+#include "cluster/base/api_error.h"
+#include "cluster/control/action/timer_actions.h"
+#include "cluster/control/why_not.h"
+#include "cluster/schedule/library.h"
+
+#include <algorithm>
+#include <chrono>
+#include <random>
+#include <utility>
+
+namespace raftarium::lesson {
+namespace {
+
+constexpr std::int64_t kResponseTimeoutMs = 20'000;
+constexpr std::int64_t kRefusalTimeoutMs = 4'000;  // no response for this long counts as the expected failure
+constexpr std::int64_t kConnectTimeoutMs = 10'000;
+constexpr std::int64_t kBackgroundTimeoutMs = 3'600'000;  // a class may discuss a hanging request for a long time
+constexpr std::chrono::milliseconds kRetryInterval{200};
+
+template <typename... Kinds>
+bool isActionOf(const Command& command) {
+    return ((command.action<Kinds>() != nullptr) || ...);
+}
+
+bool hasVerb(const Command& command, std::initializer_list<ClientRequest::Verb> verbs) {
+    return command.request() != nullptr && std::ranges::count(verbs, command.request()->verb) > 0;
+}
+
+// A command that got no response may still have taken effect, so only some commands are safe to repeat.
+bool isRepeatable(const Command& command) {
+    using enum ClientRequest::Verb;
+    return !std::holds_alternative<PlaySchedule>(command.body) && !hasVerb(command, {txn, await, compact}) &&
+           !isActionOf<control::AddNode, control::WipeNode, control::RestartNode, control::Checkpoint,
+                       control::Campaign, control::ResolveHeld, control::GrantLease, control::DamageStore,
+                       control::CatchUp>(command);
+}
+
+bool shouldRetry(const Command& command, const base::Error& error) {
+    if (command.refused) return false;
+    // Membership changes are rejected, with no effect, until all members have been connected for a few seconds.
+    if (isApiError(error, base::ApiError::unhealthy)) return true;
+    // A command that was rejected because its node is still starting had no effect either.
+    for (const std::string& node : command.nodeNames())
+        if (error.text == control::notServing(node, observe::ProcessState::starting).text) return true;
+    return isRepeatable(command) && (error.code == base::Errc::unavailable || error.code == base::Errc::timeout);
+}
+
+// Only the node's own error counts as a failure of "fill", because one of many writes could merely be slow.
+std::int64_t timeoutMsOf(const Command& command) {
+    return command.refused && !hasVerb(command, {ClientRequest::Verb::fill}) ? kRefusalTimeoutMs : kResponseTimeoutMs;
+}
+
+std::int64_t newLeaseId() {
+    std::random_device random;
+    return static_cast<std::int64_t>(((std::uint64_t{random()} << 32 | random()) & INT64_MAX) | 1);
+}
+
+}  // namespace
+
+CommandExecutor::CommandExecutor(std::shared_ptr<control::Cluster> cluster, std::int64_t retryForMs)
+    : m_cluster(std::move(cluster)), m_retryForMs(retryForMs) {}
+
+CommandExecutor::~CommandExecutor() {
+    // The cluster may outlive the lesson, and it could never elect a leader with its timers held.
+    (void)m_cluster->apply(control::holdTimers(false));
+    if (m_stalled) (void)m_cluster->apply(control::Unstall{"*"});
+    for (std::thread& thread : m_background) thread.join();
+}
+
+CommandResult CommandExecutor::execute(Command command) {
+    if (command.until() != nullptr || !command.placeholders.empty())
+        return {base::Error{base::Errc::internal, "only a Run can evaluate conditions and placeholders"}, {}};
+    const std::lock_guard lock(m_mutex);
+    m_stalled |= isActionOf<control::StallBackend, control::StallCatchUp, control::StallCompaction>(command);
+    if (hasVerb(command, {ClientRequest::Verb::grant})) std::get<ClientRequest>(command.body).lease = newLeaseId();
+    if (command.background) {
+        if (std::holds_alternative<PlaySchedule>(command.body))
+            return {base::Error{base::Errc::invalidArgument, "a schedule cannot be played in the background"}, {}};
+        m_background.emplace_back([this, command] { executeInBackground(command); });
+        return {};
+    }
+    // A node may still be starting, or an election may be in progress.
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(m_retryForMs);
+    while (true) {
+        const auto response = executeOnce(command, timeoutMsOf(command));
+        if (response) {
+            CommandResult result{{}, {}, response->revision};
+            if (!command.resultName.empty()) result.named[command.resultName] = response->value;
+            return result;
+        }
+        if (!shouldRetry(command, response.error()) || std::chrono::steady_clock::now() > deadline)
+            return {response.error(), {}};
+        std::this_thread::sleep_for(kRetryInterval);
+    }
+}
+
+// There is no retry, because a write that timed out is often the point of the lesson.
+void CommandExecutor::executeInBackground(const Command& command) {
+    const auto response = executeOnce(command, kBackgroundTimeoutMs);
+    if (response) return;
+    const std::lock_guard lock(m_errorsMutex);
+    m_backgroundErrors.push_back("the background command \"" + command.line + "\" failed: " + response.error().text);
+}
+
+std::vector<std::string> CommandExecutor::backgroundErrors() const {
+    const std::lock_guard lock(m_errorsMutex);
+    return m_backgroundErrors;
+}
+
+base::Result<Response> CommandExecutor::executeOnce(const Command& command, std::int64_t timeoutMs) {
+    if (const auto* schedule = std::get_if<PlaySchedule>(&command.body)) return play(*schedule);
+    if (const ClientRequest* request = command.request()) return send(*request, command.resultName, timeoutMs);
+    const auto applied = m_cluster->apply(std::get<control::Action>(command.body));
+    if (!applied) return applied.error();
+    return Response{std::string(), applied->revision};
+}
+
+base::Result<Response> CommandExecutor::send(const ClientRequest& request, const std::string& resultName,
+                                             std::int64_t timeoutMs) {
+    using enum ClientRequest::Verb;
+    if (request.verb == hold || request.verb == read || request.verb == await || request.verb == cancel)
+        return m_watches.control(request, timeoutMs);
+    const control::ClusterStatus status = m_cluster->status();
+    const auto node =
+        std::ranges::find_if(status.nodes, [&](const auto& one) { return one.spec.name == request.node; });
+    if (node == status.nodes.end())
+        return base::Error{base::Errc::notFound, "cannot send a request to \"" + request.node + "\": no such member"};
+    client::ClientOptions options;
+    options.endpoints = {node->spec.clientUrl()};
+    options.requestTimeoutMs = timeoutMs;
+    options.dialTimeoutMs = std::min(timeoutMs, kConnectTimeoutMs);
+    options.credentials = status.spec.credentials();
+    options.credentials.user = request.asUser;
+    options.credentials.password = request.password;
+    if (request.noCertificate) options.credentials.certFile = options.credentials.keyFile = std::string();
+    if (request.verb != watch) return sendRequest(request, options, status.spec.directory);
+    m_watches.create(resultName, request, std::move(options));
+    return Response{resultName};
+}
+
+// Continues the current schedule if possible, and otherwise starts the requested one from its beginning.
+base::Result<Response> CommandExecutor::play(const PlaySchedule& play) {
+    const schedule::Schedule& wanted = *schedule::builtInSchedule(play.schedule);
+    const auto steps = static_cast<std::size_t>(play.steps);
+    if (steps > wanted.steps.size())  // from a placeholder
+        return base::Error{base::Errc::outOfRange,
+                           "the schedule has only " + std::to_string(wanted.steps.size()) + " steps"};
+    const bool continues = m_player && m_player->schedule().name == play.schedule && m_playsWithRule == play.withRule &&
+                           m_player->reports().size() <= steps;
+    if (!continues) {
+        const control::ClusterStatus status = m_cluster->status();
+        laboratory::PlayOptions options;
+        options.withRule = play.withRule;
+        options.messageMs = status.spec.timing.linkDelayMs == 0 ? 0 : laboratory::kWatchedMessageMs;
+        auto player = laboratory::Player::create(status.spec.name, wanted, options);
+        if (!player) return player.error();
+        // This restarts the nodes, which aborts the previous player's requests.
+        if (auto begun = (*player)->begin(); !begun) return begun.error();
+        m_player = std::move(*player);
+        m_playsWithRule = play.withRule;
+    }
+    while (m_player->reports().size() < steps)
+        if (const auto step = m_player->next(); !step) return step.error();
+    const auto broken = m_player->reports().empty() ? std::nullopt : m_player->reports().back().broken;
+    return Response{std::string(broken ? schedule::propertyName(broken->property) : "")};
+}
+
+}  // namespace raftarium::lesson

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// CommandExecutor runs a lesson's commands on a live cluster. It owns the lesson's watches, its background commands and
+// the schedule that is being played.
+#pragma once
+
+#include "cluster/control/controller.h"
+#include "cluster/laboratory/player.h"
+#include "cluster/lesson/command.h"
+#include "cluster/lesson/watch_set.h"
+
+#include <memory>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <vector>
+
+namespace raftarium::lesson {
+
+struct CommandResult {
+    base::Status status;
+    Names named;                // the value that "as NAME" saves
+    std::int64_t revision = 0;  // of the store after the command, or 0 if it is not known
+};
+
+class CommandExecutor {
+public:
+    // If a node does not respond, a command that is safe to repeat is retried for `retryForMs`.
+    explicit CommandExecutor(std::shared_ptr<control::Cluster> cluster, std::int64_t retryForMs = 20'000);
+    // Waits for the background commands. Stop the nodes first, or a request to a hanging node blocks this.
+    ~CommandExecutor();
+
+    // Blocks until the command has finished, unless it is a background command. The command must have no placeholders
+    // left. Any thread may call this; commands run one at a time.
+    CommandResult execute(Command command);
+    // A background command's failure does not fail its step, but it can explain why a later condition never held.
+    std::vector<std::string> backgroundErrors() const;
+
+private:
+    void executeInBackground(const Command& command);
+    base::Result<Response> executeOnce(const Command& command, std::int64_t timeoutMs);
+    base::Result<Response> send(const ClientRequest& request, const std::string& resultName, std::int64_t timeoutMs);
+    base::Result<Response> play(const PlaySchedule& play);
+
+    const std::shared_ptr<control::Cluster> m_cluster;
+    const std::int64_t m_retryForMs;
+    std::mutex m_mutex;  // held during execute()
+    WatchSet m_watches;
+    std::vector<std::thread> m_background;
+    mutable std::mutex m_errorsMutex;
+    std::vector<std::string> m_backgroundErrors;
+    std::unique_ptr<laboratory::Player> m_player;
+    bool m_playsWithRule = false;
+    bool m_stalled = false;  // the lesson has stalled background work on a node
+};
+
+}  // namespace raftarium::lesson

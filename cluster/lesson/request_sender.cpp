@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/lesson/request_sender.h"
+
+#include "cluster/base/api_error.h"
+#include "cluster/base/coding.h"
+#include "cluster/client/etcd_client.h"
+#include "cluster/client/key_writer.h"
+#include "cluster/lesson/auth_requests.h"
+
+#include <algorithm>
+#include <atomic>
+#include <fstream>
+#include <mutex>
+#include <thread>
+
+namespace raftarium::lesson {
+namespace {
+
+constexpr std::int64_t kSnapshotTimeoutMs = 20'000;
+constexpr int kFillers = 8;
+
+// Writes from several threads, because sequential puts would each wait for their own fsync.
+base::Result<Response> fillKeys(client::EtcdClient& client, const ClientRequest& request) {
+    const std::string value(static_cast<std::size_t>(std::min<std::int64_t>(request.bytes, 1'000'000)), 'x');
+    std::atomic<std::int64_t> next{0};
+    std::mutex mutex;
+    base::Status failed;
+    std::int64_t revision = 0;
+    const auto work = [&] {
+        for (std::int64_t i = next++; i < request.number; i = next++) {
+            const auto put = client.put(request.key + std::to_string(i), value);
+            const std::lock_guard lock(mutex);
+            if (put) {
+                revision = std::max(revision, put->header.revision);
+                continue;
+            }
+            if (failed) failed = put.error();
+            next = request.number;
+        }
+    };
+    std::vector<std::thread> threads;
+    for (int i = 0; i < kFillers; ++i) threads.emplace_back(work);
+    for (std::thread& thread : threads) thread.join();
+    if (!failed) return failed.error();
+    return Response{std::string(), revision};
+}
+
+base::Result<Response> transact(const client::ClientOptions& options, const ClientRequest& request) {
+    client::KeyWriter writer(options);
+    base::Status done;
+    for (const auto& [key, value] : request.writes) {
+        client::KeyWrite write{key, value, std::nullopt, false};
+        if (request.compare && request.compare->first == key) write.modRevision = request.compare->second;
+        if (done) done = writer.add(std::move(write));
+    }
+    if (done) done = writer.finish();
+    if (done) return Response{std::int64_t{1}, writer.revision()};
+    if (done.error().code == base::Errc::aborted) return Response{std::int64_t{0}};
+    return done.error();
+}
+
+base::Result<Response> getKey(client::EtcdClient& client, const ClientRequest& request) {
+    client::RangeOptions range;
+    range.serializable = request.serializable;
+    range.revision = request.revision;
+    const auto found = client.range(request.key, range);
+    if (!found) return found.error();
+    return Response{found->kvs.empty() ? std::string() : found->kvs.front().value, found->header.revision};
+}
+
+base::Result<Response> deleteKeys(client::EtcdClient& client, const ClientRequest& request) {
+    const auto [key, rangeEnd] = request.keyRange();
+    const auto deleted = client.remove(key, rangeEnd);
+    if (!deleted) return deleted.error();
+    return Response{std::string(), deleted->header.revision};
+}
+
+// The client chooses the ID, so if the lease already exists, an earlier try succeeded and its response was lost.
+base::Result<Response> grantLease(client::EtcdClient& client, const ClientRequest& request) {
+    const auto lease = client.leaseGrant(request.number, request.lease);
+    if (!lease && !isApiError(lease.error(), base::ApiError::leaseExists)) return lease.error();
+    return Response{base::hexId(static_cast<std::uint64_t>(request.lease))};
+}
+
+// Discards the snapshot if `name` is empty.
+base::Result<Response> saveSnapshot(client::EtcdClient& client, const std::string& directory, const std::string& name) {
+    if (name.find('/') != std::string::npos)  // from a placeholder
+        return base::Error{base::Errc::invalidArgument, "the file name \"" + name + "\" must not contain a slash"};
+    const std::string path = name.empty() ? std::string() : directory + "/" + name;
+    std::ofstream file(path, std::ios::binary);
+    std::size_t bytes = 0;
+    const auto saved = client.snapshot(
+        [&](std::string_view piece, std::uint64_t) {
+            bytes += piece.size();
+            file << piece;
+            return base::Status();
+        },
+        kSnapshotTimeoutMs);
+    if (!saved) return saved.error();
+    if (!path.empty() && !file.flush()) return base::Error{base::Errc::ioError, "cannot write " + path};
+    return Response{static_cast<std::int64_t>(bytes)};
+}
+
+}  // namespace
+
+base::Result<Response> sendRequest(const ClientRequest& request, const client::ClientOptions& options,
+                                   const std::string& directory) {
+    using enum ClientRequest::Verb;
+    if (request.verb == txn) return transact(options, request);
+    if (request.verb == role || request.verb == user || request.verb == auth) {
+        if (auto sent = sendAuthRequest(request, options); !sent) return sent.error();
+        return Response{};
+    }
+    const auto client = client::EtcdClient::create(options);
+    if (request.verb == get) return getKey(*client, request);
+    if (request.verb == del) return deleteKeys(*client, request);
+    if (request.verb == fill) return fillKeys(*client, request);
+    if (request.verb == grant) return grantLease(*client, request);
+    if (request.verb == save) return saveSnapshot(*client, directory, request.name);
+    if (request.verb == compact) {
+        if (auto compacted = client->compact(request.revision, false); !compacted) return compacted.error();
+        return Response{};
+    }
+    if (request.verb == put) {
+        const auto written = client->put(request.key, request.value);
+        if (!written) return written.error();
+        return Response{std::string(), written->header.revision};
+    }
+    const auto status = client->status();
+    if (!status) return status.error();
+    return Response{request.verb == size ? status->dbSize : status->dbSizeInUse};
+}
+
+}  // namespace raftarium::lesson

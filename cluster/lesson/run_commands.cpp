@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file holds the part of Run that hands out a step's commands one at a time.
+#include "cluster/lesson/run.h"
+
+#include <utility>
+
+namespace raftarium::lesson {
+
+std::optional<Command> Run::takeCommand() {
+    if ((m_phase != Phase::executing && m_phase != Phase::task) || m_running || m_nowNs < m_readUntilNs)
+        return std::nullopt;
+    while (hasCommands() && m_queue.front().until() != nullptr) {
+        if (!passWaitUntil(m_queue.front())) return std::nullopt;
+        popCommand();
+    }
+    if (hasCommands()) m_running = resolve(m_queue.front());
+    return m_running;
+}
+
+bool Run::passWaitUntil(const Command& command) {
+    const Expression& condition = *command.until();
+    if (isFresh() && condition.holds(m_state, m_names)) return true;
+    if (timedOut())
+        failWithOtherwise(conditionNotMet("line " + std::to_string(command.fileLine) + ", \"" + condition.text() +
+                                          "\" did not become true: " + condition.answers(m_state, m_names)));
+    return false;
+}
+
+std::optional<Command> Run::resolve(const Command& command) {
+    std::vector<Value> values;
+    for (const Placeholder& placeholder : command.placeholders) {
+        const Expression& expression = placeholder.expression;
+        values.push_back(expression.of(m_state, m_names));
+        if (!textOf(values.back()).empty()) continue;
+        if (timedOut())
+            fail(missingValue(expression, "line " + std::to_string(command.fileLine) + ", \"" + command.line +
+                                              "\": \"" + expression.text() + "\" has no value"));
+        return std::nullopt;
+    }
+    auto resolved = command.resolved(values);
+    if (resolved) return std::move(*resolved);
+    fail(invalidValue(command, resolved.error()));
+    return std::nullopt;
+}
+
+// A command that fails stays in the queue, so retry() runs it again.
+void Run::finishCommand(const CommandResult& result) {
+    const std::optional<Command> command = std::exchange(m_running, std::nullopt);
+    if (!command) return;
+    if (command->refused && result.status) return fail(commandSucceeded(*command));
+    if (!command->refused && !result.status) return fail(commandFailed(*command, result.status.error()));
+    for (const auto& [name, value] : result.named) m_names[name] = value;
+    m_freshness.expectRevision(result.revision);
+    popCommand();
+}
+
+void Run::popCommand() {
+    m_queue.pop_front();
+    m_timeoutFromNs.reset();
+    const bool conditionIsNext = !hasCommands() || m_queue.front().until() != nullptr;
+    if (conditionIsNext) m_freshness.invalidate();
+    if (!hasCommands() && m_phase == Phase::executing) enter(Phase::waiting);
+}
+
+}  // namespace raftarium::lesson

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file holds the part of Run that the student sees: texts, the view, hints, and questions with their answers.
+#include "cluster/lesson/placeholders.h"
+#include "cluster/lesson/run.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raftarium::lesson {
+namespace {
+
+constexpr observe::TimeNs kHintIntervalNs = 25 * base::kSecond;
+constexpr int kMaxVotes = 9999;
+
+}  // namespace
+
+LocalizedText Run::filled(const LocalizedText& text) const {
+    return text.transformed([this](const std::string& one) { return fillIn(one, m_state, m_names); });
+}
+
+void Run::setText(const LocalizedText& text, bool announcing) {
+    m_text = filled(text);
+    m_announcing = announcing;
+}
+
+void Run::startView() {
+    const Step& step = current();
+    m_view = step.view;
+    m_viewChoice.view = step.viewChoice.view;
+    m_viewChoice.layers = step.viewChoice.layers;
+    m_viewChoice.accent = step.viewChoice.accent;
+    m_viewChoice.pendingRequest = fillIn(step.viewChoice.pendingRequest, m_state, m_names);
+    updateSelection();
+}
+
+// The selected node, keys and entry can change when the step's commands run.
+void Run::updateSelection() {
+    const Step& step = current();
+    m_view.select = fillIn(step.view.select, m_state, m_names);
+    if (!m_view.select.empty()) m_viewChoice.node = m_view.select;
+    m_viewChoice.keys.clear();
+    for (const std::string& key : step.viewChoice.keys) m_viewChoice.keys.push_back(fillIn(key, m_state, m_names));
+    if (!step.entry) return;
+    const Value index = step.entry->of(m_state, m_names);
+    m_view.entry = std::holds_alternative<std::int64_t>(index) ? std::get<std::int64_t>(index) : 0;
+}
+
+std::optional<LocalizedText> Run::hint() const {
+    if (m_phase != Phase::task) return std::nullopt;
+    auto due = (m_nowNs - m_taskFromNs) / kHintIntervalNs;
+    const Hint* latest = nullptr;
+    for (const Hint& hint : current().hints) {
+        if (hint.when && hint.when->holds(m_state, m_names)) return filled(hint.text);
+        if (!hint.when && due-- > 0) latest = &hint;
+    }
+    return latest == nullptr ? std::nullopt : std::optional(filled(latest->text));
+}
+
+const Answer* Run::currentAnswer() const {
+    return m_answers.empty() || m_answers.back().step != m_step ? nullptr : &m_answers.back();
+}
+
+void Run::openQuestion() {
+    for (const Choice& choice : current().choices) m_choices.push_back(filled(choice.text));
+    setText(current().ask, false);
+    m_answers.push_back({m_step, m_text, m_choices, {}, {}, std::nullopt, std::nullopt});
+}
+
+void Run::answer(std::size_t choice) {
+    if (m_phase == Phase::question && choice < m_choices.size()) m_answers.back().chosen = choice;
+}
+
+void Run::setVotes(std::size_t choice, bool afterDiscussion, int votes) {
+    if (m_phase != Phase::question || choice >= m_choices.size()) return;
+    std::vector<int>& counts = afterDiscussion ? m_answers.back().after : m_answers.back().before;
+    counts.resize(m_choices.size());
+    counts[choice] = std::clamp(votes, 0, kMaxVotes);
+}
+
+// Finds the correct choice, if the step has a question. Fails the step unless there is exactly one.
+bool Run::gradeQuestion() {
+    if (currentAnswer() == nullptr) return true;
+    std::vector<std::size_t> correct;
+    for (std::size_t i = 0; i < current().choices.size(); ++i)
+        if (current().choices[i].right.holds(m_state, m_names)) correct.push_back(i);
+    if (correct.size() == 1)
+        m_answers.back().actual = correct.front();
+    else
+        fail(noSingleAnswer(correct.size()));
+    return correct.size() == 1;
+}
+
+}  // namespace raftarium::lesson
