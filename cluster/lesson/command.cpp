@@ -157,7 +157,7 @@ const Expression* Command::until() const {
 }
 
 std::vector<std::string> Command::nodeNames() const {
-    Body copy = body;
+    CommandBody copy = body;
     const CommandFields fields(copy);
     std::vector<std::string> names;
     for (const std::string* name : fields.nodes) names.push_back(*name);

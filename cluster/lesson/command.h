@@ -10,12 +10,9 @@
 // argument, become an option or change the command in any other way.
 #pragma once
 
-#include "cluster/control/action/action.h"
-#include "cluster/lesson/client_request.h"
-#include "cluster/lesson/expression.h"
+#include "cluster/lesson/command_body.h"
 
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,19 +21,6 @@
 #include <vector>
 
 namespace raftarium::lesson {
-
-// "play two-leaders 4" plays a schedule (resources/schedules) on the lesson's nodes, up to and including step 4. Step 0
-// only sets up the nodes. The result is the name of the failed safety check, or ''.
-struct PlaySchedule {
-    std::string schedule;
-    std::int64_t steps = 0;
-    bool withRule = false;  // enables the rule that the nodes otherwise lack
-};
-
-// {until: CONDITION} delays the next command. Run handles it, so it never reaches the executor.
-struct WaitUntil {
-    Expression condition;
-};
 
 struct Placeholder {
     Expression expression;
@@ -47,10 +31,7 @@ struct Placeholder {
 };
 
 struct Command {
-    // An Action is written as for `raftariumctl cluster`: "kill n2", "partition n1,n2 n3,n4,n5".
-    using Body = std::variant<control::Action, ClientRequest, PlaySchedule, WaitUntil>;
-
-    explicit Command(Body what) : body(std::move(what)) {}
+    explicit Command(CommandBody what) : body(std::move(what)) {}
     // The error says which word is wrong and shows the command's usage.
     static base::Result<Command> parse(std::string_view line);
 
@@ -68,7 +49,7 @@ struct Command {
     const Expression* until() const;  // null unless the body is a WaitUntil
     std::vector<std::string> nodeNames() const;
 
-    Body body;
+    CommandBody body;
     std::vector<Placeholder> placeholders;  // in the order in which they are written
     std::string resultName;                 // from "as NAME"; may be empty
     std::string line;                       // for messages and exercise fingerprints only; empty for a WaitUntil

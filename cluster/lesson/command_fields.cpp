@@ -46,7 +46,7 @@ struct FieldCollector : control::NoFields {
 
 }  // namespace
 
-CommandFields::CommandFields(Command::Body& body) {
+CommandFields::CommandFields(CommandBody& body) {
     if (auto* action = std::get_if<control::Action>(&body)) {
         FieldCollector collector(*this);
         std::visit([&collector](auto& kind) { control::describe(kind, collector); },

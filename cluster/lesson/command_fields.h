@@ -4,7 +4,7 @@
 // CommandFields points to the fields of a parsed command that can hold a placeholder or a node name.
 #pragma once
 
-#include "cluster/lesson/command.h"
+#include "cluster/lesson/command_body.h"
 
 #include <cstdint>
 #include <string>
@@ -16,7 +16,7 @@ namespace raftarium::lesson {
 struct CommandFields {
     using Number = std::variant<std::int64_t*, std::uint64_t*, double*>;
 
-    explicit CommandFields(Command::Body& body);  // `body` must outlive this object
+    explicit CommandFields(CommandBody& body);  // `body` must outlive this object
 
     double number(std::size_t index) const;
     void setNumber(std::size_t index, double value) const;

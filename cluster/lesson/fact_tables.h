@@ -4,7 +4,7 @@
 // This header declares the tables that facts() combines, one for each topic, and the helpers that they share.
 #pragma once
 
-#include "cluster/lesson/facts.h"
+#include "cluster/lesson/fact.h"
 
 #include <cstdint>
 #include <span>

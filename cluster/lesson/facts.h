@@ -1,27 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A Fact is a named property of the cluster that conditions can use. `raftariumctl lesson facts` lists them all.
+// These functions look up the facts that conditions can use. `raftariumctl lesson facts` lists them all.
 #pragma once
 
-#include "cluster/lesson/value.h"
-#include "cluster/observe/cluster_state.h"
+#include "cluster/lesson/fact.h"
 
 #include <span>
 #include <string_view>
 
 namespace raftarium::lesson {
-
-struct Fact {
-    const char* name;
-    std::size_t argumentsMin, argumentsMax;
-    const char* form;  // "commit(NODE)"
-    const char* help;
-    Value (*of)(const observe::ClusterState& state, std::span<const Value> arguments);
-    // If this is set, the fact's name without arguments is an ordinary name that a file may remember. Set it for new
-    // facts, so that existing lessons and exercises keep working.
-    bool sharesName = false;
-};
 
 std::span<const Fact> facts();
 const Fact* findFact(std::string_view name);  // null if there is no such fact

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// A CommandBody says what a lesson's command does, as one of four kinds of values.
+#pragma once
+
+#include "cluster/control/action/action.h"
+#include "cluster/lesson/client_request.h"
+#include "cluster/lesson/expression.h"
+
+#include <cstdint>
+#include <string>
+#include <variant>
+
+namespace raftarium::lesson {
+
+// "play two-leaders 4" plays a schedule (resources/schedules) on the lesson's nodes, up to and including step 4. Step 0
+// only sets up the nodes. The result is the name of the failed safety check, or ''.
+struct PlaySchedule {
+    std::string schedule;
+    std::int64_t steps = 0;
+    bool withRule = false;  // enables the rule that the nodes otherwise lack
+};
+
+// {until: CONDITION} delays the next command. Run handles it, so it never reaches the executor.
+struct WaitUntil {
+    Expression condition;
+};
+
+// An Action is written as for `raftariumctl cluster`: "kill n2", "partition n1,n2 n3,n4,n5".
+using CommandBody = std::variant<control::Action, ClientRequest, PlaySchedule, WaitUntil>;
+
+}  // namespace raftarium::lesson
