@@ -33,9 +33,9 @@ base::Status play(const Exercise& exercise, Steps steps, ObservedCluster& cluste
     while (run.phase() != Run::Phase::ended) {
         if (run.phase() == Run::Phase::failed) return base::Error{base::Errc::aborted, run.problem()};
         if (isInterrupted(cluster, options)) return base::Error{base::Errc::aborted, "the exercise was interrupted"};
-        cluster.look();
-        run.look(cluster.state(), monotonicNs());
-        if (const auto command = run.take()) run.performed(cluster.perform(*command));
+        cluster.poll();
+        run.update(cluster.state(), monotonicNs());
+        if (const auto command = run.takeCommand()) run.finishCommand(cluster.execute(*command));
     }
     return {};
 }
@@ -46,10 +46,11 @@ base::Status prepare(const Exercise& exercise, ObservedCluster& cluster, const A
     steps.front().wait = *lesson::Expression::parse("calm and running == members");
     steps.insert(steps.end(), exercise.preparation.begin(), exercise.preparation.end());
     if (options.script != nullptr) return play(exercise, std::move(steps), cluster, options);
-    steps.emplace_back().deeds.emplace_back().line = std::string("pace ") + control::paceName(exercise.cluster.pace);
+    steps.emplace_back().commands = {
+        *lesson::Command::parse(std::string("pace ") + control::paceName(exercise.cluster.pace))};
     if (auto played = play(exercise, std::move(steps), cluster, options); !played) return played;
     // Let the state catch up, or the last effects of the preparation would be attributed to the student.
-    for (const observe::TimeNs untilNs = monotonicNs() + kObservationLagNs; monotonicNs() < untilNs;) cluster.look();
+    for (const observe::TimeNs untilNs = monotonicNs() + kObservationLagNs; monotonicNs() < untilNs;) cluster.poll();
     return {};
 }
 
@@ -71,7 +72,7 @@ void awaitStudent(const Exercise& exercise, ObservedCluster& cluster, observe::T
                 grader.add(event, cluster.state());
             }
         }
-        cluster.look([&](const observe::Event& event) {
+        cluster.poll([&](const observe::Event& event) {
             if (monitor) monitor->add(event);
             if (event.atNs > startNs) grader.add(event, cluster.state());
         });

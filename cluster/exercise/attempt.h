@@ -19,7 +19,7 @@ struct AttemptOptions {
     const Steps* script = nullptr;
     // The callbacks are optional.
     std::function<void(const control::ClusterSpec&, const Grader&)> onStarted;
-    std::function<void(const Words& goal)> onReached;
+    std::function<void(const LocalizedText& goal)> onReached;
     std::function<bool()> stopRequested;  // polled several times a second
 };
 

@@ -13,7 +13,7 @@
 
 namespace raftarium::exercise {
 
-using lesson::Words;
+using base::LocalizedText;
 using Steps = std::vector<lesson::Step>;
 
 // Conditions in an exercise can use this name in addition to a lesson's facts. It is the number of snapshots that
@@ -21,14 +21,14 @@ using Steps = std::vector<lesson::Step>;
 inline constexpr const char* kSnapshots = "snapshots";
 
 struct Goal {
-    Words text;
+    LocalizedText text;
     lesson::Expression when;
     int points = 1;
 };
 
 // Once this condition holds, no further goal counts.
 struct FailureCondition {
-    Words text;  // a sentence that says what happened
+    LocalizedText text;  // a sentence that says what happened
     lesson::Expression when;
 };
 
@@ -38,8 +38,8 @@ struct Exercise {
     std::string fingerprint;
     // A digest of the goals' conditions. It distinguishes exercises that have the same fingerprint.
     std::string goalsDigest;
-    Words title, task;
-    std::vector<Words> hints;
+    LocalizedText title, task;
+    std::vector<LocalizedText> hints;
     control::CreateOptions cluster;
     Steps preparation;                                                 // runs before the student starts
     std::vector<std::pair<std::string, lesson::Expression>> remember;  // evaluated when the student starts

@@ -51,13 +51,14 @@ void readGoals(YamlReader& yaml, StepReader& reader, const YAML::Node& root, Exe
     out.remember = reader.names(root["remember"]);
     for (const YAML::Node& item : yaml.list(root, "goals"))
         if (yaml.isMap(item, "a goal", {"say", "when", "points"}))
-            out.goals.push_back({reader.neededWords(item, "say", StepReader::kProse), readCondition(yaml, reader, item),
+            out.goals.push_back({reader.requiredText(item, "say", StepReader::kProse),
+                                 readCondition(yaml, reader, item),
                                  static_cast<int>(yaml.number(item, "points", 0, 1000, 1))});
     if (out.goals.empty()) yaml.note(root, "an exercise needs \"goals\"");
     for (const YAML::Node& item : yaml.list(root, "never"))
         if (yaml.isMap(item, "a \"never\" item", {"say", "when"}))
             out.never.push_back(
-                {reader.neededWords(item, "say", StepReader::kProse), readCondition(yaml, reader, item)});
+                {reader.requiredText(item, "say", StepReader::kProse), readCondition(yaml, reader, item)});
     std::set<std::string> verbs;
     for (const control::Action& action : control::actionPrototypes())
         verbs.insert(control::actionWords(action).front());
@@ -78,7 +79,7 @@ std::string fingerprintOf(const Exercise& exercise) {
                    cluster.quotaBytes, cluster.snapshotCount, cluster.corruptCheckMs, cluster.missingRule),
         " "));
     for (const lesson::Step& step : exercise.preparation)
-        for (const lesson::Deed& deed : step.deeds) digest.add(deed.line);
+        for (const lesson::Command& deed : step.commands) digest.add(deed.line);
     return digest.finish();
 }
 
@@ -110,10 +111,11 @@ base::Result<Exercise> parseExercise(const std::string& text, const std::string&
     lesson::readCluster(yaml, root["cluster"], out.cluster);
     StepReader reader(yaml);
     reader.chooseLanguages(root["title"]);
-    out.title = reader.neededWords(root, "title", StepReader::kTitle);
+    out.title = reader.requiredText(root, "title", StepReader::kTitle);
     readGoals(yaml, reader, root, out);
-    out.task = reader.neededWords(root, "task", kTaskColumns);
-    for (const YAML::Node& item : yaml.list(root, "hints")) out.hints.push_back(reader.words(item, StepReader::kProse));
+    out.task = reader.requiredText(root, "task", kTaskColumns);
+    for (const YAML::Node& item : yaml.list(root, "hints"))
+        out.hints.push_back(reader.localizedText(item, StepReader::kProse));
     out.preparation = readSteps(yaml, root["prepare"]);
     for (const YAML::Node& script : yaml.list(root, "solutions")) out.solutions.push_back(readSteps(yaml, script));
     for (const YAML::Node& script : yaml.list(root, "mistakes")) out.mistakes.push_back(readSteps(yaml, script));

@@ -69,7 +69,7 @@ bool explains(const Violation& command, const Violation& violation) {
 
 }  // namespace
 
-Words Violation::reason() const {
+LocalizedText Violation::reason() const {
     if (const ActionRule* const rule = detected ? ruleFor(verb) : nullptr)
         return {rule->en + (", but this exercise does not allow \"" + verb + "\"."),
                 rule->zh + ("，而本练习不允许“" + verb + "”。")};
@@ -80,7 +80,7 @@ ForbiddenActions::ForbiddenActions(const Exercise& exercise, const observe::Clus
     : m_forbidden(exercise.forbidden.begin(), exercise.forbidden.end()), m_detector(start) {
     // A background command of the preparation can take effect after the student has started.
     for (const lesson::Step& step : exercise.preparation) {
-        for (const lesson::Deed& command : step.deeds) {
+        for (const lesson::Command& command : step.commands) {
             if (!command.background) continue;
             const std::vector<std::string> words = absl::StrSplit(command.line, ' ', absl::SkipEmpty());
             const std::size_t at = !words.empty() && words.front() == "at" ? 2 : 0;

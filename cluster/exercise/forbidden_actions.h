@@ -29,7 +29,7 @@ struct Violation {
     observe::TimeNs finalNs = 0;  // nothing that is reported after this time can excuse it
     bool detected = false;        // inferred from events, as opposed to a recorded command
 
-    Words reason() const;
+    LocalizedText reason() const;
 };
 
 class ForbiddenActions {

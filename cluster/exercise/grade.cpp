@@ -38,7 +38,7 @@ std::string readBeginning(const InputFile& file, std::vector<std::string>& proce
     return title;
 }
 
-Words unreadableReason(const base::Error& error) {
+LocalizedText unreadableReason(const base::Error& error) {
     if (error.code == base::Errc::notFound)
         return {"The recording has no seal: it is incomplete, or was not created by \"raftariumctl exercise run\".",
                 "录制文件缺少校验记录：文件不完整，或者不是由“raftariumctl exercise run”生成的。"};
@@ -65,8 +65,8 @@ base::Result<Exercise> builtInExerciseOf(const Seal& seal) {
     return named;
 }
 
-Words mismatchReason(const Seal& seal, const std::string& title, const Exercise& exercise,
-                     const GradeOptions& options) {
+LocalizedText mismatchReason(const Seal& seal, const std::string& title, const Exercise& exercise,
+                             const GradeOptions& options) {
     if (!belongsTo(seal, title, exercise)) {
         if (seal.exercise == exercise.name || title == exercise.title.en)
             return {"The recording did not start from the cluster and setup that this exercise specifies.",
@@ -104,12 +104,13 @@ base::Result<std::vector<GoalResult>> replay(const InputFile& file, const Exerci
     return grader->results(state);
 }
 
-Grade withRejection(Grade grade, const Exercise* exercise, const Words& reason) {
+Grade withRejection(Grade grade, const Exercise* exercise, const LocalizedText& reason) {
     grade.rejection = reason;
     if (exercise == nullptr) return grade;
     grade.exercise = exercise->name;
     for (const Goal& goal : exercise->goals) {
-        const Words text = goal.text.transformed([](const std::string& one) { return lesson::fillWith(one, {"…"}); });
+        const LocalizedText text =
+            goal.text.transformed([](const std::string& one) { return lesson::fillWith(one, {"…"}); });
         grade.goals.push_back({text, reason, goal.points, false, {}});
     }
     return grade;
@@ -131,7 +132,7 @@ int Grade::pointsMax() const {
 
 bool Grade::passed() const { return !goals.empty() && goals.back().reached; }
 
-Words Grade::reason() const {
+LocalizedText Grade::reason() const {
     if (!rejection.empty()) return rejection;
     const auto missed = std::find_if(goals.begin(), goals.end(), [](const GoalResult& goal) { return !goal.reached; });
     if (missed == goals.end()) return {"All goals were reached.", "所有目标都已达成。"};
@@ -139,7 +140,7 @@ Words Grade::reason() const {
             "未达成：" + missed->goal.in(base::kChinese) + missed->reason.in(base::kChinese)};
 }
 
-Grade rejectSubmission(const std::string& file, const Words& reason, const GradeOptions& options) {
+Grade rejectSubmission(const std::string& file, const LocalizedText& reason, const GradeOptions& options) {
     Grade grade;
     grade.file = file;
     return withRejection(std::move(grade), options.exercise, reason);
@@ -159,7 +160,7 @@ Grade gradeRecording(const InputFile& file, const GradeOptions& options) {
             grade, nullptr,
             {"\"" + seal->exercise + "\" is not a built-in exercise. Specify its file with --exercise.",
              "“" + seal->exercise + "”不是内置练习。请用 --exercise 指定练习文件。"});
-    if (const Words reason = mismatchReason(*seal, title, *exercise, options); !reason.empty())
+    if (const LocalizedText reason = mismatchReason(*seal, title, *exercise, options); !reason.empty())
         return withRejection(grade, &*exercise, reason);
     auto goals = replay(file, *exercise, seal->startNs);
     if (!goals) return withRejection(grade, &*exercise, unreadableReason(goals.error()));

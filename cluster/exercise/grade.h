@@ -14,8 +14,8 @@ namespace raftarium::exercise {
 
 struct Grade {
     std::string file, exercise;
-    Seal seal;        // empty if it is missing or invalid
-    Words rejection;  // why the submission was not graded; empty if it was
+    Seal seal;                // empty if it is missing or invalid
+    LocalizedText rejection;  // why the submission was not graded; empty if it was
     std::vector<GoalResult> goals;
     // These identify the node processes whose events were recorded. Recordings that share one are copies.
     std::vector<std::string> processIds;
@@ -28,7 +28,7 @@ struct Grade {
     int points() const;
     int pointsMax() const;
     bool passed() const;
-    Words reason() const;  // a summary in one or two sentences
+    LocalizedText reason() const;  // a summary in one or two sentences
 };
 
 struct GradeOptions {
@@ -40,6 +40,6 @@ struct GradeOptions {
 // Any problem with the file is reported in Grade::rejection, which students get to read.
 Grade gradeRecording(const InputFile& file, const GradeOptions& options);
 // Returns a grade of zero points with the given reason.
-Grade rejectSubmission(const std::string& file, const Words& reason, const GradeOptions& options);
+Grade rejectSubmission(const std::string& file, const LocalizedText& reason, const GradeOptions& options);
 
 }  // namespace raftarium::exercise

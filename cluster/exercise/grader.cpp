@@ -25,7 +25,7 @@ Grader::Grader(const Exercise& exercise, const observe::ClusterState& state, obs
     for (const auto& [name, expression] : exercise.remember) m_names[name] = expression.of(state, m_names);
 }
 
-Words Grader::fillIn(const Words& words) const {
+LocalizedText Grader::fillIn(const LocalizedText& words) const {
     return words.transformed([this](const std::string& text) { return lesson::fillIn(text, m_start, m_names); });
 }
 
@@ -72,7 +72,7 @@ bool Grader::isFinal(observe::TimeNs nowNs) const {
     return m_failure.has_value();
 }
 
-Words Grader::reasonFor(std::size_t goal) const {
+LocalizedText Grader::reasonFor(std::size_t goal) const {
     if (goal < reached()) {
         const std::string seconds = std::to_string((m_reachedNs[goal] - m_startNs) / base::kSecond);
         return {"Reached after " + seconds + " s.", "第 " + seconds + " 秒达成。"};

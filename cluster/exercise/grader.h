@@ -16,8 +16,8 @@
 namespace raftarium::exercise {
 
 struct GoalResult {
-    Words goal, reason;  // one sentence each
-    int points = 0;      // what the goal is worth
+    LocalizedText goal, reason;  // one sentence each
+    int points = 0;              // what the goal is worth
     bool reached = false;
     // The final values in the condition of the first missed goal. This is for authors; never show it to students.
     std::string diagnostics;
@@ -36,12 +36,12 @@ public:
     // Returns whether the result is final, given that all events up to `nowNs` have been added.
     bool isFinal(observe::TimeNs nowNs) const;
     // Fills in the placeholders of a text from the state at the start.
-    Words fillIn(const Words& words) const;
+    LocalizedText fillIn(const LocalizedText& words) const;
     std::vector<GoalResult> results(const observe::ClusterState& end) const;
 
 private:
     void countSnapshots(const observe::Event& event);
-    Words reasonFor(std::size_t goal) const;
+    LocalizedText reasonFor(std::size_t goal) const;
 
     const Exercise& m_exercise;
     const observe::ClusterState m_start;
@@ -50,7 +50,7 @@ private:
     ForbiddenActions m_forbidden;
     std::set<std::pair<observe::NodeId, std::uint64_t>> m_snapshots;  // receiver and index
     std::vector<observe::TimeNs> m_reachedNs;
-    std::optional<Words> m_failure;  // the text of the `never` condition that held
+    std::optional<LocalizedText> m_failure;  // the text of the `never` condition that held
     observe::TimeNs m_failureNs = 0;
 };
 

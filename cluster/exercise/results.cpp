@@ -65,9 +65,10 @@ std::string resultsText(std::span<const Grade> grades, Language language) {
         if (const std::string original = printable(grade.copyOf); !original.empty())
             absl::StrAppend(
                 &out, "  ! ",
-                Words{"Same recorded events as " + original, "录制的事件与 " + original + " 相同"}.in(language), "\n");
+                LocalizedText{"Same recorded events as " + original, "录制的事件与 " + original + " 相同"}.in(language),
+                "\n");
         if (!grade.attachments.empty())
-            absl::StrAppend(&out, "  - ", Words{"Other files: ", "其他文件："}.in(language),
+            absl::StrAppend(&out, "  - ", LocalizedText{"Other files: ", "其他文件："}.in(language),
                             attachmentList(grade.attachments), "\n");
         if (!grade.rejection.empty()) {
             absl::StrAppend(&out, grade.skipped ? "  - " : "  ✗ ", printable(grade.rejection.in(language)), "\n");

@@ -69,7 +69,8 @@ private:
         std::uint64_t bytes = 0, entries = 0;
     };
 
-    SubmissionNode rejected(const std::string& name, const Words& reason, NodeKind kind = NodeKind::unreadable) const {
+    SubmissionNode rejected(const std::string& name, const LocalizedText& reason,
+                            NodeKind kind = NodeKind::unreadable) const {
         return {kind, rejectSubmission(name, reason, m_options), {}};
     }
     SubmissionNode cannotRead(const std::string& name, const std::string& error) const {

@@ -11,12 +11,12 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
         m_text = {};
         m_askedNs = 0;
     }
-    if (run.phase() == Run::Phase::asking) {
+    if (run.phase() == Run::Phase::question) {
         if (m_askedNs == 0) m_askedNs = nowNs;
         return {};
     }
-    const bool told = run.phase() == Run::Phase::told;
-    if ((!told && !run.announces() && run.phase() != Run::Phase::letting) || run.text() == m_text) return {};
+    const bool told = run.phase() == Run::Phase::caption;
+    if ((!told && !run.isAnnouncing() && run.phase() != Run::Phase::task) || run.text() == m_text) return {};
     m_text = run.text();
     observe::Caption caption;
     caption.atNs = nowNs;
@@ -25,7 +25,7 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
     caption.title = run.lesson().title;
     caption.view = run.viewChoice();
     if (!told) caption.view.pendingRequest.clear();  // it belongs to the caption that has the question
-    if (const Mark* mark = run.mark(); mark != nullptr && told) {
+    if (const Answer* mark = run.currentAnswer(); mark != nullptr && told) {
         caption.askedNs = m_askedNs;
         caption.question = mark->question;
         caption.choices = mark->choices;

@@ -18,7 +18,7 @@ public:
 
 private:
     std::size_t m_step = 0;
-    Words m_text;  // the latest caption of this step
+    LocalizedText m_text;  // the latest caption of this step
     observe::TimeNs m_askedNs = 0;
 };
 

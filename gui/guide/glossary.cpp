@@ -52,7 +52,7 @@ void Glossary::setSearch(const QString& search) {
     emit changed();
 }
 
-QString Glossary::said(const lesson::Words& words) const { return QString::fromStdString(words.in(m_language)); }
+QString Glossary::said(const base::LocalizedText& words) const { return QString::fromStdString(words.in(m_language)); }
 
 QVariantMap Glossary::described(const lesson::Term& term) const {
     const QString name = said(term.name);

@@ -44,7 +44,7 @@ signals:
     void changed();
 
 private:
-    QString said(const lesson::Words& words) const;
+    QString said(const base::LocalizedText& words) const;
     QVariantMap described(const lesson::Term& term) const;
 
     std::string m_language{base::kEnglish};

@@ -19,7 +19,7 @@ namespace {
 constexpr int kLookEveryMs = 100;
 
 // What most hands went up for; nullopt: nobody counted, or there is no such choice.
-std::optional<std::size_t> mostVoted(const lesson::Mark& mark) {
+std::optional<std::size_t> mostVoted(const lesson::Answer& mark) {
     for (const std::vector<int>& votes : {mark.after, mark.before}) {
         const auto most = std::max_element(votes.begin(), votes.end());
         if (most != votes.end() && *most > 0 && std::count(votes.begin(), votes.end(), *most) == 1)
@@ -54,7 +54,7 @@ void LessonPlayer::setLanguage(const QString& name) {
     emit changed();
 }
 
-QString LessonPlayer::inLanguage(const lesson::Words& words) const {
+QString LessonPlayer::inLanguage(const base::LocalizedText& words) const {
     // "x = 5" stays together at the end of a line.
     return QString::fromStdString(words.in(m_language)).replace(QLatin1String(" = "), QStringLiteral("\u00A0=\u00A0"));
 }
@@ -86,7 +86,7 @@ base::Status LessonPlayer::tryOpen(const QString& wanted, int step) {
     control::CreateOptions cluster = found->cluster;
     if (m_hurryTo > 0 && found->played.empty()) cluster.pace = control::PacePreset::etcd;
     m_run.emplace(std::move(*found));
-    m_run->setHurried(m_hurryTo > 0);
+    m_run->setFastForward(m_hurryTo > 0);
     m_progress.setOffered();
     emit allChanged();
     emit changed();
@@ -101,7 +101,7 @@ void LessonPlayer::start() {
         m_session.actions()->say(say(cluster.error()), {}, true);
         return;
     }
-    m_performer = std::make_shared<lesson::Performer>(std::move(*cluster));
+    m_performer = std::make_shared<lesson::CommandExecutor>(std::move(*cluster));
     m_timer.start();
 }
 
@@ -116,7 +116,7 @@ void LessonPlayer::drop() {
     m_back = 0;
     m_joining = m_urged = m_arrived = m_lasting = false;
     m_movedNs = m_workNs = 0;
-    m_seen = {0, Phase::beginning};
+    m_seen = {0, Phase::starting};
     m_hint.reset();
     m_pointed = {};
     m_disc.clear();
@@ -136,7 +136,7 @@ void LessonPlayer::keepPlace() {
     } else {
         const std::size_t at = std::max(m_run->step(), m_hurryTo);
         place.step = at == 0 ? 0 : static_cast<int>(at) + 1;
-        place.marks = m_run->marks();
+        place.marks = m_run->answers();
         for (std::size_t i = place.marks.size(); i < m_earlier.size(); ++i) place.marks.push_back(m_earlier[i]);
     }
     m_progress.keep(m_run->lesson().name, place);
@@ -154,11 +154,11 @@ void LessonPlayer::restore() {
 
 void LessonPlayer::look() {
     if (!m_run || !m_performer) return;
-    m_run->look(m_session.history().live(), m_clock());
+    m_run->update(m_session.history().live(), m_clock());
     noteSaid();
     if (m_hurryTo > 0 && (m_run->step() >= m_hurryTo || m_run->phase() == Phase::failed)) {
         m_hurryTo = 0;
-        m_run->setHurried(false);
+        m_run->setFastForward(false);
         // A schedule keeps the pace that it has set.
         if (m_run->lesson().played.empty())
             perform("pace " + std::string(control::paceName(m_run->lesson().cluster.pace)));
@@ -171,16 +171,16 @@ void LessonPlayer::look() {
 }
 
 void LessonPlayer::work() {
-    const auto deed = m_run->take();
+    const auto deed = m_run->takeCommand();
     if (!deed) return;
     m_worker.start([this, performer = m_performer, deed = *deed, opened = m_opened]() mutable {
-        const lesson::Outcome outcome = performer->perform(deed);
+        const lesson::CommandResult outcome = performer->execute(deed);
         performer.reset();
         QMetaObject::invokeMethod(
             this,
             [this, outcome, opened] {
                 if (!m_run || opened != m_opened) return;
-                m_run->performed(outcome);
+                m_run->finishCommand(outcome);
                 look();
             },
             Qt::QueuedConnection);
@@ -189,10 +189,8 @@ void LessonPlayer::work() {
 
 // A line that is not the lesson's own.
 void LessonPlayer::perform(const std::string& line) {
-    lesson::Deed deed;
-    deed.line = line;
-    m_worker.start([performer = m_performer, deed = std::move(deed)]() mutable {
-        (void)performer->perform(deed);
+    m_worker.start([performer = m_performer, deed = *lesson::Command::parse(line)]() mutable {
+        (void)performer->execute(deed);
         performer.reset();
     });
 }
@@ -200,15 +198,15 @@ void LessonPlayer::perform(const std::string& line) {
 // Does what the learner did, until the step where the lesson was left.
 void LessonPlayer::hurry() {
     if (m_hurryTo == 0) return;
-    if (m_run->phase() == Phase::told) {
+    if (m_run->phase() == Phase::caption) {
         m_run->next();
-    } else if (m_run->phase() == Phase::letting) {
+    } else if (m_run->phase() == Phase::task) {
         m_run->showSolution();
-    } else if (m_run->phase() == Phase::asking) {
-        const std::size_t question = m_run->marks().size() - 1;
-        const lesson::Mark earlier = question < m_earlier.size() ? m_earlier[question] : lesson::Mark();
-        for (std::size_t i = 0; i < earlier.before.size(); ++i) m_run->count(i, false, earlier.before[i]);
-        for (std::size_t i = 0; i < earlier.after.size(); ++i) m_run->count(i, true, earlier.after[i]);
+    } else if (m_run->phase() == Phase::question) {
+        const std::size_t question = m_run->answers().size() - 1;
+        const lesson::Answer earlier = question < m_earlier.size() ? m_earlier[question] : lesson::Answer();
+        for (std::size_t i = 0; i < earlier.before.size(); ++i) m_run->setVotes(i, false, earlier.before[i]);
+        for (std::size_t i = 0; i < earlier.after.size(); ++i) m_run->setVotes(i, true, earlier.after[i]);
         if (earlier.chosen) m_run->answer(*earlier.chosen);
         m_run->revealAnyway();
     }
@@ -248,15 +246,15 @@ void LessonPlayer::answer(int choice) {
 
 void LessonPlayer::count(int choice, bool afterTalking, int votes) {
     if (!m_run || choice < 0) return;
-    m_run->count(static_cast<std::size_t>(choice), afterTalking, votes);
+    m_run->setVotes(static_cast<std::size_t>(choice), afterTalking, votes);
     emit changed();
 }
 
 void LessonPlayer::reveal() {
     if (standing() != Asking) return;
-    if (!m_run->mark()->chosen)
-        if (const auto most = mostVoted(*m_run->mark())) m_run->answer(*most);
-    if (!m_run->mark()->chosen && !std::exchange(m_urged, true)) {
+    if (!m_run->currentAnswer()->chosen)
+        if (const auto most = mostVoted(*m_run->currentAnswer())) m_run->answer(*most);
+    if (!m_run->currentAnswer()->chosen && !std::exchange(m_urged, true)) {
         emit changed();
         return;
     }
@@ -274,7 +272,7 @@ void LessonPlayer::showSolution() {
 
 void LessonPlayer::again() {
     if (!m_run) return;
-    m_run->again();
+    m_run->retry();
     look();
 }
 
@@ -283,7 +281,7 @@ QString LessonPlayer::whyNoAction() const {
     if (!m_run) return {};
     if (m_hurryTo > 0) return tr("The lesson is still replaying up to the step where you left off.");
     if (!m_run->lesson().played.empty()) return tr("Nodes cannot be controlled while a schedule is playing.");
-    if (m_run->phase() == Phase::asking)
+    if (m_run->phase() == Phase::question)
         return tr("Answer the question first. You can control the cluster once the answer is revealed.");
     return {};
 }

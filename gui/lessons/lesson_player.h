@@ -170,15 +170,15 @@ private:
     using Phase = lesson::Run::Phase;
     // A caption as it was told, and when: that is where the view goes back to.
     struct Caption {
-        lesson::Words text;
-        std::vector<lesson::Words> terms;
+        base::LocalizedText text;
+        std::vector<base::LocalizedText> terms;
         observe::TimeNs atNs = 0;
         observe::TimeNs sinceNs = 0;  // when the cluster began to move for it
         observe::ViewChoice view{};
     };
 
     const std::vector<lesson::Lesson>& course() const;  // read when it is first asked for
-    QString inLanguage(const lesson::Words& words) const;
+    QString inLanguage(const base::LocalizedText& words) const;
     QVariantMap described(const lesson::Lesson& one) const;
     void keepPlace();
     void look();
@@ -194,7 +194,7 @@ private:
     void point(const lesson::View& view);
     void showViewOptions();
     QString whyNoAction() const;
-    const lesson::Mark* openMark() const;
+    const lesson::Answer* openMark() const;
     const Caption* shownCaption() const;
     bool questionOutdatesCaption() const;
 
@@ -206,22 +206,22 @@ private:
     mutable std::vector<lesson::Lesson> m_course;  // see course()
     QString m_wanted;                              // the open one, as open() was told
     std::optional<lesson::Run> m_run;
-    std::shared_ptr<lesson::Performer> m_performer;  // null until the cluster runs
+    std::shared_ptr<lesson::CommandExecutor> m_performer;  // null until the cluster runs
     std::vector<Caption> m_told;
     lesson::CaptionLog m_log;
     std::vector<observe::Caption> m_said;
     std::size_t m_back = 0;  // so many captions before the latest one is shown
     bool m_joining = false;  // the next caption goes behind the latest one
     std::pair<std::size_t, Phase> m_seen{};
-    std::optional<lesson::Words> m_hint;
+    std::optional<base::LocalizedText> m_hint;
     lesson::View m_pointed;             // what was selected last
     observe::ViewChoice m_shownChoice;  // the latest that was passed to the session
     std::string m_disc;                 // what stands in the discs, as a step said it last
     bool m_urged = false, m_arrived = false, m_lasting = false;
-    observe::TimeNs m_movedNs = 0;        // when the cluster was last let go on
-    observe::TimeNs m_workNs = 0;         // since when it is at work; 0: it is not
-    std::size_t m_hurryTo = 0;            // until this step the lesson takes itself; 0: it does not
-    std::vector<lesson::Mark> m_earlier;  // with these answers
+    observe::TimeNs m_movedNs = 0;          // when the cluster was last let go on
+    observe::TimeNs m_workNs = 0;           // since when it is at work; 0: it is not
+    std::size_t m_hurryTo = 0;              // until this step the lesson takes itself; 0: it does not
+    std::vector<lesson::Answer> m_earlier;  // with these answers
     QTimer m_timer;
     QThreadPool m_worker;
     std::uint64_t m_opened = 0;  // lessons so far: an answer for an earlier one is not heeded

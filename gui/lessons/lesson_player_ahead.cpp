@@ -9,16 +9,16 @@ namespace raftarium::gui {
 
 QVariantMap LessonPlayer::ahead() const {
     if (!m_run || m_run->phase() == Phase::ended) return {};
-    const auto said = [this](const char* kind, const lesson::Words& words) {
+    const auto said = [this](const char* kind, const base::LocalizedText& words) {
         const std::vector<std::string> unknown{"…"};
-        const lesson::Words text =
+        const base::LocalizedText text =
             words.transformed([&unknown](const std::string& one) { return lesson::fillWith(one, unknown); });
         return QVariantMap{{QStringLiteral("kind"), QString::fromLatin1(kind)},
                            {QStringLiteral("text"), inLanguage(text)}};
     };
     const std::vector<lesson::Step>& steps = m_run->lesson().steps;
     const lesson::Step& here = steps[m_run->step()];
-    if (m_run->phase() != Phase::told && !here.say.empty()) return said("caption", here.say);
+    if (m_run->phase() != Phase::caption && !here.say.empty()) return said("caption", here.say);
     for (std::size_t at = m_run->step() + 1; at < steps.size(); ++at) {
         const lesson::Step& step = steps[at];
         if (!step.ask.empty()) return said("question", step.ask);

@@ -44,7 +44,7 @@ QVariantList LessonPlayer::said() const {
 }
 
 QString LessonPlayer::sheetText(const QString& student) const {
-    if (!m_run || m_run->marks().empty()) return {};
+    if (!m_run || m_run->answers().empty()) return {};
     return markSheetText(*m_run, m_language, student.trimmed(), QDateTime::currentDateTime());
 }
 

@@ -20,10 +20,10 @@ int columnsOf(const QString& text) {
 
 bool showsStorage(const observe::ViewChoice& choice) { return !observe::layersOfView(choice.view).empty(); }
 
-lesson::Words joined(const lesson::Words& first, const lesson::Words& second) {
-    lesson::Words both;
+base::LocalizedText joined(const base::LocalizedText& first, const base::LocalizedText& second) {
+    base::LocalizedText both;
     both.en = first.en + " " + second.en;
-    for (const lesson::Words* part : {&first, &second})
+    for (const base::LocalizedText* part : {&first, &second})
         for (const auto& [language, text] : part->translations())
             both.set(language, first.in(language) + (language == base::kChinese ? "" : " ") + second.in(language));
     return both;
@@ -35,17 +35,17 @@ void LessonPlayer::noteChange() {
     const std::pair now{m_run->step(), m_run->phase()};
     const auto hint = m_run->hint();
     if (now == m_seen && hint == m_hint) return;
-    const bool began = now.first != m_seen.first || m_seen.second == Phase::beginning;
+    const bool began = now.first != m_seen.first || m_seen.second == Phase::starting;
     const bool isNew = now != m_seen;
-    const auto atWork = [](Phase phase) { return phase == Phase::doing || phase == Phase::waiting; };
+    const auto atWork = [](Phase phase) { return phase == Phase::executing || phase == Phase::waiting; };
     const Phase phase = now.second;
     if (!atWork(m_seen.second) && (atWork(phase) || began)) m_movedNs = m_session.player()->edgeNs();
     m_seen = now;
     m_hint = hint;
-    if (began && phase != Phase::beginning) show(m_run->view());
-    if (isNew && phase == Phase::told) noteCaption();
+    if (began && phase != Phase::starting) show(m_run->view());
+    if (isNew && phase == Phase::caption) noteCaption();
     showViewOptions();
-    const bool stands = phase != Phase::beginning && phase != Phase::doing && phase != Phase::waiting;
+    const bool stands = phase != Phase::starting && phase != Phase::executing && phase != Phase::waiting;
     if (stands && m_hurryTo == 0 && !m_joining && !std::exchange(m_arrived, true)) emit arrived();
     emit changed();
 }
@@ -62,7 +62,7 @@ void LessonPlayer::noteWork() {
 
 void LessonPlayer::noteCaption() {
     Caption caption{m_run->text(), {}, m_session.player()->edgeNs(), m_movedNs, m_run->viewChoice()};
-    if (const lesson::Words& term = m_run->current().term; !term.empty()) caption.terms.push_back(term);
+    if (const base::LocalizedText& term = m_run->current().term; !term.empty()) caption.terms.push_back(term);
     if (std::exchange(m_joining, false) && !m_told.empty()) {
         const Caption before = m_told.back();
         caption.text = joined(before.text, caption.text);
@@ -94,7 +94,7 @@ bool LessonPlayer::joinsNext() const {
     if (!isPlain(m_run->current()) || !isPlain(steps[after]) || steps[after].say.empty() || m_run->view().pause)
         return false;
     if (steps[after].viewChoice != m_run->current().viewChoice && showsStorage(m_run->viewChoice())) return false;
-    const lesson::Words both = joined(m_told.back().text, steps[after].say);
+    const base::LocalizedText both = joined(m_told.back().text, steps[after].say);
     const auto fits = [](const std::string& text) {
         return columnsOf(QString::fromStdString(text)) <= kJoinedColumnsMost;
     };
@@ -106,7 +106,7 @@ void LessonPlayer::show(const lesson::View& view) {
     if (!view.disc.empty()) m_disc = view.disc;
     if (!view.picture.empty() || !view.tab.empty())
         emit viewAsked(QString::fromStdString(view.picture), QString::fromStdString(view.tab));
-    else if (m_run->phase() == Phase::letting)
+    else if (m_run->phase() == Phase::task)
         emit viewAsked(QStringLiteral("ring"), {});  // where there is something to click
     if (m_pointed.entry != 0 && view.entry == 0) m_session.selection()->clear();
     m_pointed = {};
@@ -117,7 +117,7 @@ void LessonPlayer::show(const lesson::View& view) {
 void LessonPlayer::showViewOptions() {
     const Caption* const earlier = m_back > 0 ? shownCaption() : nullptr;
     observe::ViewChoice choice = earlier ? earlier->view : m_run->viewChoice();
-    if (earlier || m_run->phase() != Phase::asking) choice.pendingRequest.clear();
+    if (earlier || m_run->phase() != Phase::question) choice.pendingRequest.clear();
     if (choice == m_shownChoice) return;
     const observe::ViewChoice before = std::exchange(m_shownChoice, choice);
     if (showsStorage(choice) || showsStorage(before) || choice.accent != before.accent) {

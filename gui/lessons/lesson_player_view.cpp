@@ -79,15 +79,15 @@ LessonPlayer::Standing LessonPlayer::standing() const {
     if (m_hurryTo > 0) return Returning;
     if (m_back > 0) return Earlier;
     switch (m_run->phase()) {
-        case Phase::beginning:
-        case Phase::doing:
+        case Phase::starting:
+        case Phase::executing:
         case Phase::waiting:
             return Working;
-        case Phase::asking:
+        case Phase::question:
             return Asking;
-        case Phase::letting:
+        case Phase::task:
             return Doing;
-        case Phase::told:
+        case Phase::caption:
             return Told;
         case Phase::failed:
             return Failed;
@@ -98,11 +98,13 @@ LessonPlayer::Standing LessonPlayer::standing() const {
 }
 
 bool LessonPlayer::canGoBack() const { return m_run && m_hurryTo == 0 && m_told.size() >= m_back + 2; }
-bool LessonPlayer::canGoOn() const { return m_run && m_hurryTo == 0 && (m_back > 0 || m_run->phase() == Phase::told); }
+bool LessonPlayer::canGoOn() const {
+    return m_run && m_hurryTo == 0 && (m_back > 0 || m_run->phase() == Phase::caption);
+}
 
 bool LessonPlayer::canRepeat() const {
     return m_run && m_hurryTo == 0 && shownCaption() && shownCaption()->sinceNs > 0 &&
-           (m_back > 0 || m_run->phase() == Phase::told);
+           (m_back > 0 || m_run->phase() == Phase::caption);
 }
 
 double LessonPlayer::storyBegin() const { return shownCaption() ? static_cast<double>(shownCaption()->sinceNs) : 0; }
@@ -117,7 +119,7 @@ QStringList LessonPlayer::looks() const {
     out.append(QStringLiteral("values"));
     if (sheet()) out << QStringLiteral("sheet") << QStringLiteral("quiet");
     if (m_disc != "term") out.append(QStringLiteral("value"));
-    if (m_run->phase() != Phase::letting) out.append(QStringLiteral("arranged"));
+    if (m_run->phase() != Phase::task) out.append(QStringLiteral("arranged"));
     return out;
 }
 
@@ -162,7 +164,7 @@ QString LessonPlayer::caption() const {
     return inLanguage(caption == nullptr ? m_run->lesson().about : caption->text);
 }
 
-bool LessonPlayer::announcing() const { return standing() == Working && m_run && m_run->announces(); }
+bool LessonPlayer::announcing() const { return standing() == Working && m_run && m_run->isAnnouncing(); }
 
 QStringList LessonPlayer::terms() const {
     QStringList out;
@@ -170,27 +172,27 @@ QStringList LessonPlayer::terms() const {
     const Caption* const caption = shownCaption();
     if (!m_run || caption == nullptr || now == Doing || now == Failed || announcing() || questionOutdatesCaption())
         return out;
-    for (const lesson::Words& term : caption->terms) out.append(inLanguage(term));
+    for (const base::LocalizedText& term : caption->terms) out.append(inLanguage(term));
     return out;
 }
 
 QString LessonPlayer::hint() const { return m_run && m_hint && standing() == Doing ? inLanguage(*m_hint) : QString(); }
 
-const lesson::Mark* LessonPlayer::openMark() const {
-    return m_run && m_back == 0 && m_hurryTo == 0 && m_run->phase() != Phase::ended ? m_run->mark() : nullptr;
+const lesson::Answer* LessonPlayer::openMark() const {
+    return m_run && m_back == 0 && m_hurryTo == 0 && m_run->phase() != Phase::ended ? m_run->currentAnswer() : nullptr;
 }
 
 QString LessonPlayer::question() const {
-    const lesson::Mark* const mark = openMark();
+    const lesson::Answer* const mark = openMark();
     return mark == nullptr ? QString() : inLanguage(mark->question);
 }
 
-int LessonPlayer::questionNumber() const { return m_run ? static_cast<int>(m_run->marks().size()) : 0; }
+int LessonPlayer::questionNumber() const { return m_run ? static_cast<int>(m_run->answers().size()) : 0; }
 int LessonPlayer::questions() const { return m_run ? static_cast<int>(m_run->lesson().questions()) : 0; }
 
 QVariantList LessonPlayer::choices() const {
     QVariantList out;
-    const lesson::Mark* const mark = openMark();
+    const lesson::Answer* const mark = openMark();
     if (mark == nullptr) return out;
     const std::vector<lesson::Choice>& choices = m_run->lesson().steps[mark->step].choices;
     const bool seen = std::none_of(choices.begin(), choices.end(),
@@ -206,14 +208,14 @@ QVariantList LessonPlayer::choices() const {
 }
 
 bool LessonPlayer::revealed() const {
-    const lesson::Mark* const mark = openMark();
+    const lesson::Answer* const mark = openMark();
     return mark != nullptr && mark->actual.has_value();
 }
 
 QVariantList LessonPlayer::marks() const {
     QVariantList out;
     if (!m_run) return out;
-    for (const lesson::Mark& mark : m_run->marks())
+    for (const lesson::Answer& mark : m_run->answers())
         out.append(
             QVariantMap{{QStringLiteral("question"), inLanguage(mark.question)},
                         {QStringLiteral("chosen"), letterOf(mark.chosen)},

@@ -45,7 +45,7 @@ LessonProgress::Place LessonProgress::of(const std::string& name) const {
     const QJsonArray marks = kept[QLatin1String("marks")].toArray();
     for (qsizetype i = 0; i < std::min(marks.size(), kMarksMost); ++i) {
         const QJsonObject one = marks[i].toObject();
-        lesson::Mark mark;
+        lesson::Answer mark;
         const int chosen = one[QLatin1String("chosen")].toInt(-1);
         if (chosen >= 0 && chosen < kChoicesMost) mark.chosen = static_cast<std::size_t>(chosen);
         mark.before = votesIn(one[QLatin1String("before")]);
@@ -59,7 +59,7 @@ void LessonProgress::keep(const std::string& name, Place place) {
     const Place& kept = m_places[name] = std::move(place);
     if (!m_store) return;
     QJsonArray marks;
-    for (const lesson::Mark& mark : kept.marks)
+    for (const lesson::Answer& mark : kept.marks)
         marks.append(QJsonObject{{QStringLiteral("chosen"), mark.chosen ? static_cast<int>(*mark.chosen) : -1},
                                  {QStringLiteral("before"), arrayOf(mark.before)},
                                  {QStringLiteral("after"), arrayOf(mark.after)}});

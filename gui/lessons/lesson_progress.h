@@ -22,9 +22,9 @@ public:
     static constexpr int kStepsMost = 999;
 
     struct Place {
-        bool done = false;                // it was taken to its end once
-        int step = 0;                     // where to go on, from 1; 0: from the beginning
-        std::vector<lesson::Mark> marks;  // of the questions before, in their order: chosen, before and after alone
+        bool done = false;                  // it was taken to its end once
+        int step = 0;                       // where to go on, from 1; 0: from the beginning
+        std::vector<lesson::Answer> marks;  // of the questions before, in their order: chosen, before and after alone
     };
 
     // null: nothing is remembered after this.

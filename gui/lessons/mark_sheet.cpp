@@ -18,8 +18,8 @@ struct MarkSheet {
     Q_DECLARE_TR_FUNCTIONS(MarkSheet)
 };
 
-QString lineOf(const lesson::Mark& mark, std::size_t choice, std::string_view language) {
-    const lesson::Words& words = mark.choices[choice];
+QString lineOf(const lesson::Answer& mark, std::size_t choice, std::string_view language) {
+    const base::LocalizedText& words = mark.choices[choice];
     QStringList notes;
     if (mark.chosen == choice) notes.append(MarkSheet::tr("predicted"));
     if (mark.actual == choice) notes.append(MarkSheet::tr("correct"));
@@ -40,15 +40,18 @@ QString letterOf(const std::optional<std::size_t>& choice) {
 
 QString markSheetText(const lesson::Run& run, std::string_view language, const QString& student,
                       const QDateTime& when) {
-    const auto said = [language](const lesson::Words& words) { return QString::fromStdString(words.in(language)); };
-    const std::vector<lesson::Mark>& marks = run.marks();
-    const auto right = std::count_if(marks.begin(), marks.end(), [](const lesson::Mark& mark) { return mark.right(); });
+    const auto said = [language](const base::LocalizedText& words) {
+        return QString::fromStdString(words.in(language));
+    };
+    const std::vector<lesson::Answer>& marks = run.answers();
+    const auto right =
+        std::count_if(marks.begin(), marks.end(), [](const lesson::Answer& mark) { return mark.right(); });
     QStringList lines{said(run.lesson().title)};
     if (!student.isEmpty()) lines.append(MarkSheet::tr("Name: %1").arg(student));
     lines.append(when.toString(QStringLiteral("yyyy-MM-dd HH:mm")));
     lines.append(MarkSheet::tr("%1 of %2 correct").arg(right).arg(marks.size()));
     int number = 0;
-    for (const lesson::Mark& mark : marks) {
+    for (const lesson::Answer& mark : marks) {
         lines.append(QString());
         lines.append(
             QStringLiteral("%1. %2 %3").arg(++number).arg(QChar(mark.right() ? u'✓' : u'✗')).arg(said(mark.question)));

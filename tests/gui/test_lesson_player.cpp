@@ -372,7 +372,7 @@ void TestLessonPlayer::badProgressCountsAsNone() {
     const LessonProgress::Place place = LessonProgress(std::move(settings)).of("odd");
     QCOMPARE(place.step, step);
     QVERIFY(!place.done);
-    for (const lesson::Mark& mark : place.marks) {
+    for (const lesson::Answer& mark : place.marks) {
         QVERIFY(!mark.chosen && mark.before.size() <= 4);
         for (const int votes : mark.before) QVERIFY(votes >= 0);
     }

@@ -33,7 +33,7 @@ struct ExerciseArguments {
     bool hints = false;
     int times = 1;
 
-    std::string localize(const lesson::Words& words) const { return words.in(language); }
+    std::string localize(const base::LocalizedText& words) const { return words.in(language); }
 };
 
 base::Status listExercises(const ExerciseArguments&) {
@@ -72,7 +72,7 @@ std::string instructions(const Exercise& task, const control::ClusterSpec& spec,
         absl::StrAppend(&out, "  ", arguments.localize({"Not allowed: ", "不允许："}),
                         absl::StrJoin(task.forbidden, ", "), "\n");
     if (arguments.hints)
-        for (const lesson::Words& hint : task.hints)
+        for (const base::LocalizedText& hint : task.hints)
             absl::StrAppend(&out, "  * ", arguments.localize(grader.fillIn(hint)), "\n");
     return absl::StrCat(
         out, "\n",
@@ -100,7 +100,7 @@ base::Status runExercise(const ExerciseArguments& arguments) {
     options.onStarted = [&](const control::ClusterSpec& spec, const exercise::Grader& grader) {
         (void)print(instructions(*task, spec, grader, arguments));
     };
-    options.onReached = [&](const lesson::Words& goal) { (void)print("✓ " + arguments.localize(goal) + "\n"); };
+    options.onReached = [&](const base::LocalizedText& goal) { (void)print("✓ " + arguments.localize(goal) + "\n"); };
     const auto grade = exercise::attempt(*task, options);
     if (!grade) return grade.error();
     return print(absl::StrCat("\n", exercise::resultsText({&*grade, 1}, arguments.language),

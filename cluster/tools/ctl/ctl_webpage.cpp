@@ -5,8 +5,8 @@
 // a lesson.
 #include "cluster/tools/ctl/ctl_webpage.h"
 
+#include "cluster/lesson/headless_run.h"
 #include "cluster/lesson/library.h"
-#include "cluster/lesson/rehearsal.h"
 #include "cluster/page/page.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
@@ -90,10 +90,10 @@ struct TraceLessonArguments {
 base::Status traceLesson(const TraceLessonArguments& arguments) {
     const auto found = lesson::findLesson(arguments.lesson);
     if (!found) return found.error();
-    lesson::RehearsalOptions options;
+    lesson::HeadlessOptions options;
     options.nodeProgram = arguments.nodeProgram;
     options.recording = arguments.file;
-    if (const auto marks = lesson::rehearse(*found, options); !marks) return marks.error();
+    if (const auto marks = lesson::runHeadless(*found, options); !marks) return marks.error();
     return print("recorded " + found->name + " to " + arguments.file + "\n");
 }
 

@@ -72,7 +72,7 @@ private:
         return QTest::qWaitFor(
             [&] {
                 const observe::ClusterState& state =
-                    m_cluster->look([this](const observe::Event& event) { m_history.append({event}); });
+                    m_cluster->poll([this](const observe::Event& event) { m_history.append({event}); });
                 return !state.nodes.empty() && condition(state.nodes.begin()->second);
             },
             control::kWithinMs);
