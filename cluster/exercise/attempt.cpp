@@ -7,8 +7,13 @@
 #include "cluster/exercise/process_monitor.h"
 #include "cluster/lesson/observed_cluster.h"
 
+#include <absl/strings/str_cat.h>
+
 #include <algorithm>
+#include <chrono>
 #include <cstdio>
+#include <filesystem>
+#include <thread>
 
 namespace raftarium::exercise {
 namespace {
@@ -18,6 +23,9 @@ using lesson::Run;
 
 // The observed state lags behind the cluster by less than this (control/feed/event_order.cpp).
 constexpr observe::TimeNs kObservationLagNs = 250 * base::kMillisecond;
+// A window that follows the attempt gets this long to notice that it has finished, before the nodes are killed.
+constexpr observe::TimeNs kFinishNoticeNs = 500 * base::kMillisecond;
+constexpr std::chrono::milliseconds kStopPollInterval{50};
 
 observe::TimeNs monotonicNs() { return base::SystemClock().monotonicNow(); }
 
@@ -54,33 +62,116 @@ base::Status prepare(const Exercise& exercise, ObservedCluster& cluster, const A
     return {};
 }
 
-void awaitStudent(const Exercise& exercise, ObservedCluster& cluster, observe::TimeNs startNs,
-                  const AttemptOptions& options) {
-    Grader grader(exercise, cluster.state(), startNs);
-    std::optional<ProcessMonitor> monitor;
-    if (std::any_of(exercise.forbidden.begin(), exercise.forbidden.end(), [](const std::string& verb) {
-            return verb == "pause" || verb == "resume" || verb == "defragment";
-        }))
-        monitor.emplace(cluster.spec(), cluster.state());
-    if (options.onStarted) options.onStarted(cluster.spec(), grader);
-    std::size_t announced = 0;
-    while (!isInterrupted(cluster, options)) {
-        const observe::TimeNs nowNs = monotonicNs();
-        if (monitor) {
-            for (const observe::Event& event : monitor->poll(cluster.state(), nowNs)) {
-                if (control::Recording* const recording = cluster.recording()) recording->add(event);
-                grader.add(event, cluster.state());
-            }
-        }
-        cluster.poll([&](const observe::Event& event) {
-            if (monitor) monitor->add(event);
-            if (event.atNs > startNs) grader.add(event, cluster.state());
-        });
-        for (; announced < grader.reached(); ++announced)
-            if (options.onReached) options.onReached(grader.fillIn(exercise.goals[announced].text));
-        if (grader.isFinal(nowNs - kObservationLagNs)) return;
-    }
+base::Result<Grade> sealAndGrade(const Exercise& exercise, ObservedCluster& cluster, const Seal& seal,
+                                 const AttemptOptions& options) {
+    if (auto finished = cluster.finishRecording(); !finished) return finished.error();
+    if (auto sealed = addSeal(options.recording, seal); !sealed) return sealed.error();
+    return gradeRecording({options.recording, {}}, {&exercise, {}, seal.scripted});
 }
+
+base::Status prepareOrDiscard(const Exercise& exercise, ObservedCluster& cluster, const AttemptOptions& options) {
+    auto prepared = prepare(exercise, cluster, options);
+    if (!prepared) std::remove(options.recording.c_str());  // it contains none of the student's work
+    return prepared;
+}
+
+Seal sealOf(const Exercise& exercise, const AttemptOptions& options, observe::TimeNs startNs) {
+    return {exercise.name, exercise.fingerprint,      options.student,
+            startNs,       options.script != nullptr, exercise.goalsDigest};
+}
+
+base::Result<Grade> runScript(const Exercise& exercise, ObservedCluster& cluster, const AttemptOptions& options) {
+    if (auto prepared = prepareOrDiscard(exercise, cluster, options); !prepared) return prepared.error();
+    const Seal seal = sealOf(exercise, options, monotonicNs());
+    if (auto played = play(exercise, *options.script, cluster, options); !played) return played.error();
+    return sealAndGrade(exercise, cluster, seal, options);
+}
+
+// StudentAttempt follows a student who works on the cluster from outside, and reports the progress.
+class StudentAttempt {
+public:
+    StudentAttempt(const Exercise& exercise, ObservedCluster& cluster, const AttemptOptions& options, ProgressFile file)
+        : m_exercise(exercise), m_cluster(cluster), m_options(options), m_file(std::move(file)) {
+        std::error_code ignored;
+        m_progress.cluster = cluster.spec().name;
+        m_progress.recording = std::filesystem::absolute(options.recording, ignored);
+        m_progress.seal = sealOf(exercise, options, 0);
+        m_progress.title = exercise.title;
+    }
+
+    base::Result<Grade> run() {
+        report();
+        if (auto prepared = prepareOrDiscard(m_exercise, m_cluster, m_options); !prepared) {
+            m_file.discard();
+            return prepared.error();
+        }
+        m_progress.seal.startNs = monotonicNs();
+        awaitResult();
+        m_progress.endNs = monotonicNs();
+        auto grade = sealAndGrade(m_exercise, m_cluster, m_progress.seal, m_options);
+        if (!grade) return grade;
+        m_progress.phase = Progress::Phase::finished;
+        report(grade->goals);
+        const observe::TimeNs noticedNs = monotonicNs() + kFinishNoticeNs;
+        while (m_options.keepCluster ? !isInterrupted(m_cluster, m_options) : monotonicNs() < noticedNs)
+            std::this_thread::sleep_for(kStopPollInterval);
+        return grade;
+    }
+
+private:
+    void report(std::vector<GoalResult> goals = {}) {
+        m_progress.goals = std::move(goals);
+        for (GoalResult& goal : m_progress.goals) goal.diagnostics.clear();
+        (void)m_file.write(m_progress);  // the attempt itself does not depend on the file
+        if (m_options.onProgress) m_options.onProgress(m_progress);
+    }
+
+    void announceStart(const Grader& grader) {
+        m_progress.phase = Progress::Phase::working;
+        m_progress.task = grader.fillIn(m_exercise.task);
+        for (const LocalizedText& hint : m_exercise.hints) m_progress.hints.push_back(grader.fillIn(hint));
+        m_progress.forbidden = m_exercise.forbidden;
+        report(grader.results(m_cluster.state()));
+        if (m_options.onStarted) m_options.onStarted(m_cluster.spec(), grader);
+    }
+
+    void awaitResult() {
+        const observe::TimeNs startNs = m_progress.seal.startNs;
+        Grader grader(m_exercise, m_cluster.state(), startNs);
+        std::optional<ProcessMonitor> monitor;
+        if (std::any_of(m_exercise.forbidden.begin(), m_exercise.forbidden.end(), [](const std::string& verb) {
+                return verb == "pause" || verb == "resume" || verb == "defragment";
+            }))
+            monitor.emplace(m_cluster.spec(), m_cluster.state());
+        announceStart(grader);
+        std::size_t announced = 0, reported = 0;
+        while (!isInterrupted(m_cluster, m_options)) {
+            const observe::TimeNs nowNs = monotonicNs();
+            if (monitor) {
+                for (const observe::Event& event : monitor->poll(m_cluster.state(), nowNs)) {
+                    if (control::Recording* const recording = m_cluster.recording()) recording->add(event);
+                    grader.add(event, m_cluster.state());
+                }
+            }
+            m_cluster.poll([&](const observe::Event& event) {
+                if (monitor) monitor->add(event);
+                if (event.atNs > startNs) grader.add(event, m_cluster.state());
+            });
+            for (; announced < grader.reached(); ++announced)
+                if (m_options.onReached) m_options.onReached(grader.fillIn(m_exercise.goals[announced].text));
+            if (std::exchange(reported, grader.reached()) != grader.reached())
+                report(grader.results(m_cluster.state()));
+            if (grader.isFinal(nowNs - kObservationLagNs)) break;
+        }
+        m_progress.violation = grader.violation();
+    }
+
+    const Exercise& m_exercise;
+    ObservedCluster& m_cluster;
+    const AttemptOptions& m_options;
+    const ProgressFile m_file;
+    Progress m_progress;
+};
 
 }  // namespace
 
@@ -90,20 +181,18 @@ base::Result<Grade> attempt(const Exercise& exercise, const AttemptOptions& opti
                                 options.recording, exercise.title.en});
     if (!started) return started.error();
     ObservedCluster& cluster = **started;
-    if (auto prepared = prepare(exercise, cluster, options); !prepared) {
-        std::remove(options.recording.c_str());  // it contains none of the student's work
-        return prepared.error();
-    }
-    const bool scripted = options.script != nullptr;
-    const Seal seal{exercise.name, exercise.fingerprint, options.student, monotonicNs(),
-                    scripted,      exercise.goalsDigest};
-    if (!scripted)
-        awaitStudent(exercise, cluster, seal.startNs, options);
-    else if (auto played = play(exercise, *options.script, cluster, options); !played)
-        return played.error();
-    if (auto ended = cluster.end(); !ended) return ended.error();
-    if (auto sealed = addSeal(options.recording, seal); !sealed) return sealed.error();
-    return gradeRecording({options.recording, {}}, {&exercise, {}, scripted});
+    if (options.script != nullptr) return runScript(exercise, cluster, options);
+    auto file = ProgressFile::create(cluster.spec().name);
+    if (!file) return file.error();
+    return StudentAttempt(exercise, cluster, options, std::move(*file)).run();
+}
+
+std::string unusedRecordingPath(const std::string& stem) {
+    std::string path = stem + ".raftrace";
+    std::error_code error;
+    for (int number = 2; std::filesystem::exists(path, error); ++number)
+        path = absl::StrCat(stem, "-", number, ".raftrace");
+    return path;
 }
 
 }  // namespace raftarium::exercise

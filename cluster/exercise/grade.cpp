@@ -85,12 +85,14 @@ LocalizedText mismatchReason(const Seal& seal, const std::string& title, const E
 }
 
 // Reads to the end, because a later event can show that an earlier one was a forbidden action.
-base::Result<std::vector<GoalResult>> replay(const InputFile& file, const Exercise& exercise, observe::TimeNs startNs) {
+base::Result<std::vector<GoalResult>> replay(const InputFile& file, const Exercise& exercise, observe::TimeNs startNs,
+                                             const GradeOptions& options) {
     const auto reader = openReader(file);
     if (!reader) return reader.error();
     observe::ClusterState state;
     std::optional<Grader> grader;
     while (true) {
+        if (options.isCanceled()) return base::Error{base::Errc::aborted, "grading was canceled"};
         const auto events = (*reader)->next(kEventsPerBatch);
         if (!events) return events.error();
         if (events->empty()) break;
@@ -162,7 +164,7 @@ Grade gradeRecording(const InputFile& file, const GradeOptions& options) {
              "“" + seal->exercise + "”不是内置练习。请用 --exercise 指定练习文件。"});
     if (const LocalizedText reason = mismatchReason(*seal, title, *exercise, options); !reason.empty())
         return withRejection(grade, &*exercise, reason);
-    auto goals = replay(file, *exercise, seal->startNs);
+    auto goals = replay(file, *exercise, seal->startNs, options);
     if (!goals) return withRejection(grade, &*exercise, unreadableReason(goals.error()));
     grade.exercise = exercise->name;
     grade.goals = std::move(*goals);

@@ -7,6 +7,7 @@
 #include "cluster/exercise/grader.h"
 #include "cluster/exercise/seal.h"
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -35,6 +36,11 @@ struct GradeOptions {
     const Exercise* exercise = nullptr;  // the assigned exercise; if null, the built-in one that was recorded
     std::vector<std::string> students;   // the recording must carry one of these names; if empty, any name is accepted
     bool allowScripted = false;          // accepts recordings of the exercise's own solutions and mistakes
+    // The callbacks are optional. After a stop request, the results are meaningless.
+    std::function<bool()> stopRequested{};
+    std::function<void(std::size_t done, std::size_t total)> onProgress{};  // counts recordings in gradeSubmissions()
+
+    bool isCanceled() const { return stopRequested && stopRequested(); }
 };
 
 // Any problem with the file is reported in Grade::rejection, which students get to read.

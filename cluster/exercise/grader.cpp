@@ -72,14 +72,19 @@ bool Grader::isFinal(observe::TimeNs nowNs) const {
     return m_failure.has_value();
 }
 
+LocalizedText Grader::violation() const {
+    if (reached() == m_exercise.goals.size()) return {};
+    const Violation* const action = m_forbidden.first();
+    if (action != nullptr && (!m_failure || action->atNs <= m_failureNs)) return action->reason();
+    return m_failure.value_or(LocalizedText());
+}
+
 LocalizedText Grader::reasonFor(std::size_t goal) const {
     if (goal < reached()) {
         const std::string seconds = std::to_string((m_reachedNs[goal] - m_startNs) / base::kSecond);
         return {"Reached after " + seconds + " s.", "第 " + seconds + " 秒达成。"};
     }
-    const Violation* const violation = m_forbidden.first();
-    if (violation != nullptr && (!m_failure || violation->atNs <= m_failureNs)) return violation->reason();
-    if (m_failure) return *m_failure;
+    if (LocalizedText reason = violation(); !reason.empty()) return reason;
     if (goal == reached()) return {"This did not happen during the attempt.", "本次练习中没有出现这种情况。"};
     const std::string missed = std::to_string(reached() + 1);
     return {"Goal " + missed + " must be reached first.", "必须先达成目标 " + missed + "。"};
@@ -90,7 +95,8 @@ std::vector<GoalResult> Grader::results(const observe::ClusterState& end) const 
     out.reserve(m_exercise.goals.size());
     for (const Goal& goal : m_exercise.goals)
         out.push_back({fillIn(goal.text), reasonFor(out.size()), goal.points, out.size() < reached(),
-                       out.size() == reached() ? goal.when.answers(end, m_names) : std::string()});
+                       out.size() == reached() ? goal.when.answers(end, m_names) : std::string(),
+                       out.size() < reached() ? m_reachedNs[out.size()] : 0});
     return out;
 }
 

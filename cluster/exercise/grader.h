@@ -21,6 +21,7 @@ struct GoalResult {
     bool reached = false;
     // The final values in the condition of the first missed goal. This is for authors; never show it to students.
     std::string diagnostics;
+    observe::TimeNs reachedNs = 0;  // the time of the event that met the goal, or 0
 };
 
 class Grader {
@@ -35,6 +36,8 @@ public:
     std::size_t reached() const;
     // Returns whether the result is final, given that all events up to `nowNs` have been added.
     bool isFinal(observe::TimeNs nowNs) const;
+    // Returns the `never` condition or forbidden action that keeps further goals from counting, or an empty text.
+    LocalizedText violation() const;
     // Fills in the placeholders of a text from the state at the start.
     LocalizedText fillIn(const LocalizedText& words) const;
     std::vector<GoalResult> results(const observe::ClusterState& end) const;

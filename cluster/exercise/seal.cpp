@@ -11,6 +11,7 @@
 #include "proto/raftarium/trace.pb.h"
 
 #include <cerrno>
+#include <cstdio>
 #include <fstream>
 #include <optional>
 
@@ -60,6 +61,25 @@ std::string digestOf(Digest& records, const Seal& seal) {
     return records.finish();
 }
 
+base::Status copyWholeFrames(const std::string& from, const std::string& to) {
+    std::ifstream in(from, std::ios::binary);
+    std::string bytes(observe::kTraceMagic.size(), '\0');
+    const auto readFrom = [&](std::size_t offset) {
+        return in.read(bytes.data() + offset, static_cast<std::streamsize>(bytes.size() - offset)).good();
+    };
+    if (!readFrom(0)) return control::ioError("cannot read " + from, errno);
+    std::ofstream out(to, std::ios::binary);
+    while (out << bytes) {
+        bytes.resize(observe::kTraceFrameHeader);
+        const std::size_t length = readFrom(0) ? base::readFixed32Le(bytes.data()) : 0;
+        if (length == 0 || length > observe::kTraceFrameMax) break;
+        bytes.resize(observe::kTraceFrameHeader + length);
+        if (!readFrom(observe::kTraceFrameHeader)) break;
+    }
+    if (!out.flush()) return control::ioError("cannot write " + to, errno);
+    return {};
+}
+
 }  // namespace
 
 base::Status addSeal(const std::string& recording, const Seal& seal) {
@@ -81,6 +101,16 @@ base::Status addSeal(const std::string& recording, const Seal& seal) {
     std::ofstream file(recording, std::ios::binary | std::ios::app);
     if (!(file << frames).flush()) return control::ioError("cannot write " + recording, errno);
     return {};
+}
+
+base::Status saveSealedCopy(const std::string& recording, const Seal& seal, const std::string& destination) {
+    const std::string partial = destination + ".partial";
+    base::Status saved = copyWholeFrames(recording, partial);
+    if (saved && !readSeal({partial, {}})) saved = addSeal(partial, seal);
+    if (saved && std::rename(partial.c_str(), destination.c_str()) != 0)
+        saved = control::ioError("cannot write " + destination, errno);
+    if (!saved) std::remove(partial.c_str());
+    return saved;
 }
 
 base::Result<Seal> readSeal(const InputFile& recording) {

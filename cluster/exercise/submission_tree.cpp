@@ -53,7 +53,8 @@ struct ZipFolder {
 
 class SubmissionScanner {
 public:
-    explicit SubmissionScanner(const GradeOptions& options) : m_options(options) {}
+    SubmissionScanner(const GradeOptions& options, const RecordingVisitor& visit)
+        : m_options(options), m_visit(visit) {}
 
     SubmissionNode scanPath(const fs::path& path, const std::string& name) {
         std::error_code error;
@@ -94,6 +95,7 @@ private:
         SubmissionNode node = folderNode(name);
         std::error_code error;
         for (fs::directory_iterator it(path, error), end; !error && it != end; it.increment(error)) {
+            if (m_options.isCanceled()) break;
             const std::string own = it->path().filename();
             if (isSystemFile(own)) continue;
             const std::string child = fs::path(name) / decodeFileName(own);
@@ -117,7 +119,7 @@ private:
             return rejected(name, {"Only zip archives can be read. Extract this archive and grade its contents.",
                                    "只能读取 zip 压缩包。请先解压此文件再评分。"});
         if (format == FileFormat::recording) {
-            SubmissionNode node{NodeKind::recording, gradeRecording(file, m_options), {}};
+            SubmissionNode node{NodeKind::recording, m_visit(file, name), {}};
             node.grade.file = name;
             return node;
         }
@@ -134,6 +136,7 @@ private:
         ZipFolder root;
         bool isDocument = false, hasOnlyOtherFiles = true;
         while (const auto entry = zip.next()) {
+            if (m_options.isCanceled()) break;
             if (!spend(&Budget::entries, 1)) {
                 root.files.push_back(overLimit(
                     name, absl::StrCat(kZipEntriesMax, " files, or ", kInnerZipEntriesMax, " in a nested archive")));
@@ -188,6 +191,7 @@ private:
     }
 
     const GradeOptions& m_options;
+    const RecordingVisitor& m_visit;
     std::vector<Budget> m_budgets;  // one per open archive, outermost first
 };
 
@@ -199,8 +203,8 @@ void sortByName(SubmissionNode& node) {
 
 }  // namespace
 
-SubmissionNode scanSubmissions(const std::string& path, const GradeOptions& options) {
-    SubmissionNode root = SubmissionScanner(options).scanPath(path, decodeFileName(path));
+SubmissionNode scanSubmissions(const std::string& path, const GradeOptions& options, const RecordingVisitor& visit) {
+    SubmissionNode root = SubmissionScanner(options, visit).scanPath(path, decodeFileName(path));
     sortByName(root);
     return root;
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// scanSubmissions() walks a download from a course platform, including its zip archives, and grades every recording in
+// scanSubmissions() walks a download from a course platform, including its zip archives, and visits every recording in
 // it. Files are recognized by their content, and a problem with one file never affects the others.
 #pragma once
 
@@ -31,6 +31,8 @@ struct SubmissionNode {
     std::vector<SubmissionNode> children;
 };
 
-SubmissionNode scanSubmissions(const std::string& path, const GradeOptions& options);
+// Returns the grade of a recording. `name` is what Grade::file will be.
+using RecordingVisitor = std::function<Grade(const InputFile& file, const std::string& name)>;
+SubmissionNode scanSubmissions(const std::string& path, const GradeOptions& options, const RecordingVisitor& visit);
 
 }  // namespace raftarium::exercise

@@ -4,13 +4,18 @@
 #include "cluster/exercise/submissions.h"
 
 #include "cluster/base/json_limits.h"
+#include "cluster/control/spec/paths.h"
 #include "cluster/control/text_blocks.h"
 #include "cluster/exercise/submission_tree.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
 #include <map>
+#include <optional>
 #include <set>
 
 namespace raftarium::exercise {
@@ -76,13 +81,57 @@ void markCopies(std::vector<Grade>& rows) {
     }
 }
 
+std::size_t countRecordings(const std::vector<std::string>& paths, const GradeOptions& options) {
+    std::size_t total = 0;
+    const auto count = [&total](const InputFile&, const std::string&) {
+        ++total;
+        return Grade();
+    };
+    for (const std::string& path : paths) (void)scanSubmissions(path, options, count);
+    return total;
+}
+
+base::Status copyInputFile(const InputFile& file, const std::string& destination) {
+    // Opening the destination would empty the source.
+    if (std::error_code ignored; !file.content && std::filesystem::equivalent(file.name, destination, ignored))
+        return {};
+    std::ofstream out(destination, std::ios::binary);
+    if (file.content)
+        out << *file.content;
+    else
+        out << std::ifstream(file.name, std::ios::binary).rdbuf();
+    if (!out.flush()) return control::ioError("cannot copy " + file.name + " to " + destination, errno);
+    return {};
+}
+
 }  // namespace
 
 std::vector<Grade> gradeSubmissions(const std::vector<std::string>& paths, const GradeOptions& options) {
     std::vector<Grade> rows;
-    for (const std::string& path : paths) addRows(scanSubmissions(path, options), true, options, rows);
+    const std::size_t total = options.onProgress ? countRecordings(paths, options) : 0;
+    std::size_t done = 0;
+    const auto grade = [&](const InputFile& file, const std::string&) {
+        if (options.onProgress) options.onProgress(std::min(done++, total), total);
+        return gradeRecording(file, options);
+    };
+    for (const std::string& path : paths) addRows(scanSubmissions(path, options, grade), true, options, rows);
+    if (options.isCanceled()) return {};
+    if (options.onProgress) options.onProgress(total, total);
     markCopies(rows);
     return rows;
+}
+
+base::Status copySubmission(const std::vector<std::string>& paths, const std::string& file,
+                            const std::string& destination) {
+    std::optional<base::Status> copied;
+    GradeOptions options;
+    options.stopRequested = [&copied] { return copied.has_value(); };
+    const auto copy = [&](const InputFile& recording, const std::string& name) {
+        if (name == file && !copied) copied = copyInputFile(recording, destination);
+        return Grade();
+    };
+    for (const std::string& path : paths) (void)scanSubmissions(path, options, copy);
+    return copied.value_or(base::Error{base::Errc::notFound, "cannot find the recording " + file});
 }
 
 base::Result<std::vector<std::string>> readGradescopeSubmitters(const std::string& path) {

@@ -16,8 +16,13 @@
 
 namespace raftarium::exercise {
 
-// Returns at least one row per path, with Grade::copyOf filled in.
+// Returns at least one row per path, with Grade::copyOf filled in, or no rows if grading was canceled.
 std::vector<Grade> gradeSubmissions(const std::vector<std::string>& paths, const GradeOptions& options);
+
+// Copies the recording of a row to `destination`, even from a zip archive. `file` is the row's Grade::file, and `paths`
+// are those that were graded.
+base::Status copySubmission(const std::vector<std::string>& paths, const std::string& file,
+                            const std::string& destination);
 
 // Returns the email addresses and student IDs in Gradescope's submission_metadata.json. The list is never empty.
 base::Result<std::vector<std::string>> readGradescopeSubmitters(const std::string& path);

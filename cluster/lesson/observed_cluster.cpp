@@ -49,9 +49,14 @@ const observe::ClusterState& ObservedCluster::poll(const std::function<void(cons
     return m_state;
 }
 
-base::Status ObservedCluster::end() {
+base::Status ObservedCluster::finishRecording() {
     m_feed.reset();
     m_recording.reset();
+    return m_written;
+}
+
+base::Status ObservedCluster::end() {
+    (void)finishRecording();
     if (m_own) m_own->stop();
     m_executor.reset();  // its blocked requests were aborted when the members exited
     return m_written;

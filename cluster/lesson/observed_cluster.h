@@ -40,6 +40,8 @@ public:
     control::ClusterSpec spec() const { return m_own->cluster()->status().spec; }
     control::Recording* recording() const { return m_recording.get(); }  // null if not recording
 
+    // Finishes the recording and stops observing, but leaves the nodes running.
+    base::Status finishRecording();
     // Finishes the recording and then stops the nodes. An error means that the recording is incomplete.
     base::Status end();
 

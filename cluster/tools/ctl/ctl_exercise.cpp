@@ -53,15 +53,6 @@ base::Status checkExercise(const ExerciseArguments& arguments) {
                               ", mistakes: ", one->mistakes.size(), "\n"));
 }
 
-// Returns "split-vote.raftrace", then "split-vote-2.raftrace" and so on, because an earlier attempt may be better.
-std::string unusedRecordingPath(const std::string& stem) {
-    std::string path = stem + ".raftrace";
-    std::error_code error;
-    for (int number = 2; std::filesystem::exists(path, error); ++number)
-        path = absl::StrCat(stem, "-", number, ".raftrace");
-    return path;
-}
-
 std::string instructions(const Exercise& task, const control::ClusterSpec& spec, const exercise::Grader& grader,
                          const ExerciseArguments& arguments) {
     std::string out =
@@ -92,7 +83,7 @@ base::Status runExercise(const ExerciseArguments& arguments) {
         return usage(arguments.output + " already exists and may be an earlier attempt; choose another file name");
     blockSignals();
     exercise::AttemptOptions options;
-    options.recording = arguments.output.empty() ? unusedRecordingPath(task->name) : arguments.output;
+    options.recording = arguments.output.empty() ? exercise::unusedRecordingPath(task->name) : arguments.output;
     options.student = std::string(absl::StripAsciiWhitespace(arguments.student));
     if (const char* user = std::getenv("USER"); user != nullptr && options.student.empty()) options.student = user;
     options.nodeProgram = arguments.nodeProgram;
@@ -119,7 +110,7 @@ base::Status tryExercise(const ExerciseArguments& arguments) {
         const std::size_t index = turn % scripts - (solves ? 0 : solutions);
         const std::string label = absl::StrCat(solves ? "solution-" : "mistake-", index + 1);
         exercise::AttemptOptions options;
-        options.recording = unusedRecordingPath(task->name + "-" + label);
+        options.recording = exercise::unusedRecordingPath(task->name + "-" + label);
         options.nodeProgram = arguments.nodeProgram;
         options.script = &(solves ? task->solutions : task->mistakes)[index];
         options.stopRequested = isSignalWaiting;
