@@ -4,6 +4,7 @@
 #include "cluster/exercise/attempt.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/exercise/key_refresher.h"
 #include "cluster/exercise/process_monitor.h"
 #include "cluster/lesson/observed_cluster.h"
 
@@ -38,9 +39,11 @@ base::Status play(const Exercise& exercise, Steps steps, ObservedCluster& cluste
     script.name = exercise.name;
     script.steps = std::move(steps);
     Run run(std::move(script));
+    KeyRefresher keys(exercise);
     while (run.phase() != Run::Phase::ended) {
         if (run.phase() == Run::Phase::failed) return base::Error{base::Errc::aborted, run.problem()};
         if (isInterrupted(cluster, options)) return base::Error{base::Errc::aborted, "the exercise was interrupted"};
+        keys.poll(cluster, monotonicNs());
         cluster.poll();
         run.update(cluster.state(), monotonicNs());
         if (const auto command = run.takeCommand()) run.finishCommand(cluster.execute(*command));
@@ -143,10 +146,12 @@ private:
                 return verb == "pause" || verb == "resume" || verb == "defragment";
             }))
             monitor.emplace(m_cluster.spec(), m_cluster.state());
+        KeyRefresher keys(m_exercise);
         announceStart(grader);
         std::size_t announced = 0, reported = 0;
         while (!isInterrupted(m_cluster, m_options)) {
             const observe::TimeNs nowNs = monotonicNs();
+            keys.poll(m_cluster, nowNs);
             if (monitor) {
                 for (const observe::Event& event : monitor->poll(m_cluster.state(), nowNs)) {
                     if (control::Recording* const recording = m_cluster.recording()) recording->add(event);

@@ -19,6 +19,8 @@ using Steps = std::vector<lesson::Step>;
 // Conditions in an exercise can use this name in addition to a lesson's facts. It is the number of snapshots that
 // nodes have received from a leader.
 inline constexpr const char* kSnapshots = "snapshots";
+// This is the number of watchers that became victims and then caught up; see watcher_recovery.h.
+inline constexpr const char* kRecoveredWatchers = "recovered_watchers";
 
 struct Goal {
     LocalizedText text;

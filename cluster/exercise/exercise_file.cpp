@@ -48,6 +48,7 @@ lesson::Expression readCondition(YamlReader& yaml, StepReader& reader, const YAM
 
 void readGoals(YamlReader& yaml, StepReader& reader, const YAML::Node& root, Exercise& out) {
     reader.know(kSnapshots);
+    reader.know(kRecoveredWatchers);
     out.remember = reader.names(root["remember"]);
     for (const YAML::Node& item : yaml.list(root, "goals"))
         if (yaml.isMap(item, "a goal", {"say", "when", "points"}))

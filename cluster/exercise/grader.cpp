@@ -20,7 +20,7 @@ Grader::Grader(const Exercise& exercise, const observe::ClusterState& state, obs
     : m_exercise(exercise),
       m_start(state),
       m_startNs(startNs),
-      m_names{{kSnapshots, std::int64_t{0}}},
+      m_names{{kSnapshots, std::int64_t{0}}, {kRecoveredWatchers, std::int64_t{0}}},
       m_forbidden(exercise, state) {
     for (const auto& [name, expression] : exercise.remember) m_names[name] = expression.of(state, m_names);
 }
@@ -48,6 +48,8 @@ void Grader::add(const observe::Event& event, const observe::ClusterState& after
     const std::vector<Goal>& goals = m_exercise.goals;
     if (m_failure || m_reachedNs.size() == goals.size()) return;
     countSnapshots(event);
+    m_watchers.add(event, after);
+    if (m_watchers.count() > 0) m_names[kRecoveredWatchers] = m_watchers.count();
     for (const FailureCondition& never : m_exercise.never) {
         if (!never.when.holds(after, m_names)) continue;
         m_failure = fillIn(never.text);

@@ -7,6 +7,7 @@
 
 #include "cluster/exercise/exercise.h"
 #include "cluster/exercise/forbidden_actions.h"
+#include "cluster/exercise/watcher_recovery.h"
 
 #include <optional>
 #include <set>
@@ -51,6 +52,7 @@ private:
     const observe::TimeNs m_startNs;
     lesson::Names m_names;
     ForbiddenActions m_forbidden;
+    WatcherRecovery m_watchers;
     std::set<std::pair<observe::NodeId, std::uint64_t>> m_snapshots;  // receiver and index
     std::vector<observe::TimeNs> m_reachedNs;
     std::optional<LocalizedText> m_failure;  // the text of the `never` condition that held

@@ -3,6 +3,7 @@
 
 #include "cluster/lesson/facts.h"
 
+#include "cluster/lesson/exercise_facts.h"
 #include "cluster/lesson/fact_tables.h"
 
 #include <vector>
@@ -17,6 +18,7 @@ std::span<const Fact> facts() {
         add(fact_tables::logFacts());
         add(fact_tables::storageFacts());
         add(fact_tables::keyFacts());
+        add(exerciseFacts());
         return out;
     }();
     return all;

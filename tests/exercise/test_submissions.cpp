@@ -14,6 +14,7 @@
 #include <minizip/zip.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <utility>
 
 using namespace raftarium;
 using namespace raftarium::exercise;
@@ -59,6 +60,28 @@ private slots:
         QVERIFY(::chmod(".", 0755) == 0 && ::chmod("in/b", 0) == 0 && (!isRoot || ::seteuid(kNobody) == 0));
         expectRows({"in/a/task: All goals", "in/b: This file or folder cannot be read", "in/c/task: All goals"});
         QVERIFY((!isRoot || ::seteuid(0) == 0) && ::chmod("in/b", 0755) == 0);
+    }
+
+    void aRecordingCanBeCopiedOutOfNestedArchives() {
+        add("in/all.zip", zip({{"a", "text"}, {"\xD5\xC5\xC8\xFD.zip", zip({{"task", m_good}})}}));
+        QVERIFY(copySubmission({"in"}, "in/all.zip/张三.zip/task", "copy").ok());
+        QVERIFY(fixtures::load("copy") == m_good);
+        QCOMPARE(copySubmission({"in"}, "in/all.zip/a", "copy").error().code, base::Errc::notFound);
+    }
+
+    void gradingReportsProgressAndCanBeCanceled() {
+        add("in/a", m_good);
+        add("in/b.zip", zip({{"one", m_good}, {"notes.txt", "text"}, {"two", m_good}}));
+        std::string reports;
+        GradeOptions options;
+        options.onProgress = [&](std::size_t done, std::size_t total) {
+            reports += std::to_string(done) + "/" + std::to_string(total) + " ";
+        };
+        QCOMPARE(gradeSubmissions({"in"}, options).size(), 3U);
+        QCOMPARE(std::exchange(reports, {}), std::string("0/3 1/3 2/3 3/3 "));
+        options.stopRequested = [&] { return !reports.empty(); };
+        QVERIFY(gradeSubmissions({"in"}, options).empty());
+        QCOMPARE(reports, std::string("0/3 "));
     }
 
     void aZipOfTheWholeClass() {

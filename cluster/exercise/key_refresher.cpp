@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/exercise/key_refresher.h"
+
+#include "cluster/base/clock.h"
+#include "cluster/client/etcd_client.h"
+#include "cluster/observe/storage/store_model.h"
+
+#include <utility>
+#include <vector>
+
+namespace raftarium::exercise {
+namespace {
+
+constexpr observe::TimeNs kRefreshIntervalNs = 300 * base::kMillisecond;
+constexpr std::int64_t kRefreshTimeoutMs = 500;
+// The report of a read can be dropped too, but a key that does not exist stays unknown however often it is read.
+constexpr int kRefreshesPerRevision = 10;
+
+void readKeysAt(const control::ClusterSpec& spec, observe::NodeId id, const std::vector<std::string>& keys) {
+    client::ClientOptions options;
+    for (const control::NodeSpec& node : spec.nodes)
+        if (node.id == id) options.endpoints = {node.clientUrl()};
+    if (options.endpoints.empty()) return;
+    options.credentials = spec.credentials();
+    options.requestTimeoutMs = options.dialTimeoutMs = kRefreshTimeoutMs;
+    const auto client = client::EtcdClient::create(options);
+    client::RangeOptions range;
+    range.serializable = true;  // needs no quorum, and sends no Raft messages
+    for (const std::string& key : keys)
+        if (!client->range(key, range)) return;
+}
+
+}  // namespace
+
+// The key is the first quoted text after "value(".
+KeyRefresher::KeyRefresher(const Exercise& exercise) {
+    for (const Goal& goal : exercise.goals) {
+        const std::string& text = goal.when.text();
+        for (std::size_t at = text.find("value("); at != std::string::npos; at = text.find("value(", at + 1)) {
+            const std::size_t begin = text.find('\'', at);
+            if (begin != std::string::npos)
+                m_keys.insert(text.substr(begin + 1, text.find('\'', begin + 1) - begin - 1));
+        }
+    }
+}
+
+void KeyRefresher::poll(const lesson::ObservedCluster& cluster, observe::TimeNs nowNs) {
+    if (nowNs < m_nextNs) return;
+    m_nextNs = nowNs + kRefreshIntervalNs;
+    for (const auto& [id, node] : cluster.state().nodes) {
+        const observe::StoreRows& store = node.storage.store->store;
+        std::vector<std::string> unknown;
+        for (const std::string& key : m_keys)
+            if (!store.lookUp(key, store.revision).known) unknown.push_back(key);
+        if (unknown.empty() || node.process != observe::ProcessState::running) continue;
+        Reads& reads = m_reads[id];
+        if (std::exchange(reads.revision, store.revision) != store.revision) reads.rounds = 0;
+        if (reads.rounds == kRefreshesPerRevision) continue;
+        ++reads.rounds;
+        readKeysAt(cluster.spec(), id, unknown);
+    }
+}
+
+}  // namespace raftarium::exercise
