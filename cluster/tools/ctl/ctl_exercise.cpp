@@ -71,9 +71,11 @@ std::string instructions(const Exercise& task, const control::ClusterSpec& spec,
             {"Your cluster runs until you reach the last goal or press Ctrl-C. Use it from another terminal:",
              "集群会一直运行，直到你达成最后一个目标或按下 Ctrl-C。请在另一个终端中操作："}),
         "\n  raftarium --open ", spec.name, "\n  raftariumctl cluster status --cluster ", spec.name, "\n  ",
-        control::etcdctlSetup(control::serversOf(spec)), "\n",
-        arguments.localize({"To see hints, run the exercise with --hints.", "运行练习时加上 --hints 可查看提示。"}),
-        "\n\n");
+        control::etcdctlSetup(control::serversOf(spec)), "\n  export RAFTARIUM_CLUSTER=", spec.name, "\n",
+        arguments.hints ? ""
+                        : arguments.localize({"To see hints, run the exercise with --hints.\n",
+                                              "运行练习时加上 --hints 可查看提示。\n"}),
+        "\n");
 }
 
 base::Status runExercise(const ExerciseArguments& arguments) {
