@@ -3,6 +3,7 @@
 
 #include "gui/models/cluster_api.h"
 
+#include "cluster/telemetry/app_watch.h"
 #include "gui/models/app_watch_id.h"
 #include "gui/models/on_pool.h"
 
@@ -12,18 +13,23 @@ namespace raftarium::gui {
 
 namespace {
 constexpr int kReadTimeoutMs = 4000;
+
+client::ClientOptions backgroundClientOptions(const QStringList& endpoints, const client::Credentials& credentials) {
+    client::ClientOptions options;
+    options.background = true;
+    options.credentials = credentials;
+    options.requestTimeoutMs = kReadTimeoutMs;
+    for (const QString& endpoint : endpoints) options.endpoints.push_back(endpoint.toStdString());
+    return options;
+}
 }  // namespace
 
 void ClusterApi::setEndpoints(const QStringList& endpoints, const client::Credentials& credentials) {
     if (endpoints == m_endpoints && credentials == m_credentials) return;
     m_endpoints = endpoints;
     m_credentials = credentials;
-    client::ClientOptions options;
-    options.background = true;
-    options.credentials = credentials;
-    options.requestTimeoutMs = kReadTimeoutMs;
-    for (const QString& endpoint : endpoints) options.endpoints.push_back(endpoint.toStdString());
-    m_shared = endpoints.isEmpty() ? nullptr : std::make_shared<Shared>(std::move(options));
+    m_shared =
+        endpoints.isEmpty() ? nullptr : std::make_shared<Shared>(backgroundClientOptions(endpoints, credentials));
     emit endpointsChanged();
 }
 
@@ -49,8 +55,16 @@ std::unique_ptr<client::WatchHandle> ClusterApi::watch(const std::string& key, c
     if (!m_shared) return nullptr;
     client::WatchOptions named = options;
     if (named.watchId == 0) named.watchId = newAppWatchId();
-    auto handle = m_shared->client().watch(key, named, std::move(onUpdate), std::move(onEnd));
-    return std::make_unique<Kept>(m_shared, std::move(handle));
+    std::shared_ptr<Shared> shared = m_shared;
+    if (!telemetry::isInternalWatch(named.watchId)) {
+        // The user can stop reading. gRPC grants more buffer space with each ping, so the watcher would catch up
+        // anyway.
+        client::ClientOptions silent = backgroundClientOptions(m_endpoints, m_credentials);
+        silent.pings = false;
+        shared = std::make_shared<Shared>(std::move(silent));
+    }
+    auto handle = shared->client().watch(key, named, std::move(onUpdate), std::move(onEnd));
+    return std::make_unique<Kept>(std::move(shared), std::move(handle));
 }
 
 void ClusterApi::start(std::function<void()> job) { backgroundPool()->start(std::move(job)); }
