@@ -4,7 +4,7 @@
 // This file declares the facts that exercises need to hide a value from the student and to recognize a read.
 #pragma once
 
-#include "cluster/lesson/facts.h"
+#include "cluster/lesson/fact.h"
 
 namespace raftarium::lesson {
 

@@ -21,13 +21,20 @@ goals:
     when: "read_result(n1, 'greeting') == 'found' and value(n1, 'greeting') != ''"
   - say: {en: "greeting has been deleted.", zh_CN: "greeting 已被删除。"}
     when: "deleted(n1, 'greeting') > 0 or read_result(n1, 'greeting') == 'absent'"
+# A node answers clients before its telemetry stream is connected, so each script waits for the first goal.
 solutions:
-  - - {do: ["start --node n1", "at n1 put greeting hello", "at n1 get greeting as seen", "at n1 del greeting"], wait: "deleted(n1, 'greeting') > 0"}
-  # A client without a certificate is rejected, and a typo is corrected.
-  - - do: ["start", "put greeting helo", {refused: "at n1 get greeting --no-certificate as seen"}, "put greeting hello", "at n1 get greeting as seen", "del greeting"]
-      wait: "deleted(n1, 'greeting') > 0"
+  - - {do: ["start --node n1"], wait: "running == 1 and calm"}
+    - {do: ["at n1 put greeting hello"], wait: "value(n1, 'greeting') == 'hello'"}
+    - {do: ["at n1 get greeting as seen", "at n1 del greeting"], wait: "deleted(n1, 'greeting') > 0"}
+  # A typo is corrected, and the key is deleted too early and written again.
+  - - {do: ["start"], wait: "running == 1 and calm"}
+    - {do: ["put greeting helo", "put greeting hello", "del greeting", "put greeting hello"], wait: "calm"}
+    - {do: ["at n1 get greeting as seen", "del greeting"], wait: "deleted(n1, 'greeting') > 0"}
 mistakes:
   # Another key is inspected.
-  - - {do: ["start", "put greeting hello", "at n1 get hello as seen", "del greeting"], wait: "deleted(n1, 'greeting') > 0"}
+  - - {do: ["start"], wait: "running == 1 and calm"}
+    - {do: ["put greeting hello", "at n1 get hello as seen", "del greeting"], wait: "deleted(n1, 'greeting') > 0"}
   # The key is emptied instead of being deleted.
-  - - {do: ["start", "put greeting hello", "at n1 get greeting as seen", "put greeting ''"], wait: "calm"}
+  - - {do: ["start"], wait: "running == 1 and calm"}
+    - {do: ["put greeting hello"], wait: "calm"}
+    - {do: ["at n1 get greeting as seen", "put greeting ''"], wait: "calm"}
