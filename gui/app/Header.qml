@@ -33,14 +33,12 @@ Item {
     signal saveAsked()  // the recording of this session
     signal workspaceRequested(string name)
 
-    readonly property bool teaching: lessons !== null && lessons.active
-    readonly property bool breaking: laboratory !== null && laboratory.active
-    readonly property bool guided: teaching || breaking
+    property WindowMode mode: WindowMode {}
     readonly property bool empty: session.phase === Session.Empty
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool stageShown: workspace === "cluster" && !offline
     readonly property string etcdVersion: offline ? postMortemVersion : remoteVersion.version
-    readonly property var named: teaching ? lessons.named : []
+    readonly property var named: mode.inLesson ? lessons.named : []
     readonly property real room: width / Theme.u / (Theme.dark ? 1 : 1.12)  // Projector's texts are larger
 
     function description(): string {
@@ -85,7 +83,7 @@ Item {
         }
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.guided || root.room > 1150
+            visible: root.mode.guided || root.room > 1150
             text: "Raftarium"
             isData: true
             rightPadding: Theme.gap
@@ -96,7 +94,7 @@ Item {
         WorkspaceSwitch {
             objectName: "workspaceSwitch"
             anchors.verticalCenter: parent.verticalCenter
-            visible: !root.guided
+            visible: !root.mode.guided
             current: root.workspace
             postMortem: root.offline && root.session.offline.kind === OfflineSource.DataDirectory
             compact: root.room < 1000
@@ -113,7 +111,7 @@ Item {
 
         x: names.width + 1.5 * Theme.gap
         anchors.verticalCenter: parent.verticalCenter
-        visible: !root.guided
+        visible: !root.mode.guided
         spacing: Theme.gap
 
         TextLabel {
@@ -172,13 +170,13 @@ Item {
         }
     }
     Loader {
-        active: root.guided
+        active: root.mode.guided
         anchors.left: names.right
         anchors.leftMargin: Theme.gapLarge
         anchors.right: values.left
         anchors.rightMargin: Theme.gapLarge
         anchors.verticalCenter: parent.verticalCenter
-        sourceComponent: root.breaking ? laboratoryHeader : lessonHeader
+        sourceComponent: root.mode.current === WindowMode.BreakRaft ? laboratoryHeader : lessonHeader
 
         // qmllint disable unqualified
         Component {
@@ -212,7 +210,7 @@ Item {
         objectName: "statusPill"
         x: buttons.x - width - Theme.gap
         anchors.verticalCenter: parent.verticalCenter
-        visible: !root.guided
+        visible: !root.mode.guided
                  && (root.offline || root.session.phase === Session.Live || root.session.phase === Session.Replay)
         session: root.session
         caption: root.caption
@@ -230,14 +228,14 @@ Item {
         Lights {
             anchors.verticalCenter: parent.verticalCenter
             visible: root.session.invariants.broken
-                     || (root.teaching ? root.named.includes("lights") : root.stageShown && !root.empty)
+                     || (root.mode.inLesson ? root.named.includes("lights") : root.stageShown && !root.empty)
             session: root.session
-            named: root.room > 1520 && !root.guided
+            named: root.room > 1520 && !root.mode.guided
             onSaveAsked: root.saveAsked()
         }
         PushButton {
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.stageShown && root.room > 1260 && !root.guided
+            visible: root.stageShown && root.room > 1260 && !root.mode.guided
             text: qsTr("Inspect")
             hint: qsTr("Expand the inspector to show up to two tabs side by side (X)")
             checked: root.inspecting
@@ -271,11 +269,11 @@ Item {
         }
         IconButton {
             objectName: "lessonLeave"
-            visible: root.guided
+            visible: root.mode.guided
             text: "✕"
-            hint: root.breaking ? qsTr("Leave Break Raft and return to your cluster")
+            hint: root.mode.current === WindowMode.BreakRaft ? qsTr("Leave Break Raft and return to your cluster")
                                 : qsTr("Leave the lesson and return to your cluster. Your progress is saved.")
-            onClicked: root.breaking ? root.laboratory.leave() : root.lessons.leave()
+            onClicked: root.mode.current === WindowMode.BreakRaft ? root.laboratory.leave() : root.lessons.leave()
         }
     }
 }

@@ -4,6 +4,7 @@
 // The window while a lesson or the laboratory is open: the picture has the room, and what a step is about is turned to. When the lesson is
 // left, all parts are as they were before.
 import QtQuick
+import Raftarium.App
 import Raftarium.Lessons
 import Raftarium.Views
 
@@ -14,14 +15,13 @@ Item {
     required property Panes panes
     required property Pictures pictures
     required property Inspector inspector
-    readonly property bool teaching: lessons !== null && lessons.active
-    property bool breaking: false
-    readonly property bool guided: teaching || breaking
+    required property WindowMode mode
+    readonly property bool guided: mode.guided
     property int picture: 0
     property int tab: 0
     property int messages: 0
     // A step that brings one of these words is about heartbeats: there they are drawn, too.
-    readonly property string word: teaching ? lessons.terms[0] ?? "" : ""
+    readonly property string word: mode.inLesson ? lessons.terms[0] ?? "" : ""
     readonly property bool heartbeats: word === qsTr("heartbeats") || word === qsTr("election timeout")
 
     onGuidedChanged: {
@@ -39,7 +39,7 @@ Item {
             inspector.current = tab
         }
     }
-    onHeartbeatsChanged: if (teaching)
+    onHeartbeatsChanged: if (mode.inLesson)
         pictures.messageFocus = heartbeats ? 2 : 0
     Connections {
         target: root.lessons

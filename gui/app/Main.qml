@@ -24,9 +24,10 @@ T.ApplicationWindow {
     property LessonPlayer lessons: null
     property ClusterVisit visit: null
     property Laboratory laboratory: null
-    readonly property bool breaking: laboratory !== null && laboratory.active
-    readonly property bool teaching: lessons !== null && lessons.active
-    readonly property bool sheet: teaching && lessons.sheet  // nothing but the sentence, the picture and the way on
+    readonly property WindowMode mode: WindowMode {
+        lessons: window.lessons
+        laboratory: window.laboratory
+    }
     property alias workspace: workspaces.current
     readonly property alias workspaceItem: workspaces.currentItem
     property bool presenting: false  // the class has a window of its own
@@ -49,9 +50,9 @@ T.ApplicationWindow {
     minimumHeight: Math.min(600, Screen.desktopAvailableHeight)
     visible: true
     title: session.clusterName.length > 0 ? qsTr("%1 – Raftarium").arg(session.clusterName) : "Raftarium"
-    color: window.sheet ? Theme.color.stage : Theme.color.window
+    color: window.mode.current === WindowMode.Sheet ? Theme.color.stage : Theme.color.window
 
-    Awake { on: window.presenting || window.teaching || window.breaking }
+    Awake { on: window.presenting || window.mode.guided }
     FramePulse { id: pulse; session: window.session }
     Binding { target: Theme; property: "room"; value: Math.min(window.width / 900, window.height / 600) }
     FrameAnimation {
@@ -65,11 +66,12 @@ T.ApplicationWindow {
         onWritesRequested: openHost.askToWrite()
         anchors { left: parent.left; right: parent.right; top: parent.top; leftMargin: Theme.gapLarge; rightMargin: Theme.gapLarge }
         height: panes.stageAlone && workspaces.stageShown ? 0 : implicitHeight
-        visible: height > 0 && !window.sheet
+        visible: height > 0 && window.mode.current !== WindowMode.Sheet
         workspace: workspaces.current
         postMortemVersion: workspaces.postMortemItem?.etcdVersion ?? ""
         onWorkspaceRequested: name => workspaces.show(name)
         session: window.session
+        mode: window.mode
         caption: caption.story
         lessons: window.lessons
         laboratory: window.laboratory
@@ -87,7 +89,7 @@ T.ApplicationWindow {
     }
 
     Loader {
-        active: window.sheet
+        active: window.mode.current === WindowMode.Sheet
         anchors { fill: header; leftMargin: parts.margin - Theme.gapLarge; rightMargin: parts.margin - Theme.gapLarge }
         sourceComponent: SheetHeader { lessons: window.lessons }  // qmllint disable unqualified
     }
@@ -97,8 +99,8 @@ T.ApplicationWindow {
     T.SplitView {
         id: parts
         visible: workspaces.stageShown
-        readonly property real margin: window.sheet ? 56 * Theme.u : panes.stageAlone ? Theme.gap : Theme.gapLarge
-        anchors { fill: parent; margins: margin; topMargin: panes.stageAlone ? Theme.gap : header.height; bottomMargin: window.spread ? margin + timeline.height + window.space : window.sheet ? Theme.gapLarge : margin }
+        readonly property real margin: window.mode.current === WindowMode.Sheet ? 56 * Theme.u : panes.stageAlone ? Theme.gap : Theme.gapLarge
+        anchors { fill: parent; margins: margin; topMargin: panes.stageAlone ? Theme.gap : header.height; bottomMargin: window.spread ? margin + timeline.height + window.space : window.mode.current === WindowMode.Sheet ? Theme.gapLarge : margin }
         orientation: Qt.Horizontal
         handle: SplitHandle { upright: true }
 
@@ -129,10 +131,10 @@ T.ApplicationWindow {
                     visible: !blank.visible
                     bare: window.bare || exportDialog.working
                     second: broken.before > 0
-                    teaching: window.teaching || window.breaking
+                    teaching: window.mode.guided
                     valuesShown: panes.valuesShown
                     onValuesAsked: shown => panes.valuesShown = shown
-                    looks: window.breaking ? window.laboratory.looks : window.teaching ? window.lessons.looks : panes.valuesShown ? ["values", "value"] : []
+                    looks: window.mode.current === WindowMode.BreakRaft ? window.laboratory.looks : window.mode.inLesson ? window.lessons.looks : panes.valuesShown ? ["values", "value"] : []
                     onWipeAsked: node => questions.askWipe(node)
                     onRemoveAsked: node => questions.askRemove(node)
                 }
@@ -153,9 +155,9 @@ T.ApplicationWindow {
                 // The question of a lesson, and at its end the mark sheet.
                 Loader {
                     id: lesson
-                    readonly property bool ended: window.teaching && window.lessons.standing === LessonPlayer.Ended
+                    readonly property bool ended: window.mode.inLesson && window.lessons.standing === LessonPlayer.Ended
                     readonly property bool hasRoom: scene.width >= 1180 * Theme.u
-                    active: window.teaching && !window.sheet && !beside.active && (ended || (hasRoom && (window.lessons.question.length > 0 || window.lessons.timersShown)))
+                    active: window.mode.inLesson && window.mode.current !== WindowMode.Sheet && !beside.active && (ended || (hasRoom && (window.lessons.question.length > 0 || window.lessons.timersShown)))
                     anchors { right: parent.right; top: stage.top; bottom: stage.bottom }
                     width: Math.min(418 * Theme.u, parent.width * 0.5)
                     sourceComponent: ended ? sheetOfMarks : window.lessons?.timersShown ? timersOfLesson : questionOfLesson
@@ -167,24 +169,24 @@ T.ApplicationWindow {
                     id: broken
                     readonly property real before: (item as LaboratoryScene)?.before ?? 0
                     readonly property real after: (item as LaboratoryScene)?.after ?? 0
-                    active: window.breaking && !blank.visible
+                    active: window.mode.current === WindowMode.BreakRaft && !blank.visible
                     anchors { left: parent.left; right: parent.right; top: stage.top; bottom: stage.bottom }
                     sourceComponent: LaboratoryScene { laboratory: window.laboratory; pictures: stage }  // qmllint disable unqualified
                 }
                 Loader {
-                    active: window.breaking
+                    active: window.mode.current === WindowMode.BreakRaft
                     anchors.fill: caption
                     sourceComponent: LaboratoryCaption { laboratory: window.laboratory; low: window.low }  // qmllint disable unqualified
                 }
                 Loader {
                     id: lessonCaption
-                    active: window.teaching
+                    active: window.mode.inLesson
                     anchors.fill: caption
                     // qmllint disable unqualified
                     sourceComponent: LessonCaption {
                         lessons: window.lessons
                         low: window.low
-                        sheet: window.sheet
+                        sheet: window.mode.current === WindowMode.Sheet
                         asksHere: !lesson.hasRoom || beside.active
                         happening: caption.story.event
                         onTermAsked: term => guidance.explain(term)
@@ -193,7 +195,7 @@ T.ApplicationWindow {
                 }
                 Loader {
                     z: 1
-                    active: window.lessons !== null && window.lessons.offering && !window.teaching && !window.breaking && caption.wide && !caption.noticing
+                    active: window.lessons !== null && window.lessons.offering && !window.mode.guided && caption.wide && !caption.noticing
                     anchors { right: caption.right; top: caption.top; bottom: caption.bottom; margins: Theme.gap }
                     width: 400 * Theme.u
                     sourceComponent: LessonOffer { lessons: window.lessons; onTourAsked: guidance.showTour() }  // qmllint disable unqualified
@@ -203,7 +205,7 @@ T.ApplicationWindow {
                     anchors { left: parent.left; right: parent.right; top: parent.top }
                     low: window.low
                     height: (lessonCaption.item as LessonCaption)?.implicitHeight ?? implicitHeight
-                    visible: !window.teaching && !window.breaking
+                    visible: !window.mode.guided
                     session: window.session
                     instruction: stage.partitionTool ? qsTr("Drag a line between nodes to partition them.") : ""
                 }
@@ -220,10 +222,10 @@ T.ApplicationWindow {
             // The inspector is as high as the window: what happened stands here.
             Loader {
                 id: under
-                anchors { left: parent.left; right: parent.right; bottom: foot.top; bottomMargin: active && !window.breaking ? window.space : 0 }
+                anchors { left: parent.left; right: parent.right; bottom: foot.top; bottomMargin: active && window.mode.current !== WindowMode.BreakRaft ? window.space : 0 }
                 height: (item as LaboratorySteps)?.implicitHeight ?? (active ? Math.min(250 * Theme.u, parent.height * 0.3) : 0)
-                active: window.breaking || (panes.inspecting && panes.feedShown && !panes.stageAlone)
-                sourceComponent: window.breaking ? scheduled : happened
+                active: window.mode.current === WindowMode.BreakRaft || (panes.inspecting && panes.feedShown && !panes.stageAlone)
+                sourceComponent: window.mode.current === WindowMode.BreakRaft ? scheduled : happened
                 Component { id: happened; Feed { session: window.session } }  // qmllint disable unqualified
                 Component { id: scheduled; LaboratorySteps { laboratory: window.laboratory; low: window.height < 860 * Theme.u } }  // qmllint disable unqualified
             }
@@ -247,6 +249,7 @@ T.ApplicationWindow {
                 T.SplitView.preferredHeight: parent.height * 0.4
                 T.SplitView.minimumHeight: 120 * Theme.u
                 session: window.session
+                mode: window.mode
                 lessons: window.lessons
                 otherScreen: Application.screens.length > 1
                 onEnded: window.presenting = false
@@ -274,30 +277,31 @@ T.ApplicationWindow {
     Timeline {
         id: timeline
         x: parts.x
-        y: window.height - (window.sheet ? Theme.gapLarge : parts.margin) - height
-        visible: parts.visible && !window.sheet && !window.breaking
+        y: window.height - (window.mode.current === WindowMode.Sheet ? Theme.gapLarge : parts.margin) - height
+        visible: parts.visible && window.mode.current !== WindowMode.Sheet && window.mode.current !== WindowMode.BreakRaft
         width: window.spread ? parts.width : pictureSide.width
         thin: !panes.lanesShown || panes.stageAlone || window.spread
-        height: window.breaking ? 0 : window.sheet ? 80 * Theme.u : implicitHeight
+        height: window.mode.current === WindowMode.BreakRaft ? 0 : window.mode.current === WindowMode.Sheet ? 80 * Theme.u : implicitHeight
         room: window.height * 0.3
         hits: stage.hits
         session: window.session
         reserved: stepControls.width + Theme.gap
-        liveShown: !window.teaching && free > 520 * Theme.u
+        liveShown: !window.mode.inLesson && free > 520 * Theme.u
     }
     StepButtons {
         id: stepControls
-        anchors { right: timeline.right; rightMargin: window.sheet ? 0 : Theme.gapLarge; top: timeline.top; topMargin: timeline.flat || window.sheet ? (timeline.height - height) / 2 : (timeline.head - height) / 2 }
+        anchors { right: timeline.right; rightMargin: window.mode.current === WindowMode.Sheet ? 0 : Theme.gapLarge; top: timeline.top; topMargin: timeline.flat || window.mode.current === WindowMode.Sheet ? (timeline.height - height) / 2 : (timeline.head - height) / 2 }
         session: window.session
+        mode: window.mode
         caption: caption.story
         lessons: window.lessons
-        laboratory: window.breaking ? window.laboratory : null
+        laboratory: window.mode.current === WindowMode.BreakRaft ? window.laboratory : null
         brief: timeline.width < 1020 * Theme.u
         asksBeside: lesson.active
-        visible: parts.visible && !window.breaking && (!window.sheet || window.lessons.standing !== LessonPlayer.Ended)
+        visible: parts.visible && window.mode.current !== WindowMode.BreakRaft && (window.mode.current !== WindowMode.Sheet || window.lessons.standing !== LessonPlayer.Ended)
     }
     Loader {
-        active: window.sheet
+        active: window.mode.current === WindowMode.Sheet
         anchors.fill: timeline
         sourceComponent: SheetFooter { lessons: window.lessons; stepButtons: stepControls }  // qmllint disable unqualified
     }
@@ -307,7 +311,7 @@ T.ApplicationWindow {
         anchors { fill: parent; topMargin: header.height; leftMargin: 1.5 * Theme.gap; rightMargin: 1.5 * Theme.gap }
         session: window.session
         opener: window.opener
-        locked: window.teaching || window.breaking || window.bare
+        locked: window.mode.guided || window.bare
         onOpenRequested: openHost.show(OpenDialog.File)
     }
 
@@ -341,13 +345,13 @@ T.ApplicationWindow {
         onActivated: Qt.quit()
     }
     VisitQuestion { visit: window.visit }
-    Binding { target: window.session.invariants; property: "expected"; value: window.breaking || (window.teaching && window.lessons.ruleOff) }
+    Binding { target: window.session.invariants; property: "expected"; value: window.mode.current === WindowMode.BreakRaft || (window.mode.inLesson && window.lessons.ruleOff) }
     GuidedLists { id: lists; lessons: window.lessons; laboratory: window.laboratory }
-    LessonRoom { lessons: window.lessons; breaking: window.breaking; panes: panes; pictures: stage; inspector: inspector }
+    LessonRoom { lessons: window.lessons; mode: window.mode; panes: panes; pictures: stage; inspector: inspector }
     Loader {
         id: presenter
         active: window.presenting
-        sourceComponent: PresenterWindow { session: window.session; mirrored: stage; lessons: window.lessons; laboratory: window.laboratory; onLeft: window.presenting = false }  // qmllint disable unqualified
+        sourceComponent: PresenterWindow { session: window.session; mode: window.mode; mirrored: stage; lessons: window.lessons; laboratory: window.laboratory; onLeft: window.presenting = false }  // qmllint disable unqualified
     }
     Guidance {
         id: guidance
@@ -385,8 +389,8 @@ T.ApplicationWindow {
         timeline: timeline
         inspector: inspector
         stepButtons: stepControls
-        teaching: window.teaching || window.breaking
-        asking: window.teaching && window.lessons.standing === LessonPlayer.Asking
+        guided: window.mode.guided
+        asking: window.mode.inLesson && window.lessons.standing === LessonPlayer.Asking
         onSheetAsked: sheet.open()
     }
 }

@@ -7,6 +7,7 @@ pragma ComponentBehavior: Bound
 
 import QtQuick
 import QtQuick.Templates as T
+import Raftarium.App
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
@@ -17,9 +18,9 @@ Card {
     required property Session session
     required property LessonPlayer lessons  // may be null
     property bool otherScreen: false  // there is one to go to
-    readonly property bool teaching: lessons !== null && lessons.active
-    readonly property var lesson: teaching ? lessons.current : ({})
-    readonly property var ahead: teaching ? lessons.ahead : ({})
+    required property WindowMode mode
+    readonly property var lesson: mode.inLesson ? lessons.current : ({})
+    readonly property var ahead: mode.inLesson ? lessons.ahead : ({})
     signal ended()
     signal moved()
 
@@ -95,7 +96,7 @@ Card {
                 id: notes
                 objectName: "ownNotes"
                 width: parent.width
-                height: Math.max(implicitHeight, 5 * Theme.bodySize * 1.3, root.teaching ? 0 : room.height - y)
+                height: Math.max(implicitHeight, 5 * Theme.bodySize * 1.3, root.mode.inLesson ? 0 : room.height - y)
                 implicitHeight: contentHeight + topPadding + bottomPadding
                 padding: Theme.gap
                 text: root.session.settings.notes

@@ -19,9 +19,8 @@ Window {
     required property Pictures mirrored
     required property LessonPlayer lessons  // may be null
     property Laboratory laboratory: null
-    readonly property bool breaking: laboratory !== null && laboratory.active
-    readonly property bool teaching: lessons !== null && lessons.active
-    readonly property bool asking: teaching && lessons.question.length > 0 && lessons.standing !== LessonPlayer.Ended
+    required property WindowMode mode
+    readonly property bool asking: mode.inLesson && lessons.question.length > 0 && lessons.standing !== LessonPlayer.Ended
     readonly property bool full: visibility === Window.FullScreen
     signal left()
 
@@ -93,13 +92,13 @@ Window {
             id: broken
             readonly property real before: (item as LaboratoryScene)?.before ?? 0
             readonly property real after: (item as LaboratoryScene)?.after ?? 0
-            active: window.breaking
+            active: window.mode.current === WindowMode.BreakRaft
             anchors { left: time.left; right: time.right; top: picture.top; bottom: picture.bottom }
             sourceComponent: LaboratoryScene { laboratory: window.laboratory; pictures: picture }  // qmllint disable unqualified
         }
         Loader {
             id: question
-            active: window.asking || (window.teaching && window.lessons.timersShown)
+            active: window.asking || (window.mode.inLesson && window.lessons.timersShown)
             x: parent.width - width - Theme.gapLarge
             width: 400 * Theme.u
             anchors { top: picture.top; bottom: picture.bottom }
@@ -112,7 +111,7 @@ Window {
             objectName: "presentedCaption"
             anchors { left: parent.left; right: parent.right; top: parent.top; leftMargin: 1.5 * Theme.gapLarge; rightMargin: 1.5 * Theme.gapLarge; topMargin: Theme.gap }
             height: 2 * Math.ceil(1.28 * Theme.captionSize)
-            text: window.breaking ? window.laboratory.sentence : window.teaching ? window.lessons.caption : news.event.length > 0 ? news.event : news.standing
+            text: window.mode.current === WindowMode.BreakRaft ? window.laboratory.sentence : window.mode.inLesson ? window.lessons.caption : news.event.length > 0 ? news.event : news.standing
             textFormat: Text.PlainText
             color: Theme.color.text
             font.family: Theme.sans
@@ -156,10 +155,10 @@ Window {
         }
     }
     // A remote may be heard here: it goes on in the lesson, as in the first window.
-    Shortcut { sequences: ["Right", "PgDown"]; enabled: window.teaching; onActivated: window.lessons.standing === LessonPlayer.Asking ? window.lessons.reveal() : window.lessons.goOn() }
-    Shortcut { sequences: ["Left", "PgUp"]; enabled: window.teaching; onActivated: window.lessons.goBack() }
-    Shortcut { sequences: ["Right", "PgDown"]; enabled: window.breaking; onActivated: window.laboratory.next() }
-    Shortcut { sequences: ["Left", "PgUp"]; enabled: window.breaking; onActivated: window.laboratory.back() }
+    Shortcut { sequences: ["Right", "PgDown"]; enabled: window.mode.inLesson; onActivated: window.lessons.standing === LessonPlayer.Asking ? window.lessons.reveal() : window.lessons.goOn() }
+    Shortcut { sequences: ["Left", "PgUp"]; enabled: window.mode.inLesson; onActivated: window.lessons.goBack() }
+    Shortcut { sequences: ["Right", "PgDown"]; enabled: window.mode.current === WindowMode.BreakRaft; onActivated: window.laboratory.next() }
+    Shortcut { sequences: ["Left", "PgUp"]; enabled: window.mode.current === WindowMode.BreakRaft; onActivated: window.laboratory.back() }
     Shortcut { sequence: "F11"; onActivated: window.toggleFull() }
     Shortcut { sequences: ["Escape", "F5"]; onActivated: window.full && !window.otherScreen() ? window.toggleFull() : window.close() }
 }

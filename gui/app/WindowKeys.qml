@@ -20,7 +20,7 @@ Item {
     required property Timeline timeline
     required property Inspector inspector
     required property StepButtons stepButtons
-    property bool teaching: false  // the arrows go through the lesson
+    property bool guided: false    // the arrows go through the lesson
     property bool asking: false    // A to D answer its question
     property bool stageShown: true // other workspaces leave only the keys for appearance and help
     signal sheetAsked()
@@ -46,8 +46,8 @@ Item {
     }
 
     Shortcut { enabled: root.arrows; sequence: "Space"; onActivated: root.stepButtons.togglePlay() }
-    Shortcut { enabled: root.arrows && !root.teaching; sequence: "Left"; onActivated: root.stepButtons.goBack() }
-    Shortcut { enabled: root.arrows && !root.teaching; sequence: "Right"; onActivated: root.stepButtons.goOn() }
+    Shortcut { enabled: root.arrows && !root.guided; sequence: "Left"; onActivated: root.stepButtons.goBack() }
+    Shortcut { enabled: root.arrows && !root.guided; sequence: "Right"; onActivated: root.stepButtons.goOn() }
     Shortcut { enabled: root.letters; sequence: "S"; onActivated: root.stepButtons.repeat() }
     Shortcut { enabled: root.arrows; sequence: "Shift+Left"; onActivated: root.session.player.step(-1, true) }
     Shortcut { enabled: root.arrows; sequence: "Shift+Right"; onActivated: root.session.player.step(1, true) }

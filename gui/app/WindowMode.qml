@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// WindowMode says what the main window is being used for. Exactly one mode applies at a time.
+import QtQuick
+import Raftarium.App
+import Raftarium.Laboratory
+import Raftarium.Lessons
+
+QtObject {
+    id: root
+
+    enum Kind {
+        Free,       // the user's own cluster, or a recording
+        Lesson,
+        Sheet,      // a lesson that shows only its caption, the stage and the step buttons
+        BreakRaft,
+        Exercise    // like Free, with a task panel
+    }
+
+    property LessonPlayer lessons: null
+    property Laboratory laboratory: null
+    property bool exerciseActive: false
+
+    readonly property int current: {
+        if (laboratory?.active)
+            return WindowMode.BreakRaft
+        if (lessons?.active)
+            return lessons.sheet ? WindowMode.Sheet : WindowMode.Lesson
+        return exerciseActive ? WindowMode.Exercise : WindowMode.Free
+    }
+    readonly property bool inLesson: current === WindowMode.Lesson || current === WindowMode.Sheet
+    // In these modes a script decides what is shown, and the arrow keys step through it.
+    readonly property bool guided: inLesson || current === WindowMode.BreakRaft
+}
