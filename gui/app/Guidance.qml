@@ -57,7 +57,7 @@ Item {
     GlossaryPage {
         id: page
         objectName: "glossary"
-        lessons: visible && root.lessons ? root.lessons.all : []  // their files are read when they are wanted
+        lessons: visible && root.lessons ? Array.from(root.lessons.catalog.lessons) : []  // their files are read when they are wanted
         onLessonAsked: name => root.lessonAsked(name)
     }
     CommandPalette {

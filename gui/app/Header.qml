@@ -38,7 +38,7 @@ Item {
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool stageShown: workspace === "cluster" && !offline
     readonly property string etcdVersion: offline ? postMortemVersion : remoteVersion.version
-    readonly property var named: mode.inLesson ? lessons.named : []
+    readonly property var named: mode.inLesson ? lessons.mentionedValues : []
     readonly property real room: width / Theme.u / (Theme.dark ? 1 : 1.12)  // Projector's texts are larger
 
     function description(): string {
@@ -83,7 +83,7 @@ Item {
         }
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.mode.guided || root.room > 1150
+            visible: root.room > (root.mode.guided ? 1000 : 1150)
             text: "Raftarium"
             isData: true
             rightPadding: Theme.gap
@@ -170,13 +170,14 @@ Item {
         }
     }
     Loader {
+        id: guide
         active: root.mode.guided
         anchors.left: names.right
         anchors.leftMargin: Theme.gapLarge
         anchors.right: values.left
         anchors.rightMargin: Theme.gapLarge
         anchors.verticalCenter: parent.verticalCenter
-        sourceComponent: root.mode.current === WindowMode.BreakRaft ? laboratoryHeader : lessonHeader
+        sourceComponent: root.mode.breakRaft ? laboratoryHeader : lessonHeader
 
         // qmllint disable unqualified
         Component {
@@ -202,8 +203,8 @@ Item {
         session: root.session
         caption: root.caption
         named: root.named
-        ruleOff: root.lessons?.ruleOff ?? false
-        room: root.room
+        ruleOff: root.lessons?.ruleDisabled ?? false
+        maxWidth: buttons.x - guide.x - guide.implicitWidth - 2 * Theme.gapLarge
     }
     StatusPill {
         id: pill
@@ -271,9 +272,9 @@ Item {
             objectName: "lessonLeave"
             visible: root.mode.guided
             text: "✕"
-            hint: root.mode.current === WindowMode.BreakRaft ? qsTr("Leave Break Raft and return to your cluster")
-                                : qsTr("Leave the lesson and return to your cluster. Your progress is saved.")
-            onClicked: root.mode.current === WindowMode.BreakRaft ? root.laboratory.leave() : root.lessons.leave()
+            hint: root.mode.breakRaft ? qsTr("Leave Break Raft and return to your cluster")
+                                      : qsTr("Leave the lesson and return to your cluster. Your progress is saved.")
+            onClicked: root.mode.breakRaft ? root.laboratory.leave() : root.lessons.leave()
         }
     }
 }

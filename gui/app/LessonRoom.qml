@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The window while a lesson or the laboratory is open: the picture has the room, and what a step is about is turned to. When the lesson is
-// left, all parts are as they were before.
+// LessonRoom arranges the window for a lesson or for Break Raft. It closes the drawers, shows the view and the inspector
+// tab that each step asks for, and restores everything afterward.
 import QtQuick
 import Raftarium.App
 import Raftarium.Lessons
@@ -12,51 +12,67 @@ Item {
     id: root
 
     required property LessonPlayer lessons  // may be null
+    required property WindowMode mode
     required property Panes panes
     required property Pictures pictures
     required property Inspector inspector
-    required property WindowMode mode
+
     readonly property bool guided: mode.guided
-    property int picture: 0
-    property int tab: 0
-    property int messages: 0
-    // A step that brings one of these words is about heartbeats: there they are drawn, too.
-    readonly property string word: mode.inLesson ? lessons.terms[0] ?? "" : ""
-    readonly property bool heartbeats: word === qsTr("heartbeats") || word === qsTr("election timeout")
+    // Heartbeats are drawn only in the steps that introduce them.
+    readonly property string newTerm: mode.inLesson ? lessons.terms[0] ?? "" : ""
+    readonly property bool heartbeatsShown: newTerm === qsTr("heartbeats") || newTerm === qsTr("election timeout")
+    property int savedView: 0
+    property int savedTab: 0
+    property int savedMessageFocus: 0
+    // The tab for which the lesson opened the inspector. It is empty if the student opened the inspector.
+    property string lessonTab
+
+    // A step without a tab gives the stage the full width, but never closes what the student has opened or may need.
+    function showStep(view: string, tab: string, task: bool) {
+        if (view.length > 0)
+            pictures.current = ViewList.indexOf(view)
+        const openedByLesson = lessonTab === inspector.tabs[inspector.current]
+        if (tab.length > 0) {
+            lessonTab = openedByLesson || !panes.inspectorShown ? tab : ""
+            inspector.open(tab)
+            panes.showInspector()
+        } else if (openedByLesson && !task) {
+            panes.inspectorShown = panes.inspecting = false
+        }
+    }
 
     onGuidedChanged: {
         if (guided) {
-            picture = pictures.current
-            tab = inspector.current
+            savedView = pictures.current
+            savedTab = inspector.current
+            savedMessageFocus = pictures.messageFocus
             panes.clear()
-            messages = pictures.messageFocus
             pictures.current = ViewList.indexOf("ring")
-            pictures.messageFocus = 0  // the messages that change something
+            pictures.messageFocus = 0  // only the messages that change something
         } else {
             panes.restore()
-            pictures.current = picture
-            pictures.messageFocus = messages
-            inspector.current = tab
+            pictures.current = savedView
+            pictures.messageFocus = savedMessageFocus
+            inspector.current = savedTab
         }
     }
-    onHeartbeatsChanged: if (mode.inLesson)
-        pictures.messageFocus = heartbeats ? 2 : 0
+    onHeartbeatsShownChanged: {
+        if (mode.inLesson)
+            pictures.messageFocus = heartbeatsShown ? 2 : 0
+    }
+
+    Connections {
+        target: root.panes
+        function onInspectorShownChanged() {
+            if (!root.panes.inspectorShown)
+                root.lessonTab = ""
+        }
+    }
     Connections {
         target: root.lessons
-        // A picture without a tab has the room for itself.
-        function onViewAsked(picture: string, tab: string) {
-            if (picture.length > 0)
-                root.pictures.current = ViewList.indexOf(picture)
-            if (tab.length > 0) {
-                root.inspector.open(tab)
-                root.panes.showInspector()
-            } else {
-                root.panes.inspectorShown = root.panes.inspecting = false
-            }
-        }
-        // The mark sheet needs the room.
-        function onChanged() {
-            if (root.lessons.standing === LessonPlayer.Ended)
+        function onViewRequested(view: string, tab: string, task: bool) { root.showStep(view, tab, task) }
+        function onStateChanged() {
+            if (root.lessons.state === LessonPlayer.Finished)  // the results need the room
                 root.panes.inspectorShown = root.panes.feedShown = root.panes.inspecting = false
         }
     }

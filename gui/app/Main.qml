@@ -28,6 +28,9 @@ T.ApplicationWindow {
         lessons: window.lessons
         laboratory: window.laboratory
     }
+    // A lesson is setting up its cluster, so the stage and the timeline are hidden.
+    readonly property bool preparing: (lessons?.preparing ?? false) && session.phase !== Session.Failed
+    readonly property bool lessonLayoutMoving: lesson.moving || ((lessonCaption.item as LessonCaption)?.moving ?? false)
     property alias workspace: workspaces.current
     readonly property alias workspaceItem: workspaces.currentItem
     property bool presenting: false  // the class has a window of its own
@@ -50,7 +53,7 @@ T.ApplicationWindow {
     minimumHeight: Math.min(600, Screen.desktopAvailableHeight)
     visible: true
     title: session.clusterName.length > 0 ? qsTr("%1 – Raftarium").arg(session.clusterName) : "Raftarium"
-    color: window.mode.current === WindowMode.Sheet ? Theme.color.stage : Theme.color.window
+    color: window.mode.sheet ? Theme.color.stage : Theme.color.window
 
     Awake { on: window.presenting || window.mode.guided }
     FramePulse { id: pulse; session: window.session }
@@ -66,7 +69,7 @@ T.ApplicationWindow {
         onWritesRequested: openHost.askToWrite()
         anchors { left: parent.left; right: parent.right; top: parent.top; leftMargin: Theme.gapLarge; rightMargin: Theme.gapLarge }
         height: panes.stageAlone && workspaces.stageShown ? 0 : implicitHeight
-        visible: height > 0 && window.mode.current !== WindowMode.Sheet
+        visible: height > 0 && !window.mode.sheet
         workspace: workspaces.current
         postMortemVersion: workspaces.postMortemItem?.etcdVersion ?? ""
         onWorkspaceRequested: name => workspaces.show(name)
@@ -89,7 +92,7 @@ T.ApplicationWindow {
     }
 
     Loader {
-        active: window.mode.current === WindowMode.Sheet
+        active: window.mode.sheet
         anchors { fill: header; leftMargin: parts.margin - Theme.gapLarge; rightMargin: parts.margin - Theme.gapLarge }
         sourceComponent: SheetHeader { lessons: window.lessons }  // qmllint disable unqualified
     }
@@ -99,8 +102,8 @@ T.ApplicationWindow {
     T.SplitView {
         id: parts
         visible: workspaces.stageShown
-        readonly property real margin: window.mode.current === WindowMode.Sheet ? 56 * Theme.u : panes.stageAlone ? Theme.gap : Theme.gapLarge
-        anchors { fill: parent; margins: margin; topMargin: panes.stageAlone ? Theme.gap : header.height; bottomMargin: window.spread ? margin + timeline.height + window.space : window.mode.current === WindowMode.Sheet ? Theme.gapLarge : margin }
+        readonly property real margin: window.mode.sheet ? 56 * Theme.u : panes.stageAlone ? Theme.gap : Theme.gapLarge
+        anchors { fill: parent; margins: margin; topMargin: panes.stageAlone ? Theme.gap : header.height; bottomMargin: window.spread ? margin + timeline.height + window.space : window.mode.sheet ? Theme.gapLarge : margin }
         orientation: Qt.Horizontal
         handle: SplitHandle { upright: true }
 
@@ -126,15 +129,16 @@ T.ApplicationWindow {
                 Pictures {
                     id: stage
                     anchors { left: parent.left; leftMargin: broken.before; top: caption.bottom; topMargin: Theme.gap; bottom: why.top; bottomMargin: window.space }
-                    width: beside.active ? (parent.width - window.space) / 2 : lesson.active ? lesson.x - window.space : parent.width - broken.before - broken.after
+                    width: beside.active ? (parent.width - window.space) / 2
+                                         : parent.width - lesson.width - broken.before - broken.after
                     session: window.session
-                    visible: !blank.visible
+                    visible: !blank.visible && !window.preparing
                     bare: window.bare || exportDialog.working
                     second: broken.before > 0
                     teaching: window.mode.guided
                     valuesShown: panes.valuesShown
                     onValuesAsked: shown => panes.valuesShown = shown
-                    looks: window.mode.current === WindowMode.BreakRaft ? window.laboratory.looks : window.mode.inLesson ? window.lessons.looks : panes.valuesShown ? ["values", "value"] : []
+                    looks: window.mode.breakRaft ? window.laboratory.looks : window.mode.inLesson ? window.lessons.looks : panes.valuesShown ? ["values", "value"] : []
                     onWipeAsked: node => questions.askWipe(node)
                     onRemoveAsked: node => questions.askRemove(node)
                 }
@@ -152,29 +156,28 @@ T.ApplicationWindow {
                     anchors { left: stage.right; leftMargin: window.space; right: parent.right; top: stage.top; bottom: stage.bottom }
                     sourceComponent: Beside { second: window.second; session: window.second.session; picture: stage.current }  // qmllint disable unqualified
                 }
-                // The question of a lesson, and at its end the mark sheet.
-                Loader {
+                LessonSidePanel {
                     id: lesson
-                    readonly property bool ended: window.mode.inLesson && window.lessons.standing === LessonPlayer.Ended
-                    readonly property bool hasRoom: scene.width >= 1180 * Theme.u
-                    active: window.mode.inLesson && window.mode.current !== WindowMode.Sheet && !beside.active && (ended || (hasRoom && (window.lessons.question.length > 0 || window.lessons.timersShown)))
-                    anchors { right: parent.right; top: stage.top; bottom: stage.bottom }
-                    width: Math.min(418 * Theme.u, parent.width * 0.5)
-                    sourceComponent: ended ? sheetOfMarks : window.lessons?.timersShown ? timersOfLesson : questionOfLesson
-                    Component { id: timersOfLesson; LessonTimers { session: window.session } }  // qmllint disable unqualified
-                    Component { id: questionOfLesson; LessonQuestion { lessons: window.lessons } }  // qmllint disable unqualified
-                    Component { id: sheetOfMarks; LessonEnd { lessons: window.lessons } }  // qmllint disable unqualified
+                    anchors.right: parent.right
+                    anchors.top: stage.top
+                    anchors.bottom: stage.bottom
+                    lessons: window.lessons
+                    session: window.session
+                    panelWidth: Math.min(Math.max(440 * Theme.u, 0.28 * scene.width), 0.5 * scene.width)
+                    spacing: window.space
+                    showsResults: window.mode.current === WindowMode.Lesson && !beside.active
+                    showsSteps: showsResults && scene.width >= 1180 * Theme.u
                 }
                 Loader {
                     id: broken
                     readonly property real before: (item as LaboratoryScene)?.before ?? 0
                     readonly property real after: (item as LaboratoryScene)?.after ?? 0
-                    active: window.mode.current === WindowMode.BreakRaft && !blank.visible
+                    active: window.mode.breakRaft && !blank.visible
                     anchors { left: parent.left; right: parent.right; top: stage.top; bottom: stage.bottom }
                     sourceComponent: LaboratoryScene { laboratory: window.laboratory; pictures: stage }  // qmllint disable unqualified
                 }
                 Loader {
-                    active: window.mode.current === WindowMode.BreakRaft
+                    active: window.mode.breakRaft
                     anchors.fill: caption
                     sourceComponent: LaboratoryCaption { laboratory: window.laboratory; low: window.low }  // qmllint disable unqualified
                 }
@@ -186,16 +189,16 @@ T.ApplicationWindow {
                     sourceComponent: LessonCaption {
                         lessons: window.lessons
                         low: window.low
-                        sheet: window.mode.current === WindowMode.Sheet
-                        asksHere: !lesson.hasRoom || beside.active
-                        happening: caption.story.event
-                        onTermAsked: term => guidance.explain(term)
+                        sheet: window.mode.sheet
+                        showsQuestions: !lesson.showsSteps
+                        clusterEvent: caption.story.event
+                        onTermClicked: term => guidance.explain(term)
                     }
                     // qmllint enable unqualified
                 }
                 Loader {
                     z: 1
-                    active: window.lessons !== null && window.lessons.offering && !window.mode.guided && caption.wide && !caption.noticing
+                    active: window.lessons !== null && window.lessons.catalog.offering && !window.mode.guided && caption.wide && !caption.noticing
                     anchors { right: caption.right; top: caption.top; bottom: caption.bottom; margins: Theme.gap }
                     width: 400 * Theme.u
                     sourceComponent: LessonOffer { lessons: window.lessons; onTourAsked: guidance.showTour() }  // qmllint disable unqualified
@@ -215,17 +218,24 @@ T.ApplicationWindow {
                 anchors { fill: scene; topMargin: caption.height + Theme.gap; bottomMargin: window.space }
                 session: window.session
                 opener: window.opener
+                replaced: window.preparing
                 onOpenAsked: openHost.show(OpenDialog.File)
                 onAgain: window.opener.openAgain()
                 onNewCluster: window.opener.openNew(5)
             }
+            PreparingScreen {
+                anchors.fill: blank
+                anchors.bottomMargin: -window.space - foot.height
+                visible: window.preparing
+                lessons: window.lessons
+            }
             // The inspector is as high as the window: what happened stands here.
             Loader {
                 id: under
-                anchors { left: parent.left; right: parent.right; bottom: foot.top; bottomMargin: active && window.mode.current !== WindowMode.BreakRaft ? window.space : 0 }
+                anchors { left: parent.left; right: parent.right; bottom: foot.top; bottomMargin: active && !window.mode.breakRaft ? window.space : 0 }
                 height: (item as LaboratorySteps)?.implicitHeight ?? (active ? Math.min(250 * Theme.u, parent.height * 0.3) : 0)
-                active: window.mode.current === WindowMode.BreakRaft || (panes.inspecting && panes.feedShown && !panes.stageAlone)
-                sourceComponent: window.mode.current === WindowMode.BreakRaft ? scheduled : happened
+                active: window.mode.breakRaft || (panes.inspecting && panes.feedShown && !panes.stageAlone)
+                sourceComponent: window.mode.breakRaft ? scheduled : happened
                 Component { id: happened; Feed { session: window.session } }  // qmllint disable unqualified
                 Component { id: scheduled; LaboratorySteps { laboratory: window.laboratory; low: window.height < 860 * Theme.u } }  // qmllint disable unqualified
             }
@@ -277,11 +287,11 @@ T.ApplicationWindow {
     Timeline {
         id: timeline
         x: parts.x
-        y: window.height - (window.mode.current === WindowMode.Sheet ? Theme.gapLarge : parts.margin) - height
-        visible: parts.visible && window.mode.current !== WindowMode.Sheet && window.mode.current !== WindowMode.BreakRaft
+        y: window.height - (window.mode.sheet ? Theme.gapLarge : parts.margin) - height
+        visible: parts.visible && !window.mode.sheet && !window.mode.breakRaft && !window.preparing
         width: window.spread ? parts.width : pictureSide.width
         thin: !panes.lanesShown || panes.stageAlone || window.spread
-        height: window.mode.current === WindowMode.BreakRaft ? 0 : window.mode.current === WindowMode.Sheet ? 80 * Theme.u : implicitHeight
+        height: window.mode.breakRaft ? 0 : window.mode.sheet ? 80 * Theme.u : implicitHeight
         room: window.height * 0.3
         hits: stage.hits
         session: window.session
@@ -290,18 +300,19 @@ T.ApplicationWindow {
     }
     StepButtons {
         id: stepControls
-        anchors { right: timeline.right; rightMargin: window.mode.current === WindowMode.Sheet ? 0 : Theme.gapLarge; top: timeline.top; topMargin: timeline.flat || window.mode.current === WindowMode.Sheet ? (timeline.height - height) / 2 : (timeline.head - height) / 2 }
+        anchors { right: timeline.right; rightMargin: window.mode.sheet ? 0 : Theme.gapLarge; top: timeline.top; topMargin: timeline.flat || window.mode.sheet ? (timeline.height - height) / 2 : (timeline.head - height) / 2 }
         session: window.session
         mode: window.mode
         caption: caption.story
         lessons: window.lessons
-        laboratory: window.mode.current === WindowMode.BreakRaft ? window.laboratory : null
+        laboratory: window.mode.breakRaft ? window.laboratory : null
         brief: timeline.width < 1020 * Theme.u
-        asksBeside: lesson.active
-        visible: parts.visible && window.mode.current !== WindowMode.BreakRaft && (window.mode.current !== WindowMode.Sheet || window.lessons.standing !== LessonPlayer.Ended)
+        asksBeside: lesson.open
+        visible: parts.visible && !window.mode.breakRaft && !window.preparing
+                 && (!window.mode.sheet || window.lessons.state !== LessonPlayer.Finished)
     }
     Loader {
-        active: window.mode.current === WindowMode.Sheet
+        active: window.mode.sheet && !window.preparing
         anchors.fill: timeline
         sourceComponent: SheetFooter { lessons: window.lessons; stepButtons: stepControls }  // qmllint disable unqualified
     }
@@ -345,13 +356,32 @@ T.ApplicationWindow {
         onActivated: Qt.quit()
     }
     VisitQuestion { visit: window.visit }
-    Binding { target: window.session.invariants; property: "expected"; value: window.mode.current === WindowMode.BreakRaft || (window.mode.inLesson && window.lessons.ruleOff) }
+    Binding {
+        target: window.session.invariants
+        property: "expected"
+        value: window.mode.breakRaft || (window.lessons?.ruleDisabled ?? false)
+    }
     GuidedLists { id: lists; lessons: window.lessons; laboratory: window.laboratory }
-    LessonRoom { lessons: window.lessons; mode: window.mode; panes: panes; pictures: stage; inspector: inspector }
+    LessonRoom {
+        lessons: window.lessons
+        mode: window.mode
+        panes: panes
+        pictures: stage
+        inspector: inspector
+    }
     Loader {
         id: presenter
         active: window.presenting
-        sourceComponent: PresenterWindow { session: window.session; mode: window.mode; mirrored: stage; lessons: window.lessons; laboratory: window.laboratory; onLeft: window.presenting = false }  // qmllint disable unqualified
+        // qmllint disable unqualified
+        sourceComponent: PresenterWindow {
+            session: window.session
+            mode: window.mode
+            mirrored: stage
+            lessons: window.lessons
+            laboratory: window.laboratory
+            onLeft: window.presenting = false
+        }
+        // qmllint enable unqualified
     }
     Guidance {
         id: guidance
@@ -390,7 +420,7 @@ T.ApplicationWindow {
         inspector: inspector
         stepButtons: stepControls
         guided: window.mode.guided
-        asking: window.mode.inLesson && window.lessons.standing === LessonPlayer.Asking
+        asking: window.mode.inLesson && window.lessons.state === LessonPlayer.Asking
         onSheetAsked: sheet.open()
     }
 }

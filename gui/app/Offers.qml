@@ -153,7 +153,7 @@ QtObject {
         return offers
     }
     function lessonOffers(): var {
-        return Array.from(lessons?.all ?? [], one => ({
+        return Array.from(lessons?.catalog.lessons ?? [], one => ({
             kind: one.label.length > 0 ? qsTr("Lesson %1").arg(one.label) : qsTr("Lesson"), title: one.title, isData: true, words: one.about, run: () => root.lessonAsked(one.name)
         }))
     }

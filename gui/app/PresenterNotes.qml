@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// For the teacher alone, beside the picture while the class has a window of its own: how long it has been, what the lesson
-// says next, its plan, what the class may believe that is not so, and one's own notes.
+// PresenterNotes appears in the main window during presenter mode. It shows the elapsed time, the lesson's next text,
+// its plan, common misconceptions, and the teacher's own notes.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -17,10 +17,10 @@ Card {
 
     required property Session session
     required property LessonPlayer lessons  // may be null
-    property bool otherScreen: false  // there is one to go to
+    property bool otherScreen: false  // a second screen is connected
     required property WindowMode mode
-    readonly property var lesson: mode.inLesson ? lessons.current : ({})
-    readonly property var ahead: mode.inLesson ? lessons.ahead : ({})
+    readonly property var plan: Array.from(lessons?.lesson.plan ?? [])
+    readonly property var misconceptions: Array.from(lessons?.lesson.misconceptions ?? [])
     signal ended()
     signal moved()
 
@@ -52,32 +52,35 @@ Card {
             PushButton { text: qsTr("End"); hint: qsTr("Close the audience window (F5)"); onClicked: root.ended() }
         }
     }
-    Flickable {
+    LessonScroll {
         id: room
         anchors { left: parent.left; right: parent.right; top: head.bottom; bottom: parent.bottom; margins: Theme.gapLarge; topMargin: Theme.gap }
+        anchors.rightMargin: 0
         contentHeight: page.height
-        boundsBehavior: Flickable.StopAtBounds
-        clip: true
         Column {
             id: page
-            width: room.width
+            width: room.innerWidth
             spacing: Theme.gapSmall
-            SectionTitle { visible: next.visible; text: root.ahead.kind === "question" ? qsTr("Next: a question") : root.ahead.kind === "task" ? qsTr("Next: a class activity") : qsTr("Next") }
+            SectionTitle {
+                visible: next.visible
+                text: root.lessons?.upcoming.isQuestion ? qsTr("Next: a question")
+                    : root.lessons?.upcoming.isTask ? qsTr("Next: a class activity") : qsTr("Next")
+            }
             TextLabel {
                 id: next
                 objectName: "nextCaption"
                 width: parent.width
                 visible: text.length > 0
-                text: root.ahead.text ?? ""
+                text: root.lessons?.upcoming.text ?? ""
                 isData: true
                 font.pixelSize: Theme.titleSize
                 wrapMode: Text.Wrap
                 elide: Text.ElideNone
                 bottomPadding: Theme.gap
             }
-            SectionTitle { visible: (root.lesson.plan ?? []).length > 0; text: qsTr("Plan") }
+            SectionTitle { visible: root.plan.length > 0; text: qsTr("Plan") }
             Repeater {
-                model: root.lesson.plan ?? []
+                model: root.plan
                 Row {
                     id: part
                     required property var modelData
@@ -86,9 +89,9 @@ Card {
                     TextLabel { width: page.width - minutes.width - Theme.gap; text: part.modelData.text; isData: true; wrapMode: Text.Wrap; elide: Text.ElideNone }
                 }
             }
-            SectionTitle { visible: (root.lesson.misconceptions ?? []).length > 0; topPadding: Theme.gap; text: qsTr("Common misconceptions") }
+            SectionTitle { visible: root.misconceptions.length > 0; topPadding: Theme.gap; text: qsTr("Common misconceptions") }
             Repeater {
-                model: root.lesson.misconceptions ?? []
+                model: root.misconceptions
                 Misconception { required property var modelData; width: page.width; belief: modelData }
             }
             SectionTitle { topPadding: Theme.gap; text: qsTr("Your notes") }

@@ -11,6 +11,7 @@ import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Timeline
+import Raftarium.Widgets
 
 Window {
     id: window
@@ -20,7 +21,7 @@ Window {
     required property LessonPlayer lessons  // may be null
     property Laboratory laboratory: null
     required property WindowMode mode
-    readonly property bool asking: mode.inLesson && lessons.question.length > 0 && lessons.standing !== LessonPlayer.Ended
+    readonly property bool preparing: lessons?.preparing ?? false
     readonly property bool full: visibility === Window.FullScreen
     signal left()
 
@@ -80,7 +81,8 @@ Window {
         Pictures {
             id: picture
             anchors { left: parent.left; top: caption.bottom; bottom: time.top; leftMargin: Theme.gapLarge + broken.before; topMargin: Theme.gapSmall; bottomMargin: Theme.gap }
-            width: (question.active ? question.x : parent.width) - 2 * Theme.gapLarge - broken.before - broken.after
+            visible: !window.preparing
+            width: parent.width - question.width - 2 * Theme.gapLarge - broken.before - broken.after
             session: window.session
             current: window.mirrored.current
             messageFocus: window.mirrored.messageFocus
@@ -92,26 +94,58 @@ Window {
             id: broken
             readonly property real before: (item as LaboratoryScene)?.before ?? 0
             readonly property real after: (item as LaboratoryScene)?.after ?? 0
-            active: window.mode.current === WindowMode.BreakRaft
+            active: window.mode.breakRaft
             anchors { left: time.left; right: time.right; top: picture.top; bottom: picture.bottom }
             sourceComponent: LaboratoryScene { laboratory: window.laboratory; pictures: picture }  // qmllint disable unqualified
         }
-        Loader {
+        LessonSidePanel {
             id: question
-            active: window.asking || (window.mode.inLesson && window.lessons.timersShown)
-            x: parent.width - width - Theme.gapLarge
-            width: 400 * Theme.u
-            anchors { top: picture.top; bottom: picture.bottom }
-            sourceComponent: window.asking ? asked : timers
-            Component { id: asked; PresentedQuestion { lessons: window.lessons } }  // qmllint disable unqualified
-            Component { id: timers; LessonTimers { session: window.session } }  // qmllint disable unqualified
+            anchors.right: time.right
+            anchors.top: picture.top
+            anchors.bottom: picture.bottom
+            lessons: window.lessons
+            session: window.session
+            panelWidth: 400 * Theme.u
+            spacing: Theme.gapLarge
+            showsResults: false
+            buttonsShown: false
+        }
+        PreparingScreen {
+            anchors.left: time.left
+            anchors.right: time.right
+            anchors.top: picture.top
+            anchors.bottom: time.bottom
+            visible: window.preparing
+            lessons: window.lessons
+        }
+        Loader {
+            active: window.mode.inLesson
+            anchors.fill: caption
+            // qmllint disable unqualified
+            sourceComponent: CaptionText {
+                objectName: "presentedLessonCaption"
+                lessons: window.lessons
+                font.pixelSize: Theme.captionSize
+                minimumPixelSize: Theme.bodySize
+            }
+            // qmllint enable unqualified
+        }
+        // A presenter with a clicker sees here that the press was registered.
+        ProgressTrack {
+            anchors.right: caption.right
+            anchors.bottom: caption.bottom
+            width: 96 * Theme.u
+            height: Theme.gapSmall
+            visible: window.lessons?.nextQueued ?? false
+            fraction: window.lessons?.queueProgress ?? 0
         }
         Text {
             id: caption
             objectName: "presentedCaption"
             anchors { left: parent.left; right: parent.right; top: parent.top; leftMargin: 1.5 * Theme.gapLarge; rightMargin: 1.5 * Theme.gapLarge; topMargin: Theme.gap }
             height: 2 * Math.ceil(1.28 * Theme.captionSize)
-            text: window.mode.current === WindowMode.BreakRaft ? window.laboratory.sentence : window.mode.inLesson ? window.lessons.caption : news.event.length > 0 ? news.event : news.standing
+            text: window.mode.breakRaft ? window.laboratory.sentence : news.event.length > 0 ? news.event : news.standing
+            visible: !window.mode.inLesson
             textFormat: Text.PlainText
             color: Theme.color.text
             font.family: Theme.sans
@@ -126,6 +160,7 @@ Window {
         }
         Card {
             id: time
+            visible: !window.preparing
             anchors { left: parent.left; right: parent.right; bottom: parent.bottom; margins: Theme.gapLarge }
             height: 31 * Theme.u + 1.7 * Theme.smallSize + 3 * Theme.gap
             TextLabel {
@@ -154,11 +189,13 @@ Window {
             onDoubleClicked: window.toggleFull()
         }
     }
-    // A remote may be heard here: it goes on in the lesson, as in the first window.
-    Shortcut { sequences: ["Right", "PgDown"]; enabled: window.mode.inLesson; onActivated: window.lessons.standing === LessonPlayer.Asking ? window.lessons.reveal() : window.lessons.goOn() }
-    Shortcut { sequences: ["Left", "PgUp"]; enabled: window.mode.inLesson; onActivated: window.lessons.goBack() }
-    Shortcut { sequences: ["Right", "PgDown"]; enabled: window.mode.current === WindowMode.BreakRaft; onActivated: window.laboratory.next() }
-    Shortcut { sequences: ["Left", "PgUp"]; enabled: window.mode.current === WindowMode.BreakRaft; onActivated: window.laboratory.back() }
+    // A clicker also works while this window has the focus.
+    LessonKeys {
+        lessons: window.lessons
+        onNextPressed: window.lessons.next()
+    }
+    Shortcut { sequences: ["Right", "PgDown"]; enabled: window.mode.breakRaft; onActivated: window.laboratory.next() }
+    Shortcut { sequences: ["Left", "PgUp"]; enabled: window.mode.breakRaft; onActivated: window.laboratory.back() }
     Shortcut { sequence: "F11"; onActivated: window.toggleFull() }
     Shortcut { sequences: ["Escape", "F5"]; onActivated: window.full && !window.otherScreen() ? window.toggleFull() : window.close() }
 }

@@ -15,10 +15,12 @@ Item {
 
     required property LessonPlayer lessons
     required property StepButtons stepButtons
-    readonly property bool ended: lessons.standing === LessonPlayer.Ended
-    readonly property bool reading: lessons.standing === LessonPlayer.Told && !stepButtons.caption.slowly
+    readonly property bool ended: lessons.state === LessonPlayer.Finished
+    readonly property bool reading: lessons.state === LessonPlayer.Reading && !stepButtons.caption.slowly
     // Longer captions are shown for longer.
     readonly property int readMs: Math.max(8000, Math.min(12000, 80 * lessons.caption.length * (HanLine.chinese ? 3 : 1)))
+    readonly property int captionCount: lessons.lesson.steps - lessons.lesson.setupSteps
+    readonly property int captionNumber: lessons.step - lessons.lesson.setupSteps
     property real share: 0  // fraction of the caption's time that has elapsed
 
     onReadingChanged: share = 0
@@ -29,7 +31,7 @@ Item {
         onTriggered: {
             root.share = Math.min(1, root.share + interval / root.readMs)
             if (root.share === 1)
-                root.stepButtons.goOn()
+                root.lessons.advance()
         }
     }
 
@@ -66,12 +68,12 @@ Item {
         visible: !root.ended
         spacing: Theme.gap
         Repeater {
-            model: root.lessons.steps
+            model: root.captionCount
             Rectangle {
                 id: mark
                 required property int index
-                readonly property real filled: index + 1 < root.lessons.step ? 1 : index + 1 === root.lessons.step ? root.share : 0
-                width: (root.width - pause.width - root.stepButtons.width - 4 * Theme.gapLarge) / root.lessons.steps - marks.spacing
+                readonly property real filled: index + 1 < root.captionNumber ? 1 : index + 1 === root.captionNumber ? root.share : 0
+                width: (root.width - pause.width - root.stepButtons.width - 4 * Theme.gapLarge) / root.captionCount - marks.spacing
                 height: 12 * Theme.u
                 radius: height / 2
                 color: Theme.color.track
@@ -89,9 +91,9 @@ Item {
         anchors { left: parent.left; verticalCenter: parent.verticalCenter }
         visible: root.ended
         spacing: Theme.gapLarge
-        readonly property var first: root.lessons.all[0] ?? ({})
+        readonly property var first: root.ended ? Array.from(root.lessons.catalog.lessons)[0] ?? ({}) : ({})
         PushButton { height: 64 * Theme.u; letters: Theme.headingSize; text: qsTr("Replay"); onClicked: root.lessons.open(root.lessons.name) }
-        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; text: qsTr("Start lesson 1: %1").arg(parent.first.title ?? ""); onClicked: root.lessons.open(parent.first.name) }
+        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; text: root.width > 1100 * Theme.u ? qsTr("Start lesson 1: %1").arg(parent.first.title ?? "") : qsTr("Lesson 1"); onClicked: root.lessons.open(parent.first.name) }
         PushButton { height: 64 * Theme.u; letters: Theme.headingSize; primary: true; text: qsTr("Try it yourself"); hint: qsTr("Experiment with a cluster of your own"); onClicked: root.lessons.leave() }
     }
 }

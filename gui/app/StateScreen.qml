@@ -14,6 +14,7 @@ Rectangle {
 
     required property Session session
     property ClusterOpener opener: null  // null: nothing else can be opened here
+    property bool replaced: false  // another screen shows the progress
     signal again()
     signal newCluster()
     signal openAsked()
@@ -22,38 +23,17 @@ Rectangle {
     color: Theme.color.stage
     border.color: Theme.color.line
     radius: Theme.radius
-    visible: session.phase !== Session.Live && session.phase !== Session.Replay
+    visible: !replaced && session.phase !== Session.Live && session.phase !== Session.Replay
 
     Column {
         anchors.centerIn: parent
         width: Math.min(parent.width - 4 * Theme.gapLarge, 640 * Theme.u)
         spacing: Theme.gapLarge
 
-        Row {  // five dots, as five nodes that start
+        StartingDots {
             anchors.horizontalCenter: parent.horizontalCenter
-            spacing: Theme.gapLarge
-            Repeater {
-                model: 5
-                Rectangle {
-                    id: dot
-                    required property int index
-                    width: 18 * Theme.u
-                    height: width
-                    radius: width / 2
-                    color: "transparent"
-                    border.width: 2
-                    border.color: root.failed ? Theme.color.danger : Theme.color.accent
-                    Component.onCompleted: opacity = 0.35
-                    SequentialAnimation on opacity {
-                        running: root.session.phase === Session.Opening && !Theme.reducedMotion
-                        loops: Animation.Infinite
-                        PauseAnimation { duration: dot.index * Theme.moveMs / 2 }
-                        NumberAnimation { to: 1; duration: Theme.moveMs }
-                        NumberAnimation { to: 0.35; duration: 2 * Theme.moveMs }
-                        PauseAnimation { duration: (5 - dot.index) * Theme.moveMs / 2 }
-                    }
-                }
-            }
+            running: root.visible && root.session.phase === Session.Opening
+            color: root.failed ? Theme.color.danger : Theme.color.accent
         }
         TextLabel {
             width: parent.width

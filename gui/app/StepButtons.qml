@@ -11,6 +11,7 @@ import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Row {
     id: root
@@ -19,12 +20,12 @@ Row {
     required property Caption caption
     property LessonPlayer lessons: null
     property Laboratory laboratory: null  // while it is open
-    property bool brief: false         // signs alone
+    property bool brief: false         // arrows without words
     property bool asksBeside: false    // the question has its own Reveal button
     required property WindowMode mode
-    readonly property bool asking: mode.inLesson && lessons.standing === LessonPlayer.Asking
+    readonly property bool asking: mode.inLesson && lessons.state === LessonPlayer.Asking
 
-    readonly property bool large: mode.current === WindowMode.Sheet
+    readonly property bool large: mode.sheet
     readonly property int letters: large ? Theme.headingSize : Theme.bodySize
     readonly property real buttonHeight: (large ? 64 : 44) * Theme.u
     property bool paused: false  // sheet mode stays on the current caption
@@ -33,7 +34,7 @@ Row {
     function togglePlay() {
         if (laboratory)
             laboratory.togglePlayback()
-        else if (mode.current === WindowMode.Sheet)
+        else if (mode.sheet)
             paused = !paused
         else
             session.player.togglePlay()
@@ -42,14 +43,17 @@ Row {
     function goOn() {
         if (!mode.inLesson)
             caption.goOn()
-        else if (asking)
-            lessons.reveal()
-        else if (caption.slowly && lessons.standing === LessonPlayer.Told)
+        else if (caption.slowly && lessons.state === LessonPlayer.Reading)
             session.player.follow()
         else
-            lessons.goOn()
+            lessons.next()
     }
-    function repeat() { if (!laboratory) mode.inLesson ? caption.tell(lessons.storyBegin(), lessons.storyEnd()) : caption.again() }
+    function repeat() {
+        if (mode.inLesson && lessons.canReplay)
+            caption.tell(lessons.replayStart(), lessons.replayEnd())
+        else if (!mode.guided)
+            caption.again()
+    }
 
     spacing: Theme.gap
 
@@ -75,27 +79,54 @@ Row {
         Accessible.name: qsTr("Replay slowly")
         hint: qsTr("Replay this step at 1/10 speed. The cluster keeps running. (S)")
         outlined: root.caption.slowly
-        enabled: root.mode.inLesson ? root.lessons.canRepeat : root.caption.canGoBack
+        enabled: root.mode.inLesson ? root.lessons.canReplay : root.caption.canGoBack
         onClicked: root.repeat()
     }
     PushButton {
-        objectName: "lessonNext"
+        id: nextButton
+
         readonly property bool reveals: root.asking && !root.asksBeside
+        readonly property bool queued: root.mode.inLesson && root.lessons.nextQueued
+        readonly property bool atCaption: !root.mode.inLesson || root.lessons.state === LessonPlayer.Reading
+                                          || root.lessons.state === LessonPlayer.Reviewing
+        readonly property var labels: [qsTr("Next →"), qsTr("Reveal"), qsTr("Queued")]
+
+        objectName: "lessonNext"
         height: root.buttonHeight
         letters: root.letters
-        // Reserve the width of the longer label.
-        width: root.brief ? height : Math.ceil(Math.max(next.advanceWidth, reveal.advanceWidth) + 2 * Theme.gapLarge)
-        text: root.brief ? "→" : reveals ? qsTr("Reveal") : qsTr("Next →")
+        width: root.brief ? height : Math.ceil(Math.max(...labels.map(label => metrics.widthOf(label))))
+                                     + 2 * Theme.gapLarge
+        text: root.brief ? "→" : labels[queued ? 2 : reveals ? 1 : 0]
         isData: root.brief
-        Accessible.name: reveals ? qsTr("Reveal") : qsTr("Next")
-        hint: root.mode.inLesson ? qsTr("→ or Page Down (works with clickers)") : qsTr("Go to the next caption, or return to live if this is the last caption (→)")
-        primary: enabled
-        enabled: reveals || (root.mode.inLesson ? root.lessons.canGoOn : root.caption.canGoOn)
+        Accessible.name: queued ? labels[2] : reveals ? labels[1] : qsTr("Next")
+        hint: root.mode.inLesson ? qsTr("→ or Page Down (works with clickers)")
+                                 : qsTr("Go to the next caption, or return to live if this is the last caption (→)")
+        primary: enabled && !queued && (reveals || atCaption)
+        outlined: queued
+        enabled: root.mode.inLesson ? root.lessons.canGoNext : root.caption.canGoOn
         onClicked: root.goOn()
-        TextMetrics { id: next; font.family: Theme.sans; font.pixelSize: root.letters; font.weight: Font.DemiBold; text: qsTr("Next →") }
-        TextMetrics { id: reveal; font: next.font; text: qsTr("Reveal") }
+
+        FontMetrics {
+            id: metrics
+
+            // Reading the font makes bindings that call this function depend on it.
+            function widthOf(label: string): real { return font.pixelSize > 0 ? advanceWidth(label) : 0 }
+
+            font.family: Theme.sans
+            font.pixelSize: root.letters
+            font.weight: Font.DemiBold
+        }
+        ProgressTrack {
+            x: Theme.gap
+            y: nextButton.height - 1.75 * height - 1
+            width: nextButton.width - 2 * x
+            height: Theme.gapSmall
+            visible: nextButton.queued
+            fraction: root.lessons?.queueProgress ?? 0
+        }
     }
-    // Presentation clickers also work in a lesson. On a question, going forward reveals the answer.
-    Shortcut { sequences: ["Right", "PgDown"]; enabled: root.mode.inLesson && (root.lessons.canGoOn || root.asking); onActivated: root.goOn() }
-    Shortcut { sequences: ["Left", "PgUp"]; enabled: root.mode.inLesson && root.lessons.canGoBack; onActivated: root.goBack() }
+    LessonKeys {
+        lessons: root.lessons
+        onNextPressed: root.goOn()
+    }
 }

@@ -57,7 +57,7 @@ Item {
     Shortcut { enabled: root.letters; sequence: "M"; onActivated: root.timeline.mark() }
     Shortcut { enabled: root.letters; sequence: "W"; onActivated: root.session.selection.any ? root.session.why.askSelection() : root.session.why.askNode(root.session.roster.selected) }
 
-    Shortcut { enabled: root.acting && root.session.roster.selected.length > 0; sequence: "K"; onActivated: root.session.actions.node(Actions.Kill, root.session.roster.selected) }
+    Shortcut { enabled: root.acting && root.session.roster.marked.length > 0; sequence: "K"; onActivated: root.session.actions.node(Actions.Kill, root.session.roster.selected) }
     Shortcut { enabled: root.acting; sequence: "P"; onActivated: root.pictures.partitionTool = !root.pictures.partitionTool }
     Shortcut { enabled: root.acting; sequence: "H"; onActivated: root.session.actions.healAll() }
 

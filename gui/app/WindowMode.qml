@@ -30,6 +30,8 @@ QtObject {
         return exerciseActive ? WindowMode.Exercise : WindowMode.Free
     }
     readonly property bool inLesson: current === WindowMode.Lesson || current === WindowMode.Sheet
+    readonly property bool sheet: current === WindowMode.Sheet
+    readonly property bool breakRaft: current === WindowMode.BreakRaft
     // In these modes a script decides what is shown, and the arrow keys step through it.
     readonly property bool guided: inLesson || current === WindowMode.BreakRaft
 }

@@ -132,7 +132,7 @@ void Application::preparePicture() {
     const auto fail = [picture](const QString& text) { picture->fail({base::Errc::internal, text.toStdString()}); };
     if (m_options.lesson.isEmpty() && m_options.schedule.isEmpty())
         connect(&m_link, &ClusterLink::opened, picture, &PictureRun::begin);
-    connect(&m_lessons, &LessonPlayer::arrived, picture, &PictureRun::begin);
+    connect(&m_lessons, &LessonPlayer::ready, picture, &PictureRun::begin);
     connect(&m_laboratory, &Laboratory::arrived, picture, &PictureRun::begin);
     if (m_options.schedule.isEmpty()) connect(&m_link, &ClusterLink::failed, picture, fail);
     connect(&m_laboratory, &Laboratory::failed, picture, fail);

@@ -18,7 +18,7 @@ LessonCluster::LessonCluster(LessonPlayer& lessons, Laboratory& laboratory, Clus
       m_link(link),
       m_session(session),
       m_home(std::move(home)) {
-    connect(&m_lessons, &LessonPlayer::clusterAsked, this,
+    connect(&m_lessons, &LessonPlayer::clusterRequested, this,
             [this](control::CreateOptions cluster) { open(Guest::lesson, std::move(cluster)); });
     connect(&m_laboratory, &Laboratory::clusterAsked, this,
             [this](control::CreateOptions cluster) { open(Guest::laboratory, std::move(cluster)); });

@@ -13,7 +13,7 @@ SecondCluster::SecondCluster(Session& first, Session::Clock clock, std::string h
         if (m_session && m_first.clusterName() != m_of) close();
     });
     connect(m_first.roster(), &Roster::selectionChanged, this, [this] {
-        if (m_session) m_session->roster()->select(m_first.roster()->selected());
+        if (m_session) m_session->roster()->select(m_first.roster()->marked());
     });
 }
 

@@ -55,7 +55,7 @@ Dialog {
         if (kind === ExportDialog.Picture) exporter.picture(what, path.text, times)
         else if (kind === ExportDialog.Drawing) exporter.drawing(what, path.text)
         else if (kind === ExportDialog.Film) exporter.film(what, path.text, Number(seconds.text), speeds[speed.current], times)
-        else if (kind === ExportDialog.Handout) handOut.make(what, path.text, values.checked, lessons?.said ?? [], lessons?.sheetText() ?? "")
+        else if (kind === ExportDialog.Handout) handOut.make(what, path.text, values.checked, [], lessons?.question.resultsText() ?? "")
         else exporter.recording(path.text, values.checked)
         if (exporter.busy || handOut.busy)
             progress.open()
@@ -63,7 +63,7 @@ Dialog {
 
     Connections {
         target: root.lessons
-        function onHandOutAsked() { root.ask(ExportDialog.Handout) }
+        function onHandoutRequested() { root.ask(ExportDialog.Handout) }
     }
     Exporter {
         id: exporter

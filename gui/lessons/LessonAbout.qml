@@ -10,7 +10,7 @@ import Raftarium.Theme
 Rectangle {
     id: root
 
-    required property var lesson  // of LessonPlayer.all
+    required property var lesson  // a lessonRow
     signal begun(int step)
 
     color: Theme.color.sunken
@@ -32,7 +32,7 @@ Rectangle {
             TextLabel { width: parent.width; text: qsTr("%1 min self-study · %2 questions").arg(root.lesson.minutes ?? 0).arg(root.lesson.questions ?? 0); quiet: true }
             SectionTitle { topPadding: Theme.gap; text: qsTr("Lesson plan"); visible: (root.lesson.plan ?? []).length > 0 }
             Repeater {
-                model: root.lesson.plan ?? []
+                model: Array.from(root.lesson.plan ?? [])
                 Row {
                     id: part
                     required property var modelData
@@ -44,7 +44,7 @@ Rectangle {
             }
             SectionTitle { topPadding: Theme.gap; text: qsTr("Common misconceptions"); visible: (root.lesson.misconceptions ?? []).length > 0 }
             Repeater {
-                model: root.lesson.misconceptions ?? []
+                model: Array.from(root.lesson.misconceptions ?? [])
                 Misconception { required property var modelData; width: page.width; belief: modelData }
             }
         }

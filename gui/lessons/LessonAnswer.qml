@@ -1,35 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A question on the mark sheet: what was predicted, and what happened.
+// LessonAnswer shows one question in a lesson's results, with the chosen and the correct answer.
 import QtQuick
+import Raftarium.Lessons
 import Raftarium.Theme
 
 Row {
     id: root
-    required property var mark  // of LessonPlayer.marks
+
+    required property resultRow modelData
+
     spacing: Theme.gap
+
     TextLabel {
         id: verdict
         width: 22 * Theme.u
-        text: root.mark.right ? "✓" : "✕"
+        text: root.modelData.correct ? "✓" : "✕"
         isData: true
         font.pixelSize: Theme.titleSize
         font.weight: Font.Bold
-        color: root.mark.right ? Theme.color.accent : Theme.color.danger
+        color: root.modelData.correct ? Theme.color.accent : Theme.color.danger
     }
     Column {
-        width: parent.width - verdict.width - Theme.gap
-        TextLabel { width: parent.width; text: root.mark.question; wrapMode: Text.Wrap; elide: Text.ElideNone }
-        TextLabel {
+        width: root.width - verdict.width - root.spacing
+
+        WrappedLabel {
             width: parent.width
-            text: root.mark.right ? root.mark.answer
-                : root.mark.chosen.length > 0 ? qsTr("You chose %1. The answer is %2: %3").arg(root.mark.chosen).arg(root.mark.actual).arg(root.mark.answer)
-                : qsTr("You made no prediction. The answer is %1: %2").arg(root.mark.actual).arg(root.mark.answer)
+            text: root.modelData.question
+        }
+        WrappedLabel {
+            width: parent.width
+            text: {
+                const result = root.modelData
+                if (result.correct)
+                    return result.correctText
+                const sentence = result.chosenLetter.length > 0
+                               ? qsTr("You chose %1. The answer is %2: %3").arg(result.chosenLetter)
+                               : qsTr("You made no prediction. The answer is %1: %2")
+                return sentence.arg(result.correctLetter).arg(result.correctText)
+            }
             quiet: true
             font.pixelSize: Theme.smallSize
-            wrapMode: Text.Wrap
-            elide: Text.ElideNone
         }
     }
 }

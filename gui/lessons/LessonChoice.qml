@@ -1,41 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// One choice of a question. After the reveal, what happened and what was predicted are marked by colour, sign and word.
-pragma ComponentBehavior: Bound
-
+// LessonChoice is one choice of a question. After the reveal, color and text mark the correct and the chosen answer.
+// It uses no positioners, so its height is always up to date for LessonQuestion.fit().
 import QtQuick
+import Raftarium.Lessons
 import Raftarium.Theme
 
 Rectangle {
     id: root
 
-    required property string letter
-    required property var choice  // as LessonPlayer.choices has it
-    required property bool open
-    required property bool revealed
-    required property bool counting
-    required property int most  // votes that any choice got
-    property bool large: false  // there is room for it to be read from the back
+    required property choiceRow choice
+    required property QuestionModel question
+    required property bool selectable
+    required property bool counting  // votes can be typed in
+    property int textSize: Theme.titleSize
+    property real padding: Theme.gap
     signal picked()
-    signal counted(bool after, int votes)
+    signal votesEdited(bool afterDiscussion, int votes)
 
-    readonly property bool missed: revealed && choice.chosen && !choice.actual
-    readonly property string verdict: !revealed ? ""
-        : choice.seen ? (choice.actual ? (choice.chosen ? qsTr("✓ as you predicted") : qsTr("✓ actual result")) : choice.chosen ? qsTr("✕ your prediction") : "")
-        : choice.actual ? (choice.chosen ? qsTr("✓ correct") : qsTr("✓ correct answer")) : choice.chosen ? qsTr("✕ your answer") : ""
+    readonly property bool missed: question.revealed && choice.chosen && !choice.correct
+    readonly property bool highlighted: choice.chosen || choice.correct || activeFocus
+    readonly property bool votesShown: counting || question.maxVotes >= 0
+    readonly property bool votesStacked: width < 290 * Theme.u
+    readonly property string verdictText: {
+        if (missed)
+            return question.prediction ? qsTr("✕ your prediction") : qsTr("✕ your answer")
+        if (!choice.correct)
+            return ""
+        if (question.prediction)
+            return choice.chosen ? qsTr("✓ as you predicted") : qsTr("✓ actual result")
+        return choice.chosen ? qsTr("✓ correct") : qsTr("✓ correct answer")
+    }
 
-    objectName: "lessonChoice" + letter
-    implicitHeight: inside.height + 2 * inside.anchors.margins
+    objectName: "lessonChoice" + choice.letter
+    implicitHeight: (votesShown ? secondVote.y + secondVote.height : verdict.y + verdict.height) + padding
     radius: Theme.radiusSmall + 2
-    color: revealed && choice.actual ? Theme.color.selection : area.containsMouse && open ? Theme.color.hover : Theme.color.sunken
-    border.width: choice.chosen || (revealed && choice.actual) || activeFocus ? 2 : 1
-    border.color: missed ? Theme.color.danger : choice.chosen || (revealed && choice.actual) || activeFocus ? Theme.color.accent : Theme.color.line
-    opacity: revealed && !choice.actual && !choice.chosen ? 0.6 : 1
-    activeFocusOnTab: open
+    color: choice.correct ? Theme.color.selection : area.containsMouse ? Theme.color.hover : Theme.color.sunken
+    border.width: highlighted ? 2 : 1
+    border.color: missed ? Theme.color.danger : highlighted ? Theme.color.accent : Theme.color.line
+    opacity: question.revealed && !choice.correct && !choice.chosen ? 0.6 : 1
+    activeFocusOnTab: selectable || activeFocus
     Accessible.role: Accessible.RadioButton
-    Accessible.name: letter + ": " + choice.text
-    Accessible.description: verdict
+    Accessible.name: choice.letter + ": " + choice.text
+    Accessible.description: verdictText
     Accessible.checked: choice.chosen
     Keys.onSpacePressed: picked()
     Keys.onReturnPressed: picked()
@@ -43,65 +51,73 @@ Rectangle {
     MouseArea {
         id: area
         anchors.fill: parent
-        enabled: root.open
+        visible: root.selectable
         hoverEnabled: true
         onClicked: root.picked()
     }
-    Column {
-        id: inside
-        anchors { left: parent.left; right: parent.right; top: parent.top; margins: Theme.gap * (root.large ? 1.5 : 1) }
-        spacing: Theme.gapSmall
-        Row {
-            width: parent.width
-            spacing: Theme.gap
-            Rectangle {
-                id: sign
-                width: Theme.controlHeight
-                height: width
-                radius: Theme.radiusSmall
-                color: root.choice.chosen ? (root.missed ? Theme.color.danger : Theme.color.accent) : "transparent"
-                border.width: 1
-                border.color: Theme.color.strongLine
-                TextLabel {
-                    anchors.centerIn: parent
-                    text: root.letter
-                    isData: true
-                    fixed: true
-                    font.weight: Font.DemiBold
-                    color: !root.choice.chosen ? Theme.color.text : root.missed ? Theme.color.onDanger : Theme.color.onAccent
-                }
-            }
-            Column {
-                width: parent.width - sign.width - Theme.gap
-                TextLabel {
-                    width: parent.width
-                    height: Math.max(implicitHeight, sign.height)
-                    text: root.choice.text
-                    font.pixelSize: root.large ? Math.round(1.2 * Theme.titleSize) : root.width < 340 * Theme.u ? Theme.bodySize : Theme.titleSize
-                    wrapMode: Text.Wrap
-                    elide: Text.ElideNone
-                }
-                TextLabel {
-                    width: parent.width
-                    visible: text.length > 0
-                    text: root.verdict
-                    color: root.choice.actual ? Theme.color.accent : Theme.color.danger
-                    font.weight: Font.DemiBold
-                }
-            }
+    Rectangle {
+        id: badge
+        x: Math.max(root.padding, Theme.gap)
+        y: root.padding
+        width: Math.ceil(1.6 * root.textSize)
+        height: width
+        radius: Theme.radiusSmall
+        color: root.choice.chosen ? (root.missed ? Theme.color.danger : Theme.color.accent) : "transparent"
+        border.width: 1
+        border.color: Theme.color.strongLine
+
+        TextLabel {
+            anchors.centerIn: parent
+            text: root.choice.letter
+            isData: true
+            fixed: true
+            font.weight: Font.DemiBold
+            color: !root.choice.chosen ? Theme.color.text : root.missed ? Theme.color.onDanger : Theme.color.onAccent
         }
-        Repeater {
-            model: 2
-            LessonVotes {
-                required property int index
-                width: inside.width
-                visible: root.counting || votes >= 0
-                after: index === 1
-                votes: after ? root.choice.after : root.choice.before
-                open: root.open
-                most: root.most
-                onCounted: votes => root.counted(after, votes)
-            }
-        }
+    }
+    WrappedLabel {
+        id: label
+        x: badge.x + badge.width + Theme.gap
+        y: root.padding
+        width: root.width - x - badge.x
+        height: Math.max(implicitHeight, badge.height)
+        text: root.choice.text
+        font.pixelSize: root.textSize
+    }
+    WrappedLabel {
+        id: verdict
+        x: label.x
+        y: label.y + label.height
+        width: label.width
+        height: visible ? implicitHeight : 0
+        visible: text.length > 0
+        text: root.verdictText
+        color: root.choice.correct ? Theme.color.accent : Theme.color.danger
+        font.pixelSize: root.textSize > Theme.bodySize ? Theme.bodySize : Theme.smallSize
+        font.weight: Font.DemiBold
+    }
+    LessonVotes {
+        id: firstVote
+        x: badge.x
+        y: verdict.y + verdict.height + Theme.gapSmall
+        width: root.votesStacked ? root.width - 2 * x : (root.width - 2 * x - Theme.gapLarge) / 2
+        visible: root.votesShown
+        afterDiscussion: false
+        votes: root.choice.votesBefore
+        maxVotes: Math.max(1, root.question.maxVotes)
+        editable: root.counting
+        onEdited: votes => root.votesEdited(false, votes)
+    }
+    LessonVotes {
+        id: secondVote
+        x: root.width - badge.x - width
+        y: firstVote.y + (root.votesStacked ? firstVote.height + Theme.gapSmall : 0)
+        width: firstVote.width
+        visible: root.votesShown
+        afterDiscussion: true
+        votes: root.choice.votesAfter
+        maxVotes: firstVote.maxVotes
+        editable: root.counting
+        onEdited: votes => root.votesEdited(true, votes)
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// How far a lesson has come: a dot for each step.
+// LessonDots shows a lesson's progress as one dot per step.
 pragma ComponentBehavior: Bound
 
 import QtQuick

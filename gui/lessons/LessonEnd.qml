@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The mark sheet at the end of a lesson: each prediction beside what happened, then what is often believed.
+// LessonEnd shows the results at the end of a lesson: each answer, common misconceptions, and what to do next.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -12,65 +12,125 @@ Card {
     id: root
 
     required property LessonPlayer lessons
-    property string savedAt
-    readonly property var marks: lessons.marks
-    readonly property int correct: marks.filter(mark => mark.right).length
-    readonly property var following: lessons.next
-    readonly property var lesson: lessons.current
-    readonly property var beliefs: lesson.misconceptions ?? []
+    property string savedPath
 
-    Flickable {
-        id: room
-        anchors { left: parent.left; right: parent.right; top: parent.top; bottom: foot.top; margins: Theme.gapLarge }
+    readonly property var results: Array.from(lessons.question.results)
+    readonly property int correctCount: results.filter(result => result.correct).length
+    readonly property var misconceptions: Array.from(lessons.lesson.misconceptions)
+    readonly property lessonRow nextLesson: lessons.catalog.lessonAfter(lessons.name)
+
+    LessonScroll {
+        id: scroll
+        x: Theme.gapLarge
+        y: Theme.gapLarge
+        width: root.width - x
+        height: footer.y - y - 1.5 * Theme.gap
         contentHeight: page.height
-        clip: true
-        interactive: contentHeight > height
-        boundsBehavior: Flickable.StopAtBounds
+
         Column {
             id: page
-            width: room.width
+            width: scroll.innerWidth
             spacing: Theme.gap
-            TextLabel { objectName: "lessonEnd"; width: parent.width; text: qsTr("%1 of %2 correct").arg(root.correct).arg(root.marks.length); font.pixelSize: Theme.headingSize; font.weight: Font.DemiBold }
-            TextLabel { width: parent.width; text: root.correct < root.marks.length ? qsTr("The questions you missed are worth a second look. Press ← to go back to them.") : qsTr("You predicted every outcome correctly."); quiet: true; wrapMode: Text.Wrap; elide: Text.ElideNone }
-            Repeater {
-                model: root.marks.filter(mark => !mark.review)
-                LessonAnswer { required property var modelData; width: page.width; mark: modelData }
+
+            WrappedLabel {
+                objectName: "lessonEnd"
+                width: parent.width
+                text: root.results.length === 0 ? qsTr("Lesson complete")
+                    : qsTr("%1 of %2 correct").arg(root.correctCount).arg(root.results.length)
+                font.pixelSize: Theme.headingSize
+                font.weight: Font.DemiBold
             }
-            SectionTitle { topPadding: Theme.gap; text: qsTr("Review questions"); visible: root.marks.some(mark => mark.review) }
-            Repeater {
-                model: root.marks.filter(mark => mark.review)
-                LessonAnswer { required property var modelData; width: page.width; mark: modelData }
+            WrappedLabel {
+                width: parent.width
+                visible: root.results.length > 0
+                text: root.correctCount < root.results.length
+                      ? qsTr("The questions you missed are worth a second look. Press ← to go back to them.")
+                      : qsTr("You predicted every outcome correctly.")
+                quiet: true
             }
-            SectionTitle { topPadding: Theme.gap; text: qsTr("Common misconceptions"); visible: root.beliefs.length > 0 }
             Repeater {
-                model: root.beliefs
-                Misconception { required property var modelData; width: page.width; belief: modelData }
+                model: root.results.filter(result => !result.review)
+                LessonAnswer { width: page.width }
+            }
+            SectionTitle {
+                topPadding: Theme.gap
+                visible: root.results.some(result => result.review)
+                text: qsTr("Review questions")
+            }
+            Repeater {
+                model: root.results.filter(result => result.review)
+                LessonAnswer { width: page.width }
+            }
+            SectionTitle {
+                topPadding: Theme.gap
+                visible: root.misconceptions.length > 0
+                text: qsTr("Common misconceptions")
+            }
+            Repeater {
+                model: root.misconceptions
+                Misconception {
+                    required property misconceptionRow modelData
+                    width: page.width
+                    belief: modelData
+                }
             }
         }
     }
     Column {
-        id: foot
-        anchors { left: parent.left; right: parent.right; bottom: parent.bottom; margins: Theme.gapLarge }
+        id: footer
+        x: Theme.gapLarge
+        y: root.height - height - Theme.gapLarge
+        width: root.width - 2 * x
         spacing: Theme.gap
-        TextLabel { width: parent.width; visible: text.length > 0; text: root.savedAt.length > 0 ? qsTr("Saved as %1").arg(root.savedAt) : ""; wrapMode: Text.WrapAnywhere; quiet: true; font.pixelSize: Theme.smallSize; elide: Text.ElideNone }
-        Row {
+
+        WrappedLabel {
             width: parent.width
-            spacing: Theme.gap
-            Field { id: student; width: parent.width - save.width - Theme.gap; placeholderText: qsTr("your name"); font.family: Theme.sans; maximumLength: 80 }
-            PushButton { id: save; objectName: "lessonSave"; text: qsTr("Save answers"); hint: qsTr("Save a text file in your Documents folder"); onClicked: root.savedAt = root.lessons.saveMarks(student.text) }
+            visible: root.savedPath.length > 0
+            text: qsTr("Saved as %1").arg(root.savedPath)
+            quiet: true
+            font.pixelSize: Theme.smallSize
         }
         Row {
-            anchors.right: parent.right
+            visible: root.results.length > 0
             spacing: Theme.gap
-            PushButton { objectName: "lessonHandOut"; text: qsTr("Export handout…"); hint: qsTr("Export a web page, screenshots, the answers and the recording"); onClicked: root.lessons.handOutAsked() }
-            PushButton { text: qsTr("Leave"); hint: qsTr("Return to your own cluster"); onClicked: root.lessons.leave() }
+
+            Field {
+                id: student
+                width: footer.width - save.width - Theme.gap
+                placeholderText: qsTr("your name")
+                font.family: Theme.sans
+                maximumLength: 80
+            }
+            PushButton {
+                id: save
+                objectName: "lessonSave"
+                text: qsTr("Save answers")
+                hint: qsTr("Save a text file in your Documents folder")
+                onClicked: root.savedPath = root.lessons.question.saveResults(student.text)
+            }
+        }
+        Flow {
+            width: parent.width
+            spacing: Theme.gap
+
+            PushButton {
+                objectName: "lessonHandOut"
+                text: qsTr("Export handout…")
+                hint: qsTr("Export a web page, screenshots, the answers and the recording")
+                onClicked: root.lessons.handoutRequested()
+            }
+            PushButton {
+                text: qsTr("Leave")
+                hint: qsTr("Return to your own cluster")
+                onClicked: root.lessons.leave()
+            }
             PushButton {
                 objectName: "lessonFollowing"
-                visible: root.following.name !== undefined
-                text: qsTr("Lesson %1").arg(root.following.label ?? "")
-                hint: root.following.title ?? ""
+                visible: root.nextLesson.name.length > 0
+                text: qsTr("Lesson %1").arg(root.nextLesson.label)
+                hint: root.nextLesson.title
                 primary: true
-                onClicked: root.lessons.open(root.following.name)
+                onClicked: root.lessons.open(root.nextLesson.name)
             }
         }
     }

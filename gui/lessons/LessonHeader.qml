@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This part of the header shows the current lesson step, what the lesson is waiting for, and a button to leave.
+// This part of the header shows the lesson's title, and below it the current step and what the lesson is waiting for.
 import QtQuick
 import Raftarium.Lessons
 import Raftarium.Models
@@ -12,46 +12,75 @@ Item {
 
     required property LessonPlayer lessons
     required property Session session
-    readonly property int standing: lessons.standing
 
-    implicitHeight: where.implicitHeight
+    // A message that does not fit next to the title takes its place for a few seconds.
+    readonly property bool noticeCoversTitle: notice.messageWidth > 1.7 * (width - lines.width - Theme.gapLarge)
+                                              && notice.messageWidth > 0
+    readonly property string statusText: {
+        if (lessons.nextQueued)
+            return qsTr("Next is queued (← cancels)")
+        switch (lessons.state) {
+        case LessonPlayer.Running: return lessons.waiting ? qsTr("Waiting for the cluster…") : ""
+        case LessonPlayer.Task: return qsTr("Your turn")
+        case LessonPlayer.Reviewing: return qsTr("Viewing the past")
+        case LessonPlayer.Failed: return qsTr("Not yet")
+        default: return ""
+        }
+    }
 
-    Row {
-        id: where
-        anchors.verticalCenter: parent.verticalCenter
-        spacing: Theme.gap * 1.5
+    implicitWidth: Math.max(title.implicitWidth, stepLabel.implicitWidth + 15 * Theme.smallSize)
+    implicitHeight: lines.height
+
+    Column {
+        id: lines
+        width: Math.min(root.width, Math.max(title.implicitWidth, progress.implicitWidth))
+        visible: !root.noticeCoversTitle
+
         TextLabel {
+            id: title
             objectName: "lessonTitle"
-            // The step counter is always shown. Half of the remaining width goes to the status text.
-            readonly property real room: root.width - steps.implicitWidth - Theme.gapLarge
-            width: Math.min(implicitWidth, Math.max(room / 2, room - (waits.visible ? waits.implicitWidth + where.spacing : 0)))
-            text: root.lessons.label.length > 0 ? qsTr("Lesson %1 · %2").arg(root.lessons.label).arg(root.lessons.title) : root.lessons.title
+            width: Math.min(implicitWidth, root.width)
+            text: {
+                const lesson = root.lessons.lesson
+                return lesson.label ? qsTr("Lesson %1 · %2").arg(lesson.label).arg(lesson.title) : lesson.title
+            }
             font.weight: Font.DemiBold
         }
-        TextLabel { id: steps; text: qsTr("step %1 of %2").arg(root.lessons.step).arg(root.lessons.steps); quiet: true }
-        LessonDots {
-            anchors.verticalCenter: parent.verticalCenter
-            visible: !notice.shown && root.width > 760 * Theme.u
-            step: root.lessons.step
-            steps: root.lessons.steps
-        }
-        TextLabel {
-            id: waits
-            objectName: "lessonStanding"
-            width: Math.max(0, Math.min(implicitWidth, root.width - x))
-            visible: text.length > 0 && root.width > 420 * Theme.u
-            text: root.standing === LessonPlayer.Returning ? qsTr("Replaying the lesson up to this step…")
-                : root.standing === LessonPlayer.Working ? (root.lessons.lasting ? qsTr("Waiting for the cluster…") : "")
-                : root.standing === LessonPlayer.Doing ? qsTr("Your turn")
-                : root.standing === LessonPlayer.Earlier ? qsTr("Viewing the past")
-                : root.standing === LessonPlayer.Failed ? qsTr("Not yet") : ""
-            color: root.standing === LessonPlayer.Doing ? Theme.color.accent : Theme.color.warning
-            font.weight: Font.DemiBold
+        Row {
+            id: progress
+            spacing: 1.5 * Theme.gap
+            opacity: root.lessons.preparing ? 0 : 1
+
+            TextLabel {
+                id: stepLabel
+                text: qsTr("step %1 of %2").arg(root.lessons.step).arg(root.lessons.lesson.steps)
+                quiet: true
+                font.pixelSize: Theme.smallSize
+            }
+            LessonDots {
+                anchors.verticalCenter: stepLabel.verticalCenter
+                visible: stepLabel.width + width + (status.visible ? status.width : 0)
+                         + 2 * progress.spacing <= root.width
+                step: root.lessons.step
+                steps: root.lessons.lesson.steps
+            }
+            TextLabel {
+                id: status
+                objectName: "lessonStatus"
+                visible: text.length > 0 && stepLabel.width + width + progress.spacing <= root.width
+                text: root.statusText
+                color: root.lessons.state === LessonPlayer.Task || root.lessons.nextQueued ? Theme.color.accent
+                                                                                           : Theme.color.warning
+                font.pixelSize: Theme.smallSize
+                font.weight: Font.DemiBold
+            }
         }
     }
     LessonNotice {
         id: notice
-        anchors { left: where.right; leftMargin: Theme.gapLarge; right: parent.right; verticalCenter: parent.verticalCenter }
+        anchors.verticalCenter: parent.verticalCenter
+        x: root.noticeCoversTitle ? 0 : lines.width + Theme.gapLarge
+        width: Math.max(0, root.width - x)
         session: root.session
     }
 }

@@ -13,7 +13,7 @@ T.Popup {
     id: root
 
     required property LessonPlayer lessons  // null when the program ends
-    readonly property var all: lessons?.all ?? []
+    readonly property var all: Array.from(lessons?.catalog.lessons ?? [])
     readonly property var chosen: all[list.currentIndex] ?? ({})
 
     function begin(step: int) {
@@ -48,8 +48,8 @@ T.Popup {
             anchors { right: parent.right; verticalCenter: title.verticalCenter }
             width: 19 * Theme.bodySize
             text: qsTr("Quick mode: fewer pauses")
-            checked: root.lessons?.fewerStops ?? false
-            onClicked: root.lessons.fewerStops = !root.lessons.fewerStops
+            checked: root.lessons?.catalog.fewerStops ?? false
+            onClicked: root.lessons.catalog.fewerStops = !root.lessons.catalog.fewerStops
         }
         TextLabel {
             id: note

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the learner just did, as a command, or why it could not be done: one line that goes after some seconds.
+// LessonNotice shows for a few seconds what the student just did, as a command, or why it could not be done.
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
@@ -12,6 +12,7 @@ Item {
     required property Session session
     property bool bad: false
     readonly property bool shown: words.text.length > 0 || line.command.length > 0
+    readonly property real messageWidth: words.text.length > 0 ? metrics.advanceWidth : 0
 
     implicitHeight: words.implicitHeight
     Accessible.role: Accessible.AlertMessage
@@ -33,11 +34,19 @@ Item {
         onTriggered: if (hover.hovered) restart(); else words.text = line.command = ""
     }
     HoverHandler { id: hover }
+    TextMetrics {
+        id: metrics
+        font: words.font
+        text: words.text
+    }
     TextLabel {
         id: words
         objectName: "lessonNotice"
         anchors.right: parent.right
-        width: Math.min(implicitWidth, parent.width)
+        width: parent.width
+        horizontalAlignment: Text.AlignRight
+        wrapMode: Text.Wrap
+        maximumLineCount: 2
         color: root.bad ? Theme.color.danger : Theme.color.text
         font.weight: root.bad ? Font.DemiBold : Font.Normal
     }

@@ -11,7 +11,7 @@ Card {
 
     required property LessonPlayer lessons
     signal tourAsked()
-    readonly property var first: lessons?.all[0] ?? ({})
+    readonly property var first: Array.from(lessons?.catalog.lessons ?? [])[0] ?? ({})
 
     objectName: "lessonOffer"
     border.color: Theme.color.accent
@@ -24,7 +24,7 @@ Card {
             PushButton { objectName: "openerOffer"; small: true; primary: true; text: qsTr("Raft in two minutes"); onClicked: root.lessons.open("opener") }
             PushButton { small: true; text: qsTr("Lesson 1"); hint: root.first.title ?? ""; onClicked: root.lessons.open(root.first.name) }
             PushButton { small: true; text: qsTr("Tour"); hint: qsTr("Take a one-minute tour of the window"); onClicked: root.tourAsked() }
-            PushButton { small: true; text: qsTr("Not now"); hint: qsTr("Lessons are in the ☰ menu."); onClicked: root.lessons.declineOffer() }
+            PushButton { small: true; text: qsTr("Not now"); hint: qsTr("Lessons are in the ☰ menu."); onClicked: root.lessons.catalog.declineOffer() }
         }
     }
 }

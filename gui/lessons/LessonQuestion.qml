@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The question of a lesson, beside the picture: first the prediction, then what happened beside it. A teacher may type in
-// how many hands went up for each choice, before and after the class has talked.
+// LessonQuestion is the panel that shows a lesson's question next to the stage, and then its answer. It uses the largest
+// text size at which the whole question fits.
 import QtQuick
 import Raftarium.Lessons
 import Raftarium.Theme
@@ -11,81 +11,120 @@ Card {
     id: root
 
     required property LessonPlayer lessons
-    readonly property bool asking: lessons.standing === LessonPlayer.Asking
-    readonly property var asked: lessons.choices
-    readonly property bool predicting: asked.some(choice => choice.seen)  // else it is a question of knowledge
+    property bool buttonsShown: true  // the audience window has none
 
-    Flickable {
-        id: room
-        anchors { left: parent.left; right: parent.right; top: parent.top; bottom: foot.visible ? foot.top : parent.bottom; margins: Theme.gapLarge }
+    readonly property QuestionModel question: lessons.question
+    readonly property bool asking: lessons.state === LessonPlayer.Asking
+    readonly property var questionSizes: [1.18 * Theme.headingSize, Theme.headingSize, Theme.titleSize, Theme.bodySize]
+    readonly property var choiceSizes: [1.2 * Theme.titleSize, Theme.titleSize, Theme.bodySize, Theme.smallSize]
+    readonly property var paddings: [1.5 * Theme.gap, Theme.gap, 0.75 * Theme.gap, Theme.gapSmall]
+    property int density: 0  // an index into the three lists above
+
+    function fit() {
+        for (let candidate = 0; candidate < paddings.length; ++candidate) {
+            density = candidate
+            choices.forceLayout()
+            page.forceLayout()
+            if (page.height <= scroll.height)
+                return
+        }
+    }
+
+    objectName: "lessonQuestionPanel"
+    onAskingChanged: refit.ask()
+    onQuestionSizesChanged: refit.ask()
+    Component.onCompleted: refit.ask()
+
+    Later {
+        id: refit
+        onDue: root.fit()
+    }
+    Connections {
+        target: root.question
+        function onQuestionChanged() { refit.ask() }
+        function onChoicesChanged() { refit.ask() }
+    }
+    Rectangle {
+        id: badge
+        x: Theme.gapLarge
+        y: 1.5 * Theme.gap
+        width: kind.implicitWidth + 3 * Theme.gap
+        height: Math.ceil(1.6 * Theme.bodySize)
+        radius: height / 2
+        color: Theme.color.selection
+
+        TextLabel {
+            id: kind
+            anchors.centerIn: parent
+            text: {
+                if (root.asking)
+                    return root.question.prediction ? qsTr("Predict") : qsTr("Quiz")
+                if (!root.question.revealed)
+                    return qsTr("Watch the cluster")
+                return root.question.prediction ? qsTr("What happened") : qsTr("The answer")
+            }
+            font.pixelSize: Theme.smallSize
+            font.weight: Font.DemiBold
+            color: Theme.color.accent
+        }
+    }
+    TextLabel {
+        anchors.right: parent.right
+        anchors.rightMargin: Theme.gapLarge
+        anchors.verticalCenter: badge.verticalCenter
+        text: qsTr("question %1 of %2").arg(root.question.number).arg(root.lessons.lesson.questions)
+        quiet: true
+        font.pixelSize: Theme.smallSize
+    }
+    LessonScroll {
+        id: scroll
+        x: Theme.gapLarge
+        y: badge.y + badge.height + Theme.gap
+        width: root.width - x
+        height: (buttons.visible ? buttons.y - Theme.gap : root.height - badge.y) - y
         contentHeight: page.height
-        // The line that urges stands last, and is brought into view.
-        onContentHeightChanged: if (root.lessons.urged) contentY = Math.max(0, contentHeight - height)
-        clip: true
-        interactive: contentHeight > height
-        boundsBehavior: Flickable.StopAtBounds
+        onWidthChanged: refit.ask()
+        onHeightChanged: refit.ask()
+
         Column {
             id: page
-            width: room.width
-            spacing: Theme.gap
-            Item {
-                width: parent.width
-                height: kind.height + Theme.gapSmall
-                Rectangle {
-                    id: kind
-                    width: name.implicitWidth + 2 * Theme.gapLarge
-                    height: Theme.bodySize * 1.8
-                    radius: height / 2
-                    color: Theme.color.selection
-                    TextLabel {
-                        id: name
-                        anchors.centerIn: parent
-                        text: root.asking ? (root.predicting ? qsTr("Predict") : qsTr("Question"))
-                            : !root.lessons.revealed ? qsTr("Watch the cluster") : root.predicting ? qsTr("What happened") : qsTr("The answer")
-                        font.weight: Font.DemiBold
-                        color: Theme.color.accent
-                    }
-                }
-                TextLabel {
-                    anchors { right: parent.right; verticalCenter: kind.verticalCenter }
-                    text: qsTr("question %1 of %2").arg(root.lessons.questionNumber).arg(root.lessons.questions)
-                    quiet: true
-                }
-            }
-            TextLabel {
+            width: scroll.innerWidth
+            spacing: root.paddings[root.density]
+
+            WrappedLabel {
                 objectName: "lessonQuestion"
                 width: parent.width
-                text: root.lessons.question
-                font.pixelSize: Math.round(1.18 * Theme.headingSize)
+                text: root.question.text
+                font.pixelSize: Math.round(root.questionSizes[root.density])
                 font.weight: Font.DemiBold
-                wrapMode: Text.Wrap
-                elide: Text.ElideNone
-                bottomPadding: Theme.gap
             }
-            LessonChoices { id: choices; width: parent.width; lessons: root.lessons; open: true }
-            TextLabel {
+            LessonChoices {
+                id: choices
                 width: parent.width
-                visible: root.asking && (root.predicting || root.lessons.urged)
-                text: root.lessons.urged ? qsTr("Choose an answer first, or press “Reveal” again to skip.") : qsTr("Nothing happens until you press “Reveal”.")
-                onTextChanged: room.contentY = 0
-                color: root.lessons.urged ? Theme.color.warning : Theme.color.dim
-                wrapMode: Text.Wrap
-                elide: Text.ElideNone
+                spacing: Math.min(Theme.gap, page.spacing)
+                lessons: root.lessons
+                counting: countHands.checked
+                textSize: Math.round(root.choiceSizes[root.density])
+                choicePadding: page.spacing
+                onCountingChanged: refit.ask()
             }
         }
     }
     Row {
-        id: foot
-        anchors { right: parent.right; bottom: parent.bottom; margins: Theme.gapLarge }
-        visible: root.asking
+        id: buttons
+        anchors.right: parent.right
+        anchors.rightMargin: Theme.gapLarge
+        y: root.height - height - badge.y
+        visible: root.asking && root.buttonsShown
         spacing: Theme.gap
+
+        CountHandsButton { id: countHands }
         PushButton {
-            objectName: "lessonCount"
-            text: qsTr("Count hands")
-            checked: choices.counting
-            hint: qsTr("Have the class vote, discuss and vote again, and enter the number of raised hands each time")
-            onClicked: choices.counting = !choices.counting
+            objectName: "lessonReveal"
+            text: qsTr("Reveal")
+            primary: true
+            hint: qsTr("→ or Page Down")
+            onClicked: root.lessons.reveal()
         }
-        PushButton { objectName: "lessonReveal"; text: qsTr("Reveal"); primary: true; hint: qsTr("→ or Page Down"); onClicked: root.lessons.reveal() }
     }
 }

@@ -1,50 +1,66 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// How many hands of a class went up for a choice, before it talked about the question or after: a bar, and the number,
-// which is typed in.
+// LessonVotes shows how many students voted for a choice in one round. While the question is open, the number can be
+// typed in.
 import QtQuick
 import Raftarium.Theme
+import Raftarium.Widgets
 
-Row {
+Item {
     id: root
 
-    required property bool after
-    required property int votes  // -1: not counted
-    required property bool open
-    required property int most   // a whole bar
-    signal counted(int votes)
+    required property bool afterDiscussion
+    required property int votes  // -1 if they were not counted
+    required property int maxVotes
+    required property bool editable
+    signal edited(int votes)
 
-    readonly property string name: after ? qsTr("after discussion") : qsTr("before discussion")
-    spacing: Theme.gap
+    implicitHeight: editable ? Math.ceil(1.55 * Theme.bodySize) : label.implicitHeight
 
-    TextLabel { id: label; anchors.verticalCenter: parent.verticalCenter; width: 7.6 * Theme.smallSize; text: root.name; quiet: !root.after; font.pixelSize: Theme.smallSize }
-    Rectangle {
+    TextLabel {
+        id: label
         anchors.verticalCenter: parent.verticalCenter
-        width: parent.width - label.width - number.width - 2 * Theme.gap
-        height: 9 * Theme.u
-        radius: height / 2
-        color: Theme.color.track
-        Rectangle {
-            width: parent.width * Math.max(0, root.votes) / root.most
-            height: parent.height
-            radius: height / 2
-            color: root.after ? Theme.color.accent : "transparent"
-            border.width: root.votes > 0 ? 1 : 0
-            border.color: root.after ? Theme.color.accent : Theme.color.text
-            Behavior on width { NumberAnimation { duration: Theme.moveMs } }
-        }
+        text: root.afterDiscussion ? qsTr("2nd vote") : qsTr("1st vote")
+        quiet: !root.afterDiscussion
+        font.pixelSize: Theme.smallSize
+    }
+    ProgressTrack {
+        anchors.verticalCenter: parent.verticalCenter
+        x: label.width + Theme.gap
+        width: (root.editable ? field.x : count.x) - x - Theme.gap
+        visible: width > 2 * Theme.gap && root.votes > 0
+        fraction: root.votes / root.maxVotes
+        opacity: root.afterDiscussion ? 1 : 0.55
+    }
+    TextLabel {
+        id: count
+        anchors.right: parent.right
+        anchors.verticalCenter: parent.verticalCenter
+        visible: !root.editable
+        text: root.votes >= 0 ? root.votes : "–"
+        isData: true
+        fixed: true
+        font.pixelSize: Theme.smallSize
     }
     Field {
-        id: number
-        objectName: root.after ? "votesAfter" : "votesBefore"
+        id: field
+        objectName: root.afterDiscussion ? "votesAfter" : "votesBefore"
+        anchors.right: parent.right
         width: 52 * Theme.u
-        enabled: root.open
-        validator: IntValidator { bottom: 0; top: 9999 }
+        height: root.height
+        topPadding: 0
+        bottomPadding: 0
+        visible: root.editable
+        validator: IntValidator {
+            bottom: 0
+            top: 9999
+        }
         inputMethodHints: Qt.ImhDigitsOnly
-        Accessible.name: root.name
-        // Not bound: what is being typed stays as it is.
-        Component.onCompleted: if (root.votes >= 0) text = root.votes
-        onTextEdited: root.counted(Number(text))
+        Accessible.name: root.afterDiscussion ? qsTr("after discussion") : qsTr("before discussion")
+        // The text is not bound, so that typing is not disturbed.
+        onVisibleChanged: text = root.votes >= 0 ? root.votes : ""
+        Component.onCompleted: text = root.votes >= 0 ? root.votes : ""
+        onTextEdited: root.edited(Number(text))
     }
 }

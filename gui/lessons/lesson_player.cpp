@@ -3,12 +3,8 @@
 
 #include "gui/lessons/lesson_player.h"
 
-#include "cluster/control/controller.h"
-#include "cluster/control/spec/pace.h"
 #include "cluster/lesson/library.h"
 #include "gui/models/text/say.h"
-
-#include <QMetaObject>
 
 #include <algorithm>
 #include <utility>
@@ -16,17 +12,9 @@
 namespace raftarium::gui {
 namespace {
 
-constexpr int kLookEveryMs = 100;
-
-// What most hands went up for; nullopt: nobody counted, or there is no such choice.
-std::optional<std::size_t> mostVoted(const lesson::Answer& mark) {
-    for (const std::vector<int>& votes : {mark.after, mark.before}) {
-        const auto most = std::max_element(votes.begin(), votes.end());
-        if (most != votes.end() && *most > 0 && std::count(votes.begin(), votes.end(), *most) == 1)
-            return static_cast<std::size_t>(most - votes.begin());
-    }
-    return std::nullopt;
-}
+constexpr int kLessonPollMs = 100;
+// A key press this soon after a change on screen was not a response to that change.
+constexpr observe::TimeNs kReactionNs = 500'000'000;
 
 }  // namespace
 
@@ -34,254 +22,244 @@ LessonPlayer::LessonPlayer(Session& session, Session::Clock clock, std::unique_p
     : QObject(parent),
       m_session(session),
       m_clock(std::move(clock)),
-      m_progress(std::move(store)),
-      m_fewerStops(m_progress.fewerStops()) {
-    m_worker.setMaxThreadCount(1);  // lines are done in their order
-    m_timer.setInterval(kLookEveryMs);
-    connect(&m_timer, &QTimer::timeout, this, &LessonPlayer::look);
+      m_catalog(std::move(store), this),
+      m_question(this),
+      m_view(session) {
+    m_worker.setMaxThreadCount(1);  // commands run in order
+    m_timer.setInterval(kLessonPollMs);
+    connect(&m_timer, &QTimer::timeout, this, &LessonPlayer::poll);
+    connect(&m_question, &QuestionModel::saveFailed, this,
+            [this](const QString& message) { m_session.actions()->say(message, {}, true); });
+    connect(&m_question, &QuestionModel::choicesChanged, this, [this] {
+        if (std::exchange(m_playback.skipPromptNs, std::nullopt)) publish();
+    });
     m_session.actions()->setObjection(this, [this] { return whyNoAction(); });
 }
 
 LessonPlayer::~LessonPlayer() {
     m_session.actions()->setObjection(this, {});
-    m_performer.reset();
+    m_runner.reset();
     m_worker.waitForDone();
 }
 
 void LessonPlayer::setLanguage(const QString& name) {
-    m_language = name.toStdString();
-    emit allChanged();
-    emit changed();
+    m_catalog.setLanguage(name.toStdString());
+    if (m_runner) m_playback.row = m_catalog.describe(m_runner->run().lesson());
+    publish();
 }
 
-QString LessonPlayer::inLanguage(const base::LocalizedText& words) const {
-    // "x = 5" stays together at the end of a line.
-    return QString::fromStdString(words.in(m_language)).replace(QLatin1String(" = "), QStringLiteral("\u00A0=\u00A0"));
-}
-
-void LessonPlayer::setFewerStops(bool on) {
-    m_fewerStops = on;
-    m_progress.setFewerStops(on);
-    emit allChanged();
-}
-
-void LessonPlayer::declineOffer() {
-    m_progress.setOffered();
-    emit allChanged();
-}
-
-void LessonPlayer::open(const QString& wanted, int step) {
-    if (const base::Status opened = tryOpen(wanted, step); !opened)
+void LessonPlayer::open(const QString& source, int step) {
+    if (const base::Status opened = tryOpen(source, step); !opened)
         m_session.actions()->say(say(opened.error()), {}, true);
 }
 
-base::Status LessonPlayer::tryOpen(const QString& wanted, int step) {
-    auto found = lesson::findLesson(wanted.toStdString());
+base::Status LessonPlayer::tryOpen(const QString& source, int step) {
+    auto found = lesson::findLesson(source.toStdString());
     if (!found) return found.error();
     drop();
-    ++m_opened;
-    m_wanted = wanted;
-    m_earlier = m_progress.of(found->name).marks;
-    m_hurryTo = static_cast<std::size_t>(std::clamp(step, 1, static_cast<int>(found->steps.size())) - 1);
-    control::CreateOptions cluster = found->cluster;
-    if (m_hurryTo > 0 && found->played.empty()) cluster.pace = control::PacePreset::etcd;
-    m_run.emplace(std::move(*found));
-    m_run->setFastForward(m_hurryTo > 0);
-    m_progress.setOffered();
-    emit allChanged();
-    emit changed();
-    emit clusterAsked(cluster);
+    m_view.reset();
+    m_playback.source = source;
+    m_playback.row = m_catalog.describe(*found);
+    const auto resumeStep = static_cast<std::size_t>(std::clamp(step, 1, m_playback.row.steps) - 1);
+    std::vector<lesson::Answer> answers = m_catalog.progressOf(found->name).marks;
+    m_runner = std::make_unique<LessonRunner>(std::move(*found), resumeStep, std::move(answers), m_worker);
+    connect(m_runner.get(), &LessonRunner::commandFinished, this, &LessonPlayer::poll);
+    m_catalog.declineOffer();
+    publish();
+    emit clusterRequested(m_runner->clusterOptions());
     return {};
 }
 
 void LessonPlayer::start() {
-    if (!m_run || m_performer) return;
-    auto cluster = control::joinCluster(m_run->lesson().cluster.name);
-    if (!cluster) {
-        m_session.actions()->say(say(cluster.error()), {}, true);
+    if (!m_runner || m_runner->connected()) return;
+    if (const base::Status connected = m_runner->connectToCluster(); !connected) {
+        m_session.fail(say(connected.error()));
         return;
     }
-    m_performer = std::make_shared<lesson::CommandExecutor>(std::move(*cluster));
     m_timer.start();
 }
 
-void LessonPlayer::drop() {
-    if (!m_run) return;
-    keepPlace();
-    m_timer.stop();
-    m_run.reset();
-    m_told.clear();
-    m_log = {};
-    m_said.clear();
-    m_back = 0;
-    m_joining = m_urged = m_arrived = m_lasting = false;
-    m_movedNs = m_workNs = 0;
-    m_seen = {0, Phase::starting};
-    m_hint.reset();
-    m_pointed = {};
-    m_disc.clear();
-    m_shownChoice = {};
-    m_session.views()->clear();
-    // It may wait for calls that end with the cluster.
-    m_worker.start([performer = std::exchange(m_performer, nullptr)]() mutable { performer.reset(); });
-    emit allChanged();
-    emit changed();
-}
-
-// Where to go on, should the learner come back.
-void LessonPlayer::keepPlace() {
-    LessonProgress::Place place = m_progress.of(m_run->lesson().name);
-    if (m_run->phase() == Phase::ended) {
-        place = {true, 0, {}};
-    } else {
-        const std::size_t at = std::max(m_run->step(), m_hurryTo);
-        place.step = at == 0 ? 0 : static_cast<int>(at) + 1;
-        place.marks = m_run->answers();
-        for (std::size_t i = place.marks.size(); i < m_earlier.size(); ++i) place.marks.push_back(m_earlier[i]);
-    }
-    m_progress.keep(m_run->lesson().name, place);
-}
-
 void LessonPlayer::leave() {
-    if (!m_run) return;
+    if (!m_runner) return;
     drop();
     emit left();
 }
 
-void LessonPlayer::restore() {
-    if (m_run) open(QString(m_wanted), step());
+void LessonPlayer::drop() {
+    if (!m_runner) return;
+    saveProgress();
+    m_timer.stop();
+    const auto runner = std::move(m_runner);  // the question model points to its run until publish()
+    m_playback = {};
+    m_view.reset();
+    publish();
 }
 
-void LessonPlayer::look() {
-    if (!m_run || !m_performer) return;
-    m_run->update(m_session.history().live(), m_clock());
-    noteSaid();
-    if (m_hurryTo > 0 && (m_run->step() >= m_hurryTo || m_run->phase() == Phase::failed)) {
-        m_hurryTo = 0;
-        m_run->setFastForward(false);
-        // A schedule keeps the pace that it has set.
-        if (m_run->lesson().played.empty())
-            perform("pace " + std::string(control::paceName(m_run->lesson().cluster.pace)));
-        emit changed();
+void LessonPlayer::saveProgress() {
+    const std::string& lessonName = m_runner->run().lesson().name;
+    LessonProgress::Place place{.done = true, .step = 0, .marks = {}};
+    if (m_runner->run().phase() != Phase::ended) {
+        const bool started = m_runner->step() > 0 && (m_runner->resuming() || !m_runner->settingUp());
+        place = {m_catalog.progressOf(lessonName).done, started ? step() : 0, m_runner->answers()};
     }
-    work();
-    noteChange();
-    noteWork();
-    hurry();
+    m_catalog.saveProgress(lessonName, std::move(place));
 }
 
-void LessonPlayer::work() {
-    const auto deed = m_run->takeCommand();
-    if (!deed) return;
-    m_worker.start([this, performer = m_performer, deed = *deed, opened = m_opened]() mutable {
-        const lesson::CommandResult outcome = performer->execute(deed);
-        performer.reset();
-        QMetaObject::invokeMethod(
-            this,
-            [this, outcome, opened] {
-                if (!m_run || opened != m_opened) return;
-                m_run->finishCommand(outcome);
-                look();
-            },
-            Qt::QueuedConnection);
-    });
+void LessonPlayer::poll() {
+    if (!m_runner || !m_runner->connected()) return;
+    m_runner->update(m_session.history().live(), m_clock());
+    followRun();
+    publish();
+    if (!m_runner) return;  // a receiver closed the lesson
+    m_runner->replayStep();
+    if (m_playback.queue.due(m_clock())) advance();
 }
 
-// A line that is not the lesson's own.
-void LessonPlayer::perform(const std::string& line) {
-    m_worker.start([performer = m_performer, deed = *lesson::Command::parse(line)]() mutable {
-        (void)performer->execute(deed);
-        performer.reset();
-    });
-}
-
-// Does what the learner did, until the step where the lesson was left.
-void LessonPlayer::hurry() {
-    if (m_hurryTo == 0) return;
-    if (m_run->phase() == Phase::caption) {
-        m_run->next();
-    } else if (m_run->phase() == Phase::task) {
-        m_run->showSolution();
-    } else if (m_run->phase() == Phase::question) {
-        const std::size_t question = m_run->answers().size() - 1;
-        const lesson::Answer earlier = question < m_earlier.size() ? m_earlier[question] : lesson::Answer();
-        for (std::size_t i = 0; i < earlier.before.size(); ++i) m_run->setVotes(i, false, earlier.before[i]);
-        for (std::size_t i = 0; i < earlier.after.size(); ++i) m_run->setVotes(i, true, earlier.after[i]);
-        if (earlier.chosen) m_run->answer(*earlier.chosen);
-        m_run->revealAnyway();
+// Brings the session up to date with the run.
+void LessonPlayer::followRun() {
+    const lesson::Run& run = m_runner->run();
+    const auto position = std::pair(run.step(), run.phase());
+    const auto previous = std::exchange(m_playback.position, position);
+    const auto isBusy = [](Phase phase) { return phase == Phase::executing || phase == Phase::waiting; };
+    const bool newStep = position.first != previous.first || previous.second == Phase::starting;
+    const observe::TimeNs edgeNs = m_session.player()->edgeNs();
+    if (!isBusy(previous.second) && (isBusy(run.phase()) || newStep)) m_playback.stepStartNs = edgeNs;
+    if (!m_runner->settingUp() && !std::exchange(m_playback.setupEnded, true)) {
+        m_session.beginAt(edgeNs);
+        m_playback.stepStartNs = run.phase() == Phase::caption ? 0 : edgeNs;
     }
+    if (auto recorded = m_playback.setupEnded ? m_playback.log.look(run, m_clock()) : std::nullopt) {
+        m_playback.recorded.push_back(std::move(*recorded));
+        m_session.views()->setCaptions(m_playback.recorded);
+    }
+    if (position == previous) return;
+    // A step without text can begin and end within one update. Its view still applies to the steps after it.
+    const std::size_t firstUnseen = previous.first + (previous.second == Phase::starting ? 0 : 1);
+    if (run.phase() == Phase::starting ? run.step() > firstUnseen : newStep) beginStep();
+    if (run.phase() == Phase::caption) addCaption();
+}
+
+void LessonPlayer::beginStep() {
+    const lesson::View view = m_runner->run().view();
+    const bool task = m_runner->run().phase() != Phase::starting && !m_runner->run().current().task.empty();
+    m_playback.solving = false;
+    if (!view.picture.empty() || !view.tab.empty())
+        emit viewRequested(QString::fromStdString(view.picture), QString::fromStdString(view.tab), task);
+    else if (task)
+        emit viewRequested(QStringLiteral("ring"), {}, task);  // the ring has nodes to click
+    m_view.beginStep(view);
+}
+
+void LessonPlayer::addCaption() {
+    lesson::Run& run = m_runner->run();
+    const observe::TimeNs edgeNs = m_session.player()->edgeNs();
+    m_playback.captions.add(run, m_playback.stepStartNs, edgeNs);
+    m_view.select(run.view());
+    if (m_runner->resuming()) return;
+    if (m_catalog.fewerStops() && m_playback.captions.mergeWithNext(run)) {
+        run.next();
+    } else if (run.view().pause && !m_playback.captions.reviewing()) {
+        m_session.player()->pause();
+        m_session.player()->seek(edgeNs);  // the playhead was a moment behind
+    }
+}
+
+void LessonPlayer::next() {
+    const bool justAppeared = m_playback.afterWait && m_clock() - m_playback.stateSinceNs < kReactionNs;
+    if (state() == Running || (state() == Task && m_playback.solving) || (state() == Reading && justAppeared))
+        queueNext();
+    else if (state() == Reading || state() == Reviewing)
+        advance();
+    else if (state() == Asking && (m_question.settleAnswer() || skipConfirmed()))
+        reveal();
+    else if (state() == Task && skipConfirmed())
+        showSolution();
+}
+
+void LessonPlayer::queueNext() {
+    m_playback.queue.push();
+    m_runner->run().skipReadingTime();
+    poll();
+}
+
+// The first call shows a prompt. A later call confirms, unless it comes too soon for the prompt to have been seen.
+bool LessonPlayer::skipConfirmed() {
+    if (m_playback.skipPromptNs && m_clock() - *m_playback.skipPromptNs >= kReactionNs) return true;
+    m_playback.skipPromptNs = m_clock();
+    publish();
+    return false;
+}
+
+void LessonPlayer::advance() {
+    if (state() != Reading && state() != Reviewing) return;
+    m_playback.queue.clear();
+    if (state() == Reading) m_runner->run().next();
+    m_playback.captions.goForward();
+    if (m_playback.captions.reviewing())
+        m_session.player()->seek(m_playback.captions.shown()->endNs);
+    else
+        m_session.player()->follow();
+    publish();
+    poll();
 }
 
 void LessonPlayer::goBack() {
     if (!canGoBack()) return;
-    ++m_back;
-    m_session.player()->pause();
-    m_session.player()->seek(shownCaption()->atNs);
-    showViewOptions();
-    emit changed();
-}
-
-void LessonPlayer::goOn() {
-    if (!canGoOn()) return;
-    if (m_back > 1) {
-        --m_back;
-        m_session.player()->seek(shownCaption()->atNs);
+    if (m_playback.queue.queued()) {
+        m_playback.queue.clear();
     } else {
-        m_session.player()->follow();
-        if (m_back == 0) m_run->next();
-        m_back = 0;
-        if (m_run->phase() == Phase::ended) keepPlace();
-        look();
+        m_playback.captions.goBack();
+        m_session.player()->pause();
+        m_session.player()->seek(m_playback.captions.shown()->endNs);
     }
-    if (m_run) showViewOptions();
-    emit changed();
-}
-
-void LessonPlayer::answer(int choice) {
-    if (standing() != Asking || choice < 0) return;
-    m_urged = false;
-    m_run->answer(static_cast<std::size_t>(choice));
-    emit changed();
-}
-
-void LessonPlayer::count(int choice, bool afterTalking, int votes) {
-    if (!m_run || choice < 0) return;
-    m_run->setVotes(static_cast<std::size_t>(choice), afterTalking, votes);
-    emit changed();
+    publish();
 }
 
 void LessonPlayer::reveal() {
-    if (standing() != Asking) return;
-    if (!m_run->currentAnswer()->chosen)
-        if (const auto most = mostVoted(*m_run->currentAnswer())) m_run->answer(*most);
-    if (!m_run->currentAnswer()->chosen && !std::exchange(m_urged, true)) {
-        emit changed();
+    if (state() != Asking) return;
+    if (!m_question.settleAnswer() && !m_playback.skipPromptNs) {
+        m_playback.skipPromptNs = m_clock();
+        publish();
         return;
     }
-    m_urged = false;
     m_session.player()->follow();
-    m_run->revealAnyway();
-    look();
+    m_runner->run().revealAnyway();
+    poll();
 }
 
 void LessonPlayer::showSolution() {
-    if (standing() != Doing) return;
-    m_run->showSolution();
-    look();
+    if (state() != Task) return;
+    m_playback.solving = true;
+    m_playback.skipPromptNs.reset();
+    m_runner->run().showSolution();
+    poll();
 }
 
-void LessonPlayer::again() {
-    if (!m_run) return;
-    m_run->retry();
-    look();
+void LessonPlayer::retry() {
+    if (state() != Failed) return;
+    m_runner->run().retry();
+    poll();
 }
 
-// What is done while a question stands open would give the answer away, or make it wrong.
+void LessonPlayer::restartStep() {
+    if (m_runner) open(QString(m_playback.source), step());  // a copy, because open() resets m_playback
+}
+
+double LessonPlayer::replayStart() const {
+    return canReplay() ? static_cast<double>(m_playback.captions.shown()->startNs) : 0;
+}
+
+double LessonPlayer::replayEnd() const {
+    return canReplay() ? static_cast<double>(m_playback.captions.shown()->endNs) : 0;
+}
+
+// An action during a question could give the answer away or change it.
 QString LessonPlayer::whyNoAction() const {
-    if (!m_run) return {};
-    if (m_hurryTo > 0) return tr("The lesson is still replaying up to the step where you left off.");
-    if (!m_run->lesson().played.empty()) return tr("Nodes cannot be controlled while a schedule is playing.");
-    if (m_run->phase() == Phase::question)
+    if (!m_runner) return {};
+    if (state() == Preparing) return tr("The lesson is still preparing the cluster.");
+    if (state() == Resuming) return tr("The lesson is still replaying up to the step where you left off.");
+    if (!m_runner->run().lesson().played.empty()) return tr("Nodes cannot be controlled while a schedule is playing.");
+    if (m_runner->run().phase() == Phase::question)
         return tr("Answer the question first. You can control the cluster once the answer is revealed.");
     return {};
 }

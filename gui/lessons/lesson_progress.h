@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the app remembers of lessons from one run to the next: which were taken to their end, and where one was left,
-// with the answers given until then. A stored value that cannot be read counts as not stored. GUI thread.
+// LessonProgress stores which lessons were completed, and the step and answers of those that were left unfinished.
+// A stored value that cannot be read is ignored. It is used on the GUI thread.
 #pragma once
 
 #include "cluster/lesson/run.h"
@@ -22,20 +22,20 @@ public:
     static constexpr int kStepsMost = 999;
 
     struct Place {
-        bool done = false;                  // it was taken to its end once
-        int step = 0;                       // where to go on, from 1; 0: from the beginning
-        std::vector<lesson::Answer> marks;  // of the questions before, in their order: chosen, before and after alone
+        bool done = false;                  // it was completed at least once
+        int step = 0;                       // the step to resume at, from 1; 0 to start over
+        std::vector<lesson::Answer> marks;  // the answers so far; only chosen, before and after are stored
     };
 
-    // null: nothing is remembered after this.
+    // Without a store, progress lasts only until the app quits.
     explicit LessonProgress(std::unique_ptr<QSettings> store = nullptr) : m_store(std::move(store)) {}
 
     Place of(const std::string& name) const;
     void keep(const std::string& name, Place place);
 
-    bool fewerStops() const { return flag("fewerStops"); }  // LessonPlayer::fewerStops
+    bool fewerStops() const { return flag("fewerStops"); }  // see LessonCatalog
     void setFewerStops(bool on) { setFlag("fewerStops", on); }
-    // Somebody who opened the app for the first time was offered the first lesson, and has answered.
+    // Whether the user has responded to the first-run offer of a lesson.
     bool offered() const { return !m_store || flag("offered"); }
     void setOffered() { setFlag("offered", true); }
 
@@ -44,7 +44,7 @@ private:
     void setFlag(const char* key, bool on);
 
     std::unique_ptr<QSettings> m_store;
-    std::map<std::string, Place> m_places;  // kept since the start
+    std::map<std::string, Place> m_places;  // saved since the app started
 };
 
 }  // namespace raftarium::gui

@@ -84,12 +84,14 @@ void MatrixItem::frame() {
 void MatrixItem::arrange(qreal seconds, bool jumped) {
     const Theme& theme = *Theme::instance();
     const MatrixView before = std::exchange(m_frame.view, {});
-    m_frame.read(viewInputOf(*m_session, size()), {.unit = theme.u(),
-                                                   .body = qreal(theme.bodySize()),
-                                                   .small = qreal(theme.smallSize()),
-                                                   .top = m_top,
-                                                   .bottom = m_bottom,
-                                                   .title = qreal(theme.titleSize())});
+    ViewInput input = viewInputOf(*m_session, size());
+    input.selectedNode = m_session->roster()->markedId();
+    m_frame.read(input, {.unit = theme.u(),
+                         .body = qreal(theme.bodySize()),
+                         .small = qreal(theme.smallSize()),
+                         .top = m_top,
+                         .bottom = m_bottom,
+                         .title = qreal(theme.titleSize())});
 
     const bool still = jumped || theme.reducedMotion();
     const qreal share = still ? 1 : 1 - std::exp(-kApproach * seconds);

@@ -25,11 +25,13 @@ void addLane(std::vector<Roster::Lane>& lanes, observe::NodeId id, const QString
 }  // namespace
 
 void Roster::clear() {
+    const QString previous = selected();
     m_live = nullptr;
     m_nodes.clear();
     m_lanes.clear();
     m_endpoints.clear();
     m_firstMembers.clear();
+    if (selected() != previous) emit selectionChanged();
     emit changed();
 }
 
@@ -88,9 +90,11 @@ void Roster::refresh(const observe::ClusterState& live, const observe::ClusterSt
     std::sort(nodes.begin(), nodes.end(), byName<Node, Node>);
     std::sort(lanes.begin(), lanes.end(), byName<Lane, Lane>);
     if (nodes == m_nodes && lanes == m_lanes) return;
+    const QString previous = selected();
     m_nodes = std::move(nodes);
     m_lanes = std::move(lanes);
-    if (selectedId() == 0 && !m_nodes.empty()) select(m_nodes.front().name);
+    if (markedId() == 0 && !m_nodes.empty()) m_marked.clear();
+    if (selected() != previous) emit selectionChanged();
     emit changed();
 }
 
@@ -142,8 +146,8 @@ QStringList Roster::laneNames() const {
 }
 
 void Roster::select(const QString& name) {
-    if (name == m_selected) return;
-    m_selected = name;
+    if (name == m_marked) return;
+    m_marked = name;
     emit selectionChanged();
 }
 

@@ -25,7 +25,10 @@ class Roster : public QObject {
     Q_PROPERTY(QStringList names READ names NOTIFY changed)
     Q_PROPERTY(QStringList laneNames READ laneNames NOTIFY changed)
     Q_PROPERTY(bool tls READ tls NOTIFY changed)  // clients reach the members by TLS
+    // The node that panels show: the marked one, or by default the first.
     Q_PROPERTY(QString selected READ selected WRITE select NOTIFY selectionChanged)
+    // The node that the user or a lesson has selected, or an empty string. Only this one is highlighted.
+    Q_PROPERTY(QString marked READ marked NOTIFY selectionChanged)
 
 public:
     struct Node {
@@ -70,8 +73,10 @@ public:
     QStringList laneNames() const;
     bool tls() const;
 
-    QString selected() const { return m_selected; }
-    observe::NodeId selectedId() const { return idOf(m_selected); }
+    QString selected() const { return m_marked.isEmpty() && !m_nodes.empty() ? m_nodes.front().name : m_marked; }
+    observe::NodeId selectedId() const { return idOf(selected()); }
+    QString marked() const { return m_marked; }
+    observe::NodeId markedId() const { return idOf(m_marked); }
     Q_INVOKABLE void select(const QString& name);
 
 signals:
@@ -87,7 +92,7 @@ private:
     std::vector<Lane> m_lanes;
     std::vector<Endpoint> m_endpoints;
     std::set<observe::NodeId> m_firstMembers;  // of the first configuration known
-    QString m_selected;
+    QString m_marked;
 };
 
 }  // namespace raftarium::gui

@@ -93,6 +93,7 @@ void Session::reset() {
     m_marks.open({});
     m_feed.clear();
     m_beginNs = m_edgeNs = 0;
+    m_beginFixed = false;
     ++m_viewCount;
     m_cluster.reset();
     m_api.setEndpoints({});
@@ -140,6 +141,14 @@ void Session::startLive(const QString& clusterName, std::shared_ptr<control::Clu
     m_player.open(Player::Source::live, m_history.get(), m_beginNs);
     if (m_cluster) setEndpoints(Roster::endpointsOf(m_cluster->status()));
     emit phaseChanged();
+}
+
+void Session::beginAt(observe::TimeNs timeNs) {
+    if (m_phase != Live) return;
+    m_beginFixed = true;
+    m_beginNs = timeNs;
+    m_feed.setOrigin(m_beginNs);
+    m_player.follow();
 }
 
 void Session::release(const QObject* follower) {
@@ -240,7 +249,7 @@ void Session::take(std::vector<observe::Event> events) {
         m_links.add(event);
         m_feed.take(event, before);
     });
-    m_beginNs = m_phase == Live ? std::min(m_beginNs, m_history->beginNs()) : m_history->beginNs();
+    if (!m_beginFixed) m_beginNs = m_phase == Live ? std::min(m_beginNs, m_history->beginNs()) : m_history->beginNs();
     m_feed.setOrigin(m_beginNs);
     m_edgeNs = std::max(m_edgeNs, m_history->endNs());
 }

@@ -93,6 +93,8 @@ public:
     void startReplay(const QString& name, std::unique_ptr<observe::TraceReader> recording);
     // Replaces what was open with files on disk. OfflineSource::open() says which paths it accepts.
     void startOffline(const QString& name, const QStringList& paths);
+    // Makes a live session's timeline start at this time, which hides what happened before.
+    void beginAt(observe::TimeNs timeNs);
     Q_INVOKABLE void fail(const QString& text);
     // The members the running cluster has now, after startLive(): some joined, some are gone.
     void setEndpoints(std::vector<Roster::Endpoint> endpoints);
@@ -177,8 +179,9 @@ private:
     observe::TimeNs m_beginNs = 0, m_edgeNs = 0;
     std::uint64_t m_viewCount = 0;
     std::size_t m_viewPosition = 0;
-    qreal m_movingS = 0;  // see keepMoving()
-    bool m_asked = true;  // for a frame
+    qreal m_movingS = 0;        // see keepMoving()
+    bool m_asked = true;        // for a frame
+    bool m_beginFixed = false;  // see beginAt()
     Phase m_phase = Empty;
     QString m_phaseText, m_clusterName;
     std::shared_ptr<control::Cluster> m_cluster;

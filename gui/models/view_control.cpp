@@ -79,7 +79,7 @@ void ViewControl::followCaptions(observe::TimeNs now) {
         show(m_cues[cue].choice);
 }
 
-void ViewControl::save() { m_saved = Saved{m_view, m_roster.selected(), m_options, m_shownCue}; }
+void ViewControl::save() { m_saved = Saved{m_view, m_roster.marked(), m_options, m_shownCue}; }
 
 void ViewControl::restore() {
     const std::optional<Saved> saved = std::exchange(m_saved, std::nullopt);

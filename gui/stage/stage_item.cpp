@@ -105,6 +105,7 @@ void StageItem::updateScene(const ViewInput& input) {
 void StageItem::frame() {
     if (!m_session || width() <= 0 || height() <= 0 || !isVisible()) return;
     ViewInput input = viewInputOf(*m_session, size());
+    input.selectedNode = m_session->roster()->markedId();
     input.corner = m_corner;
     input.options = m_session->views()->optionsOf("ring");
     m_style.bottomReserve = m_bottomReserve;

@@ -44,7 +44,7 @@ Item {
                 isData: true
                 fixed: true
                 font.pixelSize: names.textSize
-                color: root.session.roster.selected === modelData ? Theme.color.accent : Theme.color.dim
+                color: root.session.roster.marked === modelData ? Theme.color.accent : Theme.color.dim
                 MouseArea { anchors.fill: parent; onClicked: root.session.roster.select(parent.modelData) }
             }
         }

@@ -42,6 +42,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_keyboard.cpp
   test_keys.cpp
   test_laboratory.cpp
+  test_lesson_flow.cpp
   test_lesson_player.cpp
   test_lettering.cpp
   test_log_matrix.cpp

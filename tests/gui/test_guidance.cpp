@@ -193,8 +193,8 @@ void TestGuidance::paletteFindsEverything() {
     for (const char* title : {"Ring", "Logs", "Space-time", "Storage", "Console", "Select n5", "quorum",
                               "Theme: Projector", "简体中文", "Cut n1 → n2", "Hold messages n2 → n1", "Recording…"})
         QVERIFY2(there.contains(QString::fromUtf8(title)), title);
-    for (const QVariant& lesson : m_lessons->all())
-        QVERIFY2(there.contains(lesson.toMap()[QStringLiteral("title")].toString()), "lessons");
+    for (const LessonRow& lesson : m_lessons->catalog()->lessons())
+        QVERIFY2(there.contains(lesson.title), "lessons");
     // A key that stands beside an entry is one of the window.
     QSet<QString> keys;
     for (const QObject* one : window()->findChildren<QObject*>())

@@ -1,23 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Lessons in the window, on real processes: to the end by keyboard alone, with a wrong answer and a refused action;
-// leaving and coming back; the mark sheet; and the window from before, which comes back with its cluster.
-#include "cluster/base/clock.h"
-#include "gui/app/lesson_cluster.h"
-#include "gui/app/window.h"
-#include "gui/theme/theme.h"
-#include "tests/gui/scene.h"
-#include "tests/gui/shown_item.h"
+// These tests play lessons in the window on real processes: by keyboard alone, resumed after leaving, with class votes,
+// and after a failed step.
+#include "tests/gui/lesson_fixture.h"
 #include "tests/runner/test_class.h"
 
-#include <QDir>
 #include <QFile>
 #include <QFileInfo>
-#include <QSettings>
 #include <QSignalSpy>
-#include <QStandardPaths>
-#include <QTemporaryDir>
 #include <QTest>
 
 using namespace raftarium;
@@ -59,20 +50,15 @@ misconceptions:
   - {wrong: {en: "Two may die.", zh_CN: "可以死两个。"}, right: {en: "One may.", zh_CN: "可以死一个。"}}
 )yaml";
 
-QStringList qmlWarnings;
-void keepQmlWarning(QtMsgType type, const QMessageLogContext&, const QString& text) {
-    if (type != QtDebugMsg && type != QtInfoMsg && text.contains(QLatin1String(".qml"))) qmlWarnings.append(text);
-}
-
 }  // namespace
 
-class TestLessonPlayer : public QObject {
+class TestLessonPlayer : public QObject, LessonFixture {
     Q_OBJECT
 
 private slots:
     void initTestCase();
-    void init();
-    void cleanup();
+    void init() { openWindow(); }
+    void cleanup() { closeWindow(); }
     void byKeyboardAlone();
     void leftAndTakenUpAgain();
     void handsAreCounted_data();
@@ -84,80 +70,18 @@ private slots:
     void badProgressCountsAsNone();
 
 private:
-    std::unique_ptr<QSettings> store() const {
-        return std::make_unique<QSettings>(m_directory.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
-    }
     QString file() const { return m_directory.filePath(QStringLiteral("short.yaml")); }
-    void press(Qt::Key key) { QTest::keyClick(m_window->window(), key); }
-    bool reaches(LessonPlayer::Standing standing) {
-        return QTest::qWaitFor([&] { return m_lessons->standing() == standing; }, kWithinMs);
+    // A press right after a long wait is only queued, and these tests do not wait for the reading time.
+    void pressNext(Qt::Key key = Qt::Key_Right) {
+        press(key);
+        if (m_lessons->nextQueued()) m_lessons->advance();
     }
-    // The visible item of this name; null if there is none.
-    QQuickItem* item(const char* name) const { return shownItem(m_window->window()->contentItem(), name); }
-    QString shown(const char* name) const {
-        const QQuickItem* found = item(name);
-        return found == nullptr ? QString() : found->property("text").toString();
-    }
-    void click(const char* name) {
-        const QQuickItem* found = item(name);
-        QVERIFY2(found, name);
-        QVERIFY(!m_window->window()->grabWindow().isNull());  // then all stands in its place
-        const QPointF centre = found->mapToScene(QPointF(found->width() / 2, found->height() / 2));
-        QTest::mouseClick(m_window->window(), Qt::LeftButton, {}, centre.toPoint());
-    }
-    bool pane(const char* name) const { return m_window->window()->property(name).toBool(); }
-
-    QTemporaryDir m_directory;
-    std::unique_ptr<Session> m_session;
-    std::unique_ptr<ClusterOpener> m_opener;
-    std::unique_ptr<ClusterLink> m_link;
-    std::unique_ptr<MainWindow> m_window;
-    std::unique_ptr<LessonPlayer> m_lessons;
-    std::unique_ptr<Laboratory> m_laboratory;
-    std::unique_ptr<LessonCluster> m_clusters;
 };
 
 void TestLessonPlayer::initTestCase() {
-    RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node")),
-                           "raftarium-node is not built");
-    QVERIFY(m_directory.isValid());
-    for (const char* name : {"XDG_DATA_HOME", "XDG_RUNTIME_DIR", "HOME"}) qputenv(name, m_directory.path().toUtf8());
-    QFile lesson(file());
-    QVERIFY(lesson.open(QIODevice::WriteOnly) && lesson.write(kLesson) > 0);
-}
-
-void TestLessonPlayer::init() {
-    qmlWarnings.clear();
-    qInstallMessageHandler(keepQmlWarning);
-    const auto clock = [] { return base::SystemClock().monotonicNow(); };
-    OpenRequest home;
-    home.name = "home";
-    home.create.nodes = 1;
-    home.create.pace = control::PacePreset::etcd;
-    home.firstWrites = false;
-    m_session = std::make_unique<Session>(clock);
-    m_opener = std::make_unique<ClusterOpener>();
-    m_link = std::make_unique<ClusterLink>(m_session.get());
-    m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1500, 900));
-    QVERIFY(m_window->window());
-    m_lessons = std::make_unique<LessonPlayer>(*m_session, clock, store());
-    m_laboratory = std::make_unique<Laboratory>(*m_session, clock);
-    m_clusters = std::make_unique<LessonCluster>(*m_lessons, *m_laboratory, *m_link, *m_session, home);
-    m_window->window()->setProperty("lessons", QVariant::fromValue(m_lessons.get()));
-    QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
-}
-
-void TestLessonPlayer::cleanup() {
-    (void)m_clusters->end();
-    m_link->close();
-    m_window.reset();
-    m_clusters.reset();
-    m_laboratory.reset();
-    m_lessons.reset();
-    m_link.reset();
-    m_session.reset();
-    qInstallMessageHandler(nullptr);
-    QVERIFY2(qmlWarnings.isEmpty(), qPrintable(qmlWarnings.join(QLatin1Char('\n'))));
+    RAFTARIUM_SKIP_WITHOUT(nodeIsBuilt(), "raftarium-node is not built");
+    useTemporaryHome();
+    QVERIFY(!writeLesson("short.yaml", kLesson).isEmpty());
 }
 
 void TestLessonPlayer::byKeyboardAlone() {
@@ -166,7 +90,7 @@ void TestLessonPlayer::byKeyboardAlone() {
     m_lessons->open(file());
     QCOMPARE(m_lessons->caption(), QStringLiteral("A short one"));
     QVERIFY2(!pane("controlsShown"), "the picture has the room");
-    QVERIFY(reaches(LessonPlayer::Told));
+    QVERIFY(reaches(LessonPlayer::Reading));
     QCOMPARE(m_session->clusterName(), QStringLiteral("lesson-short"));
     const QString leader = m_session->roster()->selected();
     QCOMPARE(m_lessons->caption(), leader + QStringLiteral(" leads."));
@@ -176,22 +100,22 @@ void TestLessonPlayer::byKeyboardAlone() {
     QCOMPARE(m_lessons->caption(), leader + QStringLiteral(" 领导。"));
     m_lessons->setLanguage(QStringLiteral("en"));
 
-    press(Qt::Key_PageDown);
-    QVERIFY(reaches(LessonPlayer::Told));
+    pressNext(Qt::Key_PageDown);
+    QVERIFY(reaches(LessonPlayer::Reading));
     QVERIFY2(pane("inspectorShown"), "the step is about a tab");
     QVERIFY2(m_session->selection()->any(), "and about an entry");
 
     // Back to the caption before, and to the cluster as it was then.
     press(Qt::Key_Left);
-    QCOMPARE(m_lessons->standing(), LessonPlayer::Earlier);
+    QCOMPARE(m_lessons->state(), LessonPlayer::Reviewing);
     QVERIFY(m_session->player()->past() && !m_lessons->canGoBack());
     QCOMPARE(m_lessons->caption(), leader + QStringLiteral(" leads."));
-    press(Qt::Key_Right);
+    pressNext();
     QVERIFY(m_session->player()->following());
     QCOMPARE(m_lessons->caption(), QStringLiteral("x is written."));
 
     // A question: nothing can be done to the cluster, and it is revealed only when something was predicted.
-    press(Qt::Key_Right);
+    pressNext();
     QVERIFY(reaches(LessonPlayer::Asking));
     QTRY_COMPARE(shown("lessonQuestion"), QStringLiteral("What is x?"));
     // The question brings another view, which the previous caption does not describe.
@@ -200,41 +124,41 @@ void TestLessonPlayer::byKeyboardAlone() {
     press(Qt::Key_K);
     QTRY_VERIFY(shown("lessonNotice").contains(QStringLiteral("Answer the question first")));
     press(Qt::Key_PageDown);
-    QVERIFY(m_lessons->urged() && m_lessons->standing() == LessonPlayer::Asking);
+    QVERIFY(m_lessons->confirmingSkip() && m_lessons->state() == LessonPlayer::Asking);
     press(Qt::Key_Down);
     press(Qt::Key_B);
-    QVERIFY(m_lessons->choices()[1].toMap()[QStringLiteral("chosen")].toBool());
+    QVERIFY(m_lessons->question()->choices()[1].chosen);
     press(Qt::Key_PageDown);
-    QVERIFY(reaches(LessonPlayer::Told));
+    QVERIFY(reaches(LessonPlayer::Reading));
     QCOMPARE(m_lessons->caption(), QStringLiteral("It is 5."));
-    QVERIFY(m_lessons->choices()[0].toMap()[QStringLiteral("actual")].toBool());
+    QVERIFY(m_lessons->question()->choices()[0].correct);
     QVERIFY2(!pane("inspectorShown"), "the ring has the room again");
 
     // A task: the leader is refused nothing, so whoever dies, the task counts what came of it.
-    press(Qt::Key_Right);
-    QVERIFY(reaches(LessonPlayer::Doing));
+    pressNext();
+    QVERIFY(reaches(LessonPlayer::Task));
     press(leader == QStringLiteral("n3") ? Qt::Key_2 : Qt::Key_3);
     press(Qt::Key_K);
-    QVERIFY(reaches(LessonPlayer::Told));
+    QVERIFY(reaches(LessonPlayer::Reading));
     QCOMPARE(m_lessons->caption(), QStringLiteral("Two are left."));
 
-    press(Qt::Key_Right);
+    pressNext();
     QVERIFY(reaches(LessonPlayer::Asking));
     QCOMPARE(m_lessons->caption(), QStringLiteral("Two are left."));  // the view is the same
     press(Qt::Key_A);
-    press(Qt::Key_Right);
-    QVERIFY(reaches(LessonPlayer::Told));
-    press(Qt::Key_Right);
-    QCOMPARE(m_lessons->standing(), LessonPlayer::Ended);
+    pressNext();
+    QVERIFY(reaches(LessonPlayer::Reading));
+    pressNext();
+    QCOMPARE(m_lessons->state(), LessonPlayer::Finished);
     QTRY_COMPARE(shown("lessonEnd"), QStringLiteral("1 of 2 correct"));
-    QFile sheet(m_lessons->saveMarks(QStringLiteral(" Li Lei ")));
+    QFile sheet(m_lessons->question()->saveResults(QStringLiteral(" Li Lei ")));
     QVERIFY(sheet.open(QIODevice::ReadOnly));
     const QString text = QString::fromUtf8(sheet.readAll());
     QVERIFY2(text.contains(QStringLiteral("Name: Li Lei\n")) &&
                  text.contains(QStringLiteral("B  Nothing  [predicted]")) &&
                  text.contains(QStringLiteral("A  5  [correct]")),
              qPrintable(text));
-    QVERIFY2(m_lessons->saveMarks({}) != sheet.fileName(), "a second sheet does not replace the first");
+    QVERIFY2(m_lessons->question()->saveResults({}) != sheet.fileName(), "a second sheet does not replace the first");
 
     m_lessons->leave();
     QTRY_COMPARE_WITH_TIMEOUT(m_session->clusterName(), QStringLiteral("home"), kWithinMs);
@@ -246,28 +170,28 @@ void TestLessonPlayer::byKeyboardAlone() {
 
 void TestLessonPlayer::leftAndTakenUpAgain() {
     m_lessons->open(file());
-    QVERIFY(reaches(LessonPlayer::Told));
-    m_lessons->goOn();
-    QVERIFY(reaches(LessonPlayer::Told));
-    m_lessons->goOn();
+    QVERIFY(reaches(LessonPlayer::Reading));
+    m_lessons->advance();
+    QVERIFY(reaches(LessonPlayer::Reading));
+    m_lessons->advance();
     QVERIFY(reaches(LessonPlayer::Asking));
-    m_lessons->count(0, false, 14);
-    m_lessons->count(1, false, 17);
+    m_lessons->question()->setVotes(0, false, 14);
+    m_lessons->question()->setVotes(1, false, 17);
     m_lessons->reveal();  // what most hands went up for
-    QVERIFY(reaches(LessonPlayer::Told));
-    m_lessons->goOn();
-    QVERIFY(reaches(LessonPlayer::Doing));
+    QVERIFY(reaches(LessonPlayer::Reading));
+    m_lessons->advance();
+    QVERIFY(reaches(LessonPlayer::Task));
     m_lessons->leave();
     QCOMPARE(LessonProgress(store()).of("short").step, 4);
 
-    QSignalSpy arrived(m_lessons.get(), &LessonPlayer::arrived);
+    QSignalSpy ready(m_lessons.get(), &LessonPlayer::ready);
     m_lessons->open(file(), 4);
-    QCOMPARE(m_lessons->standing(), LessonPlayer::Returning);
-    QVERIFY(reaches(LessonPlayer::Doing));
-    QCOMPARE(arrived.count(), 1);
-    QCOMPARE(m_lessons->marks()[0].toMap()[QStringLiteral("chosen")].toString(), QStringLiteral("B"));
+    QCOMPARE(m_lessons->state(), LessonPlayer::Resuming);
+    QVERIFY(reaches(LessonPlayer::Task));
+    QCOMPARE(ready.count(), 1);
+    QCOMPARE(m_lessons->question()->results()[0].chosenLetter, QStringLiteral("B"));
     m_lessons->showSolution();
-    QVERIFY(reaches(LessonPlayer::Told));
+    QVERIFY(reaches(LessonPlayer::Reading));
     m_lessons->goBack();
     QCOMPARE(m_lessons->caption(), QStringLiteral("It is 5."));
 }
@@ -287,24 +211,25 @@ void TestLessonPlayer::handsAreCounted() {
     m_lessons->open(file(), 3);
     QVERIFY(reaches(LessonPlayer::Asking));
     QTRY_VERIFY(item(qPrintable(reveals)) && item("lessonCount"));
+    QTRY_VERIFY(!pane("lessonLayoutMoving"));
     click("lessonCount");
-    QTRY_VERIFY(item("votesBefore"));
+    QTRY_VERIFY(item("votesBefore") && !pane("lessonLayoutMoving"));
     for (const char* name : {"votesBefore", "votesAfter"}) {
         click(name);
         QTest::keyClick(m_window->window(), Qt::Key_1);
         QTest::keyClick(m_window->window(), Qt::Key_7);
     }
-    const QVariantMap first = m_lessons->choices()[0].toMap();
-    QCOMPARE(first[QStringLiteral("before")].toInt(), 17);
-    QCOMPARE(first[QStringLiteral("after")].toInt(), 17);
+    const ChoiceRow first = m_lessons->question()->choices()[0];
+    QCOMPARE(first.votesBefore, 17);
+    QCOMPARE(first.votesAfter, 17);
     const QRectF window(QPointF(), QSizeF(m_window->window()->size()));
     for (const char* name : {"lessonQuestion", "lessonChoiceA", "lessonChoiceB", "lessonNext", "votesAfter"}) {
         const QQuickItem* part = item(name);
         QVERIFY2(part && window.contains(part->mapRectToScene(part->boundingRect())), name);
     }
     press(Qt::Key_PageDown);
-    QVERIFY(reaches(LessonPlayer::Told));
-    QVERIFY(m_lessons->choices()[0].toMap()[QStringLiteral("chosen")].toBool());
+    QVERIFY(reaches(LessonPlayer::Reading));
+    QVERIFY(m_lessons->question()->choices()[0].chosen);
 }
 
 void TestLessonPlayer::whatDoesNotComeCanBeSetUpAgain() {
@@ -323,28 +248,29 @@ steps:
 )");
     lesson.close();
     m_lessons->open(path);
-    QVERIFY(reaches(LessonPlayer::Told));
-    m_lessons->goOn();
+    QVERIFY(reaches(LessonPlayer::Reading));
+    m_lessons->advance();
     QVERIFY(reaches(LessonPlayer::Failed));
     QCOMPARE(m_lessons->caption(), QStringLiteral("Nobody wrote z."));
-    m_lessons->restore();
+    m_lessons->restartStep();
     QCOMPARE(m_lessons->step(), 2);
     QVERIFY(reaches(LessonPlayer::Failed));
     m_session->actions()->put(QStringLiteral("z"), QStringLiteral("1"));
-    m_lessons->again();
-    QVERIFY(reaches(LessonPlayer::Told));
+    m_lessons->retry();
+    QVERIFY(reaches(LessonPlayer::Reading));
     QCOMPARE(m_lessons->caption(), QStringLiteral("There"));
 }
 
 void TestLessonPlayer::fewerStops() {
-    m_lessons->setFewerStops(true);
+    m_lessons->catalog()->setFewerStops(true);
     m_lessons->open(file());
-    QVERIFY(QTest::qWaitFor([&] { return m_lessons->step() == 2 && m_lessons->canGoOn(); }, kWithinMs));
+    QVERIFY(QTest::qWaitFor([&] { return m_lessons->step() == 2 && m_lessons->state() == LessonPlayer::Reading; },
+                            kWithinMs));
     QVERIFY(m_lessons->caption().endsWith(QStringLiteral(" leads. x is written.")));
     QCOMPARE(m_lessons->terms(), QStringList{QStringLiteral("leads")});
-    m_lessons->goOn();
+    m_lessons->advance();
     QVERIFY(reaches(LessonPlayer::Asking));
-    m_lessons->setFewerStops(false);
+    m_lessons->catalog()->setFewerStops(false);
 }
 
 void TestLessonPlayer::aLessonThatCannotBeRead() {

@@ -157,6 +157,7 @@ void TestSessionParts::rosterIsInTheOrderOfNames() {
     roster.refresh(state, state);
     QCOMPARE(roster.names(), QStringList({"n1", "n2", "n10"}));
     QCOMPARE(roster.selected(), QStringLiteral("n1"));
+    QCOMPARE(roster.marked(), QString());  // nobody selected it
     QCOMPARE(roster.idOf(QStringLiteral("n10")), observe::NodeId{1});
     QCOMPARE(roster.idOf(QStringLiteral("n3")), observe::NodeId{0});
     QCOMPARE(roster.nameOf(0), QString());

@@ -14,38 +14,54 @@ Row {
     required property Caption caption
     required property var named
     property bool ruleOff: false
-    property real room: 0  // the width of the header, in units
+    property real maxWidth: 0  // values that do not fit are left out, starting with the last
+
+    // Returns whether the value is named and fits, together with the named values before it.
+    function shows(name: string): bool {
+        let used = ruleOff ? warning.width : -spacing
+        for (const [value, chip] of [["term", term], ["leader", leader], ["commit", commit], ["revision", revision]]) {
+            used += named.includes(value) ? chip.width + spacing : 0
+            if (value === name)
+                break
+        }
+        return named.includes(name) && used <= maxWidth
+    }
 
     spacing: Theme.gap
 
     TextLabel {
+        id: warning
         anchors.verticalCenter: parent.verticalCenter
         visible: root.ruleOff
         text: qsTr("A rule may be disabled")
         color: Theme.color.danger
     }
     Chip {
-        visible: root.named.includes("term")
+        id: term
+        visible: root.shows("term")
         name: qsTr("term")
         value: root.caption.term
         dot: Theme.termFill(root.caption.term)
         widest: "000"
     }
     Chip {
-        visible: root.named.includes("leader")
+        id: leader
+        visible: root.shows("leader")
         name: qsTr("leader")
         value: root.caption.leader.length > 0 ? root.caption.leader : qsTr("none")
         isData: root.caption.leader.length > 0
         widest: qsTr("none")
     }
     Chip {
-        visible: root.room > 900 && root.named.includes("commit")
+        id: commit
+        visible: root.shows("commit")
         name: qsTr("commit")
         value: root.session.summary.commitIndex
         widest: "00000"
     }
     Chip {
-        visible: root.room > 1060 && root.named.includes("revision")
+        id: revision
+        visible: root.shows("revision")
         name: qsTr("revision")
         value: root.session.summary.revision
         widest: "00000"

@@ -46,7 +46,7 @@ void WorkspaceNavigator::show(const QString& name) {
 }
 
 WorkspaceNavigator::Position WorkspaceNavigator::position() const {
-    return {m_current, m_session->selection()->subject(), m_session->roster()->selected()};
+    return {m_current, m_session->selection()->subject(), m_session->roster()->marked()};
 }
 
 void WorkspaceNavigator::jump(const QString& name, Position from) {

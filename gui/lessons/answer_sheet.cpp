@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "gui/lessons/mark_sheet.h"
+#include "gui/lessons/answer_sheet.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -14,19 +14,19 @@
 namespace raftarium::gui {
 namespace {
 
-struct MarkSheet {
-    Q_DECLARE_TR_FUNCTIONS(MarkSheet)
+struct AnswerSheet {
+    Q_DECLARE_TR_FUNCTIONS(AnswerSheet)
 };
 
-QString lineOf(const lesson::Answer& mark, std::size_t choice, std::string_view language) {
+QString choiceLine(const lesson::Answer& mark, std::size_t choice, std::string_view language) {
     const base::LocalizedText& words = mark.choices[choice];
     QStringList notes;
-    if (mark.chosen == choice) notes.append(MarkSheet::tr("predicted"));
-    if (mark.actual == choice) notes.append(MarkSheet::tr("correct"));
+    if (mark.chosen == choice) notes.append(AnswerSheet::tr("predicted"));
+    if (mark.actual == choice) notes.append(AnswerSheet::tr("correct"));
     if (choice < mark.before.size())
-        notes.append(MarkSheet::tr("show of hands before discussion: %1").arg(mark.before[choice]));
+        notes.append(AnswerSheet::tr("show of hands before discussion: %1").arg(mark.before[choice]));
     if (choice < mark.after.size())
-        notes.append(MarkSheet::tr("show of hands after discussion: %1").arg(mark.after[choice]));
+        notes.append(AnswerSheet::tr("show of hands after discussion: %1").arg(mark.after[choice]));
     const QString text = QString::fromStdString(words.in(language));
     const QString line = QStringLiteral("   %1  %2").arg(letterOf(choice), text);
     return notes.isEmpty() ? line : QStringLiteral("%1  [%2]").arg(line, notes.join(QStringLiteral("; ")));
@@ -38,8 +38,8 @@ QString letterOf(const std::optional<std::size_t>& choice) {
     return choice ? QString(QChar(static_cast<char16_t>(u'A' + *choice))) : QString();
 }
 
-QString markSheetText(const lesson::Run& run, std::string_view language, const QString& student,
-                      const QDateTime& when) {
+QString answerSheetText(const lesson::Run& run, std::string_view language, const QString& student,
+                        const QDateTime& when) {
     const auto said = [language](const base::LocalizedText& words) {
         return QString::fromStdString(words.in(language));
     };
@@ -47,20 +47,20 @@ QString markSheetText(const lesson::Run& run, std::string_view language, const Q
     const auto right =
         std::count_if(marks.begin(), marks.end(), [](const lesson::Answer& mark) { return mark.right(); });
     QStringList lines{said(run.lesson().title)};
-    if (!student.isEmpty()) lines.append(MarkSheet::tr("Name: %1").arg(student));
+    if (!student.isEmpty()) lines.append(AnswerSheet::tr("Name: %1").arg(student));
     lines.append(when.toString(QStringLiteral("yyyy-MM-dd HH:mm")));
-    lines.append(MarkSheet::tr("%1 of %2 correct").arg(right).arg(marks.size()));
+    lines.append(AnswerSheet::tr("%1 of %2 correct").arg(right).arg(marks.size()));
     int number = 0;
     for (const lesson::Answer& mark : marks) {
         lines.append(QString());
         lines.append(
             QStringLiteral("%1. %2 %3").arg(++number).arg(QChar(mark.right() ? u'✓' : u'✗')).arg(said(mark.question)));
-        for (std::size_t i = 0; i < mark.choices.size(); ++i) lines.append(lineOf(mark, i, language));
+        for (std::size_t i = 0; i < mark.choices.size(); ++i) lines.append(choiceLine(mark, i, language));
     }
     return lines.join(u'\n') + u'\n';
 }
 
-base::Result<QString> saveMarkSheet(const QString& text, const std::string& lesson, const QDateTime& when) {
+base::Result<QString> saveAnswerSheet(const QString& text, const std::string& lesson, const QDateTime& when) {
     const QString folder = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
     const QString stem =
         QStringLiteral("%1/raftarium-%2-%3")
@@ -71,7 +71,7 @@ base::Result<QString> saveMarkSheet(const QString& text, const std::string& less
     QSaveFile out(path);
     const QByteArray bytes = text.toUtf8();
     if (out.open(QIODevice::WriteOnly) && out.write(bytes) == bytes.size() && out.commit()) return path;
-    return base::sayError(base::Errc::ioError, {RAFTARIUM_TEXT("MarkSheet", "cannot write {0}: {1}"),
+    return base::sayError(base::Errc::ioError, {RAFTARIUM_TEXT("AnswerSheet", "cannot write {0}: {1}"),
                                                 {path.toStdString(), out.errorString().toStdString()}});
 }
 

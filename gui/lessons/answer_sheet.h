@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions write a lesson's answer sheet: each prediction, the correct answer and the votes of the class.
+#pragma once
+
+#include "cluster/base/result.h"
+#include "cluster/lesson/run.h"
+
+#include <QDateTime>
+#include <QString>
+
+namespace raftarium::gui {
+
+QString letterOf(const std::optional<std::size_t>& choice);  // "A"; empty for none
+
+// Returns the sheet as plain text. `student` may be empty.
+QString answerSheetText(const lesson::Run& run, std::string_view language, const QString& student,
+                        const QDateTime& when);
+
+// Saves the text under an unused name in the Documents folder, and returns its path.
+base::Result<QString> saveAnswerSheet(const QString& text, const std::string& lesson, const QDateTime& when);
+
+}  // namespace raftarium::gui

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// LessonRunner takes one lesson through its steps on a live cluster. It runs the commands on a worker thread, speeds up
+// the setup, and replays earlier steps when a lesson is resumed. It is used on the GUI thread.
+#pragma once
+
+#include "cluster/lesson/run.h"
+
+#include <QObject>
+#include <QThreadPool>
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace raftarium::gui {
+
+class LessonRunner : public QObject {
+    Q_OBJECT
+
+public:
+    // The steps before `resumeStep` (from 0) are replayed with `savedAnswers`. `worker` must have a single thread, and
+    // must outlive the runner.
+    LessonRunner(lesson::Lesson source, std::size_t resumeStep, std::vector<lesson::Answer> savedAnswers,
+                 QThreadPool& worker);
+    ~LessonRunner() override;
+
+    control::CreateOptions clusterOptions() const;
+    base::Status connectToCluster();
+    bool connected() const { return m_performer != nullptr; }
+
+    // Shows the cluster's current state to the run, and starts the next command if one is due.
+    void update(const observe::ClusterState& state, observe::TimeNs nowNs);
+    // While resuming, does what the student did at the current step.
+    void replayStep();
+
+    lesson::Run& run() { return m_run; }
+    const lesson::Run& run() const { return m_run; }
+    // The setup is everything that happens before the lesson has any text to show.
+    bool settingUp() const { return m_settingUp; }
+    bool resuming() const { return m_resumeStep > 0; }
+    std::size_t step() const;                     // while resuming, the step to resume at
+    std::vector<lesson::Answer> answers() const;  // including saved ones that have not been replayed yet
+
+signals:
+    void commandFinished();
+
+private:
+    // A cluster may start at etcd's pace, which is faster than the lesson's, to get the first election over with.
+    enum class Pace : std::uint8_t { fastStart, restoring, asIs };
+
+    bool showsText() const;
+    void finishFastStart(const observe::ClusterState& state, observe::TimeNs nowNs);
+    void restorePace();
+    void perform(lesson::Command command, std::function<void(const lesson::CommandResult&)> onFinished);
+
+    lesson::Run m_run;
+    std::size_t m_resumeStep = 0;
+    const std::vector<lesson::Answer> m_savedAnswers;
+    QThreadPool& m_worker;
+    std::shared_ptr<lesson::CommandExecutor> m_performer;
+    Pace m_pace = Pace::asIs;
+    observe::TimeNs m_startedNs = 0;
+    bool m_settingUp = true;
+};
+
+}  // namespace raftarium::gui

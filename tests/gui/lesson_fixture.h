@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// LessonFixture is the main window with a lesson player that runs real node processes. Test classes inherit from it.
+#pragma once
+
+#include "cluster/base/clock.h"
+#include "gui/app/lesson_cluster.h"
+#include "gui/app/window.h"
+#include "tests/gui/scene.h"
+#include "tests/gui/shown_item.h"
+
+#include <QFile>
+#include <QFileInfo>
+#include <QSettings>
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace raftarium::gui {
+
+class LessonFixture {
+protected:
+    static bool nodeIsBuilt() {
+        return QFileInfo::exists(qEnvironmentVariable("RAFTARIUM_BIN") + QStringLiteral("/raftarium-node"));
+    }
+    void useTemporaryHome() {
+        QVERIFY(m_directory.isValid());
+        for (const char* name : {"XDG_DATA_HOME", "XDG_RUNTIME_DIR", "HOME"})
+            qputenv(name, m_directory.path().toUtf8());
+    }
+    // Returns the path of the file, or an empty string if it could not be written.
+    QString writeLesson(const char* fileName, const char* yaml) const {
+        QFile file(m_directory.filePath(QLatin1String(fileName)));
+        return file.open(QIODevice::WriteOnly) && file.write(yaml) > 0 ? file.fileName() : QString();
+    }
+    std::unique_ptr<QSettings> store() const {
+        return std::make_unique<QSettings>(m_directory.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
+    }
+
+    void openWindow() {
+        qmlWarnings.clear();
+        qInstallMessageHandler([](QtMsgType type, const QMessageLogContext&, const QString& text) {
+            if (type != QtDebugMsg && type != QtInfoMsg && text.contains(QLatin1String(".qml")))
+                qmlWarnings.append(text);
+        });
+        const auto clock = [] { return base::SystemClock().monotonicNow(); };
+        OpenRequest home;
+        home.name = "home";
+        home.create.nodes = 1;
+        home.create.pace = control::PacePreset::etcd;
+        home.firstWrites = false;
+        m_session = std::make_unique<Session>(clock);
+        m_opener = std::make_unique<ClusterOpener>();
+        m_link = std::make_unique<ClusterLink>(m_session.get());
+        m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1500, 900));
+        QVERIFY(m_window->window());
+        m_lessons = std::make_unique<LessonPlayer>(*m_session, clock, store());
+        m_laboratory = std::make_unique<Laboratory>(*m_session, clock);
+        m_clusters = std::make_unique<LessonCluster>(*m_lessons, *m_laboratory, *m_link, *m_session, home);
+        m_window->window()->setProperty("lessons", QVariant::fromValue(m_lessons.get()));
+        QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
+    }
+    void closeWindow() {
+        (void)m_clusters->end();
+        m_link->close();
+        m_window.reset();
+        m_clusters.reset();
+        m_laboratory.reset();
+        m_lessons.reset();
+        m_link.reset();
+        m_session.reset();
+        qInstallMessageHandler(nullptr);
+        QVERIFY2(qmlWarnings.isEmpty(), qPrintable(qmlWarnings.join(QLatin1Char('\n'))));
+    }
+
+    void press(Qt::Key key) { QTest::keyClick(m_window->window(), key); }
+    bool reaches(LessonPlayer::State state) {
+        return QTest::qWaitFor([&] { return m_lessons->state() == state; }, kWithinMs);
+    }
+    // Returns the visible item with this name, or null.
+    QQuickItem* item(const char* name) const { return shownItem(m_window->window()->contentItem(), name); }
+    QString shown(const char* name) const {
+        const QQuickItem* found = item(name);
+        return found == nullptr ? QString() : found->property("text").toString();
+    }
+    void click(const char* name) {
+        const QQuickItem* found = item(name);
+        QVERIFY2(found, name);
+        QVERIFY(!m_window->window()->grabWindow().isNull());  // this finishes the layout
+        const QPointF center = found->mapToScene(QPointF(found->width() / 2, found->height() / 2));
+        QTest::mouseClick(m_window->window(), Qt::LeftButton, {}, center.toPoint());
+    }
+    bool pane(const char* name) const { return m_window->window()->property(name).toBool(); }
+
+    static inline QStringList qmlWarnings;
+    QTemporaryDir m_directory;
+    std::unique_ptr<Session> m_session;
+    std::unique_ptr<ClusterOpener> m_opener;
+    std::unique_ptr<ClusterLink> m_link;
+    std::unique_ptr<MainWindow> m_window;
+    std::unique_ptr<LessonPlayer> m_lessons;
+    std::unique_ptr<Laboratory> m_laboratory;
+    std::unique_ptr<LessonCluster> m_clusters;
+};
+
+}  // namespace raftarium::gui

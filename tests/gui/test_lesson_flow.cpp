@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests check how a lesson moves on screen: the hidden setup, the queued Next key, and the steady stage.
+#include "gui/theme/theme.h"
+#include "tests/gui/lesson_fixture.h"
+#include "tests/runner/test_class.h"
+
+namespace raftarium::gui {
+
+class TestLessonFlow : public QObject, LessonFixture {
+    Q_OBJECT
+
+private slots:
+    void initTestCase() {
+        RAFTARIUM_SKIP_WITHOUT(nodeIsBuilt(), "raftarium-node is not built");
+        useTemporaryHome();
+    }
+    void init() { openWindow(); }
+    void cleanup() { closeWindow(); }
+
+    void theSetupIsHidden() {
+        open("cluster: {nodes: 3}\nsteps:\n  - {wait: calm, show: {picture: logs}}\n  - {say: Ready}\n");
+        QCOMPARE(m_lessons->state(), LessonPlayer::Preparing);
+        QVERIFY(item("lessonPreparing") && !item("viewSwitch") && !item("lessonNext"));
+        QVERIFY(reaches(LessonPlayer::Reading));
+        QVERIFY(!item("lessonPreparing") && item("viewSwitch"));
+        QCOMPARE(m_session->views()->view(), QStringLiteral("logs"));
+        QCOMPARE(m_session->roster()->marked(), QString());
+
+        const observe::TimeNs beginNs = m_session->player()->beginNs();
+        QVERIFY2(m_session->history().seek(beginNs).leader != 0, "the timeline starts after the election");
+        QCOMPARE(m_session->views()->captions().size(), 1U);
+        QVERIFY(m_session->views()->captions().front().atNs >= beginNs);
+        const auto cluster = control::joinCluster("lesson-flow");
+        QVERIFY(cluster.ok());
+        QVERIFY((*cluster)->status().spec.timing == control::paceOf(control::PacePreset::classroom));
+    }
+
+    void anAnnouncedElectionIsShown() {
+        open("cluster: {nodes: 3, pace: etcd}\nsteps:\n  - {first: Watch the election, wait: calm, say: Done}\n");
+        QVERIFY(reaches(LessonPlayer::Running));
+        QVERIFY(!item("lessonPreparing"));
+        QCOMPARE(m_lessons->caption(), QStringLiteral("Watch the election"));
+    }
+
+    void nextIsQueuedDuringAStep() {
+        open(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n"
+            "  - {wait: \"entry(n1, 'put z = 1') > 0\", say: Two}\n  - {say: Three}\n"
+            "  - {wait: \"entry(n1, 'put z = 2') > 0\"}\n" +
+            question());
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_lessons->advance();
+        press(Qt::Key_PageDown);
+        QVERIFY(m_lessons->nextQueued());
+        QCOMPARE(shown("lessonNext"), QStringLiteral("Queued"));
+        press(Qt::Key_PageUp);
+        QVERIFY2(!m_lessons->nextQueued() && m_lessons->state() == LessonPlayer::Running, "Back only cancels");
+
+        for (int i = 0; i < 3; ++i) press(Qt::Key_PageDown);
+        m_session->actions()->put(QStringLiteral("z"), QStringLiteral("1"));
+        QVERIFY(reaches(LessonPlayer::Reading));
+        QCOMPARE(m_lessons->caption(), QStringLiteral("Two"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_lessons->caption(), QStringLiteral("Three"), kWithinMs);
+        QVERIFY2(!m_lessons->nextQueued(), "three presses pass only one caption");
+
+        m_lessons->advance();
+        press(Qt::Key_PageDown);
+        m_session->actions()->put(QStringLiteral("z"), QStringLiteral("2"));
+        QVERIFY(reaches(LessonPlayer::Asking));
+        QVERIFY2(!m_lessons->nextQueued() && !m_lessons->confirmingSkip(), "a question discards the press");
+    }
+
+    void aHeldKeyAdvancesOnce() {
+        open("cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n  - {say: Two}\n  - {say: Three}\n");
+        QVERIFY(reaches(LessonPlayer::Reading));
+        press(Qt::Key_Right);
+        for (int i = 0; i < 3; ++i)
+            QTest::simulateEvent(m_window->window(), true, Qt::Key_Right, Qt::NoModifier, {}, /*repeat=*/true);
+        QCOMPARE(m_lessons->caption(), QStringLiteral("Two"));
+    }
+
+    void theStageGlidesWhenAQuestionOpens_data() {
+        QTest::addColumn<QSize>("size");
+        QTest::newRow("side panel") << QSize(1280, 720);
+        QTest::newRow("caption band") << QSize(1000, 700);
+    }
+    void theStageGlidesWhenAQuestionOpens() {
+        QFETCH(QSize, size);
+        Theme::instance()->setReducedMotion(false);
+        m_window->window()->resize(size);
+        open("cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n" + question());
+        QVERIFY(reaches(LessonPlayer::Reading));
+        const QQuickItem* const stage = item("viewSwitch")->parentItem();
+        const QSizeF before = stage->size();
+        m_lessons->advance();
+        QCOMPARE(m_lessons->state(), LessonPlayer::Asking);
+        QCOMPARE(stage->size(), before);  // it has not jumped
+        QTRY_VERIFY(stage->size() != before && !pane("lessonLayoutMoving"));
+        const QRectF stageRect = stage->mapRectToScene(stage->boundingRect());
+        const QQuickItem* const choice = item("lessonChoiceB");
+        QVERIFY(choice && !stageRect.intersects(choice->mapRectToScene(choice->boundingRect())));
+    }
+
+    void aTaskKeepsTheInspectorOpen() {
+        open(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One, show: {tab: keys}}\n"
+            "  - {task: Write z, hints: [Use the Keys tab], solution: [put z 1], "
+            "wait: \"entry(n1, 'put z = 1') > 0\", say: Two}\n"
+            "  - {say: Three, show: {picture: logs}}\n  - {say: Four, show: {picture: ring}}\n");
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_lessons->advance();
+        QVERIFY(m_lessons->state() == LessonPlayer::Task && pane("inspectorShown"));
+        press(Qt::Key_PageDown);
+        QVERIFY2(m_lessons->confirmingSkip(), "one press does not give the solution away");
+        m_lessons->showSolution();
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_lessons->advance();
+        QVERIFY2(!pane("inspectorShown"), "the lesson closes what it opened");
+        press(Qt::Key_I);
+        m_lessons->advance();
+        QVERIFY2(m_lessons->step() == 4 && pane("inspectorShown"), "but not what the student opened");
+    }
+
+private:
+    static QByteArray question() {
+        return "  - {ask: Which one, choices: [{en: This, right: true}, {en: That}], say: This one}\n";
+    }
+    void open(const QByteArray& yaml) {
+        const QByteArray whole = "title: Flow\nabout: About\n" + yaml;
+        const base::Status opened = m_lessons->tryOpen(writeLesson("flow.yaml", whole.constData()));
+        if (!opened) QFAIL(opened.error().text.c_str());
+    }
+};
+
+}  // namespace raftarium::gui
+
+using raftarium::gui::TestLessonFlow;
+RAFTARIUM_TEST_CLASS(TestLessonFlow)
+#include "test_lesson_flow.moc"
