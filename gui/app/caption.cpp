@@ -66,7 +66,9 @@ observe::TimeNs Caption::here() const {
 // -1: none is shown, its moment is over.
 int Caption::shownRow() const {
     const int row = m_session->feed()->rowAt(here(), true);
-    return row >= 0 && here() - m_session->feed()->timeOf(row) <= kMomentNs ? row : -1;
+    if (row < 0) return -1;
+    const observe::TimeNs atNs = m_session->feed()->timeOf(row);
+    return atNs >= m_session->player()->beginNs() && here() - atNs <= kMomentNs ? row : -1;
 }
 
 int Caption::rowBefore() const {

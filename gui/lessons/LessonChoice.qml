@@ -22,6 +22,7 @@ Rectangle {
     readonly property bool missed: question.revealed && choice.chosen && !choice.correct
     readonly property bool highlighted: choice.chosen || choice.correct || activeFocus
     readonly property bool votesShown: counting || question.maxVotes >= 0
+    readonly property real textBottom: verdict.y + (verdictText.length > 0 ? verdict.height : 0)
     readonly property bool votesStacked: width < 290 * Theme.u
     readonly property string verdictText: {
         if (missed)
@@ -34,7 +35,7 @@ Rectangle {
     }
 
     objectName: "lessonChoice" + choice.letter
-    implicitHeight: (votesShown ? secondVote.y + secondVote.height : verdict.y + verdict.height) + padding
+    implicitHeight: (votesShown ? secondVote.y + secondVote.height : textBottom) + padding
     radius: Theme.radiusSmall + 2
     color: choice.correct ? Theme.color.selection : area.containsMouse ? Theme.color.hover : Theme.color.sunken
     border.width: highlighted ? 2 : 1
@@ -78,18 +79,16 @@ Rectangle {
     WrappedLabel {
         id: label
         x: badge.x + badge.width + Theme.gap
-        y: root.padding
+        y: root.padding + Math.max(0, (badge.height - height) / 2)
         width: root.width - x - badge.x
-        height: Math.max(implicitHeight, badge.height)
         text: root.choice.text
         font.pixelSize: root.textSize
     }
     WrappedLabel {
         id: verdict
         x: label.x
-        y: label.y + label.height
+        y: root.padding + Math.max(label.height, badge.height)
         width: label.width
-        height: visible ? implicitHeight : 0
         visible: text.length > 0
         text: root.verdictText
         color: root.choice.correct ? Theme.color.accent : Theme.color.danger
@@ -99,7 +98,7 @@ Rectangle {
     LessonVotes {
         id: firstVote
         x: badge.x
-        y: verdict.y + verdict.height + Theme.gapSmall
+        y: root.textBottom + Theme.gapSmall
         width: root.votesStacked ? root.width - 2 * x : (root.width - 2 * x - Theme.gapLarge) / 2
         visible: root.votesShown
         afterDiscussion: false

@@ -17,6 +17,8 @@ Flickable {
     interactive: overflows
     activeFocusOnTab: overflows || activeFocus
     boundsBehavior: Flickable.StopAtBounds
+    Accessible.role: Accessible.Pane
+    Accessible.name: qsTr("Scrollable text")
     Keys.onUpPressed: bar.decrease()
     Keys.onDownPressed: bar.increase()
 

@@ -56,7 +56,7 @@ base::Status LessonRunner::connectToCluster() {
 
 void LessonRunner::update(const observe::ClusterState& state, observe::TimeNs nowNs) {
     if (m_pace == Pace::fastStart) finishFastStart(state, nowNs);
-    if (m_pace != Pace::asIs) return;
+    if (m_pace != Pace::asIs || nowNs < m_settledNs) return;
     m_run.update(state, nowNs);
     if (showsText()) m_settingUp = false;
     if (resuming() && (m_run.step() >= m_resumeStep || m_run.phase() == lesson::Run::Phase::failed)) {
@@ -109,6 +109,9 @@ void LessonRunner::finishFastStart(const observe::ClusterState& state, observe::
     if (m_startedNs == 0) m_startedNs = nowNs;
     const lesson::Expression* const calm = initialCalmCondition(m_run.lesson());
     if (calm && !calm->holds(state, {}) && nowNs - m_startedNs < kMaxFastStartNs) return;
+    // The stage shows the ballots of an election for three seconds, and they belong to the setup.
+    constexpr observe::TimeNs kBallotsShownNs = 3'000'000'000, kTelemetryDelayNs = 400'000'000;
+    m_settledNs = nowNs + (state.nodes.size() > 1 ? kBallotsShownNs : kTelemetryDelayNs);
     m_pace = Pace::restoring;
     restorePace();
 }

@@ -62,6 +62,7 @@ private:
     std::shared_ptr<lesson::CommandExecutor> m_performer;
     Pace m_pace = Pace::asIs;
     observe::TimeNs m_startedNs = 0;
+    observe::TimeNs m_settledNs = 0;  // after a fast start, the first step waits until then
     bool m_settingUp = true;
 };
 
