@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// LessonRoom arranges the window for a lesson or for Break Raft. It closes the drawers, shows the view and the inspector
-// tab that each step asks for, and restores everything afterward.
+// LessonRoom arranges the window for a lesson or for Break Raft. It closes the drawers, shows the view and the
+// inspector tab that each step asks for, and restores everything afterward.
 import QtQuick
 import Raftarium.App
 import Raftarium.Lessons

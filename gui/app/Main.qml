@@ -138,7 +138,8 @@ T.ApplicationWindow {
                     teaching: window.mode.guided
                     valuesShown: panes.valuesShown
                     onValuesAsked: shown => panes.valuesShown = shown
-                    looks: window.mode.breakRaft ? window.laboratory.looks : window.mode.inLesson ? window.lessons.looks : panes.valuesShown ? ["values", "value"] : []
+                    looks: window.mode.breakRaft ? window.laboratory.looks
+                         : window.mode.inLesson ? window.lessons.looks : panes.valuesShown ? ["values", "value"] : []
                     onWipeAsked: node => questions.askWipe(node)
                     onRemoveAsked: node => questions.askRemove(node)
                 }

@@ -72,8 +72,10 @@ Item {
             Rectangle {
                 id: mark
                 required property int index
-                readonly property real filled: index + 1 < root.captionNumber ? 1 : index + 1 === root.captionNumber ? root.share : 0
-                width: (root.width - pause.width - root.stepButtons.width - 4 * Theme.gapLarge) / root.captionCount - marks.spacing
+                readonly property real filled: index + 1 < root.captionNumber ? 1
+                                             : index + 1 === root.captionNumber ? root.share : 0
+                width: (root.width - pause.width - root.stepButtons.width - 4 * Theme.gapLarge) / root.captionCount
+                       - marks.spacing
                 height: 12 * Theme.u
                 radius: height / 2
                 color: Theme.color.track
@@ -91,9 +93,28 @@ Item {
         anchors { left: parent.left; verticalCenter: parent.verticalCenter }
         visible: root.ended
         spacing: Theme.gapLarge
-        readonly property var first: root.ended ? Array.from(root.lessons.catalog.lessons)[0] ?? ({}) : ({})
-        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; text: qsTr("Replay"); onClicked: root.lessons.open(root.lessons.name) }
-        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; text: root.width > 1100 * Theme.u ? qsTr("Start lesson 1: %1").arg(parent.first.title ?? "") : qsTr("Lesson 1"); onClicked: root.lessons.open(parent.first.name) }
-        PushButton { height: 64 * Theme.u; letters: Theme.headingSize; primary: true; text: qsTr("Try it yourself"); hint: qsTr("Experiment with a cluster of your own"); onClicked: root.lessons.leave() }
+
+        PushButton {
+            height: 64 * Theme.u
+            letters: Theme.headingSize
+            text: qsTr("Replay")
+            onClicked: root.lessons.open(root.lessons.name)
+        }
+        PushButton {
+            readonly property var first: root.ended ? Array.from(root.lessons.catalog.lessons)[0] : undefined
+
+            height: 64 * Theme.u
+            letters: Theme.headingSize
+            text: root.width > 1100 * Theme.u ? qsTr("Start lesson 1: %1").arg(first?.title ?? "") : qsTr("Lesson 1")
+            onClicked: root.lessons.open(first.name)
+        }
+        PushButton {
+            height: 64 * Theme.u
+            letters: Theme.headingSize
+            primary: true
+            text: qsTr("Try it yourself")
+            hint: qsTr("Experiment with a cluster of your own")
+            onClicked: root.lessons.leave()
+        }
     }
 }

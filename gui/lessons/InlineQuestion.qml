@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// InlineQuestion shows a lesson's question inside the caption band, with the choices in a row. It is used when the window
-// has no room for LessonQuestion.
+// InlineQuestion shows a lesson's question inside the caption band, with the choices in a row. It is used when the
+// window has no room for LessonQuestion.
 import QtQuick
 import Raftarium.Lessons
 import Raftarium.Theme

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// LessonCaption is the band above the stage during a lesson. It normally keeps its height. If a hint or a question needs
-// more room than that, it grows smoothly.
+// LessonCaption is the band above the stage during a lesson. It normally keeps its height. If a hint or a question
+// needs more room than that, it grows smoothly.
 import QtQuick
 import Raftarium.Lessons
 import Raftarium.Theme
@@ -42,6 +42,7 @@ CaptionFrame {
         visible: !root.hasQuestion
         lessons: root.lessons
         font.pixelSize: root.letters
+        minimumPixelSize: root.width < 700 * Theme.u ? Theme.bodySize : Theme.titleSize
         font.weight: root.sheet ? Font.DemiBold : Font.Medium
         onTermClicked: term => root.termClicked(term)
     }

@@ -49,7 +49,7 @@ Item {
         Row {
             id: progress
             spacing: 1.5 * Theme.gap
-            opacity: root.lessons.preparing ? 0 : 1
+            visible: !root.lessons.preparing
 
             TextLabel {
                 id: stepLabel

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// LessonQuestion is the panel that shows a lesson's question next to the stage, and then its answer. It uses the largest
-// text size at which the whole question fits.
+// LessonQuestion is the panel that shows a lesson's question next to the stage, and then its answer. It uses the
+// largest text size at which the whole question fits.
 import QtQuick
 import Raftarium.Lessons
 import Raftarium.Theme
@@ -15,13 +15,17 @@ Card {
 
     readonly property QuestionModel question: lessons.question
     readonly property bool asking: lessons.state === LessonPlayer.Asking
-    readonly property var questionSizes: [1.18 * Theme.headingSize, Theme.headingSize, Theme.titleSize, Theme.bodySize]
-    readonly property var choiceSizes: [1.2 * Theme.titleSize, Theme.titleSize, Theme.bodySize, Theme.smallSize]
-    readonly property var paddings: [1.5 * Theme.gap, Theme.gap, 0.75 * Theme.gap, Theme.gapSmall]
-    property int density: 0  // an index into the three lists above
+    readonly property var questionSizes: [
+        1.5 * Theme.headingSize, 1.18 * Theme.headingSize, Theme.headingSize, Theme.titleSize, Theme.bodySize
+    ]
+    readonly property var choiceSizes: [
+        1.5 * Theme.titleSize, 1.2 * Theme.titleSize, Theme.titleSize, Theme.bodySize, Theme.smallSize
+    ]
+    readonly property var paddings: [Theme.gapLarge, 1.5 * Theme.gap, Theme.gap, 0.75 * Theme.gap, Theme.gapSmall]
+    property int density: 1  // an index into the three lists above
 
     function fit() {
-        for (let candidate = 0; candidate < paddings.length; ++candidate) {
+        for (let candidate = width > 500 * Theme.u ? 0 : 1; candidate < paddings.length; ++candidate) {
             density = candidate
             choices.forceLayout()
             page.forceLayout()

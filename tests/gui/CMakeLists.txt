@@ -74,7 +74,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   DEPS raftarium_gui raftarium_synthetic)
 # It uses the namespace observe, whose names would clash with those of the sources after it.
 set_source_files_properties(test_log_matrix.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-set_tests_properties(test_cluster_link test_cross_links PROPERTIES TIMEOUT 600)
+set_tests_properties(test_cluster_link test_cross_links test_lesson_flow PROPERTIES TIMEOUT 600)
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player PROPERTIES TIMEOUT 900)
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 set_tests_properties(test_gui_translation PROPERTIES TIMEOUT 600)

@@ -87,6 +87,7 @@ protected:
         const QQuickItem* found = item(name);
         QVERIFY2(found, name);
         QVERIFY(!m_window->window()->grabWindow().isNull());  // this finishes the layout
+        QTRY_VERIFY(!pane("lessonLayoutMoving"));
         const QPointF center = found->mapToScene(QPointF(found->width() / 2, found->height() / 2));
         QTest::mouseClick(m_window->window(), Qt::LeftButton, {}, center.toPoint());
     }

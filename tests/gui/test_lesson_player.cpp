@@ -211,9 +211,8 @@ void TestLessonPlayer::handsAreCounted() {
     m_lessons->open(file(), 3);
     QVERIFY(reaches(LessonPlayer::Asking));
     QTRY_VERIFY(item(qPrintable(reveals)) && item("lessonCount"));
-    QTRY_VERIFY(!pane("lessonLayoutMoving"));
     click("lessonCount");
-    QTRY_VERIFY(item("votesBefore") && !pane("lessonLayoutMoving"));
+    QTRY_VERIFY(item("votesBefore"));
     for (const char* name : {"votesBefore", "votesAfter"}) {
         click(name);
         QTest::keyClick(m_window->window(), Qt::Key_1);
