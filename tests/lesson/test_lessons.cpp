@@ -89,6 +89,26 @@ steps:
         QVERIFY2(errors[3].startsWith("cannot play the mistake"), qPrintable(errors[3]));
     }
 
+    void aWriteThatTimesOutStopsWaiting() {
+        const auto stuck = lesson::parseLesson(R"yaml(
+title: T
+about: A
+cluster: {nodes: 3, check-quorum: off}
+steps:
+  - wait: "calm and running == 3"
+  - remember: {boss: leader, a: follower(1), b: follower(2)}
+    do: ["kill {a}", "kill {b}", {background: "at {boss} put x 1"}, {until: "waiting == 1"}]
+    wait: "waiting == 0 and last(boss) > commit(boss)"
+    say: The node reported the timeout
+)yaml",
+                                               "stuck.yaml", "stuck", lesson::Languages::oneIsEnough);
+        QVERIFY2(stuck.ok(), stuck ? "" : stuck.error().text.c_str());
+        lesson::HeadlessOptions options;
+        options.nodeProgram = nodeProgram();
+        const auto answers = lesson::runHeadless(*stuck, options);
+        QVERIFY2(answers.ok(), answers ? "" : answers.error().text.c_str());
+    }
+
 private:
     static std::string nodeProgram() { return qEnvironmentVariable("RAFTARIUM_BIN").toStdString() + "/raftarium-node"; }
 

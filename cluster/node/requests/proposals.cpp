@@ -14,6 +14,12 @@ namespace {
 // A follower forwards a batch as one message; this keeps it near the size of an append.
 constexpr std::size_t kBatchBytesMax = 1 << 20;
 
+// Marks the callback of a proposal that the node made itself. Telemetry reports only the requests of clients.
+struct OwnProposalDone {
+    ProposalDone done;
+    void operator()(base::Result<Applied> result) const { done(std::move(result)); }
+};
+
 }  // namespace
 
 void Proposals::propose(std::vector<Proposal>& proposals) {
@@ -70,6 +76,7 @@ void Proposals::proposeNow(std::vector<Proposal>& proposals) {
 }
 
 void Proposals::proposeOwn(std::uint64_t id, std::string payload, ProposalDone done) {
+    if (done) done = OwnProposalDone{std::move(done)};
     m_pending.add(id, m_host.now(), clock() + m_host.requestTimeoutNs(), std::move(done));
     std::vector<base::Bytes> batch;
     batch.emplace_back(std::move(payload));
@@ -101,7 +108,16 @@ void Proposals::step(base::Nanoseconds) {
     m_pending.expire(clock(), [this](std::uint64_t id, ProposalDone done, base::Nanoseconds startNs) {
         std::erase_if(m_waitingForLeader, [id](const Proposal& waiting) { return waiting.id == id; });
         m_host.figures().proposalsFailed.add();
-        if (done) done(timeoutError(startNs));
+        if (!done) return;
+        const base::Error error = timeoutError(startNs);
+        if (done.target<OwnProposalDone>() == nullptr && m_telemetry.admits(id)) {
+            telemetry::ClientRequest failed;
+            failed.requestId = id;
+            failed.phase = telemetry::RequestPhase::failed;
+            failed.error = error.text;
+            m_host.emit(std::move(failed));
+        }
+        done(error);
     });
 }
 
