@@ -30,6 +30,8 @@ add_subdirectory(control)
 add_subdirectory(laboratory)
 add_subdirectory(lesson)
 add_subdirectory(exercise)
+add_subdirectory(course)
+raftarium_cool(raftarium_course)
 add_subdirectory(tools)
 raftarium_cool(raftarium_control raftarium_ctl raftarium_exercise raftarium_laboratory raftarium_lesson raftarium_manual
   raftarium_schedule raftarium_yaml raftariumctl)

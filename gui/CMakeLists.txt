@@ -120,6 +120,8 @@ add_subdirectory(export)
 add_subdirectory(lessons)
 add_subdirectory(laboratory)
 add_subdirectory(guide)
+add_subdirectory(browser)
+raftarium_cool(raftarium_gui_browser)
 add_subdirectory(app)
 raftarium_cool(raftarium_gui_app raftarium_gui_export raftarium_gui_files raftarium_gui_guide raftarium_gui_laboratory
   raftarium_gui_keys raftarium_gui_lessons raftarium_gui_panels raftarium_gui_postmortem raftarium_gui_wal raftarium_gui_widgets)

@@ -7,6 +7,7 @@ import QtQuick
 import QtQuick.Templates as T
 import QtQuick.Window
 import Raftarium.App
+import Raftarium.Browser
 import Raftarium.Guide
 import Raftarium.Lessons
 import Raftarium.Models
@@ -32,8 +33,8 @@ Item {
     signal openAsked(int page)
     signal snapshotAsked()
     signal exportAsked(int kind)
-    signal laboratoryAsked()
-    signal lessonAsked(string name)
+    signal browserRequested(int kind)  // a CourseCatalog.Kind
+    signal courseItemRequested(int kind, string name)
     signal wipeAsked(string node)
     signal removeAsked(string node)
     signal presentationAsked()
@@ -58,12 +59,13 @@ Item {
         id: page
         objectName: "glossary"
         lessons: visible && root.lessons ? Array.from(root.lessons.catalog.lessons) : []  // their files are read when they are wanted
-        onLessonAsked: name => root.lessonAsked(name)
+        onLessonAsked: name => root.courseItemRequested(CourseCatalog.Lesson, name)
     }
     CommandPalette {
         id: palette
         objectName: "palette"
         offers: () => offers.list()
+        findTopic: text => offers.findTopic(text)
         onTyped: text => palette.answer = offers.answerTo(text)
     }
     Offers {
@@ -75,14 +77,13 @@ Item {
         pictures: root.pictures
         timeline: root.timeline
         inspector: root.inspector
-        lessons: root.lessons
         onSheetAsked: root.sheetAsked()
         onAboutRequested: root.aboutRequested()
         onOpenAsked: page => root.openAsked(page)
         onSnapshotAsked: root.snapshotAsked()
         onExportAsked: kind => root.exportAsked(kind)
-        onLessonAsked: name => root.lessonAsked(name)
-        onLaboratoryAsked: root.laboratoryAsked()
+        onCourseItemRequested: (kind, name) => root.courseItemRequested(kind, name)
+        onBrowserRequested: kind => root.browserRequested(kind)
         onTermAsked: id => page.explain([id])
         onPageAsked: mistakes => { page.explain([]); page.mistakes = mistakes }
         onTourAsked: root.showTour()
@@ -98,7 +99,7 @@ Item {
             {item: root.caption, title: qsTr("The caption"), text: qsTr("Each event is described here before its animation plays. During a lesson, the lesson’s text appears here.")},
             {item: root.timeline, title: qsTr("The timeline"), text: qsTr("Everything is recorded. Drag here to go back in time while the cluster keeps running. Press L to return to live.")},
             {item: root.header, title: qsTr("The header"), text: qsTr("The safety checks show whether Raft’s guarantees hold. The buttons on the right open the controls, the inspector and the event feed. Lessons are in the ☰ menu.")},
-            {item: root.pictures, title: qsTr("Views"), text: qsTr("Press V to switch views. Ring, Logs and Space-time show Raft across the cluster. Store, Watch and Disk show the inside of one node. Ctrl+K finds any command, and F1 explains the term under the pointer.")}
+            {item: root.pictures, title: qsTr("Views"), text: qsTr("Press V to switch views. Ring, Logs and Space-time show Raft across the cluster. Store, Watch and Disk show the inside of one node. Ctrl+K finds any command or lesson, and F1 explains the term under the pointer.")}
         ]
     }
 

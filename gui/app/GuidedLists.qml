@@ -1,36 +1,132 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// GuidedLists creates the lists of lessons and of Break Raft schedules when they are first opened.
+// GuidedLists creates the welcome screen and the lesson browser when they are first needed, and starts what the user
+// chooses in them.
 import QtQuick
+import Raftarium.Browser
 import Raftarium.Laboratory
 import Raftarium.Lessons
+import Raftarium.Models
 
 Item {
     id: root
 
-    required property LessonPlayer lessons   // may be null
-    required property Laboratory laboratory  // may be null
+    required property Session session
+    required property LessonPlayer lessons      // may be null
+    required property Laboratory laboratory     // may be null
+    required property BrowserState browserState // may be null
+    property var completedExercises: []         // their names
+    readonly property LessonBrowser browser: browserLoader.item as LessonBrowser
+    readonly property WelcomeScreen welcome: welcomeLoader.item as WelcomeScreen
+    readonly property bool coversWindow: (browser?.visible ?? false) || (welcome?.visible ?? false)
+    signal exerciseRequested(string name)
+    signal exerciseFileRequested()
+    signal submissionsRequested()
+    signal tourRequested()
+
+    // The application opens no cluster behind a start screen, so one may be needed when that screen closes.
+    property bool clusterDeferred: false
 
     function openLessons() {
-        lessonList.active = lessons !== null
-        const list = lessonList.item as LessonList
-        list?.open()
+        openBrowser(CourseCatalog.Lesson, lessons?.active ? `lesson/${lessons.name}` : "")
     }
     function openSchedules() {
-        scheduleList.active = laboratory !== null
-        const list = scheduleList.item as LaboratoryList
-        list?.open()
+        openBrowser(CourseCatalog.Schedule, laboratory?.active ? `schedule/${laboratory.name}` : "")
+    }
+    function openExercises() {
+        openBrowser(CourseCatalog.Exercise, "")
+    }
+    function openBrowser(kind: int, key: string) {
+        browserLoader.active = true
+        browser.openAt(kind, key)
+    }
+    // `kind` is a CourseCatalog.Kind.
+    function start(kind: int, name: string, step: int) {
+        clusterDeferred = false
+        browser?.close()
+        if (kind === CourseCatalog.Lesson)
+            lessons?.open(name, step)
+        else if (kind === CourseCatalog.Schedule)
+            laboratory?.open(name)
+        else
+            exerciseRequested(name)
+    }
+    function dismissWelcome() {
+        lessons?.declineOffer()
+        welcome.close()
+    }
+    function openDeferredCluster() {
+        if (clusterDeferred && session.phase === Session.Empty)
+            browserState.clusterRequested()
+        clusterDeferred = false
     }
 
+    onBrowserStateChanged: {
+        const screen = browserState?.startScreen ?? BrowserState.Stage
+        clusterDeferred = screen !== BrowserState.Stage
+        welcomeLoader.active = screen === BrowserState.Welcome
+        welcome?.open()
+        if (screen === BrowserState.Lessons)
+            openLessons()
+    }
+
+    // The lesson player keeps the progress of numbered lessons only.
+    readonly property string justCompleted: {
+        if (laboratory?.status === Laboratory.Ended)
+            return `schedule/${laboratory.name}`
+        return lessons?.standing === LessonPlayer.Ended && lessons.name === "opener" ? "lesson/opener" : ""
+    }
+    onJustCompletedChanged: if (justCompleted.length > 0) browserState?.markCompleted(justCompleted)
+
+    CourseProgress {
+        id: courseProgress
+        lessons: browserLoader.active ? Array.from(root.lessons?.all ?? []) : []
+        completed: Array.from(root.browserState?.completed ?? [])
+                        .concat(Array.from(root.completedExercises, name => `exercise/${name}`))
+    }
+    // qmllint disable unqualified
     Loader {
-        id: lessonList
+        id: browserLoader
         active: false
-        sourceComponent: LessonList { lessons: root.lessons }  // qmllint disable unqualified
+        sourceComponent: LessonBrowser {
+            progress: courseProgress
+            quickMode: root.lessons?.fewerStops ?? false
+            onQuickModeToggled: root.lessons.fewerStops = !quickMode
+            onStartRequested: (kind, name, step) => root.start(kind, name, step)
+            onExerciseFileRequested: {
+                close()
+                root.exerciseFileRequested()
+            }
+            onSubmissionsRequested: {
+                close()
+                root.submissionsRequested()
+            }
+            onClosed: root.openDeferredCluster()
+        }
     }
     Loader {
-        id: scheduleList
+        id: welcomeLoader
         active: false
-        sourceComponent: LaboratoryList { laboratory: root.laboratory }  // qmllint disable unqualified
+        sourceComponent: WelcomeScreen {
+            onLanguageChosen: language => root.session.settings.language = language
+            onOpenerRequested: {
+                root.dismissWelcome()
+                root.start(CourseCatalog.Lesson, "opener", 1)
+            }
+            onLessonsRequested: {
+                root.dismissWelcome()
+                root.openLessons()
+            }
+            onClusterRequested: {
+                root.dismissWelcome()
+                root.openDeferredCluster()
+            }
+            onTourRequested: {
+                clusterRequested()
+                root.tourRequested()
+            }
+        }
     }
+    // qmllint enable unqualified
 }

@@ -6,6 +6,7 @@
 import QtQuick
 import QtQuick.Templates as T
 import Raftarium.App
+import Raftarium.Browser
 import Raftarium.Export
 import Raftarium.Laboratory
 import Raftarium.Lessons
@@ -22,6 +23,7 @@ T.ApplicationWindow {
     required property ClusterOpener opener
     property SecondCluster second: null  // a copy that runs beside it
     property LessonPlayer lessons: null
+    property BrowserState browserState: null
     property ClusterVisit visit: null
     property Laboratory laboratory: null
     readonly property WindowMode mode: WindowMode {
@@ -59,7 +61,7 @@ T.ApplicationWindow {
     FramePulse { id: pulse; session: window.session }
     Binding { target: Theme; property: "room"; value: Math.min(window.width / 900, window.height / 600) }
     FrameAnimation {
-        running: pulse.smooth && (workspaces.stageShown || window.presenting)
+        running: pulse.smooth && ((workspaces.stageShown && !lists.coversWindow) || window.presenting)
         onTriggered: pulse.beat()
     }
     Panes { id: panes; settings: window.session.settings; narrow: window.narrow }
@@ -196,13 +198,6 @@ T.ApplicationWindow {
                         onTermClicked: term => guidance.explain(term)
                     }
                     // qmllint enable unqualified
-                }
-                Loader {
-                    z: 1
-                    active: window.lessons !== null && window.lessons.catalog.offering && !window.mode.guided && caption.wide && !caption.noticing
-                    anchors { right: caption.right; top: caption.top; bottom: caption.bottom; margins: Theme.gap }
-                    width: 400 * Theme.u
-                    sourceComponent: LessonOffer { lessons: window.lessons; onTourAsked: guidance.showTour() }  // qmllint disable unqualified
                 }
                 CaptionBand {
                     id: caption
@@ -362,13 +357,21 @@ T.ApplicationWindow {
         property: "expected"
         value: window.mode.breakRaft || (window.lessons?.ruleDisabled ?? false)
     }
-    GuidedLists { id: lists; lessons: window.lessons; laboratory: window.laboratory }
     LessonRoom {
         lessons: window.lessons
         mode: window.mode
         panes: panes
         pictures: stage
         inspector: inspector
+    }
+    GuidedLists {
+        id: lists
+        objectName: "guidedLists"
+        session: window.session
+        lessons: window.lessons
+        laboratory: window.laboratory
+        browserState: window.browserState
+        onTourRequested: guidance.showTour()
     }
     Loader {
         id: presenter
@@ -403,8 +406,8 @@ T.ApplicationWindow {
         onOpenAsked: page => openHost.show(page)
         onSnapshotAsked: openHost.saveSnapshot()
         onExportAsked: kind => exportDialog.ask(kind)
-        onLaboratoryAsked: lists.openSchedules()
-        onLessonAsked: name => window.lessons.open(name)
+        onBrowserRequested: kind => lists.openBrowser(kind, "")
+        onCourseItemRequested: (kind, name) => lists.start(kind, name, 1)
         onWipeAsked: node => questions.askWipe(node)
         onRemoveAsked: node => questions.askRemove(node)
         onPresentationAsked: window.presenting = !window.presenting

@@ -5,9 +5,9 @@
 // and word of the glossary. A key that stands beside an entry is one of WindowKeys.
 import QtQuick
 import Raftarium.App
+import Raftarium.Browser
 import Raftarium.Export
 import Raftarium.Guide
-import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Timeline
@@ -22,14 +22,13 @@ QtObject {
     required property Pictures pictures
     required property Timeline timeline
     required property Inspector inspector
-    required property LessonPlayer lessons  // may be null
     signal sheetAsked()
     signal aboutRequested()
     signal openAsked(int page)
     signal snapshotAsked()
     signal exportAsked(int kind)
-    signal laboratoryAsked()
-    signal lessonAsked(string name)
+    signal browserRequested(int kind)  // a CourseCatalog.Kind
+    signal courseItemRequested(int kind, string name)
     signal termAsked(string id)
     signal pageAsked(bool mistakes)
     signal tourAsked()
@@ -38,11 +37,12 @@ QtObject {
     signal removeAsked(string node)
 
     readonly property ClusterActs acts: ClusterActs {}
+    readonly property CourseCatalog course: CourseCatalog { language: Qt.uiLanguage }
     readonly property Glossary glossary: Glossary { language: Qt.uiLanguage }
 
     function list(): var {
         return [...onStage(stageOffers()), ...workspaceOffers(), ...windowOffers(), ...onStage(exportOffers()),
-                ...clusterOffers(), ...openOffers(), ...onStage(timeOffers()), ...lookOffers(), ...lessonOffers(),
+                ...clusterOffers(), ...openOffers(), ...onStage(timeOffers()), ...lookOffers(), ...courseOffers(),
                 ...nodeOffers(), ...wordOffers()]
     }
     // These offers return to the stage first. Files on disk have no stage.
@@ -83,7 +83,12 @@ QtObject {
         const lately = Array.from(opener.lately(), thing => ({kind: qsTr("Open recent"), title: thing.title, isData: true, words: thing.place, run: () => opener.openThing(thing)}))
         return lately.concat([
             offer(part, qsTr("New five-node cluster"), () => opener.openNew(5), ""),
-            {kind: part, title: qsTr("Break Raft…"), words: qsTr("laboratory rule schedule bug"), run: () => laboratoryAsked()},
+            {kind: part, title: qsTr("Lessons…"), words: qsTr("course chapters browse learn"),
+             run: () => browserRequested(CourseCatalog.Lesson)},
+            {kind: part, title: qsTr("Break Raft…"), words: qsTr("laboratory rule schedule bug"),
+             run: () => browserRequested(CourseCatalog.Schedule)},
+            {kind: part, title: qsTr("Exercises…"), words: qsTr("homework practice assignment"),
+             run: () => browserRequested(CourseCatalog.Exercise)},
             offer(part, qsTr("New cluster…"), () => openAsked(OpenDialog.NewCluster), ""),
             offer(part, qsTr("A saved cluster…"), () => openAsked(OpenDialog.Saved), ""),
             offer(part, qsTr("A recording, WAL or snapshot…"), () => openAsked(OpenDialog.File), "Ctrl+O"),
@@ -152,10 +157,18 @@ QtObject {
             offers.push({kind: qsTr("Appearance"), title: title, isData: true, words: "language 语言", run: () => settings.language = language})
         return offers
     }
-    function lessonOffers(): var {
-        return Array.from(lessons?.catalog.lessons ?? [], one => ({
-            kind: one.label.length > 0 ? qsTr("Lesson %1").arg(one.label) : qsTr("Lesson"), title: one.title, isData: true, words: one.about, run: () => root.lessonAsked(one.name)
+    function courseOffers(): var {
+        const items = course.items
+        return Array.from(course.keys, key => ({
+            topicKey: key,
+            kind: items[key].tag,
+            title: items[key].title,
+            isData: true,
+            run: () => root.courseItemRequested(items[key].kind, items[key].name)
         }))
+    }
+    function findTopic(text: string): var {
+        return {keys: Array.from(course.search(text)), exact: course.countExactMatches(text)}
     }
     function nodeOffers(): var {
         return Array.from(session.roster.names, (name, place) => offer(qsTr("Node"), qsTr("Select %1").arg(name), () => session.roster.select(name), place < 9 ? String(place + 1) : ""))

@@ -120,6 +120,7 @@ Application::Properties Application::windowProperties() {
                    {"laboratory", QVariant::fromValue(&m_laboratory)},
                    {"visit", QVariant::fromValue(&m_visit)},
                    {"picture", m_options.view}};
+    all.emplace_back("browserState", QVariant::fromValue(&m_browserState));
     if (m_options.tab >= 0) all.insert(all.end(), {{"tab", m_options.tab}, {"tabBeside", m_options.tabBeside}});
     if (m_options.tab >= 0 || m_options.inspect) all.emplace_back("inspectorShown", true);
     if (m_options.inspect) all.emplace_back("inspecting", true);
@@ -154,11 +155,23 @@ base::Status Application::open() {
         m_opening->join(visitFrom(m_options), m_options.yes);
     } else if (!m_options.replay.isEmpty()) {
         return openRecording();
+    } else if (m_browserState.startScreen() != BrowserState::Stage) {
+        connect(&m_browserState, &BrowserState::clusterRequested, this, &Application::openCluster);
+        if (m_picture) m_picture->begin();
     } else {
-        m_opening->openCluster(requestFrom(m_options, m_settings));
-        if (!m_picture) m_visit.lookBehind();
+        openCluster();
     }
     return {};
+}
+
+BrowserState::StartScreen Application::startScreen() {
+    if (m_options.browseLessons) return BrowserState::Lessons;
+    return m_options.plainStart && m_lessons.offering() ? BrowserState::Welcome : BrowserState::Stage;
+}
+
+void Application::openCluster() {
+    m_opening->openCluster(requestFrom(m_options, m_settings));
+    if (!m_picture) m_visit.lookBehind();
 }
 
 base::Status Application::openRecording() {

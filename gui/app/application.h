@@ -14,6 +14,7 @@
 #include "gui/app/picture_run.h"
 #include "gui/app/second_cluster.h"
 #include "gui/app/window.h"
+#include "gui/browser/browser_state.h"
 #include "gui/models/text/language.h"
 
 #include <memory>
@@ -38,6 +39,8 @@ private:
     Properties windowProperties();
     void preparePicture();
     base::Status openRecording();
+    BrowserState::StartScreen startScreen();
+    void openCluster();
 
     const Options m_options;
     Language& m_language;
@@ -51,6 +54,7 @@ private:
     Laboratory m_laboratory;
     LessonCluster m_lessonCluster;
     ClusterVisit m_visit;
+    BrowserState m_browserState{startScreen(), store()};
     // These are created once the language and theme are known, and destroyed before the models they show.
     std::optional<Opening> m_opening;
     std::unique_ptr<MainWindow> m_window;

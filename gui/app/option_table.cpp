@@ -16,6 +16,7 @@ constexpr KnownOption kOptions[] = {
     {"version", QT_TRANSLATE_NOOP("Options", "Print the version and exit."), nullptr},
     {"yes", QT_TRANSLATE_NOOP("Options", "Skip the confirmation prompt (with --join)."), nullptr},
     {"redact-values", QT_TRANSLATE_NOOP("Options", "Omit values from the file written by --record."), nullptr},
+    {"lessons", QT_TRANSLATE_NOOP("Options", "Open the lesson browser."), nullptr},
     {"inspect", QT_TRANSLATE_NOOP("Options", "Expand the inspector to fill most of the window."), nullptr},
     {"tls", QT_TRANSLATE_NOOP("Options", "Use TLS for client connections to a new cluster."), nullptr},
     {"client-cert-auth",

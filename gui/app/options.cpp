@@ -78,6 +78,12 @@ base::Status parsePaths(const QCommandLineParser& parser, Options& options) {
     return {};
 }
 
+bool setsOnlyAppearance(const QCommandLineParser& parser) {
+    QStringList names = parser.optionNames();
+    for (const char* name : {"theme", "language", "lang", "size", "scale"}) names.removeAll(QLatin1String(name));
+    return names.isEmpty() && parser.positionalArguments().isEmpty();
+}
+
 }  // namespace
 
 const QStringList& tabNames() {
@@ -128,6 +134,8 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.yes = parser.isSet(QStringLiteral("yes"));
     options.lesson = parser.value(QStringLiteral("lesson"));
     options.schedule = parser.value(QStringLiteral("schedule"));
+    options.browseLessons = parser.isSet(QStringLiteral("lessons"));
+    options.plainStart = setsOnlyAppearance(parser);
     options.record = parser.value(QStringLiteral("record"));
     options.screenshot = parser.value(QStringLiteral("screenshot"));
     options.frameStats = parser.value(QStringLiteral("frame-stats"));

@@ -53,6 +53,8 @@ struct Options {
     bool tls = false, clientCertAuth = false;  // of a new cluster
     double scale = 0;
     QString textAndExit;  // --help, --version
+    bool browseLessons = false;
+    bool plainStart = false;  // the command line sets nothing but the appearance
 };
 
 // As the command line calls them; in the order of Inspector.qml.

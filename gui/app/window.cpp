@@ -22,6 +22,7 @@
 #include <cstdio>
 
 Q_IMPORT_QML_PLUGIN(Raftarium_AppPlugin)
+Q_IMPORT_QML_PLUGIN(Raftarium_BrowserPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_ExportPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_FilesPlugin)
 Q_IMPORT_QML_PLUGIN(Raftarium_GlyphsPlugin)

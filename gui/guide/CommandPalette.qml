@@ -15,18 +15,27 @@ T.Popup {
     // Called when the palette opens: the list of {title, kind, run}, and where they have them {keys, command, words}:
     // other words under which it is found. The kind stands beside the title. The order is that of the list.
     property var offers: () => []
+    // Searches the offers that have a topicKey. It returns {keys, exact}: their keys, best first, and how many of the
+    // first ones are exactly about the text.
+    property var findTopic: text => ({keys: [], exact: 0})
+    readonly property var topicMatches: field.text.length > 0 ? findTopic(field.text) : ({keys: [], exact: 0})
     // An entry for what is typed itself, such as a time; null if there is none. Whoever hears typed() sets it.
     property var answer: null
     signal typed(text: string)
     readonly property var all: answer ? [answer, ...offered] : offered
     property var offered: []
-    property var recent: []  // titles, the newest first
+    property var recent: []  // the results of identify(), newest first
+
+    // A lesson and an exercise can have the same title.
+    function identify(offer: var): string {
+        return offer.topicKey ?? offer.title
+    }
 
     function take(place: int) {
         const one = all[fuzzy.order[place]]
         if (!one)
             return
-        recent = [one.title].concat(recent.filter(title => title !== one.title)).slice(0, 5)
+        recent = [identify(one)].concat(recent.filter(name => name !== identify(one))).slice(0, 5)
         close()
         one.run()
     }
@@ -45,7 +54,7 @@ T.Popup {
     onAboutToShow: {
         const now = offers()
         // What was done last is often wanted again.
-        const again = recent.map(title => now.find(one => one.title === title)).filter(one => one !== undefined)
+        const again = recent.map(name => now.find(one => identify(one) === name)).filter(one => one !== undefined)
         offered = again.concat(now.filter(one => !again.includes(one)))
         field.text = ""
         list.currentIndex = 0
@@ -58,6 +67,8 @@ T.Popup {
         id: fuzzy
         entries: root.all.map(one => [one.title, one.kind, one.command ?? "", one.words ?? ""].filter((text, place) => place === 0 || text.length > 0))
         query: field.text
+        topicMatches: root.topicMatches.keys.map(key => root.all.findIndex(one => one.topicKey === key))
+        exactTopicMatches: root.topicMatches.exact
         onChanged: {
             list.currentIndex = 0
             list.positionViewAtBeginning()
@@ -70,7 +81,7 @@ T.Popup {
             objectName: "commandSearch"
             width: parent.width
             height: Theme.controlHeight * 1.25
-            placeholderText: qsTr("Search for a command…")
+            placeholderText: qsTr("Search for a command or lesson…")
             font.family: Theme.sans
             font.pixelSize: Theme.titleSize
             Keys.onDownPressed: list.incrementCurrentIndex()
@@ -146,7 +157,7 @@ T.Popup {
             width: parent.width - 2 * x
             height: Theme.controlHeight * 1.5
             visible: list.count === 0
-            text: qsTr("No matches. Try an abbreviation: “kn3” finds “Kill n3”.")
+            text: qsTr("No matches. Try a topic, such as “WAL”, or “kn3” for “Kill n3”.")
             quiet: true
         }
     }

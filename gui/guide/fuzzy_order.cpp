@@ -13,6 +13,10 @@ namespace {
 
 // For each letter found. A word that is found as a whole at the beginning of another gets 10 + 8 for each further one.
 constexpr int kWordBegins = 10, kFollows = 8, kInside = 3, kGap = 8, kTitleBegins = 4;
+constexpr int kLeadingTopicMatchesMax = 3;
+
+// Converts the full-width letters and spaces of a Chinese input method.
+QString halfWidth(const QString& text) { return text.normalized(QString::NormalizationForm_KC); }
 
 bool beginsWord(const QString& text, qsizetype at) {
     if (at == 0) return true;
@@ -67,6 +71,10 @@ int fuzzyFit(const QString& query, const QString& text) {
     return sum;
 }
 
+FuzzyOrder::FuzzyOrder(QObject* parent) : QObject(parent) {
+    connect(this, &FuzzyOrder::topicMatchesChanged, this, &FuzzyOrder::sort);
+}
+
 QVariantList FuzzyOrder::entries() const {
     QVariantList out;
     for (const QStringList& one : m_entries) out.append(QVariant(one));
@@ -75,7 +83,10 @@ QVariantList FuzzyOrder::entries() const {
 
 void FuzzyOrder::setEntries(const QVariantList& entries) {
     m_entries.clear();
-    for (const QVariant& one : entries) m_entries.append(one.toStringList());
+    for (const QVariant& one : entries) {
+        m_entries.append(one.toStringList());
+        for (QString& text : m_entries.last()) text = halfWidth(text);
+    }
     sort();
 }
 
@@ -88,22 +99,36 @@ void FuzzyOrder::setQuery(const QString& query) {
 void FuzzyOrder::sort() {
     m_order.resize(m_entries.size());
     std::iota(m_order.begin(), m_order.end(), 0);
-    if (!m_query.trimmed().isEmpty()) {
+    if (const QString query = halfWidth(m_query).trimmed(); !query.isEmpty()) {
         std::vector<int> fits(static_cast<std::size_t>(m_entries.size()));
         const auto fitOf = [&fits](int at) { return fits[static_cast<std::size_t>(at)]; };
         for (const int at : std::as_const(m_order)) {
             int& fit = fits[static_cast<std::size_t>(at)];
             const QStringList& texts = m_entries[at];
-            if (!texts.isEmpty()) fit = 4 * fuzzyFit(m_query, texts.front());
+            if (!texts.isEmpty()) fit = 4 * fuzzyFit(query, texts.front());
             // A long text has any few letters somewhere.
             for (const QString& text : texts.mid(1))
-                if (hasWords(m_query, text)) fit = std::max(fit, 3 * fuzzyFit(m_query, text));
+                if (hasWords(query, text)) fit = std::max(fit, 3 * fuzzyFit(query, text));
         }
         const int best = fits.empty() ? 0 : *std::max_element(fits.begin(), fits.end());
         m_order.removeIf([&](int at) { return fitOf(at) == 0 || fitOf(at) * 5 < best * 3; });
         std::stable_sort(m_order.begin(), m_order.end(), [&](int a, int b) { return fitOf(a) > fitOf(b); });
+        mergeTopicMatches(query);
     }
     emit changed();
+}
+
+void FuzzyOrder::mergeTopicMatches(const QString& query) {
+    QList<int> topics;
+    // QML sets the entries and the matches one after the other, so an index can be stale for a moment.
+    for (const QVariant& match : std::as_const(m_topicMatches))
+        if (const int index = match.toInt(); index >= 0 && index < m_entries.size()) topics.append(index);
+    if (topics.isEmpty()) return;
+    QList<int> literal, loose;
+    for (const int index : std::as_const(m_order))
+        if (!topics.contains(index)) (hasWords(query, m_entries[index].join(u' ')) ? literal : loose).append(index);
+    const int leading = std::clamp(m_exactTopicMatches, 0, kLeadingTopicMatchesMax);
+    m_order = topics.mid(0, leading) + literal + topics.mid(leading) + loose;
 }
 
 }  // namespace raftarium::gui

@@ -23,12 +23,17 @@ class FuzzyOrder : public QObject {
     // Each a list of texts: its title, then others under which it is found as well, which count less.
     Q_PROPERTY(QVariantList entries READ entries WRITE setEntries NOTIFY changed)
     Q_PROPERTY(QString query READ query WRITE setQuery NOTIFY changed)
+    // Indexes into `entries` that a topic search found for the same query, best first, and how many of the first ones
+    // are exactly about the query. Up to three exact matches lead the order. The other topic matches follow the entries
+    // that contain the query's words, and precede those that only contain its letters.
+    Q_PROPERTY(QVariantList topicMatches MEMBER m_topicMatches NOTIFY topicMatchesChanged)
+    Q_PROPERTY(int exactTopicMatches MEMBER m_exactTopicMatches NOTIFY topicMatchesChanged)
     // Places in `entries`. Without a query all, as they stand there; with one, those that fit nearly as well as the
     // best; those that fit equally keep their order.
     Q_PROPERTY(QList<int> order READ order NOTIFY changed)
 
 public:
-    using QObject::QObject;
+    explicit FuzzyOrder(QObject* parent = nullptr);
 
     QVariantList entries() const;
     void setEntries(const QVariantList& entries);
@@ -38,12 +43,16 @@ public:
 
 signals:
     void changed();
+    void topicMatchesChanged();
 
 private:
     void sort();
+    void mergeTopicMatches(const QString& query);
 
     QList<QStringList> m_entries;
     QString m_query;
+    QVariantList m_topicMatches;
+    int m_exactTopicMatches = 0;
     QList<int> m_order;
 };
 

@@ -22,6 +22,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   fake_cluster.h
   scene.h
   test_app_start.cpp
+  test_browser.cpp
   test_chinese.cpp
   test_classroom.cpp
   test_cluster_link.cpp

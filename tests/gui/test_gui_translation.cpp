@@ -7,6 +7,7 @@
 #include "gui/app/cluster_link.h"
 #include "gui/app/options.h"
 #include "gui/app/window.h"
+#include "gui/browser/browser_state.h"
 #include "gui/models/node_process.h"
 #include "gui/models/settings.h"
 #include "gui/models/text/language.h"
@@ -90,6 +91,7 @@ private slots:
     void languagesChangeWhileRunning();
     void everyStateOfTheWindow();
     void everyMenuAndDialog();
+    void welcomeScreenAndLessonBrowser();
     void whatThePointerShows();
     void everyPanelOfARealNode();
     void commandLine();
@@ -312,6 +314,21 @@ void TestTranslation::everyMenuAndDialog() {
         ++opened;
     }
     QVERIFY2(opened >= 7, qPrintable(QString::number(opened)));
+}
+
+void TestTranslation::welcomeScreenAndLessonBrowser() {
+    auto* state = new BrowserState(BrowserState::Welcome);
+    state->setParent(m_session.get());  // outlives the window
+    state->markCompleted(QStringLiteral("lesson/opener"));
+    m_window->window()->setProperty("browserState", QVariant::fromValue(state));
+    verifyTranslated("welcome screen");
+    const auto named = [this](const char* name) { return m_window->window()->findChild<QObject*>(name); };
+    QVERIFY(QMetaObject::invokeMethod(named("welcomeScreen"), "lessonsRequested"));
+    // The details of a lesson, a schedule and an exercise, and then no results.
+    for (const char* query : {"", "WAL", "break raft", "exercise", "zzzz"}) {
+        named("courseSearch")->setProperty("text", query);
+        verifyTranslated(query);
+    }
 }
 
 void TestTranslation::whatThePointerShows() {

@@ -39,19 +39,16 @@ inline QStringList sequencesOf(const QObject* shortcut) {
 
 class WindowTest : public QObject {
 protected:
-    void open() {
+    // `store` keeps the lessons' progress.
+    void open(std::unique_ptr<QSettings> store = nullptr, bool withCluster = true) {
         s_warnings.clear();
         qInstallMessageHandler(keepWarning);
         m_now = m_model.startNs + 10 * base::kSecond;
         m_session = std::make_unique<Session>([this] { return m_now; });
-        m_lessons = std::make_unique<LessonPlayer>(*m_session, [this] { return m_now; });
+        m_lessons = std::make_unique<LessonPlayer>(*m_session, [this] { return m_now; }, std::move(store));
         m_opener = std::make_unique<ClusterOpener>();
         m_cluster = std::make_shared<testing::FakeCluster>();
-        m_session->startLive(QStringLiteral("model"), m_cluster);
-        std::vector<observe::Event> events;
-        for (observe::Event& event : testing::synthesize(m_model))
-            if (event.atNs <= m_now) events.push_back(std::move(event));
-        m_session->post(std::move(events));
+        if (withCluster) startModelCluster();
         m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1300, 800));
         QVERIFY(window());
         window()->setProperty("lessons", QVariant::fromValue(m_lessons.get()));
@@ -82,6 +79,13 @@ protected:
     std::unique_ptr<MainWindow> m_window;
 
 private:
+    void startModelCluster() {
+        m_session->startLive(QStringLiteral("model"), m_cluster);
+        std::vector<observe::Event> events;
+        for (observe::Event& event : testing::synthesize(m_model))
+            if (event.atNs <= m_now) events.push_back(std::move(event));
+        m_session->post(std::move(events));
+    }
     static void keepWarning(QtMsgType type, const QMessageLogContext&, const QString& text) {
         if (type != QtDebugMsg && type != QtInfoMsg && text.contains(QLatin1String(".qml"))) s_warnings.append(text);
     }

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file converts the built-in lessons, schedules and exercises into the items of a course.
+#include "cluster/course/course.h"
+#include "cluster/exercise/exercise_file.h"
+#include "cluster/lesson/glossary.h"
+#include "cluster/lesson/library.h"
+#include "cluster/lesson/placeholders.h"
+#include "cluster/schedule/library.h"
+
+namespace raftarium::course {
+namespace {
+
+void addWithSynonyms(const lesson::Term& term, std::vector<base::LocalizedText>& texts) {
+    texts.push_back(term.name);
+    for (const std::string& synonym : term.also) texts.emplace_back(synonym, std::string());
+}
+
+Item lessonItem(const lesson::Lesson& source) {
+    Item item;
+    item.name = source.name;
+    item.part = source.part;
+    item.minutes = source.minutes;
+    item.label = source.label();
+    item.title = source.title;
+    item.about = source.about;
+    item.steps = static_cast<int>(source.steps.size());
+    item.questions = static_cast<int>(source.questions());
+    for (const auto& part : source.plan) item.plan.push_back({part.minutes, part.text});
+    for (const auto& belief : source.misconceptions) item.misconceptions.push_back({belief.wrong, belief.right});
+    for (const auto& step : source.steps) {
+        if (step.term.empty()) continue;
+        item.terms.push_back(step.term);
+        for (const lesson::Term* term : lesson::termsCalled(lesson::allTerms(), step.term.en))
+            addWithSynonyms(*term, item.terms);
+    }
+    for (const lesson::Term& term : lesson::allTerms())
+        if (term.lesson == source.name) addWithSynonyms(term, item.topics);
+    return item;
+}
+
+// A schedule's descriptions are left out because they reveal its ending.
+Item scheduleItem(const schedule::Schedule& source) {
+    Item item;
+    item.kind = ItemKind::schedule;
+    item.name = source.name;
+    item.title = source.title;
+    item.steps = static_cast<int>(source.steps.size());
+    item.disabledRule = schedule::ruleInfo(source.without).title;
+    return item;
+}
+
+Item exerciseItem(const exercise::Exercise& source) {
+    Item item;
+    item.kind = ItemKind::exercise;
+    item.name = source.name;
+    item.title = source.title;
+    // Placeholders have no value until the exercise's cluster is running.
+    const auto withEllipses = [](const std::string& text) { return lesson::fillWith(text, {"…"}); };
+    for (const exercise::Goal& goal : source.goals) item.goals.push_back(goal.text.transformed(withEllipses));
+    return item;
+}
+
+}  // namespace
+
+std::vector<Item> builtInItems() {
+    std::vector<Item> items;
+    if (const auto lessons = lesson::allLessons())
+        for (const lesson::Lesson& source : *lessons) items.push_back(lessonItem(source));
+    for (const schedule::Schedule& source : schedule::schedules()) items.push_back(scheduleItem(source));
+    for (const yaml::EmbeddedFile& file : exercise::embeddedFiles())
+        if (const auto source = exercise::builtInExercise(file.name)) items.push_back(exerciseItem(*source));
+    return items;
+}
+
+}  // namespace raftarium::course

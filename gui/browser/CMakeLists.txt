@@ -1,0 +1,3 @@
+raftarium_gui_area(browser MODULE Raftarium.Browser
+  IMPORTS Raftarium.Files Raftarium.Theme Raftarium.Widgets
+  DEPS raftarium_course raftarium_gui_files raftarium_gui_glyphs raftarium_gui_models raftarium_gui_theme raftarium_gui_widgets)

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// WelcomeScreen is shown on the first start. It says what Raftarium is, and offers the opener, the lesson browser and a
+// cluster to explore.
+import QtQuick
+import Raftarium.Browser
+import Raftarium.Theme
+
+FullWindowPage {
+    id: root
+
+    readonly property var languages: ["en", "zh_CN"]
+    signal openerRequested()
+    signal lessonsRequested()
+    signal clusterRequested()
+    signal tourRequested()
+    signal languageChosen(string language)
+
+    objectName: "welcomeScreen"
+    padding: 1.5 * Theme.gapLarge
+    onOpened: opener.forceActiveFocus()
+
+    contentItem: Item {
+        id: content
+
+        Keys.onEscapePressed: root.clusterRequested()
+
+        Column {
+            anchors.centerIn: parent
+            width: Math.min(parent.width, Math.max(62 * Theme.bodySize, 0.6 * parent.width))
+            spacing: Math.round(Math.min(2.5 * Theme.gapLarge, content.height / 28))
+
+            Column {
+                width: parent.width
+                spacing: Theme.gap
+
+                WrappedLabel {
+                    text: qsTr("Welcome to Raftarium")
+                    horizontalAlignment: Text.AlignHCenter
+                    font.pixelSize: Math.round(1.35 * Theme.captionSize)
+                    font.weight: Font.DemiBold
+                    Accessible.role: Accessible.Heading
+                }
+                WrappedLabel {
+                    text: qsTr("Learn how Raft and etcd work by watching a real cluster, and by breaking it.")
+                    quiet: true
+                    horizontalAlignment: Text.AlignHCenter
+                    font.pixelSize: Theme.titleSize
+                }
+            }
+            Row {
+                id: choices
+
+                readonly property real choiceWidth: Math.floor((width - 2 * spacing) / 3)
+                readonly property real choiceHeight: Math.max(opener.implicitHeight, lessons.implicitHeight,
+                                                              explore.implicitHeight)
+
+                width: parent.width
+                spacing: Theme.gapLarge
+
+                WelcomeChoice {
+                    id: opener
+                    objectName: "welcomeOpener"
+                    width: choices.choiceWidth
+                    height: choices.choiceHeight
+                    primary: true
+                    thumbnail: "lesson/opener"
+                    text: qsTr("Raft in two minutes")
+                    description: qsTr("New here? Start with this short demo.")
+                    KeyNavigation.right: lessons
+                    onClicked: root.openerRequested()
+                }
+                WelcomeChoice {
+                    id: lessons
+                    width: choices.choiceWidth
+                    height: choices.choiceHeight
+                    thumbnail: "lesson/replication"
+                    text: qsTr("Browse the lessons")
+                    description: qsTr("A full course, from elections to backups.")
+                    KeyNavigation.right: explore
+                    onClicked: root.lessonsRequested()
+                }
+                WelcomeChoice {
+                    id: explore
+                    width: choices.choiceWidth
+                    height: choices.choiceHeight
+                    thumbnail: "lesson/partition"
+                    text: qsTr("Explore a cluster")
+                    description: qsTr("Write keys, kill nodes and draw partitions.")
+                    onClicked: root.clusterRequested()
+                }
+            }
+            ActionButton {
+                anchors.horizontalCenter: parent.horizontalCenter
+                text: qsTr("Take a one-minute tour of the window")
+                onClicked: root.tourRequested()
+            }
+        }
+        Segments {
+            anchors.right: parent.right
+            width: 12 * Theme.bodySize
+            choices: ["English", "简体中文"]
+            isData: true
+            current: root.languages.indexOf(Qt.uiLanguage)
+            onChosen: index => root.languageChosen(root.languages[index])
+        }
+    }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// BrowserState connects the welcome screen and the lesson browser to the application. It says which of them the window
+// starts with, and stores the progress that no other part of the app keeps.
+#pragma once
+
+#include <QObject>
+#include <QSettings>
+#include <QStringList>
+#include <QtQml/qqmlregistration.h>
+
+#include <memory>
+
+namespace raftarium::gui {
+
+class BrowserState : public QObject {
+    Q_OBJECT
+    QML_ELEMENT
+    QML_UNCREATABLE("created by the application")
+    Q_PROPERTY(StartScreen startScreen READ startScreen CONSTANT)
+    // The keys (see CourseCatalog) of the Break Raft schedules and unnumbered lessons that were played to the end.
+    Q_PROPERTY(QStringList completed READ completed NOTIFY completedChanged)
+
+public:
+    enum StartScreen { Stage, Welcome, Lessons };
+    Q_ENUM(StartScreen)
+
+    // Without a store, nothing is remembered after the app exits.
+    explicit BrowserState(StartScreen startScreen, std::unique_ptr<QSettings> store = nullptr);
+
+    StartScreen startScreen() const { return m_startScreen; }
+    QStringList completed() const { return m_completed; }
+    Q_INVOKABLE void markCompleted(const QString& key);
+
+signals:
+    void completedChanged();
+    // The user left the start screen without opening anything, so the application should open its usual cluster.
+    void clusterRequested();
+
+private:
+    const StartScreen m_startScreen;
+    std::unique_ptr<QSettings> m_store;
+    QStringList m_completed;
+};
+
+}  // namespace raftarium::gui

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This file defines the chapters and items of the course as QML sees them, in the app's language.
+#pragma once
+
+#include <QObject>
+#include <QString>
+#include <QStringList>
+#include <QVariant>
+#include <QtQml/qqmlregistration.h>
+
+namespace raftarium::gui {
+
+struct CourseItem {
+    Q_GADGET
+    QML_VALUE_TYPE(courseItem)
+    Q_PROPERTY(QString key MEMBER key CONSTANT)    // "lesson/election"
+    Q_PROPERTY(int kind MEMBER kind CONSTANT)      // a CourseCatalog::Kind
+    Q_PROPERTY(QString name MEMBER name CONSTANT)  // as on the command line
+    Q_PROPERTY(QString tag MEMBER tag CONSTANT)    // "Lesson 2.3", "Exercise"
+    Q_PROPERTY(QString title MEMBER title CONSTANT)
+    Q_PROPERTY(QString summary MEMBER summary CONSTANT)
+    Q_PROPERTY(QString about MEMBER about CONSTANT)
+    Q_PROPERTY(QString duration MEMBER duration CONSTANT)  // "7 min" or "12 steps"; empty if unknown
+    Q_PROPERTY(int questions MEMBER questions CONSTANT)
+    Q_PROPERTY(QString disabledRule MEMBER disabledRule CONSTANT)
+    Q_PROPERTY(QStringList goals MEMBER goals CONSTANT)
+    Q_PROPERTY(QVariantList plan MEMBER plan CONSTANT)                      // {minutes, text}
+    Q_PROPERTY(QVariantList misconceptions MEMBER misconceptions CONSTANT)  // {wrong, right}
+
+public:
+    QString key, name, tag, title, summary, about, duration, disabledRule;
+    int kind = 0, questions = 0;
+    QStringList goals;
+    QVariantList plan, misconceptions;
+};
+
+struct CourseChapter {
+    Q_GADGET
+    QML_VALUE_TYPE(courseChapter)
+    Q_PROPERTY(int kind MEMBER kind CONSTANT)      // a CourseCatalog::Kind
+    Q_PROPERTY(int number MEMBER number CONSTANT)  // 0 if it has none
+    Q_PROPERTY(QString title MEMBER title CONSTANT)
+    Q_PROPERTY(QString summary MEMBER summary CONSTANT)
+    Q_PROPERTY(QStringList keys MEMBER keys CONSTANT)  // of its items
+
+public:
+    int kind = 0, number = 0;
+    QString title, summary;
+    QStringList keys;
+};
+
+}  // namespace raftarium::gui

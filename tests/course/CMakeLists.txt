@@ -1,0 +1,1 @@
+raftarium_tests(course LABEL unit SOURCES test_course.cpp test_course_search.cpp DEPS raftarium_course)

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests check the course file against the built-in content, and how a course is assembled from both.
+#include "cluster/course/course_file.h"
+#include "tests/runner/test_class.h"
+
+#include <QTest>
+
+#include <algorithm>
+
+using namespace raftarium;
+
+namespace {
+
+const std::string kSmallOutline = R"(chapters:
+  - {part: 1, title: {en: One, zh_CN: 一}, summary: {en: First, zh_CN: 第一}}
+  - {holds: lessons, title: {en: More, zh_CN: 更多}, summary: {en: Others, zh_CN: 其他}}
+  - {holds: schedules, title: {en: Break, zh_CN: 破坏}, summary: {en: Rules, zh_CN: 规则}}
+  - {holds: exercises, title: {en: Exercises, zh_CN: 练习}, summary: {en: Tasks, zh_CN: 任务}}
+lessons:
+  - name: intro
+    part: 1
+    summary: {en: Hello, zh_CN: 你好}
+    keywords: {en: start, zh_CN: 开始}
+    thumbnail: "ring 80 L1 F1"
+)";
+
+course::Item unlistedLesson(const std::string& name, int part) {
+    course::Item item;
+    item.name = name;
+    item.part = part;
+    item.label = part > 0 ? std::to_string(part) + ".1" : "";
+    item.about = {"About " + name, "简介"};
+    return item;
+}
+
+}  // namespace
+
+class TestCourse : public QObject {
+    Q_OBJECT
+private slots:
+    void fileAgreesWithTheContent() {
+        const auto outline = course::builtInOutline();
+        QVERIFY2(outline.ok(), outline.ok() ? "" : outline.error().text.c_str());
+        std::string problems;
+        for (const std::string& problem : course::findMismatches(*outline, course::builtInItems()))
+            problems += problem + "\n";
+        QVERIFY2(problems.empty(), problems.c_str());
+        QCOMPARE(course::builtInCourse().items.front().id(), std::string("lesson/opener"));
+    }
+
+    void summariesAreShortAndThumbnailsDiffer() {
+        const std::vector<course::Item>& items = course::builtInCourse().items;
+        for (const course::Item& item : items) {
+            QVERIFY2(QString::fromStdString(item.summary.en).size() <= 56, item.id().c_str());
+            QVERIFY2(QString::fromStdString(item.summary.in(base::kChinese)).size() <= 28, item.id().c_str());
+            QVERIFY2(std::ranges::count(items, item.thumbnail, &course::Item::thumbnail) == 1, item.id().c_str());
+        }
+    }
+
+    void unlistedLessonsStillAppear() {
+        const auto outline = course::parseOutline(kSmallOutline, "small.yaml");
+        QVERIFY(outline.ok());
+        const std::vector items{unlistedLesson("new", 1), unlistedLesson("far", 9), unlistedLesson("intro", 0)};
+        const course::Course assembled = course::assembleCourse(*outline, items);
+        std::string layout;
+        for (const course::Chapter& chapter : assembled.chapters)
+            for (const std::size_t index : chapter.items)
+                layout += chapter.title.en + ":" + assembled.items[index].name + " ";
+        QCOMPARE(layout, std::string("One:intro One:new More:far "));
+        QCOMPARE(assembled.items[1].summary.en, std::string("About new"));
+        QVERIFY(!assembled.items[1].thumbnail.empty());
+        QCOMPARE(course::findMismatches(*outline, {items[1]}),
+                 (std::vector<std::string>{"lesson/far is not listed in the course file",
+                                           "lesson/far is in part 9, which has no chapter",
+                                           "lesson/intro is listed in the course file but does not exist"}));
+    }
+
+    void errorsNameTheirLine_data() {
+        QTest::addColumn<QString>("from");
+        QTest::addColumn<QString>("to");
+        QTest::addColumn<QString>("error");
+        const auto row = [](const char* from, const char* to, const char* error) {
+            QTest::newRow(error) << from << to << error;
+        };
+        row(", zh_CN: 你好", "", "small.yaml:9: \"zh_CN\" is missing");
+        row("    keywords: {en: start, zh_CN: 开始}\n", "", "small.yaml:7: \"keywords\" is missing");
+        row("L1 F1", "L1 Q1", "small.yaml:11: invalid thumbnail command \"ring 80 L1 Q1\"");
+        row("holds: schedules", "holds: games", "small.yaml:4: a chapter needs");
+        row("holds: exercises", "part: 2", "add a chapter with \"holds: exercises\"");
+    }
+    void errorsNameTheirLine() {
+        QFETCH(QString, from);
+        QFETCH(QString, to);
+        QFETCH(QString, error);
+        const QString text = QString::fromStdString(kSmallOutline).replace(from, to);
+        const auto outline = course::parseOutline(text.toStdString(), "small.yaml");
+        QVERIFY(!outline.ok());
+        QVERIFY2(QString::fromStdString(outline.error().text).contains(error), outline.error().text.c_str());
+    }
+
+    void invalidThumbnailsAreRejected() {
+        for (const char* description :
+             {"ring", "ring 80 L1", "logs", "logs L1", "logs L1:19", "link 1 2", "node F1 10 10 5; timer 0 50",
+              "node F1 10 91 5", "node F1 10 10 5 5", "icon moon 10 10 5", "box 10 10 20 12", "circle 1 2 3", "bar 1"})
+            QVERIFY2(!course::parseThumbnail(description).ok(), description);
+    }
+};
+
+RAFTARIUM_TEST_CLASS(TestCourse)
+#include "test_course.moc"

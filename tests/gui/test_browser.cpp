@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests use the welcome screen, the lesson browser and the palette's topic search with the keyboard.
+#include "cluster/course/thumbnail.h"
+#include "gui/app/options.h"
+#include "gui/browser/browser_state.h"
+#include "gui/browser/thumbnail_icons.h"
+#include "gui/laboratory/laboratory.h"
+#include "tests/gui/window_test.h"
+#include "tests/runner/test_class.h"
+
+#include <QSignalSpy>
+#include <QTemporaryDir>
+
+namespace raftarium::gui {
+
+class TestBrowser : public WindowTest {
+    Q_OBJECT
+
+private slots:
+    void init() { m_folder.emplace(); }
+    void cleanup() {
+        close();
+        m_state.reset();
+    }
+
+    void onlyAPlainStartIsWelcomed() {
+        const auto isPlain = [](const QString& line) {
+            return parseOptions(("raftarium " + line).split(u' ', Qt::SkipEmptyParts))->plainStart;
+        };
+        for (const char* line : {"", "--lang zh_CN --theme projector --size 900x600 --scale 1.2"})
+            QVERIFY2(isPlain(line), line);
+        for (const char* line : {"--lesson 1", "--lessons", "--screenshot a.png", "--workspace keys", "--nodes 3", "/"})
+            QVERIFY2(!isPlain(line), line);
+    }
+
+    void everyIconIsDrawn() {
+        for (const std::string_view name : course::iconNames()) {
+            ShapeList shapes;
+            drawThumbnailIcon(shapes, name, {20, 20}, 10, Palette::night());
+            QVERIFY2(!shapes.empty(), std::string(name).c_str());
+        }
+    }
+
+    void welcomeStartsTheOpener() {
+        startWith(BrowserState::Welcome);
+        const QSignalSpy clusterRequests(m_state.get(), &BrowserState::clusterRequested);
+        QVERIFY(isOpen("welcomeScreen") && m_lessons->offering());
+        press(Qt::Key_Return);
+        QCOMPARE(m_lessons->name(), "opener");
+        QVERIFY(!isOpen("welcomeScreen") && !m_lessons->offering());
+        QCOMPARE(clusterRequests.size(), 0);
+    }
+
+    void clusterStartsOnlyAfterBrowsing() {
+        startWith(BrowserState::Welcome);
+        const QSignalSpy clusterRequests(m_state.get(), &BrowserState::clusterRequested);
+        press(Qt::Key_Right);
+        press(Qt::Key_Return);
+        QVERIFY(isOpen("lessonBrowser") && !isOpen("welcomeScreen") && !m_lessons->offering());
+        QCOMPARE(clusterRequests.size(), 0);
+        press(Qt::Key_Escape);
+        QTRY_COMPARE(clusterRequests.size(), 1);
+    }
+
+    void keysMoveThroughTheCourse() {
+        startWith(BrowserState::Lessons);
+        const std::pair<Qt::Key, const char*> moves[] = {
+            {Qt::Key_Left, "lesson/opener"},          {Qt::Key_Right, "lesson/why-agree"},
+            {Qt::Key_PageDown, "lesson/replication"}, {Qt::Key_PageDown, "lesson/write-ahead-log"},
+            {Qt::Key_Down, "lesson/learner"},         {Qt::Key_Home, "lesson/opener"}};
+        for (const auto& [key, expected] : moves) {
+            press(key);
+            QCOMPARE(currentKey(), expected);
+        }
+        press(Qt::Key_End);
+        QVERIFY(named("courseGrid")->property("contentY").toReal() > 1000);
+        const QSignalSpy exercises(named("guidedLists"), SIGNAL(exerciseRequested(QString)));
+        press(Qt::Key_Return);
+        QCOMPARE("exercise/" + exercises.value(0).value(0).toString(), currentKey());
+    }
+
+    void searchFindsAndStartsALesson() {
+        startWith(BrowserState::Lessons);
+        type("zzzz");
+        QVERIFY(named("noResults")->property("visible").toBool());
+        press(Qt::Key_Return);
+        press(Qt::Key_Escape);  // clears the search first
+        QVERIFY(isOpen("lessonBrowser") && !m_lessons->active());
+        press(Qt::Key_Down);  // typing continues the search from the grid
+        type("mvcc");
+        press(Qt::Key_Return);
+        QCOMPARE(m_lessons->name(), "revisions");
+        QVERIFY(!isOpen("lessonBrowser"));
+    }
+
+    void progressIsShownAndResumed() {
+        settings()->setValue("lessons/at/why-agree", QByteArray(R"({"done": true})"));
+        settings()->setValue("lessons/at/partition", QByteArray(R"({"step": 4})"));
+        BrowserState(BrowserState::Stage, settings()).markCompleted("schedule/figure-8");
+        startWith(BrowserState::Lessons);
+        named("guidedLists")->setProperty("completedExercises", QStringList{"restore"});
+        QVERIFY(named("courseProgress")->property("text").toString().startsWith("3 of "));
+        QCOMPARE(currentKey(), "lesson/partition");
+        QCOMPARE(named("courseResume")->property("text").toString(), "Resume at step 4");
+        press(Qt::Key_Return);
+        QCOMPARE(m_lessons->step(), 4);
+    }
+
+    void anInvalidLessonFileIsExplained() {
+        startWith(BrowserState::Lessons);
+        QFile file(m_folder->filePath("mine.yaml"));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write("title: [\n") > 0 && file.flush());
+        QVERIFY(QMetaObject::invokeMethod(named("browserFooter"), "openLessonFile", Q_ARG(QString, file.fileName())));
+        QVERIFY(isOpen("lessonFileProblems") && isOpen("lessonBrowser") && !m_lessons->active());
+    }
+
+    void paletteFindsTopics() {
+        startWith(BrowserState::Stage);
+        Laboratory laboratory(*m_session, [this] { return m_now; });
+        window()->setProperty("laboratory", QVariant::fromValue(&laboratory));
+        const auto run = [this](const char* query) {
+            QTest::keyClick(window(), Qt::Key_K, Qt::ControlModifier);
+            QTRY_VERIFY(isOpen("palette"));
+            named("commandSearch")->setProperty("text", QString::fromUtf8(query));
+            press(Qt::Key_Return);
+        };
+        for (const auto& [query, name] :
+             {std::pair{"WAL", "write-ahead-log"}, {"租约", "leases"}, {"２.３", "leader-dies"}}) {
+            run(query);
+            QCOMPARE(m_lessons->name(), name);
+            m_lessons->leave();
+        }
+        run("disruptive server");
+        QCOMPARE(laboratory.name(), "pre-vote");
+        laboratory.leave();
+        run("ｅｘｅｒｃｉｓｅｓ");
+        QVERIFY(isOpen("lessonBrowser") && currentKey().startsWith("exercise/"));
+        window()->setProperty("laboratory", QVariant::fromValue<Laboratory*>(nullptr));
+    }
+
+private:
+    std::unique_ptr<QSettings> settings() const {
+        return std::make_unique<QSettings>(m_folder->filePath("settings.ini"), QSettings::IniFormat);
+    }
+    // Opens the window without a cluster, as the application does behind a start screen.
+    void startWith(BrowserState::StartScreen screen) {
+        open(settings(), false);
+        m_state = std::make_unique<BrowserState>(screen, settings());
+        window()->setProperty("browserState", QVariant::fromValue(m_state.get()));
+    }
+    void press(Qt::Key key) { QTest::keyClick(window(), key); }
+    void type(const char* text) {
+        for (const char letter : std::string_view(text)) QTest::keyClick(window(), letter);
+    }
+    bool isOpen(const char* name) const { return named(name) && named(name)->property("visible").toBool(); }
+    QString currentKey() const { return named("courseGrid")->property("currentKey").toString(); }
+
+    std::optional<QTemporaryDir> m_folder;
+    std::unique_ptr<BrowserState> m_state;
+};
+
+}  // namespace raftarium::gui
+
+using raftarium::gui::TestBrowser;
+RAFTARIUM_TEST_CLASS(TestBrowser)
+#include "test_browser.moc"
