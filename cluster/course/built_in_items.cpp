@@ -22,7 +22,7 @@ Item lessonItem(const lesson::Lesson& source) {
     item.name = source.name;
     item.part = source.part;
     item.minutes = source.minutes;
-    item.label = source.label();
+    if (source.part > 0) item.label = source.label();
     item.title = source.title;
     item.about = source.about;
     item.steps = static_cast<int>(source.steps.size());

@@ -6,7 +6,6 @@
 #include "cluster/course/course_file.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 namespace raftarium::course {
@@ -56,8 +55,8 @@ Course assembleCourse(const Course& outline, std::vector<Item> items) {
         return numbered < outline.chapters.size() ? numbered : chapterPosition(outline.chapters, item.kind, 0);
     };
     const auto order = [&](const Item& item) {
-        return std::tuple(chapterOf(item), !item.label.empty(),
-                          item.kind == ItemKind::lesson ? 0 : positionIn(outline.items, item));
+        const std::size_t position = positionIn(outline.items, item);
+        return std::pair(chapterOf(item), item.kind == ItemKind::lesson && position > 0 ? 1 : position);
     };
     std::stable_sort(items.begin(), items.end(), [&](const Item& a, const Item& b) { return order(a) < order(b); });
 

@@ -68,7 +68,7 @@ struct Course {
 
 // Fills the chapters of `outline` (see course_file.h) with `items`, and drops the empty chapters. An item that the
 // outline does not list gets a generic thumbnail, and its description serves as its summary. Lessons keep their order,
-// except that those without a label come first. Schedules and exercises follow the outline's order.
+// except that the outline's first lesson leads. Schedules and exercises follow the outline's order.
 Course assembleCourse(const Course& outline, std::vector<Item> items);
 
 // Returns one sentence for each disagreement between the outline and the items, such as an unlisted lesson.

@@ -71,11 +71,11 @@ Item {
             openLessons()
     }
 
-    // The lesson player keeps the progress of numbered lessons only.
+    // The lesson player reports no progress for schedules, or for lessons without a place, such as the opener.
     readonly property string justCompleted: {
         if (laboratory?.status === Laboratory.Ended)
             return `schedule/${laboratory.name}`
-        return lessons?.standing === LessonPlayer.Ended && lessons.name === "opener" ? "lesson/opener" : ""
+        return lessons?.standing === LessonPlayer.Ended ? `lesson/${lessons.name}` : ""
     }
     onJustCompletedChanged: if (justCompleted.length > 0) browserState?.markCompleted(justCompleted)
 

@@ -98,7 +98,7 @@ Card {
                     required property var modelData
 
                     label: qsTr("%1 min").arg(modelData.minutes)
-                    labelWidth: 3.8 * Theme.bodySize
+                    labelWidth: 3.8 * Theme.smallSize
                     text: modelData.text
                 }
             }
@@ -115,6 +115,7 @@ Card {
 
                     width: content.width
                     belief: modelData
+                    size: Theme.smallSize
                 }
             }
             WrappedLabel {
@@ -171,11 +172,13 @@ Card {
             width: line.labelWidth
             text: line.label
             color: Theme.color.accent
+            font.pixelSize: Theme.smallSize
         }
         WrappedLabel {
             width: line.width - line.labelWidth - line.spacing
             text: line.text
             isData: true
+            font.pixelSize: Theme.smallSize
         }
     }
 }

@@ -15,12 +15,15 @@ BrowserFlickable {
     required property var items     // see CourseCatalog
     required property CourseProgress progress
     property string currentKey
-    readonly property int columns: Math.max(2, Math.floor(innerWidth / (13.4 * Theme.bodySize)))
+    // A small window gets narrower cards, so that three still fit in a row.
+    readonly property int columns: Math.max(innerWidth >= 33 * Theme.bodySize ? 3 : 2,
+                                            Math.floor(innerWidth / (13.4 * Theme.bodySize)))
     readonly property var keys: [].concat(...sections.map(section => section.keys))
     readonly property int currentSection: sections.findIndex(section => section.keys.includes(currentKey))
     // The section that the chapter list highlights: that of the current card, unless it is scrolled out of view.
     readonly property int visibleSection: {
-        const inView = item => item && item.y + item.height > contentY + height / 4 && item.y < contentY + height
+        const top = contentY + 4 * Theme.bodySize
+        const inView = item => item && item.y + item.height > top && item.y < contentY + height
         if (contentHeight <= 0 || inView(repeater.itemAt(currentSection)))
             return currentSection
         return sections.findIndex((section, index) => inView(repeater.itemAt(index)))

@@ -91,7 +91,7 @@ FullWindowPage {
             id: chapterList
             x: -Theme.gap
             y: grid.y
-            width: Math.round(16.6 * Theme.bodySize)
+            width: Math.round(15.6 * Theme.bodySize)
             height: grid.height
             visible: content.width > 66 * Theme.bodySize
             chapters: root.chapters
@@ -114,7 +114,7 @@ FullWindowPage {
             items: root.items
             progress: root.progress
             onSectionsChanged: reselect.ask()
-            onColumnsChanged: reselect.ask()
+            onContentHeightChanged: reselect.ask()
             onActivated: key => root.start(key, root.progress.resumeStep(key))
         }
         NoResults {
@@ -129,7 +129,7 @@ FullWindowPage {
             id: details
             x: content.width - width
             y: grid.y
-            width: Math.round(Math.max(18.5 * Theme.bodySize, Math.min(27 * Theme.bodySize, 0.26 * content.width)))
+            width: Math.round(Math.max(18 * Theme.bodySize, Math.min(27 * Theme.bodySize, 0.26 * content.width)))
             height: grid.height
             visible: !root.nothingFound
             item: root.items[grid.currentKey] ?? root.items[root.chapters[0].keys[0]]

@@ -19,7 +19,7 @@ class BrowserState : public QObject {
     QML_ELEMENT
     QML_UNCREATABLE("created by the application")
     Q_PROPERTY(StartScreen startScreen READ startScreen CONSTANT)
-    // The keys (see CourseCatalog) of the Break Raft schedules and unnumbered lessons that were played to the end.
+    // The keys (see CourseCatalog) of the Break Raft schedules and lessons that were played to the end.
     Q_PROPERTY(QStringList completed READ completed NOTIFY completedChanged)
 
 public:
