@@ -3,8 +3,6 @@
 
 #include "cluster/course/course.h"
 
-#include "cluster/course/course_file.h"
-
 #include <algorithm>
 #include <utility>
 
@@ -80,14 +78,6 @@ std::vector<std::string> findMismatches(const Course& outline, const std::vector
         if (positionIn(items, listed) == items.size())
             problems.push_back(listed.id() + " is listed in the course file but does not exist");
     return problems;
-}
-
-const Course& builtInCourse() {
-    static const Course course = [] {
-        const auto outline = builtInOutline();  // test_course fails if the file is invalid
-        return assembleCourse(outline ? *outline : Course(), builtInItems());
-    }();
-    return course;
 }
 
 }  // namespace raftarium::course

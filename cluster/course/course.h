@@ -74,9 +74,4 @@ Course assembleCourse(const Course& outline, std::vector<Item> items);
 // Returns one sentence for each disagreement between the outline and the items, such as an unlisted lesson.
 std::vector<std::string> findMismatches(const Course& outline, const std::vector<Item>& items);
 
-// Returns the built-in lessons, schedules and exercises with only the fields from their own files.
-std::vector<Item> builtInItems();
-
-const Course& builtInCourse();  // assembled on first use
-
 }  // namespace raftarium::course

@@ -65,8 +65,10 @@ Item {
         id: palette
         objectName: "palette"
         offers: () => offers.list()
-        findTopic: text => offers.findTopic(text)
-        onTyped: text => palette.answer = offers.answerTo(text)
+        onTyped: text => {
+            palette.answer = offers.answerTo(text)
+            palette.topicMatches = offers.findTopic(text)
+        }
     }
     Offers {
         id: offers

@@ -24,7 +24,7 @@ Rectangle {
     border.color: current ? Theme.color.accent : Theme.color.line
     Accessible.role: Accessible.ListItem
     Accessible.name: item.title
-    Accessible.description: [item.tag, item.summary, status.text].join(". ")
+    Accessible.description: `${item.tag}. ${item.summary}. ${status.text}`
     Accessible.selected: current
     Accessible.onPressAction: activated()
 

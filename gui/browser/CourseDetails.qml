@@ -42,9 +42,8 @@ Card {
                 key: root.item.key
             }
             WrappedLabel {
-                text: [root.item.tag, root.item.duration,
-                       root.item.questions > 0 ? qsTr("%n question(s)", "", root.item.questions) : ""]
-                      .filter(part => part.length > 0).join(" · ")
+                text: root.item.tag + (root.item.duration ? ` · ${root.item.duration}` : "")
+                      + (root.item.questions > 0 ? " · " + qsTr("%n question(s)", "", root.item.questions) : "")
                 color: Theme.color.accent
                 font.pixelSize: Theme.smallSize
                 font.weight: Font.DemiBold

@@ -20,7 +20,6 @@ FullWindowPage {
 
     readonly property var items: catalog.items
     readonly property var chapters: Array.from(catalog.chapters, chapter => ({
-        kind: chapter.kind,
         number: chapter.number,
         title: chapter.title,
         summary: chapter.summary,
@@ -34,7 +33,7 @@ FullWindowPage {
     function openAt(kind: int, key: string) {
         header.field.clear()
         open()
-        const ofKind = [].concat(...chapters.filter(chapter => chapter.kind === kind).map(chapter => chapter.keys))
+        const ofKind = Array.from(catalog.keys).filter(one => items[one].kind === kind)
         grid.jumpTo(ofKind.includes(key) ? key : progress.suggest(ofKind))
         header.field.forceActiveFocus()
     }

@@ -3,6 +3,7 @@
 
 #include "gui/browser/course_catalog.h"
 
+#include "cluster/course/built_in.h"
 #include "cluster/course/search.h"
 #include "cluster/lesson/lesson_file.h"
 #include "gui/models/text/say.h"
@@ -38,7 +39,6 @@ QVariantList CourseCatalog::chapters() const {
     QVariantList rows;
     for (const course::Chapter& chapter : course::builtInCourse().chapters) {
         CourseChapter row;
-        row.kind = static_cast<int>(chapter.kind);
         row.number = chapter.part;
         row.title = courseText(chapter.title, m_language);
         row.summary = courseText(chapter.summary, m_language);

@@ -39,14 +39,13 @@ public:
 struct CourseChapter {
     Q_GADGET
     QML_VALUE_TYPE(courseChapter)
-    Q_PROPERTY(int kind MEMBER kind CONSTANT)      // a CourseCatalog::Kind
     Q_PROPERTY(int number MEMBER number CONSTANT)  // 0 if it has none
     Q_PROPERTY(QString title MEMBER title CONSTANT)
     Q_PROPERTY(QString summary MEMBER summary CONSTANT)
     Q_PROPERTY(QStringList keys MEMBER keys CONSTANT)  // of its items
 
 public:
-    int kind = 0, number = 0;
+    int number = 0;
     QString title, summary;
     QStringList keys;
 };

@@ -15,10 +15,9 @@ T.Popup {
     // Called when the palette opens: the list of {title, kind, run}, and where they have them {keys, command, words}:
     // other words under which it is found. The kind stands beside the title. The order is that of the list.
     property var offers: () => []
-    // Searches the offers that have a topicKey. It returns {keys, exact}: their keys, best first, and how many of the
-    // first ones are exactly about the text.
-    property var findTopic: text => ({keys: [], exact: 0})
-    readonly property var topicMatches: field.text.length > 0 ? findTopic(field.text) : ({keys: [], exact: 0})
+    // The topicKey of each offer that is about the typed text, best first, and how many of the first ones are exactly
+    // about it. The handler of typed() sets this.
+    property var topicMatches: ({keys: [], exact: 0})
     // An entry for what is typed itself, such as a time; null if there is none. Whoever hears typed() sets it.
     property var answer: null
     signal typed(text: string)

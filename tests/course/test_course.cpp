@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the course file against the built-in content, and how a course is assembled from both.
+#include "cluster/course/built_in.h"
 #include "cluster/course/course_file.h"
 #include "tests/runner/test_class.h"
 

@@ -2,10 +2,13 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests search the built-in course the way students and teachers do, in English and Chinese.
+#include "cluster/course/built_in.h"
 #include "cluster/course/search.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>
+
+#include <algorithm>
 
 using namespace raftarium;
 

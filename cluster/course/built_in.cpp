@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This file converts the built-in lessons, schedules and exercises into the items of a course.
-#include "cluster/course/course.h"
+#include "cluster/course/built_in.h"
+
+#include "cluster/course/course_file.h"
 #include "cluster/exercise/exercise_file.h"
 #include "cluster/lesson/glossary.h"
 #include "cluster/lesson/library.h"
@@ -72,6 +73,14 @@ std::vector<Item> builtInItems() {
     for (const yaml::EmbeddedFile& file : exercise::embeddedFiles())
         if (const auto source = exercise::builtInExercise(file.name)) items.push_back(exerciseItem(*source));
     return items;
+}
+
+const Course& builtInCourse() {
+    static const Course course = [] {
+        const auto outline = builtInOutline();  // test_course fails if the file is invalid
+        return assembleCourse(outline ? *outline : Course(), builtInItems());
+    }();
+    return course;
 }
 
 }  // namespace raftarium::course
