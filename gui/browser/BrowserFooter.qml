@@ -17,6 +17,7 @@ Item {
     signal lessonFileChosen(string path)
     signal exerciseFileRequested()
     signal submissionsRequested()
+    signal dialogClosed()
 
     // Lists the file's problems instead if it is not a valid lesson.
     function openLessonFile(path: string) {
@@ -64,6 +65,7 @@ Item {
     PathDialog {
         id: chooser
         onChosen: path => root.openLessonFile(path)
+        onClosed: root.dialogClosed()
     }
     Dialog {
         id: problems
@@ -75,6 +77,7 @@ Item {
         title: qsTr("Cannot open this lesson")
         yes: qsTr("Try again")
         onAccepted: root.openLessonFile(root.lastPath)
+        onClosed: root.dialogClosed()
 
         WrappedLabel {
             id: problemList

@@ -146,6 +146,7 @@ FullWindowPage {
             onLessonFileChosen: path => root.startRequested(CourseCatalog.Lesson, path, 1)
             onExerciseFileRequested: root.exerciseFileRequested()
             onSubmissionsRequested: root.submissionsRequested()
+            onDialogClosed: header.field.forceActiveFocus()  // Qt would give the focus to the window behind
         }
     }
     // The best result becomes current at once, because Enter may follow before the cards are laid out.

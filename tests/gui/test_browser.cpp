@@ -114,6 +114,9 @@ private slots:
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("title: [\n") > 0 && file.flush());
         QVERIFY(QMetaObject::invokeMethod(named("browserFooter"), "openLessonFile", Q_ARG(QString, file.fileName())));
         QVERIFY(isOpen("lessonFileProblems") && isOpen("lessonBrowser") && !m_lessons->active());
+        press(Qt::Key_Escape);
+        type("tls");  // the browser has the keyboard again
+        QCOMPARE(currentKey(), "lesson/https");
     }
 
     void paletteFindsTopics() {
