@@ -8,6 +8,7 @@ import Raftarium.Browser
 import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
+import Raftarium.Theme
 
 Item {
     id: root
@@ -27,6 +28,7 @@ Item {
 
     // The application opens no cluster behind a start screen, so one may be needed when that screen closes.
     property bool clusterDeferred: false
+    property bool tourPending: false  // the tour skips whatever is hidden, so it waits for the cluster
 
     function openLessons() {
         openBrowser(CourseCatalog.Lesson, lessons?.active ? `lesson/${lessons.name}` : "")
@@ -79,6 +81,16 @@ Item {
     }
     onJustCompletedChanged: if (justCompleted.length > 0) browserState?.markCompleted(justCompleted)
 
+    readonly property bool tourReady: tourPending && session.phase === Session.Live
+    onTourReadyChanged: if (tourReady) tourStart.ask()
+
+    Later {
+        id: tourStart
+        onDue: {
+            root.tourPending = false
+            root.tourRequested()
+        }
+    }
     CourseProgress {
         id: courseProgress
         lessons: browserLoader.active ? Array.from(root.lessons?.all ?? []) : []
@@ -124,7 +136,7 @@ Item {
             }
             onTourRequested: {
                 clusterRequested()
-                root.tourRequested()
+                root.tourPending = true
             }
         }
     }

@@ -17,7 +17,7 @@ BrowserFlickable {
     property string currentKey
     // A small window gets narrower cards, so that three still fit in a row.
     readonly property int columns: Math.max(innerWidth >= 33 * Theme.bodySize ? 3 : 2,
-                                            Math.floor(innerWidth / (13.4 * Theme.bodySize)))
+                                            Math.floor(innerWidth / (14.4 * Theme.bodySize)))
     readonly property var keys: sections.reduce((all, section) => all.concat(section.keys), [])
     readonly property int currentSection: sections.findIndex(section => section.keys.includes(currentKey))
     // The section that the chapter list highlights: that of the current card, unless it is scrolled out of view.

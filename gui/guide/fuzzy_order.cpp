@@ -128,6 +128,7 @@ void FuzzyOrder::mergeTopicMatches(const QString& query) {
     for (const int index : std::as_const(m_order))
         if (!topics.contains(index)) (hasWords(query, m_entries[index].join(u' ')) ? literal : loose).append(index);
     const int leading = std::clamp(m_exactTopicMatches, 0, kLeadingTopicMatchesMax);
+    if (leading > 0) loose.clear();  // the query is a known term, not an abbreviation
     m_order = topics.mid(0, leading) + literal + topics.mid(leading) + loose;
 }
 

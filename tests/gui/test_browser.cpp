@@ -64,6 +64,15 @@ private slots:
         QTRY_COMPARE(clusterRequests.size(), 1);
     }
 
+    void tourWaitsForTheCluster() {
+        startWith(BrowserState::Welcome);
+        for (const Qt::Key key : {Qt::Key_Tab, Qt::Key_Tab, Qt::Key_Tab, Qt::Key_Return}) press(key);
+        frame();
+        QVERIFY(!isOpen("welcomeScreen") && !isOpen("tour"));
+        m_session->startLive(QStringLiteral("model"), m_cluster);
+        QTRY_VERIFY(isOpen("tour"));
+    }
+
     void keysMoveThroughTheCourse() {
         startWith(BrowserState::Lessons);
         const std::pair<Qt::Key, const char*> moves[] = {
