@@ -55,7 +55,7 @@ Item {
             exerciseRequested(name)
     }
     function dismissWelcome() {
-        lessons?.declineOffer()
+        lessons?.catalog.declineOffer()
         welcome.close()
     }
     function openDeferredCluster() {
@@ -77,7 +77,7 @@ Item {
     readonly property string justCompleted: {
         if (laboratory?.status === Laboratory.Ended)
             return `schedule/${laboratory.name}`
-        return lessons?.standing === LessonPlayer.Ended ? `lesson/${lessons.name}` : ""
+        return lessons?.state === LessonPlayer.Finished ? `lesson/${lessons.name}` : ""
     }
     onJustCompletedChanged: if (justCompleted.length > 0) browserState?.markCompleted(justCompleted)
 
@@ -93,7 +93,7 @@ Item {
     }
     CourseProgress {
         id: courseProgress
-        lessons: browserLoader.active ? Array.from(root.lessons?.all ?? []) : []
+        lessons: browserLoader.active ? Array.from(root.lessons?.catalog.lessons ?? []) : []
         completed: Array.from(root.browserState?.completed ?? [])
                         .concat(Array.from(root.completedExercises, name => `exercise/${name}`))
     }
@@ -103,8 +103,8 @@ Item {
         active: false
         sourceComponent: LessonBrowser {
             progress: courseProgress
-            quickMode: root.lessons?.fewerStops ?? false
-            onQuickModeToggled: root.lessons.fewerStops = !quickMode
+            quickMode: root.lessons?.catalog.fewerStops ?? false
+            onQuickModeToggled: root.lessons.catalog.fewerStops = !quickMode
             onStartRequested: (kind, name, step) => root.start(kind, name, step)
             onExerciseFileRequested: {
                 close()

@@ -166,7 +166,7 @@ base::Status Application::open() {
 
 BrowserState::StartScreen Application::startScreen() {
     if (m_options.browseLessons) return BrowserState::Lessons;
-    return m_options.plainStart && m_lessons.offering() ? BrowserState::Welcome : BrowserState::Stage;
+    return m_options.plainStart && m_lessons.catalog()->offering() ? BrowserState::Welcome : BrowserState::Stage;
 }
 
 void Application::openCluster() {

@@ -46,10 +46,10 @@ private slots:
     void welcomeStartsTheOpener() {
         startWith(BrowserState::Welcome);
         const QSignalSpy clusterRequests(m_state.get(), &BrowserState::clusterRequested);
-        QVERIFY(isOpen("welcomeScreen") && m_lessons->offering());
+        QVERIFY(isOpen("welcomeScreen") && m_lessons->catalog()->offering());
         press(Qt::Key_Return);
         QCOMPARE(m_lessons->name(), "opener");
-        QVERIFY(!isOpen("welcomeScreen") && !m_lessons->offering());
+        QVERIFY(!isOpen("welcomeScreen") && !m_lessons->catalog()->offering());
         QCOMPARE(clusterRequests.size(), 0);
     }
 
@@ -58,7 +58,7 @@ private slots:
         const QSignalSpy clusterRequests(m_state.get(), &BrowserState::clusterRequested);
         press(Qt::Key_Right);
         press(Qt::Key_Return);
-        QVERIFY(isOpen("lessonBrowser") && !isOpen("welcomeScreen") && !m_lessons->offering());
+        QVERIFY(isOpen("lessonBrowser") && !isOpen("welcomeScreen") && !m_lessons->catalog()->offering());
         QCOMPARE(clusterRequests.size(), 0);
         press(Qt::Key_Escape);
         QTRY_COMPARE(clusterRequests.size(), 1);
