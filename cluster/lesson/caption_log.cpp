@@ -3,7 +3,30 @@
 
 #include "cluster/lesson/caption_log.h"
 
+#include "cluster/observe/trace/ring_looks.h"
+
 namespace raftarium::lesson {
+
+namespace {
+
+// A step's choice of what the nodes show lasts until another step changes it.
+bool nodesShowTerms(const Run& run) {
+    if (run.lesson().looks.empty()) return true;
+    for (std::size_t step = run.step() + 1; step-- > 0;)
+        if (const std::string& disc = run.lesson().steps[step].view.disc; !disc.empty()) return disc == "term";
+    return false;
+}
+
+observe::ViewChoice viewWithLook(const Run& run) {
+    observe::ViewChoice view = run.viewChoice();
+    if (view.view != observe::kViewNames.front()) return view;
+    view.layers.emplace_back(nodesShowTerms(run) ? observe::kLookTerms : observe::kLookValues);
+    if (run.lesson().looks == "sheet") view.layers.emplace_back(observe::kLookSheet);
+    if (run.view().pause) view.layers.emplace_back(observe::kLookPaused);
+    return view;
+}
+
+}  // namespace
 
 std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs nowNs) {
     if (run.step() != m_step) {
@@ -11,10 +34,9 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
         m_text = {};
         m_askedNs = 0;
     }
-    if (run.phase() == Run::Phase::question) {
-        if (m_askedNs == 0) m_askedNs = nowNs;
-        return {};
-    }
+    // A question can be answered between two calls, so this does not wait to see it open.
+    if (m_askedNs == 0 && run.currentAnswer() != nullptr) m_askedNs = nowNs;
+    if (run.phase() == Run::Phase::question) return {};
     const bool told = run.phase() == Run::Phase::caption;
     if ((!told && !run.isAnnouncing() && run.phase() != Run::Phase::task) || run.text() == m_text) return {};
     m_text = run.text();
@@ -23,7 +45,7 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
     caption.text = m_text;
     caption.lesson = run.lesson().name;
     caption.title = run.lesson().title;
-    caption.view = run.viewChoice();
+    caption.view = viewWithLook(run);
     if (!told) caption.view.pendingRequest.clear();  // it belongs to the caption that has the question
     if (const Answer* mark = run.currentAnswer(); mark != nullptr && told) {
         caption.askedNs = m_askedNs;

@@ -7,5 +7,5 @@ add_custom_command(OUTPUT ${RAFTARIUM_PLAYER_SOURCE}
     -P ${CMAKE_CURRENT_SOURCE_DIR}/embed_player.cmake
   DEPENDS ${RAFTARIUM_PLAYER} ${PROJECT_SOURCE_DIR}/LICENSE license_notice.txt embed_player.cmake VERBATIM)
 set_source_files_properties(${RAFTARIUM_PLAYER_SOURCE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
-raftarium_layer(page PRECOMPILED messages SOURCES page.cpp page_of_file.cpp ${RAFTARIUM_PLAYER_SOURCE}
+raftarium_layer(page PRECOMPILED messages SOURCES document_html.cpp page.cpp page_of_file.cpp sections.cpp ${RAFTARIUM_PLAYER_SOURCE}
   DEPS raftarium_observe nlohmann_json::nlohmann_json PRIVATE_DEPS ZLIB::ZLIB)

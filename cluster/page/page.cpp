@@ -4,9 +4,11 @@
 #include "cluster/page/page.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/page/document_html.h"
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <cstdint>
 #include <zlib.h>
 
@@ -60,8 +62,8 @@ ordered_json viewJson(const observe::ViewChoice& choice) {
 
 ordered_json captionJson(const observe::Caption& caption, observe::TimeNs beginNs) {
     ordered_json out{{"at", caption.atNs - beginNs}, {"text", said(caption.text)}};
-    if (!caption.view.view.empty()) out["view"] = viewJson(caption.view);
-    if (caption.askedNs == 0 || caption.choices.empty() || caption.right == 0) return out;
+    out["view"] = viewJson(viewOf(caption));
+    if (!hasQuestion(caption)) return out;
     auto choices = ordered_json::array();
     for (const observe::Said& choice : caption.choices) choices.push_back(said(choice));
     out["question"] = {{"at", caption.askedNs - beginNs},
@@ -86,30 +88,63 @@ std::string escapeForScript(const ordered_json& json) {
 
 std::string inMebibytes(std::size_t bytes) { return std::to_string((bytes + (1U << 20) - 1) >> 20) + " MiB"; }
 
+std::string sessionElement(const PageContent& content) {
+    auto captions = ordered_json::array();
+    observe::TimeNs endNs = content.endNs;
+    for (const observe::Caption& caption : content.captions) {
+        captions.push_back(captionJson(caption, content.beginNs));
+        endNs = std::max(endNs, caption.atNs);  // the last caption can be newer than the last event
+    }
+    auto marks = ordered_json::array();
+    for (const auto& [at, text] : content.marks) marks.push_back({{"at", at - content.beginNs}, {"text", text}});
+    const ordered_json session{{"title", said(content.title)},
+                               {"beginNs", std::to_string(content.beginNs)},
+                               {"lasts", endNs - content.beginNs},
+                               {"values", content.hasValues},
+                               {"captions", captions},
+                               {"marks", marks}};
+    return "<script type=\"application/json\" id=\"session\">" + escapeForScript(session) + "</script>\n";
+}
+
+// Replaces the text between the first `before` and the following `after`.
+void replaceBetween(std::string& html, std::string_view before, std::string_view after, std::string_view text) {
+    const std::size_t found = html.find(before);
+    if (found == std::string::npos) return;
+    const std::size_t begin = found + before.size();
+    html.replace(begin, html.find(after, begin) - begin, text);
+}
+
 }  // namespace
 
+base::Status checkEventCount(std::size_t events) {
+    if (events <= kMaxPageEvents) return {};
+    return base::sayError(base::Errc::outOfRange,
+                          {RAFTARIUM_TEXT("Page",
+                                          "the page would have more than {0} events, which is too many for a "
+                                          "browser: choose a shorter time range"),
+                           {kMaxPageEvents}});
+}
+
 base::Result<std::string> pageOf(const PageContent& content) {
-    const std::string recording = base64(packed(content.recording));
     std::string page(playerHtml());
-    if (const std::size_t size = page.size() + recording.size(); size > kMaxPageBytes)
+    replaceBetween(page, "<html lang=\"", "\"", htmlLanguage(content.language));
+    replaceBetween(page, "<title>", "</title>", escapeMarkup(content.title.in(content.language)));
+    const std::string data = sessionElement(content) + "<script type=\"application/gzip\" id=\"recording\">" +
+                             base64(packed(content.recording)) + "</script>\n";
+    std::string document = documentHtml(content.title, content.sectionsHtml, content.language);
+    // The pictures give way to a recording that barely fits.
+    if (content.sectionsHtml.empty() || page.size() + document.size() + data.size() > kMaxPageBytes) {
+        const std::vector<Section> sections = sectionsOf(content.captions, content.marks);
+        document =
+            documentHtml(content.title, sectionsHtml(sections, content.beginNs, content.language), content.language);
+    }
+    if (const std::size_t size = page.size() + document.size() + data.size(); size > kMaxPageBytes)
         return base::sayError(
             base::Errc::outOfRange,
             {RAFTARIUM_TEXT("Page",
                             "the page would be {0}, which exceeds the limit of {1}: choose a shorter time range"),
              {inMebibytes(size), inMebibytes(kMaxPageBytes)}});
-    auto captions = ordered_json::array();
-    for (const observe::Caption& caption : content.captions) captions.push_back(captionJson(caption, content.beginNs));
-    auto marks = ordered_json::array();
-    for (const auto& [at, text] : content.marks) marks.push_back({{"at", at - content.beginNs}, {"text", text}});
-    const ordered_json session{{"title", said(content.title)},
-                               {"beginNs", std::to_string(content.beginNs)},
-                               {"lasts", content.endNs - content.beginNs},
-                               {"values", content.hasValues},
-                               {"captions", captions},
-                               {"marks", marks}};
-    page += "<script type=\"application/json\" id=\"session\">" + escapeForScript(session) + "</script>\n";
-    page += "<script type=\"application/gzip\" id=\"recording\">" + recording + "</script>\n";
-    return page;
+    return page + document + data;
 }
 
 }  // namespace raftarium::page

@@ -93,12 +93,7 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
     if (copied->events == 0)
         return base::sayError(base::Errc::outOfRange,
                               {RAFTARIUM_TEXT("Page", "nothing was recorded in that time range"), {}});
-    if (copied->events > kMaxPageEvents)
-        return base::sayError(base::Errc::outOfRange,
-                              {RAFTARIUM_TEXT("Page",
-                                              "the page would have more than {0} events, which is too many for a "
-                                              "browser: choose a shorter time range"),
-                               {kMaxPageEvents}});
+    if (auto fits = checkEventCount(copied->events); !fits) return fits.error();
     content.beginNs = copied->beginNs;
     content.endNs = copied->endNs;
     content.title = {(*reader)->head().cluster, (*reader)->head().cluster};
@@ -109,6 +104,8 @@ base::Result<std::string> pageOfFile(const std::string& path, const PageOptions&
     }
     for (const auto& [at, text] : (*reader)->marks())
         if (at >= stretch.fromNs && at <= stretch.toNs) content.marks.emplace_back(at, text);
+    content.language = options.language;
+    if (options.drawSections) content.sectionsHtml = options.drawSections(content);
     return pageOf(content);
 }
 

@@ -13,5 +13,5 @@ target_link_libraries(raftarium_gui INTERFACE raftarium_gui_app raftarium_gui_ap
   raftarium_gui_keysplugin raftarium_gui_postmortemplugin raftarium_gui_walplugin raftarium_gui_widgetsplugin)
 
 qt_add_executable(raftarium main.cpp)
-target_link_libraries(raftarium PRIVATE raftarium_commit raftarium_gui raftarium_warnings)
+target_link_libraries(raftarium PRIVATE raftarium_commit raftarium_gui raftarium_gui_document raftarium_warnings)
 install(TARGETS raftarium RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

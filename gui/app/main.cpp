@@ -11,6 +11,7 @@
 #include "gui/app/picture_run.h"
 #include "gui/app/quit_signals.h"
 #include "gui/app/window.h"
+#include "gui/document/draw_page_main.h"
 #include "gui/models/settings.h"
 #include "gui/models/text/language.h"
 
@@ -58,6 +59,7 @@ bool displayIsMissing(int argc, char** argv) {
 
 int main(int argc, char** argv) {
     std::signal(SIGPIPE, SIG_IGN);  // a write to whoever has gone fails, and does not end the app and its nodes
+    if (const std::optional<int> status = gui::drawPageIfRequested(argc, argv)) return *status;
     gui::chooseRenderer();
     // Without a display Qt ends the process with its own error. Pictures and help need none.
     const bool noDisplay = displayIsMissing(argc, argv);

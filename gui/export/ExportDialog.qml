@@ -25,7 +25,8 @@ Dialog {
     function ask(kind: int) {
         root.kind = kind
         values.checked = kind !== ExportDialog.Handout || (lessons?.active ?? false)  // those of a lesson are its own
-        path.text = exporter.suggest(kind === ExportDialog.Handout ? "" : kind === ExportDialog.Picture ? "png" : kind === ExportDialog.Drawing ? "svg"
+        path.text = kind === ExportDialog.Handout ? handOut.suggestFolder()
+                  : exporter.suggest(kind === ExportDialog.Picture ? "png" : kind === ExportDialog.Drawing ? "svg"
                                    : kind === ExportDialog.Recording ? "raftrace" : exporter.canFilm ? "mp4" : "webp")
         open()
         path.forceActiveFocus()
@@ -51,11 +52,11 @@ Dialog {
     onAccepted: {
         const times = size.current + 1
         const what = caption.checked && caption.visible ? scene : picture
-        working = true
+        working = kind !== ExportDialog.Handout  // a handout is not captured from the window
         if (kind === ExportDialog.Picture) exporter.picture(what, path.text, times)
         else if (kind === ExportDialog.Drawing) exporter.drawing(what, path.text)
         else if (kind === ExportDialog.Film) exporter.film(what, path.text, Number(seconds.text), speeds[speed.current], times)
-        else if (kind === ExportDialog.Handout) handOut.make(what, path.text, values.checked, [], lessons?.question.resultsText() ?? "")
+        else if (kind === ExportDialog.Handout) handOut.make(path.text, values.checked, lessons?.question.resultsText() ?? "")
         else exporter.recording(path.text, values.checked)
         if (exporter.busy || handOut.busy)
             progress.open()

@@ -17,7 +17,7 @@ from player_inputs import checksum, translations
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 PLAYER = ROOT / "resources/player/player.html"
-SCRIPTS = ("words", "painter", "recording", "timeline", "panels", "views", "page", "begin")
+SCRIPTS = ("words", "painter", "recording", "timeline", "pacing", "panels", "views", "page", "begin")
 
 
 def allowed(text: str) -> str:

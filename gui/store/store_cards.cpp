@@ -118,7 +118,7 @@ Card endedLeaseCard(const observe::LeaseUpdate& update) {
     if (const std::uint32_t keys = update.change.lease.keys; keys > 0)
         card.lines.push_back({(keys == 1 ? QCoreApplication::translate("StoreView", "%1 key deleted at revision %2")
                                          : QCoreApplication::translate("StoreView", "%1 keys deleted at revision %2"))
-                                  .arg(keys)
+                                  .arg(countText(keys))
                                   .arg(update.revision)});
     return card;
 }

@@ -89,15 +89,16 @@ std::vector<KeyFold> foldsOf(const ViewInput& input, const Scene& scene, const s
         const bool folded = each.keys >= kMinKeysToFold && hidden > 0;
         if (!(folded || isUnfolded(input, each.prefix)) || folds.size() == kMaxPrefixFolds) continue;
         const QString prefix = keyText(each.prefix);
-        folds.push_back({std::string(kKeysFold) + each.prefix,
-                         store.prefixesExact ? QCoreApplication::translate("StoreView", "%1 · %2 keys in all")
-                                                   .arg(prefix, QString::number(each.keys))
-                                             : QCoreApplication::translate("StoreView", "%1 · more keys").arg(prefix)});
+        folds.push_back(
+            {std::string(kKeysFold) + each.prefix,
+             store.prefixesExact
+                 ? QCoreApplication::translate("StoreView", "%1 · %2 keys in all").arg(prefix, countText(each.keys))
+                 : QCoreApplication::translate("StoreView", "%1 · more keys").arg(prefix)});
         others -= hidden;
     }
     if (store.keys && (others > 0 || isUnfolded(input, {})) && (store.prefixesExact || folds.empty()))
-        folds.push_back(
-            {std::string(kKeysFold), QCoreApplication::translate("StoreView", "other keys: %1").arg(others)});
+        folds.push_back({std::string(kKeysFold), QCoreApplication::translate("StoreView", "other keys: %1")
+                                                     .arg(countText(static_cast<std::uint64_t>(others)))});
     else if (!store.keys && folds.empty())
         folds.push_back(
             {std::string(kKeysFold), QCoreApplication::translate("StoreView", "other keys: count not recorded")});

@@ -41,6 +41,12 @@ QString rowTooltip(const observe::StoreRow& row) {
     return QCoreApplication::translate("StoreView", "Revision %1 wrote %2").arg(revision, assignmentText(row));
 }
 
+QString countText(std::uint64_t count) {
+    std::string digits = std::to_string(count);
+    for (std::size_t end = digits.size(); end > 3; end -= 3) digits.insert(end - 3, ",");
+    return QString::fromStdString(digits);
+}
+
 QString sizeText(std::uint64_t bytes) {
     if (bytes < 1024) return QStringLiteral("%1 B").arg(bytes);
     qreal value = static_cast<qreal>(bytes) / 1024;
@@ -72,7 +78,8 @@ QString readResponseText(const observe::KeyRead& read) {
     switch (read.outcome) {
         case observe::ReadOutcome::found:
             if (!read.rangeEnd.empty())
-                return QCoreApplication::translate("StoreView", "keys found: %1").arg(read.count);
+                return QCoreApplication::translate("StoreView", "keys found: %1")
+                    .arg(countText(static_cast<std::uint64_t>(read.count)));
             return QStringLiteral("%1 = %2").arg(keyText(read.key.view()),
                                                  valueText(read.value.view(), read.valueSize));
         case observe::ReadOutcome::absent:

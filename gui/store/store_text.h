@@ -14,6 +14,7 @@ QString valueText(std::string_view value, std::uint32_t size);
 QString assignmentText(const observe::StoreRow& row);  // "x = a"
 QString revisionText(observe::RevisionRef revision);   // "5.1"
 QString rowTooltip(const observe::StoreRow& row);
+QString countText(std::uint64_t count);  // "1,878"
 QString sizeText(std::uint64_t bytes);
 QString leaseName(std::int64_t id);
 

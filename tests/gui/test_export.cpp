@@ -167,20 +167,42 @@ void TestExport::whatAClassTakesHome() {
     Handout handOut;
     handOut.setProperty("session", QVariant::fromValue(m_session.get()));
     QSignalSpy saved(&handOut, &Handout::saved), failed(&handOut, &Handout::failed);
-    const QVariantMap sentence{{"en", "A leader was elected."}, {"zh_CN", "选出了领导者。"}};
-    const QVariantMap caption{{"at", static_cast<qlonglong>(m_model.startNs + 3 * kSecond)}, {"text", sentence}};
-    handOut.make(scene(), path("home"), false, {caption}, QStringLiteral("✓ Nobody"));
+    observe::Caption caption;
+    caption.atNs = m_model.startNs + 3 * kSecond;
+    caption.text = {"A leader was elected.", "选出了领导者。"};
+    caption.lesson = "../election";
+    observe::Caption answer = caption;
+    answer.askedNs = caption.atNs + 1;
+    answer.atNs = caption.atNs + 2;
+    answer.question.en = "Who leads?";
+    answer.choices = {{"Nobody", ""}, {"One node", ""}};
+    answer.right = 2;
+    answer.view.view = "logs";
+    m_session->views()->setCaptions({caption, answer});
+    QCOMPARE(QFileInfo(handOut.suggestFolder()).fileName().remove(QRegularExpression("\\d")), "raftarium----election");
+    handOut.make(path("home"), false, {});
     QTRY_VERIFY_WITH_TIMEOUT(saved.count() + failed.count() == 1, kWithinMs);
     QVERIFY2(failed.isEmpty(), qPrintable(failed.isEmpty() ? QString() : failed[0][0].toString()));
     const QDir home(path("home"));
     QCOMPARE(home.entryList({"*.txt", "*.html", "*.raftrace"}, QDir::Files, QDir::Name),
              QStringList({"answers.txt", "recording.raftrace", "session.html"}));
     const QStringList pictures = home.entryList({"*.png"}, QDir::Files);
-    QCOMPARE(pictures.size(), 1);
-    // Twice as large as on the screen, and the sentence above.
-    const QImage picture(home.filePath(pictures.front()));
-    QCOMPARE(picture.width(), 2000);
-    QVERIFY(picture.height() > 1400);
+    QCOMPARE(pictures.size(), 2);
+    const QImage ring(home.filePath(pictures.front())), logs(home.filePath(pictures.back()));
+    QVERIFY(logs.height() > ring.height());  // the question and its choices
+    const auto drawingOf = [](const QImage& image) {
+        return image.copy(0, image.height() - 1000, image.width(), 1000);
+    };
+    QVERIFY(drawingOf(ring) != drawingOf(logs));
+    const auto textOf = [&home](const char* name) {
+        QFile file(home.filePath(name));
+        return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    };
+    QVERIFY(textOf("answers.txt").startsWith("1. Who leads?\n   A.  Nobody\n   B.  One node  ✓\n"));
+    QCOMPARE(textOf("session.html").count("<figure class=\"wide\"><svg"), 2);
+    handOut.make(path("home"), false, {});
+    QCOMPARE(failed.count(), 1);  // the folder is not empty
+    m_session->views()->setCaptions({});
     const auto again = observe::TraceReader::open(home.filePath("recording.raftrace").toStdString());
     QVERIFY2(again.ok(), again ? "" : again.error().text.c_str());
 }

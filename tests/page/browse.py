@@ -2,8 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Opens a page in headless Chromium through its debugging pipe, and prints the values of JavaScript expressions.
 
-Usage: browse.py URL [--size 1440x900] [--dark] [--picture FILE.png]    with expressions as a JSON list on stdin
+Usage: browse.py URL [--size 1440x900] [--dark] [--no-scripts] [--print] [--picture FILE.png]
+with expressions as a JSON list on stdin
 Prints {"results": [...], "problems": [...], "requests": [...], "seconds": until the page was ready}.
+An expression such as "size 640x360" resizes the window instead, and its result is null.
 RAFTARIUM_CHROMIUM selects a browser other than the one on the PATH.
 """
 import argparse
@@ -65,17 +67,25 @@ class Browser:
             else:
                 return dict(answer["result"])
 
+    def resize(self, size: str) -> None:
+        width, height = (int(part) for part in size.split("x"))
+        self.call("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=min(width, height) < 500)
+
     def run(self, expression: str) -> Any:
+        if expression.startswith("size "):
+            return self.resize(expression.removeprefix("size "))
         result = self.call("Runtime.evaluate", expression=expression, awaitPromise=True, returnByValue=True)
         if "exceptionDetails" in result:
             raise RuntimeError(f"{expression}: {result['exceptionDetails'].get('exception', {}).get('description')}")
         return result["result"].get("value")
 
-    def open(self, url: str) -> float:
+    def open(self, url: str, has_scripts: bool) -> float:
         """Returns the seconds until the page is ready or reports an error."""
         begin = time.monotonic()
+        self.call("Emulation.setScriptExecutionDisabled", value=not has_scripts)
         self.call("Page.navigate", url=url)
-        ready = "document.documentElement?.dataset.ready ?? document.querySelector('#notice.wrong')?.textContent"
+        loaded = "location.href !== 'about:blank' && document.readyState === 'complete'"
+        ready = "document.documentElement?.dataset.ready" if has_scripts else loaded
         while not self.run(ready):
             if time.monotonic() - begin > PATIENCE_S:
                 raise TimeoutError(f"{url} is not ready")
@@ -93,20 +103,21 @@ def main() -> None:
     parser.add_argument("url")
     parser.add_argument("--size", default="1440x900")
     parser.add_argument("--dark", action="store_true")
+    parser.add_argument("--no-scripts", action="store_true")
+    parser.add_argument("--print", action="store_true")
     parser.add_argument("--picture", default="")
     arguments = parser.parse_args()
     program = os.environ.get("RAFTARIUM_CHROMIUM") or shutil.which("chromium") or shutil.which("google-chrome")
     if not program:
         sys.exit("no chromium on the path")
     expressions: list[str] = json.load(sys.stdin)
-    width, height = (int(part) for part in arguments.size.split("x"))
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         browser = Browser(program, folder)
         browser.call("Network.emulateNetworkConditions", offline=True, latency=0, downloadThroughput=0, uploadThroughput=0)
-        browser.call("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=width < 700)
-        browser.call("Emulation.setEmulatedMedia",
+        browser.resize(arguments.size)
+        browser.call("Emulation.setEmulatedMedia", media="print" if arguments.print else "screen",
                      features=[{"name": "prefers-color-scheme", "value": "dark" if arguments.dark else "light"}])
-        seconds = browser.open(arguments.url)
+        seconds = browser.open(arguments.url, not arguments.no_scripts)
         results = [browser.run(expression) for expression in expressions]
         if arguments.picture:
             with open(arguments.picture, "wb") as file:

@@ -35,10 +35,11 @@ bool saveFile(const QString& path, const std::string& bytes) {
 
 bool hasBrowser() { return !QStandardPaths::findExecutable("chromium").isEmpty(); }
 
-QJsonObject browse(const QString& page, const QStringList& expressions, const QString& size) {
+QJsonObject browse(const QString& page, const QStringList& expressions, const QString& size,
+                   const QStringList& options) {
     const QByteArray input = QJsonDocument(QJsonArray::fromStringList(expressions)).toJson();
     const QStringList arguments{RAFTARIUM_BROWSE, "file://" + page, "--size", size};
-    return QJsonDocument::fromJson(outputOf("/usr/bin/python3", arguments, input)).object();
+    return QJsonDocument::fromJson(outputOf("/usr/bin/python3", arguments + options, input)).object();
 }
 
 QByteArrayList nativeAnswers(const QString& recording, std::int64_t beginNs, const QByteArray& queries) {

@@ -16,7 +16,8 @@ namespace raftarium::test {
 bool saveFile(const QString& path, const std::string& bytes);
 bool hasBrowser();
 // Evaluates these expressions in a browser that has no network access. browse.py describes the result.
-QJsonObject browse(const QString& page, const QStringList& expressions, const QString& size = "1440x900");
+QJsonObject browse(const QString& page, const QStringList& expressions, const QString& size = "1440x900",
+                   const QStringList& options = {});
 // Runs answer_states on a recording and returns its lines, or nothing if it fails.
 QByteArrayList nativeAnswers(const QString& recording, std::int64_t beginNs, const QByteArray& queries);
 

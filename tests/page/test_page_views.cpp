@@ -152,7 +152,8 @@ private slots:
         const QString press = "document.querySelector('#viewButtons [value=\"%1\"]').click(), ";
         const QString label = "document.getElementById('stage').getAttribute('aria-label')";
         const QJsonObject response = test::browse(
-            pagePath(), {chosenAt.arg(2), chosenAt.arg(5), chosenAt.arg(6.5), chosenAt.arg(7.5), label,
+            pagePath(), {chosenAt.arg(2), chosenAt.arg(5), chosenAt.arg(6.5),
+                         "raftarium.answer(0), raftarium.play(false), " + chosenAt.arg(7.5), label,
                          press.arg("disk") + chosenAt.arg(7.5), label, chosenAt.arg(5), press.arg("") + chosenAt.arg(5),
                          "document.querySelectorAll('#viewButtons button').length"});
         QCOMPARE(response["problems"].toArray(), QJsonArray());
@@ -160,7 +161,7 @@ private slots:
         const auto lines = [&results](int i) { return results.at(i).toString().split('\n'); };
         QCOMPARE(lines(0).first(), "ring");
         QCOMPARE(lines(1).mid(0, 2), QStringList({"watch", "n2"}));
-        QCOMPARE(lines(2).mid(0, 6), QStringList({"store", "n3", "chart read", "read", "get k1", "k1"}));
+        QCOMPARE(lines(2).mid(0, 6), QStringList({"store", "n3", "chart read", "", "get k1", "k1"}));
         QCOMPARE(lines(3).mid(0, 6), QStringList({"store", "n3", "chart read", "read", "", "k1"}));
         QVERIFY2(results.at(4).toString().contains("n3"), qPrintable(results.at(4).toString()));
         QCOMPARE(lines(5).first(), "disk");

@@ -8,6 +8,7 @@
 #include "cluster/lesson/headless_run.h"
 #include "cluster/lesson/library.h"
 #include "cluster/page/page.h"
+#include "cluster/tools/ctl/ctl_page_pictures.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
 #include <cerrno>
@@ -21,6 +22,7 @@ namespace {
 
 struct PageArguments {
     std::string recording, output, from, to, lesson;
+    std::string language{base::kEnglish};
     bool values = false, redactValues = false;
 };
 
@@ -61,6 +63,8 @@ base::Status save(const std::string& path, const std::string& page) {
 base::Status makePage(const PageArguments& arguments) {
     page::PageOptions options;
     options.lesson = arguments.lesson;
+    options.language = arguments.language;
+    options.drawSections = drawSectionsWithApp;
     if (arguments.values || arguments.redactValues) options.values = arguments.values;
     for (const auto& [name, text, time] :
          {std::tuple("--from", arguments.from, &options.fromNs), std::tuple("--to", arguments.to, &options.toNs)}) {
@@ -121,6 +125,10 @@ void addPageCommand(Commands& commands, CLI::App* trace) {
     command->add_option("--from", arguments->from, "Start time within the recording, such as 90s or 1:30");
     command->add_option("--to", arguments->to, "End time within the recording");
     command->add_option("--lesson", arguments->lesson, "Export only the part of the recording that covers this lesson");
+    command
+        ->add_option("--language", arguments->language,
+                     "Language of the page where scripts do not run: en (default) or zh_CN")
+        ->check(CLI::IsMember({std::string(base::kEnglish), std::string(base::kChinese)}));
     auto* values =
         command->add_flag("--values", arguments->values,
                           "Include all values (by default, only the values written by a lesson are included)");

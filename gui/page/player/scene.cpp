@@ -35,21 +35,27 @@ std::string Scene::views() {
 }
 
 void Scene::choose(std::string_view lines) {
-    if (std::string view = takeField(lines, '\n'); view != m_viewName) {
-        m_viewName = std::move(view);
-        m_options.unfolded.clear();
-    }
-    // A caption about a particular node shows that node, even if the reader has clicked another one before.
-    m_nodeName = takeField(lines, '\n');
-    if (!m_nodeName.empty()) m_clickedNode = 0;
-    m_options.layers.clear();
+    observe::ViewChoice choice;
+    choice.view = takeField(lines, '\n');
+    choice.node = takeField(lines, '\n');
     const std::string layers = takeField(lines, '\n');
-    for (std::string_view rest = layers; !rest.empty();) m_options.layers.push_back(takeField(rest, ' '));
-    m_options.accent = takeField(lines, '\n');
-    m_options.pendingRequest = takeField(lines, '\n');
-    m_options.keys.clear();
+    for (std::string_view rest = layers; !rest.empty();) choice.layers.push_back(takeField(rest, ' '));
+    choice.accent = takeField(lines, '\n');
+    choice.pendingRequest = takeField(lines, '\n');
     while (!lines.empty())
-        if (auto key = base::bytesOfText(takeField(lines, '\n'))) m_options.keys.push_back(std::move(*key));
+        if (auto key = base::bytesOfText(takeField(lines, '\n'))) choice.keys.push_back(std::move(*key));
+    choose(choice);
+}
+
+void Scene::choose(const observe::ViewChoice& choice) {
+    if (std::exchange(m_viewName, choice.view) != choice.view) m_options.unfolded.clear();
+    // A caption about a particular node shows that node, even if the reader has clicked another one before.
+    m_nodeName = choice.node;
+    if (!m_nodeName.empty()) m_clickedNode = 0;
+    m_options.layers = choice.layers;
+    m_options.accent = choice.accent;
+    m_options.pendingRequest = choice.pendingRequest;
+    m_options.keys = choice.keys;
 }
 
 gui::StageView& Scene::currentView() {

@@ -5,6 +5,7 @@
 // compiles against the real Qt, so that tests can compare the browser with the app.
 #pragma once
 
+#include "cluster/observe/view_names.h"
 #include "gui/page/player/session.h"
 #include "gui/view/stage_view.h"
 
@@ -33,6 +34,7 @@ public:
     // Takes a ViewChoice as lines: view, node, layers (separated by spaces), accent, pending request, and then one key
     // per line, as base::byteText() writes it. An unknown view selects the first one.
     void choose(std::string_view lines);
+    void choose(const observe::ViewChoice& choice);
 
     void draw(observe::TimeNs at, const Viewport& viewport);
     // The following describe the last drawing.

@@ -58,6 +58,7 @@ double Session::read(std::size_t most) {
         for (const auto* ids : {&live.configuration.voters, &live.configuration.learners})
             m_firstMembers.insert(ids->begin(), ids->end());
     if (!ended) return std::min(0.999, m_reader->share());
+    m_marks = m_reader->marks();
     m_reader.reset();
     return 1;
 }

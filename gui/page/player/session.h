@@ -36,6 +36,7 @@ public:
 
     observe::History& history() { return m_history; }
     const observe::TimelineView& timeline() const { return m_timeline; }
+    const observe::TraceMarks& marks() const { return m_marks; }  // complete once everything has been read
     observe::TimeNs clock(observe::TimeNs at) const { return m_beginNs + at; }  // converts to the events' clock
     observe::TimeNs endNs() const { return m_history.endNs() - m_beginNs; }
     // Returns the members at one moment in natural name order, so n2 comes before n10.
@@ -62,6 +63,7 @@ private:
     observe::TimelineView m_timeline;
     observe::FeedWriter m_feed;
     std::vector<observe::FeedLine> m_lines;
+    observe::TraceMarks m_marks;
     std::vector<double> m_steps;
     std::set<observe::NodeId> m_firstMembers;
 };

@@ -9,6 +9,7 @@ const SWIPE = 50
 /** @param {Page} page */
 function listenToKeys(page) {
   document.addEventListener("keydown", event => {
+    if (part("playback", HTMLElement).hidden) return  // the keys scroll the document
     if (event.ctrlKey || event.metaKey || event.altKey || event.target instanceof HTMLSelectElement) return
     const onButton = event.target instanceof HTMLButtonElement || event.target instanceof HTMLLIElement
     /** @type {Record<string, () => void>} */
@@ -18,7 +19,7 @@ function listenToKeys(page) {
       PageDown: () => page.goSentence(1),
       PageUp: () => page.goSentence(-1),
       Home: () => page.go(0),
-      End: () => page.go(page.session.lasts),
+      End: () => page.go(page.timeline.lasts),
     }
     const act = event.key === " " && !onButton ? () => page.play(!page.playing) : acts[event.key]
     if (!act) return
@@ -102,36 +103,19 @@ function offerLinks(page) {
   }
 }
 
-/** The key moments with their sentences.
- * @param {Page} page */
-function fillPrinted(page) {
-  const recording = page.recording
-  if (!recording) return
-  recording.clearSelection()
-  page.details = { kind: "keys" }
-  // For a long session without a lesson, pick evenly spaced captions.
-  const all = page.timeline.sentences, each = page.session.captions.length > 0 ? 1 : Math.ceil(all.length / SENTENCES_MOST)
-  part("printed", HTMLElement).replaceChildren(...all.filter((_, place) => place % each === 0).map((sentence, place) => {
-    const at = Math.min(sentence.at, page.session.lasts), figure = made("figure"), caption = made("figcaption"), picture = made("img")
-    const canvas = document.createElement("canvas")
-    recording.chooseView(page.views.resolve(captionView(page.session.captions, at)))
-    recording.draw(canvas, at, {
-      width: 900, height: 520, corner: { width: 0, height: 0 }, sharpness: 2, speed: 1, playing: false, dark: false, still: true,
-      values: page.session.values,
-    })
-    picture.src = canvas.toDataURL()
-    picture.alt = recording.description()
-    caption.append(made("small", `${place + 1} · ${clockText(at)}`))
-    if (sentence.question) {
-      const choices = made("ol")
-      sentence.question.choices.forEach((choice, number) => choices.append(made("li", said(choice), number === sentence.question?.right ? "right" : "")))
-      caption.append(said(sentence.question.text), choices)
-    }
-    caption.append(said(sentence.text))
-    figure.append(caption, picture)
-    return figure
-  }))
-  page.refresh()
+/** The document is printed instead of the player, with its answers. */
+function unfoldAnswers() {
+  for (const answer of Array.from(document.querySelectorAll("details"))) answer.open = true
+}
+
+/** Shows the player, or else the document with the reason why the recording does not play.
+ * @param {string} [problem] */
+function showPlayer(problem) {
+  document.documentElement.classList.toggle("scripted", !problem)
+  part("playback", HTMLElement).hidden = Boolean(problem)
+  if (!problem) return
+  part("about", HTMLElement).textContent = problem
+  document.documentElement.setAttribute("data-ready", "false")
 }
 
 /** @param {Page} page */
@@ -143,15 +127,16 @@ function begin(page) {
   new ResizeObserver(again).observe(page.canvas)
   new ResizeObserver(again).observe(part("views", HTMLElement))
   page.dark.addEventListener("change", again)
-  addEventListener("beforeprint", () => fillPrinted(page))
-  if (typeof DecompressionStream === "undefined" || typeof WebAssembly === "undefined") return page.notice(say("old"), true)
+  addEventListener("beforeprint", unfoldAnswers)
+  if (typeof DecompressionStream === "undefined" || typeof WebAssembly === "undefined") return showPlayer(say("old"))
   page.load().then(() => document.documentElement.setAttribute("data-ready", "true"),
-    error => page.notice(say("broken") + String(error?.message ?? error), true))
+    error => showPlayer(say("broken") + String(error?.message ?? error)))
 }
 
+showPlayer()  // before the document is parsed, so that it does not flash
 addEventListener("DOMContentLoaded", () => {
   const session = document.getElementById("session")
-  if (!session) return
+  if (!session) return showPlayer(say("broken") + say("incomplete"))
   const page = new Page(JSON.parse(session.textContent ?? "{}"))
   Object.assign(globalThis, { raftarium: page })  // for the browser console and for tests
   begin(page)

@@ -4,8 +4,8 @@
 
 // This script holds the page's playback position and updates the elements that show it.
 
-const REST_NS = 4e9, REST_LEFT_NS = 0.7e9  // an idle period, and how much of it is played
-const ANIMATION_NS = 3e9  // an animation delays the skipping of an idle period by at most this much
+const LOADED_AHEAD_NS = 30e9  // the page appears once this much of the recording follows its first moment
+const MAX_KEYS = 500  // see player/answers.cpp
 const SLOW_MESSAGE_NS = 40e6
 
 const SIGNS = { play: "M4 2l10 6-10 6z", pause: "M3 2h4v12H3zM9 2h4v12H9z" }
@@ -26,10 +26,15 @@ class Page {
     /** @type {Recording | undefined} */
     this.recording = undefined
     this.timeline = new Timeline(sentencesOf(session, []), new Float64Array(), session.lasts)
-    this.at = Math.min(timeIn(location.hash) ?? 0, session.lasts)
+    this.linkedAt = timeIn(location.hash)
+    this.start = 0  // where the page opens without a link
+    this.at = Math.min(this.linkedAt ?? 0, session.lasts)
+    this.isReady = false  // enough has been loaded to draw
+    this.pacer = new Pacer()
     this.playing = false
     this.speed = 1
     this.lastFrame = 0
+    this.frameRequest = 0
     this.tellsAt = 0
     this.place = -1  // index of the highlighted caption
     /** @type {{kind: "keys" | "why" | "way", node?: string, entry?: number, subject?: boolean}} */
@@ -44,19 +49,19 @@ class Page {
     this.say()
     this.notice(say("reading"))
     this.recording = await Recording.open(this.session)
-    let shown = false
-    while (await this.recording.readOn()) {
-      if (shown || this.recording.lasts() < this.at + 1e9) continue
-      shown = true  // the rest loads in the background
-      this.notice("")
-      this.takeSteps()
-    }
-    this.notice("")
+    const needed = Math.max(this.at, this.session.captions[1]?.at ?? 0) + LOADED_AHEAD_NS
+    while (await this.recording.readOn())
+      if (!this.isReady && this.recording.lasts() >= needed) this.takeSteps()  // the rest loads in the background
     this.takeSteps()
   }
   takeSteps() {
     if (!this.recording) return
-    this.timeline = new Timeline(sentencesOf(this.session, this.recording.happened()), this.recording.steps(), this.session.lasts)
+    const steps = this.recording.steps(), { start, earliest } = playbackRange(this.session, this.recording, steps)
+    this.timeline = new Timeline(sentencesOf(this.session, this.recording.happened(), earliest), steps, this.session.lasts, earliest)
+    this.start = start
+    this.at = Math.max(earliest, this.isReady || this.linkedAt !== undefined ? this.at : start)
+    this.isReady = true
+    this.notice("")
     this.list()
     this.views.fill(this.recording.views())
     this.show()
@@ -66,7 +71,7 @@ class Page {
   // --- time ---
   /** @param {number} at */
   go(at) {
-    this.at = Math.min(this.session.lasts, Math.max(0, at))
+    this.at = Math.min(this.timeline.lasts, Math.max(this.timeline.begins[0], at))
     this.show()
   }
   /** @param {number} direction */
@@ -83,53 +88,47 @@ class Page {
   /** @param {boolean} on */
   play(on) {
     if (on === this.playing) return
-    if (on && this.at >= this.session.lasts) this.at = 0
+    if (on && !this.isReady) return
+    if (on && this.openQuiz()) return this.answer(-1)
+    if (on && this.at >= this.timeline.lasts) this.at = this.start
     this.playing = on
+    cancelAnimationFrame(this.frameRequest)
     this.lastFrame = 0
     this.sayPlay()
-    if (on) requestAnimationFrame(now => this.frame(now))
+    if (on) this.frameRequest = requestAnimationFrame(now => this.frame(now))
     else this.show()
   }
-  /** The question that is to be answered before time goes on from one instant to another.
-   * @param {number} from @param {number} to */
-  questionIn(from, to) {
-    return this.timeline.sentences.find(({ question }) =>
-      question && question.at >= from && question.at < to && this.answers.of(question) === undefined)?.question
+  /** Returns the current question if the reader has not answered it yet. */
+  openQuiz() {
+    const quiz = this.timeline.quizAt(this.at)
+    return quiz && this.answers.of(quiz.question) === undefined ? quiz : undefined
+  }
+  /** @param {number} passedMs real time since the last frame */
+  advance(passedMs) {
+    if (!this.openQuiz())
+      this.at = this.pacer.advance(this.timeline, this.at, passedMs, this.speed, this.recording?.isMoving() ?? false)
+    if (this.openQuiz() || this.at >= this.timeline.lasts) this.play(false)
   }
   /** @param {number} now */
   frame(now) {
-    if (!this.playing) return
-    const passed = this.lastFrame ? Math.min(100, now - this.lastFrame) : 0, from = this.at
+    this.advance(this.lastFrame ? Math.min(250, now - this.lastFrame) : 0)
     this.lastFrame = now
-    let to = from + passed * 1e6 * this.speed
-    const next = this.timeline.stepFrom(from, 1)
-    // Skip long idle periods, but let the view finish its animation first.
-    const previous = this.timeline.stepFrom(from + 2e5, -1)
-    const animating = this.recording?.isMoving() && from - previous < ANIMATION_NS * this.speed
-    if (!animating && next - previous > REST_NS * Math.max(1, this.speed)) to = Math.max(to, next - REST_LEFT_NS * this.speed)
-    const question = this.questionIn(from, to)
-    if (question) {
-      this.go(question.at)
-      return this.play(false)
-    }
-    this.go(to)
-    if (this.at >= this.session.lasts) return this.play(false)
-    requestAnimationFrame(later => this.frame(later))
+    if (!this.playing) return
+    this.show()
+    this.frameRequest = requestAnimationFrame(later => this.frame(later))
   }
 
   // --- display ---
-  /** @param {string} text @param {boolean} [wrong] */
-  notice(text, wrong = false) {
-    const notice = part("notice", HTMLElement)
-    notice.textContent = text
-    notice.className = wrong ? "wrong" : ""
-  }
-  /** @returns {Viewport} */
-  viewport() {
+  /** @param {string} text */
+  notice(text) { part("notice", HTMLElement).textContent = text }
+  /** @param {ViewChoice} choice */
+  showsValues(choice) { return this.session.values && !hasRingLook(choice, "terms") }
+  /** @param {ViewChoice} choice @returns {Viewport} */
+  viewport(choice) {
     const box = this.canvas.getBoundingClientRect()
     return {
       width: box.width, height: box.height, corner: this.views.corner(box), sharpness: devicePixelRatio, speed: this.speed,
-      playing: this.playing, dark: this.dark.matches, still: this.still.matches, values: this.session.values,
+      playing: this.playing && !this.pacer.holding, dark: this.dark.matches, still: this.still.matches, values: this.showsValues(choice),
     }
   }
   /** Like show(), but also updates the panels during playback. */
@@ -146,8 +145,8 @@ class Page {
     this.refresh()
   }
   show() {
-    const place = this.timeline.partAt(this.at), sentence = this.timeline.sentences[place], share = this.timeline.shareOf(this.at)
-    this.showSentence(sentence, place)
+    const open = this.openQuiz(), share = this.timeline.shareOf(this.at)
+    this.showSentence(open)
     part("clock", HTMLElement).replaceChildren(made("b", clockText(this.at)), ` ${say("of")} ${clockText(this.session.lasts, 0)}`)
     part("head", HTMLElement).style.left = `${100 * share}%`
     const scrub = part("scrub", HTMLInputElement)
@@ -158,24 +157,24 @@ class Page {
       if (bar.firstElementChild instanceof HTMLElement) bar.firstElementChild.style.width = `${100 * filled}%`
     })
     const recording = this.recording
-    if (!recording || recording.lasts() < Math.min(this.at, this.session.lasts - 1e6)) return
-    recording.chooseView(this.views.select(captionView(this.session.captions, this.at, this.answers)))
-    recording.draw(this.canvas, this.at, this.viewport())
+    if (!recording || !this.isReady || (!recording.whole && recording.lasts() < this.at)) return
+    // Until a question is answered, the picture and the panels stay at the moment when it was asked.
+    const at = open ? open.from : this.at, { captions } = this.session
+    const choice = this.views.select(open ? questionView(captions, open) : captionView(captions, at))
+    recording.chooseView(choice)
+    recording.draw(this.canvas, at, this.viewport(choice))
     if (this.playing && performance.now() < this.tellsAt) return
     this.tellsAt = performance.now() + 250
-    showQuestion(sentence, this.at, this.answers, choice => this.answer(choice))
-    this.tell(recording)
+    this.tell(recording, at)
     if (!this.playing) this.canvas.setAttribute("aria-label", recording.description())
   }
-  /** @param {Caption | undefined} sentence @param {number} place */
-  showSentence(sentence, place) {
-    const element = part("sentence", HTMLElement)
-    // Hide the answer until the question has been answered.
-    const before = sentence && this.at < sentence.at ? this.timeline.sentences[place - 1] : sentence
-    const text = before && this.at >= before.at ? said(before.text) : place === 0 && sentence ? said(sentence.text) : ""
-    // If there is no earlier caption to show, also hide the answer until the event has happened.
-    const hidden = sentence?.question && (!before || (before === sentence && this.answers.of(sentence.question) === undefined))
-    const shown = hidden && sentence.question ? said(sentence.question.text) : text
+  /** @param {Quiz | undefined} open */
+  showSentence(open) {
+    const element = part("sentence", HTMLElement), place = this.timeline.partAt(this.at)
+    const question = this.timeline.quizAt(this.at)?.question, caption = open ? undefined : this.timeline.captionAt(this.at)
+    const words = caption?.text ?? question?.text
+    const shown = !this.isReady ? "" : words ? said(words) : say("start")
+    showQuestion(this.isReady ? question : undefined, !caption, this.answers, choice => this.answer(choice))
     if (element.textContent !== shown) {
       element.textContent = shown
       element.className = shown.length > (language === "zh" ? 45 : 105) ? "long" : ""
@@ -199,14 +198,17 @@ class Page {
   }
   /** @param {number} choice */
   answer(choice) {
-    const sentence = this.timeline.sentences[this.timeline.partAt(this.at)]
-    if (!sentence?.question) return
-    this.answers.give(sentence.question, choice)
+    const quiz = this.timeline.quizAt(this.at)
+    if (!quiz) return
+    this.answers.give(quiz.question, choice)
+    this.at = quiz.from
+    this.list()
     this.refresh()
     this.play(true)
+    part("play", HTMLElement).focus({ preventScroll: true })  // the button that had the focus is gone
   }
-  /** @param {Recording} recording */
-  tell(recording) {
+  /** @param {Recording} recording @param {number} at */
+  tell(recording, at) {
     const { kind, node, entry, subject } = this.details, stages = part("stages", HTMLElement), told = part("told", HTMLElement)
     for (const [id, one] of /** @type {const} */ ([["showKeys", "keys"], ["showWhy", "why"], ["showWay", "way"]])) {
       part(id, HTMLElement).setAttribute("aria-pressed", String(kind === one))
@@ -214,16 +216,16 @@ class Page {
     }
     const hint = part("hint", HTMLElement)
     if (kind === "keys") {
-      const answer = recording.keysAt(this.at)
-      told.textContent = ""
+      const answer = recording.keysAt(at)
+      told.textContent = answer.keys.length < MAX_KEYS ? "" : say("manyKeys")
       stages.replaceChildren(...keyRows(answer, this.session.values))
       hint.textContent = answer.keys.length === 0 ? `${say("none")} ${say("hint")}` : this.session.values ? say("hint") : say("noValues")
       return
     }
-    const answer = kind === "way" ? recording.writeAt(this.at, entry ?? 0)
-      : subject ? recording.whySelection(this.at) : recording.whyNode(this.at, node ?? "")
+    const answer = kind === "way" ? recording.writeAt(at, entry ?? 0)
+      : subject ? recording.whySelection(at) : recording.whyNode(at, node ?? "")
     told.textContent = answer ? answer.text : ""
-    stages.replaceChildren(...stageRows(answer?.stages ?? [], this.at, at => this.go(at)))
+    stages.replaceChildren(...stageRows(answer?.stages ?? [], at, time => this.go(time)))
     hint.textContent = answer ? "" : say("unknown")
   }
 
@@ -240,8 +242,9 @@ class Page {
     part("sentences", HTMLElement).replaceChildren(...sentences.map((sentence, place) => {
       const row = made("li"), button = made("button"), at = begins[place]
       button.type = "button"
-      const open = sentence.question && this.answers.of(sentence.question) === undefined
-      button.append(made("code", clockText(at, 0)), made("span", said(open && sentence.question ? sentence.question.text : sentence.text)))
+      const isOpen = this.timeline.quizzes.some(({ question, first, last }) =>
+        first <= place && place <= last && this.answers.of(question) === undefined)
+      button.append(made("code", clockText(at, 0)), made("span", isOpen ? say("question") : said(sentence.text)))
       button.onclick = () => this.go(at)
       row.append(button)
       return row
@@ -255,14 +258,18 @@ class Page {
       button.type = "button"
       button.setAttribute("aria-pressed", String(speed === this.speed))
       button.onclick = () => {
-        this.speed = speed
+        // A phone shows only the current speed, so a tap on it selects the next one.
+        const isAlone = part("speeds", HTMLElement).offsetWidth < 2 * button.offsetWidth
+        this.speed = isAlone ? speeds[(speeds.indexOf(speed) + 1) % speeds.length] : speed
         this.offerSpeeds()
+        part("speeds", HTMLElement).querySelectorAll("button")[speeds.indexOf(this.speed)].focus()
       }
       return button
     }))
   }
   sayPlay() {
     part("playWord", HTMLElement).textContent = say(this.playing ? "pause" : "play")
+    part("play", HTMLElement).setAttribute("aria-label", say(this.playing ? "pause" : "play"))
     document.getElementById("playSign")?.setAttribute("d", this.playing ? SIGNS.pause : SIGNS.play)
   }
   say() {

@@ -20,6 +20,7 @@ class Answers {
   /** @param {Question} question @param {number} choice */
   give(question, choice) {
     this.given[question.at] = choice
+    if (choice < 0) return  // a skipped question is asked again next time
     try {
       localStorage.setItem(this.name, JSON.stringify(this.given))
     } catch {
@@ -30,24 +31,25 @@ class Answers {
   of(question) { return this.given[question.at] }
 }
 
-/** @param {Caption | undefined} caption @param {number} at @param {Answers} answers @param {(choice: number) => void} answered */
-function showQuestion(caption, at, answers, answered) {
-  const question = caption?.question, section = part("question", HTMLElement)
-  section.hidden = !caption || !question || at < question.at
-  if (!caption || !question || section.hidden) return
+/** The headline shows the question until a caption replaces it. Only then does the card repeat it.
+ * @param {Question | undefined} question @param {boolean} isInHeadline @param {Answers} answers
+ * @param {(choice: number) => void} answered */
+function showQuestion(question, isInHeadline, answers, answered) {
+  const section = part("question", HTMLElement)
+  section.hidden = !question
+  if (!question) return
   const given = answers.of(question), open = given === undefined
-  const key = `${question.at} ${given} ${language}`
+  const key = `${question.at} ${given} ${language} ${isInHeadline}`
   if (section.dataset.shows === key) return
   section.dataset.shows = key
-  part("asked", HTMLElement).textContent = said(question.text)
-  part("because", HTMLElement).textContent = open ? "" : said(caption.text)
+  part("asked", HTMLElement).textContent = isInHeadline ? "" : said(question.text)
   const skip = part("skip", HTMLButtonElement)
   skip.hidden = !open
   skip.textContent = say("skip")
   skip.onclick = () => answered(-1)
   part("choices", HTMLElement).replaceChildren(...question.choices.map((choice, place) => {
     const right = !open && place === question.right, wrong = !open && place === given && !right
-    const button = made("button", "", right ? "right" : wrong ? "wrong" : "")
+    const button = made("button", "", right ? "right" : wrong ? "wrong" : open ? "" : "other")
     button.type = "button"
     button.disabled = !open
     button.append(made("i", String.fromCharCode(65 + place)), made("span", said(choice)))

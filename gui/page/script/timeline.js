@@ -9,8 +9,8 @@ const SENTENCES_MOST = 60
 const APART_NS = 1.5e9
 
 /** What was told; where nobody told anything, what happened: a new leader, a death, a wall, a write.
- * @param {SessionData} session @param {Happened[]} happened @returns {Caption[]} */
-function sentencesOf(session, happened) {
+ * @param {SessionData} session @param {Happened[]} happened @param {number} [earliest] @returns {Caption[]} */
+function sentencesOf(session, happened, earliest = 0) {
   /** @type {Caption[]} */
   const told = [...session.captions, ...session.marks.map(mark => ({ at: mark.at, text: { en: mark.text, zh: mark.text } }))]
   if (told.length === 0) {
@@ -19,25 +19,54 @@ function sentencesOf(session, happened) {
     const severe = happened.length > SENTENCES_MOST ? happened.filter(line => line.severity > 0) : happened
     let last = -APART_NS
     for (const line of severe) {
-      if (line.at < 0 || (line.at - last < APART_NS && line.severity === 0)) continue
+      if (line.at < earliest - 1e7 || (line.at - last < APART_NS && line.severity === 0)) continue
       last = line.at
       told.push({ at: line.at, text: { en: line.text, zh: line.text } })
     }
   }
   told.sort((a, b) => a.at - b.at)
-  return told
+  // Captions of the same moment would hide each other.
+  let previous = -Infinity
+  return told.map(caption => ({ ...caption, at: previous = Math.max(caption.at, earliest, previous + 1e6) }))
 }
 
 class Timeline {
-  /** @param {Caption[]} sentences @param {Float64Array} steps @param {number} lasts */
-  constructor(sentences, steps, lasts) {
+  /** @param {Caption[]} sentences @param {Float64Array} steps @param {number} lasts @param {number} [earliest] */
+  constructor(sentences, steps, lasts, earliest = 0) {
     this.sentences = sentences
     this.steps = steps
-    this.lasts = lasts
-    // A question belongs to the caption that answers it, so that caption's part begins at the question.
-    this.begins = sentences.map((one, place) => place === 0 ? 0 : one.question ? Math.max(one.question.at, sentences[place - 1].at) : one.at)
-    if (this.begins.length === 0) this.begins.push(0)
+    this.lasts = Math.max(lasts, (sentences.at(-1)?.at ?? 0) + 1e6)
+    /** @type {Quiz[]} */
+    this.quizzes = []
+    this.begins = sentences.map(({ at }) => at)
+    sentences.forEach((answer, place) => {
+      if (!answer.question) return
+      // A question begins the part of the first caption after it. That can be an announcement before the answer.
+      let first = place
+      while (first > 0 && sentences[first - 1].at > answer.question.at + 1e6 && !sentences[first - 1].question) --first
+      const from = Math.min(sentences[first].at, Math.max(answer.question.at, earliest, (sentences[first - 1]?.at ?? -1e6) + 5e5))
+      this.begins[first] = from
+      this.quizzes.push({ question: answer.question, answer, from, first, last: place })
+    })
+    this.cues = [...this.begins, ...sentences.map(({ at }) => at)].sort((a, b) => a - b)
+    this.begins[0] = earliest
   }
+
+  /** Returns the question that is asked or answered at this time.
+   * @param {number} at */
+  quizAt(at) {
+    const place = this.partAt(at)
+    return this.quizzes.find(({ from, last }) => from <= at && place <= last)
+  }
+  /** Returns the caption on screen. There is none from the time a question is asked until the next caption.
+   * @param {number} at @returns {Caption | undefined} */
+  captionAt(at) {
+    const caption = this.sentences[this.partAt(at)]
+    return caption && caption.at <= at ? caption : undefined
+  }
+  /** Returns the next time at which a caption or question appears, or the end.
+   * @param {number} at */
+  cueAfter(at) { return this.cues.find(cue => cue > at) ?? this.lasts }
 
   /** How many steps there are up to `at`.
    * @param {number} at */

@@ -66,6 +66,14 @@ interface Caption {
   question?: Question
   view?: ViewChoice
 }
+/** A question on the timeline. It spans the parts from `first` to `last`, which is the part of `answer`. */
+interface Quiz {
+  question: Question
+  answer: Caption
+  from: number
+  first: number
+  last: number
+}
 /** See cluster/observe/view_names.h. Keys are escaped as the app displays them. */
 interface ViewChoice {
   view: string

@@ -7,16 +7,33 @@
 
 const DEFAULT_VIEW = "ring"
 
+const REQUEST_LAYERS = ["read", "request", "stream"]  // these show the request that a question is about
+
+/** See cluster/observe/trace/ring_looks.h.
+ * @param {ViewChoice | undefined} choice @param {string} look */
+const hasRingLook = (choice, look) => choice?.view === DEFAULT_VIEW && (choice.layers ?? []).includes(look)
+/** @param {Caption} caption */
+const isSheet = caption => hasRingLook(caption.view, "sheet")
+
 /** Returns the view of the caption that is current at this time. A caption with a question becomes current when the
- * question is asked. Without `answers`, every question counts as answered.
- * @param {Caption[]} captions @param {number} at @param {Answers} [answers] @returns {ViewChoice} */
-function captionView(captions, at, answers) {
+ * question is asked.
+ * @param {Caption[]} captions @param {number} at @returns {ViewChoice} */
+function captionView(captions, at) {
   const caption = captions.filter(({ question, at: shownAt }) => (question?.at ?? shownAt) <= at).pop() ?? captions[0]
-  if (!caption?.view) return { view: DEFAULT_VIEW }
-  const question = caption.question
-  // Once the caption's time has come, the recording shows the real request.
-  const isOpen = question && answers && question.at <= at && at < caption.at && answers.of(question) === undefined
-  return isOpen ? caption.view : { ...caption.view, pendingRequest: "" }
+  return { view: DEFAULT_VIEW, ...caption?.view, pendingRequest: "" }
+}
+
+/** Returns the view behind an open question. The recorded view explains the answer, so this leaves out what it
+ * emphasizes or adds to the previous view.
+ * @param {Caption[]} captions @param {Quiz} quiz @returns {ViewChoice} */
+function questionView(captions, quiz) {
+  const recorded = quiz.answer.view ?? { view: DEFAULT_VIEW }
+  if (recorded.view === DEFAULT_VIEW) return { ...recorded, node: "" }
+  const previous = captions.filter(({ at }) => at < quiz.from).pop()?.view
+  const known = previous?.view === recorded.view ? previous.layers ?? [] : undefined
+  const layers = (recorded.layers ?? []).filter(layer =>
+    REQUEST_LAYERS.includes(layer) || (known ? known.length === 0 || known.includes(layer) : layer !== recorded.accent))
+  return { ...recorded, layers: layers.length > 0 ? layers : known ?? [], accent: "" }
 }
 
 class ViewSwitch {
@@ -43,7 +60,7 @@ class ViewSwitch {
       return button
     }))
     this.menu.replaceChildren(...options.map(({ name, title }) => new Option(title, name)))
-    this.element.hidden = false
+    this.element.hidden = this.menu.hidden = false
     this.mark()
   }
   /** @param {string} name */
@@ -73,15 +90,13 @@ class ViewSwitch {
       button.setAttribute("aria-pressed", String(button.value === pressed))
       button.classList.toggle("shown", button.value === this.shown)
     }
-    // On a phone, the other views run downward and need more height than the ring.
-    part("picture", HTMLElement).classList.toggle("tall", this.canFollow || pressed !== DEFAULT_VIEW)
   }
 
   /** Returns the part of the canvas that the switch covers, with a margin.
    * @param {DOMRect} canvas */
   corner(canvas) {
     const box = this.element.getBoundingClientRect()
-    if (this.element.hidden || box.bottom <= canvas.top) return { width: 0, height: 0 }
+    if (box.width === 0) return { width: 0, height: 0 }
     return { width: box.right - canvas.left + 8, height: box.bottom - canvas.top + 4 }
   }
 }

@@ -14,8 +14,10 @@ const WORDS = {
     skip: "Skip", from: "leader", none: "No keys are stored yet.", noValues: "Values were omitted from this page.",
     hint: "Click a node to see why it has its current role, or click a log entry to trace its path.",
     unknown: "Nothing was recorded about this item.", reading: "Loading the recording…",
-    old: "This browser is too old to play the recording. Use a browser from 2023 or later.", broken: "The recording cannot be read: ",
-    rest: "Skipped an idle period.", start: "The recording begins.", view: "View", follow: "Follow lesson",
+    old: "This browser cannot play the recording. Use a browser from 2023 or later, with WebAssembly enabled.",
+    broken: "The recording cannot be played: ",
+    question: "Question", incomplete: "the file is incomplete.", manyKeys: "The 500 most recently changed keys",
+    start: "The recording begins.", view: "View", follow: "Follow lesson",
   },
   zh: {
     language: "English", madeWith: "制作工具：", origin: "录自真实运行的进程", of: "/", play: "播放", pause: "暂停",
@@ -24,13 +26,14 @@ const WORDS = {
     skip: "跳过", from: "领导者", none: "还没有存储任何键。", noValues: "制作本页面时没有保留键的值。",
     hint: "点击节点查看它为什么是这个角色，或点击日志条目追踪它的路径。",
     unknown: "没有关于它的记录。", reading: "正在读取录像……",
-    old: "这个浏览器太旧，无法播放录像：请使用 2023 年或以后的版本。", broken: "无法读取录像：",
-    rest: "一段时间内没有变化，已跳过。", start: "录像开始。", view: "视图", follow: "跟随课程",
+    old: "这个浏览器无法播放录像：请使用 2023 年或以后的版本，并启用 WebAssembly。", broken: "无法播放录像：",
+    question: "问题", incomplete: "文件不完整。", manyKeys: "最近变更的 500 个键",
+    start: "录像开始。", view: "视图", follow: "跟随课程",
   },
 }
 
 /** @type {Language} */
-let language = /^zh/i.test(navigator.language) ? "zh" : "en"
+let language = [navigator.language, document.documentElement.lang].some(code => /^zh/i.test(code)) ? "zh" : "en"
 
 /** @param {string} word */
 const say = word => WORDS[language][word]

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/page/document_html.h"
+
+#include <algorithm>
+
+namespace raftarium::page {
+
+namespace {
+
+// A page can be exported without Qt, so these strings do not come from the app's translations.
+std::string inLanguage(std::string_view language, const char* english, const char* chinese) {
+    return language == base::kChinese ? chinese : english;
+}
+
+std::string minutesAndSeconds(observe::TimeNs ns) {
+    const observe::TimeNs seconds = std::max<observe::TimeNs>(ns, 0) / 1'000'000'000;
+    return std::to_string(seconds / 60) + (seconds % 60 < 10 ? ":0" : ":") + std::to_string(seconds % 60);
+}
+
+// The narrow picture is hidden by its attribute, so that a viewer that drops style sheets shows only one picture.
+std::string figureHtml(const Section& section) {
+    if (section.wideSvg.empty()) return {};
+    return "<figure class=\"wide\">" + section.wideSvg + "</figure><figure class=\"narrow\" hidden>" +
+           section.narrowSvg + "</figure>";
+}
+
+// The explanation and the picture would give the answer away, so they are folded up with it.
+std::string questionHtml(const observe::Caption& caption, const std::string& explanation, std::string_view language) {
+    std::string html = "<h2>" + escapeMarkup(caption.question.in(language)) + "</h2><ol type=\"A\">";
+    for (const observe::Said& choice : caption.choices) html += "<li>" + escapeMarkup(choice.in(language)) + "</li>";
+    html += "</ol><details><summary>" + inLanguage(language, "Answer", "答案") + "</summary><p class=\"right\">";
+    html += static_cast<char>('A' + (caption.right - 1) % 26);
+    html += ". " + escapeMarkup(caption.choices[caption.right - 1].in(language)) + "</p>";
+    return html + explanation + "</details>";
+}
+
+}  // namespace
+
+std::string escapeMarkup(std::string_view text) {
+    std::string out;
+    for (const char character : text) {
+        if (std::string_view("<>&\"'").find(character) == std::string_view::npos)
+            out += character;
+        else
+            out += "&#" + std::to_string(int{character}) + ";";
+    }
+    return out;
+}
+
+std::string_view htmlLanguage(std::string_view language) { return language == base::kChinese ? "zh-CN" : "en"; }
+
+std::string sectionsHtml(const std::vector<Section>& sections, observe::TimeNs beginNs, std::string_view language) {
+    std::string html;
+    for (const Section& section : sections) {
+        const observe::Caption& caption = section.caption;
+        const std::string body = "<p>" + escapeMarkup(caption.text.in(language)) + "</p>" + figureHtml(section);
+        html += "<li><small>" + minutesAndSeconds(caption.atNs - beginNs) + "</small>";
+        html += hasQuestion(caption) ? questionHtml(caption, body, language) : body;
+        html += "</li>\n";
+    }
+    return html;
+}
+
+std::string documentHtml(const observe::Said& title, std::string_view sections, std::string_view language) {
+    std::string html = "<article id=\"document\" lang=\"";
+    html.append(htmlLanguage(language)).append("\">\n<h1>" + escapeMarkup(title.in(language)) + "</h1>\n");
+    html += "<p id=\"about\">";
+    html += inLanguage(language,
+                       "Recorded from real processes with Raftarium. To play the recording, open this file in a "
+                       "browser with JavaScript enabled.",
+                       "由 Raftarium 录自真实运行的进程。要播放录像，请用启用了 JavaScript 的浏览器打开本文件。");
+    return html.append("</p>\n<ol id=\"sections\">\n").append(sections).append("</ol>\n</article>\n");
+}
+
+}  // namespace raftarium::page

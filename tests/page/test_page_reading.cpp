@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests read a page from "raftariumctl trace page" as a student would: at reading speed, on a phone, and without
+// scripts.
+#include "cluster/observe/trace/event_writer.h"
+#include "cluster/page/sections.h"
+#include "tests/observe/synthetic_cluster.h"
+#include "tests/page/page_tools.h"
+#include "tests/runner/test_class.h"
+
+#include <QJsonArray>
+#include <QProcess>
+#include <QTemporaryDir>
+#include <QtTest>
+
+namespace page_reading_test {
+
+using namespace raftarium;
+using namespace raftarium::observe;
+
+constexpr TimeNs kMillisecondNs = 1'000'000;
+const std::string kMarkup = "</svg></article><img src=x>";
+
+// Plays in steps of 20 ms until playback stops, and returns how long each headline was shown, in milliseconds.
+const QString kPlay = R"((() => {
+  const shown = {}
+  raftarium.playing = true
+  for (let i = 0; raftarium.playing && i < 10000; ++i) {
+    const text = document.getElementById('sentence').textContent
+    shown[text] = (shown[text] ?? 0) + 20
+    raftarium.advance(20)
+    raftarium.showSentence(raftarium.openQuiz())
+  }
+  return Object.values(shown)
+})())";
+
+// Returns the elements that are off screen, covered or too small.
+const QString kUnusable =
+    R"(raftarium.show(), [...document.querySelectorAll('#stage, #sentence, #play, #choices button')]
+  .filter(element => {
+    const box = element.getBoundingClientRect(), minHeight = {stage: 180, sentence: 20}[element.id] ?? 44
+    return box.height < minHeight || box.right > innerWidth || element.scrollHeight > box.height + 2
+      || [box.top + 2, box.bottom - 2].some(y => !element.contains(document.elementFromPoint(box.x + box.width / 2, y)))
+  }).map(element => element.id || element.textContent))";
+
+class TestPageReading : public QObject {
+    Q_OBJECT
+
+private slots:
+    void initTestCase() {
+        std::vector<Event> events = testing::synthesize({});
+        for (Event& event : events)
+            if (auto* change = std::get_if<KeyChanged>(&event.kind)) {
+                change->key = std::string("<b>");
+                change->value = std::string("pw77");
+            }
+        std::vector<Caption> captions(3);
+        captions[0].text = {"Three nodes run, and one of them leads the other two.", "三个节点在运行。"};
+        captions[1].text = {kMarkup, "一二三四五六七八九十一二三四五六七八九十"};
+        captions[2].text = {"It is unsynced.", "它是未同步的。"};
+        captions[1].view = {"store", "", {"chart"}, "", {}, ""};
+        captions[2].view = {"watch", "", {"stream", "unsynced"}, "unsynced", {}, "watch x"};
+        captions[2].question = {"A client asks to watch x from revision 2. Which group does its watcher join?",
+                                "哪个组？"};
+        captions[2].choices = {{"The synced group, because it is new", "甲"},
+                               {"The unsynced group, because it needs the past changes first", "乙"},
+                               {"Neither", "丙"}};
+        captions[2].right = 2;
+        const TimeNs beginNs = events.front().atNs;
+        captions[0].atNs = beginNs + 4000 * kMillisecondNs;
+        captions[1].atNs = beginNs + 4010 * kMillisecondNs;
+        captions[2].askedNs = beginNs + 4500 * kMillisecondNs;
+        captions[2].atNs = beginNs + 9000 * kMillisecondNs;
+        auto writer = TraceWriter::create(m_folder.filePath("in.raftrace").toStdString(), kMarkup);
+        QVERIFY(writer.ok());
+        for (const Caption& caption : captions) QVERIFY(addCaption(**writer, caption).ok());
+        EventWriter eventWriter(std::move(*writer));
+        for (const Event& event : events) QVERIFY(eventWriter.write(event).ok());
+        QVERIFY(eventWriter.finish().ok());
+        m_html = exportPage({"--values"});
+        QVERIFY(test::saveFile(pagePath(), m_html.toStdString()));
+    }
+
+    void documentNeedsNoScript() {
+        RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
+        const QString pictures =
+            "[...document.querySelectorAll('svg')].filter(svg => svg.checkVisibility())"
+            ".map(svg => svg.viewBox.baseVal.width > svg.viewBox.baseVal.height)";
+        const QJsonObject response = test::browse(
+            pagePath(),
+            {"document.body.innerText", "document.title", "document.querySelectorAll('img, svg b').length", pictures,
+             "document.querySelector('details').open = true, document.body.innerText", "size 360x640", pictures},
+            "1440x900", {"--no-scripts"});
+        QCOMPARE(response["problems"].toArray(), QJsonArray());
+        const QJsonArray results = response["results"].toArray();
+        const QString text = results.at(0).toString();
+        for (const char* expected : {"one of them leads", kMarkup.c_str(), "Which group", "Neither"})
+            QVERIFY2(text.contains(expected), expected);
+        QVERIFY(!text.contains("It is unsynced."));
+        QCOMPARE(results.at(1).toString().toStdString(), kMarkup);
+        QCOMPARE(results.at(2).toInt(-1), 0);
+        QCOMPARE(results.at(3).toArray(), QJsonArray({true, true}));
+        QVERIFY(results.at(4).toString().contains("B. The unsynced group"));
+        QCOMPARE(results.at(6).toArray(), QJsonArray({false, false, false}));
+    }
+
+    void documentAppearsIfThePlayerFails() {
+        RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
+        const QString path = m_folder.filePath("damaged.html");
+        QVERIFY(test::saveFile(path, QString(m_html).replace("id=\"player\">", "id=\"player\">AAAA").toStdString()));
+        const QString text = test::browse(path, {"document.body.innerText"})["results"][0].toString();
+        QVERIFY2(text.contains("cannot be played") && text.contains("one of them leads"), qPrintable(text));
+    }
+
+    void picturesFollowTheLanguageAndOmitValues() {
+        const auto documentOf = [](const QString& html) {
+            return html.section("<article", 1).section("</article>", 0, 0);
+        };
+        QVERIFY(documentOf(m_html).contains("pw77"));
+        const QString document = documentOf(exportPage({"--redact-values", "--language", "zh_CN"}));
+        QVERIFY(document.contains("&#60;b&#62;"));
+        QVERIFY(!document.contains("pw77"));
+        QVERIFY(document.contains("三个节点在运行。"));
+        QVERIFY(document.contains("领导者</text>"));
+    }
+
+    void longSessionsAreThinnedOut() {
+        TraceMarks marks;
+        for (TimeNs at = 1; at <= 1000; ++at) marks.emplace_back(at, "mark");
+        const std::vector<page::Section> sections = page::sectionsOf({}, marks);
+        QCOMPARE(sections.size(), page::kMaxSections);
+        QCOMPARE(sections.back().caption.atNs, 1000);
+    }
+
+    void playbackWaitsForTheReader() {
+        RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
+        const QJsonObject response = test::browse(
+            pagePath(), {"raftarium.at", "raftarium.go(0), raftarium.recording.stateAt(raftarium.at).leader", kPlay,
+                         "raftarium.at", "raftarium.speakOther(), raftarium.go(0), " + kPlay,
+                         "raftarium.speakOther(), raftarium.go(10e9), raftarium.recording.chosenView",
+                         "document.body.innerText.split('Which group').length - 1",
+                         "((r, text) => (raftarium.go(4.5e9), r.description() === text))"
+                         "(raftarium.recording, raftarium.recording.description())",
+                         // Nothing happens for a minute, and the caption has been read.
+                         "new Pacer().advance(new Timeline([], new Float64Array([60e9]), 61e9), 0, 20, 1, false)"});
+        QCOMPARE(response["problems"].toArray(), QJsonArray());
+        const QJsonArray results = response["results"].toArray();
+        QCOMPARE(results.at(0).toDouble(), 4e9);
+        QVERIFY(results.at(1).toString().size() > 1);
+        QVERIFY(results.at(2)[0].toInt() >= 4000);  // 11 words
+        QVERIFY(results.at(2)[1].toInt() < 3000);   // 2 words
+        QCOMPARE(results.at(3).toDouble(), 4.5e9);  // the question stops playback
+        QVERIFY(results.at(4)[0].toInt() < 3000);   // 7 characters
+        QVERIFY(results.at(4)[1].toInt() >= 4000);  // 20 characters
+        QCOMPARE(results.at(5).toString(), "watch\n\nstream\n\nwatch x");
+        QCOMPARE(results.at(6).toInt(), 1);
+        QVERIFY(results.at(7).toBool());
+        QCOMPARE(results.at(8).toDouble(), 59e9);
+    }
+
+    void phoneShowsThePictureTheQuestionAndPlay() {
+        RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
+        QStringList expressions{"raftarium.go(5e9), document.querySelectorAll('#choices button').length"};
+        for (const char* size : {"360x640", "390x844", "640x360", "844x390", "844x340"})
+            expressions << QString("size ") + size << kUnusable;
+        const QJsonArray results = test::browse(pagePath(), expressions)["results"].toArray();
+        QCOMPARE(results.size(), expressions.size());
+        QCOMPARE(results.at(0).toInt(), 3);
+        for (qsizetype i = 2; i < results.size(); i += 2)
+            QVERIFY2(results.at(i) == QJsonValue(QJsonArray()),
+                     qPrintable(expressions[i - 1] + ": " + results.at(i).toVariant().toStringList().join(", ")));
+    }
+
+private:
+    QString pagePath() const { return m_folder.filePath("page.html"); }
+    QString exportPage(const QStringList& options) const {
+        QProcess process;
+        process.start(qEnvironmentVariable("RAFTARIUM_BIN") + "/raftariumctl",
+                      QStringList{"trace", "page", m_folder.filePath("in.raftrace"), "-o", "-"} + options);
+        if (!process.waitForFinished(120'000) || process.exitCode() != 0) qWarning() << process.readAllStandardError();
+        return QString::fromUtf8(process.readAllStandardOutput());
+    }
+
+    QTemporaryDir m_folder;
+    QString m_html;
+};
+
+}  // namespace page_reading_test
+
+using page_reading_test::TestPageReading;
+RAFTARIUM_TEST_CLASS(TestPageReading)
+#include "test_page_reading.moc"
