@@ -20,6 +20,7 @@ using SvgKind = ShapeList::Kind;
 constexpr qreal kSvgUnits = 4;
 // A text that is at most this much too wide is shrunk instead of elided, as in the page's player.
 constexpr qreal kSvgMaxShrink = 1.25;
+constexpr qreal kSvgTypicalWidthShare = 0.96;  // of textWidth(), which errs on the wide side
 
 std::string svgNumber(qreal pixels) { return std::to_string(std::lround(pixels * kSvgUnits)); }
 std::string svgPoint(QPointF point) { return svgNumber(point.x()) + " " + svgNumber(point.y()); }
@@ -116,18 +117,38 @@ std::string svgText(const LetteredText& text) {
     if (isLeft || isRight) svg += svgAttribute("text-anchor", isLeft ? "start" : "end");
     if (look.weight != QFont::Normal) svg += svgAttribute("font-weight", std::to_string(look.weight));
     if (look.fixed) svg += svgAttribute("font-family", "Menlo,Consolas,monospace");
+    // In a tight box, a fixed length keeps a wide font from running over the edge.
+    if (const qreal width = textWidth(text.text, look);
+        width * kSvgMaxShrink > text.box.width() && text.text.size() > 3)
+        svg += svgAttribute("textLength", svgNumber(std::min(kSvgTypicalWidthShare * width, text.box.width()))) +
+               svgAttribute("lengthAdjust", "spacingAndGlyphs");
     if (look.upright) svg += svgAttribute("transform", "rotate(-90 " + svgPoint(center) + ")");
     if (look.halo.alpha() > 0)
         svg += svgPaint("stroke", look.halo) + svgAttribute("stroke-width", svgNumber(kHaloWidth));
     return svg + ">" + page::escapeMarkup(text.text.toStdString()) + "</text>";
 }
 
+// Views fill their area from the top, so a document can leave out the empty rest.
+qreal usedHeight(const ShapeList& shapes) {
+    constexpr qreal kMargin = 12;
+    qreal bottom = 0;
+    for (const ShapeList::Part& part : shapes.parts()) {
+        for (const QPointF& point : part.points) bottom = std::max(bottom, point.y());
+        for (const ShapeList::Shape& shape : part.shapes) bottom = std::max(bottom, shape.centre.y() + shape.radius);
+    }
+    for (const LetteredText& text : shapes.texts())
+        bottom =
+            std::max(bottom, text.box.center().y() + (text.look.upright ? text.box.width() / 2 : text.look.pixels));
+    return bottom + kMargin;
+}
+
 }  // namespace
 
 std::string svgOf(const ShapeList& shapes, QSizeF size, const QString& description) {
-    std::string svg = "<svg role=\"img\"" + svgAttribute("aria-label", page::escapeMarkup(description.toStdString())) +
-                      svgAttribute("viewBox", "0 0 " + svgPoint({size.width(), size.height()})) +
-                      R"( fill="none" stroke-linejoin="round" paint-order="stroke" text-anchor="middle">)";
+    std::string svg =
+        "<svg role=\"img\"" + svgAttribute("aria-label", page::escapeMarkup(description.toStdString())) +
+        svgAttribute("viewBox", "0 0 " + svgPoint({size.width(), std::min(size.height(), usedHeight(shapes))})) +
+        R"( fill="none" stroke-linejoin="round" paint-order="stroke" text-anchor="middle">)";
     svg += svgShapes(shapes);
     for (const LetteredText& text : shapes.texts())
         if (!text.text.isEmpty()) svg += svgText(fittedByEstimate(text));

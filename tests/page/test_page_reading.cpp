@@ -52,8 +52,9 @@ private slots:
         std::vector<Event> events = testing::synthesize({});
         for (Event& event : events)
             if (auto* change = std::get_if<KeyChanged>(&event.kind)) {
-                change->key = std::string("<b>");
-                change->value = std::string("pw77");
+                change->key = base::Bytes(std::string("<b>"));
+                change->value = base::Bytes(std::string("pw77"));
+                change->valueSize = 4;
             }
         std::vector<Caption> captions(3);
         captions[0].text = {"Three nodes run, and one of them leads the other two.", "三个节点在运行。"};
@@ -86,7 +87,7 @@ private slots:
         RAFTARIUM_SKIP_WITHOUT(test::hasBrowser(), "needs chromium");
         const QString pictures =
             "[...document.querySelectorAll('svg')].filter(svg => svg.checkVisibility())"
-            ".map(svg => svg.viewBox.baseVal.width > svg.viewBox.baseVal.height)";
+            ".map(svg => svg.viewBox.baseVal.width > 4 * 560)";
         const QJsonObject response = test::browse(
             pagePath(),
             {"document.body.innerText", "document.title", "document.querySelectorAll('img, svg b').length", pictures,

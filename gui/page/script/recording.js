@@ -5,6 +5,9 @@
 // This script loads the embedded recording and wraps the WebAssembly player.
 
 const EVENTS_AT_ONCE = 6000
+// In a lower picture, the views start to leave things out, so the drawing is scaled down a little instead.
+const FULL_HEIGHT = 360, MIN_SCALE = 0.82
+const MAX_NARROW_WIDTH = 559  // scaling must not switch a view to its wide layout; see isNarrow() in gui/view
 
 /** @param {string} id */
 function bytesIn(id) {
@@ -32,6 +35,7 @@ class Recording {
   constructor(player) {
     this.player = player
     this.whole = false
+    this.scale = 1  // of the last drawing
     this.chosenView = ""  // as last passed to the player
   }
 
@@ -93,13 +97,16 @@ class Recording {
 
   /** @param {HTMLCanvasElement} canvas @param {number} at @param {Viewport} view */
   draw(canvas, at, view) {
-    const unit = Math.min(1.25, Math.max(0.62, Math.min(view.width / 940, view.height / 552))), letters = Math.round(Math.max(13, 16 * unit))
-    const first = this.player._draw(at, view.width, view.height, view.corner.width, view.corner.height, unit, letters, view.speed,
+    const minScale = view.width > MAX_NARROW_WIDTH ? 1 : Math.max(MIN_SCALE, view.width / MAX_NARROW_WIDTH)
+    this.scale = Math.min(1, Math.max(minScale, view.height / FULL_HEIGHT))
+    const width = view.width / this.scale, height = view.height / this.scale
+    const unit = Math.min(1.25, Math.max(0.62, Math.min(width / 940, height / 552))), letters = Math.round(Math.max(13, 16 * unit))
+    const first = this.player._draw(at, width, height, view.corner.width, view.corner.height, unit, letters, view.speed,
       Number(view.playing), Number(view.dark), Number(view.still), Number(view.values)) / 4
     const count = this.player._shapeNumbers()
     const texts = this.drawnTexts()
     // Read the memory last, because it may have moved.
-    paint(canvas, view.width, view.height, view.sharpness, this.player.HEAPF32.subarray(first, first + count), texts)
+    paint(canvas, width, height, view.sharpness * this.scale, this.player.HEAPF32.subarray(first, first + count), texts)
   }
 
   // --- queries about the last drawing ---
@@ -108,9 +115,9 @@ class Recording {
   description() { return this.player.UTF8ToString(this.player._description()) }
   isMoving() { return this.player._isMoving() !== 0 }
   /** @param {number} x @param {number} y */
-  tooltipAt(x, y) { return this.player.UTF8ToString(this.player._tooltipAt(x, y)) }
+  tooltipAt(x, y) { return this.player.UTF8ToString(this.player._tooltipAt(x / this.scale, y / this.scale)) }
   /** @param {number} x @param {number} y @returns {{node?: string, entry?: number, subject?: boolean}} */
-  clickAt(x, y) { return JSON.parse(this.player.UTF8ToString(this.player._clickAt(x, y))) }
+  clickAt(x, y) { return JSON.parse(this.player.UTF8ToString(this.player._clickAt(x / this.scale, y / this.scale))) }
   clearSelection() { this.player._clearSelection() }
 
   // --- queries about the session ---

@@ -59,7 +59,7 @@ class ViewSwitch {
       button.onclick = () => this.choose(name)
       return button
     }))
-    this.menu.replaceChildren(...options.map(({ name, title }) => new Option(title, name)))
+    this.menu.replaceChildren(...options.map(({ name, title }) => new Option(name ? title : say("lesson"), name)))
     this.element.hidden = this.menu.hidden = false
     this.mark()
   }

@@ -17,7 +17,7 @@ const WORDS = {
     old: "This browser cannot play the recording. Use a browser from 2023 or later, with WebAssembly enabled.",
     broken: "The recording cannot be played: ",
     question: "Question", incomplete: "the file is incomplete.", manyKeys: "The 500 most recently changed keys",
-    start: "The recording begins.", view: "View", follow: "Follow lesson",
+    start: "The recording begins.", view: "View", follow: "Follow lesson", lesson: "Lesson",
   },
   zh: {
     language: "English", madeWith: "制作工具：", origin: "录自真实运行的进程", of: "/", play: "播放", pause: "暂停",
@@ -28,7 +28,7 @@ const WORDS = {
     unknown: "没有关于它的记录。", reading: "正在读取录像……",
     old: "这个浏览器无法播放录像：请使用 2023 年或以后的版本，并启用 WebAssembly。", broken: "无法播放录像：",
     question: "问题", incomplete: "文件不完整。", manyKeys: "最近变更的 500 个键",
-    start: "录像开始。", view: "视图", follow: "跟随课程",
+    start: "录像开始。", view: "视图", follow: "跟随课程", lesson: "课程",
   },
 }
 
