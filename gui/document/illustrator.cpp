@@ -21,6 +21,7 @@ namespace {
 
 constexpr std::size_t kIllustratorBatchEvents = 20'000;
 constexpr observe::TimeNs kSettleStepNs = 50'000'000, kMaxSettleNs = 3'000'000'000, kJustBeforeNs = 1'000'000;
+constexpr observe::TimeNs kMinWriteGapNs = 1'500'000'000;  // as in the page's player (script/timeline.js)
 // On a phone, the other views run downward and need more height than the ring.
 constexpr QSizeF kNarrowRingSize{360, 400}, kNarrowSize{360, 520};
 
@@ -55,7 +56,7 @@ base::Result<double> Illustrator::load() {
     return share;
 }
 
-// The startup of the processes is left out. Writes are used only if nothing else happened.
+// The startup of the processes is left out. So are the writes of a long session, unless nothing else happened.
 std::vector<observe::Caption> Illustrator::eventCaptions() {
     const auto& terms = m_session.timeline().terms();
     const auto firstLed = std::ranges::find_if(terms, [](const observe::TermSpan& term) { return term.leader != 0; });
@@ -67,9 +68,11 @@ std::vector<observe::Caption> Illustrator::eventCaptions() {
         caption.atNs = m_session.clock(fields[u"at"].toInteger());
         caption.text.en = fields[u"text"].toString().toStdString();
         caption.view.layers.emplace_back(observe::kLookTerms);
-        if (caption.atNs < fromNs) continue;
+        const bool isSevere = fields[u"severity"].toInt() > 0;
+        const bool isCrowded = !all.empty() && caption.atNs - all.back().atNs < kMinWriteGapNs;
+        if (caption.atNs < fromNs || (isCrowded && !isSevere)) continue;
         all.push_back(caption);
-        if (fields[u"severity"].toInt() > 0) severe.push_back(caption);
+        if (isSevere) severe.push_back(caption);
     }
     return all.size() > kMaxPictures && severe.size() > 1 ? severe : all;
 }

@@ -19,7 +19,7 @@ function sentencesOf(session, happened, earliest = 0) {
     const severe = happened.length > SENTENCES_MOST ? happened.filter(line => line.severity > 0) : happened
     let last = -APART_NS
     for (const line of severe) {
-      if (line.at < earliest - 1e7 || (line.at - last < APART_NS && line.severity === 0)) continue
+      if (line.at < earliest - 1.5e6 || (line.at - last < APART_NS && line.severity === 0)) continue
       last = line.at
       told.push({ at: line.at, text: { en: line.text, zh: line.text } })
     }
