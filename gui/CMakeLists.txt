@@ -117,6 +117,7 @@ add_subdirectory(keys)
 add_subdirectory(wal)
 add_subdirectory(postmortem)
 add_subdirectory(panels)
+add_subdirectory(exercises)
 add_subdirectory(export)
 add_subdirectory(lessons)
 add_subdirectory(laboratory)
@@ -126,6 +127,8 @@ raftarium_cool(raftarium_gui_browser)
 add_subdirectory(app)
 raftarium_cool(raftarium_gui_app raftarium_gui_export raftarium_gui_files raftarium_gui_guide raftarium_gui_laboratory
   raftarium_gui_keys raftarium_gui_lessons raftarium_gui_panels raftarium_gui_postmortem raftarium_gui_wal raftarium_gui_widgets)
+
+raftarium_cool(raftarium_gui_exercises)
 
 # Translations (gui/models/text/language.h). The target update_translations takes the texts of all sources into the .ts files: those of
 # gui/ and, where RAFTARIUM_TEXT marks them, of cluster/. English has entries only for plural forms.

@@ -7,6 +7,7 @@ import QtQuick
 import QtQuick.Templates as T
 import Raftarium.App
 import Raftarium.Browser
+import Raftarium.Exercises
 import Raftarium.Export
 import Raftarium.Laboratory
 import Raftarium.Lessons
@@ -26,9 +27,12 @@ T.ApplicationWindow {
     property BrowserState browserState: null
     property ClusterVisit visit: null
     property Laboratory laboratory: null
+    property ExerciseRunner exercises: null
+    property GradeBook grades: null
     readonly property WindowMode mode: WindowMode {
         lessons: window.lessons
         laboratory: window.laboratory
+        exerciseActive: window.exercises?.active ?? false
     }
     // A lesson is setting up its cluster, so the stage and the timeline are hidden.
     readonly property bool preparing: (lessons?.preparing ?? false) && session.phase !== Session.Failed
@@ -37,7 +41,7 @@ T.ApplicationWindow {
     readonly property alias workspaceItem: workspaces.currentItem
     property bool presenting: false  // the class has a window of its own
     readonly property real space: Theme.gap * (low ? 1 : 1.5)  // between two parts
-    readonly property bool narrow: width < 1240 * Theme.u
+    readonly property bool narrow: width - sidebar.reservedWidth < 1240 * Theme.u
     readonly property bool low: height < 760 * Theme.u
     property alias picture: stage.current
     property alias tab: inspector.current
@@ -48,6 +52,10 @@ T.ApplicationWindow {
     property alias controlsShown: panes.controlsShown
     property alias inspectorShown: panes.inspectorShown
     property alias feedShown: panes.feedShown
+
+    function openExercise(name: string) { exercises?.open(name) }
+    function openExerciseFile() { exerciseDialogs.openExerciseFile() }
+    function openSubmissions() { exerciseDialogs.openSubmissions() }
 
     width: 1600
     height: 1000
@@ -99,6 +107,21 @@ T.ApplicationWindow {
         sourceComponent: SheetHeader { lessons: window.lessons }  // qmllint disable unqualified
     }
 
+    ExerciseSidebar {
+        id: sidebar
+        x: Theme.gapLarge
+        y: Math.max(header.height, Theme.gap)
+        height: window.height - y - parts.margin
+        windowWidth: window.width
+        runner: window.exercises
+        grades: window.grades
+    }
+    ExerciseDialogs {
+        id: exerciseDialogs
+        runner: window.exercises
+        grades: window.grades
+    }
+
     // The inspector has two tabs: the timeline is one row under all of the window.
     readonly property bool spread: panes.inspecting && !panes.stageAlone && inspector.two
     T.SplitView {
@@ -106,13 +129,14 @@ T.ApplicationWindow {
         visible: workspaces.stageShown
         readonly property real margin: window.mode.sheet ? 56 * Theme.u : panes.stageAlone ? Theme.gap : Theme.gapLarge
         anchors { fill: parent; margins: margin; topMargin: panes.stageAlone ? Theme.gap : header.height; bottomMargin: window.spread ? margin + timeline.height + window.space : window.mode.sheet ? Theme.gapLarge : margin }
+        anchors.leftMargin: sidebar.visible ? sidebar.x + sidebar.reservedWidth : margin
         orientation: Qt.Horizontal
         handle: SplitHandle { upright: true }
 
         Item {
             id: pictureSide
             T.SplitView.fillWidth: true
-            readonly property real leastWidth: (window.spread ? 380 : 480) * Theme.u
+            readonly property real leastWidth: (sidebar.visible ? 300 : window.spread ? 380 : 480) * Theme.u
             T.SplitView.minimumWidth: leastWidth
 
             Controls {
@@ -268,7 +292,7 @@ T.ApplicationWindow {
                 T.SplitView.minimumHeight: 200 * Theme.u
                 session: window.session
                 guided: workspaces.locked
-                wide: panes.inspecting && window.width >= 1280 * Theme.u
+                wide: panes.inspecting && window.width - sidebar.reservedWidth >= 1280 * Theme.u
             }
             Feed {
                 visible: panes.feedShown && !panes.inspecting
@@ -315,7 +339,7 @@ T.ApplicationWindow {
 
     Workspaces {
         id: workspaces
-        anchors { fill: parent; topMargin: header.height; leftMargin: 1.5 * Theme.gap; rightMargin: 1.5 * Theme.gap }
+        anchors { fill: parent; topMargin: header.height; leftMargin: sidebar.visible ? sidebar.x + sidebar.reservedWidth : 1.5 * Theme.gap; rightMargin: 1.5 * Theme.gap }
         session: window.session
         opener: window.opener
         locked: window.mode.guided || window.bare
@@ -344,7 +368,11 @@ T.ApplicationWindow {
     Connections {
         target: menu
         function onAboutRequested() { about.open() }
+        function onExerciseRequested(name: string) { window.openExercise(name) }
+        function onExerciseFileRequested() { window.openExerciseFile() }
+        function onSubmissionsRequested() { window.openSubmissions() }
     }
+    Binding { target: menu; property: "exercises"; value: window.exercises }
     Shortcut {
         sequence: "Ctrl+Q"
         context: Qt.ApplicationShortcut  // also in dialogs and in the presenter window
@@ -371,6 +399,10 @@ T.ApplicationWindow {
         lessons: window.lessons
         laboratory: window.laboratory
         browserState: window.browserState
+        completedExercises: window.exercises?.completed ?? []
+        onExerciseRequested: name => window.openExercise(name)
+        onExerciseFileRequested: window.openExerciseFile()
+        onSubmissionsRequested: window.openSubmissions()
         onTourRequested: guidance.showTour()
     }
     Loader {

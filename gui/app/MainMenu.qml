@@ -6,6 +6,7 @@ pragma ComponentBehavior: Bound
 
 import QtQuick
 import Raftarium.App
+import Raftarium.Exercises
 import Raftarium.Export
 import Raftarium.Models
 import Raftarium.Theme
@@ -18,6 +19,7 @@ PopupMenu {
     required property Panes panes
     required property Workspaces workspaces
     required property RemoteAccess rights
+    property ExerciseRunner exercises: null
     signal sheetAsked()
     signal lessonsAsked()
     signal laboratoryAsked()
@@ -27,11 +29,29 @@ PopupMenu {
     signal snapshotAsked()
     signal writingAsked()
     signal aboutRequested()
+    signal exerciseRequested(string name)
+    signal exerciseFileRequested()
+    signal submissionsRequested()
 
     onExportAsked: workspaces.show("cluster")  // exports show the stage
 
     MenuEntry { text: qsTr("Lessons…"); onTriggered: root.lessonsAsked() }
     MenuEntry { text: qsTr("Break Raft…"); onTriggered: root.laboratoryAsked() }
+    ExerciseMenu {
+        title: qsTr("Exercises")
+        exercises: root.exercises?.builtIn ?? null
+        ticked: Array.from(root.exercises?.completed ?? [])
+        onExerciseChosen: name => root.exerciseRequested(name)
+
+        MenuEntry {
+            text: qsTr("Open Exercise File…")
+            onTriggered: root.exerciseFileRequested()
+        }
+        MenuEntry {
+            text: qsTr("Grade Submissions…")
+            onTriggered: root.submissionsRequested()
+        }
+    }
     MenuLine {}
     MenuEntry { text: qsTr("New cluster…"); onTriggered: root.openAsked(OpenDialog.NewCluster) }
     MenuEntry { text: qsTr("Open…"); keys: "Ctrl+O"; onTriggered: root.openAsked(OpenDialog.File) }

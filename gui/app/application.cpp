@@ -88,6 +88,7 @@ Application::Application(Options options, Language& language)
     m_session.views()->setPinned(m_options.viewPinned);
     m_opening.emplace(Opening::Parts{m_session, m_settings, m_opener, m_link, m_visit, m_lessonCluster},
                       requestFrom(m_options, m_settings), store());
+    connect(&*m_opening, &Opening::exerciseClusterRequested, &m_exercises.runner(), &ExerciseRunner::follow);
     connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
     connect(&m_link, &ClusterLink::opened, this, [this] {
         if (!m_lessons.active() && !m_laboratory.active()) applyViewOptions(m_options, m_session);
@@ -112,15 +113,18 @@ void Application::useLanguage(const QString& name) {
     m_language.use(name);
     m_lessons.setLanguage(m_language.name());
     m_laboratory.setLanguage(m_language.name());
+    m_exercises.retranslate();
 }
 
 Application::Properties Application::windowProperties() {
     Properties all{{"second", QVariant::fromValue(&m_second)},
                    {"lessons", QVariant::fromValue(&m_lessons)},
                    {"laboratory", QVariant::fromValue(&m_laboratory)},
+                   {"exercises", QVariant::fromValue(&m_exercises.runner())},
+                   {"grades", QVariant::fromValue(&m_exercises.grades())},
+                   {"browserState", QVariant::fromValue(&m_browserState)},
                    {"visit", QVariant::fromValue(&m_visit)},
                    {"picture", m_options.view}};
-    all.emplace_back("browserState", QVariant::fromValue(&m_browserState));
     if (m_options.tab >= 0) all.insert(all.end(), {{"tab", m_options.tab}, {"tabBeside", m_options.tabBeside}});
     if (m_options.tab >= 0 || m_options.inspect) all.emplace_back("inspectorShown", true);
     if (m_options.inspect) all.emplace_back("inspecting", true);
@@ -138,9 +142,29 @@ void Application::preparePicture() {
     if (m_options.schedule.isEmpty()) connect(&m_link, &ClusterLink::failed, picture, fail);
     connect(&m_laboratory, &Laboratory::failed, picture, fail);
     m_laboratory.setHurried(true);
+    connect(&m_exercises.runner(), &ExerciseRunner::failed, picture, fail);
+    connect(&m_exercises.runner(), &ExerciseRunner::clusterEnded, picture, &PictureRun::begin);
+    connect(&m_exercises.grades(), &GradeBook::graded, picture, &PictureRun::begin);
+}
+
+OpenRequest Application::homeRequest() const { return requestFrom(m_options, m_settings); }
+
+base::Status Application::openExercises() {
+    if (m_options.submissions.isEmpty()) {
+        // Nobody can answer the question for a name during a screenshot run.
+        if (m_picture && m_options.student.isEmpty()) m_exercises.runner().setStudent(QStringLiteral("student"));
+        return m_exercises.runner().tryOpen(m_options.exercise);
+    }
+    GradeBook& grades = m_exercises.grades();
+    grades.grade(m_options.submissions, m_options.exercise);
+    if (grades.error().isEmpty()) return {};
+    return base::Error{base::Errc::invalidArgument, grades.error().toStdString()};
 }
 
 base::Status Application::open() {
+    m_exercises.runner().setStudent(m_options.student);
+    if (!m_picture) m_exercises.runner().findUnsavedAttempt();
+    if (!m_options.exercise.isEmpty() || !m_options.submissions.isEmpty()) return openExercises();
     if (!m_options.offlinePaths.isEmpty()) {
         const base::Status opened = m_opening->openFiles(m_options.offlinePaths, m_options.workspace);
         if (!opened && m_picture) return opened;  // there is nothing to capture
@@ -192,6 +216,7 @@ base::Status Application::close() {
     m_second.close();
     (void)m_lessonCluster.end();
     m_link.close();
+    m_exercises.runner().shutDown();
     if (m_stats) {
         window()->hide();  // makes the render thread stop using it
         if (auto written = m_stats->write(m_options.frameStats); !written) return written;

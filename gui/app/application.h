@@ -7,6 +7,7 @@
 
 #include "gui/app/cluster_link.h"
 #include "gui/app/cluster_visit.h"
+#include "gui/app/exercise_host.h"
 #include "gui/app/frame_stats.h"
 #include "gui/app/lesson_cluster.h"
 #include "gui/app/opening/opening.h"
@@ -41,6 +42,8 @@ private:
     base::Status openRecording();
     BrowserState::StartScreen startScreen();
     void openCluster();
+    base::Status openExercises();
+    OpenRequest homeRequest() const;
 
     const Options m_options;
     Language& m_language;
@@ -55,6 +58,7 @@ private:
     LessonCluster m_lessonCluster;
     ClusterVisit m_visit;
     BrowserState m_browserState{startScreen(), store()};
+    ExerciseHost m_exercises{{m_session, m_opener, m_link, m_lessonCluster}, homeRequest(), store()};
     // These are created once the language and theme are known, and destroyed before the models they show.
     std::optional<Opening> m_opening;
     std::unique_ptr<MainWindow> m_window;

@@ -106,6 +106,19 @@ void ClusterLink::open(const OpenRequest& request) {
     m_thread = std::thread([this, request = m_request] { run(request); });
 }
 
+void ClusterLink::suspend(OpenRequest own) {
+    close();
+    m_request = std::move(own);
+}
+
+void ClusterLink::joinTemporary(const std::string& name) {
+    OpenRequest own = m_request, temporary;
+    temporary.name = name;
+    temporary.mustExist = true;
+    open(temporary);
+    m_request = std::move(own);
+}
+
 void ClusterLink::say(const std::string& name, const QString& text) {
     onGuiThread(m_session, [this, closed = m_closed, name = QString::fromStdString(name), text] {
         if (closed == m_closed) m_session->opening(name, text);

@@ -40,6 +40,10 @@ public:
 
     void open(const OpenRequest& request);  // closes what is open
     void close();
+    // Closes what is open, and makes `own` the request() that a lesson or exercise returns to.
+    void suspend(OpenRequest own);
+    // Shows a temporary cluster that has its own supervisor. request() keeps naming the user's own cluster.
+    void joinTemporary(const std::string& name);
     const OpenRequest& request() const { return m_request; }
     // What is open belongs to others: a learner of ours is in it, and leaves when it is closed.
     bool visiting() const { return m_visiting; }

@@ -56,6 +56,14 @@ constexpr KnownOption kOptions[] = {
                        "Play a schedule in the Break Raft view, with one Raft rule disabled. Specify a schedule name "
                        "or file (see raftariumctl schedule list)."),
      "schedule"},
+    {"exercise",
+     QT_TRANSLATE_NOOP("Options",
+                       "Start the exercise with this name, or load an exercise from a file. With --submissions, grade "
+                       "against this exercise."),
+     "exercise"},
+    {"student", QT_TRANSLATE_NOOP("Options", "Your name, student ID or email address, for exercise submissions."),
+     "name"},
+    {"submissions", QT_TRANSLATE_NOOP("Options", "Grade the submissions in this folder or zip archive."), "path"},
     {"wal",
      QT_TRANSLATE_NOOP(
          "Options", "Inspect the Raftarium or etcd write-ahead log stored in this folder, without opening a cluster."),

@@ -136,6 +136,9 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.schedule = parser.value(QStringLiteral("schedule"));
     options.browseLessons = parser.isSet(QStringLiteral("lessons"));
     options.plainStart = setsOnlyAppearance(parser);
+    options.exercise = parser.value(QStringLiteral("exercise"));
+    options.student = parser.value(QStringLiteral("student")).trimmed();
+    options.submissions = pathOfArgument(parser.value(QStringLiteral("submissions")));
     options.record = parser.value(QStringLiteral("record"));
     options.screenshot = parser.value(QStringLiteral("screenshot"));
     options.frameStats = parser.value(QStringLiteral("frame-stats"));

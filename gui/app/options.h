@@ -24,6 +24,9 @@ struct Options {
     QString lesson;                   // name, number or file of a lesson to begin with
     QString schedule;                 // one to play in the laboratory
     int lessonStep = 1;               // and its step to begin at
+    QString exercise;                 // name or file of an exercise to start, or to grade `submissions` against
+    QString student;                  // the name for submissions; empty: as last time
+    QString submissions;              // a folder, zip archive or recording to grade
     QStringList offlinePaths;         // data directories, a snapshot file or a WAL, to open without a cluster
     QString workspace;                // cluster | keys | wal; empty: the one that suits what is opened
     QString join;                     // URL of a member of a running cluster, to look at it from inside

@@ -31,6 +31,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_console.cpp
   test_copied_commands.cpp
   test_cross_links.cpp
+  test_exercises.cpp
   test_export.cpp
   test_guidance.cpp
   test_gui_frames.cpp
@@ -83,6 +84,7 @@ list(JOIN RAFTARIUM_LUPDATE | RAFTARIUM_LUPDATE_COMMAND)
 target_compile_definitions(test_gui PRIVATE RAFTARIUM_GUI_SOURCES="${PROJECT_SOURCE_DIR}/gui"
   RAFTARIUM_TRANSLATIONS="${RAFTARIUM_TRANSLATIONS}" RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"
   RAFTARIUM_LRELEASE="$<TARGET_FILE:Qt6::lrelease>")
+target_compile_definitions(test_gui PRIVATE RAFTARIUM_RECORDINGS="${PROJECT_SOURCE_DIR}/tests/exercise/recordings")
 add_dependencies(test_gui raftarium raftarium-node raftarium-node-mutant raftariumctl)
 
 add_subdirectory(views)

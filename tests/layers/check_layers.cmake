@@ -29,8 +29,7 @@ set(ALLOW_exercise ${ALLOW_lesson} lesson)
 set(ALLOW_course ${ALLOW_exercise} exercise)
 set(ALLOW_load ${ALLOW_client} client)
 set(ALLOW_tools ${ALLOW_rpc} rpc inspect observe page client control schedule laboratory lesson exercise load)
-set(ALLOW_gui base telemetry observe page inspect client control schedule laboratory lesson load)
-list(APPEND ALLOW_gui course)
+set(ALLOW_gui base telemetry observe page inspect client control schedule laboratory lesson exercise course load)
 
 set(PURE base raft mvcc auth telemetry observe)
 # The clock of the machine and the only files that may know the operating system's headers.

@@ -8,6 +8,7 @@
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/cluster_lock.h"
 #include "cluster/observe/trace/trace_file.h"
+#include "gui/exercises/student/exercise_runner.h"
 #include "gui/models/offline_paths.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
@@ -105,6 +106,7 @@ void Opening::listen() {
     connect(&m_parts.link, &ClusterLink::opened, this, [this] {
         const QString name = m_parts.session.clusterName();
         if (m_parts.lessons.teaches(name)) return;
+        if (name.toStdString() != m_parts.link.request().name) return;  // a temporary cluster
         if (m_parts.link.visiting()) return remember(m_visited);
         m_parts.settings.setCluster(name);
         remember({PathKind::Cluster, name, {}});
@@ -161,6 +163,11 @@ void Opening::leave() {
 }
 
 void Opening::openCluster(const OpenRequest& request) {
+    if (ExerciseRunner::isExerciseCluster(request.name)) {
+        emit m_parts.opener.done();
+        emit exerciseClusterRequested(request.name);
+        return;
+    }
     m_again = [this, request] { openCluster(request); };
     leave();
     m_parts.opener.say({}, {});

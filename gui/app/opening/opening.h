@@ -46,6 +46,9 @@ public:
     // If `agreed` is true, the user confirmed on the command line and is not asked again.
     void join(std::vector<control::JoinRequest> requests, bool agreed);
 
+signals:
+    void exerciseClusterRequested(const std::string& cluster);  // ExerciseHost opens such a cluster, with its task
+
 private:
     void listen();
     void listenToVisit();

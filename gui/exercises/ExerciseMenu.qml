@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ExerciseMenu lists the built-in exercises, followed by the entries that its user adds.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import Raftarium.Exercises
+import Raftarium.Models
+import Raftarium.Theme
+
+PopupMenu {
+    id: root
+
+    property Rows exercises: null
+    property var ticked: []  // exercise names
+    signal exerciseChosen(string name)
+
+    Instantiator {
+        model: root.exercises
+        delegate: MenuEntry {
+            required property exerciseChoice row
+
+            text: row.title
+            isData: true
+            ticked: root.ticked.includes(row.name)
+            onTriggered: root.exerciseChosen(row.name)
+        }
+        onObjectAdded: (index, object) => root.insertItem(index, object as MenuEntry)
+        onObjectRemoved: (index, object) => root.removeItem(object as MenuEntry)
+    }
+    MenuLine {}
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ExerciseSidebar sits to the left of every workspace. It shows the student's task, or the submission that a teacher
+// is replaying.
+import QtQuick
+import Raftarium.Exercises
+import Raftarium.Theme
+
+Item {
+    id: root
+
+    property ExerciseRunner runner: null
+    property GradeBook grades: null
+    property real windowWidth
+
+    readonly property bool taskShown: runner?.active ?? false
+    readonly property bool submissionShown: !taskShown && grades?.view === GradeBook.Replay
+    readonly property bool folded: (task.item as TaskPanel)?.folded ?? false
+    // The width that the rest of the window gives up.
+    readonly property real reservedWidth: visible ? width + Theme.gap : 0
+
+    visible: taskShown || submissionShown
+    width: Math.round(folded ? 52 * Theme.u : Math.max(280 * Theme.u, Math.min(0.26 * windowWidth, 440 * Theme.u)))
+
+    // In Qt 6.4 a Loader rejects the components of a file with bound ids.
+    // qmllint disable unqualified
+    Loader {
+        id: task
+        anchors.fill: parent
+        active: root.taskShown
+        sourceComponent: TaskPanel { runner: root.runner }
+    }
+    Loader {
+        anchors.fill: parent
+        active: root.submissionShown
+        sourceComponent: SubmissionPanel { book: root.grades }
+    }
+    // qmllint enable unqualified
+}

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// TaskButtons are the actions at the bottom of the task panel. They ask before unsaved work is left behind.
+import QtQuick
+import Raftarium.Exercises
+import Raftarium.Theme
+
+Column {
+    id: root
+
+    required property ExerciseRunner runner
+    readonly property bool preparing: runner.state === ExerciseRunner.Preparing
+    readonly property bool saving: runner.submission.busy
+    readonly property real halfWidth: (width - spacing) / 2
+    signal hintRequested()
+    signal terminalRequested()
+
+    function endAttempt(restart: bool) {
+        confirmation.restart = restart
+        if (runner.unsaved)
+            confirmation.open()
+        else
+            confirmation.accepted()
+    }
+
+    spacing: Theme.gap
+
+    SaveStatus {
+        saver: root.runner.submission
+    }
+    Row {
+        visible: root.runner.clusterRunning
+        spacing: root.spacing
+
+        PushButton {
+            objectName: "exerciseHint"
+            width: root.halfWidth
+            enabled: root.runner.task.hintsShown < root.runner.task.hintCount
+            letters: Theme.smallSize
+            text: qsTr("Show a Hint")
+            onClicked: root.hintRequested()
+        }
+        PushButton {
+            width: root.halfWidth
+            letters: Theme.smallSize
+            text: qsTr("Open Terminal")
+            hint: qsTr("Open a shell in which etcdctl and raftariumctl connect to this cluster")
+            onClicked: root.terminalRequested()
+        }
+    }
+    PushButton {
+        objectName: "exerciseSave"
+        width: parent.width
+        visible: !root.preparing
+        enabled: !root.saving
+        primary: root.runner.state === ExerciseRunner.Passed && !root.runner.submission.saved
+        text: root.saving ? qsTr("Saving…") : qsTr("Save Submission…")
+        onClicked: saveDialog.ask()
+
+        SaveDialog {
+            id: saveDialog
+            saver: root.runner.submission
+            title: qsTr("Save your submission")
+        }
+    }
+    Row {
+        enabled: !root.saving
+        spacing: root.spacing
+
+        PushButton {
+            id: restartButton
+            width: root.halfWidth
+            visible: !root.runner.external && !root.preparing
+            primary: root.runner.state === ExerciseRunner.Violated
+            letters: Theme.smallSize
+            text: qsTr("Start Over")
+            onClicked: root.endAttempt(true)
+        }
+        PushButton {
+            objectName: "exerciseLeave"
+            width: restartButton.visible ? root.halfWidth : root.width
+            letters: Theme.smallSize
+            text: qsTr("Leave")
+            hint: qsTr("Leave the exercise and return to your cluster")
+            onClicked: root.endAttempt(false)
+        }
+    }
+    Dialog {
+        id: confirmation
+
+        property bool restart: false
+
+        objectName: "exerciseConfirmation"
+        title: restart ? qsTr("Start over with a new cluster?") : qsTr("Leave the exercise?")
+        body: qsTr("You cannot continue this attempt later, but you can still submit it. It is kept in %1")
+              .arg(root.runner.task.recording)
+        yes: restart ? qsTr("Start Over") : qsTr("Leave")
+        onAccepted: restart ? root.runner.startOver() : root.runner.leave()
+
+        PushButton {
+            text: qsTr("Save Submission…")
+            onClicked: {
+                confirmation.close()
+                saveDialog.ask()
+            }
+        }
+    }
+}

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// TaskDetails is the scrolling part of the task panel: the result, task, goals, hints and connection details.
+pragma ComponentBehavior: Bound
+
+import QtQuick
+import QtQuick.Controls.Basic as C
+import Raftarium.Exercises
+import Raftarium.Theme
+
+Flickable {
+    id: root
+
+    required property ExerciseRunner runner
+    readonly property ExerciseTask task: runner.task
+    readonly property bool working: runner.state === ExerciseRunner.Working
+    signal nameChangeRequested()
+
+    // Scrolls down until the bottom of `item` is visible.
+    function reveal(item: Item) {
+        column.forceLayout()
+        const bottom = item.mapToItem(column, 0, item.height).y
+        contentY = Math.max(contentY, Math.min(bottom + Theme.gap, column.height) - height)
+    }
+    function showHint() {
+        task.showHint()
+        revealHint.ask()
+    }
+    function openTerminal() {
+        terminalMissing.visible = !task.openTerminal()
+        if (!terminalMissing.visible)
+            return
+        Clip.copy(task.connection)
+        revealTerminal.ask()
+    }
+
+    clip: true
+    contentHeight: column.height
+    boundsBehavior: Flickable.StopAtBounds
+    activeFocusOnTab: contentHeight > height
+    onWorkingChanged: contentY = 0
+    Keys.onUpPressed: scrollBar.decrease()
+    Keys.onDownPressed: scrollBar.increase()
+    Accessible.role: Accessible.Pane
+    Accessible.name: qsTr("Task")
+    C.ScrollBar.vertical: C.ScrollBar {
+        id: scrollBar
+        policy: root.contentHeight > root.height + 1 ? C.ScrollBar.AlwaysOn : C.ScrollBar.AlwaysOff
+    }
+
+    Later {
+        id: revealHint
+        onDue: {
+            hints.forceLayout()
+            root.reveal(hints)
+        }
+    }
+    Later {
+        id: revealTerminal
+        onDue: {
+            connection.forceLayout()
+            root.reveal(connection)
+        }
+    }
+    Column {
+        id: column
+        width: root.width - Theme.gapLarge
+        spacing: 1.5 * Theme.gap
+
+        ResultBanner {
+            objectName: "exerciseResult"
+            width: parent.width
+            runner: root.runner
+        }
+        InstructionText {
+            source: root.task.text
+        }
+        Column {
+            width: parent.width
+
+            Repeater {
+                model: root.task.goals
+
+                GoalLine {
+                    current: root.working && index === root.task.goalsReached
+                }
+            }
+        }
+        Column {
+            width: parent.width
+            visible: root.task.forbidden.length > 0
+            spacing: Theme.gapSmall
+
+            SectionTitle { text: qsTr("Not allowed") }
+            Paragraph {
+                text: root.task.forbidden
+                isData: true
+                fixed: true
+                color: Theme.color.warning
+                font.pixelSize: Theme.smallSize
+            }
+        }
+        Column {
+            id: hints
+            width: parent.width
+            visible: root.task.hintsShown > 0
+            spacing: 1.5 * Theme.gap
+
+            Repeater {
+                model: Array.from(root.task.hints)
+
+                Column {
+                    id: hint
+
+                    required property int index
+                    required property string modelData
+
+                    width: hints.width
+                    spacing: Theme.gapSmall
+
+                    SectionTitle { text: qsTr("Hint %1 of %2").arg(hint.index + 1).arg(root.task.hintCount) }
+                    InstructionText { source: hint.modelData }
+                }
+            }
+        }
+        Column {
+            id: connection
+            width: parent.width
+            visible: root.runner.clusterRunning
+            spacing: Theme.gapSmall
+
+            SectionTitle { text: qsTr("To use etcdctl, paste this into a shell") }
+            CopyBox { command: root.task.connection }
+            Paragraph {
+                id: terminalMissing
+                visible: false
+                text: qsTr("No terminal program could be started, so this command was copied to the clipboard.")
+                color: Theme.color.warning
+                font.pixelSize: Theme.smallSize
+            }
+        }
+        Row {
+            width: parent.width
+            spacing: Theme.gap
+
+            TextLabel {
+                width: Math.min(implicitWidth, parent.width - rename.width - Theme.gap)
+                height: rename.height
+                text: qsTr("Student: %1").arg(root.task.student)
+                quiet: true
+                font.pixelSize: Theme.smallSize
+            }
+            PushButton {
+                id: rename
+                visible: !root.runner.external
+                small: true
+                text: qsTr("Change…")
+                onClicked: root.nameChangeRequested()
+            }
+        }
+        Paragraph {
+            text: qsTr("Your attempt is kept automatically in %1").arg(root.task.recording)
+            quiet: true
+            font.pixelSize: Theme.smallSize
+        }
+    }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// GradeBookPage covers the window with the teacher's grade book.
+import QtQuick
+import QtQuick.Templates as T
+import Raftarium.Exercises
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Widgets
+
+Item {
+    id: root
+
+    required property GradeBook book
+    required property Rows builtIn
+    readonly property bool graded: book.state === GradeBook.Graded
+
+    function chooseSubmissions() {
+        toolbar.chooseSubmissions()
+    }
+    function focusContent() {
+        if (graded)
+            grades.takeFocus()
+        else
+            status.takeFocus()
+    }
+
+    onGradedChanged: focusContent()
+
+    T.Popup {
+        objectName: "gradeBook"
+        parent: T.Overlay.overlay
+        width: root.Window.width
+        height: root.Window.height
+        visible: root.book.view === GradeBook.Table
+        modal: true
+        focus: true
+        padding: Theme.gapLarge
+        closePolicy: T.Popup.NoAutoClose
+        onOpened: root.focusContent()
+
+        background: Rectangle { color: Theme.color.window }
+        contentItem: Item {
+            Keys.onEscapePressed: root.book.close()
+
+            Column {
+                id: top
+                width: parent.width
+                spacing: 1.5 * Theme.gap
+
+                GradeBookToolbar {
+                    id: toolbar
+                    width: parent.width
+                    book: root.book
+                    builtIn: root.builtIn
+                }
+                ErrorBox {
+                    width: parent.width
+                    visible: text.length > 0
+                    text: root.book.error.split("\n").slice(0, 4).join("\n")
+                    retryText: qsTr("Close")
+                    onAgain: root.book.showTable()
+                }
+                SaveStatus {
+                    saver: root.book.csv
+                }
+                ClassOverview {
+                    width: parent.width
+                    visible: root.graded
+                    table: root.book.table
+                }
+            }
+            GradeList {
+                id: grades
+                anchors.fill: parent
+                anchors.topMargin: top.height + top.spacing
+                visible: root.graded
+                book: root.book
+            }
+            GradeStatus {
+                id: status
+                anchors.fill: grades
+                visible: !root.graded
+                book: root.book
+                onOpenRequested: root.chooseSubmissions()
+            }
+        }
+    }
+}
