@@ -41,7 +41,7 @@ T.ApplicationWindow {
     readonly property alias workspaceItem: workspaces.currentItem
     property bool presenting: false  // the class has a window of its own
     readonly property real space: Theme.gap * (low ? 1 : 1.5)  // between two parts
-    readonly property bool narrow: width - sidebar.reservedWidth < 1240 * Theme.u
+    readonly property bool narrow: width - (sidebar.visible ? sidebar.fullWidth : 0) < 1240 * Theme.u
     readonly property bool low: height < 760 * Theme.u
     property alias picture: stage.current
     property alias tab: inspector.current
@@ -112,7 +112,9 @@ T.ApplicationWindow {
         x: Theme.gapLarge
         y: Math.max(header.height, Theme.gap)
         height: window.height - y - parts.margin
+        z: 1
         windowWidth: window.width
+        workspaceWidthMin: (workspaces.stageShown ? (panes.sideShown ? 760 : 0) : 880) * Theme.u
         runner: window.exercises
         grades: window.grades
     }
@@ -136,7 +138,7 @@ T.ApplicationWindow {
         Item {
             id: pictureSide
             T.SplitView.fillWidth: true
-            readonly property real leastWidth: (sidebar.visible ? 300 : window.spread ? 380 : 480) * Theme.u
+            readonly property real leastWidth: (window.spread || sidebar.visible ? 380 : 480) * Theme.u
             T.SplitView.minimumWidth: leastWidth
 
             Controls {

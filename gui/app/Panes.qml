@@ -20,6 +20,8 @@ QtObject {
     property bool valuesShown: kept.includes("values")  // in the cells of the logs, in place of terms
     property bool stageAlone: false  // nothing but the picture, its caption and the tape
 
+    readonly property bool sideShown: !stageAlone && (controlsShown || inspectorShown || feedShown)
+
     readonly property var states: ({controls: controlsShown, inspector: inspectorShown, feed: feedShown, lanes: lanesShown, inspect: inspecting, values: valuesShown})
     readonly property var open: Object.keys(states).filter(pane => states[pane])
     property bool complete: false

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // ExerciseSidebar sits to the left of every workspace. It shows the student's task, or the submission that a teacher
-// is replaying.
+// is replaying. If the window is too narrow for both, the task panel folds up, and covers the workspace when unfolded.
 import QtQuick
 import Raftarium.Exercises
 import Raftarium.Theme
@@ -13,15 +13,28 @@ Item {
     property ExerciseRunner runner: null
     property GradeBook grades: null
     property real windowWidth
+    property real workspaceWidthMin  // what the rest of the window needs
 
     readonly property bool taskShown: runner?.active ?? false
     readonly property bool submissionShown: !taskShown && grades?.view === GradeBook.Replay
     readonly property bool folded: (task.item as TaskPanel)?.folded ?? false
+    readonly property real foldedWidth: Math.round(48 * Theme.u)
+    readonly property real fullWidth: Math.round(Math.max(280 * Theme.u, Math.min(0.26 * windowWidth, 440 * Theme.u)))
+    readonly property bool cramped: taskShown && windowWidth - fullWidth < workspaceWidthMin
     // The width that the rest of the window gives up.
-    readonly property real reservedWidth: visible ? width + Theme.gap : 0
+    readonly property real reservedWidth: visible ? (cramped ? foldedWidth : width) + Theme.gap : 0
 
     visible: taskShown || submissionShown
-    width: Math.round(folded ? 52 * Theme.u : Math.max(280 * Theme.u, Math.min(0.26 * windowWidth, 440 * Theme.u)))
+    width: folded ? foldedWidth : fullWidth
+    onCrampedChanged: (task.item as TaskPanel)?.setFolded(cramped)
+
+    // Clicks must not reach a workspace that the panel covers.
+    MouseArea {
+        anchors.fill: parent
+        acceptedButtons: Qt.AllButtons
+        hoverEnabled: true
+        onWheel: wheel => wheel.accepted = true
+    }
 
     // In Qt 6.4 a Loader rejects the components of a file with bound ids.
     // qmllint disable unqualified

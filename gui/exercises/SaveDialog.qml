@@ -12,6 +12,7 @@ Item {
 
     required property FileSaver saver
     property string title
+    property string body
 
     function ask() {
         chooser.ask(saver.path)
@@ -21,6 +22,7 @@ Item {
         id: chooser
         saves: true
         title: root.title
+        body: root.body
         yes: qsTr("Save")
         onChosen: path => root.saver.save(path, false)
     }

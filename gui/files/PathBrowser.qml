@@ -18,6 +18,7 @@ Column {
     property alias all: paths.all
     property alias paths: paths
     property int lines: 7
+    property bool saves: false  // the path does not have to exist
     signal accepted()
 
     readonly property var kinds: ({
@@ -81,7 +82,7 @@ Column {
         }
         TextLabel {
             anchors { fill: parent; margins: Theme.gap }
-            visible: list.count === 0 && paths.known
+            visible: list.count === 0 && paths.known && !(root.saves && paths.kind === PathKind.Missing)
             text: paths.kind === PathKind.Missing ? qsTr("There is no such file or folder.")
                 : paths.others > 0 ? qsTr("This folder contains nothing that Raftarium can open.") : qsTr("This folder is empty.")
             quiet: true

@@ -27,5 +27,5 @@ Dialog {
                                  : browser.paths.kind !== PathKind.Folder && (saves || browser.paths.kind !== PathKind.Missing))
     onAccepted: chosen(browser.paths.place)
 
-    PathBrowser { id: browser; width: parent.width; all: true; onAccepted: root.accept() }
+    PathBrowser { id: browser; width: parent.width; all: true; saves: root.saves; onAccepted: root.accept() }
 }

@@ -217,12 +217,12 @@ void TestExercises::anAttemptFromATerminalIsFollowed() {
 
 bool TestExercises::writeClass() const {
     namespace fixtures = exercise::fixtures;
-    const std::string folder = path("class").toStdString(), original = fixtures::pathOf("split-vote");
+    const std::string folder = path("class").toStdString(), original = fixtures::pathOf("restore");
     auto renamed = *exercise::readSeal({original, {}});
     renamed.student = "=1+1\n<b>Eve</b>";
     return QDir().mkpath(path("class")) && fixtures::save(folder + "/a.raftrace", fixtures::load(original)) &&
-           fixtures::reseal("split-vote", folder + "/b.raftrace", renamed) &&
-           fixtures::save(folder + "/c.raftrace", fixtures::load(fixtures::pathOf("restore"))) &&
+           fixtures::reseal("restore", folder + "/b.raftrace", renamed) &&
+           fixtures::save(folder + "/c.raftrace", fixtures::load(fixtures::pathOf("split-vote"))) &&
            fixtures::save(folder + "/d.raftrace", "junk") && fixtures::save(folder + "/notes.txt", "junk");
 }
 
@@ -233,18 +233,19 @@ void TestExercises::aClassIsGradedAndExported() {
     book.grade(path("class"), {});
     QTRY_COMPARE_WITH_TIMEOUT(book.state(), GradeBook::Graded, kWithinMs);
     QVERIFY(m_app->shows("gradeBook") && table.summary().mixed);
-    QCOMPARE(table.summary().passed, 3);
+    QCOMPARE(table.summary().passed, 2);
+    QCOMPARE(table.summary().incomplete, 1);
 
-    book.grade(path("class"), "split-vote");
+    book.grade(path("class"), "restore");
     QTRY_COMPARE_WITH_TIMEOUT(book.state(), GradeBook::Graded, kWithinMs);
     const ClassSummary expected{
-        .submissions = 4, .passed = 2, .rejected = 2, .copies = 1, .averagePercent = 50, .goalsMax = 2};
+        .submissions = 4, .passed = 2, .rejected = 2, .copies = 1, .averagePercent = 50, .goalsMax = 3};
     QVERIFY(table.summary() == expected);
     book.table()->sortBy(GradeTable::CopyOf);
     QCOMPARE(table.sortedRows().front().student, "=1+1 <b>Eve</b>");
     QCOMPARE(table.sortedRows().front().copyOf, "a.raftrace");
     book.table()->sortBy(GradeTable::Points);
-    QVERIFY(table.sortedRows().front().result.contains("restore"));
+    QVERIFY(table.sortedRows().front().result.contains("split-vote"));
     book.table()->sortBy(GradeTable::Points);
     QCOMPARE(table.sortedRows().front().points, 4);
     QCOMPARE(table.sortedRows().back().file, "notes.txt");

@@ -62,6 +62,7 @@ Column {
             id: saveDialog
             saver: root.runner.submission
             title: qsTr("Save your submission")
+            body: qsTr("Student: %1").arg(root.runner.task.student)
         }
     }
     Row {

@@ -83,7 +83,9 @@ Flickable {
                 model: root.task.goals
 
                 GoalLine {
+                    id: goal
                     current: root.working && index === root.task.goalsReached
+                    onCurrentChanged: if (current && index > 0) root.reveal(goal)
                 }
             }
         }
@@ -124,22 +126,6 @@ Flickable {
                 }
             }
         }
-        Column {
-            id: connection
-            width: parent.width
-            visible: root.runner.clusterRunning
-            spacing: Theme.gapSmall
-
-            SectionTitle { text: qsTr("To use etcdctl, paste this into a shell") }
-            CopyBox { command: root.task.connection }
-            Paragraph {
-                id: terminalMissing
-                visible: false
-                text: qsTr("No terminal program could be started, so this command was copied to the clipboard.")
-                color: Theme.color.warning
-                font.pixelSize: Theme.smallSize
-            }
-        }
         Row {
             width: parent.width
             spacing: Theme.gap
@@ -157,6 +143,22 @@ Flickable {
                 small: true
                 text: qsTr("Change…")
                 onClicked: root.nameChangeRequested()
+            }
+        }
+        Column {
+            id: connection
+            width: parent.width
+            visible: root.runner.clusterRunning
+            spacing: Theme.gapSmall
+
+            SectionTitle { text: qsTr("To use etcdctl, paste this into a shell") }
+            CopyBox { command: root.task.connection }
+            Paragraph {
+                id: terminalMissing
+                visible: false
+                text: qsTr("No terminal program could be started, so this command was copied to the clipboard.")
+                color: Theme.color.warning
+                font.pixelSize: Theme.smallSize
             }
         }
         Paragraph {

@@ -18,6 +18,10 @@ Card {
     readonly property bool preparing: runner.state === ExerciseRunner.Preparing
     readonly property bool working: runner.state === ExerciseRunner.Working
 
+    function setFolded(on: bool) {
+        folded = on
+    }
+
     objectName: "taskPanel"
     onWorkingChanged: folded = false  // the result must not go unnoticed
     Accessible.role: Accessible.Pane

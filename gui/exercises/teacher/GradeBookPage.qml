@@ -41,7 +41,9 @@ Item {
         onOpened: root.focusContent()
 
         background: Rectangle { color: Theme.color.window }
-        contentItem: Item {
+
+        Item {
+            anchors.fill: parent
             Keys.onEscapePressed: root.book.close()
 
             Column {

@@ -16,6 +16,7 @@ Rectangle {
     required property var places  // of the table's columns, indexed by GradeTable.Column
     property bool selected: false
     property int focusedGoal: -1
+    readonly property string result: row.result.replace(/`/g, "")
     signal picked()
     signal replayRequested(int goal)
 
@@ -23,7 +24,7 @@ Rectangle {
     radius: Theme.radiusSmall
     color: selected ? Theme.color.selection : area.containsMouse ? Theme.color.hover : "transparent"
     Accessible.role: Accessible.Row
-    Accessible.name: [row.student, row.file, points.text, row.result].join(", ")
+    Accessible.name: `${row.student}, ${row.file}, ${points.text}, ${result}`
 
     MouseArea {
         id: area
@@ -102,7 +103,7 @@ Rectangle {
     }
     GradeCell {
         at: root.places[GradeTable.Result]
-        text: root.row.result.replace(/`/g, "")
+        text: root.result
         color: root.row.rejected && !root.row.skipped ? Theme.color.danger
              : root.row.goalsReached < root.row.goalCount ? Theme.color.text : Theme.color.dim
         font.pixelSize: Theme.smallSize

@@ -118,7 +118,7 @@ Card {
         anchors.margins: Theme.gapLarge
         anchors.bottomMargin: Theme.gap
         height: Math.ceil(3 * Theme.smallSize)
-        text: root.currentLine ? `${root.currentLine.row.file} — ${root.currentLine.row.result}`.replace(/`/g, "") : ""
+        text: root.currentLine ? root.currentLine.row.file + " — " + root.currentLine.result : ""
         isData: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

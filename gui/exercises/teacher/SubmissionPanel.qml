@@ -26,11 +26,11 @@ Card {
         width: parent.width - 2 * x
         primary: true
         text: qsTr("← Back to Grades")
-        hint: qsTr("Return to the table (G)")
+        hint: qsTr("Return to the table (Backspace)")
         onClicked: root.book.showTable()
     }
     Shortcut {
-        sequence: "G"
+        sequence: "Backspace"
         onActivated: root.book.showTable()
     }
     PanelScroll {
