@@ -19,12 +19,22 @@ PopupMenu {
     Instantiator {
         model: root.exercises
         delegate: MenuEntry {
+            id: entry
+
             required property exerciseChoice row
 
+            implicitWidth: titleMetrics.width + 5 * Theme.gap  // leaves room for the check mark
             text: row.title
             isData: true
             ticked: root.ticked.includes(row.name)
             onTriggered: root.exerciseChosen(row.name)
+
+            TextMetrics {
+                id: titleMetrics
+                font.family: Theme.sans
+                font.pixelSize: Theme.bodySize
+                text: entry.text
+            }
         }
         onObjectAdded: (index, object) => root.insertItem(index, object as MenuEntry)
         onObjectRemoved: (index, object) => root.removeItem(object as MenuEntry)

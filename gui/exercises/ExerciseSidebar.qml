@@ -42,7 +42,10 @@ Item {
         id: task
         anchors.fill: parent
         active: root.taskShown
-        sourceComponent: TaskPanel { runner: root.runner }
+        sourceComponent: TaskPanel {
+            runner: root.runner
+            border.color: root.cramped && !folded ? Theme.color.accent : Theme.color.line
+        }
     }
     Loader {
         anchors.fill: parent

@@ -52,12 +52,12 @@ Item {
             leftPadding: Theme.gap
             rightPadding: Theme.gap
             text: qsTr("Exercise: %1 ▾").arg(root.book.exercise.length > 0 ? root.book.exerciseTitle : qsTr("Any"))
-            hint: qsTr("Choose the assigned exercise. Recordings of other exercises then score 0.")
+            hint: exerciseMenu.visible ? ""
+                  : qsTr("Choose the assigned exercise. Recordings of other exercises then score 0.")
             onClicked: exerciseMenu.popup(exerciseButton, 0, exerciseButton.height)
         }
         PushButton {
             text: qsTr("Open…")
-            hint: qsTr("Grade another folder or zip archive, or this one again")
             onClicked: root.chooseSubmissions()
         }
         PushButton {

@@ -29,7 +29,7 @@ Card {
         const all = [
             {title: qsTr("Student"), width: share(0.14)},
             {title: qsTr("File"), width: share(0.18)},
-            {title: qsTr("Exercise"), width: 104, from: table.summary.mixed ? 0 : Infinity},
+            {title: qsTr("Exercise"), width: 104, from: table.summary.mixed ? 900 : Infinity},
             {title: qsTr("Points"), width: 64},
             {title: qsTr("Goals"), width: Math.max(64, 28 * table.summary.goalsMax + 8)},
             {title: qsTr("Result")},
