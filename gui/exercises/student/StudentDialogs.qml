@@ -46,14 +46,33 @@ Item {
         property string file
 
         title: qsTr("Your last attempt was kept")
-        body: qsTr("Raftarium closed before you saved a submission. You can submit this file: %1").arg(file)
+        body: qsTr("The exercise was closed before you saved a submission. You can submit this file: %1").arg(file)
         yes: qsTr("Copy Path")
         cancelText: qsTr("Close")
         onAccepted: Clip.copy(file)
     }
+    // If something else replaces the exercise, the student has not been asked, and a lesson has no room for a notice.
+    Later {
+        id: replaced
+
+        property bool leftOnPurpose: false
+
+        onDue: if (!leftOnPurpose && !root.runner.active) kept.open()
+    }
     Connections {
         target: root.runner
 
+        function onClusterReady() {
+            replaced.leftOnPurpose = false
+        }
+        function onLeft() {
+            replaced.leftOnPurpose = true
+        }
+        function onAttemptKept(recording: string) {
+            kept.file = recording
+            if (root.runner.task.points > 0)
+                replaced.ask()
+        }
         function onFailed(text: string) {
             reason.text = text
             failure.open()
