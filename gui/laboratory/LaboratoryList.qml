@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This list offers the rules that can be disabled, each with its consequence.
+// This list offers the rules that can be disabled, each as a question.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -82,7 +82,7 @@ T.Popup {
             TextLabel { width: parent.width; text: choice.row.title; font.weight: Font.DemiBold }
             TextLabel {
                 width: parent.width
-                text: choice.row.safe ? qsTr("Disabled rule: %1. No data is lost, but the cluster wastes time.").arg(choice.row.rule) : qsTr("Disabled rule: %1").arg(choice.row.rule)
+                text: qsTr("Disabled rule: %1").arg(choice.row.rule)
                 quiet: true
             }
             TextLabel { width: parent.width; visible: text.length > 0; text: choice.row.about; wrapMode: Text.Wrap; elide: Text.ElideNone }

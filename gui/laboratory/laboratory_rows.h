@@ -14,14 +14,12 @@ struct ScheduleRow {
     Q_GADGET
     QML_VALUE_TYPE(scheduleRow)
     Q_PROPERTY(QString name MEMBER name CONSTANT)    // as in `raftariumctl schedule play`
-    Q_PROPERTY(QString title MEMBER title CONSTANT)  // the consequence: "Two leaders in one term"
-    Q_PROPERTY(QString about MEMBER about CONSTANT)
+    Q_PROPERTY(QString title MEMBER title CONSTANT)  // "What if a node can vote twice?"
+    Q_PROPERTY(QString about MEMBER about CONSTANT)  // how the nodes behave; never the outcome
     Q_PROPERTY(QString rule MEMBER rule CONSTANT)  // that the members lack
-    Q_PROPERTY(bool safe MEMBER safe CONSTANT)     // disabling the rule costs only time
 
 public:
     QString name, title, about, rule;
-    bool safe = false;
     const QString& key() const { return name; }
     friend bool operator==(const ScheduleRow&, const ScheduleRow&) = default;
 };

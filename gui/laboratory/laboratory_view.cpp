@@ -22,8 +22,8 @@ void Laboratory::list() {
     std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.without < b.without; });
     for (const schedule::Schedule& one : all) {
         const schedule::RuleInfo& rule = schedule::ruleInfo(one.without);
-        rows.push_back({QString::fromStdString(one.name), inLanguage(one.title), inLanguage(one.about),
-                        say(base::Text{rule.title, {}}), !one.breaks});
+        rows.push_back({QString::fromStdString(one.name), inLanguage(one.title), say(base::Text{rule.without, {}}),
+                        say(base::Text{rule.title, {}})});
     }
     m_schedules.show(std::move(rows));
 }
@@ -62,11 +62,7 @@ QString Laboratory::sentence() const {
         return m_ruleEnabled ? tr("Starting new nodes with the rule enabled.")
                              : tr("Starting the nodes with one rule disabled.");
     // Describe the running step before it is animated.
-    if (m_status == Moving) {
-        const schedule::Step& coming = m_schedule.steps[reports().size()];
-        return coming.say.empty() || m_ruleEnabled ? tr("%1.").arg(say(schedule::textOf(coming)))
-                                                   : inLanguage(coming.say);
-    }
+    if (m_status == Moving) return tr("%1.").arg(say(schedule::textOf(m_schedule.steps[reports().size()])));
     const laboratory::StepReport* report = shownReport();
     if (!report)
         return m_ruleEnabled ? tr("The rule is enabled again. The same steps will now run on new nodes.")
@@ -75,7 +71,9 @@ QString Laboratory::sentence() const {
     const bool asWritten = report->broken.has_value() == (!m_ruleEnabled && m_schedule.breaks.has_value());
     if (report->step + 1 == m_schedule.steps.size() && asWritten && !ending.empty()) return inLanguage(ending);
     if (!report->happened) return tr("This step cannot happen: %1.").arg(say(report->said));
-    return tr("%1. %2.").arg(say(schedule::textOf(m_schedule.steps[report->step])), say(report->said));
+    const schedule::Step& step = m_schedule.steps[report->step];
+    if (!m_ruleEnabled && !step.say.empty()) return inLanguage(step.say);
+    return tr("%1. %2.").arg(say(schedule::textOf(step)), say(report->said));
 }
 
 QStringList Laboratory::looks() const { return looksForSchedule(m_schedule); }

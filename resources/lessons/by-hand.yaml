@@ -34,7 +34,10 @@ steps:
       - {en: "Two of the three nodes must be up and able to reach each other.", zh_CN: "三个里要有两个在运行，并且能互相联系。", when: "running == 0 or paused > 0 or in_touch < running"}
       - {en: "Click n2 and choose “Start”.", zh_CN: "点击 n2，选择“启动”。"}
     solution: ["start --node n2"]
-    wait: "calm"
+    mistakes:
+      - ["campaign n1"]
+      - ["kill n1", "start --node n2"]
+    wait: "calm and running >= 2"
     say:
       en: "A quorum is up. The members have the same member list and --initial-cluster-token, so they computed the same cluster ID."
       zh_CN: "多数派在运行了。这些成员的名单和 --initial-cluster-token 都相同，所以算出的集群 ID 也相同。"

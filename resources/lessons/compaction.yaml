@@ -73,6 +73,9 @@ steps:
       - {en: "The compaction is done. To shrink the file, click n1 under “Defragment one node at a time”.", zh_CN: "压缩完成了。要缩小文件，请点击“逐个节点整理碎片”下面的 n1。", when: "purged(n1) >= mark"}
       - {en: "Start with “Compact…”, which removes the old versions.", zh_CN: "先选择“压缩…”，清除旧版本。"}
     solution: ["compact", "defragment n1"]
+    mistakes:
+      - ["compact"]
+      - ["defragment n1", "compact"]
     wait: "purged(n1) >= mark and db_size(n1) * 12 < full * 5"
     show: {tab: "storage", layers: ["size"], accent: "size"}
   - say:

@@ -43,23 +43,28 @@ steps:
       zh_CN: "写入被拒绝了。哪个副本是对的，要由人来判断。"
   - first: {en: "We remove {bad} and add it back with no data. Then we disarm the alarm.", zh_CN: "移除 {bad}，让它不带数据重新加入。然后解除告警。"}
     do: ["wipe {bad}", {until: "running == 3 and calm"}, "disarm", "put open yes", "at {bad} get price as mended"]
-    wait: "alarms == 0 and calm"
+    wait: "alarms == 0 and calm and mended == '200'"
     within: 60s
     say:
       en: "{bad} has rebuilt its store from the leader’s log and now returns {mended}. Writes are accepted again."
       zh_CN: "{bad} 用领导者的日志重建了存储，应答是 {mended}。写入恢复了。"
   - remember: {mark: "revision"}
     task:
-      en: "Write a key to check that the cluster is working again."
-      zh_CN: "写一个键，看看集群是否恢复了服务。"
+      en: "Write a key in the “Keys” tab to check that the cluster is working again."
+      zh_CN: "在“键”标签页里写一个键，看看集群是否恢复了服务。"
     hints:
       - {en: "Two of the three nodes must be up and able to reach each other.", zh_CN: "三个里要有两个在运行，并且能互相联系。", when: "in_touch < majority"}
-      - {en: "Open the controls (C) and use “Write a key”, or go to the “Keys” tab and choose “New Key…”.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“新建键…”。"}
+      - {when: "revision > mark", en: "That was a delete. Choose “New Key…” to write a key.", zh_CN: "刚才是删除。请选择“新建键…”写入一个键。"}
+      - {en: "Choose “New Key…”, enter a key and a value, and save it.", zh_CN: "选择“新建键…”，输入键和值，然后保存。"}
     solution: ["put price 250"]
-    wait: "revision > mark and alarms == 0"
+    mistakes:
+      - ["at {leader} get price as seen"]
+      - ["del open"]
+    wait: "last_put(leader, '*') > mark and alarms == 0"
     say:
       en: "The write succeeded. The leader is still comparing hashes, and no alarm is active."
       zh_CN: "写入成功。领导者继续比较哈希，没有告警。"
+    show: {tab: "keys"}
 review:
   - ask: {en: "How do you find the node whose data differs?", zh_CN: "怎样找出不一致的节点？"}
     choices:

@@ -26,6 +26,7 @@ steps:
     term: {en: "backup", zh_CN: "备份"}
   - first: {en: "We restore the keys to their values at revision {good}.", zh_CN: "把这些键恢复到修订版本（revision）{good} 时的样子。"}
     do: ["put-back --revision {good} 'course/*'", "at {follower} get course/room as again"]
+    wait: "again == 'H-104'"
     say:
       en: "The old versions were still in the store, so course/room is back to {again}."
       zh_CN: "旧版本还留着：course/room 又是 {again} 了。"
@@ -42,6 +43,7 @@ steps:
       zh_CN: "{boss} 连移除宕机的成员都做不到：移除也要多数派同意。"
   - first: {en: "A client sends {boss} a serializable read.", zh_CN: "一个客户端向 {boss} 发出可串行化读。"}
     do: ["at {boss} get course/students --serializable as left_over"]
+    wait: "left_over == '40'"
     say:
       en: "The read returns {left_over} students. This node was the last leader, so it has every acknowledged write; a follower might not."
       zh_CN: "仍然可以读到：{left_over} 名学生。它是最后的领导者，应答过的写入都在；跟随者就未必了。"
@@ -56,7 +58,10 @@ steps:
       - {when: "process(boss) != 'running'", en: "Now {boss} is down too. Two of the three nodes must be up, so choose “Start” from a stopped node’s menu.", zh_CN: "现在 {boss} 也不在了。三个里要有两个在运行：在已停止节点的菜单里选择“启动”。"}
       - {en: "Click {a} or {b} and choose “Start”.", zh_CN: "点击 {a} 或 {b}，选择“启动”。"}
     solution: ["start --node {a}"]
-    wait: "leader != '' and calm"
+    mistakes:
+      - ["restart {boss}"]
+      - ["kill {boss}", "start --node {a}"]
+    wait: "leader != '' and calm and running >= 2"
     say:
       en: "{leader} is the leader. Two out of three is a quorum, and all the committed data is intact."
       zh_CN: "{leader} 当上了领导者：三个里有两个，就是多数派；已提交的内容一样不少。"

@@ -32,19 +32,23 @@ steps:
       - {en: "{boss}, because its term is lower.", zh_CN: "{boss}：它的任期更低。", right: "role(boss) == 'follower'"}
       - {en: "The new one, because {boss} was there first.", zh_CN: "新的领导者：{boss} 在先。", right: "role(boss) == 'leader'"}
     do: ["resume {boss}"]
-    wait: "process(boss) == 'running' and calm"
+    wait: "process(boss) == 'running' and calm and role(boss) == 'follower'"
     say:
       en: "Every message carries a term. As soon as {boss} saw a higher one, it stepped down and became a follower."
       zh_CN: "{boss} 一得知有更高的任期，就成了跟随者。每条消息都带着任期。"
-  - remember: {now: "leader"}
+  - remember: {now: "leader", other: "follower"}
     task:
       en: "Your turn: get a node other than {now} elected, any way you like."
       zh_CN: "轮到你了：用任何办法，让 {now} 以外的节点当上领导者。"
     hints:
-      - {when: "in_touch < majority", en: "A node can’t get two votes on its own. Bring another node back.", zh_CN: "一个节点单独凑不齐两票。让另一个节点回来。"}
+      - {when: "in_touch < majority", en: "A node can’t get two votes on its own. Start or resume a node, or press H to heal the links.", zh_CN: "一个节点单独凑不齐两票。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "leader == now and running < 3", en: "Losing a follower doesn’t start an election, because {now} still sends heartbeats. Bring the follower back, and try {now}.", zh_CN: "少一个跟随者不会引起选举，因为 {now} 还在发心跳。让跟随者回来，再对 {now} 试试。"}
       - {en: "What triggered the last election? Click {now}.", zh_CN: "刚才是什么让其他节点行动起来的？点击 {now}。"}
       - {en: "Choose “Kill” or “Pause” from {now}’s menu, or “Transfer leadership” from another node’s menu.", zh_CN: "在 {now} 的菜单里选择“杀死”或“暂停”；或者在另一个节点的菜单里选择“把领导权移交给它”。"}
     solution: ["kill {now}"]
+    mistakes:
+      - ["kill {other}"]
+      - ["kill {other}", "kill {now}"]
     wait: "leader != '' and leader != now"
     say:
       en: "{leader} is the leader for term {term(leader)}. Whichever method you used, that node had to win an election."

@@ -1,8 +1,8 @@
 place: 7.3
 title: {en: "Figure 8 without the commit rule", zh_CN: "没有提交规则的图 8"}
 about:
-  en: "A leader commits an entry from an earlier term because a majority has it. That sounds reasonable, but it can lose a write."
-  zh_CN: "多数派有了旧条目，领导者就提交它。听起来没错，却会丢掉写入。"
+  en: "A leader commits an entry from an earlier term because a majority has it. That sounds reasonable. Is it safe?"
+  zh_CN: "多数派有了旧任期的条目，领导者就提交它。听起来没错，但安全吗？"
 minutes: 6
 cluster: {nodes: 3, without: own-term-commits}
 steps:
@@ -18,35 +18,35 @@ steps:
       en: "n1 has x = 1 from term 2. At the same index, n3 has its empty entry from term 3."
       zh_CN: "n1 有任期 2 的 x = 1。在同一个索引上，n3 有任期 3 的空条目。"
   - first: {en: "n1 is reelected and replicates x = 1 to n2. The value is so large that it is sent in a message of its own.", zh_CN: "n1 重新当选，把 x = 1 复制给 n2。这个值很大，所以单独占一条消息。"}
-    do: ["play figure-8 12 as light"]
-    wait: "term(n1) == 4 and commit(n1) == last(n2) and light == 'leaders-have-all'"
+    do: ["play figure-8 11 as light"]
+    wait: "term(n1) == 4 and termat(n2, last(n2)) == 2 and last(n2) == last(n3) and light == ''"
     say:
-      en: "Two of the three nodes have x = 1, so n1 commits it and responds to the client. A safety check has already turned red."
-      zh_CN: "三个里有两个存了 x = 1，n1 就提交并应答客户端。一项安全检查已经变红。"
-  - ask: {en: "n3 requests votes again. Will n2, which has x = 1, vote for it?", zh_CN: "n3 再次请求投票。有 x = 1 的 n2 会投给它吗？"}
+      en: "Two of the three nodes have x = 1. n1 will commit it as soon as n2’s acknowledgment arrives."
+      zh_CN: "三个里有两个存了 x = 1。n2 的确认一到，n1 就会提交它。"
+  - ask: {en: "Meanwhile, n3 requests votes again. Will n2, which has x = 1, vote for it?", zh_CN: "这时 n3 再次请求投票。有 x = 1 的 n2 会投给它吗？"}
     choices:
-      - {en: "No, n3 is missing a committed entry.", zh_CN: "不会：n3 缺少已提交的条目。", right: "vote(n2) != n3"}
+      - {en: "No, n3 lacks an entry that a majority has.", zh_CN: "不会：n3 缺少多数派都有的条目。", right: "vote(n2) != n3"}
       - {en: "Yes, n3’s last entry has a higher term.", zh_CN: "会：n3 日志末尾的任期更高。", right: "vote(n2) == n3"}
-    do: ["play figure-8"]
-    wait: "role(n3) == 'leader' and term(n3) == 5"
+    do: ["play figure-8 15 as light"]
+    wait: "role(n3) == 'leader' and term(n3) == 5 and light == ''"
     say:
-      en: "Term 3 beats term 2, so n3 is elected. Its log will overwrite x = 1, a committed entry."
-      zh_CN: "任期 3 高于任期 2。n3 当选了，它的日志会覆盖已经提交的 x = 1。"
-  - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
-    do: ["play figure-8 12 --with-rule"]
-    wait: "term(n1) == 4 and commit(n1) < last(n2)"
+      en: "Term 3 beats term 2, so n3 is elected. Its log will overwrite x = 1, even though a majority has that entry."
+      zh_CN: "任期 3 高于任期 2，所以 n3 当选了。尽管多数派都有 x = 1，它还是会被 n3 的日志覆盖。"
+  - first: {en: "Now n2’s acknowledgment reaches n1, which hasn’t heard of the election.", zh_CN: "现在 n2 的确认到了 n1，而 n1 还不知道这次选举。"}
+    do: ["play figure-8 as light"]
+    wait: "commit(n1) == last(n2) and light == 'leaders-have-all'"
     say:
-      en: "Two of the three nodes have x = 1, but n1 doesn’t commit it. It waits until a majority has its entry from term 4."
-      zh_CN: "三个里有两个存了 x = 1，n1 却不提交。它要等多数派存下任期 4 的条目。"
-  - ask: {en: "Can n3 still be elected?", zh_CN: "n3 还能当选吗？"}
+      en: "n1 commits x = 1 and tells the client that the write succeeded. The new leader doesn’t have it, so a safety check turns red."
+      zh_CN: "n1 提交了 x = 1，告诉客户端写入成功。新领导者却没有它，于是一项安全检查变红了。"
+  - ask: {en: "We restore the rule and replay the same steps on fresh nodes. Can n3 still be elected?", zh_CN: "恢复这条规则，换一批新节点，重放同样的步骤。n3 还能当选吗？"}
     choices:
       - {en: "Yes, just as before.", zh_CN: "能，和刚才一样。", right: "role(n3) == 'leader'"}
       - {en: "No, the rule prevents it.", zh_CN: "不能：规则会阻止它。", right: "role(n3) != 'leader'"}
     do: ["play figure-8 --with-rule as light"]
-    wait: "role(n3) == 'leader' and term(n3) == 5 and light == ''"
+    wait: "role(n3) == 'leader' and term(n3) == 5 and commit(n1) < last(n2) and light == ''"
     say:
-      en: "n3 still wins. But x = 1 was never committed, so no guarantee is violated."
-      zh_CN: "能。但 x = 1 从未提交，所以没有违反任何保证。"
+      en: "n3 still wins. But n1 doesn’t commit x = 1 until a majority has its entry from term 4, so no guarantee is violated."
+      zh_CN: "n3 还是当选了。但 n1 要等多数派存下任期 4 的条目才提交 x = 1，所以没有违反任何保证。"
 review:
   - ask: {en: "What does a node compare first when deciding whether to vote for a candidate?", zh_CN: "投票时先比较什么？"}
     choices:

@@ -30,7 +30,7 @@ steps:
       - {en: "Yes, three out of five is a majority.", zh_CN: "能：五个里有三个就是多数派。", right: "termat(d, last(d)) > termat(boss, last(boss))"}
       - {en: "No, they lack an entry that {a} has.", zh_CN: "不能：它们缺一个 {a} 有的条目。", right: "termat(d, last(d)) <= termat(boss, last(boss))"}
     do: ["pause {a}", "kill {boss}", "resume {b}", "resume {c}", "resume {d}", "hold {b} {d}", "hold {c} {d}", "campaign {d}", {until: "vote(b) == d and vote(c) == d"}, "hold {d} {b}", "hold {d} {c}", "hold {b} {d} --off", "hold {c} {d} --off", {until: "role(d) == 'leader' and termat(d, last(d)) == term(d) and durable(d) >= last(d)"}, "kill {d}", "pause {b}", "pause {c}"]
-    wait: "process(d) == 'stopped' and paused == 3"
+    wait: "process(d) == 'stopped' and paused == 3 and termat(d, last(d)) > termat(b, last(b)) and termat(d, last(d)) > termat(c, last(c))"
     hold: timers
     say:
       en: "{d} won with three votes and wrote its term’s first entry to its own disk, then crashed before it could replicate it."
@@ -42,19 +42,20 @@ steps:
       - {en: "No, it’s from an earlier term.", zh_CN: "不会：它属于旧的任期。", right: "commit(boss) < entry(boss, 'put x = old')"}
     # {d} has already used the next term, so this takes two or three attempts.
     do: ["start --node {boss}", "heal {boss} {b}", "delay {boss} {b} 4s", "resume {a}", "resume {b}", {until: "process(boss) == 'running'"}, "campaign {boss}", "campaign {boss}", "campaign {boss}", {until: "role(boss) == 'leader' and match(b) >= entry(boss, 'put x = old')"}, "kill {boss}", "pause {a}", "pause {b}"]
-    wait: "process(boss) == 'stopped' and paused == 3 and entry(b, 'put x = old') > 0"
+    wait: "process(boss) == 'stopped' and paused == 3 and disks_with('put x = old') == 3"
     hold: timers
     within: 90s
     say:
       en: "{boss} didn’t commit x = old, because a leader only counts replicas of entries from its current term. Then it crashed again."
       zh_CN: "{boss} 没有提交 x = old：领导者只统计自己任期的条目存了几份。然后它又宕机了。"
     show: {picture: "logs", entry: "entry(b, 'put x = old')"}
+  # The timers stay frozen until {d} has won. Then they run, because the task needs them.
   - ask: {en: "{d} comes back, along with {b} and {c}. Can x = old still be lost?", zh_CN: "{d} 回来了，{b} 和 {c} 也醒了。x = old 还会消失吗？"}
     choices:
       - {en: "No, it’s on three of the five disks.", zh_CN: "不会：五块磁盘里有三块存着它。", right: "entry(b, 'put x = old') > 0"}
       - {en: "Yes, {d}’s last entry has a higher term.", zh_CN: "会：{d} 的最后一个条目任期更高。", right: "entry(b, 'put x = old') == 0"}
-    do: ["heal", "start --node {d}", "resume {b}", "resume {c}", {until: "process(d) == 'running'"}, "campaign {d}", "campaign {d}", "campaign {d}"]
-    wait: "leader == d and commit(d) == last(d) and last(b) == last(d) and last(c) == last(d)"
+    do: ["heal", "start --node {d}", "resume {b}", "resume {c}", {until: "process(d) == 'running'"}, "campaign {d}", "campaign {d}", "campaign {d}", {until: "leader == d and commit(d) == last(d)"}, "hold '*' timers --off"]
+    wait: "leader == d and commit(d) == last(d) and last(b) == last(d) and last(c) == last(d) and logs_with('put x = old') == 2"
     hold: timers
     within: 90s
     say:
@@ -62,17 +63,22 @@ steps:
       zh_CN: "{d} 的最后一个条目比 {b} 和 {c} 的都新，所以它们投票给 {d}。x = old 被它的日志覆盖了。"
     show: {picture: "logs"}
   - task:
-      en: "{boss} and {a} still have x = old. Bring them both back and watch their logs."
-      zh_CN: "{boss} 和 {a} 还有 x = old。让它们都回来，看看它们的日志。"
+      en: "{boss} and {a} still have x = old. Bring them both back with “Actions ▾” in the “Node” tab, and watch their logs."
+      zh_CN: "{boss} 和 {a} 还有 x = old。用“节点”标签页里的“操作 ▾”让它们都回来，看看它们的日志。"
     hints:
       - {when: "in_touch < majority", en: "The cluster needs three of its five nodes to make progress. Bring back the ones that are down.", zh_CN: "五个里要有三个在运行才能继续。让缺席的节点回来。"}
-      - {en: "Choose “Start” from {boss}’s menu and “Resume” from {a}’s.", zh_CN: "在 {boss} 的菜单里选择“启动”，在 {a} 的菜单里选择“继续”。"}
+      - {when: "process(boss) == 'running' and process(a) == 'paused'", en: "{a} is still paused. Select it, click “Actions ▾” and choose “Resume”.", zh_CN: "{a} 还暂停着。选中它，点击“操作 ▾”，再选择“继续”。"}
+      - {when: "process(boss) == 'stopped' and process(a) == 'running'", en: "{boss} is still down. Select it, click “Actions ▾” and choose “Start”.", zh_CN: "{boss} 还没有启动。选中它，点击“操作 ▾”，再选择“启动”。"}
+      - {en: "Select {boss}, click “Actions ▾” and choose “Start”. For {a}, choose “Resume”.", zh_CN: "选中 {boss}，点击“操作 ▾”，再选择“启动”。对 {a} 则选择“继续”。"}
     solution: ["start --node {boss}", "resume {a}"]
-    wait: "running == 5 and calm and entry(boss, 'put x = old') == 0 and entry(a, 'put x = old') == 0"
+    mistakes:
+      - ["start --node {boss}"]
+      - ["resume {a}"]
+    wait: "logs_with('put x = old') == 0 and calm"
     say:
       en: "x = old is gone from every log. No guarantee is violated, because the write was never acknowledged to the client."
       zh_CN: "哪份日志里都没有 x = old 了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
-    show: {picture: "logs"}
+    show: {picture: "logs", tab: "node", select: "{boss}"}
 review:
   - ask: {en: "What would have gone wrong if the leader had committed x = old once it was on three disks?", zh_CN: "如果三块磁盘存下 x = old 时领导者就提交了它，会出什么问题？"}
     choices:

@@ -16,6 +16,7 @@ steps:
       zh_CN: "每次写入都在数据库文件里新增一行，这个文件也叫后端（backend）。各行按修订版本和子版本排序：2.0、3.0、4.0。"
   - first: {en: "A client reads x.", zh_CN: "一个客户端读取 x。"}
     do: ["at n1 get x as newest_x"]
+    wait: "newest_x == 'b'"
     say:
       en: "The in-memory key index lists the revisions of x: 2.0 and 4.0. The store picks the newest and fetches “{newest_x}” from that row."
       zh_CN: "内存中的键索引（key index）记着 x 的修订版本：2.0 和 4.0。存储选出其中最新的一个，再到后端的那一行取出 x 的值 {newest_x}。"
@@ -48,6 +49,9 @@ steps:
       - {en: "n1 is down. Switch to the “Ring” view, click n1 and start it.", zh_CN: "n1 已宕机。请切换到“环形”视图，点击 n1 并启动它。", when: "running == 0"}
       - {en: "Choose “New Key…”. Changing or deleting a key also adds a row.", zh_CN: "选择“新建键…”。修改或删除一个键也会添一行。"}
     solution: ["put x c"]
+    mistakes:
+      - ["at n1 get x as read_only"]
+      - ["at n1 del z"]
     wait: "calm and revision > mark"
     say:
       en: "The new row went to the end of the backend. None of the earlier rows was overwritten."
@@ -55,6 +59,7 @@ steps:
     show: {tab: "keys", layers: ["backend"], accent: "backend"}
   - first: {en: "A client deletes y and then tries to read it.", zh_CN: "一个客户端删除 y，然后试着读取它。"}
     do: ["at n1 del y", "at n1 get y as gone"]
+    wait: "gone == '' and deleted(n1, 'y') > 0"
     say:
       en: "The newest revision of y in the key index is a tombstone, so the store responds without fetching a row."
       zh_CN: "在键索引里，y 最新的修订版本是墓碑，所以存储不必读取任何一行就能应答。"

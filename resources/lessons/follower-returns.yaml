@@ -22,7 +22,7 @@ steps:
       - {en: "Yes, two of the three nodes are up.", zh_CN: "接受：三个里还有两个。", right: "commit > before + 2"}
       - {en: "No, it will wait for {away}.", zh_CN: "不接受，它等 {away}。", right: "commit <= before + 2"}
     do: ["kill {away}", "put a 2", "put a 3", "put a 4"]
-    wait: "process(away) == 'stopped' and entry(boss, 'put a = 4') > 0 and commit >= entry(boss, 'put a = 4')"
+    wait: "process(away) == 'stopped' and entry(boss, 'put a = 4') > 0 and commit >= entry(boss, 'put a = 4') and entry(away, 'put a = 2') == 0"
     say:
       en: "All three writes succeeded. {away}’s log stops at the point where it crashed."
       zh_CN: "三次写入都成功了。{away} 的日志停在它宕机的地方。"
@@ -39,15 +39,22 @@ steps:
       en: "{boss} remembered the match index and probed from there with a single AppendEntries, which {away} accepted."
       zh_CN: "{boss} 记得匹配索引，就从那里发一条 AppendEntries 来探测；{away} 接受了。"
     term: {en: "probed", zh_CN: "探测"}
-  - task:
+  - remember: {mark: "revision", slow: "follower(2)"}
+    task:
       en: "Make a follower miss at least two writes without killing it."
       zh_CN: "让一个跟随者错过至少两次写入，但不要杀死它。"
     hints:
       - {when: "stopped > 0", en: "Killing a node doesn’t count. Choose “Start” to bring it back, then try something less drastic.", zh_CN: "宕机的不算。先“启动”它，再想一个温和些的办法。"}
-      - {when: "in_touch < majority", en: "Writes require two of the three nodes. Bring a node back.", zh_CN: "三个里要留下两个，否则什么也写不进去。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要留下两个，否则什么也写不进去。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "in_touch(n1) + in_touch(n2) + in_touch(n3) < 9", en: "Now press C to open the controls, and write a key twice.", zh_CN: "现在按 C 打开控制栏，写两次键。"}
+      - {when: "revision > mark", en: "Every follower received that write. Pause or isolate a follower first, then write twice.", zh_CN: "每个跟随者都收到了这次写入。先暂停或隔离一个跟随者，再写两次。"}
       - {en: "Try cutting a link or pausing a node. Then write a key twice.", zh_CN: "可以切断链路，也可以暂停节点。然后写两次键。"}
-    solution: ["pause {follower(2)}", "put a 5", "put a 6"]
-    wait: "stopped == 0 and leader != '' and ((match(n1) + 1 < commit and leader != n1) or (match(n2) + 1 < commit and leader != n2) or (match(n3) + 1 < commit and leader != n3))"
+    solution: ["pause {slow}", "put a 5", "put a 6"]
+    mistakes:
+      - ["pause {slow}", "put a 5"]
+      - ["kill {slow}", "put a 5", "put a 6", "start --node {slow}"]
+      - ["transfer {slow}", "put a 5", "put a 6"]
+    wait: "running + paused == 3 and revision > mark + 1 and ((in_touch(n1) < 3 and revision(n1) + 1 < revision) or (in_touch(n2) < 3 and revision(n2) + 1 < revision) or (in_touch(n3) < 3 and revision(n3) + 1 < revision))"
     say:
       en: "To the leader, slow, paused, isolated and crashed nodes all look the same: silent. A failure detector can only guess."
       zh_CN: "变慢、暂停、断网、宕机：在领导者看来都是没有回音。故障检测器只能靠猜。"

@@ -39,13 +39,13 @@ steps:
     show: {picture: "logs", entry: "place"}
   - first: {en: "We heal the partition. Watch index {place} in {old}’s log.", zh_CN: "链路重新接上。注意 {old} 的索引 {place}。"}
     do: ["heal"]
-    wait: "running == 3 and calm and entry(old, 'put x = 3') == 0"
+    wait: "running == 3 and calm and logs_with('put x = 3') == 0 and logs_with('put x = 8') == 3"
     say:
       en: "Log matching: if two logs share an entry, they also share all the entries before it. The conflicting entries were overwritten."
       zh_CN: "日志匹配：两份日志有一个条目一致，它前面的就全都一致。后面不一样的已经被替换了。"
     term: {en: "Log matching", zh_CN: "日志匹配"}
     show: {picture: "logs"}
-  - remember: {now: "leader", next: "follower"}
+  - remember: {now: "leader"}
     ask: {en: "x = 8 is committed, and then {now} crashes. Could the next leader be missing x = 8?", zh_CN: "x = 8 已提交。{now} 宕机了。下一个领导者会不会缺少 x = 8？"}
     choices:
       - {en: "Yes, if it was lagging behind.", zh_CN: "会，如果它比较慢。", right: "entry(leader, 'put x = 8') == 0"}
@@ -58,18 +58,23 @@ steps:
     term: {en: "Leader completeness", zh_CN: "领导者完整性"}
   - first: {en: "{now} comes back. Then we read x from each node’s local store.", zh_CN: "{now} 回来了。然后分别向每个节点读它自己的 x。"}
     do: ["start --node {now}", {until: "running == 3 and calm"}, "at n1 get x --serializable as one", "at n2 get x --serializable as two", "at n3 get x --serializable as three"]
+    wait: "one == '8' and two == '8' and three == '8'"
     say:
       en: "State machine safety: all nodes apply the same entries in the same order. n1 returns {one}, n2 returns {two} and n3 returns {three}."
       zh_CN: "状态机安全性：大家以相同的顺序应用相同的条目。n1 说是 {one}，n2 说是 {two}，n3 说是 {three}。"
     term: {en: "State machine safety", zh_CN: "状态机安全性"}
-  - remember: {steady: "leader"}
+  - remember: {steady: "leader", other: "follower"}
     task:
       en: "Try to break a guarantee. Kill, pause or isolate nodes until {steady} is replaced as leader."
       zh_CN: "试着破坏一条保证：随意杀死、暂停或隔离节点，直到 {steady} 以外的节点当上领导者。"
     hints:
-      - {when: "in_touch < majority", en: "No node can be elected now. That’s safe, but the cluster can’t make progress. Bring a node back.", zh_CN: "现在谁也无法当选：这很安全，但什么也做不了。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "No node can be elected now. That’s safe, but the cluster can’t make progress. Start or resume a node, or press H to heal the links.", zh_CN: "现在谁也无法当选：这很安全，但什么也做不了。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "leader == steady and in_touch(steady) == 2", en: "{steady} still has a majority, so it stays the leader. Undo that, and try something on {steady} itself.", zh_CN: "{steady} 仍有多数派，所以还是领导者。先恢复原状，再对 {steady} 本身试试。"}
       - {en: "Click {steady}. Everything you need is in its menu.", zh_CN: "点击 {steady}：需要的都在它的菜单里。"}
     solution: ["kill {steady}"]
+    mistakes:
+      - ["kill {other}"]
+      - ["kill {other}", "kill {steady}"]
     wait: "leader != '' and leader != steady"
     say:
       en: "{leader} is the new leader. Look at the safety checks: the cluster may have stalled briefly, but every guarantee held."

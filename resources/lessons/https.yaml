@@ -10,6 +10,7 @@ steps:
   - wait: "calm"
   - first: {en: "A client writes x = 1 over HTTPS and reads it back.", zh_CN: "一个客户端通过 HTTPS 写入 x = 1，再读出来。"}
     do: ["at n1 put x 1", "at n1 get x as seen"]
+    wait: "seen == '1'"
     say:
       en: "The client read x = {seen}. With HTTPS, everything sent over the network is encrypted."
       zh_CN: "客户端读到 x = {seen}。使用 HTTPS 时，线路上的内容都是加密的。"
@@ -42,12 +43,17 @@ steps:
       en: "Copy the etcdctl command from the “Node” tab into a terminal, and write a key over HTTPS."
       zh_CN: "把“节点”标签页里的 etcdctl 命令复制到终端，通过 HTTPS 写一个键。"
     hints:
+      - {when: "revision > before", en: "That was a delete. Run the command with put KEY VALUE at the end.", zh_CN: "刚才是删除。请在命令末尾写上 put KEY VALUE。"}
       - {en: "The command passes three files, with --cacert, --cert and --key. You can also write the key from the app.", zh_CN: "这一行里有三个文件：--cacert、--cert 和 --key。在应用里写键也算。"}
     solution: ["at n1 put y 2"]
-    wait: "revision > before"
+    mistakes:
+      - ["at n1 get x as seen"]
+      - ["at n1 del x"]
+    wait: "last_put(n1, '*') > before"
     say:
       en: "The store is at revision {revision}. TLS doesn’t change how the store works; it only controls who can connect."
       zh_CN: "现在是修订版本（revision）{revision}：对存储来说没有区别。TLS 管的是谁可以连接。"
+    show: {tab: "node", select: "n1"}
 review:
   - ask: {en: "What does --cacert tell a client?", zh_CN: "--cacert 告诉客户端什么？"}
     choices:

@@ -17,7 +17,7 @@ steps:
   - remember: {boss: "leader", other: "follower(1)", one: "follower(2)"}
     first: {en: "{one} goes down briefly. Meanwhile, a client writes x = 2.", zh_CN: "{one} 暂时宕机。这期间一个客户端写入 x = 2。"}
     do: ["stop {one}", "at {boss} put x 2"]
-    wait: "calm"
+    wait: "calm and disks_with('put x = 2') == 2 and entry(one, 'put x = 2') == 0"
     say:
       en: "x = 2 is committed on {boss} and {other}, and acknowledged to the client."
       zh_CN: "x = 2 已在 {boss} 和 {other} 上提交，客户端也知道了。"
@@ -37,18 +37,21 @@ steps:
       - {en: "1, because that’s what {one} has.", zh_CN: "1：{one} 只有这个。", right: "seen == '1'"}
       - {en: "There is no x, because the cluster is new.", zh_CN: "没有 x：集群是新的。", right: "seen == ''"}
     do: ["force-new {one}", {until: "leader == one and voters == 1"}, "at {one} get x as seen"]
-    wait: "leader == one and voters == 1"
+    wait: "leader == one and voters == 1 and seen == '1'"
     say:
       en: "x is {seen}. {one} has dropped the other members and elected itself leader. A committed write has been lost."
       zh_CN: "x = {seen}。{one} 把其他成员从名单里划掉，独自当上领导者。一次已提交的写入丢了。"
   - task:
-      en: "The data is now on a single disk. Add a second replica."
-      zh_CN: "数据只在一块磁盘上。给它再找一块。"
+      en: "The data is now on a single disk. Add a second replica in the “Members” tab."
+      zh_CN: "数据现在只在一块磁盘上。请在“成员”标签页里添加第二个副本。"
     hints:
       - {en: "{one} must be running. Click it and bring it back.", zh_CN: "{one} 必须在运行：点击它，让它回来。", when: "leader == ''"}
       - {en: "In the “Members” tab, choose “Add a voter”.", zh_CN: "“成员”标签页里有“添加投票成员”。"}
     show: {tab: "members"}
     solution: ["add"]
+    mistakes:
+      - ["put x 2"]
+      - ["restart {one}"]
     wait: "logs_with('put x = 1') > 1 and running > 1 and calm"
     say:
       en: "The cluster is growing again, one member at a time. It needs three members before it can tolerate a failure."

@@ -14,7 +14,7 @@ steps:
       zh_CN: "{boss} 与 {b} 之间的链路被切断。然后一个客户端写入 x = 5。"
     do: ["hold '*' timers", "cut {boss} {b}", "at {boss} put x 5"]
     hold: timers
-    wait: "entry(boss, 'put x = 5') > 0 and commit(a) >= entry(boss, 'put x = 5')"
+    wait: "entry(boss, 'put x = 5') > 0 and commit(a) >= entry(boss, 'put x = 5') and entry(b, 'put x = 5') == 0"
     say:
       en: "x = 5 is committed on {boss} and {a}, but {b} has never seen it."
       zh_CN: "x = 5 由 {boss} 和 {a} 提交了，而 {b} 从没见过它。"
@@ -25,13 +25,13 @@ steps:
       - {en: "{b}", zh_CN: "{b}", right: "leader == b"}
       - {en: "Whichever requests votes first", zh_CN: "谁先请求就是谁"}
     do: ["kill {boss}"]
-    wait: "process(boss) == 'stopped' and leader != ''"
+    wait: "process(boss) == 'stopped' and leader != '' and entry(leader, 'put x = 5') > 0"
     say:
       en: "{leader} wins because it has x = 5. A node only votes for a candidate whose log is at least as up to date as its own."
       zh_CN: "是 {leader}，因为它有 x = 5：候选人的日志至少要和自己的一样新，节点才投票给它。"
     term: {en: "up to date", zh_CN: "一样新"}
     show: {picture: "ring"}
-  - wait: "calm"
+  - wait: "calm and entry(b, 'put x = 5') > 0"
     say:
       en: "{leader} has sent {b} the missing entries. x = 5 has outlived the leader that wrote it."
       zh_CN: "{leader} 把 {b} 缺的都补上了：写入 x = 5 的领导者不在了，x = 5 还在。"
@@ -44,16 +44,19 @@ steps:
     say:
       en: "Every node starts up as a follower and remains a follower as long as heartbeats from {leader} keep arriving."
       zh_CN: "和每个节点一样，它以跟随者的身份启动；{leader} 的心跳让它一直是跟随者。"
-  - remember: {now: "leader"}
-    task:
+  - task:
       en: "Make {boss} the leader again."
       zh_CN: "让 {boss} 重新当上领导者。"
     hints:
       - {when: "process(boss) != 'running'", en: "{boss} must be running to become leader. Choose “Start” or “Resume” from its menu.", zh_CN: "{boss} 要在运行才能当领导者：在它的菜单里选择“启动”或“继续”。"}
-      - {when: "in_touch < majority", en: "{boss} needs two votes. Bring another node back.", zh_CN: "{boss} 需要两票。让另一个节点回来。"}
+      - {when: "in_touch < majority", en: "{boss} needs two votes. Start or resume a node, or press H to heal the links.", zh_CN: "{boss} 需要两票。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "leader != '' and leader != a", en: "{leader} is the leader now, not {boss}. Open the menu of the node that should take over.", zh_CN: "现在的领导者是 {leader}，不是 {boss}。要让谁接任，就打开谁的菜单。"}
       - {en: "{boss}’s log is fully up to date now. Check its menu for a way to make it the leader.", zh_CN: "它的日志现在不比别人差。{boss} 的菜单能帮上忙。"}
       - {en: "Choose “Transfer leadership” from {boss}’s menu.", zh_CN: "在 {boss} 的菜单里选择“把领导权移交给它”。"}
     solution: ["transfer {boss}"]
+    mistakes:
+      - ["transfer {b}"]
+      - ["restart {boss}"]
     wait: "leader == boss"
     say:
       en: "{boss} is the leader again, in a new term. Leadership never returns automatically; it takes an election every time."

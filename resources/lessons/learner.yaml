@@ -18,7 +18,7 @@ steps:
       - {en: "Two, as before", zh_CN: "两个，和以前一样"}
       - {en: "Three, even though one member has no data yet", zh_CN: "三个，而其中一个还是空的", right: "voters == 3 and members == 4"}
     do: ["add --learner"]
-    wait: "members == 4 and role(newest) == 'learner' and running == 4"
+    wait: "members == 4 and role(newest) == 'learner' and running == 4 and majority == 2"
     within: 60s
     say:
       en: "That’s why {newest} joins as a learner. It receives the log, but it can’t vote and doesn’t count toward the quorum."
@@ -50,16 +50,21 @@ steps:
       zh_CN: "移除 {old} 的，是日志里的一个条目。成员应用了这个条目，就只算三个投票成员。"
   - remember: {mark: "revision"}
     task:
-      en: "Write a key to check that the cluster still works after these changes."
-      zh_CN: "写一个键，看看变更后的集群能否服务。"
+      en: "Write a key in the “Keys” tab to check that the cluster still works after these changes."
+      zh_CN: "在“键”标签页里写一个键，看看变更后的集群能否服务。"
     hints:
-      - {when: "in_touch < majority", en: "Writes require two of the three voters to be up. Bring a voter back.", zh_CN: "三个投票成员里要有两个在运行才能写入。让一个节点回来。"}
-      - {en: "Open the controls (C) and use “Write a key”, or go to the “Keys” tab and choose “New Key…”.", zh_CN: "控制栏（C）里有“写入一个键”，“键”标签页里有“新建键…”。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three voters to be up. Start or resume a node, or press H to heal the links.", zh_CN: "三个投票成员里要有两个在运行才能写入。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "revision > mark", en: "That was a delete. Choose “New Key…” to write a key.", zh_CN: "刚才是删除。请选择“新建键…”写入一个键。"}
+      - {en: "Choose “New Key…”, enter a key and a value, and save it.", zh_CN: "选择“新建键…”，输入键和值，然后保存。"}
     solution: ["put x 2"]
-    wait: "revision > mark"
+    mistakes:
+      - ["del x"]
+      - ["at {leader} get x as seen"]
+    wait: "last_put(leader, '*') > mark"
     say:
       en: "The store is at revision {revision}. The cluster kept serving requests while its membership changed."
       zh_CN: "存储现在处于修订版本（revision）{revision}。成员变了，而集群一直在服务。"
+    show: {picture: "ring", tab: "keys"}
 review:
   - ask: {en: "Why not promote a learner right away?", zh_CN: "为什么不立即提升学习者？"}
     choices:

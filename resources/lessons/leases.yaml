@@ -24,7 +24,7 @@ steps:
       - {en: "It expires, because {boss} was timing it.", zh_CN: "会到期，因为计时的是 {boss}。", right: "leases(leader) == 0"}
       - {en: "It survives, and the next leader times it.", zh_CN: "会保留，由新领导者计时。", right: "leases(leader) == 1"}
     do: ["kill {boss}"]
-    wait: "leader != '' and leader != boss and left(lease) > 0"
+    wait: "leader != '' and leader != boss and left(lease) > 0 and exists(leader, 'worker/1')"
     say:
       en: "{leader} restarted the countdown from 3600 seconds. A leader change can extend a lease beyond its TTL, but never cuts it short."
       zh_CN: "{leader} 从 3600 秒重新开始倒计时。更换领导者可能让租约超出 TTL，但绝不会让它提前到期。"
@@ -50,12 +50,16 @@ steps:
     term: {en: "expired", zh_CN: "到期"}
     show: {select: "{leader}"}
   - do: ["start --node {boss}"]
-  - task:
+  - remember: {mark: "revision"}
+    task:
       en: "Grant a lease of your own in the “Leases” tab."
       zh_CN: "在“租约”标签页中自己授予一个租约。"
     hints:
+      - {when: "revision > mark", en: "That changed a key, but no lease exists yet. In the “Leases” tab, choose “Grant a lease”.", zh_CN: "键变了，但还没有租约。请在“租约”标签页中选择“授予租约”。"}
       - {en: "Enter a TTL in seconds, then choose “Grant a lease”.", zh_CN: "输入秒数，然后选择“授予租约”。"}
     solution: ["grant --ttl 3600"]
+    mistakes:
+      - ["put worker/3 alive"]
     wait: "leader != '' and leases(leader) > 0"
     say:
       en: "A lease expires unless someone renews it. A service keeps renewing its lease to show that it is still alive."

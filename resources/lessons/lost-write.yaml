@@ -1,5 +1,5 @@
 place: 7.2
-title: {en: "Losing an acknowledged write", zh_CN: "已应答的写入不见了"}
+title: {en: "Acknowledging before fsync", zh_CN: "不等 fsync 就确认"}
 about:
   en: "Nodes respond faster if they don’t wait for fsync. What’s the risk?"
   zh_CN: "不等 fsync 完成就应答，节点会更快。风险是什么？"

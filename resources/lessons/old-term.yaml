@@ -14,7 +14,7 @@ steps:
       zh_CN: "网络分区把 {boss} 和 {a} 与其他节点隔开。在它们这一边，一个客户端写入 x = old。"
     do: ["hold '*' timers", "partition {boss},{a} {b},{c},{d}", {background: "at {boss} put x old"}]
     hold: timers
-    wait: "durable(boss) >= entry(boss, 'put x = old') and durable(a) >= entry(a, 'put x = old') and entry(a, 'put x = old') > 0"
+    wait: "disks_with('put x = old') == 2 and commit(boss) < entry(boss, 'put x = old')"
     say:
       en: "{boss} and {a} both have x = old on disk, but two nodes out of five can’t commit anything."
       zh_CN: "x = old 写进了 {boss} 和 {a} 的磁盘。但五个里只有两个，什么也提交不了。"
@@ -23,7 +23,7 @@ steps:
     wait: "leader != boss and leader != '' and commit(leader) == last(leader)"
   - remember: {now: "leader", place: "entry(boss, 'put x = old')"}
     do: ["at {now} put x new"]
-    wait: "commit(now) >= entry(now, 'put x = new')"
+    wait: "commit(now) >= entry(now, 'put x = new') and termat(now, place) > termat(boss, place)"
     say:
       en: "The new leader, {now}, committed x = new. The two sides’ logs now differ starting at index {place}. This is a conflict."
       zh_CN: "那边的领导者是 {now}，它提交了 x = new。从索引 {place} 起，两边的日志不一样：这就是冲突。"
@@ -31,10 +31,10 @@ steps:
   - ask: {en: "The partition heals. Which log survives?", zh_CN: "网络分区修复了。保留哪份日志？"}
     choices:
       - {en: "{boss}’s, because it was written first.", zh_CN: "{boss} 的：它先写入。", right: "entry(boss, 'put x = old') > 0"}
-      - {en: "{now}’s, because a majority has it.", zh_CN: "{now} 的：多数派都有这份日志。", right: "entry(boss, 'put x = old') == 0"}
+      - {en: "{now}’s, because it leads a higher term.", zh_CN: "{now} 的：它是更高任期的领导者。", right: "entry(boss, 'put x = old') == 0"}
       - {en: "Both, one after the other.", zh_CN: "两份都保留，一先一后。"}
     do: ["heal"]
-    wait: "calm and running == 5 and entry(boss, 'put x = new') > 0"
+    wait: "calm and running == 5 and logs_with('put x = new') == 5 and logs_with('put x = old') == 0"
     say:
       en: "x = old has been removed from both logs. No guarantee is violated, because the write was never acknowledged to the client."
       zh_CN: "x = old 从两份日志里截掉了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
@@ -60,19 +60,22 @@ steps:
       en: "A leader only counts replicas of entries from its current term, as it just did for y = 1. The next lesson shows why."
       zh_CN: "领导者只统计自己任期的条目存了几份，刚才的 y = 1 就是这样。为什么？看下一课。"
     show: {tab: "rules"}
-  - remember: {last_leader: "leader"}
+  - remember: {last_leader: "leader", heir: "follower"}
     task:
-      en: "Make another node the leader, then find its empty entry in the logs."
-      zh_CN: "让另一个节点当上领导者，并在日志里找到它的空条目。"
+      en: "Use “Actions ▾” in the “Node” tab to make another node the leader. Watch the logs for its empty entry."
+      zh_CN: "用“节点”标签页里的“操作 ▾”让另一个节点当上领导者，并在日志里留意它的空条目。"
     hints:
-      - {when: "in_touch < majority", en: "An election requires three of the five nodes. Bring a node back.", zh_CN: "五个里要有三个才能选出领导者。让一个节点回来。"}
-      - {en: "Choose “Transfer leadership” from any follower’s menu, then press V to see the logs.", zh_CN: "每个跟随者的菜单里都有“把领导权移交给它”；按 V 查看日志。"}
-    solution: ["transfer {follower}"]
-    wait: "leader != '' and leader != last_leader and calm"
+      - {when: "in_touch < majority", en: "An election requires three of the five nodes. Start or resume a node, or press H to heal the links.", zh_CN: "五个里要有三个才能选出领导者。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {en: "Select {heir}, click “Actions ▾” and choose “Transfer leadership”.", zh_CN: "选中 {heir}，点击“操作 ▾”，再选择“把领导权移交给它”。"}
+    solution: ["transfer {heir}"]
+    mistakes:
+      - ["put y 2"]
+      - ["kill {heir}"]
+    wait: "leader != '' and leader != last_leader and commit(leader) == last(leader) and termat(leader, last(leader)) == term(leader)"
     say:
       en: "{leader} is the leader for term {term(leader)}. Its first entry in this term is the empty one, shown as noop."
       zh_CN: "{leader} 是任期 {term(leader)} 的领导者。它在这个任期的第一个条目，就是空条目 noop。"
-    show: {picture: "logs", select: "{leader}"}
+    show: {picture: "logs", tab: "node", select: "{heir}"}
 review:
   - ask: {en: "When is an entry permanently safe?", zh_CN: "条目什么时候才永远安全？"}
     choices:

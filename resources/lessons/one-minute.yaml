@@ -19,7 +19,7 @@ steps:
       en: "A client writes x = 5. Watch the write travel to {boss} and then on to the followers."
       zh_CN: "一个客户端写入 x = 5。看它怎么走：先到 {boss}，再到其他节点。"
     do: ["at {boss} put x 5"]
-    wait: "entry(boss, 'put x = 5') > 0 and calm"
+    wait: "logs_with('put x = 5') == 3 and calm"
     say:
       en: "{boss} appended x = 5 to its log, the ordered list of all changes, and sent it to {a} and {b}. Now all three have it."
       zh_CN: "{boss} 把 x = 5 加进自己的日志（所有变更的清单），再发给 {a} 和 {b}：现在三个节点都有了。"
@@ -32,7 +32,7 @@ steps:
       - {en: "Once two of the three nodes have it on disk.", zh_CN: "三个里有两个存到磁盘以后。", right: "commit(boss) >= entry(boss, 'put x = 8')"}
       - {en: "Once all three nodes have it.", zh_CN: "三个都有了以后。", right: "commit(boss) < entry(boss, 'put x = 8')"}
     do: ["hold '*' timers", "hold {boss} {b}", "at {boss} put x 8"]
-    wait: "entry(boss, 'put x = 8') > 0 and commit(boss) >= entry(boss, 'put x = 8') and entry(b, 'put x = 8') == 0"
+    wait: "entry(boss, 'put x = 8') > 0 and commit(boss) >= entry(boss, 'put x = 8') and entry(b, 'put x = 8') == 0 and disks_with('put x = 8') == 2"
     hold: timers
     say:
       en: "Two out of three is enough. x = 8 is now committed, and no single failure can undo it."
@@ -53,6 +53,7 @@ steps:
       en: "A client reads x from the new leader, {now}."
       zh_CN: "一个客户端向新的领导者 {now} 读 x。"
     do: ["at {now} get x as seen"]
+    wait: "seen == '8'"
     say:
       en: "x is still {seen}. A node can only be elected if it has every committed write."
       zh_CN: "x 仍然是 {seen}：谁能当选，谁的日志里就一定有全部已提交的内容。"
@@ -61,8 +62,12 @@ steps:
       zh_CN: "让 {boss} 回来：点击它，选择“启动”。"
     hints:
       - {when: "stopped > 1", en: "One node can’t win an election on its own. Start the crossed-out nodes.", zh_CN: "一个节点单独当不了领导者。把画着叉的都启动。"}
+      - {when: "paused > 0 or in_touch < running", en: "The nodes must be able to talk to each other. Choose “Resume” for a paused node, and press H to heal the links.", zh_CN: "节点之间要能互相联系。对暂停的节点选择“继续”，再按 H 修复链路。"}
       - {en: "The stopped node is crossed out. Click it to open its menu.", zh_CN: "停止的节点画着叉。点击它会打开菜单。"}
     solution: ["start --node {boss}"]
+    mistakes:
+      - ["restart {now}"]
+      - ["partition {boss}", "start --node {boss}"]
     wait: "process(boss) == 'running' and calm"
     say:
       en: "{boss} is running again and has caught up on everything it missed."

@@ -7,13 +7,14 @@ looks: sheet
 cluster: {nodes: 3, pre-vote: off, check-quorum: off}
 steps:
   # Restart the servers with identical logs and frozen timers, so that there is no leader yet and n1 can be elected.
+  # This step has no caption, so viewers do not see it.
   - do: ["pace paper", {until: "calm"}, "hold '*' timers", "kill n1", "kill n2", "kill n3", "pace classroom", "start --node n1", "start --node n2", "start --node n3"]
     hold: timers
     wait: "running == 3 and roles('follower') == 3"
-    say:
-      en: "Three servers start up. Their job is to agree on a value. So far, they don’t have one."
-      zh_CN: "三台服务器启动了。它们要就一个值达成一致，现在还没有这个值。"
     show: {picture: ring, disc: value}
+  - say:
+      en: "Here are three servers. Their job is to agree on a value. So far, they don’t have one."
+      zh_CN: "这里有三台服务器。它们要就一个值达成一致，现在还没有这个值。"
   # Only n1's timer runs. Messages are held so that viewers have time to read each caption.
   - do: ["hold '*' '*'", "hold n1 timers --off", {until: "role(n1) == 'candidate'"}, "hold n1 timers"]
     hold: timers
@@ -21,12 +22,18 @@ steps:
     say:
       en: "Each server has a timer. n1’s runs out first, so it asks the others to vote for it."
       zh_CN: "每台服务器都有一个计时器。n1 的最先走完：它请求其他服务器投票。"
+  - hold: timers
+    wait: "term(n1) > term(n2) and term(n2) == term(n3)"
+    say:
+      en: "Every election starts a new term, and each term has its own color. That’s why n1 changed color."
+      zh_CN: "每次选举都开始一个新的任期，每个任期有自己的颜色。所以 n1 变了颜色。"
+    term: {en: "term", zh_CN: "任期"}
   - do: ["hold n1 '*' --off"]
     hold: timers
     wait: "vote(n2) == n1 and vote(n3) == n1"
     say:
-      en: "n2 and n3 haven’t voted yet, so they both vote for n1."
-      zh_CN: "n2 和 n3 还没有投过票，于是都投给 n1。"
+      en: "n2 and n3 join the new term and take on its color. They both vote for n1."
+      zh_CN: "n2 和 n3 进入新的任期，也换上了它的颜色。它们都投给 n1。"
   - do: ["heal"]
     hold: timers
     wait: "leader == n1 and calm"
@@ -34,6 +41,12 @@ steps:
       en: "n1 wins a majority and becomes leader. From now on, every write goes through it."
       zh_CN: "n1 得到多数票，成为领导者。从现在起，所有写入都经过它。"
     term: {en: "leader", zh_CN: "领导者"}
+  - hold: timers
+    wait: "leader == n1 and leader(n2) == n1 and leader(n3) == n1"
+    say:
+      en: "The leader sends regular heartbeats to show that it’s alive. Each one resets the others’ timers."
+      zh_CN: "领导者定期发出心跳，表示自己还在。每次心跳都让其他服务器重新计时。"
+    term: {en: "heartbeats", zh_CN: "心跳"}
   - do: ["at n1 put x 5"]
     hold: timers
     wait: "entry(n1, 'put x = 5') > 0 and calm"
@@ -42,7 +55,7 @@ steps:
       zh_CN: "一个客户端写入 x = 5。领导者把它发给其他服务器，很快三台都有了。"
   - do: ["hold '*' '*'", {background: "at n1 put x 8"}]
     hold: timers
-    wait: "entry(n1, 'put x = 8') > 0 and durable(n1) >= entry(n1, 'put x = 8')"
+    wait: "entry(n1, 'put x = 8') > 0 and durable(n1) >= entry(n1, 'put x = 8') and value(n1, 'x') == '5'"
     say:
       en: "Next the client writes x = 8. At first the leader only appends it to its log, so x is still 5."
       zh_CN: "现在写入 x = 8。领导者先只把它记进日志：值仍然是 5。"
@@ -75,10 +88,10 @@ steps:
       zh_CN: "然后领导者宕机了。现在谁也不能写入。"
   - wait: "leader != '' and calm"
     say:
-      en: "The others stop hearing from n1. Another timer runs out, and they elect a new leader."
-      zh_CN: "其他服务器收不到 n1 的消息。又有一个计时器走完，它们选出新的领导者。"
+      en: "The heartbeats stop, so another timer runs out. A new leader is elected in a new term, with a new color."
+      zh_CN: "心跳停了，又一个计时器走完。新的任期选出了新的领导者，颜色也跟着变了。"
   - do: ["at {leader} get x as seen"]
     wait: "seen == '8' and calm"
     say:
-      en: "x is still 8. Once a majority has stored a value, it survives a crash. That’s Raft."
-      zh_CN: "x 仍然是 8。多数派存下的内容，不会因为一台服务器宕机而丢失：这就是 Raft。"
+      en: "The client reads x and still gets 8. Once a majority has stored a value, it survives a crash. That’s Raft."
+      zh_CN: "客户端读 x，得到的仍然是 8。多数派存下的值，不会因为一台服务器宕机而丢失：这就是 Raft。"

@@ -9,14 +9,23 @@ looks: cells
 cluster: {nodes: 5}
 steps:
   - wait: "calm"
+  # x = 3 must reach {boss} while it is still the leader. A node without a leader would keep the request and forward it
+  # once the partition heals.
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)", old: "term"}
-    ask: {en: "A partition separates {boss} and {a} from the other three nodes. Which side can write?", zh_CN: "网络分区把 {boss} 和 {a} 与另外三个节点隔开。哪一边可以写入？"}
+    ask: {en: "A partition separates {boss} and {a} from the other three, and a client sends x = 3 to {boss}. Which side can commit writes?", zh_CN: "网络分区把 {boss} 和 {a} 与另外三个节点隔开，一个客户端向 {boss} 写 x = 3。哪一边能提交写入？"}
     choices:
       - {en: "{boss}’s side, because it has the leader.", zh_CN: "{boss} 这边：领导者在这里。", right: "leader == boss"}
       - {en: "The side with three nodes.", zh_CN: "有三个节点的那边。", right: "leader == b or leader == c or leader == d"}
-      - {en: "Both sides.", zh_CN: "两边都可以"}
-    do: ["partition {boss},{a} {b},{c},{d}"]
-    wait: "leader != '' and leader != boss and term > old and role(boss) != 'leader'"
+      - {en: "Both sides.", zh_CN: "两边都能。"}
+    do:
+      - "hold '*' timers"
+      - "partition {boss},{a} {b},{c},{d}"
+      - {background: "at {boss} put x 3"}
+      - {until: "disks_with('put x = 3') == 2"}
+      - "hold '*' timers --off"
+      - {until: "leader != '' and term > old and role(boss) != 'leader' and commit(leader) == last(leader)"}
+      - "hold '*' timers"
+    wait: "leader != '' and term > old and role(boss) != 'leader' and commit(leader) == last(leader)"
     show: {disc: term}
     hold: timers
     say:
@@ -25,15 +34,15 @@ steps:
     term: {en: "CheckQuorum", zh_CN: "CheckQuorum"}
   - remember: {now: "leader"}
     first:
-      en: "Two clients write, one on each side: x = 3 goes to {a}, and x = 8 goes to {now}."
-      zh_CN: "两边各有一个客户端在写入：向 {a} 写 x = 3，向 {now} 写 x = 8。"
-    do: [{background: "at {a} put x 3"}, "at {now} put x 8"]
+      en: "On the majority side, another client sends x = 8 to {now}."
+      zh_CN: "在节点多的一边，另一个客户端向 {now} 写 x = 8。"
+    do: ["at {now} put x 8"]
     show: {disc: value}
-    wait: "entry(now, 'put x = 8') > 0 and commit(now) >= entry(now, 'put x = 8') and entry(a, 'put x = 3') == 0"
+    wait: "entry(now, 'put x = 8') > 0 and commit(now) >= entry(now, 'put x = 8') and logs_with('put x = 3') == 2 and commit(a) < entry(a, 'put x = 3')"
     hold: timers
     say:
-      en: "The majority side has committed x = 8. The write x = 3 can’t go through, because {a} has no leader."
-      zh_CN: "节点多的一边提交了 x = 8。x = 3 发给了 {a}，而 {a} 找不到领导者：在那边写不进去。"
+      en: "The majority side has committed x = 8. Only {boss} and {a} have x = 3 in their logs, and two out of five can’t commit it."
+      zh_CN: "节点多的一边提交了 x = 8。x = 3 只在 {boss} 和 {a} 的日志里：五个里只有两个，提交不了。"
   - remember: {since: "term(a)"}
     ask: {en: "{a} hasn’t heard from a leader in a long time. What does it do?", zh_CN: "{a} 太久没有领导者的消息了。它会做什么？"}
     choices:
@@ -41,18 +50,19 @@ steps:
       - {en: "It checks whether it could win, without changing its term.", zh_CN: "先问别人会不会投票给自己，任期不变。", right: "term(a) == since"}
     do: ["campaign {a}"]
     show: {disc: term}
-    wait: "role(a) == 'pre-candidate'"
+    wait: "role(a) == 'pre-candidate' and term(a) == since"
     hold: timers
     say:
       en: "With PreVote, a node polls the others before starting a new term. This side has only two votes, so the term stays the same."
       zh_CN: "有了 PreVote，节点开始新任期之前会先问一声。这一边只有两票，所以任期不变。"
     term: {en: "PreVote", zh_CN: "PreVote"}
-  - first: {en: "Now we heal the partition.", zh_CN: "现在修复网络分区。"}
+  - first: {en: "Now we heal the partition. Watch x = 3.", zh_CN: "现在修复网络分区。注意 x = 3。"}
     do: ["heal"]
-    wait: "calm and running == 5"
+    wait: "calm and logs_with('put x = 8') == 5 and logs_with('put x = 3') == 0"
+    show: {disc: value}
     say:
-      en: "{boss} and {a} now follow {leader}, and their logs match the leader’s."
-      zh_CN: "{boss} 和 {a} 跟随 {leader}，也接受了它的日志。"
+      en: "{boss} and {a} now follow {leader}, whose log has overwritten x = 3. That write was never acknowledged, and x is 8 everywhere."
+      zh_CN: "{boss} 和 {a} 跟随了 {leader}，x = 3 被它的日志覆盖。这次写入从未得到确认，现在各处的 x 都是 8。"
   - do: ["protocol --pre-vote off --check-quorum off"]
     say:
       en: "We have turned off PreVote and CheckQuorum, as in Figure 2 of the Raft paper. Next we’ll isolate one node."
@@ -60,6 +70,7 @@ steps:
   - remember: {lone: "follower", steady: "leader", then: "term"}
     first: {en: "We isolate {lone} from all the other nodes. Watch its term.", zh_CN: "{lone} 与其他节点都断开了。注意它的任期。"}
     do: ["partition {lone}"]
+    show: {disc: term}
     wait: "term(lone) > then + 1"
     hold: timers
     say:
@@ -70,7 +81,7 @@ steps:
       - {en: "Nothing. It stays leader in the same term.", zh_CN: "没有影响：它在原任期继续当领导者。", right: "term == then"}
       - {en: "It has to step down, even though it was healthy.", zh_CN: "它必须下台，尽管一切正常。", right: "term > then"}
     do: ["heal"]
-    wait: "calm and running == 5 and term(lone) == term(steady)"
+    wait: "calm and running == 5 and term(lone) == term(steady) and term > then and logs_with('put x = 3') == 0"
     say:
       en: "The higher term forced a healthy leader to step down and caused a needless election. PreVote prevents this."
       zh_CN: "更高的任期把一个好好的领导者赶下了台，重新选举又花了时间。有了 PreVote 就不会这样。"
@@ -80,9 +91,13 @@ steps:
       zh_CN: "划出一个网络分区，让任何一边都不能写入。"
     hints:
       - {when: "running < 5", en: "Use only partitions, and keep all five nodes running. Choose “Start” or “Resume” from the menu of any node that is down.", zh_CN: "五个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“继续”。"}
+      - {when: "in_touch >= majority and in_touch < running", en: "One side still has three nodes, so it can write. Split that side too.", zh_CN: "有一边仍有三个节点，还能写入。把这一边也分开。"}
       - {en: "Every side must have fewer than three nodes.", zh_CN: "任何一边都不能有三个节点。"}
       - {en: "Aim for groups of two, two and one. Choose “Draw a partition” (P), and draw a second line.", zh_CN: "二、二、一：选择“划出网络分区”（P），再划一条线。"}
     solution: ["partition n1,n2 n3,n4 n5"]
+    mistakes:
+      - ["partition n1,n2 n3,n4,n5"]
+      - ["kill n1", "kill n2", "kill n3"]
     wait: "running == 5 and in_touch < majority and roles('leader') == 0"
     say:
       en: "No group has a quorum, so there is no leader and nothing can be written. But no committed data is lost."
@@ -98,7 +113,7 @@ review:
     choices:
       - {en: "They are merged into the new leader’s log.", zh_CN: "会合并进新领导者的日志。"}
       - {en: "They are overwritten by the new leader’s log.", zh_CN: "会被新领导者的日志替换。", right: true}
-    say: {en: "Raft never merges logs. The leader’s log always wins.", zh_CN: "没有合并：只有一份日志算数。"}
+    say: {en: "Raft never merges logs. The leader’s log always wins, which is why x = 3 disappeared.", zh_CN: "Raft 从不合并日志，总以领导者的为准。x = 3 就是这样消失的。"}
   - ask: {en: "One data center has three nodes and another has two. The link between them fails. Which writes stop?", zh_CN: "五个节点分在两个机房，3 个和 2 个。机房之间的链路断了。哪些写入会停止？"}
     choices:
       - {en: "Writes in the smaller data center", zh_CN: "较小机房里的", right: true}

@@ -22,6 +22,7 @@ steps:
   - wait: "leader != boss and leader != '' and role(boss) == 'leader'"
   - remember: {now: "leader"}
     do: ["at {now} put x new"]
+    wait: "roles('leader') == 2 and term(boss) < term(now) and entry(boss, 'put x = new') == 0"
     say:
       en: "Two leaders now exist: {boss} in the old term and {now} in the new one. {now} has already written x = new."
       zh_CN: "有两个领导者：{boss} 在旧任期，{now} 在新任期，而且 {now} 已经写入了 x = new。"
@@ -48,19 +49,25 @@ steps:
     do: ["heal"]
     wait: "calm"
   - do: ["at {boss} get x as fresh"]
+    wait: "fresh == 'new' and role(boss) == 'follower'"
     say:
       en: "{boss} is a follower now. It checked with the leader before returning “{fresh}”, which makes this read linearizable."
       zh_CN: "{boss} 现在是跟随者：它先问领导者，然后应答 {fresh}。这样的读是线性一致的。"
     term: {en: "linearizable", zh_CN: "线性一致"}
-  - remember: {lead: "leader"}
+  - remember: {lead: "leader", other: "follower"}
     task:
       en: "Create another stale leader by isolating {lead} from the other nodes."
       zh_CN: "再造一个过时的领导者：把 {lead} 与其他所有节点断开。"
     hints:
       - {when: "running < 3", en: "Use only partitions, and keep all three nodes running. Choose “Start” or “Resume” from the menu of any node that is down.", zh_CN: "三个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“继续”。"}
+      - {when: "in_touch < majority or (in_touch(lead) == 2)", en: "{lead} must be on its own, and the other two must stay connected. Press H to heal the links, and try again.", zh_CN: "{lead} 要单独在一边，另外两个要保持连通。按 H 修复链路，再试一次。"}
+      - {when: "role(lead) != 'leader'", en: "{lead} is no longer the leader. Isolate the node with the crown instead.", zh_CN: "{lead} 已经不是领导者了。请改为隔离戴王冠的节点。"}
       - {en: "Choose “Isolate” from {lead}’s menu, or use “Draw a partition” (P).", zh_CN: "在 {lead} 的菜单里选择“隔离”，或者用“划出网络分区”（P）。"}
-    solution: ["partition {leader}"]
-    wait: "roles('leader') == 2 and leader != ''"
+    solution: ["partition {lead}"]
+    mistakes:
+      - ["partition {other}"]
+      - ["pause {lead}", {until: "leader != ''"}, "resume {lead}"]
+    wait: "roles('leader') == 2 and leader != '' and running == 3 and in_touch(leader) == 2"
     say:
       en: "Two nodes believe they are the leader, but {leader} has the higher term. With CheckQuorum on, the other would have stepped down."
       zh_CN: "有两个节点都以为自己是领导者，{leader} 的任期更高。如果打开了 CheckQuorum，另一个会自己下台。"

@@ -18,11 +18,12 @@ steps:
     say:
       en: "x = 1 is on only one of three disks, so {boss} can’t acknowledge it. After a few seconds, Alice gets “request timed out”."
       zh_CN: "三块磁盘里只有一块存下了 x = 1，{boss} 不能答复“已写入”。过几秒，它告诉 Alice：request timed out。"
-  - ask: {en: "Alice’s write has timed out. Now {a} and {b} resume. What is x?", zh_CN: "{a} 和 {b} 醒来。Alice 得到的答复是写入超时。x 现在是多少？"}
+  - ask: {en: "Alice’s write times out. After that, {a} and {b} resume. What is x?", zh_CN: "Alice 的写入超时了。之后 {a} 和 {b} 醒来。x 是多少？"}
     choices:
       - {en: "0, because her write failed.", zh_CN: "0：她的写入失败了。", right: "seen == '0'"}
       - {en: "1, because it went through after all.", zh_CN: "1：最后还是写进去了。", right: "seen == '1'"}
-    do: ["resume {a}", "resume {b}", {until: "calm"}, "at {boss} get x as seen"]
+    do: [{until: "waiting == 0"}, "resume {a}", "resume {b}", {until: "calm"}, "at {boss} get x as seen"]
+    wait: "seen == '1'"
     say:
       en: "x is {seen}. A timeout doesn’t tell you whether a write succeeded. The entry stayed in the log and was committed later."
       zh_CN: "x 是 {seen}。超时既不表示成功，也不表示失败：条目还在日志里，后来就提交了。"
@@ -31,6 +32,7 @@ steps:
       - {en: "2, because Alice’s write was already done.", zh_CN: "2：Alice 的写入早就完成了。", right: "after == '2'"}
       - {en: "1, because Bob’s write is overwritten.", zh_CN: "1：Bob 的写入被抹掉了。", right: "after == '1'"}
     do: ["put x 2", "put x 1", "at {boss} get x as after"]
+    wait: "after == '1'"
     say:
       en: "x is {after}. The cluster treats a retry as a brand-new write, so it overwrote Bob’s value."
       zh_CN: "x 是 {after}。对集群来说，重复的写入就是一次新的写入，于是 Bob 写的值没了。"
@@ -46,16 +48,21 @@ steps:
     term: {en: "transaction", zh_CN: "事务"}
   - remember: {mark: "revision"}
     task:
-      en: "Write x again, then find its new revision in the “Keys” tab. The next conditional write would check that revision."
-      zh_CN: "再写一次 x。然后在“键”标签页里找到它的新修订版本：下一次条件写入要检查的就是它。"
+      en: "Write x again in the “Keys” tab, and look at its new revision. The next conditional write would check that revision."
+      zh_CN: "在“键”标签页里再写一次 x，看看它的新修订版本：下一次条件写入要检查的就是它。"
     hints:
-      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring a node back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "deleted(leader, 'x') > 0", en: "You deleted x. Choose “New Key…” and write it again.", zh_CN: "x 被删除了。请选择“新建键…”重新写入它。"}
+      - {when: "revision > mark", en: "That was a different key. Select x and choose “Edit”.", zh_CN: "刚才写的是别的键。请选中 x，再选择“编辑”。"}
       - {en: "In the “Keys” tab, select x and choose “Edit”.", zh_CN: "“键”标签页里有“编辑”：先选中 x。"}
     solution: ["put x 4"]
-    wait: "revision > mark"
+    mistakes:
+      - ["put y 4"]
+      - ["del x"]
+    wait: "leader != '' and mod_revision(leader, 'x') > mark"
     say:
-      en: "The store is at revision {revision}. A write that still expects revision {then} now has no effect."
-      zh_CN: "存储现在处于修订版本 {revision}。谁还拿修订版本 {then} 当条件，就什么也写不进去。"
+      en: "x was last modified at revision {mod_revision(leader, 'x')}. A write that still expects revision {mark} now has no effect."
+      zh_CN: "x 最后一次修改是在修订版本 {mod_revision(leader, 'x')}。谁还拿修订版本 {mark} 当条件，就什么也写不进去。"
     show: {tab: "keys"}
 review:
   - ask: {en: "Which write is safe to retry, even if another client writes in between?", zh_CN: "不管中间有谁写过，重复哪种写入都不会惹祸？"}

@@ -27,11 +27,11 @@ steps:
       en: "{d} crashes and {b} is isolated. A client writes x = 5, and we hold all messages from {boss} to {c}."
       zh_CN: "{d} 宕机，{b} 断网。一个客户端写入 x = 5，而 {boss} 发给 {c} 的消息被暂扣。"
     do: ["hold '*' timers", "kill {d}", "partition {b}", "hold {boss} {c}", {background: "at {boss} put x 5"}]
-    wait: "entry(boss, 'put x = 5') > 0 and durable(a) >= entry(boss, 'put x = 5') and entry(c, 'put x = 5') == 0"
+    wait: "disks_with('put x = 5') == 2 and entry(a, 'put x = 5') > 0 and commit(boss) < entry(boss, 'put x = 5')"
     hold: timers
     say:
-      en: "The AppendEntries message carrying x = 5 has reached {a}, but the one to {c} is held. At most two of the five disks have the entry."
-      zh_CN: "带着 x = 5 的 AppendEntries 消息已经到了 {a}，发给 {c} 的那条被暂扣：五块磁盘里，最多两块存下了它。"
+      en: "The AppendEntries message carrying x = 5 has reached {a}, but the one to {c} is held. Only two of the five disks have the entry."
+      zh_CN: "带着 x = 5 的 AppendEntries 消息已经到了 {a}，发给 {c} 的那条被暂扣：五块磁盘里，只有两块存下了它。"
     term: {en: "AppendEntries", zh_CN: "AppendEntries"}
     show: {picture: "ring", select: "{c}", entry: "entry(boss, 'put x = 5')"}
   - ask: {en: "We deliver the held message to {c}. What happens to x = 5?", zh_CN: "暂扣的消息送到 {c}。x = 5 会怎样？"}
@@ -40,7 +40,7 @@ steps:
       - {en: "It waits for all five nodes.", zh_CN: "会等五个都存下。", right: "commit(boss) < entry(boss, 'put x = 5')"}
       - {en: "It is rolled back, because {b} and {d} lack it.", zh_CN: "会被撤回：{b} 和 {d} 收不到它。", right: "entry(boss, 'put x = 5') == 0"}
     do: ["hold {boss} {c} --off"]
-    wait: "commit(boss) >= entry(boss, 'put x = 5') and durable(c) >= entry(boss, 'put x = 5') and waiting == 0"
+    wait: "commit(boss) >= entry(boss, 'put x = 5') and durable(c) >= entry(boss, 'put x = 5') and waiting == 0 and disks_with('put x = 5') == 3"
     hold: timers
     say:
       en: "Three out of five is a quorum, so the entry is committed. The leader advances its commit index and responds to the client."
@@ -48,6 +48,7 @@ steps:
     term: {en: "committed", zh_CN: "已提交"}
   - first: {en: "A client reads x from {boss}.", zh_CN: "一个客户端向 {boss} 读 x。"}
     do: ["at {boss} get x as seen"]
+    wait: "seen == '5'"
     hold: timers
     say:
       en: "Once an entry is committed, it is applied to the key-value store. The client now reads x = {seen}."
@@ -58,23 +59,28 @@ steps:
       - {en: "Yes, it must be copied by hand.", zh_CN: "需要，手工复制。"}
       - {en: "No, the leader knows what each one is missing.", zh_CN: "不需要：领导者知道每个节点缺什么。", right: "last(d) == last(leader)"}
     do: ["heal", "start --node {d}"]
-    wait: "running == 5 and calm"
+    wait: "running == 5 and calm and logs_with('put x = 5') == 5"
     say:
       en: "{leader} sent them everything they missed, and all five logs are identical again."
       zh_CN: "{leader} 把它们缺的都发了过去：五份日志又相同了。"
     show: {picture: "logs"}
-  - task:
-      en: "Make a write hang by stopping or isolating so many nodes that it can’t be committed."
-      zh_CN: "让一次写入等待：停掉或断开几个节点，使它无法提交。"
+  - remember: {a: "follower(1)", b: "follower(2)", c: "follower(3)", mark: "revision"}
+    task:
+      en: "Stop or isolate so many followers that nothing can be committed. Then write a key, and watch the write hang."
+      zh_CN: "停掉或断开几个跟随者，直到什么都无法提交。然后写一个键，看这次写入怎样卡住。"
     hints:
-      - {when: "in_touch < majority and waiting == 0", en: "Too few nodes are left to commit anything. Now press C to open the controls, and write a key.", zh_CN: "剩下的节点已经提交不了任何内容。现在写一个键：按 C 打开控制栏。"}
+      - {when: "in_touch < majority", en: "Too few nodes are left to commit anything. Now press C to open the controls, and write a key.", zh_CN: "剩下的节点已经提交不了任何内容。现在写一个键：按 C 打开控制栏。"}
+      - {when: "revision > mark", en: "That write was committed, because three nodes could still store it. Take out another follower, then write again.", zh_CN: "这次写入提交了，因为仍有三个节点能存下它。再去掉一个跟随者，然后重新写入。"}
       - {en: "Three of the five nodes must store a write before it is committed.", zh_CN: "五个里要有三个存下它。"}
       - {en: "Choose “Pause” from the menus of three followers, then write a key.", zh_CN: "在三个跟随者的菜单里选择“暂停”，然后写一个键。"}
     solution: ["pause {a}", "pause {b}", "pause {c}", {background: "put y 7"}]
-    wait: "waiting > 0 and (in_touch < majority or hanging >= majority)"
+    mistakes:
+      - ["pause {a}", "pause {b}", "put y 7"]
+      - ["pause {a}", "pause {b}", "pause {c}", {refused: "at {leader} get x as never"}]
+    wait: "(in_touch < majority or hanging >= majority) and (last(leader) > commit(leader) or (leader == '' and waiting > 0))"
     say:
-      en: "The write hangs. The client will soon get “request timed out”, but the write may still be committed later."
-      zh_CN: "写入在等待。客户端很快会收到“request timed out”，但这次写入以后仍可能发生。"
+      en: "The write is stuck. The client gets “request timed out” after a few seconds, but the write may still be committed later."
+      zh_CN: "写入卡住了。几秒后客户端会收到“request timed out”，但这次写入以后仍可能提交。"
 review:
   - ask: {en: "Whose disks count toward the majority?", zh_CN: "哪些磁盘计入多数派？"}
     choices:

@@ -31,6 +31,7 @@ steps:
       - {en: "No, it has been overwritten.", zh_CN: "不能，a 已经被覆盖了。", right: "seen == 'b'"}
       - {en: "Yes, at revision {then}.", zh_CN: "能，指定修订版本 {then} 就能读到。", right: "seen == 'a'"}
     do: ["at {leader} get x --revision {then} as seen"]
+    wait: "seen == 'a'"
     say:
       en: "The read at revision {then} returns “{seen}”. Every version of a key (v1, v2 and so on) is kept until the store is compacted."
       zh_CN: "键的每个版本（version）都会保留到存储被压缩为止，图中记作 v1、v2。所以在修订版本 {then} 读到的是 {seen}。"
@@ -48,13 +49,18 @@ steps:
       zh_CN: "只增加 1。两项变更都属于修订版本 {revision}，靠第二个编号区分，这就是子版本（sub-revision）。"
     term: {en: "sub-revision", zh_CN: "子版本"}
     show: {layers: ["chart", "transactions"], accent: "chart"}
-  - task:
+  - remember: {mark: "revision"}
+    task:
       en: "Delete x in the “Keys” tab, and watch what happens to its history."
       zh_CN: "在“键”标签页中删除 x，看看它的历史有什么变化。"
     hints:
       - {en: "You deleted y, but x still exists. Select x, then choose “Delete”.", zh_CN: "删掉的是 y，x 还在。请选中 x，再选择“删除”。", when: "deleted(leader, 'y') > 0"}
+      - {when: "mod_revision(leader, 'x') > mark", en: "You changed the value of x, but the key still exists. Select x, then choose “Delete”.", zh_CN: "x 的值变了，但这个键还在。请选中 x，再选择“删除”。"}
       - {en: "Select x in the “Keys” tab, then choose “Delete”.", zh_CN: "在“键”标签页中选中 x，再选择“删除”。"}
     solution: ["del x"]
+    mistakes:
+      - ["del y"]
+      - ["put x gone"]
     wait: "leader != '' and deleted(leader, 'x') > 0"
     say:
       en: "A delete is a change too. It adds a tombstone at revision {deleted(leader, 'x')}, and you can still read the earlier values of x."
@@ -80,7 +86,7 @@ review:
       - {en: "1, because a new generation begins.", zh_CN: "1：新的一代开始了。", right: true}
       - {en: "One higher than before.", zh_CN: "比以前多一。"}
     do: ["at {leader} del x", "put x d"]
-    wait: "calm"
+    wait: "calm and version(leader, 'x') == 1"
     say: {en: "x = d is version 1 of a new generation. The version counts the writes to a key since it was last created.", zh_CN: "x = d 是新一代的版本 1。版本（version）记录的是键最近一次创建以来的写入次数。"}
     show: {layers: ["chart", "versions", "generations"], accent: "versions"}
   - ask: {en: "Do all nodes assign the same revision to the same change?", zh_CN: "各个节点给同一次变更的修订版本相同吗？"}

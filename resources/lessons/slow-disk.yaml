@@ -32,7 +32,7 @@ steps:
       - {en: "It succeeds, because one disk is enough.", zh_CN: "会成功：一块磁盘就够了。", right: "commit(boss) >= entry(boss, 'put x = 2')"}
     do: ["disk slow {a} 24h", {background: "at {boss} put x 2"}]
     hold: timers
-    wait: "entry(boss, 'put x = 2') > 0 and durable(b) >= entry(boss, 'put x = 2') and written(a) >= entry(boss, 'put x = 2') and waiting > 0"
+    wait: "entry(boss, 'put x = 2') > 0 and durable(b) >= entry(boss, 'put x = 2') and written(a) >= entry(boss, 'put x = 2') and disks_with('put x = 2') == 1 and waiting > 0"
     say:
       en: "Only {b} has x = 2 on disk, so the write can’t be committed. No node has crashed, yet latency has turned into an outage."
       zh_CN: "只有 {b} 让 x = 2 落了盘，所以它无法提交。没有节点宕机，延迟却变成了停机。"
@@ -42,10 +42,13 @@ steps:
       en: "Get x = 2 committed. One more healthy disk is all it takes."
       zh_CN: "让 x = 2 提交。再有一块正常的磁盘就够了。"
     hints:
-      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring a node back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
-      - {en: "Select {a} or {boss}. In the panel on the right, click “Actions ▾” and choose “Clear disk faults”.", zh_CN: "选中 {a} 或 {boss}，在右侧面板里点击“操作 ▾”，再选择“修复它的磁盘”。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {en: "{b}’s disk is fine. Select {a} or {boss}, click “Actions ▾” in the “Node” tab and choose “Clear disk faults”.", zh_CN: "{b} 的磁盘是好的。选中 {a} 或 {boss}，在“节点”标签页里点击“操作 ▾”，再选择“修复它的磁盘”。"}
     solution: ["disk heal {a}"]
-    wait: "leader != '' and entry(leader, 'put x = 2') > 0 and commit(leader) >= entry(leader, 'put x = 2')"
+    mistakes:
+      - ["disk heal {b}"]
+      - [{refused: "at {boss} put x 2"}]
+    wait: "leader != '' and entry(leader, 'put x = 2') > 0 and commit(leader) >= entry(leader, 'put x = 2') and disks_with('put x = 2') >= 2"
     say:
       en: "A majority now has x = 2 on disk, so it is committed, even if the client has already given up waiting."
       zh_CN: "多数派已经让 x = 2 落盘，所以它提交了，哪怕客户端早已不再等待。"

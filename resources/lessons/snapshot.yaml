@@ -18,7 +18,7 @@ steps:
   - remember: {boss: "leader", away: "follower(1)", b: "follower(2)"}
     first: {en: "{away} crashes. Then a client writes y = 7.", zh_CN: "{away} 宕机了。然后一个客户端写入 y = 7。"}
     do: ["kill {away}", "put y 7"]
-    wait: "process(away) == 'stopped' and entry(boss, 'put y = 7') > 0"
+    wait: "process(away) == 'stopped' and entry(boss, 'put y = 7') > 0 and entry(away, 'put y = 7') == 0"
     say:
       en: "{away} has missed y = 7. Its log ends at index {last(away)}."
       zh_CN: "{away} 错过了 y = 7：它的日志停在索引 {last(away)}。"
@@ -54,6 +54,7 @@ steps:
     show: {select: "{away}", layers: ["snapshot", "tape"]}
   - first: {en: "A client reads y directly from {away}.", zh_CN: "一个客户端直接向 {away} 读 y。"}
     do: ["at {away} get y --serializable as seen"]
+    wait: "seen == '7' and entry(away, 'put y = 7') == 0"
     say:
       en: "{away} returns y = {seen}, even though the entry for that write never reached its log."
       zh_CN: "{away} 应答 y = {seen}，尽管写入它的那个条目从未到过它的日志。"
@@ -63,18 +64,22 @@ steps:
       zh_CN: "让 {b} 落后到只能靠快照才能追上。"
     hints:
       - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. In the “Ring” view, start a node other than {b}.", zh_CN: "三个里要有两个在运行才能写入。在“环形”视图里启动 {b} 以外的节点。"}
+      - {when: "in_touch(b) < 3", en: "{b} is missing writes now. Press C to open the controls, and use “Load” until it is more than 20 entries behind.", zh_CN: "{b} 现在收不到写入了。按 C 打开控制栏，使用“负载”，直到它落后 20 个条目以上。"}
       - {en: "The other nodes keep only the last 10 to 20 entries, so make {b} miss more than 20 writes.", zh_CN: "其他节点只保留最近 10 到 20 个条目，所以要让 {b} 错过 20 次以上的写入。"}
       - {en: "Select {b} and press K to kill it. Then use “Load” in the controls (C) to write lots of keys.", zh_CN: "选中 {b}，按 K 杀死它。然后用控制栏（C）里的“负载”写入很多键。"}
     solution: ["kill {b}", "at {boss} fill more/ 40 3"]
-    wait: "leader != '' and leader != b and first(leader) > last(b) + 1"
+    mistakes:
+      - ["kill {b}", "at {boss} fill more/ 3 3"]
+      - ["at {boss} fill more/ 40 3"]
+    wait: "leader != '' and leader != b and in_touch(b) < 3 and first(leader) > last(b) + 1"
     say:
       en: "{b}’s log ends at index {last(b)}, and {leader} has already discarded the entry that comes next."
       zh_CN: "{b} 的日志停在索引 {last(b)}，而紧接着的那个条目，{leader} 已经丢弃了。"
     show: {picture: "disk", select: "{b}", layers: ["nodes"], accent: "nodes"}
-  - remember: {behind: "last(b)"}
+  - remember: {behind: "last(b)", top: "commit"}
     first: {en: "{b} comes back.", zh_CN: "{b} 回来了。"}
     do: ["heal", "start --node {b}"]
-    wait: "running == 3 and wal_snapshot(b) > behind and calm"
+    wait: "process(b) == 'running' and wal_snapshot(b) > behind and applied(b) >= top"
     say:
       en: "{b} has installed a snapshot in place of the entries it missed, and has caught up with the leader."
       zh_CN: "{b} 安装了一份快照，用它代替错过的条目，追上了领导者。"

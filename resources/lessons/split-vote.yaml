@@ -36,7 +36,7 @@ steps:
       - {en: "No one.", zh_CN: "没有人。", right: "vote(a) == a and vote(b) == b and vote(c) == a and vote(d) == b"}
     # The timers are frozen, so these two nodes campaign only because they are told to.
     do: ["hold '*' timers", "kill {boss}", "campaign {a}", "campaign {b}"]
-    wait: "term(a) == term(b) and vote(a) == a and vote(b) == b and vote(c) == a and vote(d) == b and votes(a) == 2 and votes(b) == 2"
+    wait: "term(a) == term(b) and vote(a) == a and vote(b) == b and vote(c) == a and vote(d) == b and votes(a) == 2 and votes(b) == 2 and roles('leader') == 0"
     hold: timers
     say:
       en: "Each candidate has two votes but needs three. This is a split vote, and the term has no leader."
@@ -51,18 +51,22 @@ steps:
     say:
       en: "Each timer was reset to a random timeout. This time {leader} won a majority and became leader for term {term(leader)}."
       zh_CN: "每个计时器都重新随机设定。这次 {leader} 得到了多数票，成了任期 {term(leader)} 的领导者。"
-  - remember: {one: "leader", two: "follower(1)"}
+  - remember: {one: "leader", two: "follower(1)", three: "follower(2)"}
     task:
-      en: "{running} nodes are up. Stop enough of them to make an election impossible."
-      zh_CN: "现在有 {running} 个节点在运行。停掉几个，让谁也无法当选。"
+      en: "{running} nodes are up. Leave the cluster without a leader, and make it impossible to elect one."
+      zh_CN: "现在有 {running} 个节点在运行。让集群没有领导者，而且再也选不出来。"
     hints:
+      - {when: "in_touch < majority and roles('leader') > 0", en: "No other node can win now, but the cluster still has its old leader. Kill that node too.", zh_CN: "别的节点都无法当选了，但原来的领导者还在。把它也杀死。"}
       - {en: "A candidate needs three votes. How many nodes can you leave running?", zh_CN: "当选要三票。最多可以剩下几个节点？"}
-      - {en: "Leave at most two nodes running. Choose “Kill” for each of the others.", zh_CN: "最多两个：在其余节点的菜单里选择“杀死”。"}
+      - {en: "Choose “Kill” for the leader and for one more node, so that only two are left.", zh_CN: "对领导者和另一个节点选择“杀死”，只留下两个。"}
     solution: ["kill {one}", "kill {two}"]
-    wait: "in_touch < majority"
+    mistakes:
+      - ["kill {one}"]
+      - ["kill {two}", "kill {three}"]
+    wait: "in_touch < majority and roles('leader') == 0"
     say:
-      en: "No candidate can get three votes now, however many terms go by. There will be no leader until enough nodes are back."
-      zh_CN: "当选要三票。现在谁也凑不齐了，换多少个任期都一样，要等足够多的节点回来。"
+      en: "No candidate can get three votes now, however many terms go by. There will be no leader until three nodes can reach each other."
+      zh_CN: "现在谁也凑不齐三票，换多少个任期都一样。要等三个节点能互相联系，才会再有领导者。"
 review:
   - ask: {en: "What makes split votes rare?", zh_CN: "是什么让选票瓜分很少发生？"}
     choices:

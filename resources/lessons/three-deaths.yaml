@@ -7,7 +7,7 @@ minutes: 7
 cluster: {nodes: 5}
 steps:
   - wait: "calm"
-  - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)"}
+  - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     ask: {en: "We kill {a} but only pause {b}. What does {boss} notice?", zh_CN: "{a} 被杀死，{b} 只是被暂停。{boss} 会察觉到什么？"}
     choices:
       - {en: "That {a} is dead and {b} is still alive.", zh_CN: "{a} 宕机了，{b} 还活着。"}
@@ -29,7 +29,8 @@ steps:
       en: "{b} picked up exactly where it left off, unaware that time had passed. That makes a pause the most dangerous failure."
       zh_CN: "{b} 从停下的那一步接着做，还以为时间没有过去：所以暂停是最危险的故障。"
     show: {tab: "node", select: "{b}"}
-  - remember: {steady: "leader", old: "term"}
+  - remember: {steady: "leader", c: "follower(3)"}
+    first: {en: "Now the third kind of failure: we isolate {c} from the network.", zh_CN: "再看第三种故障：让 {c} 断网。"}
     do: ["partition {c}"]
     wait: "role(c) == 'pre-candidate'"
     hold: timers
@@ -37,7 +38,8 @@ steps:
       en: "{c} hears from no one. It can’t tell whether it is isolated or all the others have crashed, so it requests votes."
       zh_CN: "{c} 谁的消息也收不到。它分不清是自己断了网，还是别人都宕机了，于是请求投票。"
     show: {select: "{c}"}
-  - do: ["put x 2", "heal"]
+  - first: {en: "A client writes x = 2, and then we reconnect {c}.", zh_CN: "一个客户端写入 x = 2，然后 {c} 重新连上。"}
+    do: ["at {steady} put x 2", "heal"]
     wait: "running == 5 and calm and entry(c, 'put x = 2') > 0"
     say:
       en: "The isolated node’s process never stopped, so after reconnecting it only needed the entries it had missed."
@@ -47,10 +49,14 @@ steps:
       en: "These failures can happen to a leader too. Try the most dangerous one: pause the leader."
       zh_CN: "这些故障也会发生在领导者身上。试试最危险的一种：暂停领导者。"
     hints:
-      - {when: "in_touch < majority", en: "An election requires three of the five nodes. Bring a node back.", zh_CN: "五个里要有三个在运行才能选举。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "An election requires three of the five nodes. Start or resume a node, or press H to heal the links.", zh_CN: "五个里要有三个在运行才能选举。请启动或继续一个节点，或者按 H 修复链路。"}
+      - {when: "paused + stopped > 0 and leader != ''", en: "That didn’t pause a leader. Click {leader}, which wears the crown, and choose “Pause”.", zh_CN: "还没有领导者被暂停。请点击戴王冠的 {leader}，选择“暂停”。"}
       - {en: "Click the leader and choose “Pause”.", zh_CN: "点击领导者，选择“暂停”。"}
     solution: ["pause {lead}"]
-    wait: "process(lead) == 'paused' and leader != ''"
+    mistakes:
+      - ["kill {lead}"]
+      - ["pause {follower}"]
+    wait: "leader != '' and ((process(n1) == 'paused' and role(n1) == 'leader') or (process(n2) == 'paused' and role(n2) == 'leader') or (process(n3) == 'paused' and role(n3) == 'leader') or (process(n4) == 'paused' and role(n4) == 'leader') or (process(n5) == 'paused' and role(n5) == 'leader'))"
     say:
       en: "{leader} is the new leader. When the paused node resumes, it will think it is still leader until it sees the higher term."
       zh_CN: "现在 {leader} 是领导者。被暂停的那个醒来时仍以为自己是领导者，直到有消息告诉它更高的任期。"

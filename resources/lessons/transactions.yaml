@@ -11,6 +11,7 @@ steps:
     show: {picture: "store", layers: ["chart"]}
   - first: {en: "There are ten tickets left. Alice and Bob both check the count.", zh_CN: "还剩十张票。Alice 和 Bob 都去查看余票。"}
     do: ["put tickets 10", "at {leader} get tickets as alice", "at {leader} get tickets as bob"]
+    wait: "alice == '10' and bob == '10'"
     say:
       en: "They both read {alice}, and each wants to sell one ticket."
       zh_CN: "两人都读到 {alice}，都想卖出一张。"
@@ -20,7 +21,7 @@ steps:
       - {en: "8: both sales count", zh_CN: "8 张，因为卖出了两张", right: "left_over == '8'"}
       - {en: "9: one sale is lost", zh_CN: "9 张，因为漏记了一张", right: "left_over == '9'"}
     do: ["put tickets 9", "put tickets 9", "at {leader} get tickets as left_over"]
-    wait: "calm"
+    wait: "calm and mod_revision(leader, 'tickets') == 4"
     say:
       en: "The count is {left_over}, but two tickets were sold. This is a lost update: Bob’s write at revision 4 overwrote Alice’s at revision 3."
       zh_CN: "卖出了两张，余票却是 {left_over}。这就是丢失更新：Bob 在修订版本（revision）4 的写入，覆盖了 Alice 在修订版本 3 的写入。"
@@ -37,7 +38,7 @@ steps:
       - {en: "It succeeds too.", zh_CN: "也会成功。", right: "his == 1"}
       - {en: "His compare fails, so nothing is written.", zh_CN: "什么也不会写入，因为他的条件不成立。", right: "his == 0"}
     do: ["at {leader} txn tickets=8 if tickets@{then} as hers", "at {leader} txn tickets=8 if tickets@{then} as his"]
-    wait: "calm"
+    wait: "calm and hers == 1"
     say:
       en: "Alice’s transaction succeeds and Bob’s writes nothing. The compare and the write are one atomic step, so nothing can come between them."
       zh_CN: "Alice 的事务（transaction）成功了，Bob 的什么也没写。比较和写入是一个原子操作，中间插不进别的操作。"
@@ -48,7 +49,7 @@ steps:
     wait: "calm"
   - remember: {fresh: "revision"}
     do: ["at {leader} txn tickets=7 bob=1 if tickets@{fresh} as again"]
-    wait: "calm and revision > fresh"
+    wait: "calm and revision > fresh and again == 1 and mod_revision(leader, 'bob') == mod_revision(leader, 'tickets')"
     say:
       en: "Bob read {seen} at revision {fresh}, so this time his compare succeeds. One transaction writes both tickets = 7 and his receipt."
       zh_CN: "Bob 在修订版本 {fresh} 读到 {seen}，所以这次比较成功了。一个事务同时写入了 tickets = 7 和他的收据。"
@@ -61,6 +62,9 @@ steps:
       - {en: "The store has changed, but tickets isn’t 6 yet. Select tickets and change its value to 6.", zh_CN: "存储有了变更，但 tickets 还不是 6。请选中 tickets，把它的值改为 6。", when: "revision > mark"}
       - {en: "Select tickets, change its value to 6 and save it.", zh_CN: "选中 tickets，把它的值改为 6，然后保存。"}
     solution: ["put tickets 6"]
+    mistakes:
+      - ["put tickets 5"]
+      - ["put bob 6"]
     wait: "calm and value(leader, 'tickets') == '6'"
     say:
       en: "The count is now 6. A transaction that still expects revision {mark} would write nothing."

@@ -19,14 +19,14 @@ steps:
       - {en: "No, {boss} simply appoints it.", zh_CN: "不需要：{boss} 直接指定。", right: "leader == next and term == old"}
       - {en: "Yes, but {next} starts it without waiting for a timeout.", zh_CN: "需要：{next} 请求投票，只是不用等超时。", right: "leader == next and term > old"}
     do: ["transfer {next}"]
-    wait: "leader == next and calm"
+    wait: "leader == next and calm and term > old"
     say:
       en: "{boss} told {next} to campaign immediately. The term went from {old} to {term}, which shows that {next} was elected."
       zh_CN: "{boss} 让 {next} 立即竞选。任期原来是 {old}，现在是 {term}：{next} 是选出来的。"
     term: {en: "campaign", zh_CN: "竞选"}
   - first: {en: "We pause {boss} for its upgrade, and a client writes x = 2.", zh_CN: "{boss} 停下来升级，一个客户端写入 x = 2。"}
     do: ["pause {boss}", "at {next} put x 2"]
-    wait: "commit(next) >= entry(next, 'put x = 2')"
+    wait: "process(boss) == 'paused' and disks_with('put x = 2') == 2 and commit(next) >= entry(next, 'put x = 2')"
     say:
       en: "Writes continue without interruption while {boss} is offline."
       zh_CN: "{boss} 现在可以休息了：写入没有停顿。"
@@ -35,7 +35,7 @@ steps:
       - {en: "Yes, it is still a member.", zh_CN: "能，它是成员。", right: "leader == boss"}
       - {en: "No, the successor must be caught up and responding.", zh_CN: "不能：继任者必须有完整的日志，并且能应答。", right: "leader != boss"}
     do: [{refused: "transfer {boss}"}]
-    wait: "leader != ''"
+    wait: "leader == next"
     say:
       en: "The transfer failed because the successor never responded. After one election timeout, the leader cancels it and stays in charge."
       zh_CN: "移交没有成功：继任者没有回音。等满一个选举超时，领导者就取消移交，继续领导。"
@@ -44,8 +44,12 @@ steps:
       zh_CN: "唤醒 {boss}，不杀死任何节点，让它重新当上领导者。"
     hints:
       - {when: "stopped > 0", en: "A node has been killed. Choose “Start” from its menu, then continue.", zh_CN: "有节点被杀死了：在它的菜单里选择“启动”，再继续。"}
+      - {when: "process(boss) == 'running' and leader != boss", en: "{boss} is back as a follower. Now choose “Transfer leadership” from its menu.", zh_CN: "{boss} 回来了，现在是跟随者。接着在它的菜单里选择“把领导权移交给它”。"}
       - {en: "In {boss}’s menu, choose “Resume” and then “Transfer leadership”.", zh_CN: "先“继续”，再“把领导权移交给它”，都在 {boss} 的菜单里。"}
     solution: ["resume {boss}", "transfer {boss}"]
+    mistakes:
+      - ["resume {boss}", {until: "running == 3 and calm"}]
+      - ["kill {next}", "resume {boss}"]
     wait: "leader == boss and calm and stopped == 0"
     say:
       en: "{boss} is the leader again. This is how a rolling upgrade of etcd works, one node at a time."

@@ -1,5 +1,5 @@
 place: 7.1
-title: {en: "Two leaders in one term", zh_CN: "一个任期，两个领导者"}
+title: {en: "Voting twice in one term", zh_CN: "一个任期投两次票"}
 about:
   en: "What if nodes could vote twice? See why Raft allows only one vote per term."
   zh_CN: "节点可以投两次票会怎样？“每个任期一票”这条规则有什么用？"

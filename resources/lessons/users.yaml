@@ -18,6 +18,7 @@ steps:
       en: "The student role can read keys that start with notes/. We grant it to the user ada, who has a password."
       zh_CN: "角色 student 可以读取以 notes/ 开头的键。用户 ada 有一个密码，并拥有这个角色。"
     term: {en: "role", zh_CN: "角色"}
+    show: {tab: "security"}
   - ask: {en: "A client reads exam/1 without logging in. What does it get?", zh_CN: "一个客户端不报用户名，就来读 exam/1。它会得到什么？"}
     choices:
       - {en: "Nothing. Only the teacher can read it.", zh_CN: "什么也得不到：只有老师可以读。", right: "seen == ''"}
@@ -47,16 +48,22 @@ steps:
       zh_CN: "不报用户名，就什么也读不到了；ada 也不能写入：她的角色只能读。"
   - remember: {before: "revision"}
     task:
-      en: "Write a key under notes/ as a user who has permission."
-      zh_CN: "以有权限的人的身份，写一个以 notes/ 开头的键。"
+      en: "Copy the etcdctl command from the “Node” tab into a terminal, and write a key under notes/ as a user who has permission."
+      zh_CN: "把“节点”标签页里的 etcdctl 命令复制到终端，以有权限的用户身份写一个以 notes/ 开头的键。"
     hints:
-      - {en: "Copy the etcdctl command from the “Node” tab into a terminal, and add --user root:chalk.", zh_CN: "“节点”标签页里有 etcdctl 命令，可以复制到终端。给它加上 --user root:chalk。"}
+      - {when: "revision > before", en: "The store changed, but nothing was written under notes/. Try put notes/2 hello.", zh_CN: "存储变了，但 notes/ 下没有写入。试试 put notes/2 hello。"}
+      - {en: "Add --user root:chalk to the command, followed by put notes/2 hello.", zh_CN: "给命令加上 --user root:chalk，后面再写 put notes/2 hello。"}
       - {en: "Or give ada write access: etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix", zh_CN: "或者让 ada 可以写：etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix"}
     solution: ["at n1 role student readwrite notes/* --user root:chalk", "at n1 put notes/2 mine --user ada:pen"]
-    wait: "revision > before"
+    mistakes:
+      - [{refused: "at n1 put notes/2 mine --user ada:pen"}]
+      - ["at n1 put exam/2 mine --user root:chalk"]
+      - ["at n1 role student readwrite notes/* --user root:chalk"]
+    wait: "last_put(n1, 'notes/*') > before"
     say:
       en: "The store is at revision {revision}. Permissions live in the store too, and go through consensus like any other change."
       zh_CN: "现在是修订版本（revision）{revision}。权限也保存在存储里：改权限和写键一样，要先达成一致。"
+    show: {tab: "node", select: "n1"}
 review:
   - ask: {en: "ada is granted a second role, which can read exam/. What can she read now?", zh_CN: "ada 又得到一个可以读 exam/ 的角色。这时她能读什么？"}
     choices:

@@ -11,6 +11,7 @@ steps:
   - wait: "calm"
   - first: {en: "We start with one node, a process on this machine. A client writes x = 8.", zh_CN: "先从一个节点开始，它是本机上的一个进程。一个客户端写入 x = 8。"}
     do: ["put x 8"]
+    wait: "disks_with('put x = 8') == 1"
     say:
       en: "Node n1 stores x = 8. The programs that read and write its data are called clients."
       zh_CN: "节点 n1 保存着 x = 8。读写它的程序叫做客户端。"
@@ -30,12 +31,13 @@ steps:
     do: ["start --node n1"]
     wait: "process(n1) == 'running' and calm"
   - do: ["at n1 get x as seen"]
+    wait: "seen == '8'"
     say:
       en: "x is {seen}. The value was safe on disk, but no one could read it while n1 was down."
       zh_CN: "x 是 {seen}：磁盘保住了它，但 n1 宕机期间，谁也读不到它。"
   - first: {en: "A second node joins, with its own disk.", zh_CN: "第二个节点加入，它有自己的磁盘。"}
     do: ["add"]
-    wait: "members == 2 and running == 2 and calm"
+    wait: "members == 2 and running == 2 and calm and logs_with('put x = 8') == 2"
     say:
       en: "{newest} has copied all the data, so the value is now in two places. Each copy is called a replica."
       zh_CN: "{newest} 复制了全部内容：现在这个值存了两份，每一份叫做一个副本。"
@@ -67,7 +69,7 @@ steps:
       - {en: "Yes, two out of three is enough.", zh_CN: "能：三个里有两个同意就行。", right: "leader != '' and process(third) == 'stopped'"}
       - {en: "No, they stop accepting writes, as n1 did.", zh_CN: "不能，和刚才一样。", right: "leader == ''"}
     do: ["kill {third}", "put x 9"]
-    wait: "process(third) == 'stopped' and leader != '' and calm"
+    wait: "process(third) == 'stopped' and leader != '' and calm and disks_with('put x = 9') == 2"
     say:
       en: "The write x = 9 succeeds. Two of the three nodes have it, so any majority includes a node that does. This is consensus."
       zh_CN: "x = 9 写入成功：三个里有两个存下了它，而任意两个节点里，至少有一个有它。这就是共识。"
@@ -77,9 +79,13 @@ steps:
       zh_CN: "让 {third} 回来：点击它，选择“启动”。"
     hints:
       - {when: "stopped > 1", en: "One node out of three is not a majority. Start all the crossed-out nodes.", zh_CN: "三个里只剩一个，不是多数派。把画着叉的都启动。"}
+      - {when: "paused > 0 or in_touch < running", en: "The nodes must be able to talk to each other. Choose “Resume” for a paused node, and press H to heal the links.", zh_CN: "节点之间要能互相联系。对暂停的节点选择“继续”，再按 H 修复链路。"}
       - {en: "The stopped node is the one that’s crossed out.", zh_CN: "停止的节点画着叉。"}
     solution: ["start --node {third}"]
-    wait: "running == 3 and calm"
+    mistakes:
+      - ["restart {second}"]
+      - ["kill n1", "kill {second}", "start --node {third}"]
+    wait: "process(third) == 'running' and entry(third, 'put x = 9') > 0 and calm"
     say:
       en: "{third} got x = 9 from the other nodes. No one had to copy it over by hand."
       zh_CN: "{third} 从其他节点那里得知了 x = 9：不需要有人手工告诉它。"

@@ -51,7 +51,7 @@ steps:
       - {en: "Nothing, because their memory is gone.", zh_CN: "什么也不剩，因为内存没有了。", right: "disks_with('put a = 1') == 0"}
       - {en: "Every acknowledged write.", zh_CN: "所有得到过应答的写入。", right: "disks_with('put a = 1') > 0"}
     do: ["kill n1", "kill n2", "kill n3"]
-    wait: "stopped == 3"
+    wait: "stopped == 3 and disks_with('put x = 5') == 3 and disks_with('put a = 1') == 3"
     say:
       en: "kill -9 has ended all three processes, and everything they held in memory is gone. Both writes are still in all three WALs."
       zh_CN: "kill -9 结束了三个进程，它们内存里的一切也随之消失。但两次写入都还在三份 WAL 里。"
@@ -62,7 +62,7 @@ steps:
     show: {select: "{boss}", layers: ["tape", "stores"], accent: "stores"}
   - first: {en: "We restart only {boss}, so it can’t get any help from the other nodes.", zh_CN: "我们只重启 {boss}，这样它得不到其他节点的任何帮助。"}
     do: ["start --node {boss}"]
-    wait: "replayed(boss) > 0 and saved(boss) >= entry(boss, 'put x = 5')"
+    wait: "replayed(boss) > 0 and saved(boss) >= entry(boss, 'put x = 5') and applied(boss) < entry(boss, 'put a = 1')"
     say:
       en: "{boss} skipped the entries up to {base}, its old consistent index, and replayed x = 5: it read the entry from the WAL and applied it again."
       zh_CN: "{boss} 跳过了原来的一致性索引 {base} 及之前的条目，然后重放了 x = 5：从 WAL 读出这个条目，再应用一次。"
@@ -122,11 +122,14 @@ steps:
       en: "Press C to open the controls, and write k = 9. Then look for your key and value among the bytes of the new record."
       zh_CN: "按 C 打开控制栏，写入 k = 9。然后在新记录的字节里找出你的键和值。"
     hints:
-      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Bring a node back.", zh_CN: "三个里要有两个在运行才能写入。让一个节点回来。"}
+      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node in the “Ring” view, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请在“环形”视图里启动或继续一个节点，或者按 H 修复链路。"}
       - {when: "revision > last_one and logs_with('put k = 9') == 0", en: "That was a different write. Use the key k and the value 9.", zh_CN: "刚才写入的不是它。键要填 k，值要填 9。"}
       - {en: "In the controls, enter the key k and the value 9, and click “Put”.", zh_CN: "在控制栏里输入键 k 和值 9，然后点击“写入”。"}
     solution: ["put k 9"]
-    wait: "leader != '' and entry(leader, 'put k = 9') > 0 and calm"
+    mistakes:
+      - ["put k 8"]
+      - ["put x 9"]
+    wait: "leader != '' and value(leader, 'k') == '9' and calm"
     say:
       en: "0x6b is the key k, and 0x39 is the value 9. Nothing in the record says “committed”, because it was written before the entry was committed."
       zh_CN: "0x6b 是键 k，0x39 是值 9。记录里没有“已提交”的标记，因为写下它的时候，条目还没有提交。"

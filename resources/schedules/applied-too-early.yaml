@@ -1,4 +1,4 @@
-title: {en: "Applied too early", zh_CN: "应用得太早"}
+title: {en: "What if a node applies entries right away?", zh_CN: "条目一到就应用，会怎样？"}
 about:
   en: "n1 applies x = 1 as soon as it appends the entry to its log, but the next leader has a different entry at that index."
   zh_CN: "x = 1 刚进入自己的日志，n1 就应用了它。下一个领导者在同一位置上是别的条目。"

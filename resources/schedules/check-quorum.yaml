@@ -1,4 +1,4 @@
-title: {en: "A leader without followers", zh_CN: "没有跟随者的领导者"}
+title: {en: "What if a leader never checks its quorum?", zh_CN: "领导者从不检查多数派，会怎样？"}
 about:
   en: "n1 hasn’t heard from its followers in a long time, but it still accepts writes that it can’t commit."
   zh_CN: "很久没有节点应答 n1 了。它仍然接受写入，却无法提交。"

@@ -1,4 +1,4 @@
-title: {en: "A learner counts toward the quorum", zh_CN: "靠学习者凑成的多数派"}
+title: {en: "What if learners count toward the quorum?", zh_CN: "学习者也计入多数派，会怎样？"}
 about:
   en: "n1 commits x = 1 because a learner has it. But learners can’t vote, so n2 is elected without the entry."
   zh_CN: "一个学习者存了 x = 1，n1 就提交了它。可学习者没有投票权：n2 没有它也照样当选。"

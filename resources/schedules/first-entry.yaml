@@ -1,4 +1,4 @@
-title: {en: "A write that stays uncommitted", zh_CN: "迟迟不能提交的写入"}
+title: {en: "What if a new leader skips its empty entry?", zh_CN: "新领导者不写空条目，会怎样？"}
 about:
   en: "Both running nodes have x = 1, but it is from an earlier term, so it stays uncommitted until the next write."
   zh_CN: "运行中的两个节点都有 x = 1，但它属于旧任期。没有新的写入，它就一直不能提交。"

@@ -1,4 +1,4 @@
-title: {en: "A forgotten vote", zh_CN: "忘掉的一票"}
+title: {en: "What if votes aren’t saved to disk?", zh_CN: "选票不写进磁盘，会怎样？"}
 about:
   en: "n3 votes, restarts, and votes again in the same term, because it never saved its vote to disk."
   zh_CN: "n3 投了票，重新启动后又投了一次，因为那一票没有写进磁盘。"

@@ -1,4 +1,4 @@
-title: {en: "A late message deletes a write", zh_CN: "迟到的消息删掉了写入"}
+title: {en: "What if followers always truncate?", zh_CN: "跟随者总是截断日志，会怎样？"}
 about:
   en: "A delayed AppendEntries makes n2 truncate x = 2 from its log. x = 2 was committed, but the new leader no longer has it."
   zh_CN: "一条旧的 AppendEntries 迟到，把 n2 日志里的 x = 2 截掉了。x = 2 已经提交，新领导者却没有它。"

@@ -1,4 +1,4 @@
-title: {en: "A leader that won’t step down", zh_CN: "不肯下台的领导者"}
+title: {en: "What if a leader never steps down?", zh_CN: "领导者从不下台，会怎样？"}
 about:
   en: "n1 adopts a higher term but doesn’t step down, even though n2 won the election for that term."
   zh_CN: "n1 得知有更高的任期，就在那个任期里继续领导，而 n2 才是那里选出来的。"

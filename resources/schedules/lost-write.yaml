@@ -1,4 +1,4 @@
-title: {en: "Losing an acknowledged write", zh_CN: "已应答的写入不见了"}
+title: {en: "What if nodes don’t wait for fsync?", zh_CN: "节点不等 fsync，会怎样？"}
 about:
   en: "n2 acknowledges x = 1 before it is on disk. The client is told that the write succeeded, and then n2 loses power."
   zh_CN: "n2 的磁盘还没有存下 x = 1，它就应答了。客户端得知写入成功，随后 n2 断电。"

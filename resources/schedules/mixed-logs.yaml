@@ -1,4 +1,4 @@
-title: {en: "Two logs that don’t match", zh_CN: "对不上的两份日志"}
+title: {en: "What if followers skip the consistency check?", zh_CN: "跟随者不检查前一个条目，会怎样？"}
 about:
   en: "n1 appends the new leader’s entries without checking the preceding entry, which the leader never had."
   zh_CN: "n1 不检查前一个条目就追加了新领导者的条目，而领导者从未有过那个条目。"

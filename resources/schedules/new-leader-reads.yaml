@@ -1,4 +1,4 @@
-title: {en: "A new leader serves reads too soon", zh_CN: "新领导者读得太早"}
+title: {en: "What if a new leader serves reads right away?", zh_CN: "新领导者立刻应答读请求，会怎样？"}
 about:
   en: "n2 has x = 1 in its log but doesn’t know yet that it is committed. As the new leader, it serves a read that misses the write."
   zh_CN: "n2 的日志里有 x = 1，但还不知道它已提交。n2 刚成为领导者就应答，结果没有 x = 1。"

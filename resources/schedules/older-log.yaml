@@ -1,4 +1,4 @@
-title: {en: "A leader with a missing write", zh_CN: "缺少一次写入的领导者"}
+title: {en: "What if votes ignore the candidate’s log?", zh_CN: "投票时不看候选人的日志，会怎样？"}
 about:
   en: "x = 1 is committed on n1 and n2, but n2 still votes for n3, which doesn’t have that entry."
   zh_CN: "x = 1 已在 n1 和 n2 上提交。n3 没有它，n2 却照样投给 n3。"

@@ -1,4 +1,4 @@
-title: {en: "One node deposes a healthy leader", zh_CN: "一个节点赶走了健康的领导者"}
+title: {en: "What if there is no PreVote?", zh_CN: "没有 PreVote，会怎样？"}
 about:
   en: "n3 can’t win, but its higher term forces n1 to step down. x = 1 has to wait for a new election."
   zh_CN: "n3 当选不了，但它的任期更高，n1 只好下台。x = 1 要等下一次选举。"

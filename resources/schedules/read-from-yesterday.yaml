@@ -1,4 +1,4 @@
-title: {en: "Reading from a stale leader", zh_CN: "从过时的领导者读取"}
+title: {en: "What if a leader serves reads on its own?", zh_CN: "领导者独自应答读请求，会怎样？"}
 about:
   en: "n2 is the new leader and has written x = 1. n1 doesn’t know this and serves a read from its stale data."
   zh_CN: "n2 已是领导者，并写入了 x = 1。n1 还不知道，就用自己手里的旧数据应答。"

@@ -1,4 +1,4 @@
-title: {en: "Two leaders in one term", zh_CN: "一个任期，两个领导者"}
+title: {en: "What if a node can vote twice?", zh_CN: "节点可以投两次票，会怎样？"}
 about:
   en: "n3 votes for both n1 and n2 in the same term, so each has a majority."
   zh_CN: "n3 在同一个任期里既投给 n1，又投给 n2：两个都有了多数票。"

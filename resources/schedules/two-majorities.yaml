@@ -1,4 +1,4 @@
-title: {en: "Two majorities that don’t overlap", zh_CN: "互不相交的两个多数派"}
+title: {en: "What if only the new voters count?", zh_CN: "只按新的投票成员计票，会怎样？"}
 about:
   en: "n1 commits an entry as the only voter in the new configuration. n2 and n3 still use the old one and elect a leader that lacks the entry."
   zh_CN: "n1 作为唯一的新投票成员提交了条目。n2 和 n3 仍按原来的三个计票，选出了缺少该条目的领导者。"

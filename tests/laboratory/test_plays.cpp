@@ -136,7 +136,7 @@ private:
         {"applied-too-early", {1, "n1 now has x = 1 in its log"}},
         {"check-quorum", {2, "n1 steps down"}},
         {"counted-learners", {3, "n1 follows the rule"}},
-        {"figure-8", {12, "n1 follows the rule"}},
+        {"figure-8", {16, "n1 follows the rule"}},
         {"first-entry", {7, "n2 wins a majority"}},
         {"forgotten-vote", {7, "n3 rejects n2"}},
         {"late-append", {7, "n2 leaves its log unchanged"}},

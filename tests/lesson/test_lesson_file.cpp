@@ -276,7 +276,7 @@ private slots:
         QVERIFY2(all.ok(), all ? "" : all.error().text.c_str());
         QVERIFY(all->size() >= 8);
         std::set<std::string> labels;
-        QCOMPARE(findLesson("opener")->steps.size(), std::size_t{12});
+        QCOMPARE(findLesson("opener")->steps.size(), std::size_t{15});
         for (const Lesson& lesson : *all) {
             if (lesson.looks == "sheet") continue;  // it is shown before the course
             const char* const name = lesson.name.c_str();
