@@ -55,6 +55,8 @@ public:
         ClusterSetup setup(*m_cluster, m_memberControl, m_subscriber, m_schedule, m_options);
         if (auto begun = setup.begin([this](const Subscriber::Events& events) { follow(events, nullptr); }); !begun)
             return begun;
+        // Nodes without a rule may already violate it during the setup, which is not shown.
+        if (m_safety.broken()) m_safety.restartAt(m_state);
         m_sinceNs = m_clock.monotonicNow();
         return {};
     }

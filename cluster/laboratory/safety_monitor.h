@@ -18,6 +18,11 @@ public:
                             (sent != nullptr && sent->message.kind == observe::MessageKind::voteGranted);
         if (!isVote) m_consequences.add(event);
     }
+    // Forgets a violation and continues from this state.
+    void restartAt(const observe::ClusterState& state) {
+        m_all.beginAt(state);
+        m_consequences.beginAt(state);
+    }
     const observe::MaybeViolation& broken() const {
         return m_consequences.violation() ? m_consequences.violation() : m_all.violation();
     }

@@ -134,8 +134,8 @@ Said describe(const observe::ConfigurationChanged& change, const std::string& se
 Said describe(const observe::ProcessChanged& change, const std::string& self, const ClusterState&, const Event&) {
     if (change.state == observe::ProcessState::running)
         return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} starts with only the data on its disk"), {self}}}};
-    if (change.state != observe::ProcessState::stopped || change.text.empty()) return std::nullopt;
-    if (change.signal == SIGKILL)
+    if (change.state != observe::ProcessState::stopped) return std::nullopt;
+    if (change.text.empty() || change.signal == SIGKILL)  // a requested kill has no reason text
         return {{kEntry, {RAFTARIUM_TEXT("Schedule", "{0} loses everything it held in memory"), {self}}}};
     return {{kDeath, {RAFTARIUM_TEXT("Schedule", "{0} finds an inconsistency in its own log and exits"), {self}}}};
 }

@@ -63,7 +63,7 @@ steps:
       zh_CN: "{d} 的最后一个条目比 {b} 和 {c} 的都新，所以它们投票给 {d}。x = old 被它的日志覆盖了。"
     show: {picture: "logs"}
   - task:
-      en: "{boss} and {a} still have x = old. Bring them both back with “Actions ▾” in the “Node” tab, and watch their logs."
+      en: "{boss} and {a} still have x = old. In the “Node” tab, use “Actions ▾” to bring them both back, and watch their logs."
       zh_CN: "{boss} 和 {a} 还有 x = old。用“节点”标签页里的“操作 ▾”让它们都回来，看看它们的日志。"
     hints:
       - {when: "in_touch < majority", en: "The cluster needs three of its five nodes to make progress. Bring back the ones that are down.", zh_CN: "五个里要有三个在运行才能继续。让缺席的节点回来。"}

@@ -62,7 +62,7 @@ steps:
     show: {tab: "rules"}
   - remember: {last_leader: "leader", heir: "follower"}
     task:
-      en: "Use “Actions ▾” in the “Node” tab to make another node the leader. Watch the logs for its empty entry."
+      en: "In the “Node” tab, use “Actions ▾” to make another node the leader. Watch the logs for its empty entry."
       zh_CN: "用“节点”标签页里的“操作 ▾”让另一个节点当上领导者，并在日志里留意它的空条目。"
     hints:
       - {when: "in_touch < majority", en: "An election requires three of the five nodes. Start or resume a node, or press H to heal the links.", zh_CN: "五个里要有三个才能选出领导者。请启动或继续一个节点，或者按 H 修复链路。"}

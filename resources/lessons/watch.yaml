@@ -134,17 +134,17 @@ steps:
       zh_CN: "条目提交并应用之后，n2 才发出事件。监听的客户端绝不会看到未提交的写入。"
   # The Watches tab connects to the first node that is up.
   - do: ["at n2 cancel nearby", "pace etcd"]
-    wait: "calm and watching == 0"
+    wait: "calm and watching('*') == 0"
     show: {picture: ring}
   - remember: {mark: "revision"}
     task:
       en: "Create your own watch in the “Watches” tab, then change a key that it covers."
       zh_CN: "在“监听”标签页中自己创建一个监听，然后修改它监听的键。"
     hints:
-      - when: "watching > 0 and revision > mark"
+      - when: "watching('*') > 0 and revision > mark"
         en: "Your watcher hasn’t seen a change yet. It only reports later writes to the keys that it covers, so write one of those."
         zh_CN: "你的 watcher 还没有收到变更。它只报告此后对所监听的键的写入，请写入其中一个键。"
-      - when: "watching > 0"
+      - when: "watching('*') > 0"
         en: "Your watcher is waiting for a change. Press C to open the controls, and write a key that it covers."
         zh_CN: "你的 watcher 正在等待变更。按 C 打开控制栏，写入一个它监听的键。"
       - {en: "Enter a key or prefix in the tab’s text field, then choose “Watch”.", zh_CN: "在标签页的输入框中输入一个键或前缀，然后选择“监听”。"}

@@ -17,4 +17,7 @@ steps:
   - dies: n3
   - starts: n3
   - arrives: vote request from n2 to n3
+    say:
+      en: "n3 has forgotten that it voted for n1, and votes for n2. The check fails now, because that is n3’s second vote in this term."
+      zh_CN: "n3 忘了自己投给过 n1，又投给 n2。安全检查此刻就失败了：这是 n3 在这个任期的第二票。"
   - arrives: vote from n3 to n2

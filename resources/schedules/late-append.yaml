@@ -20,6 +20,9 @@ steps:
     nth: 2
   - arrives: acknowledgement from n2 to n1
   - arrives: append from n1 to n2
+    say:
+      en: "The delayed message holds only x = 1, so n2 removes x = 2. The check fails now, because x = 2 is committed but only n1 still has it."
+      zh_CN: "迟到的消息里只有 x = 1，n2 于是截掉了 x = 2。安全检查此刻就失败了：x = 2 已经提交，却只剩 n1 有它。"
   - timer: n2
   - arrives: vote request from n2 to n3
   - arrives: vote from n3 to n2

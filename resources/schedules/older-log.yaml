@@ -16,4 +16,7 @@ steps:
   - arrives: acknowledgement from n2 to n1
   - timer: n3
   - arrives: vote request from n3 to n2
+    say:
+      en: "n2 has x = 1, but votes for n3, which doesn’t. The check fails now, because this vote is all that n3 needs to win."
+      zh_CN: "n2 有 x = 1，却投给了没有它的 n3。安全检查此刻就失败了：有了这一票，n3 就能当选。"
   - arrives: vote from n2 to n3

@@ -15,4 +15,7 @@ steps:
   - arrives: vote request from n1 to n3
   - arrives: vote from n3 to n1
   - arrives: vote request from n2 to n3
+    say:
+      en: "n3 has already voted for n1, and now votes for n2 too. The check fails now, because that is n3’s second vote in this term."
+      zh_CN: "n3 已经投给了 n1，现在又投给 n2。安全检查此刻就失败了：这是 n3 在这个任期的第二票。"
   - arrives: vote from n3 to n2

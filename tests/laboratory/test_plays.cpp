@@ -47,6 +47,12 @@ private slots:
                 QVERIFY2(step.happened, (std::to_string(step.step + 1) + ": " + step.said.english()).c_str());
             QCOMPARE(without.broken.has_value(), one.breaks.has_value());
             if (one.breaks) QCOMPARE(static_cast<int>(without.broken->property), static_cast<int>(*one.breaks));
+            const auto red = std::ranges::find_if(without.steps, [](const auto& step) { return !!step.broken; });
+            if (red != without.steps.end()) {
+                QCOMPARE(laboratory::stepOf(red->broken->later, without.steps), red->step + 1);
+                QVERIFY2(red + 1 == without.steps.end() || !one.steps[red->step].say.empty(),
+                         "a check that fails before the last step needs a caption that says why");
+            }
             const auto with = play(one, true);
             if (QTest::currentTestFailed()) return;
             QVERIFY2(!with.broken, with.broken ? with.broken->rule.english().c_str() : "");
