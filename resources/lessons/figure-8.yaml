@@ -16,20 +16,20 @@ steps:
     first:
       en: "We partition and pause {b}, {c} and {d}. Then a client writes x = old, followed by two large values."
       zh_CN: "{b}、{c} 和 {d} 被隔开，并且暂停。然后一个客户端写入 x = old，再写两个很大的值。"
-    do: ["hold '*' timers", "partition {boss},{a} {b},{c},{d}", "pause {b}", "pause {c}", "pause {d}", {background: "at {boss} put x old"}, {until: "entry(a, 'put x = old') > 0"}, {background: "at {boss} fill large/ 2 1000000"}]
+    do: ["hold '*' timers", "partition {boss},{a} {b},{c},{d}", "hold {b} {d}", "hold {c} {d}", {until: "in_touch(d) == 1"}, "pause {b}", "pause {c}", "pause {d}", {background: "at {boss} put x old"}, {until: "entry(a, 'put x = old') > 0"}, {background: "at {boss} fill large/ 2 1000000"}]
     wait: "durable(boss) >= entry(boss, 'put x = old') and durable(a) >= entry(a, 'put x = old') and entry(a, 'put x = old') > 0 and last(a) > entry(a, 'put x = old') + 1"
     hold: timers
     say:
       en: "{boss} and {a} have x = old on disk. That’s two nodes out of five."
       zh_CN: "x = old 写进了 {boss} 和 {a} 的磁盘：五块里的两块。"
     show: {picture: "logs", entry: "entry(boss, 'put x = old')"}
-  # Hold the votes for {d} until its outgoing messages are held too, so that it crashes before replicating its first
-  # entry.
+  # The votes for {d} have been held since the last step. They are released once its outgoing messages are held, so
+  # that it crashes before replicating its first entry.
   - ask: {en: "{boss} crashes, and {b}, {c} and {d} resume without x = old. Can one of them be elected?", zh_CN: "{boss} 宕机了。{b}、{c} 和 {d} 醒来，它们没有 x = old。其中一个能当选吗？"}
     choices:
       - {en: "Yes, three out of five is a majority.", zh_CN: "能：五个里有三个就是多数派。", right: "termat(d, last(d)) > termat(boss, last(boss))"}
       - {en: "No, they lack an entry that {a} has.", zh_CN: "不能：它们缺一个 {a} 有的条目。", right: "termat(d, last(d)) <= termat(boss, last(boss))"}
-    do: ["pause {a}", "kill {boss}", "resume {b}", "resume {c}", "resume {d}", "hold {b} {d}", "hold {c} {d}", "campaign {d}", {until: "vote(b) == d and vote(c) == d"}, "hold {d} {b}", "hold {d} {c}", "hold {b} {d} --off", "hold {c} {d} --off", {until: "role(d) == 'leader' and termat(d, last(d)) == term(d) and durable(d) >= last(d)"}, "kill {d}", "pause {b}", "pause {c}"]
+    do: ["pause {a}", "kill {boss}", "resume {b}", "resume {c}", "resume {d}", {until: "running == 3"}, "campaign {d}", {until: "vote(b) == d and vote(c) == d"}, "hold {d} {b}", "hold {d} {c}", "hold {b} {d} --off", "hold {c} {d} --off", {until: "role(d) == 'leader' and termat(d, last(d)) == term(d) and durable(d) >= last(d)"}, "kill {d}", "pause {b}", "pause {c}"]
     wait: "process(d) == 'stopped' and paused == 3 and termat(d, last(d)) > termat(b, last(b)) and termat(d, last(d)) > termat(c, last(c))"
     hold: timers
     say:

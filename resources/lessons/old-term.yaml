@@ -14,7 +14,7 @@ steps:
       zh_CN: "网络分区把 {boss} 和 {a} 与其他节点隔开。在它们这一边，一个客户端写入 x = old。"
     do: ["hold '*' timers", "partition {boss},{a} {b},{c},{d}", {background: "at {boss} put x old"}]
     hold: timers
-    wait: "disks_with('put x = old') == 2 and commit(boss) < entry(boss, 'put x = old')"
+    wait: "role(boss) == 'leader' and disks_with('put x = old') == 2 and commit(boss) < entry(boss, 'put x = old')"
     say:
       en: "{boss} and {a} both have x = old on disk, but two nodes out of five can’t commit anything."
       zh_CN: "x = old 写进了 {boss} 和 {a} 的磁盘。但五个里只有两个，什么也提交不了。"

@@ -93,5 +93,5 @@ steps:
   - do: ["at {leader} get x as seen"]
     wait: "seen == '8' and calm"
     say:
-      en: "The client reads x and still gets 8. Once a majority has stored a value, it survives a crash. That’s Raft."
-      zh_CN: "客户端读 x，得到的仍然是 8。多数派存下的值，不会因为一台服务器宕机而丢失：这就是 Raft。"
+      en: "x is still 8. Once a majority has stored a value, it survives a crash. That’s Raft."
+      zh_CN: "x 仍然是 8。多数派存下的值，不会因为一台服务器宕机而丢失：这就是 Raft。"

@@ -13,16 +13,16 @@ steps:
     wait: "calm"
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     first: {en: "We pause {a} and {b}. Then Alice writes x = 1.", zh_CN: "{a} 和 {b} 被暂停。然后 Alice 写入 x = 1。"}
-    do: ["pause {a}", "pause {b}", {background: "at {boss} put x 1"}]
+    do: ["pause {a}", "pause {b}", {refused: "at {boss} put x 1"}]
     wait: "entry(boss, 'put x = 1') > 0 and durable(boss) >= entry(boss, 'put x = 1') and paused == 2"
     say:
-      en: "x = 1 is on only one of three disks, so {boss} can’t acknowledge it. After a few seconds, Alice gets “request timed out”."
-      zh_CN: "三块磁盘里只有一块存下了 x = 1，{boss} 不能答复“已写入”。过几秒，它告诉 Alice：request timed out。"
-  - ask: {en: "Alice’s write times out. After that, {a} and {b} resume. What is x?", zh_CN: "Alice 的写入超时了。之后 {a} 和 {b} 醒来。x 是多少？"}
+      en: "x = 1 is on only one of three disks, so {boss} can’t acknowledge it. Alice gives up after a few seconds, with a timeout."
+      zh_CN: "三块磁盘里只有一块存下了 x = 1，{boss} 不能答复“已写入”。几秒后 Alice 等到超时，放弃了。"
+  - ask: {en: "Alice’s write has timed out. Now {a} and {b} resume. What is x?", zh_CN: "Alice 的写入超时了。现在 {a} 和 {b} 醒来。x 是多少？"}
     choices:
       - {en: "0, because her write failed.", zh_CN: "0：她的写入失败了。", right: "seen == '0'"}
       - {en: "1, because it went through after all.", zh_CN: "1：最后还是写进去了。", right: "seen == '1'"}
-    do: [{until: "waiting == 0"}, "resume {a}", "resume {b}", {until: "calm"}, "at {boss} get x as seen"]
+    do: ["resume {a}", "resume {b}", {until: "calm"}, "at {boss} get x as seen"]
     wait: "seen == '1'"
     say:
       en: "x is {seen}. A timeout doesn’t tell you whether a write succeeded. The entry stayed in the log and was committed later."
