@@ -19,14 +19,24 @@ Card {
     readonly property bool ended: laboratory.status === Laboratory.Ended
     readonly property int at: moving ? laboratory.played : laboratory.shown - 1
     readonly property int count: Math.max(1, laboratory.steps.count)
-    readonly property real cardWidth: Math.max(245 * Theme.u, (cards.width - (count - 1) * Theme.gap) / count)
+    // Only whole cards are shown.
+    readonly property int cardsInView: Math.max(1, Math.min(count, Math.floor(cards.width / (280 * Theme.u))))
+    readonly property real cardPitch: (cards.width + Theme.gap) / cardsInView
+    readonly property int firstInView: Math.max(0, Math.min(count - cardsInView, at - Math.floor(cardsInView / 2)))
+    readonly property real scrollTarget: firstInView * cardPitch
 
     implicitHeight: cards.y + cards.height + Theme.gap
-    onAtChanged: cards.contentX = Math.max(0, Math.min(cards.contentWidth - cards.width, (at + 0.5) * (cardWidth + Theme.gap) - cards.width / 2))
+    onScrollTargetChanged: cards.contentX = scrollTarget
 
+    // The cards of a row are as tall as the one with the most text.
+    component CardRow: Row {
+        readonly property real cardHeight: Array.from(children).reduce(
+            (tallest, card) => Math.max(tallest, card.implicitHeight),
+            (root.brief ? 2.5 : 5.4) * Theme.bodySize + 2 * Theme.gap)
+        spacing: Theme.gap
+    }
     component Step: StepCard {
-        width: root.cardWidth
-        height: (root.brief ? 2.5 : 5.4) * Theme.bodySize + 2 * Theme.gap
+        width: root.cardPitch - Theme.gap
         brief: root.brief
         here: row.number === root.at + 1
         onChosen: root.laboratory.show(row.number)
@@ -63,13 +73,12 @@ Card {
         PushButton {
             objectName: "laboratoryPlay"
             readonly property bool over: root.ended || root.laboratory.status === Laboratory.Failed
-            width: 5.6 * Theme.bodySize
+            width: Math.max(implicitWidth, 5.6 * Theme.bodySize)
             text: over ? qsTr("Replay") : root.laboratory.playing ? qsTr("Pause") : qsTr("Play")
             onClicked: over ? root.laboratory.again(root.laboratory.ruleEnabled) : root.laboratory.togglePlayback()
         }
         PushButton {
             objectName: "laboratoryRuled"
-            width: 15 * Theme.bodySize
             text: root.laboratory.ruleEnabled ? qsTr("Without the rule") : qsTr("Replay with the rule →")
             enabled: root.ended || root.laboratory.ruleEnabled
             primary: enabled && !root.laboratory.ruleEnabled
@@ -80,20 +89,30 @@ Card {
         id: cards
         anchors { left: parent.left; right: parent.right; top: buttons.bottom; margins: Theme.gap }
         height: plays.height
-        contentWidth: root.count * (root.cardWidth + Theme.gap) - Theme.gap
+        contentWidth: root.count * root.cardPitch - Theme.gap
         clip: true
         boundsBehavior: Flickable.StopAtBounds
+        onMovementEnded: contentX = Math.round(contentX / root.cardPitch) * root.cardPitch
         Column {
             id: plays
             spacing: Theme.gap
-            Row {
-                spacing: Theme.gap
-                Repeater { model: root.laboratory.steps; Step {} }
+            CardRow {
+                id: withoutRule
+                Repeater {
+                    model: root.laboratory.steps
+                    Step { height: withoutRule.cardHeight }
+                }
             }
-            Row {
+            CardRow {
+                id: withRule
                 visible: root.laboratory.ruleEnabled
-                spacing: Theme.gap
-                Repeater { model: root.laboratory.stepsWithRule; Step { ruleEnabled: true } }
+                Repeater {
+                    model: root.laboratory.stepsWithRule
+                    Step {
+                        height: withRule.cardHeight
+                        ruleEnabled: true
+                    }
+                }
             }
         }
     }

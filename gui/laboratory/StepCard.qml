@@ -17,6 +17,7 @@ Rectangle {
     readonly property color ink: row.breaks || lacks ? Theme.color.danger : Theme.color.accent
     signal chosen()
 
+    implicitHeight: asked.height + (brief ? 0 : Theme.gapSmall + outcome.height) + 2 * Theme.gap
     radius: Theme.radius
     color: here || activeFocus ? Theme.color.selection : Theme.color.sunken
     border.width: lacks || row.prevented ? 0 : here || row.breaks || row.decides ? 2 : 1
@@ -47,15 +48,16 @@ Rectangle {
         color: !root.row.played ? Theme.color.dim : root.brief && (root.row.breaks || root.row.decides) ? root.ink : Theme.color.text
         font.weight: root.brief ? Font.Normal : Font.DemiBold
         wrapMode: Text.Wrap
-        maximumLineCount: 2
+        elide: Text.ElideNone
     }
     TextLabel {
-        anchors { left: asked.left; right: asked.right; top: asked.bottom; topMargin: Theme.gapSmall; bottom: parent.bottom }
+        id: outcome
+        anchors { left: asked.left; right: asked.right; top: asked.bottom; topMargin: Theme.gapSmall }
         visible: !root.brief
         text: root.row.outcome
         color: root.row.breaks || root.lacks ? root.ink : Theme.color.dim
         wrapMode: Text.Wrap
-        verticalAlignment: Text.AlignTop
+        elide: Text.ElideNone
     }
     HoverHandler { id: over }
     Hint { text: root.row.action + "\n" + root.row.outcome; shown: over.hovered && root.row.played }

@@ -102,6 +102,8 @@ void Laboratory::start() {
             if (play != m_play) return;
             if (!begun) return fail(begun.error());
             m_player = std::move(*begun);
+            // Like the player, the header's safety checks ignore a violation during the setup.
+            if (m_session.invariants()->broken()) m_session.invariants()->checkOn(m_session.history().live());
             setStatus(Waiting);
             if (m_playing) m_pause.start(m_hurried ? 0 : kReadMs);
         });

@@ -16,7 +16,7 @@ struct ScheduleRow {
     Q_PROPERTY(QString name MEMBER name CONSTANT)    // as in `raftariumctl schedule play`
     Q_PROPERTY(QString title MEMBER title CONSTANT)  // "What if a node can vote twice?"
     Q_PROPERTY(QString about MEMBER about CONSTANT)  // how the nodes behave; never the outcome
-    Q_PROPERTY(QString rule MEMBER rule CONSTANT)  // that the members lack
+    Q_PROPERTY(QString rule MEMBER rule CONSTANT)    // that the members lack
 
 public:
     QString name, title, about, rule;

@@ -10,6 +10,15 @@
 #include <algorithm>
 
 namespace raftarium::gui {
+namespace {
+
+// Returns the number of steps up to and including the first violation. Later objections do not explain it.
+std::size_t stepsUntilViolation(const std::vector<laboratory::StepReport>& reports) {
+    const auto first = std::ranges::find_if(reports, [](const auto& report) { return report.broken.has_value(); });
+    return std::min(static_cast<std::size_t>(first - reports.begin()) + 1, reports.size());
+}
+
+}  // namespace
 
 QString Laboratory::inLanguage(const schedule::Words& words) const {
     return QString::fromStdString(words.in(m_language));
@@ -45,7 +54,8 @@ std::vector<StepRow> Laboratory::rowsOf(const Reports& reports, bool ruleEnabled
             row.outcome = say(reports[at].said);
             row.prevented = !reports[at].happened;
             row.breaks = reports[at].broken && laboratory::stepOf(reports.back().broken->later, reports) == at + 1;
-            if (!m_difference && !ruleEnabled) row.decides = reports[at].objection.has_value();
+            if (!m_difference && !ruleEnabled)
+                row.decides = reports[at].objection.has_value() && at < stepsUntilViolation(reports);
         }
         rows.push_back(std::move(row));
     }
@@ -87,7 +97,7 @@ QString Laboratory::rule() const { return say(base::Text{schedule::ruleInfo(m_sc
 QString Laboratory::without() const { return say(base::Text{schedule::ruleInfo(m_schedule.without).without, {}}); }
 
 ObjectionRow Laboratory::objection() const {
-    for (auto at = std::min(static_cast<std::size_t>(m_shown), m_without.size()); at-- > 0;) {
+    for (auto at = std::min(static_cast<std::size_t>(m_shown), stepsUntilViolation(m_without)); at-- > 0;) {
         const std::optional<laboratory::Objection>& found = m_without[at].objection;
         if (!found) continue;
         QStringList values;

@@ -70,6 +70,23 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(session.controllable() && session.clusterName() == "home", kPatienceMs);
     }
 
+    // These nodes violate their check during the setup too.
+    void aCheckFailsAtTheStepThatExplainsIt() {
+        QVERIFY(open("--schedule", "applied-too-early").ok());
+        auto& lab = part<Laboratory>("laboratory");
+        const Invariants& checks = *part<Session>("session").invariants();
+        lab.setHurried(true);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.status(), Laboratory::Waiting, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!checks.isBroken(), kPatienceMs);
+        press(Qt::Key_Right);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.played(), 1, kPatienceMs);
+        QVERIFY(shown("laboratorySentence").contains("The check fails"));
+        QTRY_VERIFY_WITH_TIMEOUT(checks.isBroken(), kPatienceMs);
+        press(Qt::Key_Space);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.status(), Laboratory::Ended, kPatienceMs);
+        QVERIFY(lab.objection().step <= 1);
+    }
+
     void isLeftWhileAClientWaits() {
         QVERIFY(open("--schedule", "lost-write").ok());
         auto& lab = part<Laboratory>("laboratory");
