@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check that every task of the course can be done with what the window shows when the task begins.
+#include "cluster/lesson/lesson.h"
 #include "cluster/lesson/library.h"
 #include "tests/runner/test_class.h"
 
