@@ -21,6 +21,7 @@ constexpr std::int64_t kRefusalTimeoutMs = 4'000;  // no response for this long 
 constexpr std::int64_t kConnectTimeoutMs = 10'000;
 constexpr std::int64_t kBackgroundTimeoutMs = 3'600'000;  // a class may discuss a hanging request for a long time
 constexpr std::chrono::milliseconds kRetryInterval{200};
+constexpr std::chrono::milliseconds kStartTimeout{10'000}, kStartPollInterval{20};
 
 template <typename... Kinds>
 bool isActionOf(const Command& command) {
@@ -55,6 +56,15 @@ std::int64_t timeoutMsOf(const Command& command) {
     return command.refused && !hasVerb(command, {ClientRequest::Verb::fill}) ? kRefusalTimeoutMs : kResponseTimeoutMs;
 }
 
+// Telemetry can show a calm cluster while the supervisor still lists a node as starting. Such a node gets link faults
+// late, and is reported as starting again after a pause.
+void awaitStartingNodes(control::Cluster& cluster) {
+    const auto isStarting = [](const auto& node) { return node.process == observe::ProcessState::starting; };
+    const auto deadline = std::chrono::steady_clock::now() + kStartTimeout;
+    while (std::ranges::any_of(cluster.status().nodes, isStarting) && std::chrono::steady_clock::now() < deadline)
+        std::this_thread::sleep_for(kStartPollInterval);
+}
+
 std::int64_t newLeaseId() {
     std::random_device random;
     return static_cast<std::int64_t>(((std::uint64_t{random()} << 32 | random()) & INT64_MAX) | 1);
@@ -78,6 +88,9 @@ CommandResult CommandExecutor::execute(Command command) {
     const std::lock_guard lock(m_mutex);
     m_stalled |= isActionOf<control::StallBackend, control::StallCatchUp, control::StallCompaction>(command);
     if (hasVerb(command, {ClientRequest::Verb::grant})) std::get<ClientRequest>(command.body).lease = newLeaseId();
+    // Commands that are retried when a node is not ready need not wait for it, and neither do those that start nodes.
+    const bool isRetried = command.request() != nullptr && !command.background && !command.refused;
+    if (!isRetried && !isActionOf<control::StartNode, control::StartAll>(command)) awaitStartingNodes(*m_cluster);
     if (command.background) {
         if (std::holds_alternative<PlaySchedule>(command.body))
             return {base::Error{base::Errc::invalidArgument, "a schedule cannot be played in the background"}, {}};
