@@ -21,6 +21,55 @@ void stroke(ShapeList& shapes, QPointF at, qreal r, std::initializer_list<QPoint
     shapes.polyline(points, width, color);
 }
 
+void drawMessageSymbol(ShapeList& shapes, MessageKind kind, QPointF at, qreal r, const QColor& sign, qreal pen) {
+    switch (kind) {
+        case MessageKind::voteRequest:
+        case MessageKind::preVoteRequest:
+            stroke(
+                shapes, at, r,
+                {{-.28, -.22}, {-.24, -.42}, {-.02, -.54}, {.22, -.44}, {.28, -.22}, {.14, -.04}, {0, .08}, {0, .24}},
+                sign, pen);
+            shapes.disc(at + QPointF(0, r * 0.48), pen * 0.62, sign);
+            break;
+        case MessageKind::voteGranted:
+        case MessageKind::appendAck:
+            stroke(shapes, at, r, {{-.42, .02}, {-.12, .34}, {.44, -.32}}, sign, pen);
+            break;
+        case MessageKind::voteRefused:
+        case MessageKind::appendReject:
+            stroke(shapes, at, r, {{-.36, -.36}, {.36, .36}}, sign, pen);
+            stroke(shapes, at, r, {{-.36, .36}, {.36, -.36}}, sign, pen);
+            break;
+        case MessageKind::proposal:
+            stroke(shapes, at, r, {{-.5, .45}, {-.45, .05}, {-.15, -.18}, {.48, -.18}}, sign, pen);
+            stroke(shapes, at, r, {{.12, -.56}, {.52, -.18}, {.12, .2}}, sign, pen);
+            break;
+        case MessageKind::transferRequest:
+            stroke(shapes, at, r, {{0, .58}, {0, -.5}}, sign, pen);
+            stroke(shapes, at, r, {{-.42, -.1}, {0, -.54}, {.42, -.1}}, sign, pen);
+            break;
+        case MessageKind::readIndexAnswer:
+            stroke(shapes, at, r, {{-.45, -.22}, {.45, -.22}}, sign, pen);
+            stroke(shapes, at, r, {{-.45, .22}, {.45, .22}}, sign, pen);
+            break;
+        case MessageKind::append: {
+            const QPointF points[] = {at + QPointF(-.32, -.46) * r, at + QPointF(.54, 0) * r,
+                                      at + QPointF(-.32, .46) * r};
+            shapes.convex(points, sign);
+            break;
+        }
+        case MessageKind::timeoutNow:
+            stroke(shapes, at, r, {{.16, -.6}, {-.24, .08}, {.2, -.04}, {-.16, .6}}, sign, pen);
+            break;
+        case MessageKind::readIndex:
+            shapes.ring(at + QPointF(-.1, -.1) * r, r * 0.34, pen, sign);
+            stroke(shapes, at, r, {{.16, .16}, {.5, .5}}, sign, pen);
+            break;
+        default:
+            break;
+    }
+}
+
 // Seven segments: top, upper left, upper right, middle, lower left, lower right, bottom.
 constexpr unsigned kSegments[10] = {0b1110111, 0b0100100, 0b1011101, 0b1101101, 0b0101110,
                                     0b1101011, 0b1111011, 0b0100101, 0b1111111, 0b1101111};
@@ -71,6 +120,7 @@ void drawGlyph(ShapeList& shapes, MessageKind kind, QPointF at, qreal radius, co
     if (look.hollow) {
         shapes.disc(at, r, palette.stage);
         shapes.ring(at, r - pen / 2, pen, body);
+        if (kind == MessageKind::heartbeatAck) shapes.disc(at, r * 0.35, body);
         return;
     }
     shapes.disc(at, r + 1.5, palette.stage);
@@ -82,47 +132,13 @@ void drawGlyph(ShapeList& shapes, MessageKind kind, QPointF at, qreal radius, co
     if (kind == MessageKind::preVoteRequest) {
         shapes.disc(at, r, palette.stage);
         shapes.dashedRing(at, r - pen / 2, pen, 9, body);
+    } else if (kind == MessageKind::voteGranted || kind == MessageKind::voteRefused) {  // a ballot
+        shapes.roundRect({at.x() - r, at.y() - r, 2 * r, 2 * r}, r * 0.15, body);
     } else {
         shapes.disc(at, r, body);
     }
     const QColor sign = kind == MessageKind::preVoteRequest ? body : ink;
-    switch (kind) {
-        case MessageKind::voteRequest:
-        case MessageKind::preVoteRequest:
-            stroke(
-                shapes, at, r,
-                {{-.28, -.22}, {-.24, -.42}, {-.02, -.54}, {.22, -.44}, {.28, -.22}, {.14, -.04}, {0, .08}, {0, .24}},
-                sign, pen);
-            shapes.disc(at + QPointF(0, r * 0.48), pen * 0.62, sign);
-            break;
-        case MessageKind::voteGranted:
-        case MessageKind::appendAck:
-        case MessageKind::readIndexAnswer:
-            stroke(shapes, at, r, {{-.42, .02}, {-.12, .34}, {.44, -.32}}, sign, pen);
-            break;
-        case MessageKind::voteRefused:
-        case MessageKind::appendReject:
-            stroke(shapes, at, r, {{-.36, -.36}, {.36, .36}}, sign, pen);
-            stroke(shapes, at, r, {{-.36, .36}, {.36, -.36}}, sign, pen);
-            break;
-        case MessageKind::append:
-        case MessageKind::proposal: {
-            const QPointF points[] = {at + QPointF(-.32, -.46) * r, at + QPointF(.54, 0) * r,
-                                      at + QPointF(-.32, .46) * r};
-            shapes.convex(points, sign);
-            break;
-        }
-        case MessageKind::timeoutNow:
-        case MessageKind::transferRequest:
-            stroke(shapes, at, r, {{.16, -.6}, {-.24, .08}, {.2, -.04}, {-.16, .6}}, sign, pen);
-            break;
-        case MessageKind::readIndex:
-            shapes.ring(at + QPointF(-.1, -.1) * r, r * 0.34, pen, sign);
-            stroke(shapes, at, r, {{.16, .16}, {.5, .5}}, sign, pen);
-            break;
-        default:
-            break;
-    }
+    drawMessageSymbol(shapes, kind, at, r, sign, pen);
 }
 
 void drawNumber(ShapeList& shapes, unsigned number, QPointF at, qreal height, const QColor& color) {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The sign of each kind of message, drawn as strokes: vote request ?, grant ✓, refusal ✕, append ▸, heartbeat ○, ack
-// small, snapshot ▣, timeout-now ⚡, read-index ⌕. Shape tells the kind without colour; size ranks importance.
+// These functions draw the icon of each kind of message: vote request ?, vote ☑ or ☒, append ▸ with its response ✓ or
+// ✕, heartbeat ○, forwarded request ↱, and so on. The shape alone identifies the kind, and the size shows its
+// importance.
 #pragma once
 
 #include "cluster/observe/event.h"

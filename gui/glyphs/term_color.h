@@ -13,7 +13,7 @@ inline QColor termBodyColor(const Palette& palette, std::uint64_t term) {
     const QColor plain = palette.termFill(term);
     const auto hues = palette.termFills.size();
     if (term == 0 || (term - 1) / hues % 2 == 0) return plain;
-    // The dark hue has white text, so it gets darker instead.
+    // The dark hues have white text, so they get darker instead.
     if (palette.termText(term).lightness() > 128) return plain.darker(170);
     constexpr float kWhite = 0.62F;
     return QColor::fromRgbF(plain.redF() + (1 - plain.redF()) * kWhite, plain.greenF() + (1 - plain.greenF()) * kWhite,

@@ -53,12 +53,12 @@ Item {
     }
     TextLabel {
         visible: root.words.width > 0
-        x: root.words.x
+        // As close to the disc as its row allows.
+        x: Math.max(root.words.left, Math.min(root.centre.x - width / 2, root.words.right - width))
         y: root.words.y
-        width: root.words.width
+        width: Math.min(Math.ceil(implicitWidth), root.words.width)
         height: root.words.height
         text: root.line
-        horizontalAlignment: root.scene.logsFolded && root.words.x + root.words.width < root.centre.x ? Text.AlignRight : Text.AlignLeft
         font.pixelSize: root.scene.textSize
         color: root.alarmed && !root.dim ? Theme.color.danger : root.dim ? Theme.color.dim : Theme.color.text
         font.weight: Font.Medium

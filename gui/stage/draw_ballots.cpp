@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// During an election, each node's vote is drawn as a ballot next to its disc.
+// During an election, each node's vote is drawn as a ballot in the place of its log, where nothing can cover it.
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/stage_frame.h"
+#include "gui/view/view_metrics.h"
+#include "gui/view/view_shapes.h"
 
 #include <QCoreApplication>
 
@@ -31,68 +33,61 @@ Ballot ballotOf(const observe::ClusterState& state, const NodeState& voter) {
     return {};
 }
 
-// Small discs are close together, so their ballots shrink with them.
-int ballotFontSize(const StageLayout& layout) {
-    const int least = std::min(layout.text, std::max(12, static_cast<int>(layout.discRadius * 0.34)));
-    return std::max(least, static_cast<int>(layout.discRadius * 0.23));
-}
-
-void drawBallot(ShapeList& shapes, const StageFrame& frame, std::size_t place, const Ballot& ballot, qreal aside = 0) {
-    const Palette& p = *frame.palette;
-    const StageLayout& layout = *frame.layout;
-    const int fontSize = ballotFontSize(layout);
-    const QRectF rect = ballotRect(layout, place, aside);
+// Returns the full text and a short one.
+std::pair<QString, QString> ballotTexts(const StageFrame& frame, const Ballot& ballot) {
+    if (ballot.vote == Vote::none)
+        return {QCoreApplication::translate("StageModel", "no request yet"), QStringLiteral("–")};
     const QString name = QString::fromStdString(frame.state->nameOf(ballot.candidate));
-    const qreal corner = 5 * layout.unit;
-    if (ballot.vote == Vote::cast || ballot.vote == Vote::castAgain) {
-        shapes.roundRect(rect, corner, ballot.vote == Vote::cast ? p.grant : p.danger);
-        shapes.text(
-            rect, QCoreApplication::translate("StageModel", "✓ voted for %1").arg(name),
-            {.color = p.stage, .pixels = fontSize, .weight = QFont::DemiBold, .shrinks = true, .isData = false});
-        return;
-    }
-    const bool refused = ballot.vote == Vote::refused;
-    shapes.roundRect(rect, corner, p.stage);
-    if (refused)
-        shapes.roundFrame(rect, corner, 2 * layout.unit, p.danger);
-    else
-        shapes.dashedFrame(rect, 1.2 * layout.unit, p.stoppedEdge);
-    shapes.text(rect,
-                refused ? QCoreApplication::translate("StageModel", "rejected %1").arg(name)
-                        : QCoreApplication::translate("StageModel", "no request yet"),
-                {.color = refused ? p.danger : p.dim, .pixels = fontSize, .shrinks = true, .isData = false});
+    if (ballot.vote == Vote::refused)
+        return {QCoreApplication::translate("StageModel", "rejected %1").arg(name), QStringLiteral("✕ %1").arg(name)};
+    return {QCoreApplication::translate("StageModel", "✓ voted for %1").arg(name), QStringLiteral("✓ %1").arg(name)};
 }
 
-constexpr qreal kPairOffset = 0.53;  // each ballot's distance from the pair's center, in ballot widths
+// The ballot lies in the part of `room` that is closest to the node's role and disc.
+void drawBallot(ShapeList& shapes, const StageFrame& frame, const NodePlace& place, const QRectF& room,
+                const Ballot& ballot) {
+    const Palette& p = *frame.palette;
+    const qreal u = frame.layout->unit;
+    const bool cast = ballot.vote == Vote::cast || ballot.vote == Vote::castAgain;
+    const bool refused = ballot.vote == Vote::refused;
+    const qreal largest = std::min({frame.layout->discRadius * 0.27, room.height() / 1.5, room.width() / 8.4});
+    const Lettering look{.color = cast ? p.stage : (refused ? p.danger : p.dim),
+                         .pixels = std::max(frame.bodySize, static_cast<int>(largest)),
+                         .weight = cast ? QFont::DemiBold : QFont::Normal,
+                         .isData = false};
+    const auto [full, brief] = ballotTexts(frame, ballot);
+    const qreal padding = 0.8 * look.pixels;
+    const bool fits = textWidth(full, look) + padding <= room.width();
+    QRectF rect = place.nearDisc(room, textWidth(fits ? full : brief, look) + 1.5 * padding);
+    rect.setHeight(std::min(room.height(), 1.9 * look.pixels));
+    if (place.words.top() > room.top()) rect.moveTop(room.bottom() - rect.height());
+    if (cast)
+        drawBox(shapes, rect, {.fill = ballot.vote == Vote::cast ? p.grant : p.danger, .radius = 5 * u});
+    else
+        drawBox(shapes, rect, {p.stage, refused ? p.danger : p.stoppedEdge, (refused ? 2 : 1.2) * u, 5 * u, !refused});
+    Lettering briefLook = look;
+    briefLook.isData = true;
+    shapes.text(rect, fits ? full : brief, fits ? look : briefLook);
+}
 
-// Adjusts the offset of a pair of ballots so that neither crosses the edge of the stage.
-qreal offsetWithinStage(const StageLayout& layout, std::size_t place, qreal aside) {
-    const QRectF pair =
-        ballotRect(layout, place, aside - kPairOffset).united(ballotRect(layout, place, aside + kPairOffset));
-    const qreal margin = 4 * layout.unit;
-    const qreal over = std::max(0.0, margin - pair.left()) - std::max(0.0, pair.right() + margin - layout.size.width());
-    return aside + over / ballotRect(layout, place).width();
+// Two ballots are stacked if there is room, and otherwise lie side by side.
+std::pair<QRectF, QRectF> halvesForBallots(const StageFrame& frame, const NodePlace& place, const QRectF& single) {
+    const qreal gap = 3 * frame.layout->unit;
+    QRectF first = single | place.meter;
+    if (first.height() >= 2.8 * frame.bodySize + gap) {
+        first.setHeight((first.height() - gap) / 2);
+        return {first, first.translated(0, first.height() + gap)};
+    }
+    first = single;
+    first.setWidth((single.width() - gap) / 2);
+    return {first, first.translated(first.width() + gap, 0)};
 }
 
 }  // namespace
 
-QRectF ballotRect(const StageLayout& layout, std::size_t place, qreal aside) {
-    const int fontSize = ballotFontSize(layout);
-    const QSizeF size(fontSize * 7.4, fontSize * 2.0);
-    const QPointF centre = layout.places[place].centre;
-    const qreal below = centre.y() + layout.ringRadius + 6 * layout.unit;
-    // If there is no room below the ring, the ballot overlaps the disc's lower edge.
-    const qreal lowest = (layout.legend.height() > 0 ? layout.legend.top() : layout.size.height()) - size.height();
-    return {QPointF(centre.x() + size.width() * (aside - 0.5), std::min(below, lowest - 2 * layout.unit)), size};
-}
-
 QRectF nodeLabelRect(const StageLayout& layout, std::size_t place, const StageLooks& looks) {
     const NodePlace& own = layout.places[place];
-    QRectF words = own.words;
-    if (!looks.ballots || words.isNull() || own.strip.isNull()) return words;
-    if (words.bottom() < own.centre.y() - layout.ringRadius || words.intersects(ballotRect(layout, place)))
-        words.translate(0, own.strip.bottom() - words.bottom());
-    return words;
+    return looks.ballots && own.log.isNull() ? QRectF() : own.words;
 }
 
 void drawBallots(ShapeList& shapes, const StageFrame& frame) {
@@ -100,14 +95,16 @@ void drawBallots(ShapeList& shapes, const StageFrame& frame) {
         const NodeState* node = frame.node(place);
         const auto& voters = frame.state->configuration.voters;
         if (isDown(node) || !node->known || std::find(voters.begin(), voters.end(), node->id) == voters.end()) continue;
+        const NodePlace& at = frame.layout->places[place];
+        const qreal gap = 3 * frame.layout->unit;
+        const QRectF room = at.log.isNull() ? at.words : at.log.adjusted(0, gap, 0, -gap);
+        if (room.isNull()) continue;
         if (const auto first = frame.firstVotes.find(node->id); first != frame.firstVotes.end()) {
-            // Both ballots shift away from the center to make room for the neighbor's ballot.
-            const qreal fromMiddle = frame.layout->places[place].centre.x() - frame.layout->places.front().centre.x();
-            const qreal away = offsetWithinStage(*frame.layout, place, std::clamp(fromMiddle, -0.3, 0.3));
-            drawBallot(shapes, frame, place, {Vote::cast, first->second}, away - kPairOffset);
-            drawBallot(shapes, frame, place, {Vote::castAgain, node->votedFor}, away + kPairOffset);
+            const auto [earlier, later] = halvesForBallots(frame, at, room);
+            drawBallot(shapes, frame, at, earlier, {Vote::cast, first->second});
+            drawBallot(shapes, frame, at, later, {Vote::castAgain, node->votedFor});
         } else {
-            drawBallot(shapes, frame, place, ballotOf(*frame.state, *node));
+            drawBallot(shapes, frame, at, room, ballotOf(*frame.state, *node));
         }
     }
 }

@@ -6,6 +6,7 @@
 #include "cluster/telemetry/operation_text.h"
 #include "gui/stage/flight_path.h"
 #include "gui/stage/stage_frame.h"
+#include "gui/view/view_shapes.h"
 
 #include <QCoreApplication>
 
@@ -43,40 +44,64 @@ QString phaseOf(const StageFrame& frame, const ShownCall& shown) {
     return QStringLiteral("%1 · +%2").arg(phase, QString::number(shown.others));  // they stand behind it
 }
 
-void drawWords(ShapeList& shapes, const StageFrame& frame, std::size_t place, const ShownCall& shown,
-               const QColor& ink) {
-    const NodePlace& at = frame.layout->places[place];
-    const ClientCall& call = *shown.call;
-    const bool failed = isRejected(call);
+void drawClientIcon(ShapeList& shapes, const StageFrame& frame, QPointF center, const ClientCall& call,
+                    const QColor& ink) {
     const qreal r = frame.layout->clientRadius;
-    shapes.text({at.client.x() - 0.85 * r, at.client.y() - r, 1.7 * r, 2 * r},
-                failed                ? QStringLiteral("✕")
-                : call.answeredNs > 0 ? QStringLiteral("✓")
-                : frame.looks.values  ? QCoreApplication::translate("StageModel", "client")
-                                      : QStringLiteral("C"),
-                {.color = ink,
-                 .pixels = std::max(frame.bodySize, static_cast<int>(std::lround(r * 0.95))),
-                 .weight = QFont::Bold,
-                 .shrinks = true});
+    if (isRejected(call) || call.answeredNs > 0) {
+        shapes.text({center.x() - r, center.y() - r, 2 * r, 2 * r},
+                    isRejected(call) ? QStringLiteral("✕") : QStringLiteral("✓"),
+                    {.color = ink,
+                     .pixels = std::max(frame.bodySize, static_cast<int>(std::lround(r * 0.95))),
+                     .weight = QFont::Bold});
+        return;
+    }
+    shapes.disc(center - QPointF(0, 0.26 * r), 0.26 * r, ink);  // a head and shoulders
+    shapes.arc(center + QPointF(0, 0.56 * r), 0.24 * r, 0.48 * r, -90, 180, ink);
+}
+
+// Returns the start of `text` up to its `count`th space.
+QString firstWordsOf(const std::string& text, int count) {
+    std::size_t end = text.find(' ');
+    while (--count > 0 && end != std::string::npos) end = text.find(' ', end + 1);
+    return QString::fromStdString(text.substr(0, end));
+}
+
+// Each line has shorter wordings for when room is scarce.
+void drawWords(ShapeList& shapes, const StageFrame& frame, const NodePlace& at, const ShownCall& shown) {
     if (at.clientWords.width() <= 0) return;
-    const Qt::AlignmentFlag side = at.clientWords.x() < at.client.x() ? Qt::AlignRight : Qt::AlignLeft;
-    const QRectF line(at.clientWords.topLeft(), QSizeF(at.clientWords.width(), at.clientWords.height() / 2));
+    const ClientCall& call = *shown.call;
+    const Palette& p = *frame.palette;
+    QRectF line(at.clientWords.topLeft(), QSizeF(at.clientWords.width(), at.clientWords.height() / 2));
+    const Lettering plain{.color = p.text,
+                          .pixels = frame.bodySize,
+                          .across = at.clientWords.x() < at.client.x() ? Qt::AlignRight : Qt::AlignLeft,
+                          .halo = p.stage};  // a line to a card may pass
+    const auto draw = [&](std::initializer_list<QString> choices, const Lettering& look) {
+        return drawFirstFittingText(shapes, line, choices, look, frame.bodySize) > 0;
+    };
     const QString value = frame.looks.values ? valueLabel(*call.operation) : QString();
-    shapes.text(line,
-                value.isEmpty() ? QString::fromStdString(summaryOf(*call.operation))
-                                : QCoreApplication::translate("StageModel", "write %1").arg(value),
-                {.color = frame.palette->text,
-                 .pixels = frame.bodySize,
-                 .weight = value.isEmpty() ? QFont::Normal : QFont::DemiBold,
-                 .fixed = value.isEmpty(),
-                 .across = side,
-                 .halo = frame.palette->stage});  // a line to a card may pass
-    shapes.text(line.translated(0, line.height()), phaseOf(frame, shown),
-                {.color = failed ? frame.palette->danger : frame.palette->dim,
-                 .pixels = frame.bodySize,
-                 .across = side,
-                 .isData = failed && call.error != telemetry::kCompareFailed,  // the server's own words
-                 .halo = frame.palette->stage});
+    Lettering strong = plain, code = plain;
+    strong.weight = QFont::DemiBold;
+    code.fixed = true;
+    const std::string summary = summaryOf(*call.operation);
+    if (value.isEmpty() || !draw({QCoreApplication::translate("StageModel", "client writes %1").arg(value),
+                                  QCoreApplication::translate("StageModel", "write %1").arg(value)},
+                                 strong))
+        draw({QString::fromStdString(summary), firstWordsOf(summary, 2), firstWordsOf(summary, 1)}, code);
+
+    line.translate(0, line.height());
+    Lettering status = plain;
+    status.color = isRejected(call) ? p.danger : p.dim;
+    status.isData = isRejected(call) && call.error != telemetry::kCompareFailed;  // the server's own words
+    const std::size_t colon = call.error.rfind(": ");
+    if (draw({phaseOf(frame, shown)}, status) ||
+        (colon != std::string::npos && draw({QString::fromStdString(call.error.substr(colon + 2))}, status)))
+        return;
+    status.isData = false;
+    draw({isRejected(call)      ? QCoreApplication::translate("StageModel", "failed")
+          : call.answeredNs > 0 ? QCoreApplication::translate("StageModel", "done")
+                                : QCoreApplication::translate("StageModel", "waiting")},
+         status);
 }
 
 void drawRequest(ShapeList& shapes, const StageFrame& frame, std::size_t place, const ShownCall& shown) {
@@ -108,7 +133,8 @@ void drawRequest(ShapeList& shapes, const StageFrame& frame, std::size_t place, 
         shapes.disc(way.from + (node - way.from) * in, 4.5 * u, ink);
     if (const double out = answered ? along(call->answeredNs) : 2; out < 1)
         shapes.disc(node + (way.from - node) * out, 4.5 * u, ink);
-    drawWords(shapes, frame, place, shown, ink);
+    drawClientIcon(shapes, frame, client, *call, ink);
+    drawWords(shapes, frame, frame.layout->places[place], shown);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "gui/glyphs/term_color.h"
 #include "gui/stage/shown_flight.h"
 #include "gui/stage/stage_frame.h"
+#include "gui/view/view_metrics.h"
 
 #include <algorithm>
 #include <array>
@@ -64,14 +65,10 @@ void drawGlow(ShapeList& shapes, const StageFrame& frame, const Flight& flight) 
     const double sinceS = static_cast<double>(frame.now - flight.endNs) / 1e9;
     const bool matters = changesSomething(flight.message) || frame.focus == MessageFocus::all;
     if (frame.reducedMotion || !matters || sinceS > glowS || (tookS > 0.1 * speed && flight.heldNs == 0)) return;
-    const int from = frame.placeOf(flight.message.from), to = frame.placeOf(flight.message.to);
-    if (from < 0 || to < 0 || from == to) return;
-    const StageLayout& layout = *frame.layout;
-    const FlightPath path = FlightPath::between(layout.places[static_cast<std::size_t>(from)].centre,
-                                                layout.places[static_cast<std::size_t>(to)].centre,
-                                                layout.ringRadius + 2, layout.laneOffset);
+    const auto path = flightPathOf(frame, flight.message);
+    if (!path) return;
     const GlyphLook look = glyphLook(flight.message.kind, *frame.palette);
-    drawTrail(shapes, path, 0, 1, layout.messageRadius * 0.5 * look.scale,
+    drawTrail(shapes, *path, 0, 1, frame.layout->messageRadius * 0.5 * look.scale,
               withAlpha(look.body, static_cast<float>(0.8 * (1 - sinceS / glowS))));
 }
 
@@ -87,21 +84,22 @@ void drawEnding(ShapeList& shapes, const StageFrame& frame, const ShownFlight& s
 }
 
 // Says what it carries. One that waits is outlined alone.
-void drawCapsule(ShapeList& shapes, const StageFrame& frame, const ShownFlight& shown, const QString& said) {
+void drawCapsule(ShapeList& shapes, const StageFrame& frame, const ShownFlight& shown) {
     const Palette& p = *frame.palette;
     const std::uint64_t term = shown.flight->message.lastEntryTerm;
     const bool waits = shown.instant.held || shown.instant.waiting;
-    const int letters = std::max(frame.bodySize, static_cast<int>(std::lround(frame.layout->cell * 0.4)));
-    const qreal high = letters * (waits ? 1.6 : 1.9),
-                wide = letters * (1.4 + 0.56 * static_cast<qreal>(std::min<qsizetype>(said.size(), 14)));
-    const QRectF place(shown.at.x() - wide / 2, shown.at.y() - high / 2, wide, high);
+    const QSizeF size = capsuleSize(*frame.layout, shown.label, waits);
+    const qreal high = size.height();
+    const QRectF place = centeredRect(shown.at, size.width(), high);
     if (!waits && !frame.reducedMotion)
         drawTrail(shapes, shown.path, std::max(0.0, shown.instant.share - 1.6 * kTrailShare), shown.instant.share,
                   high * 0.7, withAlpha(p.termEdge(term), 0.4F));
     shapes.roundRect(place, high / 2, waits ? p.stage : termBodyColor(p, term));
     shapes.roundFrame(place, high / 2, 2 * frame.layout->unit, waits ? p.stoppedEdge : p.termEdge(term));
-    shapes.text(place.adjusted(high * 0.25, 0, -high * 0.25, 0), said,
-                {.color = waits ? p.text : p.termText(term), .pixels = letters, .weight = QFont::DemiBold});
+    shapes.text(place.adjusted(high * 0.25, 0, -high * 0.25, 0), shown.label,
+                {.color = waits ? p.text : p.termText(term),
+                 .pixels = capsuleTextPixels(*frame.layout),
+                 .weight = QFont::DemiBold});
 }
 
 void drawOne(ShapeList& shapes, const StageFrame& frame, const Flight& flight) {
@@ -111,12 +109,10 @@ void drawOne(ShapeList& shapes, const StageFrame& frame, const Flight& flight) {
         drawEnding(shapes, frame, *shown);
         return;
     }
-    if (const QString said = frame.looks.values ? valueOf(*frame.state, flight.message) : QString(); !said.isEmpty()) {
-        drawCapsule(shapes, frame, *shown, said);
+    if (!shown->label.isEmpty()) {
+        drawCapsule(shapes, frame, *shown);
         return;
     }
-    // What waits and is not in the sentence.
-    if (frame.looks.sheet && shown->instant.held && flight.message.kind > MessageKind::voteRefused) return;
     const qreal r = frame.layout->messageRadius;
     const GlyphLook look = glyphLook(flight.message.kind, *frame.palette);
     const QColor body = withAlpha(look.body, shown->pale ? kPale : 1.0F);

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Beside each node: the indexes, its log, and the meter of who has the newest entry or who voted.
+// These functions draw the log next to each node, with its indexes.
 #include "gui/glyphs/entry_cell.h"
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/log_window.h"
 #include "gui/stage/stage_frame.h"
+#include "gui/view/view_metrics.h"
+#include "gui/view/view_shapes.h"
 
 #include <QCoreApplication>
 
@@ -67,7 +69,6 @@ void drawLog(ShapeList& shapes, const StageFrame& frame, std::size_t place, cons
 void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, const NodeState& node) {
     const Palette& p = *frame.palette;
     const bool down = isDown(&node);
-    const int letters = std::max(frame.bodySize, static_cast<int>(std::lround(frame.layout->cell * 0.47)));
     for (const ValueCell& cell : frame.cells) {
         const QRectF rect = placeOf(cell, *frame.layout, place);
         const std::uint64_t last = cell.folded ? std::clamp(node.log.lastIndex, cell.first, cell.last) : cell.last;
@@ -81,15 +82,14 @@ void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, c
             shapes.roundFrame(rect.adjusted(-3, -3, 3, 3), 8, 2 * frame.layout->unit, p.accent);
         if (look.state == EntryState::missing) continue;
         const observe::LogEntry* entry = node.log.find(last);
-        QString said = cell.folded ? QStringLiteral("…") : entry ? valueLabel(*entry->operation) : QString();
-        // Another member has a write at this index.
-        if (entry && said.isEmpty()) said = QCoreApplication::translate("StageModel", "term %1").arg(entry->term);
-        const bool filled = isFilled(look.state) && !down;
-        shapes.text(rect.adjusted(rect.height() * 0.1, 0, -rect.height() * 0.1, 0), said,
-                    {.color = filled ? p.termText(look.term) : p.text,
-                     .pixels = letters,
-                     .weight = QFont::DemiBold,
-                     .shrinks = said.size() < 14});
+        Lettering text = valueCellLettering(*frame.layout);
+        text.color = isFilled(look.state) && !down ? p.termText(look.term) : p.text;
+        const QString label = cell.folded || !entry ? QString() : valueCellLabel(*entry);
+        const QRectF padded = rect.adjusted(0.14 * rect.height(), 0, -0.14 * rect.height(), 0);
+        // A write that is too long for the whole strip is shown by its term.
+        const QString brief = label.isEmpty() ? QStringLiteral("…") : QString::number(entry->term);
+        if (label.isEmpty() || drawFirstFittingText(shapes, padded, {label}, text, frame.bodySize) == 0)
+            shapes.text(rect, brief, text);
     }
     if (!frame.looks.sheet || frame.cells.empty() || frame.cells.back().folded || down) return;
     // In place of a legend.
@@ -98,73 +98,44 @@ void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, c
     const QString said = state == EntryState::missing ? QCoreApplication::translate("StageModel", "not yet")
                          : state == EntryState::inLog ? QCoreApplication::translate("StageModel", "not on disk yet")
                                                       : QCoreApplication::translate("StageModel", "on disk");
-    const qreal wide = frame.bodySize * 9.0;
-    shapes.text({newest.center().x() - wide / 2, newest.bottom() + frame.bodySize * 0.25, wide, frame.bodySize * 1.4},
-                said,
-                {.color = state == EntryState::missing ? p.dim : p.text,
-                 .pixels = frame.bodySize,
-                 .weight = QFont::DemiBold,
-                 .isData = false});
+    const Lettering look{.color = state == EntryState::missing ? p.dim : p.text,
+                         .pixels = frame.bodySize,
+                         .weight = QFont::DemiBold,
+                         .isData = false};
+    const QRectF& log = frame.layout->places[place].log;
+    const qreal wide = textWidth(said, look);
+    if (wide > log.width()) return;
+    const qreal left = std::clamp(newest.center().x() - wide / 2, log.left(), log.right() - wide);
+    shapes.text({left, newest.bottom() + frame.bodySize * 0.25, wide, frame.bodySize * 1.4}, said, look);
 }
 
 // In the place of the log of a member that does not report it.
 void drawUnseen(ShapeList& shapes, const StageFrame& frame, std::size_t place, const LogWindow& window) {
     if (frame.layout->columns <= 0 || window.highest == 0) return;
-    const QRectF strip = frame.layout->cellRect(place, 0) | frame.layout->cellRect(place, frame.layout->columns - 1);
-    shapes.text(strip, QCoreApplication::translate("StageModel", "log not visible from here"),
-                {.color = frame.palette->dim,
-                 .pixels = frame.bodySize,
-                 .across = Qt::AlignLeft,
-                 .shrinks = true,
-                 .isData = false});
-}
-
-// A box for each voter, those that agree filled; a stroke after as many as are needed.
-void drawMeter(ShapeList& shapes, const StageFrame& frame, const QRectF& place, const Quorum& quorum, bool ofVotes) {
-    const Palette& p = *frame.palette;
-    const qreal u = frame.layout->unit * (frame.looks.values ? 1.4 : 1), split = 7 * u;  // for the stroke
-    const qreal pitch = std::min((80 * u - split) / quorum.voters, 15 * u);
-    const qreal wide = quorum.voters * pitch + split;  // the text stands behind the boxes
-    const qreal side = std::min(pitch - 3 * u, 12 * u), top = place.center().y() - side / 2;
-    for (int i = 0; i < quorum.voters; ++i) {
-        const QRectF box(place.left() + i * pitch + (i >= quorum.needed ? split : 0), top, side, side);
-        if (i < quorum.agreed)
-            shapes.roundRect(box, 2.5 * u, p.accent);
-        else
-            shapes.roundFrame(box, 2.5 * u, 1.3 * u, p.stoppedEdge);
-    }
-    const qreal after = place.left() + quorum.needed * pitch + (split - pitch + side) / 2;
-    shapes.line({after, top - 4 * u}, {after, top + side + 4 * u}, 2 * u, p.ring);
-    QString said = QCoreApplication::translate("StageModel", "%1 of %2 (need %3)");
-    if (frame.looks.values)
-        said = ofVotes ? QCoreApplication::translate("StageModel", "%1 of %2 votes")
-                       : QCoreApplication::translate("StageModel", "%1 of %2 disks");
-    said = said.arg(quorum.agreed).arg(quorum.voters);
-    if (!frame.looks.values) said = said.arg(quorum.needed);
-    shapes.text(place.adjusted(wide + 8 * u, 0, 0, 0), said,
-                {.color = p.text, .pixels = frame.bodySize, .across = Qt::AlignLeft, .shrinks = true, .isData = false});
+    const NodePlace& at = frame.layout->places[place];
+    const QString text = QCoreApplication::translate("StageModel", "log not visible from here");
+    const Lettering look{.color = frame.palette->dim, .pixels = frame.bodySize, .isData = false};
+    const QRectF row(at.log.left(), at.strip.top(), at.log.width(), at.strip.height());
+    drawFirstFittingText(shapes, at.nearDisc(row, textWidth(text, look)),
+                         {text, QCoreApplication::translate("StageModel", "log hidden"), QStringLiteral("?")}, look,
+                         frame.bodySize);
 }
 
 }  // namespace
 
 void drawLogs(ShapeList& shapes, const StageFrame& frame) {
+    if (frame.layout->columns <= 0) return;
     const LogWindow window = logWindow(*frame.state, frame.layout->columns);
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const NodeState* node = frame.node(place);
-        const bool silent = node && isSilent(*node), folded = frame.looks.ballots;  // slips stand there
-        if (silent && !folded) drawUnseen(shapes, frame, place, window);
-        if (!silent && !folded && !frame.looks.values && frame.layout->columns > 0)
+        if (node && isSilent(*node)) {
+            drawUnseen(shapes, frame, place, window);
+        } else if (frame.looks.values) {
+            if (node) drawValues(shapes, frame, place, *node);
+        } else {
             drawRuler(shapes, frame, place, window);
-        if (!node || silent) continue;
-        if (!folded && frame.looks.values) drawValues(shapes, frame, place, *node);
-        if (!folded && !frame.looks.values) drawLog(shapes, frame, place, *node, window);
-        if (folded && node->role == observe::Role::leader)
-            continue;  // its count of disks would be read as one of votes
-        QRectF meter = frame.layout->places[place].meter;
-        if (frame.looks.sheet && !folded && !meter.isNull())
-            meter.translate(0, 1.7 * frame.bodySize);  // under the words
-        if (const auto quorum = quorumOf(*node, frame.state->configuration); quorum && !meter.isNull())
-            drawMeter(shapes, frame, meter, *quorum, node->role != observe::Role::leader);
+            if (node) drawLog(shapes, frame, place, *node, window);
+        }
     }
 }
 

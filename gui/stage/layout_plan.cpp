@@ -65,48 +65,55 @@ qreal shiftFor(const std::vector<Span>& spans, qreal radius, qreal from, qreal t
 
 qreal distance(QPointF a, QPointF b) { return std::hypot(a.x() - b.x(), a.y() - b.y()); }
 
-bool discTouches(QPointF centre, qreal radius, const QRectF& rect) {
-    const QPointF nearest(std::clamp(centre.x(), rect.left(), rect.right()),
-                          std::clamp(centre.y(), rect.top(), rect.bottom()));
-    return distance(centre, nearest) < radius;
-}
-
-// Where the dots of applied entries stand, under the strip.
+// The room below the strip, for the dots of applied entries or for a note.
 qreal dotsHeight(const StageLayout& layout, const StageMetrics& m) {
+    if (m.cellNotes) return std::ceil(1.7 * m.text);
+    if (layout.detail != NodeDetail::full) return 9 * m.unit;
     return std::max(14 * m.unit, std::ceil(layout.cell * 0.34 + 2 * m.unit));
 }
 
+QSizeF logSize(const StageLayout& layout, const StageMetrics& m) {
+    return {layout.columns * (layout.cell + layout.cellGap) - layout.cellGap,
+            layout.rulerHeight + layout.cell + dotsHeight(layout, m)};
+}
+
 QSizeF blockSize(const StageLayout& layout, const StageMetrics& m) {
-    const qreal strip = layout.columns * (layout.cell + layout.cellGap) - layout.cellGap;
-    const qreal log = layout.rulerHeight + layout.cell + 9 * m.unit;
+    const QSizeF log = logSize(layout, m);
     switch (layout.detail) {
         case NodeDetail::full:
-            return {std::max(strip, m.text * (m.values ? 9.5 : 14.4)),
-                    2 * m.line() + layout.rulerHeight + layout.cell + dotsHeight(layout, m)};
+            return {std::max(log.width(), m.text * (m.values ? 11 : 14.4)), 2 * m.line() + log.height()};
         case NodeDetail::shortWords:
         case NodeDetail::noRuler:
-            return {std::max(strip, m.text * 7.2), m.line() + log};
+            return {std::max(log.width(), m.text * 7.4), m.line() + log.height()};
         case NodeDetail::logOnly:
-            return {strip, log};
+            return log;
         case NodeDetail::noLog:
-            return {m.text * 7.2, m.line()};
+            return {m.text * 7.4, m.line()};
         case NodeDetail::discOnly:
             break;
     }
     return {0, 0};
 }
 
+// The role is always the line closest to the disc, so a block above its disc has the reverse order.
 void fillBlock(NodePlace& place, const QRectF& block, const StageLayout& layout, const StageMetrics& m) {
     if (layout.detail == NodeDetail::discOnly) return;
     place.block = block.translated(place.centre);
     place.block.moveTopLeft({std::round(place.block.x()), std::round(place.block.y())});
-    const qreal words = layout.detail == NodeDetail::logOnly ? 0 : m.line();
-    if (words > 0) place.words = {place.block.topLeft(), QSizeF(place.block.width(), words)};
+    const bool reversed = block.bottom() < -layout.ringRadius;
+    qreal used = 0;
+    const auto nextRow = [&](qreal height) {
+        used += height;
+        const qreal top = reversed ? place.block.bottom() - used : place.block.top() + used - height;
+        return QRectF(place.block.x(), top, place.block.width(), height);
+    };
+    if (layout.detail != NodeDetail::logOnly) place.words = nextRow(m.line());
     if (layout.columns == 0) return;
-    place.strip = {place.block.x(), std::round(place.block.y() + words + layout.rulerHeight),
-                   layout.columns * (layout.cell + layout.cellGap) - layout.cellGap, layout.cell};
-    if (layout.detail == NodeDetail::full)
-        place.meter = {place.block.x(), place.strip.bottom() + dotsHeight(layout, m), place.block.width(), m.line()};
+    const QSizeF log = logSize(layout, m);
+    place.log = nextRow(log.height());
+    place.strip = place.nearDisc(
+        {place.log.x(), std::round(place.log.y() + layout.rulerHeight), place.log.width(), layout.cell}, log.width());
+    if (layout.detail == NodeDetail::full) place.meter = nextRow(m.line());
 }
 
 // The room between the nearest two discs; negative if one covers another, or one or its crown the switches.
@@ -144,6 +151,12 @@ bool blocksAreClear(const StageLayout& layout) {
 }
 
 }  // namespace
+
+bool discTouches(QPointF centre, qreal radius, const QRectF& rect) {
+    const QPointF nearest(std::clamp(centre.x(), rect.left(), rect.right()),
+                          std::clamp(centre.y(), rect.top(), rect.bottom()));
+    return distance(centre, nearest) < radius;
+}
 
 bool touches(QPointF a, QPointF b, const QRectF& rect) {
     qreal from = 0, to = 1;  // the part of the way that is inside, by Liang and Barsky

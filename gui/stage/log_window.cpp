@@ -3,6 +3,8 @@
 
 #include "gui/stage/log_window.h"
 
+#include "cluster/observe/link_faults.h"
+
 #include <algorithm>
 
 namespace raftarium::gui {
@@ -17,9 +19,10 @@ LogWindow logWindow(const observe::ClusterState& state, int columns) {
     return window;
 }
 
-std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Configuration& ofCluster) {
+std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::ClusterState& state) {
     if (!node.known || node.process != observe::ProcessState::running) return std::nullopt;
-    const observe::Configuration& configuration = node.configuration.voters.empty() ? ofCluster : node.configuration;
+    const observe::Configuration& configuration =
+        node.configuration.voters.empty() ? state.configuration : node.configuration;
     if (configuration.voters.empty()) return std::nullopt;
     const bool campaigning =
         (node.role == observe::Role::candidate || node.role == observe::Role::preCandidate) && node.tally;
@@ -31,9 +34,22 @@ std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Co
             return progress.peer == voter && progress.match >= node.log.lastIndex;
         });
     };
+    const auto isReachable = [&](observe::NodeId voter) {
+        const observe::NodeState* peer = state.node(voter);
+        return voter == node.id || (peer && peer->process == observe::ProcessState::running &&
+                                    !observe::isCut(state, node.id, voter) && !observe::isCut(state, voter, node.id));
+    };
+    const bool outdated = !campaigning && node.log.commitIndex >= node.log.lastIndex &&
+                          std::any_of(configuration.voters.begin(), configuration.voters.end(),
+                                      [&](observe::NodeId voter) { return agrees(voter) && !isReachable(voter); });
+    using Counts = Quorum::Counts;
     const auto among = [&](const std::vector<observe::NodeId>& voters) {
         const int all = static_cast<int>(voters.size());
-        return Quorum{static_cast<int>(std::count_if(voters.begin(), voters.end(), agrees)), all, all / 2 + 1};
+        const auto count = std::count_if(voters.begin(), voters.end(), [&](observe::NodeId voter) {
+            return outdated ? isReachable(voter) : agrees(voter);
+        });
+        return Quorum{static_cast<int>(count), all, all / 2 + 1,
+                      campaigning ? Counts::votes : (outdated ? Counts::reachable : Counts::disks)};
     };
     const Quorum quorum = among(configuration.voters);
     return quorum.agreed < quorum.needed || configuration.votersOutgoing.empty() ? quorum

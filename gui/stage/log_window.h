@@ -19,12 +19,15 @@ struct LogWindow {
 };
 LogWindow logWindow(const observe::ClusterState& state, int columns);
 
-// For a leader, this counts the voters that have its newest entry on disk. For a candidate, it counts the votes.
+// For a candidate, this counts the votes. For a leader, it counts the voters that have its newest entry on disk. Once
+// that entry is committed and one of those voters is down or cut off, it counts the voters that the leader can reach.
 struct Quorum {
+    enum class Counts { votes, disks, reachable };
     int agreed = 0, voters = 0, needed = 0;
+    Counts counts = Counts::disks;
 };
 // Uses the node's own configuration if it has reported one. In a joint configuration, the count switches to the old
 // voters once the new voters have a quorum.
-std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Configuration& ofCluster);
+std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::ClusterState& state);
 
 }  // namespace raftarium::gui

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This header provides the status line that the stage shows next to a node.
+// This function describes a node's role and condition in a few words, such as "Follower · timeout 4.2 s".
 #pragma once
 
 #include "cluster/observe/cluster_state.h"
 
 #include <QString>
 
+#include <vector>
+
 namespace raftarium::gui {
 
-// Returns the node's role and any notable condition, such as "Leader" or "Follower · slow disk". If `full` is false,
-// space is tight and only the most important part is returned.
-QString nodeStatusText(const observe::NodeState& node, const observe::ClusterState& state, bool full);
+// Returns at least one wording, longest first. `detailed` adds routine details, such as the election timeout.
+std::vector<QString> nodeStatusTexts(const observe::NodeState& node, const observe::ClusterState& state, bool detailed);
 
 }  // namespace raftarium::gui

@@ -5,6 +5,7 @@
 
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/node_status_text.h"
+#include "gui/view/view_metrics.h"
 
 #include <QCoreApplication>
 
@@ -32,6 +33,17 @@ void drawRingDiscText(ShapeList& shapes, const StageFrame& frame, std::size_t pl
                 {.color = label.ink, .pixels = termPixels, .weight = QFont::Medium, .shrinks = true, .isData = false});
 }
 
+Lettering ringStatusLettering(const StageLayout& layout) {
+    return {.color = {}, .pixels = layout.text, .weight = QFont::Medium, .isData = false};
+}
+
+QString fittingRingStatus(const std::vector<QString>& texts, const StageLayout& layout) {
+    const qreal room = layout.places.empty() ? 0 : layout.places.front().words.width();
+    for (const QString& text : texts)
+        if (room <= 0 || textWidth(text, ringStatusLettering(layout)) <= room) return text;
+    return texts.back();
+}
+
 }  // namespace
 
 RingLabel ringLabel(const observe::ClusterState& state, observe::NodeId id, const StageLayout& layout,
@@ -49,8 +61,9 @@ RingLabel ringLabel(const observe::ClusterState& state, observe::NodeId id, cons
         label.termText = valueOf(node->log);
     else if (node->term > 0)
         label.termText = QCoreApplication::translate("Ring", "term %1").arg(node->term);
+    const bool detailed = layout.detail == NodeDetail::full && !looks.values;
     if (!looks.sheet || node->role != observe::Role::follower || label.dim)
-        label.status = nodeStatusText(*node, state, layout.detail == NodeDetail::full && !looks.values);
+        label.status = fittingRingStatus(nodeStatusTexts(*node, state, detailed), layout);
     if (node->process == observe::ProcessState::stopped)
         label.stopReason = node->exitSignal != 0
                                ? QCoreApplication::translate("Ring", "terminated by signal %1").arg(node->exitSignal)
@@ -66,14 +79,9 @@ void drawRingLabels(ShapeList& shapes, const StageFrame& frame) {
         drawRingDiscText(shapes, frame, place, label);
         const QRectF box = nodeLabelRect(*frame.layout, place, frame.looks);
         if (box.width() <= 0) continue;
-        const bool hugsDisc = frame.looks.foldsLogs() && box.right() < frame.layout->places[place].centre.x();
-        shapes.text(box, label.status,
-                    {.color = label.dim ? palette.dim : (label.alarmed ? palette.danger : palette.text),
-                     .pixels = frame.bodySize,
-                     .weight = QFont::Medium,
-                     .across = hugsDisc ? Qt::AlignRight : Qt::AlignLeft,
-                     .shrinks = true,
-                     .isData = false});
+        Lettering look = ringStatusLettering(*frame.layout);
+        look.color = label.dim ? palette.dim : (label.alarmed ? palette.danger : palette.text);
+        shapes.text(frame.layout->places[place].nearDisc(box, textWidth(label.status, look)), label.status, look);
     }
 }
 

@@ -7,6 +7,7 @@
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/layout_search.h"
 #include "gui/stage/partition_shape.h"
+#include "gui/stage/ring_held_messages.h"
 #include "gui/stage/watch_slots.h"
 #include "gui/view/view_metrics.h"
 
@@ -54,8 +55,8 @@ void takeSelection(StageFrame& frame, const ViewInput& input) {
 bool isElectionShown(const ViewInput& input) {
     const observe::ClusterState& state = *input.state;
     bool shown = std::any_of(state.nodes.begin(), state.nodes.end(), [&state](const auto& node) {
-        return node.second.role == observe::Role::candidate && node.second.term == state.term && node.second.tally &&
-               !node.second.tally->preVote;
+        return !isDown(&node.second) && node.second.role == observe::Role::candidate &&
+               node.second.term == state.term && node.second.tally && !node.second.tally->preVote;
     });
     const auto kinds = observe::kindSet<observe::VoteTally>();
     input.history->visitBack(input.now, kinds, ring_scene::kMaxEventsVisited, [&](const observe::Event& event) {
@@ -73,7 +74,7 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
     const LayoutKey key{input.size,
                         input.nodes.size(),
                         {(looks.sheet ? 1.5 : 1) * input.unit, (looks.sheet ? 1.3 : 1) * input.textPixels, input.corner,
-                         style.bottomReserve, looks.values, looks.scripted ? 1.3 : 2},
+                         style.bottomReserve, looks.values, looks.scripted ? 1.3 : 2, looks.sheet},
                         input.options.accent == "watchers" && !isNarrow(input)};
     const bool isNew = m_layoutKey != key;
     if (isNew) {
@@ -108,6 +109,9 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
         m_frame.names.append(input.nodes[place].name);
     }
     m_frame.calls = callsShown(*input.state, input.now);
+    if (style.looks.lesson && m_frame.calls.empty())
+        if (const observe::ClientCall* call = m_lastCall.at(*input.history, input.now))
+            m_frame.calls[call->node].call = call;
     m_frame.transfers.clear();
     if (input.timeline) m_frame.transfers = input.timeline->transfers().at(input.now);
     m_frame.links = stageLinks(*input.state, m_frame.ids, m_frame.names);
@@ -116,7 +120,8 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     m_frame.takeFlights(*input.history);
     updateValues(input);
     updateElection(input, style);
-    updateWatchClients(input);
+    m_frame.heldPlaces = placeHeldMessages(m_frame);
+    m_frame.watchClients = ringWatchClients(input, shown);
     m_groups = groupsOf(*input.state, m_frame.ids);
     m_frame.takeWalls(m_groups);
 }
@@ -145,19 +150,6 @@ void RingScene::updateElection(const ViewInput& input, const RingStyle& style) {
     m_frame.looks.ballots = (m_frame.messagesAreVisible() || !m_frame.held.empty()) && isElectionShown(input);
 }
 
-void RingScene::updateWatchClients(const ViewInput& input) {
-    m_frame.watchClients = ringWatchClients(input, *m_frame.layout);
-    // Ballots can extend into the free space, and they take precedence.
-    for (std::size_t place = 0; m_frame.looks.ballots && place < m_frame.ids.size(); ++place)
-        std::erase_if(m_frame.watchClients, [&](const RingWatchClient& client) {
-            const QRectF ballot = ballotRect(*m_frame.layout, place),
-                         label = nodeLabelRect(*m_frame.layout, place, m_frame.looks);
-            const auto areas = m_frame.slotOf(client).areas();
-            return std::any_of(areas.begin(), areas.end(),
-                               [&](const QRectF& area) { return area.intersects(ballot) || area.intersects(label); });
-        });
-}
-
 void RingScene::drawLinksAndWalls(ShapeList& shapes) const {
     drawLinks(shapes, m_frame);
     drawWalls(shapes, m_frame);
@@ -170,10 +162,13 @@ void RingScene::drawForeground(ShapeList& shapes) const {
     shapes.beginPart();
     drawNodes(shapes, m_frame);
     shapes.beginPart();
-    drawLogs(shapes, m_frame);
+    if (m_frame.looks.ballots)
+        drawBallots(shapes, m_frame);
+    else
+        drawLogs(shapes, m_frame);
+    drawQuorums(shapes, m_frame);
     shapes.beginPart();
     drawDeadlines(shapes, m_frame);
-    if (m_frame.looks.ballots) drawBallots(shapes, m_frame);
     drawAlarms(shapes, m_frame);
     drawFlights(shapes, m_frame);
 }

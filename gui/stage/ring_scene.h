@@ -48,11 +48,11 @@ private:
     };
     void updateElection(const ViewInput& input, const RingStyle& style);
     void updateValues(const ViewInput& input);
-    void updateWatchClients(const ViewInput& input);
 
     std::optional<LayoutKey> m_layoutKey;
     std::vector<std::size_t> m_watchSlotCounts;
     StageLayout m_layout;
+    LastCall m_lastCall;
     StageFrame m_frame;
     std::vector<std::vector<std::size_t>> m_groups;
 };

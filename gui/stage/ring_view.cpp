@@ -49,6 +49,7 @@ private:
         style.looks.discValue = !isDown(input.state->node(input.state->leader)) && !isElectionShown(input);
         style.looks.quiet = style.looks.discValue;
         style.showsHolds = false;
+        style.looks.lesson = true;
         return style;
     }
 
@@ -66,7 +67,7 @@ private:
             if (const observe::NodeState* node = frame.node(place))
                 sentences.append(QCoreApplication::translate("Ring", "Node %1: %2.")
                                      .arg(frame.names.value(static_cast<qsizetype>(place)),
-                                          nodeStatusText(*node, *frame.state, false)));
+                                          nodeStatusTexts(*node, *frame.state, false).front()));
         int clients = 0;
         for (const RingWatchClient& client : frame.watchClients) clients += client.streams;
         if (clients > 0)

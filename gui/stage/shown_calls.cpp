@@ -38,4 +38,35 @@ ShownCalls callsShown(const observe::ClusterState& state, observe::TimeNs now) {
     return shown;
 }
 
+const observe::ClientCall* LastCall::at(observe::History& history, observe::TimeNs now) {
+    constexpr std::size_t kMaxRequests = 64, kMaxEventsVisited = 5000;
+    std::map<std::uint64_t, observe::TimeNs> lastEvents;  // by request
+    observe::TimeNs lastActionNs = 0;
+    std::optional<std::uint64_t> found;
+    int visited = 0;
+    const auto kinds = observe::kindSet<observe::ClientRequest, observe::ActionTaken>();
+    history.visitBack(now, kinds, kMaxEventsVisited, [&](const observe::Event& event) {
+        const auto* request = std::get_if<observe::ClientRequest>(&event.kind);
+        // Commands that follow the response within moments belong to the same step.
+        const bool isOlder = lastEvents.empty() && lastActionNs - event.atNs > kAnswerShownNs;
+        if (isOlder || ++visited > kCallsLookedAt) return false;
+        if (!request) {
+            lastActionNs = std::max(lastActionNs, event.atNs);
+            return true;
+        }
+        lastEvents.try_emplace(request->requestId, event.atNs);
+        if (request->operation->kind != telemetry::OperationKind::none) found = request->requestId;
+        return !found && lastEvents.size() < kMaxRequests;
+    });
+    if (!found) return nullptr;
+    if (m_call.requestId != *found || m_lastEventNs != lastEvents[*found]) {
+        m_lastEventNs = lastEvents[*found];
+        const auto& calls = history.seek(m_lastEventNs).calls;
+        const auto call = calls.find(*found);
+        m_call = call == calls.end() ? observe::ClientCall() : call->second;
+        m_call.requestId = *found;
+    }
+    return m_call.answeredNs > 0 ? &m_call : nullptr;
+}
+
 }  // namespace raftarium::gui

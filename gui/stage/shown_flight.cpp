@@ -7,6 +7,7 @@
 #include "gui/stage/link_state.h"
 #include "gui/stage/partition_shape.h"
 #include "gui/stage/stage_frame.h"
+#include "gui/view/view_metrics.h"
 
 #include <QCoreApplication>
 
@@ -21,31 +22,43 @@ using observe::Flight;
 using observe::FlightEnd;
 using observe::MessageKind;
 
-namespace {
-constexpr int kHeldShown = 3;  // at one link; the others are counted on the card
+std::optional<FlightPath> flightPathOf(const StageFrame& frame, const observe::Message& message) {
+    const int from = frame.placeOf(message.from), to = frame.placeOf(message.to);
+    if (from < 0 || to < 0 || from == to) return {};
+    const StageLayout& layout = *frame.layout;
+    return FlightPath::between(layout.places[static_cast<std::size_t>(from)].centre,
+                               layout.places[static_cast<std::size_t>(to)].centre, layout.ringRadius + 2,
+                               layout.laneOffset);
+}
+
+int capsuleTextPixels(const StageLayout& layout) {
+    return std::max(layout.text, static_cast<int>(std::lround(layout.cell * 0.4)));
+}
+
+QSizeF capsuleSize(const StageLayout& layout, const QString& label, bool waiting) {
+    const int pixels = capsuleTextPixels(layout);
+    return {(textWidthInEm(label) + 1.2) * pixels, (waiting ? 1.6 : 1.9) * pixels};
+}
+
+QString capsuleLabel(const StageFrame& frame, const observe::Message& message) {
+    constexpr qreal kMaxWidthEm = 9;
+    const QString label = frame.looks.values ? valueOf(*frame.state, message) : QString();
+    return textWidthInEm(label) <= kMaxWidthEm ? label : QString();
 }
 
 std::optional<ShownFlight> shownFlight(const StageFrame& frame, const Flight& flight) {
-    const int from = frame.placeOf(flight.message.from), to = frame.placeOf(flight.message.to);
-    if (from < 0 || to < 0 || from == to) return {};
+    const auto path = flightPathOf(frame, flight.message);
+    if (!path) return {};
     const bool matters = changesSomething(flight.message) || flight.heldNs > 0;
     if (!matters && frame.focus == MessageFocus::focus) return {};
-    const StageLayout& layout = *frame.layout;
     ShownFlight shown;
     shown.flight = &flight;
     shown.pale = !matters && frame.focus == MessageFocus::context;
-    shown.path = FlightPath::between(layout.places[static_cast<std::size_t>(from)].centre,
-                                     layout.places[static_cast<std::size_t>(to)].centre, layout.ringRadius + 2,
-                                     layout.laneOffset);
+    shown.path = *path;
     FlightTiming timing;
-    bool hasRoom = true;  // to wait; one that is let go is seen in any case
-    if (const auto waits = frame.held.find(flight.message.key); waits != frame.held.end()) {
-        const QPointF way = shown.path.to - shown.path.from;
-        const qreal step = layout.messageRadius * 3.2 / std::max(1.0, std::hypot(way.x(), way.y()));
-        timing.holdShare = std::max(0.0, kGateShare - (waits->second + 0.65) * step);
-        hasRoom = waits->second == 0 || (waits->second < kHeldShown &&
-                                         timing.holdShare * std::hypot(way.x(), way.y()) >= layout.messageRadius);
-    }
+    const auto place = frame.heldPlaces.find(flight.message.key);
+    const bool hasPlace = place != frame.heldPlaces.end();
+    if (hasPlace) timing.holdShare = place->second.share;
     const observe::TimeNs delay = faultsOf(*frame.state, flight.message.from, flight.message.to).delayNs;
     timing.expectedNs = delay > 0 ? delay : frame.typicalFlightNs;
     if (flight.end == FlightEnd::dropped) {
@@ -57,11 +70,10 @@ std::optional<ShownFlight> shownFlight(const StageFrame& frame, const Flight& fl
     const double speed = std::min(1.0, frame.speed);
     shown.lingerS = (static_cast<double>(timing.expectedNs) / 1e9 > 0.2 * speed ? 1.2 : 0.4) * speed;
     const auto instant = instantOf(flight, frame.now, timing, shown.lingerS);
-    if (!instant || (instant->held && !hasRoom)) return {};
-    // A schedule holds everything. Of that only votes are shown, where it is about them; the rest is counted.
-    const bool isVote = frame.looks.ballots && flight.message.kind <= MessageKind::voteRefused;
-    if (frame.looks.scripted && instant->held && !isVote) return {};
+    if (!instant || (instant->held && !hasPlace)) return {};
     shown.instant = *instant;
+    shown.parked = instant->held && instant->share >= timing.holdShare;
+    if (!instant->held || place->second.labeled) shown.label = capsuleLabel(frame, flight.message);
     // A store comes in pieces: it is as far as they are.
     const observe::Transfer* transfer = frame.transferOf(flight.message);
     if (transfer && instant->ending < 0) shown.instant.share = transfer->share();

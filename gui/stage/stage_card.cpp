@@ -149,6 +149,7 @@ void StageCard::anchorAt(const StageFrame& frame, const observe::EntryRef* entry
 // Whole if that covers nothing, else flat.
 void StageCard::findPlace(const StageFrame& frame, std::vector<QRectF> taken, bool buttons, const QString& heading) {
     for (const QRectF& place : transferPlaces(frame)) taken.push_back(place);
+    for (const auto& [key, held] : frame.heldPlaces) taken.push_back(held.rect);
     const qreal u = frame.layout->unit, taller = std::max(1.0, frame.bodySize / (15 * u));
     const QSizeF whole(264 * u * std::max(1.0, taller * 0.92), (buttons ? 178 : 100) * u * taller);
     QFont font(Theme::instance()->sans());

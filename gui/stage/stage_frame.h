@@ -38,8 +38,15 @@ struct StageLooks {
     bool quiet = false;      // no election rings: nothing of the sentence is about them
     bool scripted = false;   // a schedule holds all links and timers, which is no news
     bool arranged = false;   // a lesson lets held messages go, so no card offers to
-    bool foldsLogs() const { return values || ballots; }  // the logs do not fill their strips
+    bool lesson = false;     // a client stays after its response, because a caption may be about it
     friend bool operator==(const StageLooks&, const StageLooks&) = default;
+};
+
+// Where a held message waits.
+struct HeldPlace {
+    qreal share = 0;  // of its path
+    QRectF rect;
+    bool labeled = false;  // there is room to say what it carries
 };
 
 struct StageFrame {
@@ -54,7 +61,8 @@ struct StageFrame {
     QStringList names;                 // by place
     std::vector<observe::Flight> flights;
     std::map<telemetry::MessageKey, int> held;  // those that wait, with their place in the row at their link
-    std::vector<observe::Transfer> transfers;   // of stores, with how far they have come
+    std::map<telemetry::MessageKey, HeldPlace> heldPlaces;  // of those that are shown
+    std::vector<observe::Transfer> transfers;               // of stores, with how far they have come
     std::span<const Glide::Leaving> leaving;
     std::vector<StageLink> links;
     ShownCalls calls;
@@ -91,9 +99,7 @@ observe::TimeNs typicalFlightAt(const observe::History& history, observe::TimeNs
 // Where stores on their way are drawn: lines, signs and numbers.
 std::vector<QRectF> transferPlaces(const StageFrame& frame);
 
-// Where a member's ballot lies. `aside`: by how much of its width it stands right of the middle.
-QRectF ballotRect(const StageLayout& layout, std::size_t place, qreal aside = 0);
-// Where its role is written: while ballots take the place of the logs, near its disc and clear of its ballot.
+// Where a node's role is written. It is null if there is no room, or if the node's ballot needs the room.
 QRectF nodeLabelRect(const StageLayout& layout, std::size_t place, const StageLooks& looks);
 
 // From back to front; what changes with every frame stands apart from what does not.
@@ -102,7 +108,8 @@ void drawWalls(ShapeList& shapes, const StageFrame& frame);
 void drawClients(ShapeList& shapes, const StageFrame& frame);
 void drawRingWatchers(ShapeList& shapes, const StageFrame& frame);
 void drawNodes(ShapeList& shapes, const StageFrame& frame);
-void drawLogs(ShapeList& shapes, const StageFrame& frame);       // with the quorums
+void drawLogs(ShapeList& shapes, const StageFrame& frame);
+void drawQuorums(ShapeList& shapes, const StageFrame& frame);
 void drawDeadlines(ShapeList& shapes, const StageFrame& frame);  // until an election
 void drawAlarms(ShapeList& shapes, const StageFrame& frame);     // of stores
 void drawBallots(ShapeList& shapes, const StageFrame& frame);

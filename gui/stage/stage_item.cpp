@@ -57,7 +57,8 @@ void StageItem::setLooks(const QStringList& looks) {
                      .sheet = has("sheet"),
                      .quiet = has("quiet"),
                      .scripted = has("scripted"),
-                     .arranged = has("arranged")};
+                     .arranged = has("arranged"),
+                     .lesson = has("lesson")};
     m_style.showsHolds = !m_style.looks.sheet && !m_style.looks.scripted;
     m_notes.forget();
     m_card.forget();
@@ -96,10 +97,8 @@ void StageItem::updateScene(const ViewInput& input) {
         m_session->keepMoving(0.1);
     }
     m_scene.frame().leaving = m_glide.leaving();
-    const bool wereFolded = logsFolded();
     m_scene.updateFrame(input, m_style, m_shown);
     if (change == RingScene::LayoutChange::all) emit layoutChanged();
-    if (logsFolded() != wereFolded) emit looksChanged();
 }
 
 void StageItem::frame() {

@@ -34,9 +34,8 @@ class StageItem : public raftarium::gui::ShapeItem {
     Q_PROPERTY(qreal bottomReserve MEMBER m_bottomReserve NOTIFY roomChanged)
     Q_PROPERTY(int messageFocus READ messageFocus WRITE setMessageFocus NOTIFY messageFocusChanged)  // a MessageFocus
     // What the picture leaves out or adds: "values" in the cells and on messages, the "value" in the discs, a "sheet"
-    // without anything beside it, "quiet": no election rings.
+    // without anything beside it, "quiet": no election rings, "lesson": a client stays after its response.
     Q_PROPERTY(QStringList looks READ looks WRITE setLooks NOTIFY looksChanged)
-    Q_PROPERTY(bool logsFolded READ logsFolded NOTIFY looksChanged)  // they do not fill their strips
     Q_PROPERTY(bool valueShown READ valueShown NOTIFY looksChanged)
     Q_PROPERTY(int textSize READ textSize NOTIFY layoutChanged)  // of what is written on the stage
     Q_PROPERTY(bool divided READ divided NOTIFY sceneChanged)
@@ -58,7 +57,6 @@ public:
     void setMessageFocus(int focus);
     const QStringList& looks() const { return m_looks; }
     void setLooks(const QStringList& looks);
-    bool logsFolded() const { return m_style.looks.values || m_scene.frame().looks.ballots; }
     bool valueShown() const { return m_style.looks.discValue; }
     int textSize() const { return layout().text; }
     bool divided() const { return !m_scene.frame().walls.empty(); }
@@ -66,6 +64,7 @@ public:
     QVariantMap card() const { return m_card.shown(); }
     QStringList kinds() const { return m_signs.names(); }
     qreal slowMotion() const { return m_slowMotion; }
+    const RingScene& scene() const { return m_scene; }
     const StageLayout& layout() const { return m_scene.layout(); }
 
     // Under the pointer: {kind: "node"|"message"|"cell"|"watcher"|"link"|"wall"|"", text: what it is, ...}.

@@ -3,7 +3,16 @@
 
 #include "gui/stage/stage_layout.h"
 
+#include <algorithm>
+#include <cmath>
+
 namespace raftarium::gui {
+
+QRectF NodePlace::nearDisc(const QRectF& row, qreal width) const {
+    if (width >= row.width()) return row;
+    return {std::clamp(std::round(centre.x() - width / 2), row.left(), row.right() - width), row.top(), width,
+            row.height()};
+}
 
 QRectF WatchSlot::tagPath() const {
     if (tag.isEmpty()) return {};

@@ -33,10 +33,14 @@ struct NodePlace {
     QRectF block;        // all that is written beside the disc; null if there is no room
     QRectF words;        // the line with the role
     QRectF strip;        // log cells; the ruler stands above them
-    QRectF meter;        // of the quorum, under the strip
+    QRectF meter;        // of the quorum
+    QRectF log;          // the strip with its ruler and the marks below it; ballots take its place
     QPointF client;      // centre of the sign of its clients
     QRectF clientWords;  // what a client asks for; null where there is no room
     std::vector<WatchSlot> watchSlots;
+
+    // Returns the part of `row` that is at most `width` wide and lies closest to the disc.
+    QRectF nearDisc(const QRectF& row, qreal width) const;
 };
 
 // What is written beside a node, less and less as room gets scarce: role with timeout, ruler, log and quorum; role,
@@ -50,6 +54,7 @@ struct StageMetrics {
     qreal bottom = 0;        // kept free, for the legend
     bool values = false;     // cells say values: fewer and no ruler
     qreal enlargedMost = 2;  // in a large stage; less leaves messages a longer way
+    bool cellNotes = false;  // there is a line of text below the log
     qreal line() const { return text * 1.3; }
     friend bool operator==(const StageMetrics&, const StageMetrics&) = default;
 };

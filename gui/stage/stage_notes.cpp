@@ -5,6 +5,7 @@
 
 #include "gui/stage/free_place.h"
 #include "gui/stage/layout_plan.h"
+#include "gui/stage/ring_held_messages.h"
 #include "gui/stage/shown_flight.h"
 #include "gui/theme/distance.h"
 #include "gui/theme/theme.h"
@@ -98,10 +99,9 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
     const std::vector<Note> notes = collect(frame, groups, names);
     QStringList said;
     for (const Note& note : notes) said << note.text << note.more;
-    if (said == m_said && frame.looks.ballots == m_ballots && (!said.isEmpty() || m_list.isEmpty()))
+    if (said == m_said && !coversHeldMessage(frame, m_places) && (!said.isEmpty() || m_list.isEmpty()))
         return false;  // forget() leaves what is shown
     m_said = said;
-    m_ballots = frame.looks.ballots;
     const bool hadAny = !m_list.isEmpty();
     m_list.clear();
     m_places.clear();
@@ -111,8 +111,7 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
     for (const auto& wall : frame.walls)
         for (const QPointF& point : wall) taken.emplace_back(point.x() - r, point.y() - r, 2 * r, 2 * r);
     for (const QRectF& place : transferPlaces(frame)) taken.push_back(place);
-    for (std::size_t place = 0; m_ballots && place < frame.ids.size(); ++place)
-        taken.push_back(ballotRect(*frame.layout, place));
+    for (const auto& [key, held] : frame.heldPlaces) taken.push_back(held.rect);
     for (const Note& note : notes)
         if (note.spot) taken.emplace_back(note.near.x() - r, note.near.y() - r, 2 * r, 2 * r);
     for (const Note& note : notes) {

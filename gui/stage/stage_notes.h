@@ -34,7 +34,6 @@ private:
                               const QStringList& names) const;
 
     QStringList m_said;
-    bool m_ballots = false;  // the notes were placed around them
     QVariantList m_list;
     std::vector<QRectF> m_places;
 };

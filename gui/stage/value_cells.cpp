@@ -4,10 +4,12 @@
 #include "gui/stage/value_cells.h"
 
 #include "cluster/telemetry/operation_text.h"
+#include "gui/view/view_metrics.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <cmath>
 
 namespace raftarium::gui {
 
@@ -26,7 +28,29 @@ bool isWrite(const observe::ClusterState& state, std::uint64_t index) {
     });
 }
 
+// The cells at one index are equally wide at all nodes, and wide enough for each label at the smallest text size.
+qreal writeCellWidth(const observe::ClusterState& state, const StageLayout& layout, std::uint64_t index) {
+    Lettering look = valueCellLettering(layout);
+    look.pixels = layout.text;
+    qreal width = layout.cell * kWide;
+    for (const auto& [id, node] : state.nodes)
+        if (const observe::LogEntry* entry = node.left ? nullptr : node.log.find(index))
+            width = std::max(width, textWidth(valueCellLabel(*entry), look) + 0.3 * layout.cell);
+    return width;
+}
+
 }  // namespace
+
+QString valueCellLabel(const observe::LogEntry& entry) {
+    const QString label = valueLabel(*entry.operation);
+    return label.isEmpty() ? QCoreApplication::translate("StageModel", "term %1").arg(entry.term) : label;
+}
+
+Lettering valueCellLettering(const StageLayout& layout) {
+    return {.color = {},
+            .pixels = std::max(layout.text, static_cast<int>(std::lround(layout.cell * 0.47))),
+            .weight = QFont::DemiBold};
+}
 
 QString valueLabel(const telemetry::Operation& operation) {
     switch (operation.kind) {
@@ -69,7 +93,8 @@ std::vector<ValueCell> valueCells(const observe::ClusterState& state, const Stag
         if (!node.left) highest = std::max(highest, node.log.lastIndex);
     if (highest == 0 || layout.columns == 0) return {};
     const qreal room = layout.columns * (layout.cell + layout.cellGap) - layout.cellGap;
-    const qreal wide = layout.cell * kWide, narrow = layout.cell * kNarrow, gap = layout.cellGap;
+    const qreal narrow = std::max<qreal>(layout.cell * kNarrow, 1.1 * valueCellLettering(layout).pixels),
+                gap = layout.cellGap;
     // Work backward from the newest entry until there is only room for one folded cell with all older entries.
     std::vector<ValueCell> cells;
     qreal used = 0;
@@ -77,7 +102,8 @@ std::vector<ValueCell> valueCells(const observe::ClusterState& state, const Stag
     for (; index > 0 && highest - index < kEntriesScanned; --index) {
         if (isWrite(state, index)) {
             const qreal rest = index > 1 ? narrow + gap : 0;
-            if (used + wide + rest > room) break;
+            const qreal wide = std::min(writeCellWidth(state, layout, index), room - rest);
+            if (used + wide + rest > room + 0.01) break;
             cells.push_back({index, index, 0, wide, false});
             used += wide + gap;
         } else if (!cells.empty() && cells.back().folded) {
@@ -103,9 +129,9 @@ std::vector<ValueCell> valueCells(const observe::ClusterState& state, const Stag
 }
 
 QRectF placeOf(const ValueCell& cell, const StageLayout& layout, std::size_t place) {
-    const QRectF& strip = layout.places[place].strip;
-    const bool leftOfDisc = strip.right() < layout.places[place].centre.x();
-    return {strip.left() + cell.left + (leftOfDisc ? cell.unused : 0), strip.top(), cell.width, layout.cell};
+    const NodePlace& at = layout.places[place];
+    const QRectF used = at.nearDisc(at.strip, at.strip.width() - cell.unused);
+    return {used.left() + cell.left, used.top(), cell.width, layout.cell};
 }
 
 }  // namespace raftarium::gui

@@ -7,6 +7,7 @@
 
 #include "cluster/observe/cluster_state.h"
 #include "gui/stage/stage_layout.h"
+#include "gui/theme/lettering.h"
 
 #include <QRectF>
 #include <QString>
@@ -31,5 +32,9 @@ QString valueLabel(const telemetry::Operation& operation);
 QString valueOf(const observe::LogView& log);
 // Returns the label of the last write in an append message, looked up in the sender's log.
 QString valueOf(const observe::ClusterState& state, const observe::Message& message);
+
+// What a cell says: the write, or the term if only other nodes have a write at this index.
+QString valueCellLabel(const observe::LogEntry& entry);
+Lettering valueCellLettering(const StageLayout& layout);
 
 }  // namespace raftarium::gui

@@ -59,7 +59,8 @@ void drawColumns(const Canvas& canvas, const Scene& scene, const Layout& layout)
     canvas.shapes.line({layout.chart.left(), top}, {layout.chart.right(), top}, 0.07 * em, palette.strongLine);
 }
 
-// Places the tags above the columns in order of importance, and leaves out any that would overlap.
+// Places the tags above the columns in order of importance, and leaves out any that would overlap or that would leave
+// no room for the axis title.
 class HeaderTags {
 public:
     HeaderTags(const Canvas& canvas, const Layout& layout) : m_canvas(canvas), m_area(layout.chart) {}
@@ -77,26 +78,36 @@ public:
         if (center < rect.left() || center > rect.right() || rect.left() < m_area.left() - 1 ||
             rect.right() > m_area.right() + 1 || std::any_of(m_placed.begin(), m_placed.end(), overlaps))
             return;
-        drawTag(m_canvas.shapes, rect, text, look, {fill, edge, 0.08 * em, 0.3 * em});
         m_placed.push_back(rect);
+        if (m_placed.size() > 1 && titleArea().isEmpty())
+            m_placed.pop_back();
+        else
+            drawTag(m_canvas.shapes, rect, text, look, {fill, edge, 0.08 * em, 0.3 * em});
     }
-    // The title takes the leftmost gap between the tags that is wide enough.
-    void addTitle(const QString& title) {
-        const qreal gap = 0.3 * m_canvas.em;
-        const Lettering look = leftAligned(m_canvas.label(m_canvas.palette.text, 1.25, QFont::Bold));
-        std::sort(m_placed.begin(), m_placed.end(),
-                  [](const QRectF& a, const QRectF& b) { return a.left() < b.left(); });
+    void addTitle() const { m_canvas.text(titleArea(), {m_title}, titleLook(1.25)); }
+
+private:
+    Lettering titleLook(qreal scale) const {
+        return leftAligned(m_canvas.label(m_canvas.palette.text, scale, QFont::Bold));
+    }
+    // Returns the leftmost gap between the tags that is wide enough, or an empty rectangle.
+    QRectF titleArea() const {
+        Lettering smallest = titleLook(1);
+        smallest.pixels = minTextPixels(m_canvas.input);
+        const qreal gap = 0.3 * m_canvas.em, needed = textWidth(m_title, smallest) + 1;
+        std::vector<QRectF> tags = m_placed;
+        std::sort(tags.begin(), tags.end(), [](const QRectF& a, const QRectF& b) { return a.left() < b.left(); });
         QRectF rect(m_area.left(), m_area.top(), 0, 1.6 * m_canvas.em);
-        for (const QRectF& tag : m_placed) {
+        for (const QRectF& tag : tags) {
             rect.setRight(tag.left() - gap);
-            if (m_canvas.text(rect, {title}, look) > 0) return;
+            if (rect.width() >= needed) return rect;
             rect.setLeft(tag.right() + gap);
         }
         rect.setRight(m_area.right());
-        m_canvas.text(rect, {title}, look);
+        return rect.width() >= needed ? rect : QRectF();
     }
 
-private:
+    const QString m_title = QCoreApplication::translate("StoreView", "Revision");
     const Canvas& m_canvas;
     QRectF m_area;
     std::vector<QRectF> m_placed;
@@ -129,7 +140,7 @@ void drawHeader(const Canvas& canvas, const Scene& scene, const Layout& layout) 
     const Column& current = layout.columns.back();
     tags.add(current.left + current.width / 2, QCoreApplication::translate("StoreView", "current"),
              canvas.label(palette.text, 1, QFont::Bold), palette.stage, palette.text);
-    tags.addTitle(QCoreApplication::translate("StoreView", "Revision"));
+    tags.addTitle();
 }
 
 QRectF cellRect(const Layout& layout, std::size_t row, const Cell& cell) {

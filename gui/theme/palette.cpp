@@ -9,6 +9,10 @@ namespace {
 
 const QColor kInk(0x0b, 0x10, 0x18);
 const QColor kPaper(0xff, 0xff, 0xff);
+// Orange, blue, green, yellow, purple, brown and pink. They also differ in lightness, for color-blind viewers.
+const std::array<QColor, 7> kTermFills{QColor(0xe8, 0x9a, 0x00), QColor(0x45, 0xae, 0xf0), QColor(0x12, 0xa9, 0x7f),
+                                       QColor(0xff, 0xf5, 0x8c), QColor(0x70, 0x20, 0x80), QColor(0x8a, 0x3d, 0x08),
+                                       QColor(0xf9, 0xc4, 0xdc)};
 
 Palette makeNight() {
     Palette p;
@@ -43,14 +47,13 @@ Palette makeNight() {
     p.snapshot = QColor(0xd9, 0xe2, 0xee);
     p.client = QColor(0x7f, 0xd6, 0xcf);
     p.onMessage = kInk;
-    p.termFills = {QColor(0xe6, 0x9f, 0x00), QColor(0x56, 0xb4, 0xe9), QColor(0x12, 0xa9, 0x7f),
-                   QColor(0xf0, 0xe4, 0x42), QColor(0x00, 0x72, 0xb2), QColor(0xe8, 0x70, 0x28),
-                   QColor(0xd9, 0x8b, 0xb8)};
+    p.termFills = kTermFills;
     p.termEdges = p.termFills;
     p.termTexts.fill(kInk);
-    // The fifth is a deep blue, so that nobody takes it for the second; a light edge lifts it from the dark ground.
-    p.termEdges[4] = QColor(0x6f, 0xb3, 0xea);
-    p.termTexts[4] = kPaper;
+    // The two dark fills need light text, and a light edge against the dark stage.
+    p.termEdges[4] = QColor(0xd4, 0x8a, 0xe6);
+    p.termEdges[5] = QColor(0xe0, 0x8e, 0x52);
+    p.termTexts[4] = p.termTexts[5] = kPaper;
     return p;
 }
 
@@ -87,15 +90,13 @@ Palette makeProjector() {
     p.snapshot = QColor(0x2b, 0x38, 0x3a);
     p.client = QColor(0x0a, 0x66, 0x68);
     p.onMessage = kPaper;
-    p.termFills = {QColor(0xe6, 0x9f, 0x00), QColor(0x56, 0xb4, 0xe9), QColor(0x1f, 0xb0, 0x87),
-                   QColor(0xf0, 0xe4, 0x42), QColor(0x00, 0x72, 0xb2), QColor(0xec, 0x7b, 0x38),
-                   QColor(0xd9, 0x8b, 0xb8)};
+    p.termFills = kTermFills;
     // Pale fills vanish on white: a darker edge of the same hue carries them.
     p.termEdges = {QColor(0x8a, 0x5f, 0x00), QColor(0x14, 0x65, 0x94), QColor(0x00, 0x66, 0x4a),
-                   QColor(0x7d, 0x73, 0x00), QColor(0x00, 0x4c, 0x7d), QColor(0x92, 0x3c, 0x00),
+                   QColor(0x7d, 0x73, 0x00), QColor(0x4c, 0x10, 0x5a), QColor(0x5e, 0x27, 0x00),
                    QColor(0x86, 0x35, 0x63)};
     p.termTexts.fill(QColor(0x10, 0x18, 0x18));
-    p.termTexts[4] = kPaper;
+    p.termTexts[4] = p.termTexts[5] = kPaper;
     return p;
 }
 

@@ -8,11 +8,6 @@ qt_add_executable(show_synthetic show_synthetic.cpp)
 set_target_properties(show_synthetic PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 target_link_libraries(show_synthetic PRIVATE raftarium_gui raftarium_synthetic raftarium_warnings)
 
-# It is built next to the app, where it finds raftarium-node.
-qt_add_executable(show_lesson show_lesson.cpp views/drawn_view.cpp)
-target_link_libraries(show_lesson PRIVATE raftarium_gui Qt6::Test raftarium_test_flags raftarium_warnings)
-add_dependencies(show_lesson raftarium-node)
-
 add_library(raftarium_test_gui STATIC ${RAFTARIUM_EMPTY_SOURCE})
 target_link_libraries(raftarium_test_gui PRIVATE Qt6::Quick Qt6::Test raftarium_test_flags raftarium_warnings)
 target_precompile_headers(raftarium_test_gui PRIVATE ${TEST_HEADERS} <QGuiApplication> <QJsonDocument> <QJsonObject> <QQmlEngine> <QQuickItem>
@@ -69,11 +64,12 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_view_control.cpp
   test_view_window.cpp
   test_wal_panel.cpp
+  test_window_faults.cpp
   test_workspaces.cpp
   text_walk.cpp
   text_walk.h
   window_test.h
-  DEPS raftarium_gui raftarium_synthetic)
+  DEPS raftarium_test_layout raftarium_gui raftarium_synthetic)
 # It uses the namespace observe, whose names would clash with those of the sources after it.
 set_source_files_properties(test_log_matrix.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 set_tests_properties(test_cluster_link test_cross_links test_lesson_flow PROPERTIES TIMEOUT 600)
@@ -87,6 +83,7 @@ target_compile_definitions(test_gui PRIVATE RAFTARIUM_GUI_SOURCES="${PROJECT_SOU
 target_compile_definitions(test_gui PRIVATE RAFTARIUM_RECORDINGS="${PROJECT_SOURCE_DIR}/tests/exercise/recordings")
 add_dependencies(test_gui raftarium raftarium-node raftarium-node-mutant raftariumctl)
 
+add_subdirectory(layout)
 add_subdirectory(views)
 
 add_test(NAME test_two_screens COMMAND test_gui TestGuidance theClassHasItsWindow

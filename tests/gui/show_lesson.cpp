@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This program plays a lesson in the real window, without a display, and takes a screenshot of every caption, question
-// and task, at two sizes and in both languages. It prints the storage views' layout faults and fails if there are any.
-// Usage: show_lesson FOLDER --lesson NAME [other options of raftarium]
+// This program plays lessons in the real window, without a display. At every announcement, caption, question and task,
+// it checks the window's layout at two sizes and in both languages. It prints the faults and fails if there are any.
 #include "gui/app/application.h"
-#include "gui/theme/shape_item.h"
-#include "tests/gui/views/drawn_view.h"
+#include "tests/gui/layout/lesson_driver.h"
+#include "tests/gui/layout/window_faults.h"
 
 #include <QDir>
 #include <QGuiApplication>
+#include <QQuickItem>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -19,105 +19,104 @@
 namespace {
 
 using namespace raftarium;
-using gui::LessonPlayer;
 
-constexpr int kTimeoutMs = 300'000;
+constexpr const char* kUsage =
+    R"(Usage: show_lesson [FOLDER] (--lesson NAME | --shard K/N) [--only TEXT] [options of raftarium]
+  FOLDER       save a screenshot of every stop here
+  --shard K/N  play every Nth lesson, starting with number K
+  --only TEXT  save only the screenshots whose names contain TEXT, such as en-720, and those that show a fault
+  --pace classroom  keep the lesson's own pace instead of running at etcd's
+)";
 
-class LessonCamera {
+// Rendering takes most of the time of a frame, and only screenshots need it.
+class FrameBlocker : public QObject {
 public:
-    LessonCamera(QQuickWindow& window, gui::Language& language, QString folder)
-        : m_window(window),
-          m_lessons(*window.property("lessons").value<LessonPlayer*>()),
-          m_session(*window.property("session").value<gui::Session*>()),
-          m_language(language),
-          m_folder(std::move(folder)) {}
+    bool eventFilter(QObject*, QEvent* event) override {
+        return event->type() == QEvent::UpdateRequest || event->type() == QEvent::Expose;
+    }
+};
+
+struct Screenshots {
+    QString folder, only;
+};
+
+class LessonChecker {
+public:
+    LessonChecker(QQuickWindow& window, gui::Language& language, Screenshots screenshots, bool keepPace)
+        : m_window(window), m_driver(window, keepPace), m_language(language), m_screenshots(std::move(screenshots)) {
+        window.installEventFilter(&m_blocker);
+        window.property("session").value<gui::Session*>()->player()->setExportSpeed(0);  // finishes all animations
+    }
 
     // Returns true if the lesson reached its end without a layout fault.
-    bool run() {
-        const auto stopped = [this] {
-            return m_lessons.standing() != LessonPlayer::Working && m_lessons.standing() != LessonPlayer::Returning;
-        };
-        while (QTest::qWaitFor(stopped, kTimeoutMs)) {
-            const LessonPlayer::Standing standing = m_lessons.standing();
-            if (standing == LessonPlayer::Ended) return m_faults == 0;
-            capture();
-            if (standing == LessonPlayer::Failed) return false;
-            advance(standing);
-            if (!QTest::qWaitFor([&] { return m_lessons.standing() != standing || m_lessons.step() != m_step; },
-                                 kTimeoutMs))
-                break;
-        }
-        std::printf("The lesson is stuck at step %d.\n", m_lessons.step());
-        return false;
+    bool run(const QString& lesson, int firstStep) {
+        m_stops = 0;
+        m_faults = 0;
+        const QString failure = m_driver.play(lesson, firstStep, [this](const auto& stop) { checkStop(stop); });
+        if (!failure.isEmpty()) std::printf("FAIL %s: %s\n", qPrintable(lesson), qPrintable(failure));
+        return failure.isEmpty() && m_faults == 0;
     }
 
 private:
-    void advance(LessonPlayer::Standing standing) {
-        m_step = m_lessons.step();
-        if (standing == LessonPlayer::Asking) {
-            m_lessons.answer(0);
-            m_lessons.reveal();
-        } else if (standing == LessonPlayer::Doing) {
-            m_lessons.showSolution();
-        } else {
-            m_lessons.goOn();
-        }
-    }
+    struct Variant {
+        QString language;
+        QSize size;
+    };
 
-    void capture() {
-        const QString stop = QStringLiteral("%1-%2").arg(m_lessons.name()).arg(++m_stops, 2, 10, QLatin1Char('0'));
-        const bool asking = m_lessons.standing() == LessonPlayer::Asking;
-        std::printf("%s, step %d: %s\n", qPrintable(stop), m_lessons.step(),
-                    qPrintable(asking ? m_lessons.question() : m_lessons.caption()));
-        // The playhead trails the events that ended the step, unless the step has paused it.
-        gui::Player& player = *m_session.player();
-        const observe::TimeNs lastEventNs = m_session.history().endNs();
-        waitFor(stop + ": the last event", [&] { return !player.following() || player.atNs() >= lastEventNs; });
-        player.setExportSpeed(0);  // a still picture shows every animation finished
-        for (const QString language : {"zh_CN", "en"}) {
-            m_language.use(language);
-            m_lessons.setLanguage(language);
-            for (const QSize size : {QSize(1920, 1080), QSize(1280, 720)}) {
-                m_window.resize(size);
-                const QString name = QStringLiteral("%1-%2-%3").arg(stop, language).arg(size.height());
-                waitFor(name + ": the new size", [&] { return m_window.contentItem()->size() == QSizeF(size); });
-                QCoreApplication::processEvents();  // runs the updates that the resize has queued
-                m_window.grabWindow().save(m_folder + '/' + name + ".png", nullptr, 80);
-                reportFaults(name, m_window.contentItem());
-            }
-        }
-        player.setExportSpeed(std::nullopt);
+    void checkStop(const test::LessonDriver::Stop& stop) {
+        const QString name = QStringLiteral("%1-%2").arg(m_driver.name()).arg(++m_stops, 2, 10, QLatin1Char('0'));
+        std::printf("%s, step %d: %s\n", qPrintable(name), stop.step, qPrintable(stop.text));
+        for (const Variant& variant : m_variants)
+            check(QStringLiteral("%1-%2-%3").arg(name, variant.language).arg(variant.size.height()), variant);
+        std::reverse(m_variants.begin(), m_variants.end());  // the next stop starts with the current variant
         std::fflush(stdout);
     }
 
-    template <typename Condition>
-    void waitFor(const QString& subject, Condition condition) {
-        if (QTest::qWaitFor(condition, kTimeoutMs)) return;
-        std::printf("  %s did not arrive\n", qPrintable(subject));
-        ++m_faults;
-    }
-
-    void reportFaults(const QString& name, const QQuickItem* item) {
-        if (!item->isVisible()) return;
-        if (item->inherits("raftarium::gui::ViewItem")) {
-            gui::ViewInput input;
-            input.size = item->size();
-            for (const QString& fault :
-                 test::layoutFaultsOf(qobject_cast<const gui::ShapeItem*>(item)->shapes(), input)) {
-                std::printf("  %s: %s\n", qPrintable(name), qPrintable(fault));
-                ++m_faults;
-            }
+    void check(const QString& name, const Variant& variant) {
+        if (std::exchange(m_shownLanguage, variant.language) != variant.language) {
+            m_language.use(variant.language);
+            m_driver.setLanguage(variant.language);
         }
-        for (const QQuickItem* child : item->childItems()) reportFaults(name, child);
+        m_window.resize(variant.size);
+        const bool resized = QTest::qWaitFor([&] { return m_window.contentItem()->size() == QSizeF(variant.size); });
+        const QStringList faults =
+            resized ? test::windowFaults(*m_window.contentItem()) : QStringList("the window was not resized");
+        for (const QString& fault : faults) std::printf("FAIL %s: %s\n", qPrintable(name), qPrintable(fault));
+        m_faults += faults.size();
+        const bool showsNewFault = !faults.isEmpty() && faults != std::exchange(m_lastPictured, faults);
+        if (!m_screenshots.folder.isEmpty() && (name.contains(m_screenshots.only) || showsNewFault))
+            m_window.grabWindow().save(m_screenshots.folder + '/' + name + ".png", nullptr, 80);
     }
 
     QQuickWindow& m_window;
-    LessonPlayer& m_lessons;
-    gui::Session& m_session;
+    FrameBlocker m_blocker;
+    test::LessonDriver m_driver;
     gui::Language& m_language;
-    QString m_folder;
-    int m_stops = 0, m_step = 0, m_faults = 0;
+    Screenshots m_screenshots;
+    // Neighbors differ in one respect, because every change costs a new layout.
+    std::vector<Variant> m_variants{
+        {"en", {1280, 720}}, {"en", {1920, 1080}}, {"zh_CN", {1920, 1080}}, {"zh_CN", {1280, 720}}};
+    QString m_shownLanguage;
+    QStringList m_lastPictured;
+    int m_stops = 0;
+    qsizetype m_faults = 0;
 };
+
+QString takeOption(QStringList& arguments, const char* name) {
+    const qsizetype at = arguments.indexOf(QLatin1String(name));
+    if (at < 0 || at + 1 == arguments.size()) return {};
+    arguments.removeAt(at);
+    return arguments.takeAt(at);
+}
+
+QStringList lessonsOfShard(const QString& shard) {
+    const int first = shard.section('/', 0, 0).toInt(), count = shard.section('/', 1).toInt();
+    if (first < 1 || first > count) return {};
+    const QStringList all = test::LessonDriver::lessonNames();
+    QStringList lessons;
+    for (qsizetype i = first - 1; i < all.size(); i += count) lessons.append(all[i]);
+    return lessons;
+}
 
 }  // namespace
 
@@ -133,18 +132,23 @@ int main(int argc, char** argv) {
     const QGuiApplication app(argc, argv);
     QGuiApplication::setOrganizationName(QStringLiteral("raftarium"));
     QStringList arguments = QGuiApplication::arguments();
-    const QString folder = arguments.size() > 1 ? arguments.takeAt(1) : QString();
+    const QString shard = takeOption(arguments, "--shard");
+    Screenshots screenshots{{}, takeOption(arguments, "--only")};
+    if (arguments.size() > 1 && !arguments[1].startsWith('-')) screenshots.folder = arguments.takeAt(1);
     auto options = gui::parseOptions(arguments);
     if (!options.ok()) return gui::complain(options.error());
-    if (options->lesson.isEmpty() || !QDir().mkpath(folder)) {
-        std::fputs("Usage: show_lesson FOLDER --lesson NAME [other options of raftarium]\n", stderr);
+    const QStringList lessons = options->lesson.isEmpty() ? lessonsOfShard(shard) : QStringList(options->lesson);
+    if (lessons.isEmpty() || (!screenshots.folder.isEmpty() && !QDir().mkpath(screenshots.folder))) {
+        std::fputs(kUsage, stderr);
         return 2;
     }
     options->size = QSize(1280, 720);  // otherwise the window is maximized and cannot be resized
+    if (options->theme.isEmpty()) options->theme = "projector";  // it has the larger text
     gui::Language language;
     gui::Application application(*options, language);
     if (application.window() == nullptr) return 1;
-    if (const base::Status opened = application.open(); !opened) return gui::complain(opened.error());
-    const bool passed = LessonCamera(*application.window(), language, folder).run();
+    LessonChecker checker(*application.window(), language, screenshots, options->pace == "classroom");
+    bool passed = true;
+    for (const QString& lesson : lessons) passed &= checker.run(lesson, options->lessonStep);
     return application.close() && passed ? 0 : 1;
 }

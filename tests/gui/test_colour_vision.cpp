@@ -5,6 +5,7 @@
 // Fernandes 2009, severity 1), in both themes; any two signs must still look different, by what is left of their
 // colours or by their shapes.
 #include "gui/glyphs/legend_sign.h"
+#include "gui/glyphs/message_glyphs.h"
 #include "gui/theme/theme.h"
 #include "tests/gui/scene.h"
 #include "tests/runner/test_class.h"
@@ -156,6 +157,42 @@ private slots:
                                                            .arg(found)));
                 }
             }
+    }
+
+    // Logs often hold terms that are several apart, such as 2 and 5, side by side.
+    void anyTwoOfSevenTermsHaveOtherColors() {
+        constexpr double kDistinct = 27;
+        for (const Palette* palette : {&Palette::night(), &Palette::projector()})
+            for (const Vision& vision : kVisions)
+                for (std::uint64_t a = 1; a <= 7; ++a)
+                    for (std::uint64_t b = 1; b < a; ++b) {
+                        const double found = apart(labOf(palette->termFill(a), vision.matrix),
+                                                   labOf(palette->termFill(b), vision.matrix));
+                        const bool isRare = vision.name == std::string_view("tritanopia");
+                        QVERIFY2(
+                            found >= (isRare ? kNear : kDistinct),
+                            qPrintable(QString("%1, terms %2 and %3: %4").arg(vision.name).arg(a).arg(b).arg(found)));
+                    }
+    }
+
+    // All kinds are drawn in the same color and size here, so only their shapes can differ.
+    void messageKindsHaveOtherShapes() {
+        using raftarium::observe::MessageKind;
+        const Palette& palette = Theme::instance()->color();
+        const Matrix& vision = kVisions.front().matrix;
+        std::vector<Seen> pictures;
+        for (int number = 0; number <= static_cast<int>(MessageKind::other); ++number) {
+            const auto kind = static_cast<MessageKind>(number);
+            ShapeList shapes;
+            drawGlyph(shapes, kind, {kSize / 2.0, kSize / 2.0}, 20 / glyphLook(kind, palette).scale, palette,
+                      palette.text);
+            const Seen picture = seen(shapes, vision);
+            for (std::size_t other = 0; other < pictures.size(); ++other) {
+                const double found = difference(picture, pictures[other], labOf(palette.stage, vision));
+                QVERIFY2(found >= 10, qPrintable(QString("kinds %1 and %2: %3 %").arg(number).arg(other).arg(found)));
+            }
+            pictures.push_back(picture);
+        }
     }
 
 private:

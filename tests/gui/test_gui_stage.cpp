@@ -106,7 +106,7 @@ void TestStage::nothingCoversAnything() {
         const NodePlace& place = layout.places[a];
         QVERIFY(stage.contains(disc(place)) && !disc(place).intersects(layout.legend));
         QVERIFY(place.block.isNull() || stage.contains(place.block));
-        for (const QRectF& part : {place.words, nodeLabelRect(layout, a, {.ballots = true}), place.strip, place.meter})
+        for (const QRectF& part : {place.words, place.log, place.strip, place.meter})
             QVERIFY(part.isNull() || place.block.adjusted(-1, -1, 1, 1).contains(part));
         QVERIFY(!place.block.intersects(layout.corner) && !place.block.intersects(layout.legend));
         QVERIFY(!place.clientWords.intersects(place.block));

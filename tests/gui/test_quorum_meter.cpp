@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These tests check which nodes the leader's quorum meter counts during a membership change.
+// These tests check which nodes the leader's quorum meter counts.
 #include "gui/stage/log_window.h"
 #include "tests/runner/test_class.h"
 
@@ -18,10 +18,10 @@ private slots:
         leader.process = observe::ProcessState::running;
         leader.role = observe::Role::leader;
         leader.log.lastIndex = leader.log.durableIndex = 10;
-        observe::Configuration ofCluster;
-        ofCluster.voters = {1};
+        observe::ClusterState state;
+        state.configuration.voters = {1};
         const auto shown = [&] {
-            const auto quorum = raftarium::gui::quorumOf(leader, ofCluster).value();
+            const auto quorum = raftarium::gui::quorumOf(leader, state).value();
             return QStringLiteral("%1 of %2").arg(quorum.agreed).arg(quorum.voters);
         };
         QCOMPARE(shown(), "0 of 1");
@@ -31,6 +31,33 @@ private slots:
         QCOMPARE(shown(), "1 of 3");
         leader.configuration.voters = {2};
         QCOMPARE(shown(), "1 of 5");
+    }
+
+    void aCommittedEntryDoesNotHideALostQuorum() {
+        namespace observe = raftarium::observe;
+        using Counts = raftarium::gui::Quorum::Counts;
+        observe::ClusterState state;
+        state.configuration.voters = {1, 2, 3, 4, 5};
+        observe::NodeState& leader = state.nodes[1];
+        for (const observe::NodeId id : state.configuration.voters) {
+            state.nodes[id].id = id;
+            state.nodes[id].process = observe::ProcessState::running;
+            leader.progress.emplace_back();
+            leader.progress.back().peer = id;
+            leader.progress.back().match = 10;
+        }
+        leader.known = true;
+        leader.role = observe::Role::leader;
+        leader.log.lastIndex = leader.log.durableIndex = leader.log.commitIndex = 10;
+        const auto shows = [&](int agreed, Counts counts) {
+            const auto quorum = raftarium::gui::quorumOf(leader, state).value();
+            return quorum.agreed == agreed && quorum.counts == counts;
+        };
+        QVERIFY(shows(5, Counts::disks));
+        for (const observe::NodeId id : {3U, 4U, 5U}) state.nodes[id].process = observe::ProcessState::stopped;
+        QVERIFY(shows(2, Counts::reachable));
+        leader.log.lastIndex = leader.log.durableIndex = 11;
+        QVERIFY(shows(1, Counts::disks));
     }
 };
 

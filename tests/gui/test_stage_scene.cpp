@@ -111,7 +111,7 @@ void TestStageScene::textsAreLegible_data() {
     for (const bool night : {true, false}) {
         const char* theme = night ? "night" : "projector";
         QTest::addRow("%s, elected", theme) << night << 5.0 << 5 << QSize(1250, 640);
-        QTest::addRow("%s, leader dead", theme) << night << 6.8 << 5 << QSize(900, 704);
+        QTest::addRow("%s, leader dead", theme) << night << 8.0 << 5 << QSize(900, 704);
         QTest::addRow("%s, divided", theme) << night << 13.0 << 5 << QSize(1568, 704);
         QTest::addRow("%s, nine nodes", theme) << night << 5.0 << 9 << QSize(1334, 528);
     }

@@ -4,6 +4,7 @@
 #include "tests/gui/views/drawn_view.h"
 
 #include "gui/view/view_metrics.h"
+#include "tests/gui/layout/text_boxes.h"
 
 #include <QPainter>
 
@@ -35,22 +36,14 @@ QStringList DrawnView::texts() const {
     return all;
 }
 
-QStringList layoutFaultsOf(const gui::ShapeList& shapes, const gui::ViewInput& input) {
-    QStringList faults;
-    std::vector<std::pair<QRectF, QString>> placed;
-    for (const gui::LetteredText& text : shapes.texts()) {
-        if (text.text.isEmpty() || text.look.color.alpha() == 0) continue;
-        const gui::FittedText fitted = gui::fitted(text);
-        const qreal leading = 0.18 * fitted.letters.height();
-        const QRectF ink = fitted.letters.adjusted(0.5, leading, -0.5, -leading);
-        const auto report = [&](const QString& fault) { faults.append('"' + text.text + "\" " + fault); };
-        if (fitted.text != text.text) report("is elided");
-        if (fitted.font.pixelSize() < gui::minTextPixels(input)) report("is too small");
-        if (!QRectF({0, 0}, input.size).contains(ink)) report("leaves the view");
-        if (QRectF({0, 0}, input.corner).intersects(ink)) report("covers the view switch");
-        for (const auto& [other, otherText] : placed)
-            if (other.intersects(ink)) report("overlaps \"" + otherText + '"');
-        placed.emplace_back(ink, text.text);
+QStringList DrawnView::layoutFaults() const {
+    std::vector<TextBox> boxes;
+    for (const gui::LetteredText& text : m_shapes.texts())
+        if (auto box = textBoxOf(text, gui::minTextPixels(m_input))) boxes.push_back(std::move(*box));
+    QStringList faults = textFaults(boxes);
+    for (const TextBox& box : boxes) {
+        if (!QRectF({0, 0}, m_input.size).contains(box.ink)) faults.append(box.quoted() + " leaves the view");
+        if (QRectF({0, 0}, m_input.corner).intersects(box.ink)) faults.append(box.quoted() + " covers the view switch");
     }
     return faults;
 }

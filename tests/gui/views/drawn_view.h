@@ -20,9 +20,6 @@ inline constexpr QSizeF kPhoneStage{374, 520};
 // A still picture of the end of `history`, in the projector theme.
 gui::ViewInput viewInputAtEnd(observe::History& history, QSizeF size);
 
-// Describes each text that overlaps another, is elided, leaves the view, covers the view switch or is too small.
-QStringList layoutFaultsOf(const gui::ShapeList& shapes, const gui::ViewInput& input);
-
 class DrawnView {
 public:
     DrawnView(gui::StageView& view, const gui::ViewInput& input);
@@ -30,7 +27,8 @@ public:
     const gui::ViewOutput& output() const { return m_output; }
     const gui::ShapeList& shapes() const { return m_shapes; }
     QStringList texts() const;
-    QStringList layoutFaults() const { return layoutFaultsOf(m_shapes, m_input); }
+    // Describes each text that overlaps another, is elided, leaves the view, covers the view switch or is too small.
+    QStringList layoutFaults() const;
     QImage image() const;
     // Saves the image as NAME.png if RAFTARIUM_SCREENSHOTS names a folder.
     void saveIfRequested(const QString& name) const;

@@ -278,8 +278,6 @@ private slots:
         for (const auto& scene : store_view_test::kScenes) {
             Stage stage(scene);
             for (const QSizeF size : {test::kLaptopStage, test::kSmallStage}) {
-                // Next to the inspector, the key index and three tags leave no room for the axis title.
-                if (size == test::kSmallStage && std::string_view(scene.name) == "all") continue;
                 const QStringList texts = stage.draw(size).texts();
                 for (const auto& [layer, title] : {std::pair("backend", "Backend"), {"chart", "Revision"}})
                     if (stage.options.names(layer) && !texts.contains(QLatin1String(title)))

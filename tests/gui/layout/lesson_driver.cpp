@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "tests/gui/layout/lesson_driver.h"
+
+#include "cluster/control/controller.h"
+#include "cluster/lesson/library.h"
+#include "gui/lessons/lesson_player.h"
+#include "gui/models/time/frame_pulse.h"
+
+#include <QDeadlineTimer>
+#include <QElapsedTimer>
+#include <QQuickWindow>
+#include <QThread>
+
+namespace raftarium::test {
+
+using gui::LessonPlayer;
+
+LessonDriver::LessonDriver(QQuickWindow& window, bool keepPace)
+    : m_lessons(*window.property("lessons").value<LessonPlayer*>()),
+      m_session(*window.property("session").value<gui::Session*>()),
+      m_keepPace(keepPace) {
+    for (gui::FramePulse* pulse : window.findChildren<gui::FramePulse*>()) pulse->setSession(nullptr);
+}
+
+QStringList LessonDriver::lessonNames() {
+    QStringList names;
+    if (const auto all = lesson::allLessons())
+        for (const lesson::Lesson& one : *all) names.append(QString::fromStdString(one.name));
+    return names;
+}
+
+QString LessonDriver::name() const { return m_lessons.name(); }
+
+void LessonDriver::setLanguage(const QString& language) { m_lessons.setLanguage(language); }
+
+bool LessonDriver::runUntil(const std::function<bool()>& condition) {
+    constexpr int kTimeoutMs = 300'000, kPollMs = 20, kPollsPerFrame = 5;
+    const QDeadlineTimer deadline(kTimeoutMs);
+    QElapsedTimer frame;
+    frame.start();
+    for (int poll = 0; !condition(); ++poll) {
+        if (deadline.hasExpired()) return false;
+        QThread::msleep(kPollMs);
+        if (poll % kPollsPerFrame == 0) m_session.advance(static_cast<qreal>(frame.restart()) / 1000);
+        QCoreApplication::processEvents();
+    }
+    return true;
+}
+
+// A schedule keeps the pace that it has set.
+bool LessonDriver::speedUp(const QString& lesson) {
+    const auto found = lesson::findLesson(lesson.toStdString());
+    if (!found || !runUntil([this] { return m_session.phase() != gui::Session::Opening; })) return false;
+    const auto cluster = control::joinCluster(found->cluster.name);
+    return cluster.ok() && (m_keepPace || !found->played.empty() ||
+                            (*cluster)->apply(control::SetPace{control::paceOf(control::PacePreset::etcd)}).ok());
+}
+
+// The playhead trails the events that ended the step, unless the step has paused it.
+bool LessonDriver::catchUp() {
+    const gui::Player& player = *m_session.player();
+    const observe::TimeNs lastEventNs = m_session.history().endNs();
+    m_session.advance(1);
+    return runUntil([&] { return !player.following() || player.atNs() >= lastEventNs; });
+}
+
+void LessonDriver::proceed() {
+    if (m_lessons.standing() == LessonPlayer::Asking) {
+        m_lessons.answer(0);
+        m_lessons.reveal();
+    } else if (m_lessons.standing() == LessonPlayer::Doing) {
+        m_lessons.showSolution();
+    } else {
+        m_lessons.goOn();
+    }
+}
+
+QString LessonDriver::play(const QString& lesson, int firstStep, const std::function<void(const Stop&)>& onStop) {
+    if (const auto opened = m_lessons.tryOpen(lesson, firstStep); !opened)
+        return QString::fromStdString(opened.error().text);
+    if (!speedUp(lesson)) return "the cluster did not start: " + m_session.phaseText();
+    const auto position = [this] { return std::pair(m_lessons.step(), m_lessons.standing()); };
+    std::pair last(0, LessonPlayer::Working);
+    const auto isAtNewStop = [&] {
+        if (position() == last || m_lessons.standing() == LessonPlayer::Returning) return false;
+        // The caption of a sheet is also its announcement, and is checked once the step is done.
+        return m_lessons.standing() != LessonPlayer::Working || (m_lessons.announcing() && !m_lessons.sheet());
+    };
+    while (runUntil(isAtNewStop)) {
+        last = position();
+        const auto [step, standing] = last;
+        if (standing == LessonPlayer::Failed) return QString("step %1 failed: %2").arg(step).arg(m_lessons.caption());
+        if (!catchUp()) break;
+        onStop({step, standing == LessonPlayer::Asking ? m_lessons.question() : m_lessons.caption()});
+        if (standing == LessonPlayer::Ended) return {};
+        if (position() == last) proceed();
+    }
+    return QString("the lesson is stuck at step %1").arg(m_lessons.step());
+}
+
+}  // namespace raftarium::test

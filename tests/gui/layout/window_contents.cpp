@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "tests/gui/layout/window_contents.h"
+
+#include "gui/stage/shown_flight.h"
+#include "gui/stage/stage_item.h"
+#include "gui/theme/theme.h"
+#include "gui/view/view_metrics.h"
+
+#include <QJSValue>
+
+#include <algorithm>
+
+namespace raftarium::test {
+namespace window_contents {
+
+constexpr qreal kFar = 1e7;
+constexpr qreal kMinNodeRadius = 10;  // smaller discs are dots
+
+qreal number(const QQuickItem& item, const char* property) { return item.property(property).toReal(); }
+QRectF sceneRect(const QQuickItem& item) { return item.mapRectToScene({QPointF(), item.size()}); }
+
+// Returns the offset of the content in the room that the alignment leaves.
+qreal aligned(int alignment, qreal spare) {
+    if (alignment == Qt::AlignHCenter || alignment == Qt::AlignVCenter) return spare / 2;
+    return alignment == Qt::AlignRight || alignment == Qt::AlignBottom ? spare : 0;
+}
+
+std::optional<TextBox> qmlTextBox(const QQuickItem& item) {
+    const QString text = item.property("text").toString();
+    if (text.trimmed().isEmpty() || item.property("color").value<QColor>().alpha() == 0) return std::nullopt;
+    const QRectF room = QRectF(QPointF(), item.size())
+                            .adjusted(number(item, "leftPadding"), number(item, "topPadding"),
+                                      -number(item, "rightPadding"), -number(item, "bottomPadding"));
+    const QSizeF size(number(item, "contentWidth"), number(item, "contentHeight"));
+    const QPointF offset(aligned(item.property("effectiveHorizontalAlignment").toInt(), room.width() - size.width()),
+                         aligned(item.property("verticalAlignment").toInt(), room.height() - size.height()));
+    const QRectF ink = inkOf({room.topLeft() + offset, size}, item.property("lineCount").toInt());
+    int pixels = item.property("font").value<QFont>().pixelSize();
+    if (item.property("fontSizeMode").toInt() != 0)
+        pixels = item.property("fontInfo").value<QJSValue>().property("pixelSize").toInt();
+    return TextBox{text, item.mapRectToScene(ink), pixels, gui::Theme::instance()->smallSize(),
+                   item.property("truncated").toBool()};
+}
+
+int minPixelsIn(const QQuickItem& drawing) {
+    if (drawing.inherits("raftarium::gui::StageItem")) return gui::Theme::instance()->bodySize();
+    if (!drawing.inherits("raftarium::gui::ViewItem")) return gui::Theme::instance()->smallSize();
+    gui::ViewInput input;
+    input.size = drawing.size();
+    return gui::minTextPixels(input);
+}
+
+class Collector {
+public:
+    struct Bounds {
+        QRectF container, viewport;
+    };
+
+    void visit(const QQuickItem& item, Bounds bounds) {
+        if (!item.isVisible() || item.opacity() == 0) return;
+        const QRectF rect = sceneRect(item);
+        if (item.inherits("QQuickFlickable")) {
+            scroll(item, bounds);
+        } else if (item.inherits("QQuickText") || item.inherits("QQuickTextEdit")) {
+            if (const auto text = qmlTextBox(item)) addText(*text, item, bounds);
+        } else if (const auto* drawing = qobject_cast<const gui::ShapeItem*>(&item)) {
+            addDrawing(*drawing, bounds);
+        } else if (addPlate(item, bounds) || item.clip()) {
+            bounds.container &= rect;
+        }
+        QList<QQuickItem*> children = item.childItems();
+        std::stable_sort(children.begin(), children.end(), [](auto* a, auto* b) { return a->z() < b->z(); });
+        for (const QQuickItem* child : std::as_const(children)) visit(*child, bounds);
+    }
+
+    WindowContents contents;
+
+private:
+    // Content may extend past a scroll area only in a direction in which the area really scrolls.
+    static void scroll(const QQuickItem& area, Bounds& bounds) {
+        const QRectF rect = sceneRect(area);
+        bounds.container &= rect;
+        const auto widen = [&](qreal x, qreal y) {
+            bounds.viewport &= bounds.container.adjusted(-y, -x, y, x);
+            bounds.container.adjust(-x, -y, x, y);
+        };
+        const bool sideways = number(area, "contentWidth") > area.width() + 1;
+        const bool down = number(area, "contentHeight") > area.height() + 1;
+        if (sideways && down) {
+            bounds.viewport &= bounds.container;
+            bounds.container.adjust(-kFar, -kFar, kFar, kFar);
+        } else if (sideways || down) {
+            widen(sideways ? kFar : 0, down ? kFar : 0);
+        }
+    }
+
+    void addText(TextBox text, const QQuickItem& item, const Bounds& bounds) {
+        const QRectF whole = text.ink;
+        text.ink &= bounds.viewport;
+        if (text.ink.isEmpty() && !whole.isEmpty()) return;
+        contents.texts.push_back(std::move(text));
+        contents.textPlacements.push_back({&item, whole, bounds.container, ++m_order});
+    }
+
+    // Returns true if the item is a button or a visible rectangle, and thus a container for its children.
+    bool addPlate(const QQuickItem& item, const Bounds& bounds) {
+        const bool isButton = item.inherits("QQuickAbstractButton");
+        if (!isButton && !item.inherits("QQuickRectangle")) return false;
+        const QRectF rect = sceneRect(item);
+        const bool opaque = item.opacity() == 1 && item.property("color").value<QColor>().alpha() == 255;
+        const QString name = isButton ? "the button \"" + item.property("text").toString() + '"' : "a panel";
+        if ((isButton || opaque) && rect.intersects(bounds.viewport))
+            contents.plates.push_back(
+                {name, rect & bounds.viewport, {&item, rect, bounds.container, ++m_order}, isButton});
+        return !rect.isEmpty();
+    }
+
+    void addDrawing(const gui::ShapeItem& drawing, Bounds bounds) {
+        bounds.container &= sceneRect(drawing);
+        std::vector<QPointF> inFlight;
+        if (const auto* ring = qobject_cast<const gui::StageItem*>(&drawing))
+            inFlight = addRingDiscs(*ring);
+        else
+            addDiscs(drawing, bounds.viewport);
+        for (const gui::LetteredText& drawn : drawing.shapes().texts()) {
+            auto text = textBoxOf(drawn, minPixelsIn(drawing));
+            if (!text || std::find(inFlight.begin(), inFlight.end(), drawn.box.center()) != inFlight.end()) continue;
+            text->ink = drawing.mapRectToScene(text->ink);
+            addText(*text, drawing, bounds);
+        }
+    }
+
+    void addDiscs(const gui::ShapeItem& drawing, const QRectF& viewport) {
+        for (const gui::ShapeList::Part& part : drawing.shapes().parts())
+            for (const gui::ShapeList::Shape& shape : part.shapes)
+                if (shape.kind == gui::ShapeList::Kind::disc && shape.radius >= kMinNodeRadius &&
+                    viewport.contains(drawing.mapToScene(shape.centre)))
+                    contents.discs.push_back({drawing.mapToScene(shape.centre), shape.radius});
+    }
+
+    // Returns the positions of the messages in flight.
+    std::vector<QPointF> addRingDiscs(const gui::StageItem& ring) {
+        const gui::StageFrame& frame = ring.scene().frame();
+        std::vector<QPointF> inFlight;
+        if (!frame.state) return inFlight;
+        for (const gui::NodePlace& place : frame.layout->places)
+            contents.discs.push_back({ring.mapToScene(place.centre), frame.layout->ringRadius});
+        for (const observe::Flight& flight : frame.flights) {
+            const auto shown = gui::shownFlight(frame, flight);
+            if (shown && !shown->parked)
+                inFlight.push_back(shown->at);
+            else if (shown && shown->label.isEmpty())
+                contents.discs.push_back({ring.mapToScene(shown->at), frame.layout->messageRadius});
+        }
+        return inFlight;
+    }
+
+    int m_order = 0;
+};
+
+// Polishes the children first, because a positioner needs their sizes. Returns a hash of the resulting geometry.
+std::size_t polish(QQuickItem& item, std::vector<QQuickItem*>& drawings) {
+    if (!item.isVisible()) return 0;
+    std::size_t hash = 0;
+    for (qsizetype i = 0; i < item.childItems().size(); ++i)
+        hash = qHashMulti(hash, polish(*item.childItems().at(i), drawings));
+    if (qobject_cast<gui::ShapeItem*>(&item))
+        drawings.push_back(&item);
+    else
+        item.ensurePolished();
+    return qHashMulti(hash, item.x(), item.y(), item.width(), item.height());
+}
+
+}  // namespace window_contents
+
+void finishLayout(QQuickItem& root) {
+    constexpr int kMaxPasses = 20;
+    std::vector<QQuickItem*> drawings;
+    std::size_t before = 0;
+    for (int pass = 0; pass < kMaxPasses; ++pass) {
+        QCoreApplication::sendPostedEvents();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        drawings.clear();
+        const std::size_t geometry = window_contents::polish(root, drawings);
+        if (std::exchange(before, geometry) == geometry) break;
+    }
+    for (QQuickItem* drawing : drawings) drawing->ensurePolished();
+}
+
+WindowContents contentsOf(const QQuickItem& root) {
+    using window_contents::kFar;
+    window_contents::Collector collector;
+    collector.visit(root, {window_contents::sceneRect(root), {-kFar, -kFar, 2 * kFar, 2 * kFar}});
+    return std::move(collector.contents);
+}
+
+}  // namespace raftarium::test
