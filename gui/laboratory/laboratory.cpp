@@ -52,7 +52,6 @@ Laboratory::~Laboratory() {
 void Laboratory::setLanguage(const QString& name) {
     m_language = name.toStdString();
     m_recorded.retranslate();
-    list();
     listSteps();
     emit changed();
 }

@@ -25,7 +25,6 @@ class Laboratory : public QObject {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("made by the application")
-    Q_PROPERTY(raftarium::gui::Rows* schedules READ schedules CONSTANT)  // of scheduleRow
     Q_PROPERTY(bool active READ active NOTIFY changed)
     Q_PROPERTY(Status status READ status NOTIFY changed)
     Q_PROPERTY(QString name READ name NOTIFY changed)
@@ -67,7 +66,6 @@ public:
     // For unattended runs: skips the reading pauses and delivers messages immediately.
     void setHurried(bool on) { m_hurried = on; }
 
-    Rows* schedules() { return &m_schedules; }
     Rows* steps() { return &m_steps; }
     Rows* stepsWithRule() { return &m_stepsWithRule; }
     bool active() const { return m_status != Closed; }
@@ -120,7 +118,6 @@ private:
     QString lightOf(const Reports& reports) const;
     void keepRecording();
     void showRecorded();
-    void list();
     void listSteps();
     std::vector<StepRow> rowsOf(const Reports& reports, bool ruleEnabled) const;
     void setStatus(Status status);
@@ -132,7 +129,6 @@ private:
 
     Session& m_session;
     Session m_recorded;
-    RowModel<ScheduleRow> m_schedules;
     RowModel<StepRow> m_steps, m_stepsWithRule;
     schedule::Schedule m_schedule;
     std::shared_ptr<laboratory::Player> m_player;  // null until the nodes are idle

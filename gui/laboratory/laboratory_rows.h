@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This file defines the rows of Break Raft's lists: the available schedules and the steps of the current schedule.
+// This file defines the rows of Break Raft's list of steps.
 #pragma once
 
 #include <QObject>
@@ -9,20 +9,6 @@
 #include <QtQml/qqmlregistration.h>
 
 namespace raftarium::gui {
-
-struct ScheduleRow {
-    Q_GADGET
-    QML_VALUE_TYPE(scheduleRow)
-    Q_PROPERTY(QString name MEMBER name CONSTANT)    // as in `raftariumctl schedule play`
-    Q_PROPERTY(QString title MEMBER title CONSTANT)  // "What if a node can vote twice?"
-    Q_PROPERTY(QString about MEMBER about CONSTANT)  // how the nodes behave; never the outcome
-    Q_PROPERTY(QString rule MEMBER rule CONSTANT)    // that the members lack
-
-public:
-    QString name, title, about, rule;
-    const QString& key() const { return name; }
-    friend bool operator==(const ScheduleRow&, const ScheduleRow&) = default;
-};
 
 struct StepRow {
     Q_GADGET

@@ -24,19 +24,6 @@ QString Laboratory::inLanguage(const schedule::Words& words) const {
     return QString::fromStdString(words.in(m_language));
 }
 
-void Laboratory::list() {
-    std::vector<ScheduleRow> rows;
-    // Sort by rule. The voting rules come first, and the rules that do not affect safety come last.
-    std::vector<schedule::Schedule> all(schedule::schedules().begin(), schedule::schedules().end());
-    std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.without < b.without; });
-    for (const schedule::Schedule& one : all) {
-        const schedule::RuleInfo& rule = schedule::ruleInfo(one.without);
-        rows.push_back({QString::fromStdString(one.name), inLanguage(one.title), say(base::Text{rule.without, {}}),
-                        say(base::Text{rule.title, {}})});
-    }
-    m_schedules.show(std::move(rows));
-}
-
 void Laboratory::listSteps() {
     m_steps.show(rowsOf(m_without, false));
     m_stepsWithRule.show(m_ruleEnabled ? rowsOf(m_with, true) : std::vector<StepRow>());

@@ -67,13 +67,13 @@ bool LessonDriver::catchUp() {
 }
 
 void LessonDriver::proceed() {
-    if (m_lessons.standing() == LessonPlayer::Asking) {
-        m_lessons.answer(0);
+    if (m_lessons.state() == LessonPlayer::Asking) {
+        m_lessons.question()->choose(0);
         m_lessons.reveal();
-    } else if (m_lessons.standing() == LessonPlayer::Doing) {
+    } else if (m_lessons.state() == LessonPlayer::Task) {
         m_lessons.showSolution();
     } else {
-        m_lessons.goOn();
+        m_lessons.advance();
     }
 }
 
@@ -81,20 +81,20 @@ QString LessonDriver::play(const QString& lesson, int firstStep, const std::func
     if (const auto opened = m_lessons.tryOpen(lesson, firstStep); !opened)
         return QString::fromStdString(opened.error().text);
     if (!speedUp(lesson)) return "the cluster did not start: " + m_session.phaseText();
-    const auto position = [this] { return std::pair(m_lessons.step(), m_lessons.standing()); };
-    std::pair last(0, LessonPlayer::Working);
+    const auto position = [this] { return std::pair(m_lessons.step(), m_lessons.state()); };
+    std::pair last(0, LessonPlayer::Running);
     const auto isAtNewStop = [&] {
-        if (position() == last || m_lessons.standing() == LessonPlayer::Returning) return false;
+        if (position() == last || m_lessons.preparing() || m_lessons.state() == LessonPlayer::Resuming) return false;
         // The caption of a sheet is also its announcement, and is checked once the step is done.
-        return m_lessons.standing() != LessonPlayer::Working || (m_lessons.announcing() && !m_lessons.sheet());
+        return m_lessons.state() != LessonPlayer::Running || (m_lessons.announcing() && !m_lessons.sheet());
     };
     while (runUntil(isAtNewStop)) {
         last = position();
-        const auto [step, standing] = last;
-        if (standing == LessonPlayer::Failed) return QString("step %1 failed: %2").arg(step).arg(m_lessons.caption());
+        const auto [step, state] = last;
+        if (state == LessonPlayer::Failed) return QString("step %1 failed: %2").arg(step).arg(m_lessons.caption());
         if (!catchUp()) break;
-        onStop({step, standing == LessonPlayer::Asking ? m_lessons.question() : m_lessons.caption()});
-        if (standing == LessonPlayer::Ended) return {};
+        onStop({step, state == LessonPlayer::Asking ? m_lessons.question()->text() : m_lessons.caption()});
+        if (state == LessonPlayer::Finished) return {};
         if (position() == last) proceed();
     }
     return QString("the lesson is stuck at step %1").arg(m_lessons.step());
