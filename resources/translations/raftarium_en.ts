@@ -12,6 +12,16 @@
     </message>
 </context>
 <context>
+    <name>BrowserFooter</name>
+    <message numerus="yes">
+        <source>The file has %n more problem(s).</source>
+        <translation>
+            <numerusform>The file has %n more problem.</numerusform>
+            <numerusform>The file has %n more problems.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ChaosGroup</name>
     <message numerus="yes">
         <source>%n nodes affected</source>
@@ -80,6 +90,16 @@
     </message>
 </context>
 <context>
+    <name>CourseDetails</name>
+    <message numerus="yes">
+        <source>%n question(s)</source>
+        <translation>
+            <numerusform>%n question</numerusform>
+            <numerusform>%n questions</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>DiffToolbar</name>
     <message numerus="yes">
         <source>%Ln bytes</source>
@@ -144,6 +164,26 @@
         <translation>
             <numerusform>%Ln match</numerusform>
             <numerusform>%Ln matches</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>GoalLine</name>
+    <message numerus="yes">
+        <source>%n points</source>
+        <translation>
+            <numerusform>%n point</numerusform>
+            <numerusform>%n points</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>GradeStatus</name>
+    <message numerus="yes">
+        <source>%1 of %n files</source>
+        <translation>
+            <numerusform>%1 of %n file</numerusform>
+            <numerusform>%1 of %n files</numerusform>
         </translation>
     </message>
 </context>
@@ -280,6 +320,16 @@
     </message>
 </context>
 <context>
+    <name>LessonBrowser</name>
+    <message numerus="yes">
+        <source>%n result(s)</source>
+        <translation>
+            <numerusform>%n result</numerusform>
+            <numerusform>%n results</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Members</name>
     <message numerus="yes">
         <source>%n voting members</source>
@@ -369,12 +419,32 @@
     </message>
 </context>
 <context>
+    <name>SubmissionPanel</name>
+    <message numerus="yes">
+        <source>Submission · %1 of %n points</source>
+        <translation>
+            <numerusform>Submission · %1 of %n point</numerusform>
+            <numerusform>Submission · %1 of %n points</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>TabStrip</name>
     <message numerus="yes">
         <source>%n more ▾</source>
         <translation>
             <numerusform>%n more ▾</numerusform>
             <numerusform>%n more ▾</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TaskPanel</name>
+    <message numerus="yes">
+        <source>Exercise · %1 of %n points</source>
+        <translation>
+            <numerusform>Exercise · %1 of %n point</numerusform>
+            <numerusform>Exercise · %1 of %n points</numerusform>
         </translation>
     </message>
 </context>
@@ -583,6 +653,16 @@
         <translation>
             <numerusform>%n node</numerusform>
             <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::CourseCatalog</name>
+    <message numerus="yes">
+        <source>%n step(s)</source>
+        <translation>
+            <numerusform>%n step</numerusform>
+            <numerusform>%n steps</numerusform>
         </translation>
     </message>
 </context>

@@ -125,6 +125,37 @@
     </message>
 </context>
 <context>
+    <name>AnswerSheet</name>
+    <message>
+        <source>predicted</source>
+        <translation>预测</translation>
+    </message>
+    <message>
+        <source>correct</source>
+        <translation>正确</translation>
+    </message>
+    <message>
+        <source>show of hands before discussion: %1</source>
+        <translation>讨论前举手：%1</translation>
+    </message>
+    <message>
+        <source>show of hands after discussion: %1</source>
+        <translation>讨论后举手：%1</translation>
+    </message>
+    <message>
+        <source>Name: %1</source>
+        <translation>姓名：%1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 correct</source>
+        <translation>共 %2 题，答对 %1 题</translation>
+    </message>
+    <message>
+        <source>cannot write {0}: {1}</source>
+        <translation>{0} 无法写入：{1}</translation>
+    </message>
+</context>
+<context>
     <name>AsOfBar</name>
     <message>
         <source>As of revision</source>
@@ -286,6 +317,65 @@
     </message>
 </context>
 <context>
+    <name>BrowserFlickable</name>
+    <message>
+        <source>Scroll bar</source>
+        <translation>滚动条</translation>
+    </message>
+</context>
+<context>
+    <name>BrowserFooter</name>
+    <message>
+        <source>Open Lesson File…</source>
+        <translation>打开课程文件…</translation>
+    </message>
+    <message>
+        <source>Open Exercise File…</source>
+        <translation>打开练习文件…</translation>
+    </message>
+    <message>
+        <source>Grade Submissions…</source>
+        <translation>批改作业…</translation>
+    </message>
+    <message>
+        <source>Quick mode: fewer pauses</source>
+        <translation>快速浏览：停顿更少</translation>
+    </message>
+    <message>
+        <source>Cannot open this lesson</source>
+        <translation>无法打开这节课</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
+    <message numerus="yes">
+        <source>The file has %n more problem(s).</source>
+        <translation>
+            <numerusform>文件中还有 %n 处问题。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>BrowserHeader</name>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Search by topic, such as WAL or election</source>
+        <translation>按主题搜索，例如 WAL、选举</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>已完成 %1 / %2</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
     <name>ByteField</name>
     <message>
         <source>The text is too long for this field.</source>
@@ -319,6 +409,17 @@
     <message>
         <source>Record bytes</source>
         <translation>记录的字节</translation>
+    </message>
+</context>
+<context>
+    <name>CaptionText</name>
+    <message>
+        <source>Complete the task, or press Next again to see a solution.</source>
+        <translation>请完成任务，或者再按一次“下一步”查看一种做法。</translation>
+    </message>
+    <message>
+        <source>Choose an answer first, or press “Reveal” again to skip.</source>
+        <translation>请先选择一个答案。不选也可以：再按一次“揭晓”就继续。</translation>
     </message>
 </context>
 <context>
@@ -559,6 +660,13 @@
     <message>
         <source>The same seed produces the same sequence of faults. Turning chaos off heals all faults.</source>
         <translation>相同的种子会重现相同的故障。关闭混沌测试会修复所有故障。</translation>
+    </message>
+</context>
+<context>
+    <name>ChapterList</name>
+    <message>
+        <source>Chapters</source>
+        <translation>章节</translation>
     </message>
 </context>
 <context>
@@ -889,6 +997,37 @@
     </message>
 </context>
 <context>
+    <name>ClassOverview</name>
+    <message>
+        <source>Submissions</source>
+        <translation>作业</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>未完成</translation>
+    </message>
+    <message>
+        <source>Rejected</source>
+        <translation>无效</translation>
+    </message>
+    <message>
+        <source>Copies</source>
+        <translation>雷同</translation>
+    </message>
+    <message>
+        <source>Average</source>
+        <translation>平均得分率</translation>
+    </message>
+    <message>
+        <source>Goal %1: %2</source>
+        <translation>目标 %1：%2</translation>
+    </message>
+</context>
+<context>
     <name>Client</name>
     <message>
         <source>cannot connect to {0}: {1}</source>
@@ -1017,12 +1156,12 @@
         <translation>命令</translation>
     </message>
     <message>
-        <source>Search for a command…</source>
-        <translation>搜索命令…</translation>
+        <source>Search for a command or lesson…</source>
+        <translation>搜索命令或课程…</translation>
     </message>
     <message>
-        <source>No matches. Try an abbreviation: “kn3” finds “Kill n3”.</source>
-        <translation>没有匹配项。可以试试缩写：“kn3”能找到“Kill n3”。</translation>
+        <source>No matches. Try a topic, such as “WAL”, or “kn3” for “Kill n3”.</source>
+        <translation>没有匹配项。可以试试主题（如“WAL”）或缩写（“kn3”能找到“Kill n3”）。</translation>
     </message>
 </context>
 <context>
@@ -1854,6 +1993,103 @@
     </message>
 </context>
 <context>
+    <name>CountHandsButton</name>
+    <message>
+        <source>Count hands</source>
+        <translation>统计举手</translation>
+    </message>
+    <message>
+        <source>Have the class vote, discuss and vote again, and enter the number of raised hands each time</source>
+        <translation>投票，讨论，再投票：输入举手的人数</translation>
+    </message>
+</context>
+<context>
+    <name>CourseCard</name>
+    <message>
+        <source>At step %1</source>
+        <translation>学到第 %1 步</translation>
+    </message>
+    <message>
+        <source>✓ Done</source>
+        <translation>✓ 已完成</translation>
+    </message>
+</context>
+<context>
+    <name>CourseDetails</name>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n question(s)</source>
+        <translation>
+            <numerusform>%n 个问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Disabled rule</source>
+        <translation>关闭的规则</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>Lesson plan</source>
+        <translation>教案</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1&#xa0;分钟</translation>
+    </message>
+    <message>
+        <source>Common misconceptions</source>
+        <translation>常见误解</translation>
+    </message>
+    <message>
+        <source>Runs on a separate cluster of real processes. Your own cluster is restored afterward.</source>
+        <translation>在一个由真实进程组成的独立集群上运行，结束后会恢复你自己的集群。</translation>
+    </message>
+    <message>
+        <source>Resume at step %1</source>
+        <translation>从第&#xa0;%1&#xa0;步继续</translation>
+    </message>
+    <message>
+        <source>Replay the lesson up to the step where you left off, keeping your answers</source>
+        <translation>先把集群带到那一步，并保留你的回答</translation>
+    </message>
+    <message>
+        <source>Start experiment</source>
+        <translation>开始实验</translation>
+    </message>
+    <message>
+        <source>Start exercise</source>
+        <translation>开始练习</translation>
+    </message>
+    <message>
+        <source>Start lesson</source>
+        <translation>开始学习</translation>
+    </message>
+    <message>
+        <source>Restart lesson</source>
+        <translation>从头开始</translation>
+    </message>
+</context>
+<context>
+    <name>CourseGrid</name>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+</context>
+<context>
+    <name>CourseSection</name>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>已完成 %1 / %2</translation>
+    </message>
+</context>
+<context>
     <name>CrcChain</name>
     <message>
         <source>= crc(%1, data)</source>
@@ -2651,6 +2887,25 @@
     <message>
         <source>Examine again</source>
         <translation>重新分析</translation>
+    </message>
+</context>
+<context>
+    <name>Exercises</name>
+    <message>
+        <source>Your attempt was kept in this file:</source>
+        <translation>本次练习已保存在此文件中：</translation>
+    </message>
+    <message>
+        <source>Preparing a cluster for this exercise</source>
+        <translation>正在为本练习准备集群</translation>
+    </message>
+    <message>
+        <source>Your attempt is recorded in this file. Choose another name.</source>
+        <translation>本次练习就录制在此文件中。请换一个文件名。</translation>
+    </message>
+    <message>
+        <source>This file looks like a submission. Choose another name.</source>
+        <translation>此文件可能是学生提交的作业。请换一个文件名。</translation>
     </message>
 </context>
 <context>
@@ -3458,6 +3713,176 @@
     </message>
 </context>
 <context>
+    <name>GoalLine</name>
+    <message numerus="yes">
+        <source>%n points</source>
+        <translation>
+            <numerusform>%n 分</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>GradeBookPage</name>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>GradeBookToolbar</name>
+    <message>
+        <source>Grades</source>
+        <translation>成绩</translation>
+    </message>
+    <message>
+        <source>Exercise: %1 ▾</source>
+        <translation>练习：%1 ▾</translation>
+    </message>
+    <message>
+        <source>Any</source>
+        <translation>不限</translation>
+    </message>
+    <message>
+        <source>Choose the assigned exercise. Recordings of other exercises then score 0.</source>
+        <translation>选择布置的练习。其他练习的录制文件将得 0 分。</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>打开…</translation>
+    </message>
+    <message>
+        <source>Export CSV…</source>
+        <translation>导出 CSV…</translation>
+    </message>
+    <message>
+        <source>Close (Esc). The grades are kept.</source>
+        <translation>关闭（Esc）。成绩会保留。</translation>
+    </message>
+    <message>
+        <source>Any Built-in Exercise</source>
+        <translation>任意内置练习</translation>
+    </message>
+    <message>
+        <source>Exercise File…</source>
+        <translation>练习文件…</translation>
+    </message>
+    <message>
+        <source>Open a folder or zip archive of submissions</source>
+        <translation>打开作业所在的文件夹或 zip 压缩包</translation>
+    </message>
+    <message>
+        <source>Grade</source>
+        <translation>评分</translation>
+    </message>
+    <message>
+        <source>Open an exercise file</source>
+        <translation>打开练习文件</translation>
+    </message>
+    <message>
+        <source>Export the grades</source>
+        <translation>导出成绩</translation>
+    </message>
+</context>
+<context>
+    <name>GradeLine</name>
+    <message>
+        <source>Show the moment goal %1 was reached</source>
+        <translation>查看达成目标 %1 的时刻</translation>
+    </message>
+    <message>
+        <source>Goal %1 was not reached</source>
+        <translation>未达成目标 %1</translation>
+    </message>
+</context>
+<context>
+    <name>GradeList</name>
+    <message>
+        <source>Student</source>
+        <translation>学生</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Points</source>
+        <translation>得分</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Copy of</source>
+        <translation>雷同文件</translation>
+    </message>
+    <message>
+        <source>Sort by %1</source>
+        <translation>按“%1”排序</translation>
+    </message>
+    <message>
+        <source>Grades</source>
+        <translation>成绩</translation>
+    </message>
+    <message>
+        <source>Click a ✓ to see the moment that goal was reached.</source>
+        <translation>点击 ✓ 可查看达成该目标的时刻。</translation>
+    </message>
+</context>
+<context>
+    <name>GradeStatus</name>
+    <message>
+        <source>Grading…</source>
+        <translation>正在评分…</translation>
+    </message>
+    <message>
+        <source>Grading was canceled</source>
+        <translation>评分已取消</translation>
+    </message>
+    <message>
+        <source>This folder has no submissions</source>
+        <translation>此文件夹中没有作业</translation>
+    </message>
+    <message>
+        <source>No submissions are open</source>
+        <translation>尚未打开作业</translation>
+    </message>
+    <message>
+        <source>Open the folder or zip archive that contains your students’ recordings.</source>
+        <translation>请打开包含学生录制文件的文件夹或 zip 压缩包。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n files</source>
+        <translation>
+            <numerusform>已完成 %1 个文件，共 %n 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Looking for recordings</source>
+        <translation>正在查找录制文件</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Grade Again</source>
+        <translation>重新评分</translation>
+    </message>
+    <message>
+        <source>Open Submissions…</source>
+        <translation>打开作业…</translation>
+    </message>
+</context>
+<context>
     <name>Guidance</name>
     <message>
         <source>The stage</source>
@@ -3496,8 +3921,8 @@
         <translation>视图</translation>
     </message>
     <message>
-        <source>Press V to switch views. Ring, Logs and Space-time show Raft across the cluster. Store, Watch and Disk show the inside of one node. Ctrl+K finds any command, and F1 explains the term under the pointer.</source>
-        <translation>按 V 切换视图。环形、日志和时空展示整个集群的 Raft；存储、监听和磁盘展示单个节点的内部。按 Ctrl+K 查找任何命令，按 F1 解释指针下的术语。</translation>
+        <source>Press V to switch views. Ring, Logs and Space-time show Raft across the cluster. Store, Watch and Disk show the inside of one node. Ctrl+K finds any command or lesson, and F1 explains the term under the pointer.</source>
+        <translation>按 V 切换视图。环形、日志和时空展示整个集群的 Raft；存储、监听和磁盘展示单个节点的内部。按 Ctrl+K 查找任何命令或课程，按 F1 解释指针下的术语。</translation>
     </message>
 </context>
 <context>
@@ -4631,25 +5056,6 @@
     </message>
 </context>
 <context>
-    <name>LaboratoryList</name>
-    <message>
-        <source>Break Raft</source>
-        <translation>破坏 Raft</translation>
-    </message>
-    <message>
-        <source>Why does Raft need each of its rules? Turn one off and step through the consequences on real processes. Your own cluster is restored afterward.</source>
-        <translation>Raft 为什么需要每一条规则？关掉一条，在真实进程上逐步查看后果。结束后会恢复你自己的集群。</translation>
-    </message>
-    <message>
-        <source>Disabled rule: %1. No data is lost, but the cluster wastes time.</source>
-        <translation>去掉：%1。不丢数据，但会耽误时间。</translation>
-    </message>
-    <message>
-        <source>Disabled rule: %1</source>
-        <translation>去掉：%1</translation>
-    </message>
-</context>
-<context>
     <name>LaboratoryScene</name>
     <message>
         <source>Without the rule</source>
@@ -5115,37 +5521,6 @@
     </message>
 </context>
 <context>
-    <name>LessonAbout</name>
-    <message>
-        <source>%1 min</source>
-        <translation>%1&#xa0;分钟</translation>
-    </message>
-    <message>
-        <source>%1 min self-study · %2 questions</source>
-        <translation>自学 %1 分钟 · %2 个问题</translation>
-    </message>
-    <message>
-        <source>Lesson plan</source>
-        <translation>教案</translation>
-    </message>
-    <message>
-        <source>Common misconceptions</source>
-        <translation>常见误解</translation>
-    </message>
-    <message>
-        <source>Resume at step %1</source>
-        <translation>从第&#xa0;%1&#xa0;步继续</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>开始</translation>
-    </message>
-    <message>
-        <source>Replay the lesson up to the step where you left off, keeping your answers</source>
-        <translation>先把集群带到那一步，并保留你的回答</translation>
-    </message>
-</context>
-<context>
     <name>LessonAnswer</name>
     <message>
         <source>You chose %1. The answer is %2: %3</source>
@@ -5157,18 +5532,19 @@
     </message>
 </context>
 <context>
+    <name>LessonBrowser</name>
+    <message numerus="yes">
+        <source>%n result(s)</source>
+        <translation>
+            <numerusform>%n 个结果</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>LessonCaption</name>
     <message>
         <source>Show me</source>
         <translation>演示给我看</translation>
-    </message>
-    <message>
-        <source>Count hands</source>
-        <translation>统计举手</translation>
-    </message>
-    <message>
-        <source>Choose an answer first, or press “Reveal” again to skip.</source>
-        <translation>请先选择一个答案。不选也可以：再按一次“揭晓”就继续。</translation>
     </message>
     <message>
         <source>Show one possible solution</source>
@@ -5185,10 +5561,6 @@
     <message>
         <source>Start a new cluster and replay the lesson up to this step</source>
         <translation>启动新集群并回放到这一步</translation>
-    </message>
-    <message>
-        <source>Have the class vote, discuss and vote again, and enter the number of raised hands each time</source>
-        <translation>投票，讨论，再投票：输入举手的人数</translation>
     </message>
 </context>
 <context>
@@ -5276,6 +5648,10 @@
         <source>You predicted every outcome correctly.</source>
         <translation>你全都预料到了。</translation>
     </message>
+    <message>
+        <source>Lesson complete</source>
+        <translation>本课结束</translation>
+    </message>
 </context>
 <context>
     <name>LessonHeader</name>
@@ -5304,62 +5680,8 @@
         <translation>你正在回看过去</translation>
     </message>
     <message>
-        <source>Replaying the lesson up to this step…</source>
-        <translation>正在把集群回放到这一步…</translation>
-    </message>
-</context>
-<context>
-    <name>LessonList</name>
-    <message>
-        <source>Lessons</source>
-        <translation>课程</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1&#xa0;分钟</translation>
-    </message>
-    <message>
-        <source>Quick mode: fewer pauses</source>
-        <translation>快速浏览：停顿更少</translation>
-    </message>
-    <message>
-        <source>completed</source>
-        <translation>已学</translation>
-    </message>
-    <message>
-        <source>Each lesson runs a separate cluster of real processes. Your own cluster is restored afterward.</source>
-        <translation>每一课都在自己的真实进程上运行。现有的集群会保留，课后恢复。</translation>
-    </message>
-</context>
-<context>
-    <name>LessonOffer</name>
-    <message>
-        <source>Tour</source>
-        <translation>导览</translation>
-    </message>
-    <message>
-        <source>Not now</source>
-        <translation>现在不用</translation>
-    </message>
-    <message>
-        <source>Raft in two minutes</source>
-        <translation>两分钟看懂 Raft</translation>
-    </message>
-    <message>
-        <source>Lesson 1</source>
-        <translation>第 1 课</translation>
-    </message>
-    <message>
-        <source>Take a one-minute tour of the window</source>
-        <translation>一分钟了解这个窗口</translation>
-    </message>
-    <message>
-        <source>Lessons are in the ☰ menu.</source>
-        <translation>课程在 ☰ 菜单里。</translation>
-    </message>
-    <message>
-        <source>New here? Start with a quick demo.</source>
-        <translation>第一次来？先看一段简短的演示。</translation>
+        <source>Next is queued (← cancels)</source>
+        <translation>“下一步”已排队（按 ← 取消）</translation>
     </message>
 </context>
 <context>
@@ -5367,10 +5689,6 @@
     <message>
         <source>Predict</source>
         <translation>先预测</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>提问</translation>
     </message>
     <message>
         <source>What happened</source>
@@ -5389,28 +5707,16 @@
         <translation>第&#xa0;%1&#xa0;题，共&#xa0;%2&#xa0;题</translation>
     </message>
     <message>
-        <source>Count hands</source>
-        <translation>统计举手</translation>
-    </message>
-    <message>
         <source>Reveal</source>
         <translation>揭晓</translation>
-    </message>
-    <message>
-        <source>Choose an answer first, or press “Reveal” again to skip.</source>
-        <translation>请先选择一个答案。不选也可以：再按一次“揭晓”就继续。</translation>
-    </message>
-    <message>
-        <source>Nothing happens until you press “Reveal”.</source>
-        <translation>点击“揭晓”后才会执行。</translation>
     </message>
     <message>
         <source>→ or Page Down</source>
         <translation>→ 或 Page ↓</translation>
     </message>
     <message>
-        <source>Have the class vote, discuss and vote again, and enter the number of raised hands each time</source>
-        <translation>投票，讨论，再投票：输入举手的人数</translation>
+        <source>Quiz</source>
+        <translation>小测验</translation>
     </message>
 </context>
 <context>
@@ -5422,6 +5728,13 @@
     <message>
         <source>election timeout</source>
         <translation>选举超时</translation>
+    </message>
+</context>
+<context>
+    <name>LessonScroll</name>
+    <message>
+        <source>Scrollable text</source>
+        <translation>可滚动的文字</translation>
     </message>
 </context>
 <context>
@@ -5487,6 +5800,14 @@
     <message>
         <source>before discussion</source>
         <translation>讨论前</translation>
+    </message>
+    <message>
+        <source>2nd vote</source>
+        <translation>第二轮</translation>
+    </message>
+    <message>
+        <source>1st vote</source>
+        <translation>第一轮</translation>
     </message>
 </context>
 <context>
@@ -6063,6 +6384,18 @@
         <source>Help</source>
         <translation>帮助</translation>
     </message>
+    <message>
+        <source>Exercises</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Open Exercise File…</source>
+        <translation>打开练习文件…</translation>
+    </message>
+    <message>
+        <source>Grade Submissions…</source>
+        <translation>批改作业…</translation>
+    </message>
 </context>
 <context>
     <name>MarkField</name>
@@ -6076,37 +6409,6 @@
     <message>
         <source>Go to this bookmark. Click again to rename or remove it.</source>
         <translation>转到这个书签。再次点击可重命名或删除</translation>
-    </message>
-</context>
-<context>
-    <name>MarkSheet</name>
-    <message>
-        <source>predicted</source>
-        <translation>预测</translation>
-    </message>
-    <message>
-        <source>Name: %1</source>
-        <translation>姓名：%1</translation>
-    </message>
-    <message>
-        <source>correct</source>
-        <translation>正确</translation>
-    </message>
-    <message>
-        <source>show of hands before discussion: %1</source>
-        <translation>讨论前举手：%1</translation>
-    </message>
-    <message>
-        <source>show of hands after discussion: %1</source>
-        <translation>讨论后举手：%1</translation>
-    </message>
-    <message>
-        <source>%1 of %2 correct</source>
-        <translation>共 %2 题，答对 %1 题</translation>
-    </message>
-    <message>
-        <source>cannot write {0}: {1}</source>
-        <translation>{0} 无法写入：{1}</translation>
     </message>
 </context>
 <context>
@@ -6725,14 +7027,6 @@
         <translation>每次读都有自己的 ID</translation>
     </message>
     <message>
-        <source>A node returns from a partition and deposes a healthy leader.</source>
-        <translation>被隔开的成员一回来，就会赶走健康的领导者。</translation>
-    </message>
-    <message>
-        <source>An isolated leader keeps believing that it is the leader.</source>
-        <translation>被隔开的领导者一直以为自己还是领导者。</translation>
-    </message>
-    <message>
         <source>A node votes for every candidate that requests its vote, even in the same term.</source>
         <translation>同一个任期里，谁来请求，成员就投给谁。</translation>
     </message>
@@ -6789,12 +7083,47 @@
         <translation>旧询问的应答也能确认新的读请求。</translation>
     </message>
     <message>
-        <source>Entries that an earlier leader left uncommitted stay uncommitted until the next write.</source>
-        <translation>前任领导者没提交的条目，要等下一次写入。</translation>
-    </message>
-    <message>
         <source>PreVote: poll the voters before raising the term</source>
         <translation>PreVote：先询问，再提高任期</translation>
+    </message>
+    <message>
+        <source>A new leader appends nothing to its log until a client writes.</source>
+        <translation>在客户端写入之前，新领导者不往日志里追加任何条目。</translation>
+    </message>
+    <message>
+        <source>A node raises its term as soon as its timer runs out.</source>
+        <translation>节点的计时器一走完，它就提高自己的任期。</translation>
+    </message>
+    <message>
+        <source>A leader never checks whether a majority still responds.</source>
+        <translation>领导者从不检查是否还有多数派应答。</translation>
+    </message>
+</context>
+<context>
+    <name>NameDialog</name>
+    <message>
+        <source>What is your name?</source>
+        <translation>请输入你的姓名</translation>
+    </message>
+    <message>
+        <source>Your name is part of the recording, so the exercise starts over under the new name.</source>
+        <translation>姓名是录制内容的一部分，因此练习会以新的姓名重新开始。</translation>
+    </message>
+    <message>
+        <source>Enter your name, student ID or email address, whichever your course requires.</source>
+        <translation>请按课程要求输入姓名、学号或电子邮箱。</translation>
+    </message>
+    <message>
+        <source>Start Over</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Start Exercise</source>
+        <translation>开始练习</translation>
+    </message>
+    <message>
+        <source>Name or student ID</source>
+        <translation>姓名或学号</translation>
     </message>
 </context>
 <context>
@@ -6960,6 +7289,25 @@
     <message>
         <source>Examine again</source>
         <translation>重新分析</translation>
+    </message>
+</context>
+<context>
+    <name>NoResults</name>
+    <message>
+        <source>Nothing matches your search</source>
+        <translation>没有找到匹配的内容</translation>
+    </message>
+    <message>
+        <source>Search in English or Chinese, use fewer words, or try one of these topics.</source>
+        <translation>中英文都可以搜索。请少输入几个词，或试试下面的主题。</translation>
+    </message>
+    <message>
+        <source>election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>lease</source>
+        <translation>租约</translation>
     </message>
 </context>
 <context>
@@ -7322,14 +7670,6 @@
         <translation>完整动画</translation>
     </message>
     <message>
-        <source>Lesson %1</source>
-        <translation>第&#xa0;%1&#xa0;课</translation>
-    </message>
-    <message>
-        <source>Lesson</source>
-        <translation>课程</translation>
-    </message>
-    <message>
         <source>Node</source>
         <translation>节点</translation>
     </message>
@@ -7516,6 +7856,22 @@
     <message>
         <source>WAL workspace</source>
         <translation>WAL 工作区</translation>
+    </message>
+    <message>
+        <source>Lessons…</source>
+        <translation>课程……</translation>
+    </message>
+    <message>
+        <source>course chapters browse learn</source>
+        <translation>课程 章节 浏览 学习</translation>
+    </message>
+    <message>
+        <source>Exercises…</source>
+        <translation>练习…</translation>
+    </message>
+    <message>
+        <source>homework practice assignment</source>
+        <translation>作业 练习 习题</translation>
     </message>
 </context>
 <context>
@@ -8096,6 +8452,22 @@
     <message>
         <source>Recording to replay (same as --replay), or files to open (same as --offline).</source>
         <translation>要回放的录制文件（同 --replay），或要打开的文件（同 --offline）。</translation>
+    </message>
+    <message>
+        <source>Open the lesson browser.</source>
+        <translation>打开课程浏览器。</translation>
+    </message>
+    <message>
+        <source>Start the exercise with this name, or load an exercise from a file. With --submissions, grade against this exercise.</source>
+        <translation>开始指定名称的练习，或从文件加载练习。与 --submissions 同用时，按此练习评分。</translation>
+    </message>
+    <message>
+        <source>Your name, student ID or email address, for exercise submissions.</source>
+        <translation>提交练习时使用的姓名、学号或电子邮箱。</translation>
+    </message>
+    <message>
+        <source>Grade the submissions in this folder or zip archive.</source>
+        <translation>为此文件夹或 zip 压缩包中的作业评分。</translation>
     </message>
 </context>
 <context>
@@ -8748,6 +9120,17 @@
     </message>
 </context>
 <context>
+    <name>PreparingScreen</name>
+    <message>
+        <source>Replaying the lesson up to this step…</source>
+        <translation>正在把集群回放到这一步…</translation>
+    </message>
+    <message>
+        <source>Preparing the cluster…</source>
+        <translation>正在准备集群……</translation>
+    </message>
+</context>
+<context>
     <name>PresenterNotes</name>
     <message>
         <source>Presenting</source>
@@ -9266,6 +9649,45 @@
     <message>
         <source>No majority recorded</source>
         <translation>记录的票数未过半</translation>
+    </message>
+</context>
+<context>
+    <name>ResultBanner</name>
+    <message>
+        <source>The attempt has ended, so the window now shows its recording.</source>
+        <translation>本次练习已结束，窗口现在显示的是它的录制内容。</translation>
+    </message>
+    <message>
+        <source>No further goals earn points. Start over, or submit the points you have.</source>
+        <translation>之后的目标不再计分。你可以重新开始，也可以按现有得分提交。</translation>
+    </message>
+    <message>
+        <source>Save your submission.</source>
+        <translation>请保存作业。</translation>
+    </message>
+    <message>
+        <source>Save your submission. The cluster keeps running, so you can go on experimenting.</source>
+        <translation>请保存作业。集群仍在运行，你可以继续尝试。</translation>
+    </message>
+    <message>
+        <source>The cluster keeps running, so you can go on experimenting.</source>
+        <translation>集群仍在运行，你可以继续尝试。</translation>
+    </message>
+    <message>
+        <source>✓ Exercise complete</source>
+        <translation>✓ 练习完成</translation>
+    </message>
+    <message>
+        <source>A rule was broken</source>
+        <translation>违反了规则</translation>
+    </message>
+    <message>
+        <source>The attempt was stopped</source>
+        <translation>练习已中止</translation>
+    </message>
+    <message>
+        <source>Submit this file: %1</source>
+        <translation>请提交此文件：%1</translation>
     </message>
 </context>
 <context>
@@ -9994,6 +10416,40 @@
     </message>
 </context>
 <context>
+    <name>SaveDialog</name>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Replace the existing file?</source>
+        <translation>替换已有文件？</translation>
+    </message>
+    <message>
+        <source>%1 already exists.</source>
+        <translation>%1 已存在。</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
+    </message>
+    <message>
+        <source>Choose Another Name</source>
+        <translation>换一个文件名</translation>
+    </message>
+</context>
+<context>
+    <name>SaveStatus</name>
+    <message>
+        <source>Could not save %1: %2</source>
+        <translation>无法保存 %1：%2</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>已保存到 %1</translation>
+    </message>
+</context>
+<context>
     <name>SavedPage</name>
     <message>
         <source>Saved clusters</source>
@@ -10407,6 +10863,10 @@
         <source>Experiment with a cluster of your own</source>
         <translation>你自己的集群，想怎么试都可以</translation>
     </message>
+    <message>
+        <source>Lesson 1</source>
+        <translation>第 1 课</translation>
+    </message>
 </context>
 <context>
     <name>SheetHeader</name>
@@ -10810,10 +11270,6 @@
         <translation>完成</translation>
     </message>
     <message>
-        <source>client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
         <source>write %1</source>
         <translation>写入 %1</translation>
     </message>
@@ -10920,6 +11376,38 @@
     <message>
         <source>%1 · compaction stalled</source>
         <translation>%1 · 压缩卡住</translation>
+    </message>
+    <message>
+        <source>client writes %1</source>
+        <translation>客户端写入 %1</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>log hidden</source>
+        <translation>日志不可见</translation>
+    </message>
+    <message>
+        <source>%1 of %2 reachable</source>
+        <translation>%2 个里 %1 个可达</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>已停滞</translation>
+    </message>
+    <message>
+        <source>Failing disk</source>
+        <translation>磁盘故障</translation>
+    </message>
+    <message>
+        <source>Disk frozen</source>
+        <translation>磁盘卡住</translation>
+    </message>
+    <message>
+        <source>Slow disk</source>
+        <translation>磁盘很慢</translation>
     </message>
 </context>
 <context>
@@ -11074,6 +11562,10 @@
     <message>
         <source>Go to the next caption, or return to live if this is the last caption (→)</source>
         <translation>接下来发生的事；最后一句之后回到实时（→）</translation>
+    </message>
+    <message>
+        <source>Queued</source>
+        <translation>已排队</translation>
     </message>
 </context>
 <context>
@@ -11548,6 +12040,70 @@
     </message>
 </context>
 <context>
+    <name>StudentDialogs</name>
+    <message>
+        <source>Open an exercise file</source>
+        <translation>打开练习文件</translation>
+    </message>
+    <message>
+        <source>The exercise could not be run</source>
+        <translation>无法运行练习</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Your last attempt was kept</source>
+        <translation>上次的练习已保留</translation>
+    </message>
+    <message>
+        <source>The exercise was closed before you saved a submission. You can submit this file: %1</source>
+        <translation>练习关闭时你还没有保存作业。你可以提交此文件：%1</translation>
+    </message>
+    <message>
+        <source>Copy Path</source>
+        <translation>复制路径</translation>
+    </message>
+</context>
+<context>
+    <name>SubmissionPanel</name>
+    <message>
+        <source>Submission</source>
+        <translation>作业</translation>
+    </message>
+    <message>
+        <source>← Back to Grades</source>
+        <translation>← 返回成绩表</translation>
+    </message>
+    <message>
+        <source>Return to the table (Backspace)</source>
+        <translation>返回成绩表（Backspace）</translation>
+    </message>
+    <message numerus="yes">
+        <source>Submission · %1 of %n points</source>
+        <translation>
+            <numerusform>作业 · 得 %1 分，满分 %n 分</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Same recorded events as %1</source>
+        <translation>录制的事件与 %1 相同</translation>
+    </message>
+    <message>
+        <source>The recording opens at the start of the attempt.</source>
+        <translation>录制已定位到练习开始的时刻。</translation>
+    </message>
+    <message>
+        <source>The recording opens at the moment goal %1 was reached.</source>
+        <translation>录制已定位到达成目标 %1 的时刻。</translation>
+    </message>
+    <message>
+        <source>Go to the Start of the Attempt</source>
+        <translation>跳到练习开始处</translation>
+    </message>
+</context>
+<context>
     <name>TabStrip</name>
     <message numerus="yes">
         <source>%n more ▾</source>
@@ -11580,6 +12136,125 @@
     <message>
         <source>term %1</source>
         <translation>任期&#xa0;%1</translation>
+    </message>
+</context>
+<context>
+    <name>TaskButtons</name>
+    <message>
+        <source>Show a Hint</source>
+        <translation>查看提示</translation>
+    </message>
+    <message>
+        <source>Open Terminal</source>
+        <translation>打开终端</translation>
+    </message>
+    <message>
+        <source>Open a shell in which etcdctl and raftariumctl connect to this cluster</source>
+        <translation>打开一个 shell，其中的 etcdctl 和 raftariumctl 会连接到此集群</translation>
+    </message>
+    <message>
+        <source>Saving…</source>
+        <translation>正在保存…</translation>
+    </message>
+    <message>
+        <source>Save Submission…</source>
+        <translation>保存作业…</translation>
+    </message>
+    <message>
+        <source>Save your submission</source>
+        <translation>保存作业</translation>
+    </message>
+    <message>
+        <source>Student: %1</source>
+        <translation>学生：%1</translation>
+    </message>
+    <message>
+        <source>Start Over</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Leave</source>
+        <translation>退出练习</translation>
+    </message>
+    <message>
+        <source>Leave the exercise and return to your cluster</source>
+        <translation>退出练习并返回你的集群</translation>
+    </message>
+    <message>
+        <source>Start over with a new cluster?</source>
+        <translation>用新集群重新开始？</translation>
+    </message>
+    <message>
+        <source>Leave the exercise?</source>
+        <translation>退出练习？</translation>
+    </message>
+    <message>
+        <source>You cannot continue this attempt later, but you can still submit it. It is kept in %1</source>
+        <translation>本次练习之后无法继续，但仍然可以提交。它保存在 %1</translation>
+    </message>
+</context>
+<context>
+    <name>TaskDetails</name>
+    <message>
+        <source>Task</source>
+        <translation>任务</translation>
+    </message>
+    <message>
+        <source>Not allowed</source>
+        <translation>不允许的操作</translation>
+    </message>
+    <message>
+        <source>Hint %1 of %2</source>
+        <translation>提示 %1（共 %2 条）</translation>
+    </message>
+    <message>
+        <source>Student: %1</source>
+        <translation>学生：%1</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>更改…</translation>
+    </message>
+    <message>
+        <source>To use etcdctl, paste this into a shell</source>
+        <translation>如需使用 etcdctl，请将此命令粘贴到 shell</translation>
+    </message>
+    <message>
+        <source>No terminal program could be started, so this command was copied to the clipboard.</source>
+        <translation>无法启动终端程序，已将此命令复制到剪贴板。</translation>
+    </message>
+    <message>
+        <source>Your attempt is kept automatically in %1</source>
+        <translation>本次练习会自动保存到 %1</translation>
+    </message>
+</context>
+<context>
+    <name>TaskPanel</name>
+    <message>
+        <source>Exercise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Show the task</source>
+        <translation>显示任务</translation>
+    </message>
+    <message>
+        <source>Collapse the task panel</source>
+        <translation>收起任务面板</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exercise · %1 of %n points</source>
+        <translation>
+            <numerusform>练习 · 已得 %1 分，满分 %n 分</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Points</source>
+        <translation>得分</translation>
+    </message>
+    <message>
+        <source>The task appears here as soon as your cluster is ready.</source>
+        <translation>集群准备好后，任务会显示在这里。</translation>
     </message>
 </context>
 <context>
@@ -13606,6 +14281,45 @@
     </message>
 </context>
 <context>
+    <name>WelcomeScreen</name>
+    <message>
+        <source>Welcome to Raftarium</source>
+        <translation>欢迎使用 Raftarium</translation>
+    </message>
+    <message>
+        <source>Learn how Raft and etcd work by watching a real cluster, and by breaking it.</source>
+        <translation>观察一个真实的集群，再亲手制造故障，弄懂 Raft 和 etcd 的原理。</translation>
+    </message>
+    <message>
+        <source>Raft in two minutes</source>
+        <translation>两分钟看懂 Raft</translation>
+    </message>
+    <message>
+        <source>New here? Start with this short demo.</source>
+        <translation>第一次来？先看看这段简短的演示。</translation>
+    </message>
+    <message>
+        <source>Browse the lessons</source>
+        <translation>浏览课程</translation>
+    </message>
+    <message>
+        <source>A full course, from elections to backups.</source>
+        <translation>一套完整的课程，从选举讲到备份。</translation>
+    </message>
+    <message>
+        <source>Explore a cluster</source>
+        <translation>自由探索集群</translation>
+    </message>
+    <message>
+        <source>Write keys, kill nodes and draw partitions.</source>
+        <translation>写入键、杀死节点、画出网络分区。</translation>
+    </message>
+    <message>
+        <source>Take a one-minute tour of the window</source>
+        <translation>一分钟了解这个窗口</translation>
+    </message>
+</context>
+<context>
     <name>Why</name>
     <message>
         <source>Entry {0} is on the disks of {1}</source>
@@ -13839,10 +14553,6 @@
 </context>
 <context>
     <name>Window</name>
-    <message>
-        <source>OpenGL is unavailable, so the window uses software rendering with reduced motion.</source>
-        <translation>这里无法使用 OpenGL。窗口改用软件绘制，动画较少。</translation>
-    </message>
     <message>
         <source>The window could not be drawn. Is a display available?</source>
         <translation>无法绘制窗口。是否有可用的显示器？</translation>
@@ -14254,6 +14964,35 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::CourseCatalog</name>
+    <message>
+        <source>Break Raft</source>
+        <translation>破坏 Raft</translation>
+    </message>
+    <message>
+        <source>Exercise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Lesson %1</source>
+        <translation>第&#xa0;%1&#xa0;课</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1&#xa0;分钟</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s)</source>
+        <translation>
+            <numerusform>%n 步</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::CrossLinks</name>
     <message>
         <source>append %1</source>
@@ -14517,10 +15256,42 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::ExerciseTask</name>
+    <message>
+        <source>In this shell, etcdctl and raftariumctl connect to the cluster of your exercise.</source>
+        <translation>在此 shell 中，etcdctl 和 raftariumctl 会连接到你的练习集群。</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::Explanation</name>
     <message>
         <source>Nothing was recorded about this item.</source>
         <translation>没有关于它的记录。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::FileSaver</name>
+    <message>
+        <source>The folder does not exist.</source>
+        <translation>文件夹不存在。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::GradeBook</name>
+    <message>
+        <source>%1 does not exist.</source>
+        <translation>%1 不存在。</translation>
+    </message>
+    <message>
+        <source>The recording cannot be opened: %1</source>
+        <translation>无法打开录制文件：%1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::GradeTable</name>
+    <message>
+        <source>“%1” is not a built-in exercise. Choose its file in the Exercise menu.</source>
+        <translation>“%1”不是内置练习。请在“练习”菜单中选择它的文件。</translation>
     </message>
 </context>
 <context>
@@ -14776,6 +15547,10 @@
     <message>
         <source>Let’s see what happens.</source>
         <translation>来看看会发生什么。</translation>
+    </message>
+    <message>
+        <source>The lesson is still preparing the cluster.</source>
+        <translation>课程还在准备集群。</translation>
     </message>
 </context>
 <context>
