@@ -27,6 +27,8 @@
 
 namespace raftarium::gui {
 
+class Session;
+
 class OfflineSource;
 
 class CrossLinks : public QObject {
