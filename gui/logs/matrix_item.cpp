@@ -91,7 +91,8 @@ void MatrixItem::arrange(qreal seconds, bool jumped) {
                          .small = qreal(theme.smallSize()),
                          .top = m_top,
                          .bottom = m_bottom,
-                         .title = qreal(theme.titleSize())});
+                         .title = qreal(theme.titleSize()),
+                         .minText = qreal(theme.smallSize())});
 
     const bool still = jumped || theme.reducedMotion();
     const qreal share = still ? 1 : 1 - std::exp(-kApproach * seconds);

@@ -63,9 +63,11 @@ void MatrixLabeler::header() {
     // Long numbers stand at every second or third column only.
     const qreal letters = body * 0.62 * static_cast<qreal>(newest.size()) + 6 * layout.unit;
     const auto every = static_cast<std::uint64_t>(std::max(1.0, std::ceil(letters / layout.pitch())));
+    const MatrixColumn* selected = frame.column(frame.atHand);
     for (const MatrixColumn& column : frame.columns) {
         const bool atHand = column.index == frame.atHand;
-        if (!inView(column) || (!atHand && column.index % every != 0)) continue;
+        const bool crowded = selected && std::abs(column.centre() - selected->centre()) < letters;
+        if (!inView(column) || (!atHand && (crowded || column.index % every != 0))) continue;
         const qreal width = std::max(column.width, letters);
         MatrixLabel& text = put({column.centre() - width / 2, layout.header, width, line}, number(column.index), body,
                                 atHand ? palette.text : palette.dim);
@@ -124,6 +126,17 @@ void MatrixLabeler::member(std::size_t place) {
             false;
 }
 
+// Shortens "put x = 5" to "x = 5", and any summary by whole words.
+QString fittingSummary(std::string summary, const Lettering& look, qreal width) {
+    const auto fits = [&](const std::string& text) { return textWidth(QString::fromStdString(text), look) <= width; };
+    if (!fits(summary) && summary.starts_with("put ") && fits(summary.substr(4))) summary.erase(0, 4);
+    while (!summary.empty() && (!fits(summary) || summary.back() == '=')) {
+        const std::size_t space = summary.rfind(' ');
+        summary.erase(space == std::string::npos ? 0 : space);
+    }
+    return summary.empty() ? QStringLiteral("…") : QString::fromStdString(summary);
+}
+
 void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const EntryLook& look,
                             const observe::LogEntry* entry) {
     const Palette& palette = *frame.palette;
@@ -134,6 +147,8 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
                                  ? QCoreApplication::translate("raftarium::gui::MatrixItem", "compacted")
                                  : QCoreApplication::translate("raftarium::gui::MatrixItem", "not replicated yet");
         MatrixLabel& text = put(cell.adjusted(4 * u, 0, -4 * u, 0), said, body, palette.dim);
+        if (look.state == EntryState::missing && textWidth(said, text.look) > text.box.width())
+            text.text = QCoreApplication::translate("raftarium::gui::MatrixItem", "missing");
         text.look.across = Qt::AlignHCenter;
         text.look.isData = false;
         if (look.state == EntryState::compacted) text.back = palette.stage;
@@ -146,6 +161,7 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
     MatrixLabel& text = put(place, said, body, filled ? palette.termText(look.term) : palette.text);
     text.look.isData = entry != nullptr;
     text.look.fixed = text.look.isData;
+    if (entry) text.text = fittingSummary(said.toStdString(), text.look, place.width());
     if (row.conflictFrom != 0 && entry && entry->index >= row.conflictFrom) text.back = palette.stage;
 }
 

@@ -26,7 +26,8 @@ Item {
     readonly property real disc: scene.discRadius
     readonly property bool termShown: disc > 2 * Theme.bodySize && !dim && termText.length > 0
 
-    readonly property bool valued: termShown && scene.valueShown  // the value is drawn with the disc
+    // The value is drawn with the disc, under the same condition (see discHasRoomForValue()).
+    readonly property bool valued: scene.valueShown && disc >= 1.6 * scene.textSize && !dim && termText.length > 0
 
     Accessible.role: Accessible.Graphic
     Accessible.name: description
@@ -43,7 +44,7 @@ Item {
         font.pixelSize: Math.max(Theme.bodySize, Math.round(root.disc * (root.valued ? 0.28 : root.dim ? 0.42 : 0.5) * Math.min(1, 6 / Math.max(1, root.name.length))))
     }
     TextLabel {
-        visible: root.termShown && !root.valued
+        visible: root.termShown && !root.scene.valueShown
         x: root.centre.x - width / 2
         y: nameLabel.y + nameLabel.height - 2 * Theme.u
         text: root.termText

@@ -49,8 +49,12 @@ void drawLog(ShapeList& shapes, const StageFrame& frame, std::size_t place, cons
     const bool down = isDown(&node);
     for (int column = 0; column < frame.layout->columns; ++column) {
         const std::uint64_t index = window.first + static_cast<std::uint64_t>(column);
-        if (index > window.highest) break;
         const QRectF cell = frame.layout->cellRect(place, column);
+        // Empty slots tie a short log to the disc on its right.
+        if (index > window.highest) {
+            shapes.roundRect(cell, 0.16 * cell.height(), withAlpha(p.track, 0.25F));
+            continue;
+        }
         const EntryLook look = entryLook(node.log, index);
         drawEntry(shapes, look, cell, p, down ? 0.42F : 1.0F);
         if (index == frame.selectedIndex)

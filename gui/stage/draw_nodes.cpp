@@ -3,7 +3,8 @@
 
 // Nodes: the body says the term, the outline the role, the ring the time left before an election.
 #include "gui/glyphs/node_disc.h"
-#include "gui/stage/stage_frame.h"
+#include "gui/stage/ring_labels.h"
+#include "gui/view/view_shapes.h"
 
 #include <algorithm>
 
@@ -39,7 +40,7 @@ void drawDeadline(ShapeList& shapes, const StageFrame& frame, const NodeState& n
 // What the store of this member says. One that has just changed stands on a plate.
 void drawValue(ShapeList& shapes, const StageFrame& frame, std::size_t place, const NodeState& node) {
     const QString said = valueOf(node.log);
-    if (said.isEmpty() || isDown(&node) || !node.known) return;
+    if (said.isEmpty() || isDown(&node) || !node.known || !discHasRoomForValue(*frame.layout)) return;
     const Palette& p = *frame.palette;
     const qreal r = frame.layout->discRadius;
     const QRectF plate(frame.layout->places[place].centre - QPointF(r * 0.79, r * 0.25), QSizeF(r * 1.58, r * 0.64));
@@ -48,13 +49,12 @@ void drawValue(ShapeList& shapes, const StageFrame& frame, std::size_t place, co
         shapes.roundRect(plate, r * 0.1, QColor(Qt::white));
         shapes.roundFrame(plate, r * 0.1, 1.6 * frame.layout->unit, p.termEdge(node.term));
     }
-    shapes.text(plate.adjusted(r * 0.07, 0, -r * 0.07, 0), said,
-                {.color = fresh                        ? QColor(0x10, 0x18, 0x18)
-                          : node.role == Role::learner ? p.text
-                                                       : p.termText(node.term),
-                 .pixels = static_cast<int>(r * 0.5),
-                 .weight = QFont::Bold,
-                 .shrinks = said.size() < 16});
+    const QColor ink = node.role == Role::learner ? p.text : p.termText(node.term);
+    drawFirstFittingText(shapes, plate, {said, QStringLiteral("…")},
+                         {.color = fresh ? QColor(0x10, 0x18, 0x18) : ink,
+                          .pixels = std::max(frame.bodySize, static_cast<int>(r * 0.5)),
+                          .weight = QFont::Bold},
+                         frame.bodySize);
 }
 
 }  // namespace

@@ -130,6 +130,25 @@ qreal gapOf(const StageLayout& layout) {
     return gap;
 }
 
+// On a crowded stage, a client lies next to its node, even on a link, wherever it covers least. Returns its area.
+QRectF squeezeInClient(const StageLayout& layout, NodePlace& place, const std::vector<QRectF>& taken) {
+    const qreal r = layout.clientRadius;
+    const QRectF stage(QPointF(r, r), layout.size - QSizeF(2 * r, 2 * r));
+    qreal fewest = kFar;
+    for (int step = 0; step < 72; ++step) {
+        const qreal radians = qDegreesToRadians(place.degrees + 10 * step);
+        const qreal reach = layout.ringRadius + r + (step < 36 ? 10 : 30) * layout.unit;
+        const QPointF at = place.centre + QPointF(std::sin(radians), -std::cos(radians)) * reach;
+        qreal covered = stage.contains(at) ? 0 : 10;
+        for (const QRectF& rect : taken)
+            if (!rect.contains(place.centre) && discTouches(at, r, rect)) ++covered;
+        if (covered >= fewest) continue;
+        fewest = covered;
+        place.client = at;
+    }
+    return {place.client - QPointF(r, r), QSizeF(2 * r, 2 * r)};
+}
+
 // Whether no block covers anything, and no link passes one.
 bool blocksAreClear(const StageLayout& layout) {
     const qreal u = layout.unit, lane = layout.laneOffset + layout.messageRadius;
@@ -276,8 +295,6 @@ void placeClients(StageLayout& layout, const StageMetrics& m) {
     for (NodePlace& place : layout.places) {
         const qreal out = layout.places.size() == 1 ? 50 : place.degrees;
         bool found = false;
-        // Without a free place it sits on the ring, at the side.
-        place.client = place.centre + QPointF(out > 0 ? 0.9 : -0.9, -0.45) * layout.ringRadius;
         for (const qreal wide : {m.text * 16, m.text * 11.5, m.text * 8, qreal(0)}) {
             for (int turn = 0; turn <= 22 && !found; ++turn) {
                 const int tens = (turn % 2 ? 1 : -1) * (turn + 1) / 2;  // 0, 1, -1, 2, -2 …
@@ -303,6 +320,7 @@ void placeClients(StageLayout& layout, const StageMetrics& m) {
             }
             if (found) break;
         }
+        if (!found) taken.push_back(squeezeInClient(layout, place, taken));
     }
 }
 

@@ -27,7 +27,8 @@ bool isShown(const StageFrame& frame, const observe::Message& message) {
 
 bool isFree(const StageLayout& layout, const Places& places, const QRectF& rect) {
     for (const NodePlace& node : layout.places)
-        if (discTouches(node.centre, layout.ringRadius + 2 * layout.unit, rect) || node.block.intersects(rect))
+        if (discTouches(node.centre, layout.ringRadius + 2 * layout.unit, rect) || node.block.intersects(rect) ||
+            discTouches(node.client, layout.clientRadius, rect))
             return false;
     return std::none_of(places.begin(), places.end(),
                         [&rect](const auto& other) { return other.second.rect.intersects(rect); });

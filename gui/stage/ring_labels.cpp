@@ -20,7 +20,9 @@ void drawRingDiscText(ShapeList& shapes, const StageFrame& frame, std::size_t pl
     const QPointF center = frame.layout->places[place].centre;
     const QString name = frame.names.value(static_cast<qsizetype>(place));
     const bool hasSecondLine = disc > 2 * frame.bodySize && !label.dim && !label.termText.isEmpty();
-    const bool showsValue = hasSecondLine && frame.looks.discValue;  // drawNodes() draws the value
+    // drawNodes() draws the value.
+    const bool showsValue =
+        frame.looks.discValue && discHasRoomForValue(*frame.layout) && !label.dim && !label.termText.isEmpty();
     const qreal share = showsValue ? 0.28 : label.dim ? 0.42 : 0.5;
     const qreal fit = std::min(1.0, 6.0 / static_cast<qreal>(std::max<qsizetype>(1, name.size())));
     const int pixels = std::max(frame.bodySize, qRound(disc * share * fit));

@@ -19,6 +19,8 @@ struct RingLabel {
 RingLabel ringLabel(const observe::ClusterState& state, observe::NodeId id, const StageLayout& layout,
                     const Palette& palette, const StageLooks& looks);
 
+inline bool discHasRoomForValue(const StageLayout& layout) { return layout.discRadius >= 1.6 * layout.text; }
+
 void drawRingLabels(ShapeList& shapes, const StageFrame& frame);
 
 }  // namespace raftarium::gui

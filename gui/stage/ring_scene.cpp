@@ -110,7 +110,8 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     }
     m_frame.calls = callsShown(*input.state, input.now);
     if (style.looks.lesson && m_frame.calls.empty())
-        if (const observe::ClientCall* call = m_lastCall.at(*input.history, input.now))
+        if (const observe::ClientCall* call = m_lastCall.at(*input.history, input.now);
+            call && !isDown(input.state->node(call->node)))
             m_frame.calls[call->node].call = call;
     m_frame.transfers.clear();
     if (input.timeline) m_frame.transfers = input.timeline->transfers().at(input.now);
@@ -145,7 +146,9 @@ void RingScene::updateElection(const ViewInput& input, const RingStyle& style) {
         if (style.looks.ballots) m_frame.firstVotes = ring_scene::replacedVotes(input);
         return;
     }
-    m_frame.looks.quiet = style.looks.quiet && !isDown(input.state->node(input.state->leader));
+    // Heartbeats are shown because they reset the timers, so the timers appear with them.
+    m_frame.looks.quiet =
+        style.looks.quiet && style.focus != MessageFocus::all && !isDown(input.state->node(input.state->leader));
     // Ballots are left out if the election is over before anyone could read them.
     m_frame.looks.ballots = (m_frame.messagesAreVisible() || !m_frame.held.empty()) && isElectionShown(input);
 }

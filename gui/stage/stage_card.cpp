@@ -4,16 +4,12 @@
 #include "gui/stage/stage_card.h"
 
 #include "cluster/telemetry/operation_text.h"
-#include "gui/stage/free_place.h"
 #include "gui/stage/log_window.h"
 #include "gui/stage/shown_flight.h"
-#include "gui/theme/theme.h"
 
 #include <QCoreApplication>
-#include <QFontMetricsF>
 
 #include <algorithm>
-#include <cmath>
 
 namespace raftarium::gui {
 
@@ -146,38 +142,19 @@ void StageCard::anchorAt(const StageFrame& frame, const observe::EntryRef* entry
     }
 }
 
-// Whole if that covers nothing, else flat.
-void StageCard::findPlace(const StageFrame& frame, std::vector<QRectF> taken, bool buttons, const QString& heading) {
-    for (const QRectF& place : transferPlaces(frame)) taken.push_back(place);
-    for (const auto& [key, held] : frame.heldPlaces) taken.push_back(held.rect);
-    const qreal u = frame.layout->unit, taller = std::max(1.0, frame.bodySize / (15 * u));
-    const QSizeF whole(264 * u * std::max(1.0, taller * 0.92), (buttons ? 178 : 100) * u * taller);
-    QFont font(Theme::instance()->sans());
-    font.setPixelSize(frame.bodySize);
-    font.setWeight(QFont::DemiBold);
-    const qreal wide = std::ceil(QFontMetricsF(font).horizontalAdvance(heading)) + 28 * u;
-    const QSizeF flat(std::max(wide, buttons ? 300 * u * taller : 0), (buttons ? 92 : 48) * u * taller);
-    StageLayout fewer = *frame.layout;  // without the places of clients that are not there
-    for (std::size_t i = 0; i < fewer.places.size() && i < frame.ids.size(); ++i)
-        if (!frame.calls.contains(frame.ids[i])) {
-            fewer.places[i].clientWords = {};
-            fewer.places[i].client = {};
-        }
-    for (const QSizeF& size : {whole, flat})
-        for (const StageLayout* layout : {frame.layout, static_cast<const StageLayout*>(&fewer)})
-            if (const auto place = freePlace(*layout, size, m_anchor, taken)) {
-                m_place = QRectF(*place, size);
-                m_flat = size == flat;
-                return;
-            }
-    // Better over a text than over a node.
-    for (NodePlace& place : fewer.places) {
-        place.block = place.clientWords = {};
-        place.client = {};
-    }
-    const auto place = freePlace(fewer, flat, m_anchor, taken);
-    m_place = QRectF(place.value_or(QPointF(12, frame.layout->corner.bottom())), flat);
-    m_flat = true;
+// The card moves only if it has outgrown its place or if something has appeared under it.
+void StageCard::updatePlace(const StageFrame& frame, const QVariantMap& card, const std::vector<QRectF>& notes,
+                            bool mayCover) {
+    if (m_place && m_measured == card && cardObstacles(frame, notes) == m_obstacles) return;
+    m_measured = card;
+    m_obstacles = cardObstacles(frame, notes);
+    const CardSizes sizes = measureCard(card, card.value(QStringLiteral("held")).toBool() && frame.canAct);
+    const auto isUnderCard = [this](const QRectF& rect) { return rect.intersects(*m_place); };
+    if (m_place && !m_place->isEmpty() && sizes == m_sizes &&
+        std::none_of(m_obstacles.begin(), m_obstacles.end(), isUnderCard))
+        return;
+    m_sizes = sizes;
+    m_place = placeCard(frame, sizes, m_anchor, m_obstacles, mayCover);
 }
 
 bool StageCard::refresh(const StageFrame& frame, Session& session, const std::vector<QRectF>& taken) {
@@ -201,15 +178,19 @@ bool StageCard::refresh(const StageFrame& frame, Session& session, const std::ve
         const bool held = now.value(QStringLiteral("held")).toBool();
         if (subject != m_subject || !m_place) {
             anchorAt(frame, entry);
-            findPlace(frame, taken, held && frame.canAct, now.value(QStringLiteral("heading")).toString());
+            m_place.reset();
         }
+        // In a lesson, only a message that the student has clicked is worth covering something.
+        updatePlace(frame, now, taken, !frame.looks.lesson || key != nullptr);
         if (const auto shown = entry ? std::nullopt : shownFlight(frame, *m_flight)) m_anchor = shown->at;
         now[QStringLiteral("x")] = m_place->x();
         now[QStringLiteral("y")] = m_place->y();
         now[QStringLiteral("width")] = m_place->width();
-        now[QStringLiteral("flat")] = m_flat;
+        now[QStringLiteral("flat")] = m_place->size() == m_sizes.flat;
         if (held) now[QStringLiteral("anchor")] = m_anchor;
+        if (m_place->isEmpty()) now.clear();
     }
+    if (subject.index() == 0) m_place.reset();
     m_subject = subject;
     if (now == m_shown) return false;
     m_shown = std::move(now);

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "gui/models/session.h"
-#include "gui/stage/stage_frame.h"
+#include "gui/stage/card_placement.h"
 
 #include <QStringList>
 #include <QVariantMap>
@@ -33,14 +33,15 @@ private:
     QVariantMap ofMessage(const StageFrame& frame, const observe::Flight& flight, const Session& session) const;
     QVariantMap ofEntry(const StageFrame& frame, const observe::EntryRef& entry, const Session& session) const;
     void anchorAt(const StageFrame& frame, const observe::EntryRef* entry);
-    void findPlace(const StageFrame& frame, std::vector<QRectF> taken, bool buttons, const QString& heading);
+    void updatePlace(const StageFrame& frame, const QVariantMap& card, const std::vector<QRectF>& notes, bool mayCover);
 
     observe::Subject m_subject;
     std::optional<observe::Flight> m_flight;  // the last that was told of: it stays when its end is over
-    std::optional<QRectF> m_place;
-    bool m_flat = false;
+    std::optional<QRectF> m_place;            // empty if there is no room
+    CardSizes m_sizes;
+    std::vector<QRectF> m_obstacles;
     QPointF m_anchor;
-    QVariantMap m_shown;
+    QVariantMap m_measured, m_shown;
 };
 
 }  // namespace raftarium::gui

@@ -4,6 +4,7 @@
 // This program plays lessons in the real window, without a display. At every announcement, caption, question and task,
 // it checks the window's layout at two sizes and in both languages. It prints the faults and fails if there are any.
 #include "gui/app/application.h"
+#include "gui/theme/theme.h"
 #include "tests/gui/layout/lesson_driver.h"
 #include "tests/gui/layout/window_faults.h"
 
@@ -21,10 +22,12 @@ namespace {
 using namespace raftarium;
 
 constexpr const char* kUsage =
-    R"(Usage: show_lesson [FOLDER] (--lesson NAME | --shard K/N) [--only TEXT] [options of raftarium]
-  FOLDER       save a screenshot of every stop here
-  --shard K/N  play every Nth lesson, starting with number K
-  --only TEXT  save only the screenshots whose names contain TEXT, such as en-720, and those that show a fault
+    R"(Usage: show_lesson [FOLDER] (--lesson NAME... | --shard K/N) [options of raftarium]
+  FOLDER            save a screenshot of every stop here
+  --lesson NAME     play this lesson; may be repeated
+  --shard K/N       play every Nth lesson, starting with number K
+  --only TEXT       save only the screenshots that show a fault or whose names contain TEXT, such as en-720
+  --language CODE   check only this language, which is much faster than switching at every stop
   --pace classroom  keep the lesson's own pace instead of running at etcd's
 )";
 
@@ -42,9 +45,15 @@ struct Screenshots {
 
 class LessonChecker {
 public:
-    LessonChecker(QQuickWindow& window, gui::Language& language, Screenshots screenshots, bool keepPace)
-        : m_window(window), m_driver(window, keepPace), m_language(language), m_screenshots(std::move(screenshots)) {
+    LessonChecker(QQuickWindow& window, gui::Language& language, Screenshots screenshots, const gui::Options& options)
+        : m_window(window),
+          m_driver(window, options.pace == "classroom"),
+          m_language(language),
+          m_screenshots(std::move(screenshots)) {
+        if (!options.language.isEmpty())
+            m_variants = {{options.language, {1280, 720}}, {options.language, {1920, 1080}}};
         window.installEventFilter(&m_blocker);
+        gui::Theme::instance()->setReducedMotion(true);
         window.property("session").value<gui::Session*>()->player()->setExportSpeed(0);  // finishes all animations
     }
 
@@ -79,13 +88,12 @@ private:
         }
         m_window.resize(variant.size);
         const bool resized = QTest::qWaitFor([&] { return m_window.contentItem()->size() == QSizeF(variant.size); });
-        const QStringList faults =
-            resized ? test::windowFaults(*m_window.contentItem()) : QStringList("the window was not resized");
+        const QStringList faults = resized ? test::windowFaults(m_window) : QStringList("the window was not resized");
         for (const QString& fault : faults) std::printf("FAIL %s: %s\n", qPrintable(name), qPrintable(fault));
         m_faults += faults.size();
         const bool showsNewFault = !faults.isEmpty() && faults != std::exchange(m_lastPictured, faults);
         if (!m_screenshots.folder.isEmpty() && (name.contains(m_screenshots.only) || showsNewFault))
-            m_window.grabWindow().save(m_screenshots.folder + '/' + name + ".png", nullptr, 80);
+            m_window.grabWindow().save(m_screenshots.folder + '/' + name + ".png", nullptr, 89);
     }
 
     QQuickWindow& m_window;
@@ -133,11 +141,13 @@ int main(int argc, char** argv) {
     QGuiApplication::setOrganizationName(QStringLiteral("raftarium"));
     QStringList arguments = QGuiApplication::arguments();
     const QString shard = takeOption(arguments, "--shard");
+    QStringList lessons = lessonsOfShard(shard);
+    while (arguments.count("--lesson") > 1) lessons.append(takeOption(arguments, "--lesson"));
     Screenshots screenshots{{}, takeOption(arguments, "--only")};
     if (arguments.size() > 1 && !arguments[1].startsWith('-')) screenshots.folder = arguments.takeAt(1);
     auto options = gui::parseOptions(arguments);
     if (!options.ok()) return gui::complain(options.error());
-    const QStringList lessons = options->lesson.isEmpty() ? lessonsOfShard(shard) : QStringList(options->lesson);
+    if (!options->lesson.isEmpty()) lessons.append(options->lesson);
     if (lessons.isEmpty() || (!screenshots.folder.isEmpty() && !QDir().mkpath(screenshots.folder))) {
         std::fputs(kUsage, stderr);
         return 2;
@@ -146,8 +156,8 @@ int main(int argc, char** argv) {
     if (options->theme.isEmpty()) options->theme = "projector";  // it has the larger text
     gui::Language language;
     gui::Application application(*options, language);
-    if (application.window() == nullptr) return 1;
-    LessonChecker checker(*application.window(), language, screenshots, options->pace == "classroom");
+    if (application.window() == nullptr || !QTest::qWaitForWindowExposed(application.window(), 60'000)) return 1;
+    LessonChecker checker(*application.window(), language, screenshots, *options);
     bool passed = true;
     for (const QString& lesson : lessons) passed &= checker.run(lesson, options->lessonStep);
     return application.close() && passed ? 0 : 1;

@@ -21,6 +21,7 @@ public:
     Drawing(QQuickItem* parent, const QRectF& box, const gui::Lettering& look)
         : ShapeItem(parent), m_box(box), m_look(look) {
         setSize(parent->size());
+        redraw();
     }
 
 private:
@@ -43,9 +44,12 @@ QString faultsOf(const QByteArray& items, const QRectF& box = {0, 260, 200, 30},
     QQuickWindow window;
     const std::unique_ptr<QQuickItem> root(qobject_cast<QQuickItem*>(component.create()));
     if (!root) return component.errorString();
+    window.resize(400, 300);
+    window.show();
+    if (!QTest::qWaitForWindowExposed(&window)) return "the window did not appear";
     root->setParentItem(window.contentItem());
     const Drawing drawing(root.get(), box, {.color = Qt::black, .pixels = 20, .shrinks = shrinks});
-    return test::windowFaults(*root).join("; ");
+    return test::windowFaults(window).join("; ");
 }
 
 }  // namespace test_window_faults
@@ -77,7 +81,7 @@ private slots:
         row("out of a panel", "Rectangle { width: 20; height: 40; TextLabel { text: 'label' } }",
             R"("label" leaves its container)");
         row("covered", "TextLabel { text: 'label' } Rectangle { width: 20; height: 40 }",
-            R"("label" is covered by a panel)");
+            R"("label" is covered by a 20×40 panel)");
         row("button out of a panel", "Rectangle { width: 60; height: 40; PushButton { width: 70; text: 'a' } }",
             R"(the button "a" leaves its container)");
         row("buttons overlap", "PushButton { width: 70; text: 'a' } PushButton { x: 60; text: 'b' }",

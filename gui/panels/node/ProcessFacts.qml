@@ -23,8 +23,8 @@ Column {
         id: fact
         property string label
         property string value
-        property string hint  // empty: the value, where it is cut
-        property bool hintIsData: hint.length === 0
+        property string hint
+        property bool hintIsData: false
         property string act  // the button; empty: there is none
         property bool isData: true
         signal acted()
@@ -40,10 +40,10 @@ Column {
             text: fact.value
             isData: fact.isData
             fixed: fact.isData
-            elide: fact.isData ? Text.ElideMiddle : Text.ElideNone
-            wrapMode: fact.isData ? Text.NoWrap : Text.Wrap
+            elide: Text.ElideNone
+            wrapMode: Text.Wrap
             HoverHandler { id: hover }
-            Hint { text: fact.hint.length > 0 ? fact.hint : fact.value; isData: fact.hintIsData; shown: hover.hovered && (fact.hint.length > 0 || told.truncated) }
+            Hint { text: fact.hint; isData: fact.hintIsData; shown: hover.hovered && fact.hint.length > 0 }
         }
         PushButton {
             id: button

@@ -9,8 +9,12 @@ target_link_libraries(show_lesson PRIVATE raftarium_test_layout raftarium_gui Qt
 add_dependencies(show_lesson raftarium-node raftarium-node-mutant)
 
 # The layout at every step of every lesson. These tests mostly wait for the nodes, so each takes one place.
-foreach(shard RANGE 1 4)
-  add_test(NAME test_lesson_layout_${shard} COMMAND show_lesson --shard ${shard}/4)
-  set_tests_properties(test_lesson_layout_${shard} PROPERTIES LABELS gui TIMEOUT 1200 COST 1200 PROCESSORS 1
-    ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+# Playing a lesson once per language costs less than switching the language at every step.
+foreach(language en zh_CN)
+  foreach(shard RANGE 1 3)
+    set(test test_lesson_layout_${language}_${shard})
+    add_test(NAME ${test} COMMAND show_lesson --language ${language} --shard ${shard}/3)
+    set_tests_properties(${test} PROPERTIES LABELS gui TIMEOUT 1200 COST 1200 PROCESSORS 1
+      ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+  endforeach()
 endforeach()

@@ -9,6 +9,8 @@
 #include "gui/view/view_metrics.h"
 
 #include <QJSValue>
+#include <QPointer>
+#include <QQuickWindow>
 
 #include <algorithm>
 
@@ -110,7 +112,8 @@ private:
         if (!isButton && !item.inherits("QQuickRectangle")) return false;
         const QRectF rect = sceneRect(item);
         const bool opaque = item.opacity() == 1 && item.property("color").value<QColor>().alpha() == 255;
-        const QString name = isButton ? "the button \"" + item.property("text").toString() + '"' : "a panel";
+        const QString name = isButton ? "the button \"" + item.property("text").toString() + '"'
+                                      : QString("a %1×%2 panel").arg(qRound(rect.width())).arg(qRound(rect.height()));
         if ((isButton || opaque) && rect.intersects(bounds.viewport))
             contents.plates.push_back(
                 {name, rect & bounds.viewport, {&item, rect, bounds.container, ++m_order}, isButton});
@@ -160,33 +163,34 @@ private:
     int m_order = 0;
 };
 
-// Polishes the children first, because a positioner needs their sizes. Returns a hash of the resulting geometry.
-std::size_t polish(QQuickItem& item, std::vector<QQuickItem*>& drawings) {
-    if (!item.isVisible()) return 0;
-    std::size_t hash = 0;
-    for (qsizetype i = 0; i < item.childItems().size(); ++i)
-        hash = qHashMulti(hash, polish(*item.childItems().at(i), drawings));
-    if (qobject_cast<gui::ShapeItem*>(&item))
-        drawings.push_back(&item);
-    else
-        item.ensurePolished();
-    return qHashMulti(hash, item.x(), item.y(), item.width(), item.height());
+// Clears the flag that makes an item paint, and lists the items that had it.
+void suspendPainting(QQuickItem& item, std::vector<QPointer<QQuickItem>>& suspended) {
+    if (item.flags().testFlag(QQuickItem::ItemHasContents)) {
+        item.setFlag(QQuickItem::ItemHasContents, false);
+        suspended.emplace_back(&item);
+    }
+    const QList<QQuickItem*> children = item.childItems();
+    for (QQuickItem* child : children) suspendPainting(*child, suspended);
 }
 
 }  // namespace window_contents
 
-void finishLayout(QQuickItem& root) {
-    constexpr int kMaxPasses = 20;
-    std::vector<QQuickItem*> drawings;
-    std::size_t before = 0;
-    for (int pass = 0; pass < kMaxPasses; ++pass) {
+// Only a real frame lays out everything: QQuickItem::ensurePolished() has no effect on a SplitView.
+void finishLayout(QQuickWindow& window) {
+    constexpr int kFrames = 2;  // a layout may queue changes for the next one
+    std::vector<QPointer<QQuickItem>> suspended;
+    window_contents::suspendPainting(*window.contentItem(), suspended);
+    for (int frame = 0; frame < kFrames; ++frame) {
         QCoreApplication::sendPostedEvents();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-        drawings.clear();
-        const std::size_t geometry = window_contents::polish(root, drawings);
-        if (std::exchange(before, geometry) == geometry) break;
+        QEvent request(QEvent::UpdateRequest);
+        static_cast<QObject&>(window).event(&request);  // bypasses any filter that blocks frames
     }
-    for (QQuickItem* drawing : drawings) drawing->ensurePolished();
+    for (const QPointer<QQuickItem>& item : suspended) {
+        if (!item) continue;
+        item->setFlag(QQuickItem::ItemHasContents);
+        item->update();
+    }
 }
 
 WindowContents contentsOf(const QQuickItem& root) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 class QQuickItem;
+class QQuickWindow;
 
 namespace raftarium::test {
 
@@ -40,8 +41,8 @@ struct WindowContents {
     std::vector<Plate> plates;
 };
 
-// Finishes the layout of `root` and of everything in it, as the next frame would, but without rendering.
-void finishLayout(QQuickItem& root);
+// Lays out an exposed window, as the next frame would, but without painting its items.
+void finishLayout(QQuickWindow& window);
 
 // Hidden items are left out, and so are messages in flight, because they are meant to pass over each other.
 WindowContents contentsOf(const QQuickItem& root);

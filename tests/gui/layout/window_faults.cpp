@@ -7,6 +7,7 @@
 
 #include <QLineF>
 #include <QQuickItem>
+#include <QQuickWindow>
 
 #include <algorithm>
 
@@ -60,9 +61,9 @@ void checkButton(const WindowContents& window, const WindowContents::Plate& butt
 
 }  // namespace window_faults
 
-QStringList windowFaults(QQuickItem& root) {
-    finishLayout(root);
-    const WindowContents window = contentsOf(root);
+QStringList windowFaults(QQuickWindow& exposedWindow) {
+    finishLayout(exposedWindow);
+    const WindowContents window = contentsOf(*exposedWindow.contentItem());
     QStringList faults = textFaults(window.texts);
     for (std::size_t i = 0; i < window.texts.size(); ++i) window_faults::checkText(window, i, faults);
     for (const WindowContents::Plate& plate : window.plates)

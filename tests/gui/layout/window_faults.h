@@ -6,12 +6,12 @@
 
 #include <QStringList>
 
-class QQuickItem;
+class QQuickWindow;
 
 namespace raftarium::test {
 
 // Describes each text that is elided, is too small, leaves its container, is covered, or overlaps other text, a button,
 // a node or a held message. It also describes each button that leaves its container or overlaps another.
-QStringList windowFaults(QQuickItem& root);
+QStringList windowFaults(QQuickWindow& exposedWindow);
 
 }  // namespace raftarium::test
