@@ -58,7 +58,7 @@ const observe::ClientCall* LastCall::at(observe::History& history, observe::Time
         if (request->operation->kind != telemetry::OperationKind::none) found = request->requestId;
         return !found && lastEvents.size() < kMaxRequests;
     });
-    if (!found) return nullptr;
+    if (!found || lastActionNs - lastEvents[*found] > kAnswerShownNs) return nullptr;
     if (m_call.requestId != *found || m_lastEventNs != lastEvents[*found]) {
         m_lastEventNs = lastEvents[*found];
         const auto& calls = history.seek(m_lastEventNs).calls;
