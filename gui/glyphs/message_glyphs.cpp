@@ -65,6 +65,9 @@ void drawMessageSymbol(ShapeList& shapes, MessageKind kind, QPointF at, qreal r,
             shapes.ring(at + QPointF(-.1, -.1) * r, r * 0.34, pen, sign);
             stroke(shapes, at, r, {{.16, .16}, {.5, .5}}, sign, pen);
             break;
+        case MessageKind::other:
+            shapes.disc(at, r * 0.35, sign);
+            break;
         default:
             break;
     }

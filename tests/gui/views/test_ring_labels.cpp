@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the ring's ballots, quorum meters and clients.
+#include "cluster/telemetry/old_summaries.h"
 #include "gui/stage/ring_scene.h"
 #include "gui/stage/ring_view.h"
 #include "gui/view/view_metrics.h"
