@@ -52,7 +52,7 @@ Column {
         }
         Field {
             id: revisionField
-            width: 7.8 * Theme.bodySize
+            width: 7.2 * Theme.bodySize
             placeholderText: qsTr("start rev.")
             validator: IntValidator { bottom: 0 }
             Accessible.name: qsTr("start revision (empty for now)")

@@ -13,7 +13,7 @@ Item {
 
     required property WatchView view
     readonly property var titles: [qsTr("Synced"), qsTr("Unsynced"), qsTr("Victim")]
-    readonly property var meanings: [qsTr("up to date"), qsTr("reading history"), qsTr("slow client")]
+    readonly property var meanings: [qsTr("up to date"), qsTr("behind"), qsTr("slow client")]
     readonly property real boxWidth: (width - 2 * Theme.gap) / 3
     readonly property real headHeight: 2 * Theme.gap + Theme.bodySize * 1.35 + Theme.smallSize * 1.35
     readonly property real capsuleHeight: Theme.smallSize * 1.8
@@ -138,7 +138,7 @@ Item {
                 width: track.width
                 text: capsule.note
                 quiet: true
-                font.pixelSize: Theme.smallSize * 0.85
+                font.pixelSize: Theme.smallSize
             }
         }
     }

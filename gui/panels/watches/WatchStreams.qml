@@ -161,7 +161,7 @@ Column {
                 text: modelData.text
                 isData: true
                 quiet: true
-                font.pixelSize: Theme.smallSize * 0.9
+                font.pixelSize: Theme.smallSize
             }
         }
     }
