@@ -66,7 +66,7 @@ void drawMessageSymbol(ShapeList& shapes, MessageKind kind, QPointF at, qreal r,
             stroke(shapes, at, r, {{.16, .16}, {.5, .5}}, sign, pen);
             break;
         case MessageKind::other:
-            shapes.disc(at, r * 0.35, sign);
+            shapes.ring(at, r * 0.55, pen, sign);
             break;
         default:
             break;
