@@ -13837,10 +13837,6 @@
         <translation>已同步</translation>
     </message>
     <message>
-        <source>reading history</source>
-        <translation>正在读取历史</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -13869,6 +13865,10 @@
     <message>
         <source>slow client</source>
         <translation>客户端太慢</translation>
+    </message>
+    <message>
+        <source>behind</source>
+        <translation>落后</translation>
     </message>
 </context>
 <context>
@@ -15703,6 +15703,10 @@
     <message>
         <source>%1: %2, %3, last index %4, commit index %5</source>
         <translation>%1：%2，%3，日志到 %4，提交到 %5</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>缺失</translation>
     </message>
 </context>
 <context>
