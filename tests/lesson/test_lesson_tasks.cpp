@@ -55,7 +55,7 @@ private:
     void addTasksOf(const lesson::Lesson& course) {
         bool frozen = false;
         for (const lesson::Step& step : course.steps) {
-            for (const auto& command : step.deeds)
+            for (const auto& command : step.commands)
                 if (command.line.starts_with("hold '*' timers")) frozen = !command.line.ends_with("--off");
             if (step.task.empty()) continue;
             QStringList texts{QString::fromStdString(step.task.en)};
