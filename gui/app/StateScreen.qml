@@ -20,10 +20,11 @@ Rectangle {
     signal openAsked()
 
     readonly property bool failed: session.phase === Session.Failed
+    readonly property bool needed: !replaced && session.phase !== Session.Live && session.phase !== Session.Replay
     color: Theme.color.stage
     border.color: Theme.color.line
     radius: Theme.radius
-    visible: !replaced && session.phase !== Session.Live && session.phase !== Session.Replay
+    visible: needed
 
     Column {
         anchors.centerIn: parent

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// CaptionedStage shows the stage under its caption, together with what a lesson, Break Raft or a second cluster adds
+// around it. Screenshots and exports capture this item.
+import QtQuick
+import Raftarium.App
+import Raftarium.Laboratory
+import Raftarium.Lessons
+import Raftarium.Models
+import Raftarium.Theme
+import Raftarium.Views
+
+Rectangle {
+    id: root
+
+    required property Session session
+    required property SecondCluster second   // may be null
+    required property LessonPlayer lessons   // may be null
+    required property Laboratory laboratory  // may be null
+    required property WindowMode mode
+    required property Panes panes
+    required property real spacing
+    property bool low: false        // the window is not very tall
+    property bool bare: false       // hides the controls on the stage
+    property bool empty: false      // there is no cluster to show
+    property bool preparing: false  // a lesson is setting up its cluster
+    property alias picture: stage.current
+
+    readonly property Pictures pictures: stage
+    readonly property CaptionBand caption: band
+    readonly property bool sidePanelOpen: sidePanel.open
+    readonly property bool moving: sidePanel.moving || ((lessonCaption.item as LessonCaption)?.moving ?? false)
+
+    signal wipeRequested(string node)
+    signal removeRequested(string node)
+    signal termClicked(string term)
+
+    Pictures {
+        id: stage
+        anchors.left: parent.left
+        anchors.leftMargin: breakRaft.before
+        anchors.top: band.bottom
+        anchors.topMargin: Theme.gap
+        anchors.bottom: why.top
+        anchors.bottomMargin: root.spacing
+        width: beside.active ? (root.width - root.spacing) / 2
+                             : root.width - sidePanel.width - breakRaft.before - breakRaft.after
+        session: root.session
+        visible: !root.empty && !root.preparing
+        bare: root.bare
+        second: breakRaft.before > 0
+        teaching: root.mode.guided
+        valuesShown: root.panes.valuesShown
+        looks: root.mode.breakRaft ? root.laboratory.looks
+             : root.mode.inLesson ? root.lessons.looks
+             : root.panes.valuesShown ? ["values", "value"] : []
+        onValuesAsked: shown => root.panes.valuesShown = shown
+        onWipeAsked: node => root.wipeRequested(node)
+        onRemoveAsked: node => root.removeRequested(node)
+    }
+    // Qt 6.4's Loader cannot take components from a bound file.
+    // qmllint disable unqualified
+    Loader {
+        id: why
+        // If the event feed is open, it shows the explanation instead.
+        active: root.session.why.open && !root.panes.feedShown && !root.empty
+        anchors.left: parent.left
+        anchors.right: parent.right
+        anchors.bottom: parent.bottom
+        anchors.bottomMargin: active ? root.spacing : 0
+        height: active ? Math.min((item as WhySheet)?.implicitHeight ?? 0, root.height * 0.36) : 0
+        sourceComponent: WhySheet { session: root.session }
+    }
+    Loader {
+        id: beside
+        active: root.second !== null && root.second.session !== null
+        anchors.left: stage.right
+        anchors.leftMargin: root.spacing
+        anchors.right: parent.right
+        anchors.top: stage.top
+        anchors.bottom: stage.bottom
+        sourceComponent: Beside {
+            second: root.second
+            session: root.second.session
+            picture: stage.current
+        }
+    }
+    LessonSidePanel {
+        id: sidePanel
+        anchors.right: parent.right
+        anchors.top: stage.top
+        anchors.bottom: stage.bottom
+        lessons: root.lessons
+        session: root.session
+        panelWidth: Math.min(Math.max(440 * Theme.u, 0.28 * root.width), 0.5 * root.width)
+        spacing: root.spacing
+        showsResults: root.mode.current === WindowMode.Lesson && !beside.active
+        showsSteps: showsResults && root.width >= 1180 * Theme.u
+    }
+    Loader {
+        id: breakRaft
+
+        readonly property real before: (item as LaboratoryScene)?.before ?? 0
+        readonly property real after: (item as LaboratoryScene)?.after ?? 0
+
+        active: root.mode.breakRaft && !root.empty
+        anchors.left: parent.left
+        anchors.right: parent.right
+        anchors.top: stage.top
+        anchors.bottom: stage.bottom
+        sourceComponent: LaboratoryScene {
+            laboratory: root.laboratory
+            pictures: stage
+        }
+    }
+    Loader {
+        active: root.mode.breakRaft
+        anchors.fill: band
+        sourceComponent: LaboratoryCaption {
+            laboratory: root.laboratory
+            low: root.low
+        }
+    }
+    Loader {
+        id: lessonCaption
+        active: root.mode.inLesson
+        anchors.fill: band
+        sourceComponent: LessonCaption {
+            lessons: root.lessons
+            low: root.low
+            sheet: root.mode.sheet
+            showsQuestions: !sidePanel.showsSteps
+            clusterEvent: band.story.event
+            onTermClicked: term => root.termClicked(term)
+        }
+    }
+    // qmllint enable unqualified
+    CaptionBand {
+        id: band
+        anchors.left: parent.left
+        anchors.right: parent.right
+        anchors.top: parent.top
+        low: root.low
+        height: (lessonCaption.item as LessonCaption)?.implicitHeight ?? implicitHeight
+        visible: !root.mode.guided
+        session: root.session
+        instruction: stage.partitionTool ? qsTr("Drag a line between nodes to partition them.") : ""
+    }
+
+    // Captions and exports switch the view through the session.
+    Binding {
+        target: root.session.views
+        property: "view"
+        value: stage.name
+    }
+    Connections {
+        target: root.session.views
+        function onViewChanged() { stage.current = ViewList.indexOf(root.session.views.view) }
+    }
+}
