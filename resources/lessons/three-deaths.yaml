@@ -1,3 +1,4 @@
+place: 2.10
 number: 25
 title: {en: "Three ways to fail", zh_CN: "三种故障"}
 about:

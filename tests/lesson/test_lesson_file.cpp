@@ -267,7 +267,8 @@ private slots:
         QVERIFY(at["leader-dies"] < at["transfer"] && at["transfer"] < at["partition"]);
         QVERIFY(at["partition"] < at["reads"] && at["reads"] < at["old-term"]);
         QVERIFY(at["transactions"] < at["leases"]);
-        QCOMPARE(all->back().label(), std::string("25"));  // in no part any more
+        QVERIFY(at["guarantees"] < at["three-deaths"] && at["three-deaths"] < at["write-ahead-log"]);
+        QCOMPARE(findLesson("2.10")->name, std::string("three-deaths"));
         QCOMPARE(all->front().label(), std::string("1.1"));
     }
 
@@ -280,7 +281,7 @@ private slots:
         for (const Lesson& lesson : *all) {
             if (lesson.looks == "sheet") continue;  // it is shown before the course
             const char* const name = lesson.name.c_str();
-            QVERIFY2(!lesson.label().empty() && labels.insert(lesson.label()).second, name);
+            QVERIFY2(lesson.part > 0 && labels.insert(lesson.label()).second, name);
             const auto review = static_cast<std::size_t>(
                 std::count_if(lesson.steps.begin(), lesson.steps.end(), [](const Step& step) { return step.review; }));
             QVERIFY2(review == 3, name);                       // questions at the end
