@@ -49,7 +49,7 @@ std::vector<client::ClientOptions> MemberChanges::candidateEndpoints(const std::
         client::ClientOptions& options = out.emplace_back();
         options.endpoints = {node.clientUrl()};
         options.credentials = now.spec.credentials();
-        options.requestTimeoutMs = kChangeWithinMs;
+        options.dialTimeoutMs = options.requestTimeoutMs = kChangeWithinMs;
     }
     return out;
 }
