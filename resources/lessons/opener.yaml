@@ -64,15 +64,15 @@ steps:
     hold: timers
     wait: "entry(n2, 'put x = 8') > 0 and durable(n2) >= entry(n2, 'put x = 8')"
     say:
-      en: "The leader sends x = 8 to n2, which appends it to its own log."
-      zh_CN: "领导者把 x = 8 发给 n2，n2 也把它记进日志。"
+      en: "The leader sends x = 8 to n2, which appends it to its own log. The leader hasn’t heard back yet."
+      zh_CN: "领导者把 x = 8 发给 n2，n2 也把它记进日志。领导者还没有收到回音。"
   # The copy for n3 is still held, and n2 has not yet learned that x = 8 is committed.
   - do: ["hold n1 n2", "hold n2 n1 --off"]
     hold: timers
     wait: "applied(n1) >= entry(n1, 'put x = 8') and waiting == 0 and entry(n3, 'put x = 8') == 0"
     say:
-      en: "x = 8 is now on two of the three disks. That’s a majority, so the leader replies to the client."
-      zh_CN: "三块磁盘里有两块存下了 x = 8。这就是多数派，所以领导者答复客户端。"
+      en: "n2 confirms that it has x = 8. Two of the three disks are a majority, so the leader replies to the client."
+      zh_CN: "n2 确认存下了 x = 8。三块磁盘里有两块，就是多数派，所以领导者答复客户端。"
     term: {en: "majority", zh_CN: "多数派"}
   - do: ["heal"]
     hold: timers

@@ -54,14 +54,15 @@ steps:
       en: "Delete x in the “Keys” tab, and watch what happens to its history."
       zh_CN: "在“键”标签页中删除 x，看看它的历史有什么变化。"
     hints:
-      - {en: "You deleted y, but x still exists. Select x, then choose “Delete”.", zh_CN: "删掉的是 y，x 还在。请选中 x，再选择“删除”。", when: "deleted(leader, 'y') > 0"}
+      - {en: "You deleted y, but the task is to delete only x. Write y = 2 again, and make sure that x is deleted.", zh_CN: "y 被删掉了，而任务是只删除 x。请重新写入 y = 2，并确保 x 已删除。", when: "leader != '' and not exists(leader, 'y')"}
       - {when: "mod_revision(leader, 'x') > mark", en: "You changed the value of x, but the key still exists. Select x, then choose “Delete”.", zh_CN: "x 的值变了，但这个键还在。请选中 x，再选择“删除”。"}
       - {en: "Select x in the “Keys” tab, then choose “Delete”.", zh_CN: "在“键”标签页中选中 x，再选择“删除”。"}
     solution: ["del x"]
     mistakes:
       - ["del y"]
+      - ["del y", "del x"]
       - ["put x gone"]
-    wait: "leader != '' and deleted(leader, 'x') > 0"
+    wait: "leader != '' and deleted(leader, 'x') > 0 and exists(leader, 'y')"
     say:
       en: "A delete is a change too. It adds a tombstone at revision {deleted(leader, 'x')}, and you can still read the earlier values of x."
       zh_CN: "删除也是一次变更：它在修订版本 {deleted(leader, 'x')} 留下一个墓碑（tombstone）。x 以前的值仍然可以读到。"
@@ -93,7 +94,7 @@ review:
     choices:
       - {en: "Yes, they apply the same log in the same order.", zh_CN: "相同：它们按相同的顺序应用同一份日志。", right: true}
       - {en: "No, each node keeps its own count.", zh_CN: "不同，各数各的。"}
-    say: {en: "That’s why a client can compare revisions that come from different nodes.", zh_CN: "所以客户端可以比较不同节点的修订版本。"}
+    say: {en: "All nodes assign the same revisions, so a client can compare revisions that come from different nodes.", zh_CN: "各节点分配的修订版本一致，所以客户端可以比较来自不同节点的修订版本。"}
     show: {layers: ["chart"]}
 plan:
   - {minutes: 5, en: "Who here uses version control? How useful would it be without the history?", zh_CN: "谁用过版本控制？如果没有旧版本，它会是什么样？"}

@@ -27,8 +27,8 @@ steps:
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)", old: "term"}
     do: ["cut {a} {b}", "cut {a} {d}", "cut {b} {c}"]
     say:
-      en: "We have set this up so that, among the followers, {a} can reach only {c}, and {b} can reach only {d}."
-      zh_CN: "这是特意安排的：在跟随者之间，{a} 只能联系到 {c}，{b} 只能联系到 {d}。"
+      en: "We cut three links on purpose. Among the followers, {a} can now reach only {c}, and {b} only {d}."
+      zh_CN: "我们特意切断三条链路：在跟随者之间，{a} 只能联系到 {c}，{b} 只能联系到 {d}。"
   - ask: {en: "{boss} crashes, and {a} and {b} request votes at the same time. Who wins this election?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。这次选举谁会当选？"}
     choices:
       - {en: "{a}, because it asked first.", zh_CN: "{a}，它先请求。"}
@@ -53,7 +53,7 @@ steps:
       zh_CN: "每个计时器都重新随机设定。这次 {leader} 得到了多数票，成了任期 {term(leader)} 的领导者。"
   - remember: {one: "leader", two: "follower(1)", three: "follower(2)"}
     task:
-      en: "{running} nodes are up. Leave the cluster without a leader, and make it impossible to elect one."
+      en: "With {running} nodes up, leave the cluster without a leader, and make it impossible to elect one."
       zh_CN: "现在有 {running} 个节点在运行。让集群没有领导者，而且再也选不出来。"
     hints:
       - {when: "in_touch < majority and roles('leader') > 0", en: "No other node can win now, but the cluster still has its old leader. Kill that node too.", zh_CN: "别的节点都无法当选了，但原来的领导者还在。把它也杀死。"}
@@ -64,6 +64,7 @@ steps:
       - ["kill {one}"]
       - ["kill {two}", "kill {three}"]
     wait: "in_touch < majority and roles('leader') == 0"
+    hold: timers
     say:
       en: "No candidate can get three votes now, however many terms go by. There will be no leader until three nodes can reach each other."
       zh_CN: "现在谁也凑不齐三票，换多少个任期都一样。要等三个节点能互相联系，才会再有领导者。"
