@@ -12,7 +12,6 @@ import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
-import Raftarium.Widgets
 
 T.ApplicationWindow {
     id: window
@@ -118,7 +117,10 @@ T.ApplicationWindow {
         anchors.fill: header
         anchors.leftMargin: page.margin - Theme.gapLarge
         anchors.rightMargin: page.margin - Theme.gapLarge
-        sourceComponent: SheetHeader { lessons: window.lessons }  // qmllint disable unqualified
+        sourceComponent: SheetHeader {
+            lessons: window.lessons  // qmllint disable unqualified
+            session: window.session  // qmllint disable unqualified
+        }
     }
 
     ExerciseSidebar {

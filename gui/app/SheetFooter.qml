@@ -97,15 +97,23 @@ Item {
         PushButton {
             height: 64 * Theme.u
             letters: Theme.headingSize
+            text: qsTr("← Back")
+            onClicked: root.stepButtons.goBack()
+        }
+        PushButton {
+            height: 64 * Theme.u
+            letters: Theme.headingSize
             text: qsTr("Replay")
             onClicked: root.lessons.open(root.lessons.name)
         }
         PushButton {
             readonly property var first: root.ended ? Array.from(root.lessons.catalog.lessons)[0] : undefined
+            readonly property string label: first?.label ?? ""
 
             height: 64 * Theme.u
             letters: Theme.headingSize
-            text: root.width > 1100 * Theme.u ? qsTr("Start lesson 1: %1").arg(first?.title ?? "") : qsTr("Lesson 1")
+            text: root.width > 1100 * Theme.u ? qsTr("Start lesson %1: %2").arg(label).arg(first?.title ?? "")
+                                              : qsTr("Lesson %1").arg(label)
             onClicked: root.lessons.open(first.name)
         }
         PushButton {

@@ -10,17 +10,18 @@ Row {
     id: root
 
     required property resultRow modelData
+    readonly property bool skipped: modelData.chosenLetter.length === 0
 
     spacing: Theme.gap
 
     TextLabel {
         id: verdict
         width: 22 * Theme.u
-        text: root.modelData.correct ? "✓" : "✕"
+        text: root.modelData.correct ? "✓" : root.skipped ? "–" : "✕"
         isData: true
         font.pixelSize: Theme.titleSize
         font.weight: Font.Bold
-        color: root.modelData.correct ? Theme.color.accent : Theme.color.danger
+        color: root.modelData.correct ? Theme.color.accent : root.skipped ? Theme.color.dim : Theme.color.danger
     }
     Column {
         width: root.width - verdict.width - root.spacing

@@ -16,6 +16,7 @@ Card {
 
     readonly property var results: Array.from(lessons.question.results)
     readonly property int correctCount: results.filter(result => result.correct).length
+    readonly property int answeredCount: results.filter(result => result.chosenLetter.length > 0).length
     readonly property var misconceptions: Array.from(lessons.lesson.misconceptions)
     readonly property lessonRow nextLesson: lessons.catalog.lessonAfter(lessons.name)
 
@@ -35,16 +36,16 @@ Card {
             WrappedLabel {
                 objectName: "lessonEnd"
                 width: parent.width
-                text: root.results.length === 0 ? qsTr("Lesson complete")
-                    : qsTr("%1 of %2 correct").arg(root.correctCount).arg(root.results.length)
+                text: root.answeredCount === 0 ? qsTr("Lesson complete")
+                    : qsTr("%1 of %2 correct").arg(root.correctCount).arg(root.answeredCount)
                 font.pixelSize: Theme.headingSize
                 font.weight: Font.DemiBold
             }
             WrappedLabel {
                 width: parent.width
-                visible: root.results.length > 0
+                visible: root.answeredCount > 0
                 text: root.correctCount < root.results.length
-                      ? qsTr("The questions you missed are worth a second look. Press ← to go back to them.")
+                      ? qsTr("The questions you missed or skipped are worth a second look. Press ← to go back to them.")
                       : qsTr("You predicted every outcome correctly.")
                 quiet: true
             }

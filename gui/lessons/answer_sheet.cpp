@@ -32,6 +32,11 @@ QString choiceLine(const lesson::Answer& mark, std::size_t choice, std::string_v
     return notes.isEmpty() ? line : QStringLiteral("%1  [%2]").arg(line, notes.join(QStringLiteral("; ")));
 }
 
+QString verdictOf(const lesson::Answer& mark) {
+    if (mark.right()) return QStringLiteral("✓");
+    return mark.chosen ? QStringLiteral("✗") : AnswerSheet::tr("(not answered)");
+}
+
 }  // namespace
 
 QString letterOf(const std::optional<std::size_t>& choice) {
@@ -46,15 +51,17 @@ QString answerSheetText(const lesson::Run& run, std::string_view language, const
     const std::vector<lesson::Answer>& marks = run.answers();
     const auto right =
         std::count_if(marks.begin(), marks.end(), [](const lesson::Answer& mark) { return mark.right(); });
+    const auto skipped =
+        std::count_if(marks.begin(), marks.end(), [](const lesson::Answer& mark) { return !mark.chosen; });
     QStringList lines{said(run.lesson().title)};
     if (!student.isEmpty()) lines.append(AnswerSheet::tr("Name: %1").arg(student));
     lines.append(when.toString(QStringLiteral("yyyy-MM-dd HH:mm")));
     lines.append(AnswerSheet::tr("%1 of %2 correct").arg(right).arg(marks.size()));
+    if (skipped > 0) lines.append(AnswerSheet::tr("Not answered: %1").arg(skipped));
     int number = 0;
     for (const lesson::Answer& mark : marks) {
         lines.append(QString());
-        lines.append(
-            QStringLiteral("%1. %2 %3").arg(++number).arg(QChar(mark.right() ? u'✓' : u'✗')).arg(said(mark.question)));
+        lines.append(QStringLiteral("%1. %2 %3").arg(++number).arg(verdictOf(mark), said(mark.question)));
         for (std::size_t i = 0; i < mark.choices.size(); ++i) lines.append(choiceLine(mark, i, language));
     }
     return lines.join(u'\n') + u'\n';

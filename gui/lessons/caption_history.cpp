@@ -39,7 +39,7 @@ bool fitsCaptionBand(const base::LocalizedText& caption) {
 }  // namespace
 
 void CaptionHistory::add(const lesson::Run& run, observe::TimeNs startNs, observe::TimeNs endNs) {
-    Entry entry{run.text(), {}, startNs, endNs, run.viewChoice()};
+    Entry entry{run.text(), {}, startNs, endNs, run.viewChoice(), run.step()};
     if (!run.current().term.empty()) entry.terms.push_back(run.current().term);
     noteMentions(entry.text);
     if (std::exchange(m_merging, false)) {
@@ -52,6 +52,22 @@ void CaptionHistory::add(const lesson::Run& run, observe::TimeNs startNs, observ
     }
     m_entries.push_back(std::move(entry));
     if (reviewing()) ++m_stepsBack;  // the earlier caption stays on screen
+    m_leftPrompt = false;
+}
+
+void CaptionHistory::goBack(bool atPrompt) {
+    if (!canGoBack(atPrompt)) return;
+    if (atPrompt)
+        m_leftPrompt = true;
+    else
+        ++m_stepsBack;
+}
+
+void CaptionHistory::goForward() {
+    if (m_stepsBack > 0)
+        --m_stepsBack;
+    else
+        m_leftPrompt = false;
 }
 
 bool CaptionHistory::mergeWithNext(const lesson::Run& run) {

@@ -20,6 +20,7 @@ public:
         observe::TimeNs startNs = 0;  // when the step began to act on the cluster; 0 if that part was hidden
         observe::TimeNs endNs = 0;    // when the caption appeared
         observe::ViewChoice view{};
+        std::size_t step = 0;
     };
 
     // Adds the caption that the run has just reached.
@@ -29,10 +30,11 @@ public:
     bool merging() const { return m_merging; }
 
     const Entry* shown() const { return m_entries.empty() ? nullptr : &m_entries[m_entries.size() - 1 - m_stepsBack]; }
-    bool reviewing() const { return m_stepsBack > 0; }  // an earlier caption is shown
-    bool canGoBack() const { return m_entries.size() >= m_stepsBack + 2; }
-    void goBack() { m_stepsBack += canGoBack() ? 1 : 0; }
-    void goForward() { m_stepsBack -= reviewing() ? 1 : 0; }
+    bool reviewing() const { return m_stepsBack > 0 || m_leftPrompt; }  // an earlier caption is shown
+    // A prompt is a question, a task or an error. It comes after the latest caption, so going back from it leads there.
+    bool canGoBack(bool atPrompt) const { return m_entries.size() >= m_stepsBack + (atPrompt ? 1 : 2); }
+    void goBack(bool atPrompt);
+    void goForward();
 
     // Which header values the captions have mentioned: "term", "leader", "commit", "revision" and "lights".
     const QStringList& mentionedValues() const { return m_mentioned; }
@@ -42,6 +44,7 @@ private:
 
     std::vector<Entry> m_entries;
     std::size_t m_stepsBack = 0;
+    bool m_leftPrompt = false;  // going forward from the latest caption returns to a prompt
     bool m_merging = false;
     QStringList m_mentioned;
 };

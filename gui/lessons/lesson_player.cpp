@@ -100,7 +100,8 @@ void LessonPlayer::saveProgress() {
     LessonProgress::Place place{.done = true, .step = 0, .marks = {}};
     if (m_runner->run().phase() != Phase::ended) {
         const bool started = m_runner->step() > 0 && (m_runner->resuming() || !m_runner->settingUp());
-        place = {m_catalog.progressOf(lessonName).done, started ? step() : 0, m_runner->answers()};
+        const int reached = static_cast<int>(m_runner->step()) + 1;  // step() is lower after going back
+        place = {m_catalog.progressOf(lessonName).done, started ? reached : 0, m_runner->answers()};
     }
     m_catalog.saveProgress(lessonName, std::move(place));
 }
@@ -208,7 +209,7 @@ void LessonPlayer::goBack() {
     if (m_playback.queue.queued()) {
         m_playback.queue.clear();
     } else {
-        m_playback.captions.goBack();
+        m_playback.captions.goBack(isPrompt(state()));
         m_session.player()->pause();
         m_session.player()->seek(m_playback.captions.shown()->endNs);
     }

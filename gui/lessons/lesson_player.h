@@ -143,6 +143,8 @@ signals:
 private:
     using Phase = lesson::Run::Phase;
 
+    static bool isPrompt(State state) { return state == Asking || state == Task || state == Failed; }
+
     // The property values, grouped by their change signals.
     struct Snapshot {
         struct Lesson {

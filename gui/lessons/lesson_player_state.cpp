@@ -14,9 +14,10 @@ namespace {
 constexpr observe::TimeNs kNoticeableWaitNs = 600'000'000;
 
 // A question's view appears before the question's own caption, and the previous caption does not describe that view.
-bool questionChangedView(const lesson::Run& run, const CaptionHistory::Entry* previous) {
+// Above a review question, the previous caption would read as its answer.
+bool questionHidesCaption(const lesson::Run& run, const CaptionHistory::Entry* previous) {
     if (!run.currentAnswer()) return false;
-    if (!previous) return true;
+    if (!previous || run.current().review) return true;
     observe::ViewChoice view = previous->view;
     view.pendingRequest.clear();  // it disappeared when its own question was revealed
     return view != run.viewChoice();
@@ -77,7 +78,7 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
     if (now == Task || now == Failed || out.announcing) {
         out.text = lessonText(run.text(), language);
         if (const auto due = run.hint()) out.hint = lessonText(*due, language);
-    } else if ((now == Asking || now == Running) && questionChangedView(run, entry)) {
+    } else if ((now == Asking || now == Running) && questionHidesCaption(run, entry)) {
         out.text = now == Asking ? tr("What do you think? Choose an answer.") : tr("Let’s see what happens.");
     } else if (now == Resuming || !entry) {
         out.text = m_playback.row.about;
@@ -97,13 +98,13 @@ LessonPlayer::Snapshot LessonPlayer::snapshot() const {
     const bool atCaption = now == Reading || now == Reviewing;
     out.lesson = {true, run.lesson().looks == "sheet", !run.lesson().cluster.missingRule.empty(), m_playback.row};
     out.state = now;
-    out.step = static_cast<int>(m_runner->step()) + 1;
+    out.step = static_cast<int>(now == Reviewing ? captions.shown()->step : m_runner->step()) + 1;
     if (now != Resuming) out.upcoming = upcomingTextOf(run, m_catalog.language());
     out.caption = currentCaption();
     out.display.looks = m_view.looks(run);
     if (now != Resuming) out.display.mentionedValues = captions.mentionedValues();
     out.display.timersShown = now == Reading && run.view().timers;
-    out.navigation.canGoBack = m_playback.queue.queued() || (now != Resuming && captions.canGoBack());
+    out.navigation.canGoBack = m_playback.queue.queued() || (now != Resuming && captions.canGoBack(isPrompt(now)));
     out.navigation.canGoNext = atCaption || now == Running || now == Asking || now == Task;
     out.navigation.canReplay = atCaption && captions.shown() && captions.shown()->startNs > 0;
     out.navigation.confirmingSkip = m_playback.skipPromptNs.has_value();

@@ -120,6 +120,12 @@ void TestLessonPlayer::byKeyboardAlone() {
     QTRY_COMPARE(shown("lessonQuestion"), QStringLiteral("What is x?"));
     // The question brings another view, which the previous caption does not describe.
     QCOMPARE(m_lessons->caption(), QStringLiteral("What do you think? Choose an answer."));
+    const int askingStep = m_lessons->step();
+    press(Qt::Key_Left);
+    QCOMPARE(m_lessons->caption(), QStringLiteral("x is written."));  // no caption is skipped on the way back
+    QCOMPARE(m_lessons->step(), askingStep - 1);
+    press(Qt::Key_Right);
+    QCOMPARE(m_lessons->state(), LessonPlayer::Asking);
     press(Qt::Key_1);
     press(Qt::Key_K);
     QTRY_VERIFY(shown("lessonNotice").contains(QStringLiteral("Answer the question first")));
@@ -144,7 +150,7 @@ void TestLessonPlayer::byKeyboardAlone() {
 
     pressNext();
     QVERIFY(reaches(LessonPlayer::Asking));
-    QCOMPARE(m_lessons->caption(), QStringLiteral("Two are left."));  // the view is the same
+    QCOMPARE(m_lessons->caption(), QStringLiteral("What do you think? Choose an answer."));  // a review question
     press(Qt::Key_A);
     pressNext();
     QVERIFY(reaches(LessonPlayer::Reading));
