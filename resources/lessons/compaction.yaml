@@ -88,17 +88,17 @@ review:
     choices:
       - {en: "No, unless the key was deleted.", zh_CN: "不会，除非这个键已被删除。", right: true}
       - {en: "Yes.", zh_CN: "会"}
-    say: {en: "Compaction keeps every version that is still visible at the compaction revision or later.", zh_CN: "在压缩到的修订版本及以后能读到的内容都会保留。"}
+    say: {en: "Compaction keeps every version that is still visible at the compaction revision or later.", zh_CN: "压缩只清除旧版本，在压缩点及之后仍能读到的值都会保留。"}
   - ask: {en: "Does defragmenting one node defragment them all?", zh_CN: "整理一次碎片，是不是所有节点都整理好了？"}
     choices:
       - {en: "Yes, defragmentation is replicated through the log.", zh_CN: "是，它会写入日志。"}
       - {en: "No, each node has its own file.", zh_CN: "不是：每个节点的文件是自己的。", right: true}
     say: {en: "Compaction is replicated through the log, but defragmentation is done on each node separately.", zh_CN: "压缩通过日志复制到所有节点；碎片整理要逐个节点进行。"}
-  - ask: {en: "Why not defragment all the nodes at once?", zh_CN: "为什么不同时整理所有节点？"}
+  - ask: {en: "Why not defragment all the nodes at once?", zh_CN: "为什么不能同时整理所有节点？"}
     choices:
-      - {en: "A node can’t serve requests while it defragments.", zh_CN: "节点在整理时不应答请求。", right: true}
+      - {en: "A node can’t serve requests while it defragments.", zh_CN: "节点在整理时无法应答请求。", right: true}
       - {en: "It would lose data.", zh_CN: "会丢失数据。"}
-    say: {en: "Defragment one node at a time, and do the leader last.", zh_CN: "一个接一个，领导者放在最后。"}
+    say: {en: "Defragment one node at a time, and do the leader last.", zh_CN: "应逐个节点整理碎片，最后整理领导者。"}
 plan:
   - {minutes: 5, en: "Ask the class what happens to the space when you delete a file from a full disk.", zh_CN: "从满的磁盘上删除一个文件：空间到哪里去了？"}
   - {minutes: 20, en: "Run the lesson. Write the file size and the size in use on the board at each step.", zh_CN: "上这一课，把每一步的文件大小和使用量写在黑板上。"}

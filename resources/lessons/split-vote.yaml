@@ -64,10 +64,11 @@ steps:
       - ["kill {one}"]
       - ["kill {two}", "kill {three}"]
     wait: "in_touch < majority and roles('leader') == 0"
-    hold: timers
     say:
       en: "No candidate can get three votes now, however many terms go by. There will be no leader until three nodes can reach each other."
       zh_CN: "现在谁也凑不齐三票，换多少个任期都一样。要等三个节点能互相联系，才会再有领导者。"
+  # Otherwise, failed elections would go on beside the review questions.
+  - do: ["hold '*' timers"]
 review:
   - ask: {en: "What makes split votes rare?", zh_CN: "是什么让选票瓜分很少发生？"}
     choices:
