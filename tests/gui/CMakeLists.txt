@@ -59,6 +59,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_spacetime.cpp
   test_stage_scene.cpp
   test_store_models.cpp
+  test_user_watch.cpp
   test_users_view.cpp
   test_value_text.cpp
   test_view_control.cpp
