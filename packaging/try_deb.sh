@@ -59,6 +59,11 @@ inside --user raftariumctl lesson run election > /dev/null
 inside --user raftariumctl schedule play two-leaders > /dev/null
 step "ran a lesson and a schedule"
 
+install -m 644 "$(dirname "$0")/../tests/exercise/recordings/split-vote.raftrace" "$root/home/student/vote.raftrace"
+inside --user raftariumctl trace page /home/student/vote.raftrace -o - >"$log"
+grep -q '<figure class="wide"><svg' "$log" || fail "the exported page has no pictures"
+step "exported a page with pictures, without a display"
+
 inside --user env QT_IM_MODULE=fcitx QT_DEBUG_PLUGINS=1 raftarium --version >"$log" 2>&1
 grep -q 'fcitx5platforminputcontextplugin.*loaded library' "$log" || fail "the app doesn't load the Fcitx input method plugin"
 for command in "raftariumctl cluster start" "raftarium --screenshot /home/student/none.png"; do
