@@ -18,18 +18,26 @@ constexpr std::int64_t kRefreshTimeoutMs = 500;
 // The report of a read can be dropped too, but a key that does not exist stays unknown however often it is read.
 constexpr int kRefreshesPerRevision = 10;
 
-void readKeysAt(const control::ClusterSpec& spec, observe::NodeId id, const std::vector<std::string>& keys) {
+// The node does not report `background` reads. Returns the keys that exist.
+std::vector<std::string> readKeysAt(const control::ClusterSpec& spec, observe::NodeId id,
+                                    const std::vector<std::string>& keys, bool background) {
     client::ClientOptions options;
     for (const control::NodeSpec& node : spec.nodes)
         if (node.id == id) options.endpoints = {node.clientUrl()};
-    if (options.endpoints.empty()) return;
+    if (options.endpoints.empty() || keys.empty()) return {};
+    options.background = background;
     options.credentials = spec.credentials();
     options.requestTimeoutMs = options.dialTimeoutMs = kRefreshTimeoutMs;
     const auto client = client::EtcdClient::create(options);
     client::RangeOptions range;
-    range.serializable = true;  // needs no quorum, and sends no Raft messages
-    for (const std::string& key : keys)
-        if (!client->range(key, range)) return;
+    range.serializable = true;  // needs no quorum, sends no Raft messages, and read_result() does not credit it
+    std::vector<std::string> found;
+    for (const std::string& key : keys) {
+        const auto result = client->range(key, range);
+        if (!result) break;
+        if (result->count > 0) found.push_back(key);
+    }
+    return found;
 }
 
 }  // namespace
@@ -52,14 +60,20 @@ void KeyRefresher::poll(const lesson::ObservedCluster& cluster, observe::TimeNs 
     for (const auto& [id, node] : cluster.state().nodes) {
         const observe::StoreRows& store = node.storage.store->store;
         std::vector<std::string> unknown;
-        for (const std::string& key : m_keys)
-            if (!store.lookUp(key, store.revision).known) unknown.push_back(key);
+        for (const std::string& key : m_keys) {
+            const auto lookup = store.lookUp(key, store.revision);
+            if (!lookup.known) unknown.push_back(key);
+            if (lookup.row != nullptr) m_written.insert(key);
+        }
         if (unknown.empty() || node.process != observe::ProcessState::running) continue;
         Reads& reads = m_reads[id];
         if (std::exchange(reads.revision, store.revision) != store.revision) reads.rounds = 0;
         if (reads.rounds == kRefreshesPerRevision) continue;
         ++reads.rounds;
-        readKeysAt(cluster.spec(), id, unknown);
+        // The Store view shows every reported read, so keys that nobody has written yet are left out.
+        for (std::string& key : readKeysAt(cluster.spec(), id, unknown, true)) m_written.insert(std::move(key));
+        std::erase_if(unknown, [this](const std::string& key) { return !m_written.contains(key); });
+        readKeysAt(cluster.spec(), id, unknown, false);
     }
 }
 

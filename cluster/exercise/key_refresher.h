@@ -29,6 +29,7 @@ private:
     };
 
     std::set<std::string> m_keys;
+    std::set<std::string> m_written;  // those of m_keys that have existed at some time
     std::map<observe::NodeId, Reads> m_reads;
     observe::TimeNs m_nextNs = 0;
 };

@@ -36,8 +36,11 @@ Value latestReadResult(const observe::ClusterState& state, std::span<const Value
         range.key = read->key.view();
         range.rangeEnd = read->rangeEnd.view();
         const bool isCurrent = read->requestedRevision == 0 || read->requestedRevision == read->revision;
-        if (isCurrent && observe::isWatched(range, textOf(arguments[1])))
-            return std::string(read->count > 0 ? "found" : "absent");
+        if (!isCurrent || !observe::isWatched(range, textOf(arguments[1]))) continue;
+        if (read->count == 0) return std::string("absent");
+        // Once changes have been lost, the attempt itself sends serializable reads (exercise::KeyRefresher).
+        const bool mayBeRefresh = read->serializable && node.storage.store->store.completeFrom > 2;
+        if (!mayBeRefresh) return std::string("found");
     }
     return std::string();
 }

@@ -3,8 +3,8 @@ task:
   en: "n1 is a single-node cluster that accepts only HTTPS clients with a certificate. It is down and has no data. Start it, write greeting = hello, inspect the key with a get command, and then delete the key."
   zh_CN: "n1 是一个单节点集群，只接受持有证书的 HTTPS 客户端。它还没有运行，也没有数据。请启动它，写入 greeting = hello，用 get 命令查看这个键的详情，再删除这个键。"
 hints:
-  - en: "Right-click n1 and choose “Start”, or run `raftariumctl cluster start --node n1`. The “Security” tab shows the certificates."
-    zh_CN: "右键点击 n1 并选择“启动”，或运行 `raftariumctl cluster start --node n1`。“安全”标签页中可以查看证书。"
+  - en: "Right-click n1 and choose “Start”, or run `raftariumctl cluster start --node n1`. The inspector’s “Security” tab (press Ctrl+K and type “Security”) shows the certificates."
+    zh_CN: "右键点击 n1 并选择“启动”，或运行 `raftariumctl cluster start --node n1`。检查器的“安全”标签页（按 Ctrl+K，输入“安全”）中可以查看证书。"
   - en: "etcdctl needs an https:// endpoint and three files: --cacert to verify n1, and --cert and --key to identify itself. The export line in your terminal sets all four, and so does the app’s “Console” tab. Then run `etcdctl put greeting hello`."
     zh_CN: "etcdctl 需要 https:// 地址和三个文件：--cacert 用来验证 n1，--cert 和 --key 用来证明自己的身份。终端中的 export 命令会设置好这四项，应用的“控制台”标签页也已设置好。然后运行 `etcdctl put greeting hello`。"
   - en: "`etcdctl get greeting -w json` shows the key’s create revision, mod revision and version, with the key and value in base64. Finish with `etcdctl del greeting`."
@@ -38,3 +38,7 @@ mistakes:
   - - {do: ["start"], wait: "running == 1 and calm"}
     - {do: ["put greeting hello"], wait: "calm"}
     - {do: ["at n1 get greeting as seen", "put greeting ''"], wait: "calm"}
+  # Nothing is inspected, but so much is written that the attempt has to reread the key.
+  - - {do: ["start"], wait: "running == 1 and calm"}
+    - {do: ["put greeting hello", "at n1 fill noise/ 1000 1"], wait: "revision > 1001 and value(n1, 'greeting') == 'hello'"}
+    - {do: ["del greeting"], wait: "calm"}
