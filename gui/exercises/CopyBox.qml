@@ -7,6 +7,7 @@ import Raftarium.Theme
 
 Rectangle {
     property alias command: box.command
+    property alias copyBelow: box.copyBelow
 
     width: parent ? parent.width : 0
     implicitHeight: box.implicitHeight + 2 * Theme.gap

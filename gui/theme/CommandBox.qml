@@ -11,13 +11,16 @@ Item {
 
     property string command
     property bool quiet: false
+    property bool copyBelow: false  // leaves the whole width to the command
     readonly property int lineCount: text.lineCount
+    readonly property real textHeight: Math.min(text.contentHeight, 8 * 1.4 * Theme.smallSize)
 
-    implicitHeight: command.length > 0 ? Math.max(copy.height, Math.min(text.contentHeight, 8 * 1.4 * Theme.smallSize)) : 0
+    implicitHeight: command.length === 0 ? 0 : copyBelow ? textHeight + copy.height : Math.max(copy.height, textHeight)
 
     Flickable {
         id: flick
-        anchors { left: parent.left; top: parent.top; bottom: parent.bottom; right: copy.left; rightMargin: Theme.gapSmall }
+        width: root.copyBelow ? root.width : copy.x - Theme.gapSmall
+        height: root.copyBelow ? copy.y : root.height
         contentHeight: text.contentHeight
         clip: true
         interactive: contentHeight > height + 1
@@ -53,7 +56,8 @@ Item {
     }
     PushButton {
         id: copy
-        anchors { right: parent.right; top: parent.top }
+        anchors.right: parent.right
+        y: root.copyBelow ? root.height - height : 0
         visible: root.command.length > 0
         width: contentItem.implicitWidth + 2 * Theme.gap
         height: Theme.controlHeight * 0.85

@@ -3,8 +3,8 @@ task:
   en: "Start a watch on n1, and make its client stop reading. Write to the watched keys until the watcher’s queue is full and n1 moves it to the victim group. Then let the watcher catch up without missing an event."
   zh_CN: "在 n1 上创建一个 watcher（监听），并让它的客户端停止读取。不断写入被监听的键，直到队列占满，n1 把这个 watcher 移入 victim 组。再让它追上来，且不漏掉任何事件。"
 hints:
-  - en: "In the “Watches” tab, choose “Prefix”, leave the prefix empty, click “Watch” and turn on the “slow” switch of the new stream. In a terminal, run `etcdctl watch --prefix '' > events.txt` and suspend it with Ctrl-Z."
-    zh_CN: "在“监听”标签页中选择“前缀”，前缀留空，点击“监听”，再打开新出现的流的“缓慢”开关。也可以在终端中运行 `etcdctl watch --prefix '' > events.txt`，再按 Ctrl-Z 暂停它。"
+  - en: "Press Ctrl+K and type “Watches” to open that tab of the inspector. Choose “Prefix”, leave the prefix empty, click “Watch” and turn on the “slow” switch of the new stream. In a terminal, run `etcdctl watch --prefix '' > events.txt` and suspend it with Ctrl-Z."
+    zh_CN: "按 Ctrl+K，输入“监听”，打开检查器的“监听”标签页。选择“前缀”，前缀留空，点击“监听”，再打开新出现的流的“缓慢”开关。也可以在终端中运行 `etcdctl watch --prefix '' > events.txt`，再按 Ctrl-Z 暂停它。"
   - en: "The connection’s buffers fill up first, and then a queue of about 130 responses. Run `raftariumctl bench put --clients 1 --total 500 --val-size 20000` in the “Console” tab, or `for i in $(seq 200); do etcdctl put job $(printf %020000d $i); done` in a terminal. Repeat if needed."
     zh_CN: "先占满的是连接的缓冲区，然后才是大约能容纳 130 个应答的队列。在“控制台”标签页中运行 `raftariumctl bench put --clients 1 --total 500 --val-size 20000`，或在终端中运行 `for i in $(seq 200); do etcdctl put job $(printf %020000d $i); done`。必要时再运行一次。"
   - en: "Turn the “slow” switch off, or resume etcdctl with `fg`. The node reads the missed events from the store’s history, so don’t compact."

@@ -15,6 +15,13 @@ Flickable {
     required property ExerciseRunner runner
     readonly property ExerciseTask task: runner.task
     readonly property bool working: runner.state === ExerciseRunner.Working
+    property int attempts: 0  // since this panel was opened
+    readonly property bool connectionChanged: attempts > 1
+    readonly property var verbDescriptions: ({
+        "wipe": qsTr("wipe (deleting a node’s data)"),
+        "restore": qsTr("restore (from a snapshot file)"),
+        "force-new": qsTr("force-new (forcing a new cluster)")
+    })
     signal nameChangeRequested()
 
     // Scrolls down until the bottom of `item` is visible.
@@ -39,7 +46,10 @@ Flickable {
     contentHeight: column.height
     boundsBehavior: Flickable.StopAtBounds
     activeFocusOnTab: contentHeight > height
-    onWorkingChanged: contentY = 0
+    onWorkingChanged: {
+        contentY = 0
+        attempts += working ? 1 : 0
+    }
     Keys.onUpPressed: scrollBar.decrease()
     Keys.onDownPressed: scrollBar.increase()
     Accessible.role: Accessible.Pane
@@ -73,6 +83,31 @@ Flickable {
             width: parent.width
             runner: root.runner
         }
+        Row {
+            width: parent.width
+            spacing: Theme.gap
+
+            TextLabel {
+                width: Math.min(implicitWidth, parent.width - rename.width - Theme.gap)
+                height: rename.height
+                text: qsTr("Student: %1").arg(root.task.student)
+                quiet: true
+                font.pixelSize: Theme.smallSize
+            }
+            PushButton {
+                id: rename
+                visible: !root.runner.external
+                small: true
+                text: qsTr("Change…")
+                onClicked: root.nameChangeRequested()
+            }
+        }
+        Paragraph {
+            visible: root.connectionChanged && root.working
+            text: qsTr("This attempt has a new cluster. If you use a shell, paste the export command below again.")
+            color: Theme.color.warning
+            font.pixelSize: Theme.smallSize
+        }
         InstructionText {
             source: root.task.text
         }
@@ -85,6 +120,7 @@ Flickable {
                 GoalLine {
                     id: goal
                     current: root.working && index === root.task.goalsReached
+                    note: root.working && index > root.task.goalsReached ? qsTr("counts after goal %1").arg(index) : ""
                     onCurrentChanged: if (current && index > 0) root.reveal(goal)
                 }
             }
@@ -96,9 +132,8 @@ Flickable {
 
             SectionTitle { text: qsTr("Not allowed") }
             Paragraph {
-                text: root.task.forbidden
+                text: root.task.forbidden.split(", ").map(verb => root.verbDescriptions[verb] ?? verb).join(", ")
                 isData: true
-                fixed: true
                 color: Theme.color.warning
                 font.pixelSize: Theme.smallSize
             }
@@ -126,25 +161,6 @@ Flickable {
                 }
             }
         }
-        Row {
-            width: parent.width
-            spacing: Theme.gap
-
-            TextLabel {
-                width: Math.min(implicitWidth, parent.width - rename.width - Theme.gap)
-                height: rename.height
-                text: qsTr("Student: %1").arg(root.task.student)
-                quiet: true
-                font.pixelSize: Theme.smallSize
-            }
-            PushButton {
-                id: rename
-                visible: !root.runner.external
-                small: true
-                text: qsTr("Change…")
-                onClicked: root.nameChangeRequested()
-            }
-        }
         Column {
             id: connection
             width: parent.width
@@ -152,7 +168,10 @@ Flickable {
             spacing: Theme.gapSmall
 
             SectionTitle { text: qsTr("To use etcdctl, paste this into a shell") }
-            CopyBox { command: root.task.connection }
+            CopyBox {
+                command: root.task.connection
+                copyBelow: true
+            }
             Paragraph {
                 id: terminalMissing
                 visible: false
