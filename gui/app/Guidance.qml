@@ -35,6 +35,8 @@ Item {
     signal exportAsked(int kind)
     signal browserRequested(int kind)  // a CourseCatalog.Kind
     signal courseItemRequested(int kind, string name)
+    signal exerciseFileRequested()
+    signal submissionsRequested()
     signal wipeAsked(string node)
     signal removeAsked(string node)
     signal presentationAsked()
@@ -86,6 +88,8 @@ Item {
         onExportAsked: kind => root.exportAsked(kind)
         onCourseItemRequested: (kind, name) => root.courseItemRequested(kind, name)
         onBrowserRequested: kind => root.browserRequested(kind)
+        onExerciseFileRequested: root.exerciseFileRequested()
+        onSubmissionsRequested: root.submissionsRequested()
         onTermAsked: id => page.explain([id])
         onPageAsked: mistakes => { page.explain([]); page.mistakes = mistakes }
         onTourAsked: root.showTour()

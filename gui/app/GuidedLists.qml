@@ -5,6 +5,7 @@
 // chooses in them.
 import QtQuick
 import Raftarium.Browser
+import Raftarium.Exercises
 import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
@@ -17,7 +18,9 @@ Item {
     required property LessonPlayer lessons      // may be null
     required property Laboratory laboratory     // may be null
     required property BrowserState browserState // may be null
-    property var completedExercises: []         // their names
+    property ExerciseRunner exercises: null
+    property GradeBook grades: null
+    property var completedExercises: exercises?.completed ?? []  // their names
     readonly property LessonBrowser browser: browserLoader.item as LessonBrowser
     readonly property WelcomeScreen welcome: welcomeLoader.item as WelcomeScreen
     readonly property bool coversWindow: (browser?.visible ?? false) || (welcome?.visible ?? false)
@@ -45,14 +48,19 @@ Item {
     }
     // `kind` is a CourseCatalog.Kind.
     function start(kind: int, name: string, step: int) {
-        clusterDeferred = false
-        browser?.close()
+        if (kind === CourseCatalog.Exercise) {
+            exerciseRequested(name)
+            return
+        }
+        handOverWindow()
         if (kind === CourseCatalog.Lesson)
             lessons?.open(name, step)
-        else if (kind === CourseCatalog.Schedule)
-            laboratory?.open(name)
         else
-            exerciseRequested(name)
+            laboratory?.open(name)
+    }
+    function handOverWindow() {
+        clusterDeferred = false
+        browser?.close()
     }
     function dismissWelcome() {
         lessons?.catalog.declineOffer()
@@ -84,6 +92,15 @@ Item {
     readonly property bool tourReady: tourPending && session.phase === Session.Live
     onTourReadyChanged: if (tourReady) tourStart.ask()
 
+    // The browser stays open behind the dialogs of exercises and grading, so that canceling returns to it.
+    Connections {
+        target: root.exercises
+        function onPreparing() { root.handOverWindow() }
+    }
+    Connections {
+        target: root.grades
+        function onReplayRequested() { root.handOverWindow() }
+    }
     Later {
         id: tourStart
         onDue: {
@@ -106,14 +123,8 @@ Item {
             quickMode: root.lessons?.catalog.fewerStops ?? false
             onQuickModeToggled: root.lessons.catalog.fewerStops = !quickMode
             onStartRequested: (kind, name, step) => root.start(kind, name, step)
-            onExerciseFileRequested: {
-                close()
-                root.exerciseFileRequested()
-            }
-            onSubmissionsRequested: {
-                close()
-                root.submissionsRequested()
-            }
+            onExerciseFileRequested: root.exerciseFileRequested()
+            onSubmissionsRequested: root.submissionsRequested()
             onClosed: root.openDeferredCluster()
         }
     }

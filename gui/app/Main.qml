@@ -234,7 +234,8 @@ T.ApplicationWindow {
         lessons: window.lessons
         laboratory: window.laboratory
         browserState: window.browserState
-        completedExercises: window.exercises?.completed ?? []
+        exercises: window.exercises
+        grades: window.grades
         onExerciseRequested: name => window.openExercise(name)
         onExerciseFileRequested: window.openExerciseFile()
         onSubmissionsRequested: window.openSubmissions()
@@ -275,6 +276,8 @@ T.ApplicationWindow {
         onExportAsked: kind => exportDialog.ask(kind)
         onBrowserRequested: kind => lists.openBrowser(kind, "")
         onCourseItemRequested: (kind, name) => lists.start(kind, name, 1)
+        onExerciseFileRequested: window.openExerciseFile()
+        onSubmissionsRequested: window.openSubmissions()
         onWipeAsked: node => questions.askWipe(node)
         onRemoveAsked: node => questions.askRemove(node)
         onPresentationAsked: window.presenting = !window.presenting

@@ -29,6 +29,8 @@ QtObject {
     signal exportAsked(int kind)
     signal browserRequested(int kind)  // a CourseCatalog.Kind
     signal courseItemRequested(int kind, string name)
+    signal exerciseFileRequested()
+    signal submissionsRequested()
     signal termAsked(string id)
     signal pageAsked(bool mistakes)
     signal tourAsked()
@@ -89,6 +91,10 @@ QtObject {
              run: () => browserRequested(CourseCatalog.Schedule)},
             {kind: part, title: qsTr("Exercises…"), words: qsTr("homework practice assignment"),
              run: () => browserRequested(CourseCatalog.Exercise)},
+            {kind: part, title: qsTr("Open Exercise File…"), words: qsTr("homework assignment yaml"),
+             run: () => exerciseFileRequested()},
+            {kind: part, title: qsTr("Grade Submissions…"), words: qsTr("homework grades teacher class"),
+             run: () => submissionsRequested()},
             offer(part, qsTr("New cluster…"), () => openAsked(OpenDialog.NewCluster), ""),
             offer(part, qsTr("A saved cluster…"), () => openAsked(OpenDialog.Saved), ""),
             offer(part, qsTr("A recording, WAL or snapshot…"), () => openAsked(OpenDialog.File), "Ctrl+O"),

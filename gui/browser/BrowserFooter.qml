@@ -17,7 +17,6 @@ Item {
     signal lessonFileChosen(string path)
     signal exerciseFileRequested()
     signal submissionsRequested()
-    signal dialogClosed()
 
     // Lists the file's problems instead if it is not a valid lesson.
     function openLessonFile(path: string) {
@@ -65,7 +64,6 @@ Item {
     PathDialog {
         id: chooser
         onChosen: path => root.openLessonFile(path)
-        onClosed: root.dialogClosed()
     }
     Dialog {
         id: problems
@@ -77,7 +75,6 @@ Item {
         title: qsTr("Cannot open this lesson")
         yes: qsTr("Try again")
         onAccepted: root.openLessonFile(root.lastPath)
-        onClosed: root.dialogClosed()
 
         WrappedLabel {
             id: problemList

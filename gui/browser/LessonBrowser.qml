@@ -45,6 +45,14 @@ FullWindowPage {
         header.field.text = text
         header.field.forceActiveFocus()
     }
+    // When a dialog above the browser closes, Qt gives the focus to the window behind both.
+    function reclaimFocus() {
+        let item = content.focusedItem
+        while (item && item !== root.parent)  // the overlay, which holds all popups
+            item = item.parent
+        if (opened && content.focusedItem && !item)
+            header.field.forceActiveFocus()
+    }
     function resultSections(): var {
         const title = qsTr("%n result(s)", "", results.length)
         return nothingFound ? [] : [{number: 0, title: title, summary: "", keys: results}]
@@ -62,6 +70,9 @@ FullWindowPage {
     contentItem: Item {
         id: content
 
+        readonly property Item focusedItem: Window.activeFocusItem
+
+        onFocusedItemChanged: refocus.ask()
         Keys.onEscapePressed: header.field.text.length > 0 ? root.searchFor("") : root.close()
         // Typing anywhere in the browser continues the search.
         Keys.onPressed: event => {
@@ -146,12 +157,15 @@ FullWindowPage {
             onLessonFileChosen: path => root.startRequested(CourseCatalog.Lesson, path, 1)
             onExerciseFileRequested: root.exerciseFileRequested()
             onSubmissionsRequested: root.submissionsRequested()
-            onDialogClosed: header.field.forceActiveFocus()  // Qt would give the focus to the window behind
         }
     }
     // The best result becomes current at once, because Enter may follow before the cards are laid out.
     onResultsChanged: if (results.length > 0) grid.currentKey = results[0]
 
+    Later {
+        id: refocus
+        onDue: root.reclaimFocus()
+    }
     Later {
         id: reselect
         onDue: grid.jumpTo(grid.currentKey)

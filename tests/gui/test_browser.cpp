@@ -124,7 +124,8 @@ private slots:
         QVERIFY(QMetaObject::invokeMethod(named("browserFooter"), "openLessonFile", Q_ARG(QString, file.fileName())));
         QVERIFY(isOpen("lessonFileProblems") && isOpen("lessonBrowser") && !m_lessons->active());
         press(Qt::Key_Escape);
-        type("tls");  // the browser has the keyboard again
+        QTRY_VERIFY(named("lessonBrowser")->property("activeFocus").toBool());
+        type("tls");
         QCOMPARE(currentKey(), "lesson/https");
     }
 

@@ -85,6 +85,7 @@ private slots:
     void aClassIsGradedAndExported();
     void aGoalIsReplayed();
     void gradingCanFailOrBeCanceled();
+    void cancelingReturnsToTheBrowser();
 
 private:
     static void keepWarning(QtMsgType, const QMessageLogContext&, const QString& text) {
@@ -296,6 +297,34 @@ void TestExercises::gradingCanFailOrBeCanceled() {
     book.grade(path("empty"), {});
     QTRY_COMPARE(book.state(), GradeBook::NoSubmissions);
     QCOMPARE(book.table()->rows()->count(), 0);
+}
+
+void TestExercises::cancelingReturnsToTheBrowser() {
+    QObject* const lists = m_app->named("guidedLists");
+    QVERIFY(QMetaObject::invokeMethod(lists, "openExercises"));
+    const auto browserHasFocus = [this] { return m_app->named("lessonBrowser")->property("activeFocus").toBool(); };
+    const auto press = [this](Qt::Key key) { QTest::keyClick(m_app->window.window(), key); };
+    const auto cancelUntilBack = [&](int dialogs) {
+        QTRY_VERIFY(!browserHasFocus());
+        for (; dialogs > 0; --dialogs) {
+            QCoreApplication::processEvents();
+            press(Qt::Key_Escape);
+        }
+        QTRY_VERIFY(browserHasFocus());
+    };
+    QVERIFY(QMetaObject::invokeMethod(lists, "exerciseFileRequested"));
+    cancelUntilBack(1);
+    QVERIFY(QMetaObject::invokeMethod(lists, "submissionsRequested"));
+    cancelUntilBack(2);  // the file dialog and the empty grade book
+    press(Qt::Key_Return);
+    QVERIFY(m_app->runner.needsName());
+    cancelUntilBack(1);
+    QVERIFY(!m_app->runner.needsName());
+
+    m_app->runner.setStudent("Ada");
+    m_app->runner.open(path("writes.yaml"));
+    QVERIFY(!m_app->shows("lessonBrowser"));
+    QTRY_VERIFY_WITH_TIMEOUT(m_app->isWorking(), kWithinMs);
 }
 
 }  // namespace raftarium::gui::exercise_test
