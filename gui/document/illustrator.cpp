@@ -127,8 +127,10 @@ std::string Illustrator::svg(const page::Section& section, QSizeF size) {
     return svgOf(shapes, size, m_scene.output().description);
 }
 
-// A review question, for example, leaves the cluster and the view as they were.
+// A review question, for example, leaves the cluster and the view as they were. The opener's picture also changes with
+// time alone: after an election, the nodes go back from their terms to their values.
 bool Illustrator::repeats(const page::Section& section, const page::Section& previous) {
+    if (page::hasRingLook(section.caption.view, observe::kLookSheet)) return false;
     const auto stepsUntil = [this](const page::Section& each) {
         return std::ranges::upper_bound(m_session.steps(), static_cast<double>(settledTime(each) - m_content.beginNs));
     };

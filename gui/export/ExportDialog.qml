@@ -32,10 +32,15 @@ Dialog {
         path.forceActiveFocus()
     }
 
-    function finish() {
+    function finish(savedPath: string, error: string) {
         working = false
         progress.answered = true
         progress.close()
+        // A lesson has no room for a notice with a path.
+        if (error.length > 0 || kind === ExportDialog.Handout || lessons?.active)
+            result.show(savedPath, error)
+        else
+            session.actions.say(qsTr("Saved."), savedPath, false)
     }
 
     title: kind === ExportDialog.Picture ? qsTr("Save screenshot")
@@ -69,26 +74,14 @@ Dialog {
     Exporter {
         id: exporter
         session: root.session
-        onSaved: path => {
-            root.finish()
-            root.session.actions.say(qsTr("Saved."), path, false)
-        }
-        onFailed: text => {
-            root.finish()
-            root.session.actions.say(text, "", true)
-        }
+        onSaved: path => root.finish(path, "")
+        onFailed: text => root.finish("", text)
     }
     Handout {
         id: handOut
         session: root.session
-        onSaved: path => {
-            root.finish()
-            root.session.actions.say(qsTr("Saved."), path, false)
-        }
-        onFailed: text => {
-            root.finish()
-            root.session.actions.say(text, "", true)
-        }
+        onSaved: path => root.finish(path, "")
+        onFailed: text => root.finish("", text)
     }
     Dialog {
         id: progress
@@ -99,6 +92,11 @@ Dialog {
             handOut.cancel()
             root.working = false
         }
+    }
+    ExportResult {
+        id: result
+        isFolder: root.kind === ExportDialog.Handout
+        onRetryRequested: root.open()
     }
 
     PathField {

@@ -90,7 +90,9 @@ base::Status Handout::start(const QString& answers) {
             base::Errc::exists,
             {RAFTARIUM_TEXT("Export", "The folder {0} is not empty. Choose another name."), {m_folder.toStdString()}});
     if (!QDir().mkpath(m_folder)) return cannotWrite(m_folder);
-    const QString sheet = answers.isEmpty() ? answerKeyText(m_job->content.captions, m_job->content.language) : answers;
+    QString sheet = answerKeyText(m_job->content.captions, m_job->content.language);
+    if (!sheet.isEmpty() && !answers.isEmpty()) sheet += QStringLiteral("\n----\n\n");
+    sheet += answers;
     if (!sheet.isEmpty())
         if (auto written = write(tr("answers") + QStringLiteral(".txt"), sheet.toUtf8()); !written) return written;
     auto writer = createRecording(*m_session, m_folder + QStringLiteral("/recording.raftrace"));

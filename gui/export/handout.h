@@ -34,7 +34,7 @@ public:
     // Returns a path that does not exist yet, named after today's date and the lesson or the cluster.
     Q_INVOKABLE QString suggestFolder() const;
     // Exports into this folder, which must be new or empty. The captions come from the session's ViewControl; without
-    // any, its main events are used. `answers` is the class's answer sheet; if it is empty, an answer key is written.
+    // any, its main events are used. `answers` is the answer sheet of the class, which follows the answer key.
     Q_INVOKABLE void make(const QString& folder, bool withValues, const QString& answers);
     Q_INVOKABLE void cancel();  // what is written stays
 
