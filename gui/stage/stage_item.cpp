@@ -73,7 +73,7 @@ void StageItem::geometryChange(const QRectF& now, const QRectF& before) {
 
 void StageItem::itemChange(ItemChange change, const ItemChangeData& data) {
     ShapeItem::itemChange(change, data);
-    if (change == ItemVisibleHasChanged && data.boolValue) frame();
+    if (change == ItemVisibleHasChanged) frame();
 }
 
 void StageItem::updateScene(const ViewInput& input) {
@@ -102,7 +102,11 @@ void StageItem::updateScene(const ViewInput& input) {
 }
 
 void StageItem::frame() {
-    if (!m_session || width() <= 0 || height() <= 0 || !isVisible()) return;
+    if (!m_session || width() <= 0 || height() <= 0 || !isVisible()) {
+        // The frame points into the session's state, which moves on. Qt redraws even a hidden item when it is resized.
+        m_scene.frame().state = nullptr;
+        return;
+    }
     ViewInput input = viewInputOf(*m_session, size());
     input.selectedNode = m_session->roster()->markedId();
     input.corner = m_corner;
