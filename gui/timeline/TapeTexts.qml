@@ -26,16 +26,17 @@ Item {
             // TextMetrics measures its text again on every read, and `width` changes with every frame.
             readonly property real fullWidth: termAndLeader.width
             readonly property real shortWidth: termAlone.width
-            x: place + 7 * Theme.u
+            readonly property real spare: room - 10 * Theme.u
+            x: place + Math.min(7 * Theme.u, (room - implicitWidth) / 2)
             y: root.tape.tapeTop
-            width: Math.max(0, room - 10 * Theme.u)
             height: root.tape.tapeHeight
-            text: label.length > 0 && fullWidth <= width ? termAndLeader.text : shortWidth <= width ? termAlone.text : term
+            visible: implicitWidth + 2 * Theme.u <= room  // a short term has no room even for its number
+            text: label.length > 0 && fullWidth <= spare ? termAndLeader.text
+                : shortWidth <= spare ? termAlone.text : term
             color: label.length > 0 ? Theme.termText(term) : Theme.color.text  // without a leader the band is pale
             font.pixelSize: Theme.bodySize
             font.weight: Font.DemiBold
             elide: Text.ElideNone
-            clip: true
             TextMetrics { id: termAndLeader; font: termLabel.font; text: qsTr("term %1 · %2").arg(termLabel.term).arg(termLabel.label) }
             TextMetrics { id: termAlone; font: termLabel.font; text: qsTr("term %1").arg(termLabel.term) }
         }
