@@ -38,24 +38,39 @@ Item {
         isData: true
         color: root.down || !root.shown.known ? Theme.color.text : root.shown.role === "learner" ? Theme.color.text : Theme.termText(root.shown.term)
         font.weight: Font.Bold
-        font.pixelSize: Math.max(Theme.smallSize * 0.85, Math.min(Theme.bodySize, root.width * 0.36))
+        font.pixelSize: Math.max(Theme.smallSize, Math.min(Theme.bodySize, root.width * 0.36))
     }
     Rectangle {
         visible: root.waitsFor > 0 && !root.down
-        anchors { right: parent.right; top: parent.top; margins: -3 * Theme.u }
-        width: Math.max(14 * Theme.u, root.width * 0.4)
+        anchors { right: parent.right; top: parent.top; margins: -5 * Theme.u }
+        width: 15 * Theme.u
         height: width
         radius: width / 2
         color: root.shown.has ? Theme.color.text : Theme.color.panel
         border.width: 1.5 * Theme.u
         border.color: root.shown.has ? Theme.color.panel : Theme.color.accent
-        TextLabel {
+
+        Item {  // a check mark, which is too small to be text
             anchors.centerIn: parent
-            text: root.shown.has ? "✓" : "▸"
-            isData: true  // a sign
-            color: root.shown.has ? Theme.color.panel : Theme.color.accent
-            font.pixelSize: parent.width * 0.7
-            font.weight: Font.Bold
+            anchors.verticalCenterOffset: -0.05 * parent.width
+            width: 0.5 * parent.width
+            height: 0.3 * parent.width
+            visible: root.shown.has
+            rotation: -45
+
+            Rectangle {
+                width: 1.5 * Theme.u
+                height: parent.height
+                color: Theme.color.panel
+                antialiasing: true
+            }
+            Rectangle {
+                anchors.bottom: parent.bottom
+                width: parent.width
+                height: 1.5 * Theme.u
+                color: Theme.color.panel
+                antialiasing: true
+            }
         }
     }
     HoverHandler { id: hover }

@@ -48,13 +48,16 @@ Column {
             required property voterGroupItem row
             readonly property voterGroupItem shown: row
             readonly property real labels: root.view.groups.count > 1 ? 3.6 * Theme.bodySize : 0
-            readonly property real disc: Math.min(44 * Theme.u, (width - labels - figures.width - 2 * Theme.gap) / Math.max(1, shown.members.length) - Theme.gap)
+            readonly property real disc: Math.min(44 * Theme.u, (width - labels - Theme.gap)
+                                                  / Math.max(1, shown.members.length) - Theme.gap)
+            // The count moves below the discs rather than making them too small for their names.
+            readonly property bool countBelow: labels + capsule.width + Theme.gap + count.width > width
             width: root.width
-            height: capsule.height
+            height: capsule.height + (countBelow ? count.height + Theme.gapSmall : 0)
             Accessible.role: Accessible.StaticText
             Accessible.name: qsTr("%1: %2").arg(shown.label).arg(shown.text)
 
-            TextLabel { anchors.verticalCenter: parent.verticalCenter; visible: group.labels > 0; text: group.shown.label }
+            TextLabel { anchors.verticalCenter: capsule.verticalCenter; visible: group.labels > 0; text: group.shown.label }
             Rectangle {
                 id: capsule
                 x: group.labels
@@ -82,8 +85,9 @@ Column {
                 }
             }
             TextLabel {
-                id: figures
-                anchors { right: parent.right; verticalCenter: parent.verticalCenter }
+                id: count
+                x: group.width - width
+                y: group.countBelow ? group.height - height : (capsule.height - height) / 2
                 text: group.shown.text
                 color: !group.shown.decides ? Theme.color.dim : group.shown.enough ? Theme.color.text : Theme.color.warning
                 font.weight: group.shown.enough ? Font.Normal : Font.DemiBold
