@@ -13,6 +13,8 @@ Column {
     id: root
 
     required property WatchView view
+    property string note  // appears below the rows, where it cannot move a switch away from the pointer
+    readonly property real rowsHeight: heading.height + view.streams.count * (rowHeight + spacing)
     readonly property real rowHeight: Theme.bodySize * 1.8
     readonly property real nameWidth: 44 * Theme.u
     readonly property real endWidth: 76 * Theme.u
@@ -21,6 +23,7 @@ Column {
     visible: view.streams.count > 0
 
     Item {
+        id: heading
         width: parent.width
         height: Theme.smallSize * 1.5
         SectionTitle { text: qsTr("Streams") }
@@ -117,6 +120,14 @@ Column {
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize
     }
+    TextLabel {
+        width: parent.width
+        visible: text.length > 0
+        text: root.note
+        quiet: true
+        wrapMode: Text.Wrap
+        font.pixelSize: Theme.smallSize
+    }
 
     Item { width: 1; height: Theme.gapSmall }
     Item {
@@ -153,10 +164,13 @@ Column {
             Accessible.description: root.view.medians
         }
         Repeater {
+            id: ticks
             model: plot.ticks
             TextLabel {
                 required property var modelData
-                x: plot.x + plot.width * modelData.place - width / 2
+                required property int index
+                visible: index % 2 === 1 || plot.width > 4 * Theme.smallSize * ticks.count
+                x: Math.min(plot.x + plot.width * modelData.place - width / 2, root.width - width)
                 y: plot.height + 2 * Theme.u
                 text: modelData.text
                 isData: true

@@ -23,11 +23,16 @@ Item {
 
     WatchView { id: service; session: root.session; active: root.visible }
 
-    // What makes watches and how they are served; the events have at least a third of the room.
+    // The events get a third of the room, but shrink to a few rows to keep the streams' switches in view.
     C.ScrollView {
         id: upper
+
+        readonly property real usualHeight: root.height - Math.max(root.height * 0.34, 6 * streams.rowHeight)
+        readonly property real neededHeight: !streams.visible || list.count === 0 ? 0
+            : Math.min(streams.y + streams.rowsHeight, root.height - 3.5 * streams.rowHeight)
+
         width: parent.width
-        height: Math.min(facts.implicitHeight, root.height - Math.max(root.height * 0.34, 6 * Theme.bodySize * 1.8))
+        height: Math.min(facts.implicitHeight, Math.max(usualHeight, neededHeight))
         contentWidth: availableWidth
 
         Column {
@@ -61,15 +66,20 @@ Item {
                 WatchPools { id: pools; width: parent.width; view: service; opacity: service.hidden ? 0.4 : 1 }
                 TextLabel {
                     width: parent.width
-                    visible: text.length > 0
-                    text: service.hidden ? qsTr("%1 is a real etcd member, so its watcher groups are not visible.").arg(service.member)
-                        : pools.behind ? qsTr("Events are never dropped. If a watcher falls behind, it receives the events later, in order.") : ""
+                    visible: service.hidden
+                    text: qsTr("%1 is a real etcd member, so its watcher groups are not visible.").arg(service.member)
                     quiet: true
                     wrapMode: Text.Wrap
                     font.pixelSize: Theme.smallSize
                 }
             }
-            WatchStreams { width: parent.width; view: service }
+            WatchStreams {
+                id: streams
+                width: parent.width
+                view: service
+                note: !pools.behind || service.hidden ? ""
+                    : qsTr("Events are never dropped. If a watcher falls behind, it receives the events later, in order.")
+            }
         }
     }
     TableHead {
@@ -132,11 +142,14 @@ Item {
         }
     }
     Column {
+        id: empty
+        readonly property real room: root.height - y
         anchors { top: places.bottom; topMargin: Theme.gapLarge; horizontalCenter: parent.horizontalCenter }
         width: parent.width
         spacing: Theme.gapLarge
         visible: list.count === 0
         EmptyState {
+            id: advice
             anchors.horizontalCenter: parent.horizontalCenter
             title: service.own.active ? qsTr("Waiting for a change") : qsTr("No events yet")
             text: service.own.active ? qsTr("Put or delete a watched key to see an event.")
@@ -146,6 +159,7 @@ Item {
         PushButton {
             anchors.horizontalCenter: parent.horizontalCenter
             visible: root.live && !service.own.active && service.suggestion.length > 0
+                     && advice.height + empty.spacing + height <= empty.room
             text: qsTr("Watch %1").arg(service.suggestion)
             onClicked: service.own.start(service.suggestedPrefix, WatchModel.Prefix, TypedBytes.bytes("", TypedBytes.Text), 0)
         }
