@@ -7,6 +7,7 @@
 #include "gui/theme/theme.h"
 #include "tests/gui/layout/lesson_driver.h"
 #include "tests/gui/layout/window_faults.h"
+#include "tests/runner/claims.h"
 
 #include <QDir>
 #include <QGuiApplication>
@@ -28,7 +29,6 @@ constexpr const char* kUsage =
   --shard K/N       play every Nth lesson, starting with number K
   --only TEXT       save only the screenshots that show a fault or whose names contain TEXT, such as en-720
   --language CODE   check only this language, which is much faster than switching at every stop
-  --pace classroom  keep the lesson's own pace instead of running at etcd's
 )";
 
 // Rendering takes most of the time of a frame, and only screenshots need it.
@@ -46,10 +46,7 @@ struct Screenshots {
 class LessonChecker {
 public:
     LessonChecker(QQuickWindow& window, gui::Language& language, Screenshots screenshots, const gui::Options& options)
-        : m_window(window),
-          m_driver(window, options.pace == "classroom"),
-          m_language(language),
-          m_screenshots(std::move(screenshots)) {
+        : m_window(window), m_driver(window), m_language(language), m_screenshots(std::move(screenshots)) {
         if (!options.language.isEmpty())
             m_variants = {{options.language, {1280, 720}}, {options.language, {1920, 1080}}};
         window.installEventFilter(&m_blocker);
@@ -132,6 +129,7 @@ int main(int argc, char** argv) {
     const QTemporaryDir home;
     for (const char* name : {"XDG_DATA_HOME", "XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"})
         qputenv(name, home.path().toUtf8());
+    test::claimPortsForClusters();
     std::signal(SIGPIPE, SIG_IGN);
     qunsetenv("DISPLAY");
     qunsetenv("WAYLAND_DISPLAY");
@@ -153,6 +151,7 @@ int main(int argc, char** argv) {
         return 2;
     }
     options->size = QSize(1280, 720);  // otherwise the window is maximized and cannot be resized
+    options->plainStart = false;       // otherwise the welcome screen covers the lessons
     if (options->theme.isEmpty()) options->theme = "projector";  // it has the larger text
     gui::Language language;
     gui::Application application(*options, language);

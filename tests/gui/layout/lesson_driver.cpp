@@ -3,7 +3,6 @@
 
 #include "tests/gui/layout/lesson_driver.h"
 
-#include "cluster/control/controller.h"
 #include "cluster/lesson/library.h"
 #include "gui/lessons/lesson_player.h"
 #include "gui/models/time/frame_pulse.h"
@@ -17,10 +16,9 @@ namespace raftarium::test {
 
 using gui::LessonPlayer;
 
-LessonDriver::LessonDriver(QQuickWindow& window, bool keepPace)
+LessonDriver::LessonDriver(QQuickWindow& window)
     : m_lessons(*window.property("lessons").value<LessonPlayer*>()),
-      m_session(*window.property("session").value<gui::Session*>()),
-      m_keepPace(keepPace) {
+      m_session(*window.property("session").value<gui::Session*>()) {
     for (gui::FramePulse* pulse : window.findChildren<gui::FramePulse*>()) pulse->setSession(nullptr);
 }
 
@@ -49,15 +47,6 @@ bool LessonDriver::runUntil(const std::function<bool()>& condition) {
     return true;
 }
 
-// A schedule keeps the pace that it has set.
-bool LessonDriver::speedUp(const QString& lesson) {
-    const auto found = lesson::findLesson(lesson.toStdString());
-    if (!found || !runUntil([this] { return m_session.phase() != gui::Session::Opening; })) return false;
-    const auto cluster = control::joinCluster(found->cluster.name);
-    return cluster.ok() && (m_keepPace || !found->played.empty() ||
-                            (*cluster)->apply(control::SetPace{control::paceOf(control::PacePreset::etcd)}).ok());
-}
-
 // The playhead trails the events that ended the step, unless the step has paused it.
 bool LessonDriver::catchUp() {
     const gui::Player& player = *m_session.player();
@@ -72,32 +61,45 @@ void LessonDriver::proceed() {
         m_lessons.reveal();
     } else if (m_lessons.state() == LessonPlayer::Task) {
         m_lessons.showSolution();
+    } else if (m_lessons.state() == LessonPlayer::Running) {
+        m_lessons.next();                                // skips the time for reading an announcement
+        if (m_lessons.nextQueued()) m_lessons.goBack();  // but not the caption that follows
     } else {
         m_lessons.advance();
     }
 }
 
+QString LessonDriver::describeFailure(const QString& reason) const {
+    QString text = QString("step %1: %2").arg(m_lessons.step()).arg(reason);
+    const observe::ClusterState& state = m_session.history().live();
+    for (const auto& [id, node] : state.nodes)
+        text += QString("\n  %1: term %2, last index %3%4 %5")
+                    .arg(QString::fromStdString(state.nameOf(id)), QString::number(node.term),
+                         QString::number(node.log.lastIndex), QString(id == state.leader ? ", leader" : ""),
+                         QString::fromStdString(node.processText));
+    return text;
+}
+
 QString LessonDriver::play(const QString& lesson, int firstStep, const std::function<void(const Stop&)>& onStop) {
     if (const auto opened = m_lessons.tryOpen(lesson, firstStep); !opened)
         return QString::fromStdString(opened.error().text);
-    if (!speedUp(lesson)) return "the cluster did not start: " + m_session.phaseText();
     const auto position = [this] { return std::pair(m_lessons.step(), m_lessons.state()); };
     std::pair last(0, LessonPlayer::Running);
     const auto isAtNewStop = [&] {
-        if (position() == last || m_lessons.preparing() || m_lessons.state() == LessonPlayer::Resuming) return false;
+        if (position() == last || m_lessons.preparing()) return false;
         // The caption of a sheet is also its announcement, and is checked once the step is done.
         return m_lessons.state() != LessonPlayer::Running || (m_lessons.announcing() && !m_lessons.sheet());
     };
     while (runUntil(isAtNewStop)) {
         last = position();
         const auto [step, state] = last;
-        if (state == LessonPlayer::Failed) return QString("step %1 failed: %2").arg(step).arg(m_lessons.caption());
+        if (state == LessonPlayer::Failed) return describeFailure(m_lessons.caption());
         if (!catchUp()) break;
         onStop({step, state == LessonPlayer::Asking ? m_lessons.question()->text() : m_lessons.caption()});
         if (state == LessonPlayer::Finished) return {};
         if (position() == last) proceed();
     }
-    return QString("the lesson is stuck at step %1").arg(m_lessons.step());
+    return describeFailure("the lesson is stuck. " + m_session.phaseText());
 }
 
 }  // namespace raftarium::test

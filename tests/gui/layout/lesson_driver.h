@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// LessonDriver plays lessons in the real window as fast as the nodes allow, and stops wherever a student would read.
+// LessonDriver plays lessons in the real window and stops wherever a student would read. It skips the time for
+// reading, but keeps each lesson's pace, because ballots and messages are shown only at a slow pace.
 #pragma once
 
 #include <QString>
@@ -26,7 +27,7 @@ public:
     };
 
     // From now on, the picture in `window` changes only while the driver waits for the next stop.
-    LessonDriver(QQuickWindow& window, bool keepPace);
+    explicit LessonDriver(QQuickWindow& window);
 
     static QStringList lessonNames();
     QString name() const;
@@ -36,13 +37,12 @@ public:
 
 private:
     bool runUntil(const std::function<bool()>& condition);
-    bool speedUp(const QString& lesson);
     bool catchUp();
     void proceed();
+    QString describeFailure(const QString& reason) const;
 
     gui::LessonPlayer& m_lessons;
     gui::Session& m_session;
-    const bool m_keepPace;  // otherwise the cluster runs at etcd's pace
 };
 
 }  // namespace raftarium::test

@@ -54,6 +54,17 @@ int minPixelsIn(const QQuickItem& drawing) {
     return gui::minTextPixels(input);
 }
 
+// A list keeps the rows that it wants to reuse where they last were. They count as visible, but are not painted.
+bool isPooledRow(const QQuickItem& item) {
+    QQuickItem* list = item.parentItem() ? item.parentItem()->parentItem() : nullptr;
+    if (!list || !list->inherits("QQuickItemView") || !list->property("reuseItems").toBool()) return false;
+    const QVariant index = item.property("index");
+    if (item.parentItem() != list->property("contentItem").value<QQuickItem*>() || !index.isValid()) return false;
+    QQuickItem* shown = nullptr;
+    QMetaObject::invokeMethod(list, "itemAtIndex", Q_RETURN_ARG(QQuickItem*, shown), Q_ARG(int, index.toInt()));
+    return shown != &item;
+}
+
 class Collector {
 public:
     struct Bounds {
@@ -61,7 +72,7 @@ public:
     };
 
     void visit(const QQuickItem& item, Bounds bounds) {
-        if (!item.isVisible() || item.opacity() == 0) return;
+        if (!item.isVisible() || item.opacity() == 0 || isPooledRow(item)) return;
         const QRectF rect = sceneRect(item);
         if (item.inherits("QQuickFlickable")) {
             scroll(item, bounds);
