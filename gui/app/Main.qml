@@ -225,7 +225,7 @@ T.ApplicationWindow {
     Binding {
         target: window.session.invariants
         property: "expected"
-        value: window.mode.breakRaft || (window.lessons?.ruleDisabled ?? false)
+        value: window.mode.breakRaft || (window.lessons?.violationExpected ?? false)
     }
     GuidedLists {
         id: lists

@@ -89,6 +89,16 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
     return out;
 }
 
+// A cluster that is forced to continue from one node discards committed entries.
+bool LessonPlayer::violationExpected() const {
+    const auto forcesNewCluster = [](const lesson::Step& one) {
+        return std::ranges::any_of(one.commands, [](const lesson::Command& command) {
+            return command.action<control::ForceNewCluster>() != nullptr;
+        });
+    };
+    return ruleDisabled() || (m_runner && std::ranges::any_of(m_runner->run().lesson().steps, forcesNewCluster));
+}
+
 LessonPlayer::Snapshot LessonPlayer::snapshot() const {
     Snapshot out;
     if (!m_runner) return out;
