@@ -28,6 +28,7 @@ steps:
       en: "The new leader, {now}, committed x = new. The two sides’ logs now differ starting at index {place}. This is a conflict."
       zh_CN: "那边的领导者是 {now}，它提交了 x = new。从索引 {place} 起，两边的日志不一样：这就是冲突。"
     term: {en: "conflict", zh_CN: "冲突"}
+    show: {picture: "logs", entry: "place"}
   - ask: {en: "The partition heals. Which log survives?", zh_CN: "网络分区修复了。保留哪份日志？"}
     choices:
       - {en: "{boss}’s, because it was written first.", zh_CN: "{boss} 的：它先写入。", right: "entry(boss, 'put x = old') > 0"}
@@ -38,6 +39,7 @@ steps:
     say:
       en: "x = old has been removed from both logs. No guarantee is violated, because the write was never acknowledged to the client."
       zh_CN: "x = old 从两份日志里截掉了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
+    show: {picture: "logs", entry: "place"}
   - remember: {next: "follower"}
     ask: {en: "{next} takes over as leader, and no client writes anything. How many entries are added to the log?", zh_CN: "{next} 接任，没有人写入。日志会增加几个条目？"}
     choices:
