@@ -40,5 +40,5 @@ mistakes:
     - {do: ["at n1 get greeting as seen", "put greeting ''"], wait: "calm"}
   # Nothing is inspected, but so much is written that the attempt has to reread the key.
   - - {do: ["start"], wait: "running == 1 and calm"}
-    - {do: ["put greeting hello", "at n1 fill noise/ 1000 1"], wait: "revision > 1001 and value(n1, 'greeting') == 'hello'"}
+    - {do: ["put greeting hello", "at n1 fill noise/ 4000 1"], wait: "revision > 4001 and value(n1, 'greeting') == 'hello'"}
     - {do: ["del greeting"], wait: "calm"}
