@@ -232,7 +232,6 @@ Item {
                      || (root.mode.inLesson ? root.named.includes("lights") : root.stageShown && !root.empty)
             session: root.session
             named: root.room > 1520 && !root.mode.guided
-            opensOnViolation: !root.mode.inLesson  // the details would cover the caption that explains it
             onSaveAsked: root.saveAsked()
         }
         PushButton {

@@ -17,7 +17,6 @@ T.AbstractButton {
     required property Session session
     readonly property Invariants invariants: session.invariants
     property bool named: true  // there is room for the words beside the lights
-    property bool opensOnViolation: true
     signal saveAsked()
 
     implicitWidth: row.implicitWidth + 2 * Theme.gap
@@ -85,7 +84,6 @@ T.AbstractButton {
     }
     Connections {
         target: root.invariants
-        enabled: root.opensOnViolation
         function onJustBroken() { sheet.open() }
     }
 }
