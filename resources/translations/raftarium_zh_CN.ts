@@ -154,6 +154,14 @@
         <source>cannot write {0}: {1}</source>
         <translation>{0} 无法写入：{1}</translation>
     </message>
+    <message>
+        <source>(not answered)</source>
+        <translation>（未作答）</translation>
+    </message>
+    <message>
+        <source>Not answered: %1</source>
+        <translation>未作答：%1 题</translation>
+    </message>
 </context>
 <context>
     <name>AsOfBar</name>
@@ -418,8 +426,15 @@
         <translation>请完成任务，或者再按一次“下一步”查看一种做法。</translation>
     </message>
     <message>
-        <source>Choose an answer first, or press “Reveal” again to skip.</source>
-        <translation>请先选择一个答案。不选也可以：再按一次“揭晓”就继续。</translation>
+        <source>Choose an answer first, or press again to skip the question.</source>
+        <translation>请先选择一个答案，或者再按一次跳过这道题。</translation>
+    </message>
+</context>
+<context>
+    <name>CaptionedStage</name>
+    <message>
+        <source>Drag a line between nodes to partition them.</source>
+        <translation>在节点之间拖出一条线，即可把它们分区。</translation>
     </message>
 </context>
 <context>
@@ -3032,6 +3047,29 @@
     </message>
 </context>
 <context>
+    <name>ExportResult</name>
+    <message>
+        <source>The export failed</source>
+        <translation>导出失败</translation>
+    </message>
+    <message>
+        <source>The export was saved</source>
+        <translation>导出完成</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Open Folder</source>
+        <translation>打开文件夹</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
     <name>Feed</name>
     <message>
         <source>What happened</source>
@@ -5641,16 +5679,16 @@
         <translation>你自己的集群会回来。</translation>
     </message>
     <message>
-        <source>The questions you missed are worth a second look. Press ← to go back to them.</source>
-        <translation>答错的题值得再看一遍。按 ← 返回。</translation>
-    </message>
-    <message>
         <source>You predicted every outcome correctly.</source>
         <translation>你全都预料到了。</translation>
     </message>
     <message>
         <source>Lesson complete</source>
         <translation>本课结束</translation>
+    </message>
+    <message>
+        <source>The questions you missed or skipped are worth a second look. Press ← to go back to them.</source>
+        <translation>答错或跳过的题值得再看一遍。按 ← 可以回到这些题。</translation>
     </message>
 </context>
 <context>
@@ -6252,10 +6290,6 @@
     <message>
         <source>%1 – Raftarium</source>
         <translation>%1 – Raftarium</translation>
-    </message>
-    <message>
-        <source>Drag a line between nodes to partition them.</source>
-        <translation>在节点之间拖出一条线，即可把它们分区。</translation>
     </message>
     <message>
         <source>The app exited before the screenshot was taken.</source>
@@ -7872,6 +7906,22 @@
     <message>
         <source>homework practice assignment</source>
         <translation>作业 练习 习题</translation>
+    </message>
+    <message>
+        <source>Open Exercise File…</source>
+        <translation>打开练习文件…</translation>
+    </message>
+    <message>
+        <source>homework assignment yaml</source>
+        <translation>作业 题目 yaml</translation>
+    </message>
+    <message>
+        <source>Grade Submissions…</source>
+        <translation>批改作业…</translation>
+    </message>
+    <message>
+        <source>homework grades teacher class</source>
+        <translation>作业 成绩 评分 教师 班级</translation>
     </message>
 </context>
 <context>
@@ -10856,16 +10906,20 @@
         <translation>再看一遍</translation>
     </message>
     <message>
-        <source>Start lesson 1: %1</source>
-        <translation>开始第 1 课：%1</translation>
-    </message>
-    <message>
         <source>Experiment with a cluster of your own</source>
         <translation>你自己的集群，想怎么试都可以</translation>
     </message>
     <message>
-        <source>Lesson 1</source>
-        <translation>第 1 课</translation>
+        <source>← Back</source>
+        <translation>← 上一步</translation>
+    </message>
+    <message>
+        <source>Start lesson %1: %2</source>
+        <translation>开始第&#xa0;%1&#xa0;课：%2</translation>
+    </message>
+    <message>
+        <source>Lesson %1</source>
+        <translation>第&#xa0;%1&#xa0;课</translation>
     </message>
 </context>
 <context>
@@ -10877,6 +10931,14 @@
     <message>
         <source>Return to your own cluster</source>
         <translation>回到你自己的集群。</translation>
+    </message>
+    <message>
+        <source>Export handout…</source>
+        <translation>导出课堂讲义…</translation>
+    </message>
+    <message>
+        <source>Export a web page, screenshots, the answers and the recording</source>
+        <translation>导出网页、截图、答案和录像</translation>
     </message>
 </context>
 <context>
@@ -12226,6 +12288,26 @@
     <message>
         <source>Your attempt is kept automatically in %1</source>
         <translation>本次练习会自动保存到 %1</translation>
+    </message>
+    <message>
+        <source>wipe (deleting a node’s data)</source>
+        <translation>wipe（清除节点的数据）</translation>
+    </message>
+    <message>
+        <source>restore (from a snapshot file)</source>
+        <translation>restore（从快照文件恢复）</translation>
+    </message>
+    <message>
+        <source>force-new (forcing a new cluster)</source>
+        <translation>force-new（强制新建集群）</translation>
+    </message>
+    <message>
+        <source>This attempt has a new cluster. If you use a shell, paste the export command below again.</source>
+        <translation>本次练习使用新的集群。如果你在用终端，请重新粘贴下方的 export 命令。</translation>
+    </message>
+    <message>
+        <source>counts after goal %1</source>
+        <translation>达成目标 %1 后才计分</translation>
     </message>
 </context>
 <context>
