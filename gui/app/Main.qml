@@ -59,6 +59,7 @@ T.ApplicationWindow {
     minimumHeight: Math.min(600, Screen.desktopAvailableHeight)
     visible: true
     title: session.clusterName.length > 0 ? qsTr("%1 – Raftarium").arg(session.clusterName) : "Raftarium"
+    onClosing: event => event.accepted = exerciseDialogs.confirmQuit()
     color: window.mode.sheet ? Theme.color.stage : Theme.color.window
 
     Awake { on: window.presenting || window.mode.guided }

@@ -43,7 +43,7 @@ QuitSignals::QuitSignals(QObject* parent) : QObject(parent) {
     auto* notifier = new QSocketNotifier(m_sockets[1], QSocketNotifier::Read, this);
     connect(notifier, &QSocketNotifier::activated, this, [notifier] {
         notifier->setEnabled(false);
-        QCoreApplication::quit();
+        QCoreApplication::exit();  // unlike quit(), a window cannot object
     });
     handle(tell);
 }

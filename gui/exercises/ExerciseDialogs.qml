@@ -14,6 +14,9 @@ Item {
     function openExerciseFile() {
         (student.item as StudentDialogs)?.chooseFile()
     }
+    function confirmQuit(): bool {
+        return (student.item as StudentDialogs)?.confirmQuit() ?? true
+    }
     function openSubmissions() {
         if (!grades)
             return

@@ -146,6 +146,9 @@ void TestExercises::aStudentSolvesAndSubmits() {
     m_app->session.actions()->put("y", "1");
     QTRY_COMPARE_WITH_TIMEOUT(runner.state(), ExerciseRunner::Passed, kWithinMs);
     QVERIFY(runner.unsaved() && m_app->shows("exerciseResult"));
+    QVERIFY(!m_app->window.window()->close());  // the saved submission lacks the new points
+    QVERIFY(m_app->shows("exerciseQuitQuestion"));
+    QMetaObject::invokeMethod(m_app->named("exerciseQuitQuestion"), "close");
     saver.save(file, false);
     QTRY_VERIFY(m_app->shows("replaceFile"));
     QCOMPARE(gradeOf(file).points(), 2);

@@ -17,6 +17,14 @@ Item {
         chooser.ask("")
     }
 
+    // Returns false, and asks the student, if points were earned since the last save.
+    function confirmQuit(): bool {
+        if (quitQuestion.confirmed || !runner.active || !runner.unsaved || runner.task.points === 0)
+            return true
+        quitQuestion.open()
+        return false
+    }
+
     onNeedsNameChanged: needsName ? name.open() : name.close()
 
     NameDialog {
@@ -38,6 +46,21 @@ Item {
             isData: true
             maximumLineCount: 12
             elide: Text.ElideRight
+        }
+    }
+    Dialog {
+        id: quitQuestion
+
+        property bool confirmed: false
+
+        objectName: "exerciseQuitQuestion"
+        title: qsTr("Quit without saving a submission?")
+        body: qsTr("You have points that no saved submission includes. The attempt will end, and is kept as %1")
+                  .arg(root.runner.task.recording)
+        yes: qsTr("Quit")
+        onAccepted: {
+            confirmed = true
+            Qt.quit()
         }
     }
     Dialog {
