@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// "raftariumctl trace page" links no Qt, so it runs the app to draw a page's pictures; see page::kDrawPageArgument.
+// `raftariumctl trace page` links no Qt, so it runs the app to draw a page's pictures; see page::kDrawPageArgument.
 #pragma once
 
 #include <optional>

@@ -226,10 +226,6 @@
         <translation>压缩…</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>Disarm the alarm</source>
         <translation>解除告警</translation>
     </message>
@@ -296,6 +292,10 @@
     <message>
         <source>Writes are rejected until the alarm is disarmed.</source>
         <translation>在此之前，写入仍会被拒绝。</translation>
+    </message>
+    <message>
+        <source>Defragment %1 (%2)</source>
+        <translation>整理 %1 的碎片（%2）</translation>
     </message>
 </context>
 <context>
@@ -11425,7 +11425,7 @@
     </message>
     <message>
         <source>%1 · stalled</source>
-        <translation>%1 · 已卡住</translation>
+        <translation>%1 · 已暂停</translation>
     </message>
     <message>
         <source>%1 · backend stalled</source>
@@ -12078,7 +12078,7 @@
     </message>
     <message>
         <source>compacting at %1 (stalled)</source>
-        <translation>正在压缩到 %1（已卡住）</translation>
+        <translation>正在压缩到 %1（已暂停）</translation>
     </message>
     <message>
         <source>%1 (in memory only)</source>
@@ -12094,7 +12094,7 @@
     </message>
     <message>
         <source>Backend (stalled)</source>
-        <translation>后端（已卡住）</translation>
+        <translation>后端（已暂停）</translation>
     </message>
     <message>
         <source>on disk only up to revision %1</source>
@@ -12126,6 +12126,18 @@
     <message>
         <source>Copy Path</source>
         <translation>复制路径</translation>
+    </message>
+    <message>
+        <source>Quit without saving a submission?</source>
+        <translation>不保存作业就退出吗？</translation>
+    </message>
+    <message>
+        <source>You have points that no saved submission includes. The attempt will end, and is kept as %1</source>
+        <translation>有些得分还没有保存到作业里。退出后本次尝试将结束，并保留在 %1</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
     </message>
 </context>
 <context>
@@ -14221,7 +14233,7 @@
     </message>
     <message>
         <source>catch-up is stalled</source>
-        <translation>追赶已卡住</translation>
+        <translation>追赶已暂停</translation>
     </message>
 </context>
 <context>

@@ -76,7 +76,7 @@ Column {
                     required property storeSizeRow row
                     implicitHeight: Theme.controlHeight * 0.85
                     implicitWidth: contentItem.implicitWidth + 2 * Theme.gap
-                    text: row.up ? qsTr("%1: %2").arg(row.name).arg(root.view.size(row.size)) : row.name
+                    text: row.up ? qsTr("Defragment %1 (%2)").arg(row.name).arg(root.view.size(row.size)) : row.name
                     isData: !row.up
                     enabled: row.up
                     primary: root.view.next === 2 && (row.full || row.name === root.view.member && !root.view.anyFull)
