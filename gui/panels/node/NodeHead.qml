@@ -45,6 +45,7 @@ Item {
             width: parent.width
             text: root.silent ? qsTr("No telemetry") : root.view.roleLine
             font.weight: Font.Medium
+            wrapMode: Text.Wrap
         }
         TextLabel {
             width: parent.width
@@ -53,6 +54,7 @@ Item {
                   : root.silent ? qsTr("state inferred from the other nodes")
                                 : qsTr("not reporting; showing the last known state")
             quiet: true
+            wrapMode: Text.Wrap
             font.pixelSize: Theme.smallSize
         }
         TextLabel {  // how it ended, and its own last words

@@ -17,8 +17,8 @@ Column {
     TableHead {
         id: head
         width: parent.width
-        columns: [{title: qsTr("Peer"), width: 40}, {title: qsTr("Progress"), width: 92}, {title: qsTr("of %1").arg((root.view.logSteps[0] ?? {}).value ?? ""), from: 375},
-                  {title: qsTr("Match"), width: 50, right: true}, {title: qsTr("Next"), width: 50, right: true, from: 340}, {title: qsTr("In flight"), width: 60, right: true, from: 285}]
+        columns: [{title: qsTr("Peer"), width: 40}, {title: qsTr("Progress"), width: 92}, {title: qsTr("of %1").arg((root.view.logSteps[0] ?? {}).value ?? ""), from: 395},
+                  {title: qsTr("Match"), width: 50, right: true}, {title: qsTr("Next"), width: 50, right: true, from: 360}, {title: qsTr("In flight"), width: 80, right: true, from: 305}]
     }
     Repeater {
         model: root.view.progress.length
