@@ -8,7 +8,6 @@
 #include "tests/gui/layout/lesson_driver.h"
 #include "tests/gui/layout/window_faults.h"
 #include "tests/runner/claims.h"
-#include "tests/runner/claims.h"
 
 #include <QDir>
 #include <QGuiApplication>
@@ -130,7 +129,6 @@ int main(int argc, char** argv) {
     const QTemporaryDir home;
     for (const char* name : {"XDG_DATA_HOME", "XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"})
         qputenv(name, home.path().toUtf8());
-    test::claimPortsForClusters();
     test::claimPortsForClusters();
     std::signal(SIGPIPE, SIG_IGN);
     qunsetenv("DISPLAY");

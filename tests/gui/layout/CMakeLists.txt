@@ -5,17 +5,11 @@ target_precompile_headers(raftarium_test_layout REUSE_FROM raftarium_test_gui)
 
 # It is built next to the app, where it finds raftarium-node.
 qt_add_executable(show_lesson ../show_lesson.cpp lesson_driver.cpp)
-target_link_libraries(show_lesson PRIVATE raftarium_test_layout raftarium_test_runner raftarium_test_runner raftarium_gui raftarium_test_flags
+target_link_libraries(show_lesson PRIVATE raftarium_test_layout raftarium_test_runner raftarium_gui raftarium_test_flags
   raftarium_warnings)
 add_dependencies(show_lesson raftarium-node raftarium-node-mutant)
 
-# The layout at every step of every lesson. These tests mostly wait for the nodes, so each takes one place.
-# Playing a lesson once per language costs less than switching the language at every step.
-foreach(language en zh_CN)
-  foreach(shard RANGE 1 3)
-    set(test test_lesson_layout_${language}_${shard})
-    add_test(NAME ${test} COMMAND show_lesson --language ${language} --shard ${shard}/3)
-    set_tests_properties(${test} PROPERTIES LABELS gui TIMEOUT 1200 COST 1200 PROCESSORS 1
-      ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-  endforeach()
-endforeach()
+# The layout at every step of every lesson. Playing a lesson once per language costs less than switching at every step.
+add_test(NAME test_lesson_layout COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run_shards.sh $<TARGET_FILE:show_lesson>)
+set_tests_properties(test_lesson_layout PROPERTIES LABELS gui TIMEOUT 2400 COST 2400 PROCESSORS 2
+  ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
