@@ -98,7 +98,9 @@ private slots:
                                     "arrives: vote request from n2 to n3\narrives: vote from n3 to n2");
         QVERIFY2(said.contains("no member \"n9\"") && said.contains("no held message with the number 77"), said);
         const auto read = laboratory::findSchedule(file.toStdString());
-        QVERIFY2(read.ok() && read->steps == schedule::builtInSchedule("two-leaders")->steps, said);
+        auto expected = schedule::builtInSchedule("two-leaders")->steps;
+        for (schedule::Step& step : expected) step.say = {};  // a recording has no captions
+        QVERIFY2(read.ok() && read->steps == expected, said);
     }
 
     void finderMatchesTheBuiltInLength() {
