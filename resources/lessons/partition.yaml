@@ -87,8 +87,8 @@ steps:
       zh_CN: "更高的任期把一个好好的领导者赶下了台，重新选举又花了时间。有了 PreVote 就不会这样。"
   - do: ["protocol --pre-vote on --check-quorum on"]
   - task:
-      en: "Partition the network so that no side can write."
-      zh_CN: "划出一个网络分区，让任何一边都不能写入。"
+      en: "PreVote and CheckQuorum are on again. Partition the network so that no side can write."
+      zh_CN: "PreVote 和 CheckQuorum 已重新开启。划出一个网络分区，让任何一边都不能写入。"
     hints:
       - {when: "running < 5", en: "Use only partitions, and keep all five nodes running. Choose “Start” or “Resume” from the menu of any node that is down.", zh_CN: "五个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“继续”。"}
       - {when: "in_touch >= majority and in_touch < running", en: "One side still has three nodes, so it can write. Split that side too.", zh_CN: "有一边仍有三个节点，还能写入。把这一边也分开。"}
