@@ -15,11 +15,13 @@ namespace raftarium::gui {
 
 namespace {
 
+bool discHasSecondLine(const StageFrame& frame) { return frame.layout->discRadius > 2 * frame.bodySize; }
+
 void drawRingDiscText(ShapeList& shapes, const StageFrame& frame, std::size_t place, const RingLabel& label) {
     const qreal disc = frame.layout->discRadius;
     const QPointF center = frame.layout->places[place].centre;
     const QString name = frame.names.value(static_cast<qsizetype>(place));
-    const bool hasSecondLine = disc > 2 * frame.bodySize && !label.dim && !label.termText.isEmpty();
+    const bool hasSecondLine = discHasSecondLine(frame) && !label.dim && !label.termText.isEmpty();
     // drawNodes() draws the value.
     const bool showsValue =
         frame.looks.discValue && discHasRoomForValue(*frame.layout) && !label.dim && !label.termText.isEmpty();
@@ -77,8 +79,13 @@ RingLabel ringLabel(const observe::ClusterState& state, observe::NodeId id, cons
 void drawRingLabels(ShapeList& shapes, const StageFrame& frame) {
     const Palette& palette = *frame.palette;
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
-        const RingLabel label = ringLabel(*frame.state, frame.ids[place], *frame.layout, palette, frame.looks);
+        RingLabel label = ringLabel(*frame.state, frame.ids[place], *frame.layout, palette, frame.looks);
         drawRingDiscText(shapes, frame, place, label);
+        // A small disc, as on a phone, has no room for the term. Its outline and crown still show the role.
+        const bool movesTerm = !frame.looks.discValue && !discHasSecondLine(frame) && !label.dim && !label.alarmed;
+        if (movesTerm && !label.termText.isEmpty() && !label.status.isEmpty())
+            label.status = fittingRingStatus({label.status + QStringLiteral(" · ") + label.termText, label.termText},
+                                             *frame.layout);
         const QRectF box = nodeLabelRect(*frame.layout, place, frame.looks);
         if (box.width() <= 0) continue;
         Lettering look = ringStatusLettering(*frame.layout);
