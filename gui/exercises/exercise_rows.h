@@ -7,6 +7,7 @@
 #include "cluster/base/localized_text.h"
 
 #include <QList>
+#include <QObject>
 #include <QString>
 #include <QtQml/qqmlregistration.h>
 
