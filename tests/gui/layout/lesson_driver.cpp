@@ -7,6 +7,7 @@
 #include "gui/lessons/lesson_player.h"
 #include "gui/models/time/frame_pulse.h"
 
+#include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QQuickWindow>
