@@ -73,7 +73,7 @@ void drawLog(ShapeList& shapes, const StageFrame& frame, std::size_t place, cons
 void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, const NodeState& node) {
     const Palette& p = *frame.palette;
     const bool down = isDown(&node);
-    for (const ValueCell& cell : frame.cells) {
+    for (const ValueCell& cell : cellsOfLog(frame.cells, node.log)) {
         const QRectF rect = placeOf(cell, *frame.layout, place);
         const std::uint64_t last = cell.folded ? std::clamp(node.log.lastIndex, cell.first, cell.last) : cell.last;
         EntryLook look = entryLook(node.log, last);

@@ -57,7 +57,7 @@ void addRingCellAreas(const StageFrame& frame, ViewOutput& output) {
         const observe::NodeState* node = frame.node(place);
         if (!node) continue;
         const QString name = ring_hit_areas::nameAt(frame, place);
-        for (const ValueCell& cell : frame.cells) {
+        for (const ValueCell& cell : cellsOfLog(frame.cells, node->log)) {
             const QRectF rect = padded(placeOf(cell, layout, place));
             const int count = static_cast<int>(cell.last - cell.first + 1);
             if (cell.folded)

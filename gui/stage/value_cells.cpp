@@ -128,6 +128,16 @@ std::vector<ValueCell> valueCells(const observe::ClusterState& state, const Stag
     return cells;
 }
 
+std::vector<ValueCell> cellsOfLog(std::vector<ValueCell> cells, const observe::LogView& log) {
+    if (cells.size() != 2 || !cells.front().folded || log.lastIndex >= cells.back().first) return cells;
+    const observe::LogEntry* newest = log.find(log.lastIndex);
+    if (!newest || newest->index <= std::max<std::uint64_t>(log.commitIndex, 1)) return cells;
+    if (valueLabel(*newest->operation).isEmpty()) return cells;
+    cells.front().last = newest->index - 1;
+    cells.back().first = cells.back().last = newest->index;
+    return cells;
+}
+
 QRectF placeOf(const ValueCell& cell, const StageLayout& layout, std::size_t place) {
     const NodePlace& at = layout.places[place];
     const QRectF used = at.nearDisc(at.strip, at.strip.width() - cell.unused);

@@ -24,6 +24,8 @@ struct ValueCell {
     qreal unused = 0;  // spare width; a strip to the left of its node shifts by this much toward the node
 };
 std::vector<ValueCell> valueCells(const observe::ClusterState& state, const StageLayout& layout);
+// If only one write fits and this log ends before it, the log shows its own uncommitted write in that cell.
+std::vector<ValueCell> cellsOfLog(std::vector<ValueCell> cells, const observe::LogView& log);
 QRectF placeOf(const ValueCell& cell, const StageLayout& layout, std::size_t place);
 
 // Returns "x = 8" for a put, or an empty string if the operation is not a write to keys.

@@ -94,6 +94,18 @@ private slots:
         QCOMPARE(valueOf(state.nodes[1].log), QString());
     }
 
+    void aShortLogShowsItsUncommittedWrite() {
+        observe::ClusterState state;
+        write(state, {"noop", "put x = 3"});
+        observe::LogView log = state.nodes[1].log;
+        const std::vector<ValueCell> shared{{1, 2, 0, 10, true}, {3, 3, 12, 40, false}};
+        log.commitIndex = 2;
+        QCOMPARE(cellsOfLog(shared, log).back().last, std::uint64_t{3});
+        log.commitIndex = 1;
+        QCOMPARE(cellsOfLog(shared, log).back().last, std::uint64_t{2});
+        QCOMPARE(cellsOfLog(shared, log).front().last, std::uint64_t{1});
+    }
+
     // An isolated node may be in a later term.
     void whomTheMajorityFollows() {
         observe::ClusterState state;
