@@ -19,7 +19,7 @@ Item {
     readonly property bool live: session.phase === Session.Live
 
     readonly property var eventColumns: [{title: qsTr("Revision"), width: 60}, {title: qsTr("Event"), width: 56}, {title: qsTr("Key")}, {title: qsTr("Watcher"), width: 104, from: 500},
-                                         {title: qsTr("Value"), width: width > 560 * Theme.u ? 160 : 96, from: 420}, {title: qsTr("Latency"), width: 74, right: true}]
+                                         {title: qsTr("Value"), width: width > 560 * Theme.u ? 160 : 96, from: 420}, {title: qsTr("Latency"), width: 92, right: true}]
 
     WatchView { id: service; session: root.session; active: root.visible }
 
