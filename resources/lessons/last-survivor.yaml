@@ -36,6 +36,7 @@ steps:
       - {en: "2, because that was committed.", zh_CN: "2：它已经提交了。", right: "seen == '2'"}
       - {en: "1, because that’s what {one} has.", zh_CN: "1：{one} 只有这个。", right: "seen == '1'"}
       - {en: "There is no x, because the cluster is new.", zh_CN: "没有 x：集群是新的。", right: "seen == ''"}
+    first: {en: "{one} restarts as a one-node cluster.", zh_CN: "{one} 以单节点集群的身份重启。"}
     do: ["force-new {one}", {until: "leader == one and voters == 1"}, "at {one} get x as seen"]
     wait: "leader == one and voters == 1 and seen == '1'"
     say:

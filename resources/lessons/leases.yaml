@@ -41,6 +41,7 @@ steps:
     choices:
       - {en: "No one", zh_CN: "没有人删除", right: "deleted(leader, 'worker/2') == 0"}
       - {en: "The leader, once the lease expires", zh_CN: "到期后由领导者删除", right: "deleted(leader, 'worker/2') > 0"}
+    first: {en: "The worker writes worker/2 with its lease, and never renews it.", zh_CN: "工作进程写入 worker/2 并绑定租约，之后再也不续约。"}
     do: ["at {leader} grant 5 as short", "attach {short} worker/2 alive"]
     wait: "calm and leases(leader) == 0 and deleted(leader, 'worker/2') > 0"
     within: 60s
