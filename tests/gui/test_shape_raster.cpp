@@ -19,7 +19,8 @@ using raftarium::gui::ShapeList;
 using raftarium::gui::ShapeRaster;
 
 constexpr QSize kSize(500, 330);
-constexpr int kEdgeTolerance = 90;  // of 255; curves are approximated differently depending on where they end
+// Qt approximates an arc differently depending on where it ends, which moves its edges by up to half a pixel.
+constexpr int kEdgeTolerance = 127;  // of 255; every test color is more opaque than this
 
 // Each seed stands for one shape or text, which may lie partly outside the image.
 ShapeList shapesOf(const std::vector<std::uint64_t>& seeds) {

@@ -141,8 +141,8 @@ private slots:
                          "raftarium.at", "raftarium.speakOther(), raftarium.go(0), " + kPlay,
                          "raftarium.speakOther(), raftarium.go(10e9), raftarium.recording.chosenView",
                          "document.body.innerText.split('Which group').length - 1",
-                         "((r, text) => (raftarium.go(4.5e9), r.description() === text))"
-                         "(raftarium.recording, raftarium.recording.description())",
+                         ("((r, text) => (raftarium.go(4.5e9), r.description() === text))"
+                          "(raftarium.recording, raftarium.recording.description())"),
                          // Nothing happens for a minute, and the caption has been read.
                          "new Pacer().advance(new Timeline([], new Float64Array([60e9]), 61e9), 0, 20, 1, false)"});
         QCOMPARE(response["problems"].toArray(), QJsonArray());
