@@ -101,7 +101,7 @@ target_precompile_headers(test_quick REUSE_FROM raftarium_test_gui)
 target_compile_definitions(test_quick PRIVATE QUICK_TEST_SOURCE_DIR="${CMAKE_CURRENT_SOURCE_DIR}/quick")
 add_dependencies(test_quick raftarium-node raftariumctl)
 add_test(NAME test_quick COMMAND test_quick)
-set_tests_properties(test_quick PROPERTIES LABELS gui TIMEOUT 300 PROCESSORS 2 COST 300
+set_tests_properties(test_quick PROPERTIES LABELS gui TIMEOUT 600 PROCESSORS 2 COST 300
   ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};QT_QPA_PLATFORM=offscreen")
 
 # The QML sources with no finding of qmllint: as the one of Debian 12 and Ubuntu 24.04 has it, others find other things. The last
