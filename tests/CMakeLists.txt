@@ -78,7 +78,7 @@ function(raftarium_tests folder)
     add_test(NAME ${test} COMMAND ${program} ${class})
     set_tests_properties(${test} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT ${ARG_TIMEOUT} PROCESSORS ${places}
       COST ${ARG_TIMEOUT}  # those that may take longest begin first, where no earlier run tells how long they take
-      ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};QT_QPA_PLATFORM=offscreen;${ARG_ENVIRONMENT}")
+      ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000;${ARG_ENVIRONMENT}")
   endforeach()
 endfunction()
 
