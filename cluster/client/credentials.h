@@ -22,6 +22,10 @@ struct Credentials {
     bool tls = false;
     // Connections send only the RPCs that change nothing, and reject all others (read_only_internal.h).
     bool readOnly = false;
+    // All connections with these credentials together send at most this many requests a second. 0 means no limit.
+    int maxRequestsPerSecond = 0;
+    // The user may read only the keys with this prefix. Empty means all keys.
+    std::string keyPrefix = {};
     // Endpoints without a scheme are reached by TLS then. "http://" never is, "https://" always.
     bool given() const { return tls || !caFile.empty() || !certFile.empty() || !keyFile.empty(); }
     friend bool operator==(const Credentials&, const Credentials&) = default;

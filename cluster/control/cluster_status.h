@@ -23,6 +23,7 @@ struct NodeStatus {
     base::Text said = {};           // the text as data; without a template if there is none
     observe::DiskFaults disk = {};  // set by hand
     std::string message = {};       // the part of `text` that observe::ProcessChanged carries
+    std::string version = {};       // of its etcd program; empty if unknown
 };
 
 struct ClusterStatus {

@@ -65,6 +65,9 @@ struct CreateOptions {
     std::int64_t snapshotCount = 0;   // as in ClusterSpec
     std::int64_t corruptCheckMs = 0;  // as in ClusterSpec
     std::string missingRule{};        // as in ClusterSpec
+    // With the etcd engine, only this many nodes run etcd, and the others run Raftarium. 0 means all nodes.
+    int etcdNodes = 0;
+    std::string etcdProgram{};  // as NodeSpec::program
 };
 
 base::Result<ClusterSpec> createCluster(const CreateOptions& options);  // directory, ports, spec file; starts nothing

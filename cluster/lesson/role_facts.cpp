@@ -73,6 +73,8 @@ const char* processName(ProcessState state) {
             return "running";
         case ProcessState::paused:
             return "paused";
+        case ProcessState::unreachable:
+            return "unreachable";
     }
     return "";
 }

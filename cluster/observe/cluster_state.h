@@ -52,6 +52,8 @@ struct NodeState {
     std::string processText;  // its own last words, if it ended by itself
     int exitSignal = 0;       // that ended it
     bool known = false;       // its stream is up: the rest is current, not remembered
+    Evidence evidence;        // which of the fields below mean anything; empty until the node's first report
+    std::string version;      // of its program; empty if unknown
     Role role = Role::follower;
     std::uint64_t term = 0;
     NodeId votedFor = 0, leader = 0;
@@ -76,6 +78,9 @@ struct NodeState {
     std::uint64_t lostEvents = 0;
     bool ready = false;
     bool left = false;  // was a member, and the newest configuration known has it no more
+
+    // The facet has a value, which is current if `known` is set and remembered otherwise.
+    bool has(Facet facet) const { return evidence.has(facet); }
     friend bool operator==(const NodeState&, const NodeState&) = default;
 };
 
@@ -110,6 +115,8 @@ struct ClusterState {
     const NodeState* node(NodeId id) const;
     // Votes or learns, in either half of a joint configuration; false where no configuration is known.
     bool isMember(NodeId id) const;
+    // At least one node has this facet, so the cluster-wide value that depends on it means something.
+    bool has(Facet facet) const;
     // "n3"; the id in hex where no name is known.
     std::string nameOf(NodeId id) const;
     friend bool operator==(const ClusterState&, const ClusterState&) = default;

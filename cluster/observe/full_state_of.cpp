@@ -16,6 +16,8 @@ constexpr std::size_t kMaxTailEntries = 256;  // entries; the same limit as in a
 FullState fullStateOf(const NodeState& node) {
     FullState out;
     out.name = node.name;
+    out.version = node.version;
+    out.evidence = node.evidence;
     out.incarnation = node.incarnation;
     out.pid = node.pid;
     out.role = node.role;

@@ -29,6 +29,7 @@ struct RoleSpan {
     std::uint64_t term = 0;
     ProcessState process = ProcessState::running;
     bool known = true;
+    bool hasRole = true;  // false if the role and the term have never been known
 };
 enum class TickKind : std::uint8_t { fsync, commit, crash, start, fault, lost, election };
 struct Tick {

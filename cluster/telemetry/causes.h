@@ -60,7 +60,8 @@ enum class LeaseCause : std::uint8_t {
 enum class AlarmType : std::uint8_t { none, noSpace, corrupt };
 enum class RequestPhase : std::uint8_t { received, proposed, forwarded, answered, failed };
 enum class LifecyclePhase : std::uint8_t { started, ready, stopping, removed, restarted };
-enum class ProcessState : std::uint8_t { stopped, starting, running, paused };
+// A remote member is `unreachable` when it does not respond. Its process may well be running.
+enum class ProcessState : std::uint8_t { stopped, starting, running, paused, unreachable };
 enum class ActionOutcome : std::uint8_t { done, failed };
 
 // A rule of the protocol that decided something: figure 2 of the paper, and what etcd adds. Beside each: its values.

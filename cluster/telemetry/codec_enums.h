@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/telemetry/causes.h"
+#include "cluster/telemetry/evidence.h"
 #include "cluster/telemetry/operation.h"
 #include "cluster/telemetry/storage_events.h"
 #include "proto/raftarium/telemetry.pb.h"
@@ -43,7 +44,9 @@ RAFTARIUM_SAME_ENUM(LifecyclePhase, restarted, v1::LifecyclePhase)
 RAFTARIUM_SAME_ENUM(Rule, successorHasAll, v1::Rule)
 RAFTARIUM_SAME_ENUM(ReadOutcome, future, v1::ReadOutcome)
 RAFTARIUM_SAME_ENUM(WalRecordType, snapshot, v1::WalRecordType)
-RAFTARIUM_SAME_ENUM(ProcessState, paused, trace::v1::ProcessState)
+RAFTARIUM_SAME_ENUM(Source, watched, v1::Source)
+RAFTARIUM_SAME_ENUM(Facet, internals, v1::Facet)
+RAFTARIUM_SAME_ENUM(ProcessState, unreachable, trace::v1::ProcessState)
 RAFTARIUM_SAME_ENUM(ActionOutcome, failed, trace::v1::ActionOutcome)
 
 #undef RAFTARIUM_SAME_ENUM

@@ -208,7 +208,8 @@ std::size_t decodeBatch(const v1::EventBatch& batch, NodeId node, std::vector<Ev
         if (!kind) kind = decodeStorage(event);
         if (!kind) kind = decodeRest(event);
         if (kind)
-            out.push_back({event.at_ns(), node, event.sequence(), std::move(*kind), causeOf(event)});
+            out.push_back({event.at_ns(), node, event.sequence(), std::move(*kind), causeOf(event),
+                           fromProto(event.source(), Source::wire)});
         else
             ++unknown;
     }

@@ -220,6 +220,7 @@ void encodeEvents(const std::vector<Event>& events, const Describer& describer, 
         v1::Event& out = *batch.add_events();
         out.set_sequence(event.sequence);
         out.set_at_ns(event.atNs);
+        out.set_source(toProto(event.source));
         if (event.cause.known()) {
             if (event.cause.isMessage())
                 toProto(event.cause.message(), *out.mutable_cause()->mutable_message());

@@ -42,6 +42,7 @@ struct Event {
     std::uint64_t sequence = 0;  // of the node; 0 for what the supervisor reports
     EventKind kind;
     Cause cause{};
+    Source source = Source::reported;
     friend bool operator==(const Event&, const Event&) = default;
 };
 

@@ -4,6 +4,7 @@
 // A node's whole state, as it stands just before the events that follow it.
 #pragma once
 
+#include "cluster/telemetry/evidence.h"
 #include "cluster/telemetry/parts.h"
 #include "cluster/telemetry/storage_events.h"
 
@@ -40,6 +41,7 @@ struct FullState {
     std::optional<BackendSaved> backend;
     std::vector<WatchQueue> watchQueues;
     Holds holds;
+    Evidence evidence;  // the fields of an unknown facet are zero and mean nothing
     friend bool operator==(const FullState&, const FullState&) = default;
 };
 

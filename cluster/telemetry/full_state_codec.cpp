@@ -23,6 +23,26 @@ Watcher decode(const v1::WatcherState& in) {
             telemetry::decode(in.held())};
 }
 
+void encodeEvidence(const Evidence& evidence, v1::Evidence& out) {
+    for (std::size_t number = 0; number < kFacetCount; ++number) {
+        const auto facet = static_cast<Facet>(number);
+        const std::optional<Source> source = evidence.sourceOf(facet);
+        if (!source) continue;
+        v1::FacetSource& known = *out.add_facets();
+        known.set_facet(toProto(facet));
+        known.set_source(toProto(*source));
+    }
+}
+
+Evidence decodeEvidence(const v1::Evidence& in) {
+    Evidence evidence = Evidence::none();
+    for (const v1::FacetSource& known : in.facets()) {
+        if (static_cast<std::size_t>(known.facet()) >= kFacetCount) continue;  // added by a newer version
+        evidence.set(static_cast<Facet>(known.facet()), fromProto(known.source(), Source::wire));
+    }
+    return evidence;
+}
+
 }  // namespace
 
 void encodeFullState(const Event& full, const Describer& describer, v1::EventBatch& batch) {
@@ -58,6 +78,7 @@ void encodeFullState(const Event& full, const Describer& describer, v1::EventBat
     toProto(state.pace, *out.mutable_pace());
     if (!state.disk.none()) toProto(state.disk, *out.mutable_disk());
     encodeStorageState(state, out);
+    if (!state.evidence.isAllReported()) encodeEvidence(state.evidence, *out.mutable_evidence());
     for (const Watcher& watcher : state.watchers) {
         v1::WatcherState& one = *out.add_watchers();
         one.set_stream(watcher.stream);
@@ -112,6 +133,7 @@ FullState decode(const v1::FullState& in, const v1::NodeIdentity& identity) {
     for (const auto& lease : in.leases()) out.leases.push_back(decode(lease));
     for (const auto& alarm : in.alarms()) out.alarms.push_back(decode(alarm));
     decodeStorageState(in, out);
+    if (in.has_evidence()) out.evidence = decodeEvidence(in.evidence());
     return out;
 }
 

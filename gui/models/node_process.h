@@ -17,7 +17,7 @@ class NodeProcess : public QObject {
     QML_UNCREATABLE("only provides an enum")
 
 public:
-    enum State { Stopped, Starting, Running, Paused };
+    enum State { Stopped, Starting, Running, Paused, Unreachable };
     Q_ENUM(State)
 
     static constexpr State of(telemetry::ProcessState state) { return static_cast<State>(state); }
@@ -26,6 +26,7 @@ public:
 static_assert(NodeProcess::of(telemetry::ProcessState::stopped) == NodeProcess::Stopped &&
               NodeProcess::of(telemetry::ProcessState::starting) == NodeProcess::Starting &&
               NodeProcess::of(telemetry::ProcessState::running) == NodeProcess::Running &&
-              NodeProcess::of(telemetry::ProcessState::paused) == NodeProcess::Paused);
+              NodeProcess::of(telemetry::ProcessState::paused) == NodeProcess::Paused &&
+              NodeProcess::of(telemetry::ProcessState::unreachable) == NodeProcess::Unreachable);
 
 }  // namespace raftarium::gui

@@ -5,6 +5,7 @@
 // called, where they are reached, and which one is selected. Lives on the GUI thread.
 #pragma once
 
+#include "cluster/control/capabilities.h"
 #include "cluster/control/controller.h"
 #include "cluster/observe/cluster_state.h"
 
@@ -44,6 +45,7 @@ public:
         QString adminSocket;
         control::EngineKind engine = control::EngineKind::raftarium;
         client::Credentials credentials = {};  // what its clients need
+        const control::Capabilities& can() const { return control::capabilitiesOf(engine); }
     };
     // What the timeline has a lane for. Members of one name share it: a wiped member comes back with a new id.
     struct Lane {
@@ -58,6 +60,9 @@ public:
     // The members the running cluster has now.
     void setEndpoints(std::vector<Endpoint> endpoints);
     control::EngineKind engineOf(const QString& name) const;  // of a member that has no endpoint: ours
+    const control::Capabilities& capabilitiesOf(const QString& name) const {
+        return control::capabilitiesOf(engineOf(name));
+    }
     static std::vector<Endpoint> endpointsOf(const control::ClusterStatus& status);
     // Once a frame. `live` must outlive this or the next call of refresh() or clear().
     void refresh(const observe::ClusterState& live, const observe::ClusterState& view);

@@ -6,6 +6,8 @@
 #include "cluster/control/spec/pace.h"
 #include "gui/models/text/time_text.h"
 
+#include <QStringList>
+
 #include <algorithm>
 
 namespace raftarium::gui {
@@ -29,6 +31,7 @@ void Summary::refresh(const observe::ClusterState& view, const QString& leaderNa
     now.past = past;
     now.leader = leaderName;
     addPace(now, view);
+    addEvidence(now, view);
     addFaults(now, view);
     if (now == m_shown) return;
     m_shown = std::move(now);
@@ -55,6 +58,21 @@ void Summary::addPace(Shown& shown, const observe::ClusterState& view) {
     shown.checkQuorum = first->pace.checkQuorum;
     shown.paceText =
         tr("heartbeat %1, election %2").arg(durationText(heartbeat), durationRangeText(election, 2 * election));
+}
+
+void Summary::addEvidence(Shown& shown, const observe::ClusterState& view) {
+    shown.hasTerm = view.has(observe::Facet::role);
+    shown.hasCommitIndex = view.has(observe::Facet::commitIndex);
+    shown.hasRevision = view.has(observe::Facet::appliedIndex);
+    shown.hasTimers = view.has(observe::Facet::timer);
+    shown.hasMessages = view.has(observe::Facet::messages);
+    QStringList versions;
+    for (const auto& [id, node] : view.nodes)
+        if (!node.left && !node.evidence.isAllReported() && !node.version.empty())
+            versions.append(QString::fromStdString(node.version));
+    versions.sort();
+    versions.removeDuplicates();
+    shown.etcdVersion = versions.join(QLatin1String(", "));
 }
 
 void Summary::addFaults(Shown& shown, const observe::ClusterState& view) {

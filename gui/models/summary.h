@@ -27,6 +27,12 @@ class Summary : public QObject {
     Q_PROPERTY(bool preVote READ preVote NOTIFY changed)
     Q_PROPERTY(bool checkQuorum READ checkQuorum NOTIFY changed)
     Q_PROPERTY(int faultCount READ faultCount NOTIFY changed)
+    Q_PROPERTY(bool hasTerm READ hasTerm NOTIFY changed)
+    Q_PROPERTY(bool hasCommitIndex READ hasCommitIndex NOTIFY changed)
+    Q_PROPERTY(bool hasRevision READ hasRevision NOTIFY changed)
+    Q_PROPERTY(bool hasTimers READ hasTimers NOTIFY changed)
+    Q_PROPERTY(bool hasMessages READ hasMessages NOTIFY changed)
+    Q_PROPERTY(QString etcdVersion READ etcdVersion NOTIFY changed)
 
 public:
     using QObject::QObject;
@@ -46,6 +52,14 @@ public:
     bool preVote() const { return m_shown.preVote; }
     bool checkQuorum() const { return m_shown.checkQuorum; }
     int faultCount() const { return m_shown.cuts; }  // links cut; one way counts as one
+    // Each of these is false if no node provides the facet. The value is then unknown, not zero.
+    bool hasTerm() const { return m_shown.hasTerm; }
+    bool hasCommitIndex() const { return m_shown.hasCommitIndex; }
+    bool hasRevision() const { return m_shown.hasRevision; }
+    bool hasTimers() const { return m_shown.hasTimers; }
+    bool hasMessages() const { return m_shown.hasMessages; }
+    // The versions of the nodes that run etcd, such as "3.4.23, 3.5.16". Empty if there are none.
+    QString etcdVersion() const { return m_shown.etcdVersion; }
 
 signals:
     void changed();
@@ -59,9 +73,12 @@ private:
         QString pace, paceText;
         bool preVote = true, checkQuorum = true;
         int cuts = 0;
+        bool hasTerm = false, hasCommitIndex = false, hasRevision = false, hasTimers = false, hasMessages = false;
+        QString etcdVersion;
         friend bool operator==(const Shown&, const Shown&) = default;
     };
     static void addPace(Shown& shown, const observe::ClusterState& view);
+    static void addEvidence(Shown& shown, const observe::ClusterState& view);
     static void addFaults(Shown& shown, const observe::ClusterState& view);
 
     Shown m_shown;

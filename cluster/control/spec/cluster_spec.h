@@ -43,6 +43,7 @@ struct NodeSpec {
     // URL: it has never started), and the peer URL of ours that stands in their cluster, with the one where it listens.
     std::vector<std::string> peerUrls, clientUrls;
     std::string listenPeerUrl;
+    std::string program;  // the path of its etcd program; empty means etcd on the PATH
     bool isForeign() const { return engine == EngineKind::foreign; }
     std::string clientUrl() const;     // empty: it has none
     std::string peerUrl() const;       // where it listens
@@ -58,6 +59,8 @@ struct JoinedCluster {
     // With what our member reaches the others by TLS and answers them; empty where they do without.
     tls::CertificateFiles peerFiles;
     std::string peerCaFile;
+    // False if the cluster is only connected to as a client (connect/connect.h). Such a cluster is not saved.
+    bool hasLearner = true;
 };
 
 struct ClusterSpec {

@@ -24,6 +24,7 @@ struct CheckedMember {
     // Its log, term and role are known. False from a gap in its telemetry until it reports again.
     bool told = false;
     bool awaitsState = false;  // its stream broke: the next one begins with a full state
+    Evidence evidence = Evidence::none();
     bool running = true;
     TimeNs silentNs = 0;  // since when it is not told
     std::uint64_t lost = 0;

@@ -102,6 +102,8 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const ProcessC
             return std::nullopt;
         case ProcessState::paused:
             return feedLine(event, Say::paused, {self}, 2);
+        case ProcessState::unreachable:
+            return feedLine(event, Say::silent, {self}, 2);
         case ProcessState::stopped: {
             // Members that were never started are told as stopped when a cluster is opened.
             const bool plain = process.signal == 0 && process.exitCode == 0 && process.text.empty();

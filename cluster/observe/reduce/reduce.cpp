@@ -52,6 +52,10 @@ bool ClusterState::isMember(NodeId id) const {
            has(configuration.learnersNext);
 }
 
+bool ClusterState::has(Facet facet) const {
+    return std::any_of(nodes.begin(), nodes.end(), [facet](const auto& entry) { return entry.second.has(facet); });
+}
+
 std::string ClusterState::nameOf(NodeId id) const {
     if (const NodeState* found = node(id); found && !found->name.empty()) return found->name;
     for (const auto& [other, state] : nodes)
@@ -95,6 +99,7 @@ void reduce(ClusterState& state, const Event& event) {
         node.known =
             !std::holds_alternative<ProcessChanged>(event.kind) && !std::holds_alternative<StreamEnded>(event.kind);
         if (node.known) node.process = ProcessState::running;
+        if (!node.known) node.evidence = Evidence::none();
     }
     std::visit([&](const auto& kind) { reducePart(state, node, event, kind); }, event.kind);
     reduceStorage(node, event);

@@ -62,6 +62,8 @@ void reducePart(ClusterState& state, NodeState& node, const Event& event, const 
     // A paused process cannot speak: what arrives was said before it was paused.
     if (node.process != ProcessState::paused) node.process = ProcessState::running;
     node.known = true;
+    node.evidence = full.evidence;
+    node.version = full.version;
     node.role = full.role;
     node.term = full.term;
     node.votedFor = full.votedFor;

@@ -49,6 +49,8 @@ QString processWord(observe::ProcessState state) {
             return QStringLiteral("running");
         case observe::ProcessState::paused:
             return QStringLiteral("paused");
+        case observe::ProcessState::unreachable:
+            return QStringLiteral("unreachable");
     }
     return QStringLiteral("unknown");
 }
