@@ -34,12 +34,11 @@ private slots:
     void aLargeLogStopsNoFrame();
 
 private:
-    int framesIn(double seconds) const {
-        const FrameStats stats(m_window->window());
+    static int framesIn(MainWindow& window, double seconds) {
+        const FrameStats stats(window.window());
         QTest::qWait(static_cast<int>(seconds * 1000));
         return QJsonDocument::fromJson(stats.toJson()).object()[QLatin1String("frames")].toInt();
     }
-    std::unique_ptr<MainWindow> m_window;
 };
 
 void TestFrames::asOftenAsNeeded() {
@@ -63,22 +62,23 @@ void TestFrames::asOftenAsNeeded() {
         session.post(std::move(part));
     });
     feed.start(5);
-    m_window = std::make_unique<MainWindow>(&session, &opener, QSize(1000, 700));
-    QVERIFY(m_window->window());
-    QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
+    MainWindow window(&session, &opener, QSize(1000, 700));
+    QVERIFY(window.window());
+    QVERIFY(QTest::qWaitForWindowExposed(window.window()));
     QTRY_VERIFY_WITH_TIMEOUT(!session.summary()->leaderName().isEmpty(), 60'000);
     QTest::qWait(1000);
 
     // Heartbeats every 100 ms that take 2 ms: nobody can follow them.
     // Ten times a second something is drawn, in two frames where a layout follows a text. The screen would take 180.
-    const int idle = framesIn(3);
+    const int idle = framesIn(window, 3);
     QVERIFY2(idle > 0 && idle <= 72, qPrintable(QString::number(idle)));
-    QVERIFY(session.frameWaitMs() > 0);
+    // It is 0 for a moment whenever a view has requested a frame.
+    QTRY_VERIFY_WITH_TIMEOUT(session.frameWaitMs() > 0, 60'000);
 
     session.player()->pause();
     QTest::qWait(500);
     const std::size_t before = session.history().size();
-    QCOMPARE(framesIn(3), 0);
+    QCOMPARE(framesIn(window, 3), 0);
     QVERIFY2(session.history().size() > before, "what happens is taken in all the same");
 
     // A hundred times slower they glide. From one heartbeat to the next it would take ten seconds: begin
@@ -92,7 +92,6 @@ void TestFrames::asOftenAsNeeded() {
     session.keepMoving(0.2);
     QCOMPARE(session.frameWaitMs(), 0);
     QTRY_VERIFY_WITH_TIMEOUT(session.frameWaitMs() > 0, 60'000);
-    m_window.reset();
 }
 
 // 60 MB of a write-ahead log, a hundred and twenty thousand records, are read beside the frames. Fifty milliseconds of
