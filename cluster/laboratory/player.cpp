@@ -12,6 +12,7 @@
 #include "cluster/laboratory/step_summary.h"
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/telemetry/hanging_disk.h"
+#include "cluster/telemetry/sampling.h"
 
 #include <algorithm>
 #include <map>
@@ -38,6 +39,13 @@ std::optional<observe::Message> chosenOf(const client::ControlState& sender, con
     return chosenOf(sender, {observe::MessageKind::preVoteRequest, choice.from, choice.to, choice.nth}, to);
 }
 
+// Each subscriber gets its own full state and its own notices of lost events, and may get its own sample of the rest.
+bool reachesEverySubscriber(const observe::Event& event) {
+    return event.sequence != 0 && !telemetry::mayBeLeftOut(event.kind) &&
+           !std::holds_alternative<observe::Lost>(event.kind) &&
+           !std::holds_alternative<observe::Shared<observe::FullState>>(event.kind);
+}
+
 class RealPlayer final : public Player {
 public:
     RealPlayer(std::shared_ptr<control::Cluster> cluster, schedule::Schedule schedule, const PlayOptions& options)
@@ -52,6 +60,7 @@ public:
         m_hanging.clear();
         m_safety = {};
         m_state = {};
+        m_lastEventTimes.clear();
         ClusterSetup setup(*m_cluster, m_memberControl, m_subscriber, m_schedule, m_options);
         if (auto begun = setup.begin([this](const Subscriber::Events& events) { follow(events, nullptr); }); !begun)
             return begun;
@@ -96,6 +105,7 @@ public:
 
     void append(Step step) override { m_schedule.steps.push_back(std::move(step)); }
     void cancel() override { m_subscriber.cancel(); }
+    const std::map<observe::NodeId, observe::TimeNs>& lastEventTimes() const override { return m_lastEventTimes; }
     const schedule::Schedule& schedule() const override { return m_schedule; }
     const std::vector<StepReport>& reports() const override { return m_reports; }
 
@@ -106,6 +116,7 @@ private:
                 summary->add(event, m_state);
                 noteObjection(event);
             }
+            if (reachesEverySubscriber(event)) m_lastEventTimes[event.node] = event.atNs;
             m_safety.add(event);
             observe::reduce(m_state, event);
         }
@@ -288,6 +299,7 @@ private:
     Clients m_clients;
     SafetyMonitor m_safety;
     observe::ClusterState m_state;
+    std::map<observe::NodeId, observe::TimeNs> m_lastEventTimes;
     observe::TimeNs m_sinceNs = 0;
     std::set<std::string> m_hanging;       // members with a frozen disk
     std::optional<Objection> m_objection;  // for the current step

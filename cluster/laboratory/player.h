@@ -21,6 +21,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -71,6 +72,8 @@ public:
     // Makes begin() and next() return Errc::aborted soon. Thread-safe.
     virtual void cancel() = 0;
 
+    // The time of each member's latest event. An observer that has seen these events has caught up with the player.
+    virtual const std::map<observe::NodeId, observe::TimeNs>& lastEventTimes() const = 0;
     virtual const schedule::Schedule& schedule() const = 0;
     virtual const std::vector<StepReport>& reports() const = 0;  // one for each step played since begin()
     bool atEnd() const { return reports().size() == schedule().steps.size(); }

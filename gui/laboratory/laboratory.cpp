@@ -10,6 +10,7 @@
 #include <QThreadPool>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace raftarium::gui {
@@ -18,6 +19,17 @@ namespace {
 
 constexpr int kAnnouncedMs = 1200;  // how long a caption is shown before its step runs
 constexpr int kReadMs = 2000;       // how long an outcome is shown during automatic playback
+constexpr int kCatchUpPollMs = 20;
+
+// Returns whether the history has an event from each node that is at least as recent as that node's time.
+bool hasCaughtUp(const observe::History& history, std::map<observe::NodeId, observe::TimeNs> times) {
+    for (std::size_t position = history.size(); position > 0 && !times.empty(); --position) {
+        const observe::Event& event = history.at(position - 1);
+        const auto wanted = times.find(event.node);
+        if (wanted != times.end() && event.sequence != 0 && event.atNs >= wanted->second) times.erase(wanted);
+    }
+    return times.empty();
+}
 
 // Moves the playhead to just after a completed step, counted from 1. Step 0 is the moment before the first step.
 void showStep(Session& session, const std::vector<laboratory::StepReport>& reports, int step) {
@@ -31,7 +43,9 @@ Laboratory::Laboratory(Session& session, Session::Clock clock, QObject* parent)
     : QObject(parent), m_session(session), m_recorded(std::move(clock), session.settings()) {
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, [this] {
-        if (m_status == Moving)
+        if (m_status == Preparing)
+            finishSetup();
+        else if (m_status == Moving)
             step();
         else if (m_playing && m_status == Waiting)
             announce();
@@ -101,11 +115,17 @@ void Laboratory::start() {
             if (play != m_play) return;
             if (!begun) return fail(begun.error());
             m_player = std::move(*begun);
-            // Like the player, the header's safety checks ignore a violation during the setup.
-            if (m_session.invariants()->broken()) m_session.invariants()->checkOn(m_session.history().live());
-            setStatus(Waiting);
-            if (m_playing) m_pause.start(m_hurried ? 0 : kReadMs);
+            finishSetup();
         });
+}
+
+// Like the player, the header's safety checks ignore violations during the setup. The session has its own telemetry
+// streams, so it must have seen the whole setup before its checks are restarted.
+void Laboratory::finishSetup() {
+    if (!hasCaughtUp(m_session.history(), m_player->lastEventTimes())) return m_pause.start(kCatchUpPollMs);
+    if (m_session.invariants()->violation()) m_session.invariants()->checkOn(m_session.history().live());
+    setStatus(Waiting);
+    if (m_playing) m_pause.start(m_hurried ? 0 : kReadMs);
 }
 
 void Laboratory::drop() {

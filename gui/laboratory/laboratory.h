@@ -122,6 +122,7 @@ private:
     std::vector<StepRow> rowsOf(const Reports& reports, bool ruleEnabled) const;
     void setStatus(Status status);
     void fail(const base::Error& error);
+    void finishSetup();
     void announce();
     void step();
     void take(base::Result<laboratory::StepReport> report);

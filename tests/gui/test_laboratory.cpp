@@ -77,6 +77,9 @@ private slots:
         const Invariants& checks = *part<Session>("session").invariants();
         lab.setHurried(true);
         QTRY_COMPARE_WITH_TIMEOUT(lab.status(), Laboratory::Waiting, kPatienceMs);
+        QVERIFY(!checks.violation());
+        const observe::ClusterState& live = part<Session>("session").history().live();
+        for (const auto& [id, node] : live.nodes) QCOMPARE(node.log.appliedIndex, live.commitIndex);
         QTRY_VERIFY_WITH_TIMEOUT(!checks.isBroken(), kPatienceMs);
         press(Qt::Key_Right);
         QTRY_COMPARE_WITH_TIMEOUT(lab.played(), 1, kPatienceMs);
