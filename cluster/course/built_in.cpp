@@ -5,6 +5,7 @@
 
 #include "cluster/course/course_file.h"
 #include "cluster/exercise/exercise_file.h"
+#include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/glossary.h"
 #include "cluster/lesson/library.h"
 #include "cluster/lesson/placeholders.h"
@@ -28,6 +29,7 @@ Item lessonItem(const lesson::Lesson& source) {
     item.about = source.about;
     item.steps = static_cast<int>(source.steps.size());
     item.questions = static_cast<int>(source.questions());
+    item.canSwitchToEtcd = !source.usesEtcd() && !lesson::whyNotOnEtcd(source);
     for (const auto& part : source.plan) item.plan.push_back({part.minutes, part.text});
     for (const auto& belief : source.misconceptions) item.misconceptions.push_back({belief.wrong, belief.right});
     for (const auto& step : source.steps) {

@@ -44,6 +44,7 @@ struct Item {
     base::LocalizedText title;
     base::LocalizedText about;  // lessons only
     int steps = 0, questions = 0;
+    bool canSwitchToEtcd = false;  // a lesson that normally runs on Raftarium nodes can also run on real etcd
     std::vector<PlanPart> plan;
     std::vector<Misconception> misconceptions;
     base::TextTemplate disabledRule;          // schedules only

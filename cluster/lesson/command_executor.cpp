@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <future>
 #include <random>
 #include <utility>
 
@@ -181,6 +182,15 @@ base::Result<Response> CommandExecutor::play(const PlaySchedule& play) {
         if (const auto step = m_player->next(); !step) return step.error();
     const auto broken = m_player->reports().empty() ? std::nullopt : m_player->reports().back().broken;
     return Response{std::string(broken ? schedule::propertyName(broken->property) : "")};
+}
+
+CommandResult executeOnBoth(const Command& command, CommandExecutor& first, CommandExecutor* beside) {
+    if (beside == nullptr) return first.execute(command);
+    auto pending = std::async(std::launch::async, [&] { return beside->execute(command); });
+    CommandResult result = first.execute(command);
+    CommandResult other = pending.get();
+    const bool asExpected = result.status.ok() != command.refused;
+    return asExpected && other.status.ok() != result.status.ok() ? other : result;
 }
 
 }  // namespace raftarium::lesson

@@ -55,4 +55,8 @@ private:
     bool m_stalled = false;  // the lesson has stalled background work on a node
 };
 
+// Runs the command on both clusters of a side-by-side lesson at the same time, or only on the first if `beside` is
+// null. The result is the first cluster's, unless the two disagree on whether the command succeeded.
+CommandResult executeOnBoth(const Command& command, CommandExecutor& first, CommandExecutor* beside);
+
 }  // namespace raftarium::lesson

@@ -5,6 +5,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/lesson/caption_log.h"
+#include "cluster/lesson/etcd_support.h"
 
 #include <utility>
 
@@ -62,12 +63,22 @@ base::Result<std::unique_ptr<HeadlessRun>> HeadlessRun::start(const Lesson& less
     auto cluster =
         ObservedCluster::start({lesson.cluster, options.nodeProgram, options.pace, options.recording, lesson.title.en});
     if (!cluster) return cluster.error();
-    return std::unique_ptr<HeadlessRun>(new HeadlessRun(lesson, std::move(options), std::move(*cluster)));
+    std::unique_ptr<ObservedCluster> beside;
+    if (lesson.besideEtcd) {
+        auto etcd =
+            ObservedCluster::start({etcdClusterBeside(lesson.cluster), options.nodeProgram, options.pace, {}, {}});
+        if (!etcd) return etcd.error();
+        beside = std::move(*etcd);
+    }
+    return std::unique_ptr<HeadlessRun>(
+        new HeadlessRun(lesson, std::move(options), std::move(*cluster), std::move(beside)));
 }
 
-HeadlessRun::HeadlessRun(const Lesson& lesson, HeadlessOptions options, std::unique_ptr<ObservedCluster> cluster)
+HeadlessRun::HeadlessRun(const Lesson& lesson, HeadlessOptions options, std::unique_ptr<ObservedCluster> cluster,
+                         std::unique_ptr<ObservedCluster> beside)
     : m_options(std::move(options)),
       m_cluster(std::move(cluster)),
+      m_beside(std::move(beside)),
       m_pauses(std::make_unique<Pauses>(m_options.pauseMs, m_cluster->recording())),
       m_run(withLongerTimeouts(lesson)) {
     m_run.setFastForward(m_options.recording.empty());
@@ -77,13 +88,14 @@ HeadlessRun::~HeadlessRun() = default;
 
 void HeadlessRun::advance(const std::function<void(const observe::Event&)>& onEvent) {
     m_cluster->poll(onEvent);
+    const observe::ClusterState* const beside = m_beside ? &m_beside->poll() : nullptr;
     const observe::TimeNs nowNs = base::SystemClock().monotonicNow();
-    m_run.update(state(), nowNs);
+    m_run.update(state(), nowNs, beside);
     if (m_run.phase() == Run::Phase::caption) m_untrueCaption = m_run.problem();
     if (m_pauses->mayContinue(m_run, nowNs)) actAsStudent();
     if (const auto command = m_run.takeCommand()) {
         if (m_options.onCommand) m_options.onCommand(command->line);
-        m_run.finishCommand(m_cluster->execute(*command));
+        m_run.finishCommand(executeOnBoth(*command, m_cluster->executor(), m_beside ? &m_beside->executor() : nullptr));
     }
 }
 
@@ -111,6 +123,7 @@ bool HeadlessRun::isOver() const {
 base::Status HeadlessRun::finish() {
     std::string causes = exitReasons(m_cluster->poll());
     for (const std::string& error : m_cluster->backgroundErrors()) causes += "; " + error;
+    if (m_beside) causes += exitReasons(m_beside->poll());
     base::Status recorded = m_cluster->end();
     if (!m_untrueCaption.empty()) return base::Error{base::Errc::aborted, m_untrueCaption};
     if (m_run.phase() == Run::Phase::failed) return base::Error{base::Errc::aborted, m_run.problem() + causes};

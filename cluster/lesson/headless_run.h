@@ -47,11 +47,13 @@ public:
 private:
     class Pauses;
 
-    HeadlessRun(const Lesson& lesson, HeadlessOptions options, std::unique_ptr<ObservedCluster> cluster);
+    HeadlessRun(const Lesson& lesson, HeadlessOptions options, std::unique_ptr<ObservedCluster> cluster,
+                std::unique_ptr<ObservedCluster> beside);
     void actAsStudent();
 
     const HeadlessOptions m_options;
     const std::unique_ptr<ObservedCluster> m_cluster;
+    const std::unique_ptr<ObservedCluster> m_beside;  // null unless the lesson shows etcd beside its cluster
     const std::unique_ptr<Pauses> m_pauses;
     Run m_run;
     std::string m_untrueCaption;  // the run's problem; Run::next() clears its own copy

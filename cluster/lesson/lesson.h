@@ -101,11 +101,15 @@ struct Lesson {
     LocalizedText title, about;
     int minutes = 0;  // for a student who works alone
     control::CreateOptions cluster;
+    // A second cluster of real etcd runs beside the first. Each command runs on both, and each condition must hold on
+    // both. Names and captions take their values from the first.
+    bool besideEtcd = false;
     std::string played;          // the schedule of the first "play" command, if there is one
     std::vector<PlanPart> plan;  // for one class period
     std::vector<Misconception> misconceptions;
     std::vector<Step> steps;  // ends with the review questions
 
+    bool usesEtcd() const { return besideEtcd || cluster.engine == control::EngineKind::etcd; }
     std::size_t questions() const;
     std::string label() const;  // "2.3", or the number if there is no place, or empty if there is neither
 };

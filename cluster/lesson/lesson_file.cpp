@@ -6,6 +6,7 @@
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/text_blocks.h"
 #include "cluster/lesson/cluster_reader.h"
+#include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/step_reader.h"
 
 #include <absl/strings/numbers.h>
@@ -19,6 +20,7 @@ namespace raftarium::lesson {
 namespace {
 
 constexpr std::array<std::string_view, 2> kLooks{"cells", "sheet"};
+constexpr std::array<std::string_view, 3> kLessonEngines{"raftarium", "etcd", "both"};
 
 // TimerHolds turns "hold: timers" into commands. The timers are held once the step's condition holds, so nothing
 // changes during a discussion. The next step that runs or waits for something releases them, unless it holds them too.
@@ -76,6 +78,16 @@ void readExtras(StepReader& steps, YamlReader& yaml, const YAML::Node& root, Les
     }
 }
 
+void readEngine(StepReader& steps, YamlReader& yaml, const YAML::Node& root, Lesson& lesson) {
+    const std::string engine = steps.oneOf(root, "engine", kLessonEngines);
+    if (!yaml.good() || engine.empty() || engine == "raftarium") return;
+    lesson.besideEtcd = engine == "both";
+    if (const base::Status usable = useEtcd(lesson, {}); !usable) yaml.note(root["engine"], usable.error().text);
+    const auto isTask = [](const Step& step) { return !step.task.empty(); };
+    if (lesson.besideEtcd && std::ranges::any_of(lesson.steps, isTask))
+        yaml.note(root["engine"], "a lesson with two clusters cannot have tasks");
+}
+
 // "2.3" is the third lesson of part 2. It is read as a string, because 2.10 and 2.1 are the same number.
 void readPlace(YamlReader& yaml, const YAML::Node& node, Lesson& lesson) {
     const std::vector<std::string> numbers = absl::StrSplit(yaml.text(node), '.');
@@ -104,8 +116,8 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
     if (!loaded) return yaml.error();
     const YAML::Node& root = *loaded;
     if (!yaml.isMap(root, "a lesson",
-                    {"place", "number", "title", "about", "minutes", "looks", "cluster", "steps", "review", "plan",
-                     "misconceptions"}))
+                    {"place", "number", "title", "about", "minutes", "looks", "cluster", "engine", "steps", "review",
+                     "plan", "misconceptions"}))
         return yaml.error();
     Lesson lesson;
     lesson.name = name;
@@ -132,6 +144,7 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
                       "a sheet can only use \"say\": it has no questions, and its captions appear before any action");
     for (const YAML::Node& item : yaml.list(root, "review")) lesson.steps.push_back(steps.read(item, true));
     lesson.played = steps.played();
+    readEngine(steps, yaml, root, lesson);
     readExtras(steps, yaml, root, lesson);
     if (!yaml.good()) return yaml.error();
     return lesson;

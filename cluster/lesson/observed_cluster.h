@@ -36,6 +36,7 @@ public:
 
     // Must not be called after end().
     CommandResult execute(const Command& command) { return m_executor->execute(command); }
+    CommandExecutor& executor() { return *m_executor; }
     std::vector<std::string> backgroundErrors() const { return m_executor->backgroundErrors(); }
     control::ClusterSpec spec() const { return m_own->cluster()->status().spec; }
     control::Recording* recording() const { return m_recording.get(); }  // null if not recording

@@ -27,8 +27,9 @@ void Run::enter(Phase phase) {
     m_timeoutFromNs.reset();
 }
 
-void Run::update(const observe::ClusterState& state, observe::TimeNs nowNs) {
+void Run::update(const observe::ClusterState& state, observe::TimeNs nowNs, const observe::ClusterState* beside) {
     m_state = state;
+    if (beside != nullptr) m_besideState = *beside;
     m_nowNs = nowNs;
     m_freshness.update(nowNs);
     if (m_phase == Phase::starting) startStep();
@@ -42,6 +43,19 @@ void Run::update(const observe::ClusterState& state, observe::TimeNs nowNs) {
 bool Run::timedOut() const {
     return m_timeoutFromNs &&
            m_nowNs - std::max(*m_timeoutFromNs, m_readUntilNs) > current().withinMs * base::kMillisecond;
+}
+
+bool Run::isFresh() const {
+    return m_freshness.isFresh(m_state, m_nowNs) && (!m_besideState || m_freshness.isFresh(*m_besideState, m_nowNs));
+}
+
+bool Run::holds(const Expression& condition) const {
+    return condition.holds(m_state, m_names) && (!m_besideState || condition.holds(*m_besideState, m_names));
+}
+
+std::string Run::describeValues(const Expression& condition) const {
+    const std::string values = condition.answers(m_state, m_names);
+    return m_besideState ? values + "; on etcd, " + condition.answers(*m_besideState, m_names) : values;
 }
 
 void Run::startStep() {
@@ -105,13 +119,13 @@ void Run::showSolution() {
 void Run::checkWait() {
     if (m_nowNs < m_readUntilNs || m_running || !isFresh()) return;
     const Step& step = current();
-    if (!step.wait || step.wait->holds(m_state, m_names)) return showCaption();
+    if (!step.wait || holds(*step.wait)) return showCaption();
     if (!timedOut()) return;
     const std::string condition = "\"" + step.wait->text() + "\"";
     const std::string within = " within " + std::to_string(step.withinMs) + " ms";
     if (m_phase == Phase::waiting) {
         failWithOtherwise(
-            conditionNotMet(condition + " did not become true" + within + ": " + step.wait->answers(m_state, m_names)));
+            conditionNotMet(condition + " did not become true" + within + ": " + describeValues(*step.wait)));
     } else if (solutionFinished()) {
         m_solving = false;  // after retry(), the student can continue or ask for the solution again
         failWithOtherwise(solutionDidNotWork("the solution did not satisfy " + condition + within));
@@ -133,8 +147,8 @@ void Run::showCaption() {
 void Run::checkCaption() {
     if (!m_problem.empty()) return;
     const Step& step = current();
-    if (step.wait && !step.wait->holds(m_state, m_names))
-        setProblem("\"" + step.wait->text() + "\" is no longer true: " + step.wait->answers(m_state, m_names));
+    if (step.wait && !holds(*step.wait))
+        setProblem("\"" + step.wait->text() + "\" is no longer true: " + describeValues(*step.wait));
     else if (const LocalizedText now = filled(step.say); now != m_text)
         setProblem("the caption said \"" + m_text.en + "\", but would now say \"" + now.en + "\"");
 }

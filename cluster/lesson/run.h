@@ -49,8 +49,9 @@ public:
 
     explicit Run(Lesson lesson);
 
-    // `nowNs` is CLOCK_MONOTONIC.
-    void update(const observe::ClusterState& state, observe::TimeNs nowNs);
+    // `nowNs` is CLOCK_MONOTONIC. `beside` is the state of the etcd cluster in a side-by-side lesson.
+    void update(const observe::ClusterState& state, observe::TimeNs nowNs,
+                const observe::ClusterState* beside = nullptr);
 
     // Returns the next command with its placeholders resolved; finishCommand() must follow. Returns nothing if no
     // command is due, one is still running, or a placeholder has no value yet ("kill {leader}" during an election).
@@ -73,8 +74,6 @@ public:
     Phase phase() const { return m_phase; }
     std::size_t step() const { return m_step; }
     const Step& current() const { return m_lesson.steps[m_step]; }
-    // This is true until the lesson first has something to say, so that the window can hide the initial setup.
-    bool settingUp() const { return text().empty() && m_phase != Phase::ended; }
     // The current caption, question, task, announcement or failure message. It does not change with the cluster.
     const LocalizedText& text() const { return m_phase == Phase::failed ? m_failureMessage : m_text; }
     // True if the text is an announcement (Step::first), from this step or from an earlier one without a caption.
@@ -105,7 +104,9 @@ private:
     void failWithOtherwise(Failure failure);
     void setProblem(const std::string& detail);
     bool timedOut() const;
-    bool isFresh() const { return m_freshness.isFresh(m_state, m_nowNs); }
+    bool isFresh() const;
+    bool holds(const Expression& condition) const;
+    std::string describeValues(const Expression& condition) const;
     // run_commands.cpp: the queue of commands
     bool hasCommands() const { return !m_queue.empty(); }
     bool passWaitUntil(const Command& command);
@@ -125,6 +126,7 @@ private:
     Phase m_failedPhase = Phase::starting;
 
     observe::ClusterState m_state;
+    std::optional<observe::ClusterState> m_besideState;
     StateFreshness m_freshness;
     Names m_names;
     observe::TimeNs m_nowNs = 0;

@@ -21,10 +21,10 @@ std::optional<Command> Run::takeCommand() {
 
 bool Run::passWaitUntil(const Command& command) {
     const Expression& condition = *command.until();
-    if (isFresh() && condition.holds(m_state, m_names)) return true;
+    if (isFresh() && holds(condition)) return true;
     if (timedOut())
         failWithOtherwise(conditionNotMet("line " + std::to_string(command.fileLine) + ", \"" + condition.text() +
-                                          "\" did not become true: " + condition.answers(m_state, m_names)));
+                                          "\" did not become true: " + describeValues(condition)));
     return false;
 }
 

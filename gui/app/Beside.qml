@@ -13,6 +13,8 @@ Item {
     required property SecondCluster second
     required property Session session
     property int picture: 0  // an index into ViewList
+    property bool inLesson: false
+    property alias looks: pictures.looks
 
     FramePulse { id: pulse; session: root.session }
     FrameAnimation {
@@ -20,10 +22,12 @@ Item {
         onTriggered: pulse.beat()
     }
     Pictures {
+        id: pictures
         anchors.fill: parent
         session: root.session
         current: root.picture
         second: true
+        teaching: root.inLesson
         visible: !blank.visible
         onWipeAsked: node => questions.askWipe(node)
         onRemoveAsked: node => questions.askRemove(node)
@@ -40,7 +44,7 @@ Item {
         spacing: Theme.gap
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
-            text: root.session.clusterName
+            text: root.inLesson ? `etcd ${root.session.summary.etcdVersion}` : root.session.clusterName
             isData: true
             font.pixelSize: Theme.titleSize
             font.weight: Font.DemiBold
@@ -53,6 +57,7 @@ Item {
         }
         IconButton {
             anchors.verticalCenter: parent.verticalCenter
+            visible: !root.inLesson
             text: "✕"
             hint: qsTr("Stop the second cluster and keep its data")
             onClicked: root.second.close()

@@ -84,6 +84,9 @@ Rectangle {
             second: root.second
             session: root.second.session
             picture: stage.current
+            inLesson: root.mode.inLesson
+            looks: stage.looks
+            visible: !root.preparing
         }
     }
     LessonSidePanel {

@@ -123,6 +123,10 @@ Item {
             quickMode: root.lessons?.catalog.fewerStops ?? false
             onQuickModeToggled: root.lessons.catalog.fewerStops = !quickMode
             onStartRequested: (kind, name, step) => root.start(kind, name, step)
+            onStartOnEtcdRequested: name => {
+                root.handOverWindow()
+                root.lessons?.open(name, 1, true)
+            }
             onExerciseFileRequested: root.exerciseFileRequested()
             onSubmissionsRequested: root.submissionsRequested()
             onClosed: root.openDeferredCluster()

@@ -89,6 +89,7 @@ Application::Application(Options options, Language& language)
     m_opening.emplace(Opening::Parts{m_session, m_settings, m_opener, m_link, m_visit, m_lessonCluster},
                       requestFrom(m_options, m_settings), store());
     connect(&*m_opening, &Opening::exerciseClusterRequested, &m_exercises.runner(), &ExerciseRunner::follow);
+    m_lessonCluster.setSecondCluster(m_second);
     connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
     connect(&m_link, &ClusterLink::opened, this, [this] {
         if (!m_lessons.active() && !m_laboratory.active()) applyViewOptions(m_options, m_session);
@@ -141,6 +142,7 @@ void Application::preparePicture() {
     connect(&m_laboratory, &Laboratory::arrived, picture, &PictureRun::begin);
     if (m_options.schedule.isEmpty()) connect(&m_link, &ClusterLink::failed, picture, fail);
     connect(&m_laboratory, &Laboratory::failed, picture, fail);
+    connect(&m_second, &SecondCluster::failed, picture, fail);
     m_laboratory.setHurried(true);
     connect(&m_exercises.runner(), &ExerciseRunner::failed, picture, fail);
     connect(&m_exercises.runner(), &ExerciseRunner::clusterEnded, picture, &PictureRun::begin);
@@ -213,8 +215,8 @@ base::Status Application::openRecording() {
 }
 
 base::Status Application::close() {
-    m_second.close();
     (void)m_lessonCluster.end();
+    m_second.close();
     m_link.close();
     m_exercises.runner().shutDown();
     if (m_stats) {

@@ -9,6 +9,19 @@
 #include <utility>
 
 namespace raftarium::gui {
+namespace {
+
+// Also deletes the cluster of the same name that an earlier run left behind if the app was killed.
+OpenRequest requestForNewCluster(control::CreateOptions cluster) {
+    (void)control::destroyCluster(cluster.name);
+    OpenRequest request;
+    request.name = cluster.name;
+    request.create = std::move(cluster);
+    request.firstWrites = false;
+    return request;
+}
+
+}  // namespace
 
 LessonCluster::LessonCluster(LessonPlayer& lessons, Laboratory& laboratory, ClusterLink& link, Session& session,
                              OpenRequest home, QObject* parent)
@@ -28,11 +41,24 @@ LessonCluster::LessonCluster(LessonPlayer& lessons, Laboratory& laboratory, Clus
             start();
         } else {  // something else was opened in its place
             drop();
+            removeBeside();
             destroy();
         }
     });
     connect(&m_lessons, &LessonPlayer::left, this, &LessonCluster::leave);
     connect(&m_laboratory, &Laboratory::left, this, &LessonCluster::leave);
+}
+
+void LessonCluster::setSecondCluster(SecondCluster& second) {
+    m_second = &second;
+    connect(m_second, &SecondCluster::opened, this, [this] {
+        if (!m_besideName.empty()) m_lessons.start(m_second->session());
+    });
+    connect(m_second, &SecondCluster::failed, this, [this](const QString& message) {
+        if (m_besideName.empty()) return;
+        removeBeside();
+        m_session.fail(message);
+    });
 }
 
 void LessonCluster::leave() {
@@ -42,8 +68,25 @@ void LessonCluster::leave() {
 }
 
 void LessonCluster::start() {
-    if (m_guest == Guest::lesson) m_lessons.start();
     if (m_guest == Guest::laboratory) m_laboratory.start();
+    if (m_guest != Guest::lesson) return;
+    if (auto beside = m_lessons.besideCluster(); beside && m_second != nullptr)
+        openBeside(std::move(*beside));
+    else
+        m_lessons.start();
+}
+
+void LessonCluster::openBeside(control::CreateOptions cluster) {
+    m_besideName = cluster.name;
+    m_second->openRequest(requestForNewCluster(std::move(cluster)));
+}
+
+void LessonCluster::removeBeside() {
+    if (m_besideName.empty()) return;
+    const std::string name = std::exchange(m_besideName, {});
+    if (const auto cluster = control::joinCluster(name)) control::killNodes(**cluster);
+    m_second->close();
+    (void)control::destroyCluster(name);  // it does not exist if etcd was not found
 }
 
 void LessonCluster::drop() {
@@ -60,6 +103,7 @@ OpenRequest LessonCluster::end() {
 }
 
 void LessonCluster::takeAway() {
+    removeBeside();
     m_link.close();
     if (const auto cluster = control::joinCluster(m_name)) control::killNodes(**cluster);
     // The session holds it, too. Its nodes end when nobody does any more.
@@ -75,7 +119,7 @@ void LessonCluster::destroy() {
 void LessonCluster::open(Guest guest, control::CreateOptions cluster) {
     if (guest != m_guest) drop();
     m_guest = guest;
-    OpenRequest request;
+    QString recordFile;
     if (!m_name.empty()) {
         takeAway();
     } else if (!m_link.request().name.empty()) {
@@ -83,15 +127,12 @@ void LessonCluster::open(Guest guest, control::CreateOptions cluster) {
         m_home.recordFile.clear();  // a second recording would take the place of the first
         m_link.close();
     } else {
-        request.recordFile = std::exchange(m_home.recordFile, {});
-        request.recordValues = m_home.recordValues;
+        recordFile = std::exchange(m_home.recordFile, {});
     }
-    // What a lesson left behind when its program was killed.
-    (void)control::destroyCluster(cluster.name);
     m_name = cluster.name;
-    request.name = cluster.name;
-    request.create = std::move(cluster);
-    request.firstWrites = false;
+    OpenRequest request = requestForNewCluster(std::move(cluster));
+    request.recordFile = recordFile;
+    request.recordValues = m_home.recordValues;
     m_link.open(request);
 }
 

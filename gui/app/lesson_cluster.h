@@ -6,6 +6,7 @@
 #pragma once
 
 #include "gui/app/cluster_link.h"
+#include "gui/app/second_cluster.h"
 #include "gui/laboratory/laboratory.h"
 #include "gui/lessons/lesson_player.h"
 
@@ -23,6 +24,9 @@ public:
     LessonCluster(LessonPlayer& lessons, Laboratory& laboratory, ClusterLink& link, Session& session, OpenRequest home,
                   QObject* parent = nullptr);
 
+    // A side-by-side lesson shows its etcd cluster in `second`, which must outlive this.
+    void setSecondCluster(SecondCluster& second);
+
     // Ends the lesson, should one be open, and opens nothing: something else comes next, or the program ends. Returns
     // how the learner's own cluster was opened last.
     OpenRequest end();
@@ -33,6 +37,8 @@ private:
     void open(Guest guest, control::CreateOptions cluster);
     void leave();
     void start();
+    void openBeside(control::CreateOptions cluster);
+    void removeBeside();
     void drop();
     void takeAway();
     void destroy();
@@ -41,6 +47,8 @@ private:
     Laboratory& m_laboratory;
     ClusterLink& m_link;
     Session& m_session;
+    SecondCluster* m_second = nullptr;
+    std::string m_besideName;  // of the etcd cluster in a side-by-side lesson; empty if there is none
     OpenRequest m_home;
     Guest m_guest = Guest::none;  // who has the cluster
     std::string m_name;           // of the guest's cluster; empty: none is open

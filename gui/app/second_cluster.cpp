@@ -20,6 +20,13 @@ SecondCluster::SecondCluster(Session& first, Session::Clock clock, std::string h
 SecondCluster::~SecondCluster() { close(); }
 
 void SecondCluster::open(const QString& cluster) {
+    OpenRequest request;
+    request.name = cluster.toStdString();
+    request.firstWrites = false;
+    openRequest(request);
+}
+
+void SecondCluster::openRequest(const OpenRequest& request) {
     close();
     m_of = m_first.clusterName();
     auto session = std::make_unique<Session>(m_clock, m_first.settings());
@@ -30,11 +37,10 @@ void SecondCluster::open(const QString& cluster) {
     connect(m_link.get(), &ClusterLink::opened, this, [this] {
         m_shared = std::make_unique<SharedClock>(*m_first.player(), *m_session->player());
         m_first.actions()->setBoth(true);
+        emit opened();
     });
+    connect(m_link.get(), &ClusterLink::failed, this, &SecondCluster::failed);
     m_session = std::move(session);
-    OpenRequest request;
-    request.name = cluster.toStdString();
-    request.firstWrites = false;
     m_link->open(request);
     emit changed();
 }
@@ -48,6 +54,7 @@ void SecondCluster::close() {
     ClusterLink* const link = m_link.release();
     emit changed();
     link->close();
+    session->opening({}, {});  // releases the cluster now, so that it can be deleted
     link->setParent(session);
     session->deleteLater();
 }

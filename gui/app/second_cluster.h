@@ -30,11 +30,14 @@ public:
     Session* session() const { return m_session.get(); }
     // Starts a cluster that is there already, in the place of the one before.
     void open(const QString& cluster);
+    void openRequest(const OpenRequest& request);  // may also create the cluster
     // Its nodes end with it; its data stays.
     Q_INVOKABLE void close();
 
 signals:
     void changed();
+    void opened();
+    void failed(const QString& message);
 
 private:
     Session& m_first;

@@ -15,6 +15,7 @@ Card {
     required property courseItem item
     property int resumeStep: 0
     signal startRequested(int step)
+    signal startOnEtcdRequested()
 
     onItemChanged: page.contentY = 0
 
@@ -150,6 +151,14 @@ Card {
                 : root.item.kind === CourseCatalog.Exercise ? qsTr("Start exercise")
                 : primary ? qsTr("Start lesson") : qsTr("Restart lesson")
             onClicked: root.startRequested(1)
+        }
+        ActionButton {
+            objectName: "courseStartOnEtcd"
+            width: parent.width
+            visible: root.item.canSwitchToEtcd
+            text: qsTr("Start on real etcd")
+            hint: qsTr("Run this lesson on the etcd program that is installed on this computer")
+            onClicked: root.startOnEtcdRequested()
         }
     }
 

@@ -15,6 +15,7 @@ FullWindowPage {
     signal quickModeToggled()
     // `kind` is a CourseCatalog.Kind. For a lesson, `name` may also be the path of a file.
     signal startRequested(int kind, string name, int step)
+    signal startOnEtcdRequested(string name)
     signal exerciseFileRequested()
     signal submissionsRequested()
 
@@ -145,6 +146,7 @@ FullWindowPage {
             item: root.items[grid.currentKey] ?? root.items[root.chapters[0].keys[0]]
             resumeStep: root.progress.resumeStep(grid.currentKey)
             onStartRequested: step => root.start(grid.currentKey, step)
+            onStartOnEtcdRequested: root.startOnEtcdRequested(item.name)
         }
         BrowserFooter {
             id: footer

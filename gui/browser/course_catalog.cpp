@@ -95,6 +95,7 @@ CourseItem CourseCatalog::toRow(const course::Item& item) const {
     else if (item.steps > 0)
         row.duration = tr("%n step(s)", nullptr, item.steps);
     row.questions = item.questions;
+    row.canSwitchToEtcd = item.canSwitchToEtcd;
     if (row.kind == Schedule) row.disabledRule = say(base::Text{item.disabledRule, {}});
     for (const base::LocalizedText& goal : item.goals) row.goals.append(localized(goal));
     for (const course::Item::PlanPart& part : item.plan)

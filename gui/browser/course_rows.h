@@ -24,6 +24,7 @@ struct CourseItem {
     Q_PROPERTY(QString about MEMBER about CONSTANT)
     Q_PROPERTY(QString duration MEMBER duration CONSTANT)  // "7 min" or "12 steps"; empty if unknown
     Q_PROPERTY(int questions MEMBER questions CONSTANT)
+    Q_PROPERTY(bool canSwitchToEtcd MEMBER canSwitchToEtcd CONSTANT)
     Q_PROPERTY(QString disabledRule MEMBER disabledRule CONSTANT)
     Q_PROPERTY(QStringList goals MEMBER goals CONSTANT)
     Q_PROPERTY(QVariantList plan MEMBER plan CONSTANT)                      // {minutes, text}
@@ -32,6 +33,7 @@ struct CourseItem {
 public:
     QString key, name, tag, title, summary, about, duration, disabledRule;
     int kind = 0, questions = 0;
+    bool canSwitchToEtcd = false;
     QStringList goals;
     QVariantList plan, misconceptions;
 };

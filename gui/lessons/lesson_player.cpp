@@ -3,6 +3,7 @@
 
 #include "gui/lessons/lesson_player.h"
 
+#include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/library.h"
 #include "gui/models/text/say.h"
 
@@ -48,14 +49,16 @@ void LessonPlayer::setLanguage(const QString& name) {
     publish();
 }
 
-void LessonPlayer::open(const QString& source, int step) {
-    if (const base::Status opened = tryOpen(source, step); !opened)
+void LessonPlayer::open(const QString& source, int step, bool onEtcd) {
+    if (const base::Status opened = tryOpen(source, step, onEtcd); !opened)
         m_session.actions()->say(say(opened.error()), {}, true);
 }
 
-base::Status LessonPlayer::tryOpen(const QString& source, int step) {
+base::Status LessonPlayer::tryOpen(const QString& source, int step, bool onEtcd) {
     auto found = lesson::findLesson(source.toStdString());
     if (!found) return found.error();
+    if (onEtcd || found->usesEtcd())
+        if (auto usable = lesson::useEtcd(*found, m_etcdProgram.toStdString()); !usable) return usable;
     drop();
     m_view.reset();
     m_playback.source = source;
@@ -70,8 +73,14 @@ base::Status LessonPlayer::tryOpen(const QString& source, int step) {
     return {};
 }
 
-void LessonPlayer::start() {
+std::optional<control::CreateOptions> LessonPlayer::besideCluster() const {
+    if (!m_runner || !m_runner->run().lesson().besideEtcd) return std::nullopt;
+    return lesson::etcdClusterBeside(m_runner->clusterOptions());
+}
+
+void LessonPlayer::start(Session* beside) {
     if (!m_runner || m_runner->connected()) return;
+    m_playback.beside = beside;
     if (const base::Status connected = m_runner->connectToCluster(); !connected) {
         m_session.fail(say(connected.error()));
         return;
@@ -108,7 +117,8 @@ void LessonPlayer::saveProgress() {
 
 void LessonPlayer::poll() {
     if (!m_runner || !m_runner->connected()) return;
-    m_runner->update(m_session.history().live(), m_clock());
+    m_runner->update(m_session.history().live(), m_clock(),
+                     m_playback.beside ? &m_playback.beside->history().live() : nullptr);
     followRun();
     publish();
     if (!m_runner) return;  // a receiver closed the lesson
@@ -127,6 +137,7 @@ void LessonPlayer::followRun() {
     if (!isBusy(previous.second) && (isBusy(run.phase()) || newStep)) m_playback.stepStartNs = edgeNs;
     if (!m_runner->settingUp() && !std::exchange(m_playback.setupEnded, true)) {
         m_session.beginAt(edgeNs);
+        if (m_playback.beside) m_playback.beside->beginAt(edgeNs);
         m_playback.stepStartNs = run.phase() == Phase::caption ? 0 : edgeNs;
     }
     if (auto recorded = m_playback.setupEnded ? m_playback.log.look(run, m_clock()) : std::nullopt) {
@@ -243,7 +254,9 @@ void LessonPlayer::retry() {
 }
 
 void LessonPlayer::restartStep() {
-    if (m_runner) open(QString(m_playback.source), step());  // a copy, because open() resets m_playback
+    if (!m_runner) return;
+    const QString source = m_playback.source;  // open() resets m_playback
+    open(source, step(), m_runner->run().lesson().usesEtcd());
 }
 
 double LessonPlayer::replayStart() const {

@@ -20,6 +20,7 @@
 #include "gui/models/session.h"
 
 #include <QObject>
+#include <QPointer>
 #include <QStringList>
 #include <QThreadPool>
 #include <QTimer>
@@ -77,12 +78,16 @@ public:
                  QObject* parent = nullptr);
     ~LessonPlayer() override;
 
-    void setLanguage(const QString& name);  // "en" or "zh_CN"
+    void setLanguage(const QString& name);                              // "en" or "zh_CN"
+    void setEtcdProgram(const QString& path) { m_etcdProgram = path; }  // empty for the one on the PATH
 
     // Opens a lesson by name, number or path, and replays it up to `step`. open() shows errors as a notice.
-    Q_INVOKABLE void open(const QString& source, int step = 1);
-    base::Status tryOpen(const QString& source, int step = 1);
-    void start();  // call it once the requested cluster is up and the session shows it
+    Q_INVOKABLE void open(const QString& source, int step = 1, bool onEtcd = false);
+    base::Status tryOpen(const QString& source, int step = 1, bool onEtcd = false);
+    // Returns the options for the etcd cluster if the open lesson shows one beside its own cluster.
+    std::optional<control::CreateOptions> besideCluster() const;
+    // Call this once the requested cluster is up and the session shows it. `beside` shows the etcd cluster, if any.
+    void start(Session* beside = nullptr);
     Q_INVOKABLE void leave();
     void drop();  // like leave(), but without left(), because another cluster is taking over
 
@@ -179,6 +184,7 @@ private:
     // What the player keeps while one lesson is open.
     struct Playback {
         QString source;  // as passed to open()
+        QPointer<Session> beside;
         LessonRow row;
         CaptionHistory captions;
         lesson::CaptionLog log;
@@ -214,6 +220,7 @@ private:
     LessonCatalog m_catalog;
     QuestionModel m_question;
     LessonView m_view;
+    QString m_etcdProgram;
     QTimer m_timer;
     QThreadPool m_worker;
     std::unique_ptr<LessonRunner> m_runner;  // null if no lesson is open

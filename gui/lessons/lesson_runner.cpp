@@ -4,6 +4,7 @@
 #include "gui/lessons/lesson_runner.h"
 
 #include "cluster/control/spec/pace.h"
+#include "cluster/lesson/etcd_support.h"
 
 #include <QMetaObject>
 #include <QPointer>
@@ -23,6 +24,9 @@ const lesson::Expression* initialCalmCondition(const lesson::Lesson& source) {
     return condition && condition->text() == "calm" ? condition : nullptr;
 }
 
+// A schedule sets its own pace, and etcd cannot change its pace while it runs.
+bool canChangePace(const lesson::Lesson& source) { return source.played.empty() && !source.usesEtcd(); }
+
 }  // namespace
 
 LessonRunner::LessonRunner(lesson::Lesson source, std::size_t resumeStep, std::vector<lesson::Answer> savedAnswers,
@@ -30,19 +34,22 @@ LessonRunner::LessonRunner(lesson::Lesson source, std::size_t resumeStep, std::v
     : m_run(std::move(source)), m_resumeStep(resumeStep), m_savedAnswers(std::move(savedAnswers)), m_worker(worker) {
     m_run.setFastForward(resuming());
     const lesson::Lesson& opened = m_run.lesson();
-    if (!resuming() && opened.cluster.pace == control::PacePreset::classroom && initialCalmCondition(opened))
+    if (!resuming() && !opened.usesEtcd() && opened.cluster.pace == control::PacePreset::classroom &&
+        initialCalmCondition(opened))
         m_pace = Pace::fastStart;
 }
 
 // The performer's destructor may wait for requests that only end with the cluster, so it runs on the worker.
 LessonRunner::~LessonRunner() {
-    m_worker.start([performer = std::move(m_performer)]() mutable { performer.reset(); });
+    m_worker.start([performer = std::move(m_performer), beside = std::move(m_besidePerformer)]() mutable {
+        performer.reset();
+        beside.reset();
+    });
 }
 
 control::CreateOptions LessonRunner::clusterOptions() const {
     control::CreateOptions options = m_run.lesson().cluster;
-    // A schedule sets its own pace.
-    if (m_pace == Pace::fastStart || (resuming() && m_run.lesson().played.empty()))
+    if (m_pace == Pace::fastStart || (resuming() && canChangePace(m_run.lesson())))
         options.pace = control::PacePreset::etcd;
     return options;
 }
@@ -50,19 +57,25 @@ control::CreateOptions LessonRunner::clusterOptions() const {
 base::Status LessonRunner::connectToCluster() {
     auto cluster = control::joinCluster(m_run.lesson().cluster.name);
     if (!cluster) return cluster.error();
+    if (m_run.lesson().besideEtcd) {
+        auto beside = control::joinCluster(lesson::etcdClusterBeside(m_run.lesson().cluster).name);
+        if (!beside) return beside.error();
+        m_besidePerformer = std::make_shared<lesson::CommandExecutor>(std::move(*beside));
+    }
     m_performer = std::make_shared<lesson::CommandExecutor>(std::move(*cluster));
     return {};
 }
 
-void LessonRunner::update(const observe::ClusterState& state, observe::TimeNs nowNs) {
+void LessonRunner::update(const observe::ClusterState& state, observe::TimeNs nowNs,
+                          const observe::ClusterState* beside) {
     if (m_pace == Pace::fastStart) finishFastStart(state, nowNs);
     if (m_pace != Pace::asIs || nowNs < m_settledNs) return;
-    m_run.update(state, nowNs);
+    m_run.update(state, nowNs, beside);
     if (showsText()) m_settingUp = false;
     if (resuming() && (m_run.step() >= m_resumeStep || m_run.phase() == lesson::Run::Phase::failed)) {
         m_resumeStep = 0;
         m_run.setFastForward(false);
-        if (m_run.lesson().played.empty()) restorePace();
+        if (canChangePace(m_run.lesson())) restorePace();
     }
     if (auto command = m_run.takeCommand())
         perform(std::move(*command), [this](const lesson::CommandResult& outcome) { m_run.finishCommand(outcome); });
@@ -124,10 +137,11 @@ void LessonRunner::restorePace() {
 
 void LessonRunner::perform(lesson::Command command, std::function<void(const lesson::CommandResult&)> onFinished) {
     // The result is delivered through the pool object, which lives on this thread and outlasts the runner.
-    m_worker.start([pool = &m_worker, runner = QPointer(this), performer = m_performer, command = std::move(command),
-                    onFinished = std::move(onFinished)]() mutable {
-        const lesson::CommandResult outcome = performer->execute(command);
+    m_worker.start([pool = &m_worker, runner = QPointer(this), performer = m_performer, beside = m_besidePerformer,
+                    command = std::move(command), onFinished = std::move(onFinished)]() mutable {
+        const lesson::CommandResult outcome = lesson::executeOnBoth(command, *performer, beside.get());
         performer.reset();
+        beside.reset();
         const auto deliver = [runner, onFinished, outcome] {
             if (!runner) return;
             onFinished(outcome);

@@ -30,8 +30,8 @@ public:
     base::Status connectToCluster();
     bool connected() const { return m_performer != nullptr; }
 
-    // Shows the cluster's current state to the run, and starts the next command if one is due.
-    void update(const observe::ClusterState& state, observe::TimeNs nowNs);
+    // Shows the current state to the run (see Run::update), and starts the next command if one is due.
+    void update(const observe::ClusterState& state, observe::TimeNs nowNs, const observe::ClusterState* beside);
     // While resuming, does what the student did at the current step.
     void replayStep();
 
@@ -60,6 +60,7 @@ private:
     const std::vector<lesson::Answer> m_savedAnswers;
     QThreadPool& m_worker;
     std::shared_ptr<lesson::CommandExecutor> m_performer;
+    std::shared_ptr<lesson::CommandExecutor> m_besidePerformer;  // null unless etcd runs beside the cluster
     Pace m_pace = Pace::asIs;
     observe::TimeNs m_startedNs = 0;
     observe::TimeNs m_settledNs = 0;  // after a fast start, the first step waits until then

@@ -101,6 +101,12 @@ lessons:
     thumbnail: >-
       icon shield 80 34 25; icon grant 32 75 7; icon grant 56 75 7; icon grant 80 75 7; icon grant 104 75 7;
       icon grant 128 75 7
+  - name: real-etcd
+    summary: {en: "The same partition on Raftarium and on etcd", zh_CN: "同一个网络分区，Raftarium 与 etcd 对比"}
+    keywords: {en: "real etcd, side by side, comparison, proxy", zh_CN: "真实 etcd, 并排, 对比, 代理"}
+    thumbnail: >-
+      node F2 38 20 9; wall 10 38 66 38; node L3 22 60 9; node F3 56 60 9; link 2 3; line 80 10 80 80;
+      node F2 122 20 9; wall 94 38 150 38; node F3 105 58 9; node L3 139 58 9; link 5 6; text 122 79 11 etcd
   - name: write-ahead-log
     summary: {en: "Follow a write into the write-ahead log (WAL)", zh_CN: "跟着一次写入走进预写日志（WAL）"}
     keywords: {en: "WAL, write-ahead log, fsync, durability, crash recovery, persistence, CRC", zh_CN: "预写日志, 落盘, 持久化, 崩溃恢复, 刷盘"}

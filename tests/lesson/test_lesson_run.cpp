@@ -105,26 +105,26 @@ private slots:
         QCOMPARE(run.phase(), Phase::caption);
         QVERIFY(!run.isAnnouncing());
     }
-    void setupLastsUntilTheFirstText() {
+    void setupStepsHaveNoText() {
         Run run =
             runOf("  - do: [\"put x 1\"]\n  - {wait: \"leader == n2\", say: {en: S, zh_CN: S}}\n  - wait: calm\n");
         observe::ClusterState state = modelCluster();
         run.update(state, kSecondNs);
-        QVERIFY(run.takeCommand() && run.settingUp());
+        QVERIFY(run.takeCommand() && run.text().empty());
         run.finishCommand({base::Error{base::Errc::unavailable, "not now"}, {}});
-        QVERIFY(!run.settingUp());  // a failure must be visible
+        QVERIFY(!run.text().empty());  // a failure must be visible
         run.retry();
-        QVERIFY(run.takeCommand() && run.settingUp());
+        QVERIFY(run.takeCommand() && run.text().empty());
         run.finishCommand({});
         for (int second = 2; second <= 3; ++second) run.update(state, state.nowNs = second * kSecondNs);
         QCOMPARE(run.step(), std::size_t{1});
-        QVERIFY(run.settingUp());
+        QVERIFY(run.text().empty());
         passOn(state, 2);
         run.update(state, 4 * kSecondNs);
-        QVERIFY(!run.settingUp());
+        QVERIFY(!run.text().empty());
         run.next();
         run.update(state, 5 * kSecondNs);
-        QVERIFY(!run.settingUp());  // a later step without a caption is not part of the setup
+        QVERIFY(!run.text().empty());  // a later step without a caption is not part of the setup
     }
     void nobodyReadsInAHurry() {
         Run run = runOf("  - {first: {en: F, zh_CN: F}, do: [\"kill n1\"], say: {en: S, zh_CN: S}}\n");

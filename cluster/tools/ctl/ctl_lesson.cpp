@@ -4,6 +4,7 @@
 // This file defines `raftariumctl lesson`, which checks and runs lessons without a window.
 #include "cluster/base/clock.h"
 #include "cluster/lesson/advice.h"
+#include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/facts.h"
 #include "cluster/lesson/headless_run.h"
 #include "cluster/lesson/lesson_file.h"
@@ -27,16 +28,19 @@ using lesson::Lesson;
 struct LessonArguments {
     std::vector<std::string> names;
     std::string nodeProgram, record = "lesson-soak.txt", language = "en";
+    std::string engine = "raftarium", etcdProgram;
     bool wrongAnswers = false, mistakes = false;
     std::int64_t talkSeconds = 0;
     int times = 20;
 };
 
-base::Status listLessons(const Commands& commands) {
+base::Status listLessons(const Commands& commands, const LessonArguments& arguments) {
     const auto format = commands.format();
     if (!format) return format.error();
-    const auto all = lesson::allLessons();
+    auto all = lesson::allLessons();
     if (!all) return all.error();
+    if (arguments.engine == "etcd")
+        std::erase_if(*all, [](const Lesson& one) { return lesson::whyNotOnEtcd(one).has_value(); });
     if (*format == Format::json) {
         auto out = nlohmann::ordered_json::array();
         for (const Lesson& one : *all)
@@ -44,7 +48,8 @@ base::Status listLessons(const Commands& commands) {
                            {"place", one.part == 0 ? std::string() : one.label()},
                            {"number", one.number},
                            {"title", {{"en", one.title.en}, {"zh_CN", one.title.in(base::kChinese)}}},
-                           {"minutes", one.minutes}});
+                           {"minutes", one.minutes},
+                           {"etcd", !lesson::whyNotOnEtcd(one)}});
         return print(out.dump() + "\n");
     }
     std::vector<std::vector<std::string>> rows;
@@ -128,8 +133,10 @@ base::Status runSteps(const Lesson& chosen, const LessonArguments& arguments) {
 }
 
 base::Status runLesson(const LessonArguments& arguments) {
-    const auto found = lesson::findLesson(arguments.names.front());
+    auto found = lesson::findLesson(arguments.names.front());
     if (!found) return found.error();
+    if (arguments.engine == "etcd" || !arguments.etcdProgram.empty())
+        if (auto usable = lesson::useEtcd(*found, arguments.etcdProgram); !usable) return usable;
     for (int time = 0; time < arguments.times; ++time)
         if (auto ran = arguments.mistakes ? runMistakes(*found, arguments) : runSteps(*found, arguments); !ran)
             return ran;
@@ -189,6 +196,10 @@ void addTalk(CLI::App* command, LessonArguments& arguments) {
         ->check(CLI::Range(0, 3600));
 }
 
+void addLessonEngine(CLI::App* command, LessonArguments& arguments, const std::string& help) {
+    command->add_option("--engine", arguments.engine, help)->check(CLI::IsMember({"raftarium", "etcd"}));
+}
+
 void addNodeProgram(CLI::App* command, LessonArguments& arguments) {
     command->add_option("--node-program", arguments.nodeProgram,
                         "Path to raftarium-node (by default, it is expected in the same directory as raftariumctl)");
@@ -201,7 +212,9 @@ void addLessonCommands(Commands& commands) {
     lessons->require_subcommand(1);
     auto* list = lessons->add_subcommand(
         "list", "Lists the lessons (use -w json to include both the English and Chinese titles)");
-    commands.onRun(list, [&commands] { return listLessons(commands); });
+    auto listed = std::make_shared<LessonArguments>();
+    addLessonEngine(list, *listed, "List only the lessons that can run on this engine");
+    commands.onRun(list, [&commands, listed] { return listLessons(commands, *listed); });
 
     auto* check = lessons->add_subcommand("check", "Checks lesson files and reports errors with line numbers");
     auto checked = std::make_shared<LessonArguments>();
@@ -222,6 +235,8 @@ void addLessonCommands(Commands& commands) {
         ->check(CLI::Range(1, 10'000))
         ->capture_default_str();
     run->add_option("--lang", running->language, "Output language: en or zh_CN")->check(CLI::IsMember({"en", "zh_CN"}));
+    addLessonEngine(run, *running, "Run the lesson on this engine");
+    run->add_option("--etcd-program", running->etcdProgram, "Path to the etcd program; implies --engine etcd");
     addTalk(run, *running);
     addNodeProgram(run, *running);
     commands.onRun(run, [running] { return runLesson(*running); });

@@ -1,0 +1,63 @@
+place: 2.11
+title: {en: "Does real etcd do the same?", zh_CN: "真正的 etcd 也是这样吗？"}
+about:
+  en: "Partition a Raftarium cluster and a real etcd cluster side by side. This lesson needs etcd to be installed."
+  zh_CN: "并排运行 Raftarium 集群和真正的 etcd 集群，对两者做同样的网络分区。本课需要先安装 etcd。"
+minutes: 6
+looks: cells
+cluster: {nodes: 3}
+engine: both
+steps:
+  - wait: "calm and running == 3"
+    within: 60s
+  - do: ["put x 5", {until: "calm and logs_with('put x = 5') == 3"}, "transfer n1"]
+    wait: "calm and leader == 'n1'"
+    within: 60s
+    show: {disc: value}
+    say:
+      en: "Raftarium runs on the left and unmodified etcd on the right. In both clusters, n1 is the leader and x is 5."
+      zh_CN: "左边是 Raftarium，右边是未经修改的 etcd。两个集群里，领导者都是 n1，x 都是 5。"
+  - say:
+      en: "A proxy shows us every Raft message that etcd sends. It can’t see etcd’s election timers, so they aren’t drawn."
+      zh_CN: "etcd 发出的每条 Raft 消息都经过一个代理，所以我们看得见。代理看不到选举计时器，所以右边没有画。"
+  - ask: {en: "We isolate n1 in both clusters. What does etcd’s n1 do?", zh_CN: "在两个集群里都把 n1 隔离。etcd 的 n1 会怎么做？"}
+    choices:
+      - {en: "It stays leader until it hears of a new term.", zh_CN: "继续当领导者，直到得知新的任期。", right: "role(n1) == 'leader'"}
+      - {en: "It steps down, just like Raftarium’s n1.", zh_CN: "和 Raftarium 的 n1 一样，自己下台。", right: "role(n1) != 'leader'"}
+    do: ["partition n1"]
+    wait: "leader != '' and leader != 'n1' and role(n1) == 'pre-candidate' and term(n1) < term"
+    within: 90s
+    show: {disc: term}
+    say:
+      en: "In both clusters, n2 and n3 elected a new leader. n1 stepped down, and now asks for votes without raising its term."
+      zh_CN: "两个集群里，n2 和 n3 都选出了新的领导者。n1 下了台，正在试探能否当选，但任期不变。"
+  - first: {en: "A client writes x = 8 to n2 in each cluster.", zh_CN: "客户端向两个集群的 n2 写入 x = 8。"}
+    do: ["at n2 put x 8"]
+    wait: "logs_with('put x = 8') == 2 and commit(n2) >= entry(n2, 'put x = 8') and commit(n3) >= entry(n3, 'put x = 8')"
+    show: {disc: value}
+    say:
+      en: "Two out of three nodes are a quorum, so both clusters committed x = 8. The isolated n1 still has x = 5."
+      zh_CN: "三个里有两个就是多数派，所以两个集群都提交了 x = 8。被隔离的 n1 上，x 还是 5。"
+  - ask: {en: "We heal both partitions. What happens to etcd’s n1?", zh_CN: "修复两边的网络分区。etcd 的 n1 会怎样？"}
+    choices:
+      - {en: "It follows the new leader and gets x = 8.", zh_CN: "跟随新的领导者，并得到 x = 8。", right: "logs_with('put x = 8') == 3"}
+      - {en: "It keeps x = 5 until it is restarted.", zh_CN: "重启之前，x 一直是 5。", right: "logs_with('put x = 8') < 3"}
+    do: ["heal"]
+    wait: "calm and logs_with('put x = 8') == 3"
+    within: 60s
+    say:
+      en: "n1 caught up in both clusters. The timing differed, but the outcome is the same, because both follow Raft’s rules."
+      zh_CN: "两个集群的 n1 都追了上来。时间有先有后，结果却相同，因为两者遵守同样的 Raft 规则。"
+review:
+  - ask: {en: "Why might the two clusters elect different nodes?", zh_CN: "为什么两个集群可能选出不同的节点？"}
+    choices:
+      - {en: "Election timeouts are random.", zh_CN: "选举超时是随机的。", right: true}
+      - {en: "They use different voting rules.", zh_CN: "它们的投票规则不同。"}
+    say: {en: "The rules are the same. Any node with an up-to-date log can win if its timer expires first.", zh_CN: "规则是一样的。只要日志足够新，谁的计时器先到期，谁就可能当选。"}
+plan:
+  - {minutes: 5, en: "Ask the class which parts of the earlier lessons they expect to differ in real etcd.", zh_CN: "问一问学生：前几课的内容，哪些在真正的 etcd 里可能不一样？"}
+  - {minutes: 15, en: "Run the lesson, and compare the two clusters after each step.", zh_CN: "上这一课，每一步之后比较两个集群。"}
+  - {minutes: 25, en: "Create a cluster with the etcd engine, and let students kill and partition its nodes.", zh_CN: "用 etcd 引擎新建一个集群，让学生杀死节点、划出网络分区。"}
+misconceptions:
+  - wrong: {en: "A production system must use a different algorithm from the one in the paper.", zh_CN: "生产系统用的算法肯定和论文里的不一样。"}
+    right: {en: "etcd follows the paper, with extensions such as PreVote and CheckQuorum.", zh_CN: "etcd 遵循论文，只是加上了 PreVote 和 CheckQuorum 等扩展。"}
