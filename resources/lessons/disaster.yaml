@@ -84,7 +84,7 @@ review:
 plan:
   - {minutes: 5, en: "Who here has a backup? Who has ever restored one?", zh_CN: "谁有备份？谁恢复过？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "In a terminal, save a snapshot and restore it to a new cluster, as described in the README.", zh_CN: "按 README 在终端保存快照，并恢复成一个新集群。"}
+  - {minutes: 10, en: "In a terminal, save a snapshot and restore it to a new cluster, as described in cluster/COURSE.md.", zh_CN: "按 cluster/COURSE.md 在终端保存快照，并恢复成一个新集群。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "With replication, you don’t need backups.", zh_CN: "有了复制就不需要备份。"}

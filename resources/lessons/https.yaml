@@ -71,7 +71,7 @@ review:
       - {en: "No.", zh_CN: "不算"}
     say: {en: "The node elects itself and commits entries on its own. It just can’t tolerate any failures.", zh_CN: "它选自己，独自提交。只是不能容忍任何故障。"}
 plan:
-  - {minutes: 10, en: "Create the certificates by hand, as described in the README.", zh_CN: "按照 README 手工制作证书。"}
+  - {minutes: 10, en: "Create the certificates by hand, as described in cluster/COURSE.md.", zh_CN: "按照 cluster/COURSE.md 手工制作证书。"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Break the setup with the wrong CA, an expired certificate and the wrong host name. Read the error you get each time.", zh_CN: "弄坏它：错误的 CA、过期的证书、错误的名称。阅读错误信息。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl: etcdctl's and etcdutl's commands and formats, and everything the app can do to a cluster. Called by the
+// raftariumctl: etcdctl's and etcdutl's commands and formats, and commands for local clusters and files. Called by the
 // name of one of those, it is that program alone.
 #include "cluster/tools/ctl/ctl_usage.h"
 
