@@ -113,7 +113,7 @@ void ActionDetector::onFullState(const observe::Event& event, const observe::Ful
     history.stopping = false;
     if (history.down) m_detected.push_back({"start", event.atNs, event.node});
     // Raft never drops committed entries, so the data directory was deleted or replaced.
-    if (state.lastIndex < std::exchange(history.keptIndex, 0))
+    if (state.evidence.has(observe::Facet::log) && state.lastIndex < std::exchange(history.keptIndex, 0))
         m_detected.push_back({state.revision > 1 ? "restore" : "wipe", event.atNs, event.node});
 }
 

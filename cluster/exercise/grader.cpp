@@ -22,7 +22,24 @@ Grader::Grader(const Exercise& exercise, const observe::ClusterState& state, obs
       m_startNs(startNs),
       m_names{{kSnapshots, std::int64_t{0}}, {kRecoveredWatchers, std::int64_t{0}}},
       m_forbidden(exercise, state) {
-    for (const auto& [name, expression] : exercise.remember) m_names[name] = expression.of(state, m_names);
+    for (const auto& [name, expression] : exercise.remember)
+        if (auto value = knownValue(expression, state)) m_names[name] = std::move(*value);
+}
+
+// A name whose value was unknown at the start is not remembered, and whatever uses it is unknown too.
+std::optional<lesson::Value> Grader::knownValue(const lesson::Expression& expression,
+                                                const observe::ClusterState& state) const {
+    for (const auto& [name, remembered] : m_exercise.remember) {
+        if (m_names.contains(name)) continue;
+        const std::vector<std::string> used = expression.names();
+        if (std::find(used.begin(), used.end(), name) != used.end()) return std::nullopt;
+    }
+    return expression.knownValue(state, m_names);
+}
+
+bool Grader::holds(const lesson::Expression& condition, const observe::ClusterState& state) const {
+    const std::optional<lesson::Value> value = knownValue(condition, state);
+    return value && lesson::isTrue(*value);
 }
 
 LocalizedText Grader::fillIn(const LocalizedText& words) const {
@@ -51,12 +68,12 @@ void Grader::add(const observe::Event& event, const observe::ClusterState& after
     m_watchers.add(event, after);
     if (m_watchers.count() > 0) m_names[kRecoveredWatchers] = m_watchers.count();
     for (const FailureCondition& never : m_exercise.never) {
-        if (!never.when.holds(after, m_names)) continue;
+        if (!holds(never.when, after)) continue;
         m_failure = fillIn(never.text);
         m_failureNs = event.atNs;
         return;
     }
-    while (m_reachedNs.size() < goals.size() && goals[m_reachedNs.size()].when.holds(after, m_names))
+    while (m_reachedNs.size() < goals.size() && holds(goals[m_reachedNs.size()].when, after))
         m_reachedNs.push_back(event.atNs);
 }
 

@@ -44,6 +44,9 @@ public:
     std::vector<GoalResult> results(const observe::ClusterState& end) const;
 
 private:
+    std::optional<lesson::Value> knownValue(const lesson::Expression& expression,
+                                            const observe::ClusterState& state) const;
+    bool holds(const lesson::Expression& condition, const observe::ClusterState& state) const;
     void countSnapshots(const observe::Event& event);
     LocalizedText reasonFor(std::size_t goal) const;
 

@@ -66,6 +66,7 @@ void KeyRefresher::poll(const lesson::ObservedCluster& cluster, observe::TimeNs 
             if (lookup.row != nullptr) m_written.insert(key);
         }
         if (unknown.empty() || node.process != observe::ProcessState::running) continue;
+        if (!node.has(observe::Facet::internals)) continue;  // the node does not report reads
         Reads& reads = m_reads[id];
         if (std::exchange(reads.revision, store.revision) != store.revision) reads.rounds = 0;
         if (reads.rounds == kRefreshesPerRevision) continue;

@@ -3,6 +3,7 @@
 
 #include "cluster/lesson/exercise_facts.h"
 
+#include "cluster/lesson/fact_tables.h"
 #include "cluster/observe/storage/store_model.h"
 #include "cluster/observe/store_events.h"
 
@@ -47,10 +48,11 @@ Value latestReadResult(const observe::ClusterState& state, std::span<const Value
 
 constexpr std::array kExerciseFacts{
     Fact{"random_word", 1, 1, "random_word(1)",
-         "a six-letter word that depends on the number and is different in every cluster", randomWord, true},
+         "a six-letter word that depends on the number and is different in every cluster", randomWord,
+         fact_tables::kNoFacet, true},
     Fact{"read_result", 2, 2, "read_result(NODE, 'x')",
          "'found' or 'absent' if the node's latest read covered the key and no write has followed it", latestReadResult,
-         true},
+         fact_tables::ofNode({observe::Facet::internals}), true},
 };
 
 }  // namespace

@@ -43,6 +43,18 @@ std::int64_t calculate(char sign, std::int64_t a, std::int64_t b) {
     }
 }
 
+Value truthValue(bool value) { return std::int64_t{value}; }
+
+Value applyOperator(const std::string& sign, const Value& left, const Value& right) {
+    if (sign == "==") return truthValue(left == right);
+    if (sign == "!=") return truthValue(left != right);
+    if (sign == "<") return truthValue(numberOf(left) < numberOf(right));
+    if (sign == ">") return truthValue(numberOf(left) > numberOf(right));
+    if (sign == "<=") return truthValue(numberOf(left) <= numberOf(right));
+    if (sign == ">=") return truthValue(numberOf(left) >= numberOf(right));
+    return calculate(sign[0], numberOf(left), numberOf(right));
+}
+
 }  // namespace
 
 class ExpressionReader {
@@ -189,8 +201,12 @@ Expression Expression::constant(bool value) {
     return out;
 }
 
-Value Expression::of(const observe::ClusterState& state, const Names& names) const {
+std::optional<Value> Expression::knownValue(const observe::ClusterState& state, const Names& names) const {
     return evaluate(m_root, state, names);
+}
+
+Value Expression::of(const observe::ClusterState& state, const Names& names) const {
+    return knownValue(state, names).value_or(std::string());
 }
 
 std::vector<std::string> Expression::names() const {
@@ -209,7 +225,7 @@ std::string Expression::written(const Part& part) {
 
 void Expression::answer(const Part& part, const observe::ClusterState& state, const Names& names, std::string& out) {
     if (part.kind == Kind::fact || part.kind == Kind::name) {
-        const std::string one = written(part) + " = " + textOf(evaluate(part, state, names));
+        const std::string one = written(part) + " = " + textOf(evaluate(part, state, names).value_or("unknown"));
         if (out.find(one) == std::string::npos) out += (out.empty() ? "" : ", ") + one;
     }
     for (const Part& one : part.parts) answer(one, state, names, out);
@@ -226,37 +242,34 @@ void Expression::collect(const Part& part, std::vector<std::string>& names) {
     for (const Part& inner : part.parts) collect(inner, names);
 }
 
-Value Expression::evaluate(const Part& part, const observe::ClusterState& state, const Names& names) {
-    const auto truth = [](bool value) { return Value(std::int64_t{value}); };
-    switch (part.kind) {
-        case Kind::value:
-            return part.value;
-        case Kind::name: {
-            const auto it = names.find(part.word);
-            return it == names.end() ? Value(std::string()) : it->second;
-        }
-        case Kind::fact: {
-            std::vector<Value> arguments;
-            for (const Part& one : part.parts) arguments.push_back(evaluate(one, state, names));
-            return findFact(part.word)->of(state, arguments);
-        }
-        case Kind::negation:
-            return truth(!isTrue(evaluate(part.parts[0], state, names)));
-        case Kind::operation:
-            break;
+observe::FacetSet Expression::facetsOf(const Part& part) {
+    observe::FacetSet facets = part.kind == Kind::fact ? findFact(part.word)->needs.facets : observe::FacetSet();
+    for (const Part& inner : part.parts) facets |= facetsOf(inner);
+    return facets;
+}
+
+std::optional<Value> Expression::evaluate(const Part& part, const observe::ClusterState& state, const Names& names) {
+    if (part.kind == Kind::value) return part.value;
+    if (part.kind == Kind::name) {
+        const auto it = names.find(part.word);
+        return it == names.end() ? Value(std::string()) : it->second;
     }
-    const Value left = evaluate(part.parts[0], state, names);
-    const std::string& sign = part.word;
-    if (sign == "and") return truth(isTrue(left) && isTrue(evaluate(part.parts[1], state, names)));
-    if (sign == "or") return truth(isTrue(left) || isTrue(evaluate(part.parts[1], state, names)));
-    const Value right = evaluate(part.parts[1], state, names);
-    if (sign == "==") return truth(left == right);
-    if (sign == "!=") return truth(left != right);
-    if (sign == "<") return truth(numberOf(left) < numberOf(right));
-    if (sign == ">") return truth(numberOf(left) > numberOf(right));
-    if (sign == "<=") return truth(numberOf(left) <= numberOf(right));
-    if (sign == ">=") return truth(numberOf(left) >= numberOf(right));
-    return calculate(sign[0], numberOf(left), numberOf(right));
+    const bool isLogical = part.kind == Kind::operation && (part.word == "and" || part.word == "or");
+    const bool decisive = part.word == "or";
+    std::vector<Value> operands;
+    for (const Part& inner : part.parts) {
+        std::optional<Value> operand = evaluate(inner, state, names);
+        if (!operand) continue;
+        if (isLogical && isTrue(*operand) == decisive) return truthValue(decisive);
+        operands.push_back(std::move(*operand));
+    }
+    if (operands.size() < part.parts.size()) return std::nullopt;
+    if (isLogical) return truthValue(!decisive);
+    if (part.kind == Kind::negation) return truthValue(!isTrue(operands[0]));
+    if (part.kind == Kind::operation) return applyOperator(part.word, operands[0], operands[1]);
+    const Fact& fact = *findFact(part.word);
+    if (!isKnown(fact, state, operands)) return std::nullopt;
+    return fact.of(state, operands);
 }
 
 }  // namespace raftarium::lesson

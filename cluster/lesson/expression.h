@@ -5,8 +5,11 @@
 //
 //     leader != old and term > 3         commit(n2) >= last(n2)         role(follower) == 'candidate'
 //
-// A value is an integer or a string, and a node is represented by its name. True and false are 1 and 0. An unknown
+// A value is an integer or a string, and a node is represented by its name. True and false are 1 and 0. A missing
 // value, such as the leader during an election, is '' or 0, so evaluation never fails. See facts.h for the facts.
+//
+// A fact is unknown if a node lacks a facet that the fact needs. Whatever is computed from an unknown value is unknown
+// too, even its negation, unless the other side of an "and" or an "or" decides. An unknown condition does not hold.
 //
 //     condition  = both { "or" both }             comparison = sum [ ("==" | "!=" | "<" | "<=" | ">" | ">=") sum ]
 //     both       = part { "and" part }            sum        = product { ("+" | "-") product }
@@ -17,8 +20,10 @@
 #include "cluster/base/result.h"
 #include "cluster/lesson/value.h"
 #include "cluster/observe/cluster_state.h"
+#include "cluster/observe/facet_set.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,13 +36,16 @@ public:
     static base::Result<Expression> parse(std::string_view text);
     static Expression constant(bool value);
 
-    Value of(const observe::ClusterState& state, const Names& names) const;
+    std::optional<Value> knownValue(const observe::ClusterState& state, const Names& names) const;
+    Value of(const observe::ClusterState& state, const Names& names) const;  // '' if the value is unknown
     bool holds(const observe::ClusterState& state, const Names& names) const { return isTrue(of(state, names)); }
     const std::string& text() const { return m_text; }
     // Lists the facts and names with their values, for authors: "leases(leader) = 1, left(lease) = 0".
     std::string answers(const observe::ClusterState& state, const Names& names) const;
     // The remembered names that it uses.
     std::vector<std::string> names() const;
+    // The facets that its facts need.
+    observe::FacetSet facets() const { return facetsOf(m_root); }
 
 private:
     friend class ExpressionReader;
@@ -49,7 +57,8 @@ private:
         std::string word;  // name, fact or operator
         std::vector<Part> parts;
     };
-    static Value evaluate(const Part& part, const observe::ClusterState& state, const Names& names);
+    static std::optional<Value> evaluate(const Part& part, const observe::ClusterState& state, const Names& names);
+    static observe::FacetSet facetsOf(const Part& part);
     static std::string written(const Part& part);
     static void answer(const Part& part, const observe::ClusterState& state, const Names& names, std::string& out);
     static void collect(const Part& part, std::vector<std::string>& names);

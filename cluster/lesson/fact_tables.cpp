@@ -29,7 +29,9 @@ const NodeState* leaderOf(const ClusterState& state) {
     const NodeState* found = nullptr;
     for (const NodeState* node : members(state))
         if (runs(*node) && node->role == Role::leader && (found == nullptr || node->term > found->term)) found = node;
-    return found;
+    // The other members can have a leader that is unreachable from here.
+    const NodeState* const named = state.node(state.leader);
+    return named != nullptr && named->process == ProcessState::unreachable ? named : found;
 }
 
 }  // namespace raftarium::lesson::fact_tables

@@ -19,12 +19,19 @@ std::span<const Fact> storageFacts();  // storage_facts.cpp: the store, the WAL 
 std::span<const Fact> keyFacts();      // key_facts.cpp: single keys and their watchers
 
 using observe::ClusterState;
+using observe::Facet;
 using observe::NodeState;
 using observe::ProcessState;
 using observe::Role;
 using Arguments = std::span<const Value>;
 using S = const ClusterState&;  // S and A keep the lambdas in the tables short
 using A = Arguments;
+
+inline constexpr Needs kNoFacet;
+constexpr Needs ofNode(observe::FacetSet facets) { return {Needs::Of::node, facets}; }
+constexpr Needs ofAnyNode(observe::FacetSet facets) { return {Needs::Of::anyNode, facets}; }
+constexpr Needs ofEveryNode(observe::FacetSet facets) { return {Needs::Of::everyNode, facets}; }
+constexpr Needs ofLeader(observe::FacetSet facets) { return {Needs::Of::leader, facets}; }
 
 inline Value number(std::uint64_t value) { return static_cast<std::int64_t>(value); }
 inline Value number(std::int64_t value) { return value; }

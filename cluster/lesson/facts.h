@@ -15,4 +15,7 @@ std::span<const Fact> facts();
 const Fact* findFact(std::string_view name);  // null if there is no such fact
 bool isReservedName(std::string_view name);
 
+// Returns false if the nodes that the fact depends on lack a facet that it needs.
+bool isKnown(const Fact& fact, const observe::ClusterState& state, std::span<const Value> arguments);
+
 }  // namespace raftarium::lesson

@@ -68,33 +68,37 @@ Value copiesOf(const ClusterState& state, const Value& text, std::uint64_t obser
 }
 
 constexpr std::array kLogFacts{
-    Fact{"commit", 0, 1, "commit or commit(NODE)", "the commit index",
-         [](S s, A a) {
-             return a.empty() ? number(s.commitIndex) : memberNumber(s, a, &observe::LogView::commitIndex);
-         }},
+    Fact{
+        "commit", 0, 1, "commit or commit(NODE)", "the commit index",
+        [](S s, A a) { return a.empty() ? number(s.commitIndex) : memberNumber(s, a, &observe::LogView::commitIndex); },
+        ofNode({Facet::commitIndex})},
     Fact{"first", 1, 1, "first(NODE)", "the first index in the node's log",
-         [](S s, A a) { return memberNumber(s, a, &observe::LogView::firstIndex); }},
+         [](S s, A a) { return memberNumber(s, a, &observe::LogView::firstIndex); }, ofNode({Facet::log})},
     Fact{"last", 1, 1, "last(NODE)", "the last index in the node's log",
-         [](S s, A a) { return memberNumber(s, a, &observe::LogView::lastIndex); }},
+         [](S s, A a) { return memberNumber(s, a, &observe::LogView::lastIndex); }, ofNode({Facet::log})},
     Fact{"durable", 1, 1, "durable(NODE)", "the last index that is durable on the node's disk",
-         [](S s, A a) { return memberNumber(s, a, &observe::LogView::durableIndex); }},
+         [](S s, A a) { return memberNumber(s, a, &observe::LogView::durableIndex); }, ofNode({Facet::durableIndex})},
     Fact{"applied", 1, 1, "applied(NODE)", "the last index that the node has applied to its store",
-         [](S s, A a) { return memberNumber(s, a, &observe::LogView::appliedIndex); }},
+         [](S s, A a) { return memberNumber(s, a, &observe::LogView::appliedIndex); }, ofNode({Facet::appliedIndex})},
     Fact{"entry", 2, 2, "entry(NODE, 'put x = 5')", "the index of the latest entry with this text in the node's log",
-         entryAt},
+         entryAt, ofNode({Facet::log})},
     Fact{"logs_with", 1, 1, "logs_with('put x = 5')",
          "number of nodes, including stopped ones, whose log contains an entry with this text",
-         [](S s, A a) { return copiesOf(s, a[0], &observe::LogView::lastIndex); }},
+         [](S s, A a) { return copiesOf(s, a[0], &observe::LogView::lastIndex); }, ofEveryNode({Facet::log})},
     Fact{"disks_with", 1, 1, "disks_with('put x = 5')", "number of nodes whose disk contains an entry with this text",
-         [](S s, A a) { return copiesOf(s, a[0], &observe::LogView::durableIndex); }},
-    Fact{"termat", 2, 2, "termat(NODE, INDEX)", "the term of the entry at INDEX in the node's log", termAt},
+         [](S s, A a) { return copiesOf(s, a[0], &observe::LogView::durableIndex); },
+         ofEveryNode({Facet::log, Facet::durableIndex})},
+    Fact{"termat", 2, 2, "termat(NODE, INDEX)", "the term of the entry at INDEX in the node's log", termAt,
+         ofNode({Facet::log})},
     Fact{"progress", 1, 1, "progress(NODE)",
-         "the leader's progress state for the node: 'probe', 'replicate' or 'snapshot'", progressState},
+         "the leader's progress state for the node: 'probe', 'replicate' or 'snapshot'", progressState,
+         ofLeader({Facet::role, Facet::progress})},
     Fact{"match", 1, 1, "match(NODE)", "the leader's match index for the node",
          [](S s, A a) {
              const observe::Progress* progress = progressOf(s, a[0]);
              return number(progress == nullptr ? std::uint64_t{0} : progress->match);
-         }},
+         },
+         ofLeader({Facet::role, Facet::progress})},
 };
 
 }  // namespace

@@ -48,7 +48,7 @@ std::string fillIn(std::string_view text, const observe::ClusterState& state, co
     std::string out;
     replaceAll(text, out, [&](std::string_view inner) {
         const auto expression = Expression::parse(inner);
-        return expression ? textOf(expression->of(state, names)) : "{" + std::string(inner) + "}";
+        return expression ? textOf(expression->knownValue(state, names).value_or("?")) : "{" + std::string(inner) + "}";
     });
     return out;
 }

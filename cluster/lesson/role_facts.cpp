@@ -40,7 +40,7 @@ bool isCalm(const ClusterState& state) {
         return false;
     if (awaitsClusterVersion(leader->log)) return false;
     for (const NodeState* node : members(state)) {
-        if (node->process == ProcessState::starting) return false;
+        if (node->process == ProcessState::starting || node->process == ProcessState::unreachable) return false;
         if (!runs(*node)) continue;
         if (node->term != leader->term || node->log.appliedIndex < leader->log.lastIndex) return false;
         if (node != leader && node->leader != leader->id) return false;
@@ -147,9 +147,11 @@ constexpr std::array kRoleFacts{
              }
              const NodeState* leader = leaderOf(s);
              return leader == nullptr ? std::string() : leader->name;
-         }},
+         },
+         ofNode({Facet::role})},
     Fact{"follower", 0, 1, "follower or follower(2)",
-         "the first follower in name order, or the nth follower if a number is given", followerAt},
+         "the first follower in name order, or the nth follower if a number is given", followerAt,
+         ofAnyNode({Facet::role})},
     Fact{"candidate", 0, 0, "candidate",
          "the candidate with the highest term (the first in name order if there is a tie)",
          [](S s, A) -> Value {
@@ -159,29 +161,33 @@ constexpr std::array kRoleFacts{
                      (found == nullptr || node->term > found->term))
                      found = node;
              return found == nullptr ? std::string() : found->name;
-         }},
-    Fact{"newest", 0, 0, "newest", "the member that joined most recently", newestMember},
+         },
+         ofAnyNode({Facet::role})},
+    Fact{"newest", 0, 0, "newest", "the member that joined most recently", newestMember, kNoFacet},
     Fact{"calm", 0, 0, "calm",
          "true if all running nodes follow the same leader and have applied that leader's entire log",
-         [](S s, A) -> Value { return std::int64_t{isCalm(s)}; }},
+         [](S s, A) -> Value { return std::int64_t{isCalm(s)}; },
+         ofEveryNode({Facet::role, Facet::log, Facet::commitIndex, Facet::appliedIndex})},
     Fact{"members", 0, 0, "members", "number of members, including learners",
-         [](S s, A) { return count(members(s).size()); }},
-    Fact{"voters", 0, 0, "voters", "number of voters", [](S s, A) { return count(s.configuration.voters.size()); }},
+         [](S s, A) { return count(members(s).size()); }, kNoFacet},
+    Fact{"voters", 0, 0, "voters", "number of voters", [](S s, A) { return count(s.configuration.voters.size()); },
+         ofAnyNode({Facet::role})},
     Fact{"majority", 0, 0, "majority", "quorum size: more than half of the voters",
-         [](S s, A) { return count(s.configuration.voters.size() / 2 + 1); }},
+         [](S s, A) { return count(s.configuration.voters.size() / 2 + 1); }, ofAnyNode({Facet::role})},
     Fact{"running", 0, 0, "running", "number of running nodes",
-         [](S s, A) { return processesIn(s, ProcessState::running); }},
+         [](S s, A) { return processesIn(s, ProcessState::running); }, kNoFacet},
     Fact{"paused", 0, 0, "paused", "number of paused nodes",
-         [](S s, A) { return processesIn(s, ProcessState::paused); }},
+         [](S s, A) { return processesIn(s, ProcessState::paused); }, kNoFacet},
     Fact{"stopped", 0, 0, "stopped", "number of stopped nodes",
-         [](S s, A) { return processesIn(s, ProcessState::stopped); }},
+         [](S s, A) { return processesIn(s, ProcessState::stopped); }, kNoFacet},
     Fact{"hanging", 0, 0, "hanging", "number of disks that are frozen or take at least one second to complete an fsync",
          [](S s, A) {
              const auto all = members(s);
              return count(static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const NodeState* node) {
                  return runs(*node) && node->disk.syncDelayNs >= 1'000'000'000;
              })));
-         }},
+         },
+         kNoFacet},
     Fact{"in_touch", 0, 1, "in_touch or in_touch(NODE)",
          "number of voters that NODE (default: the best-connected node) can reach, including itself",
          [](S s, A a) -> Value {
@@ -189,33 +195,41 @@ constexpr std::array kRoleFacts{
              std::int64_t most = 0;
              for (const NodeState* node : members(s)) most = std::max(most, inTouch(s, *node));
              return most;
-         }},
-    Fact{"roles", 1, 1, "roles('candidate')", "number of running nodes with this role", rolesHeld},
+         },
+         kNoFacet},
+    Fact{"roles", 1, 1, "roles('candidate')", "number of running nodes with this role", rolesHeld,
+         ofEveryNode({Facet::role})},
     Fact{"role", 1, 1, "role(NODE)", "the node's role: 'follower', 'pre-candidate', 'candidate', 'leader' or 'learner'",
          [](S s, A a) -> Value {
              const NodeState* node = member(s, a[0]);
              return std::string(node == nullptr ? "" : roleName(node->role));
-         }},
-    Fact{"process", 1, 1, "process(NODE)", "the node's process state: 'starting', 'running', 'paused' or 'stopped'",
+         },
+         ofNode({Facet::role})},
+    Fact{"process", 1, 1, "process(NODE)",
+         "the node's process state: 'starting', 'running', 'paused', 'stopped' or 'unreachable'",
          [](S s, A a) -> Value {
              const NodeState* node = member(s, a[0]);
              return std::string(node == nullptr ? "" : processName(node->process));
-         }},
-    Fact{"term", 0, 1, "term or term(NODE)", "the latest term, or NODE's term",
-         [](S s, A a) {
-             return a.empty() ? number(s.term) : ofMember(s, a[0], [](auto& n) { return number(n.term); });
-         }},
+         },
+         kNoFacet},
+    Fact{
+        "term", 0, 1, "term or term(NODE)", "the latest term, or NODE's term",
+        [](S s, A a) { return a.empty() ? number(s.term) : ofMember(s, a[0], [](auto& n) { return number(n.term); }); },
+        ofNode({Facet::role})},
     Fact{"vote", 1, 1, "vote(NODE)", "the candidate that the node voted for in its current term",
          [](S s, A a) -> Value {
              const NodeState* node = member(s, a[0]);
              return node == nullptr ? Value(std::string()) : nameOfMember(s, node->votedFor);
-         }},
+         },
+         ofNode({Facet::vote})},
     Fact{"votes", 1, 1, "votes(NODE)", "number of votes that a candidate has received, including its vote for itself",
          [](S s, A a) {
              return ofMember(s, a[0], [](auto& n) { return count(n.tally ? n.tally->granted.size() : 0); });
-         }},
+         },
+         ofNode({Facet::vote})},
     Fact{"votes_are_split", 0, 0, "votes_are_split",
-         "true if a majority has voted in the latest term and no candidate can win", votesAreSplit},
+         "true if a majority has voted in the latest term and no candidate can win", votesAreSplit,
+         ofEveryNode({Facet::role, Facet::vote})},
 };
 
 }  // namespace

@@ -22,8 +22,9 @@ constexpr std::int64_t kLongestWait = 15;
 bool isHealthy(const observe::ClusterState& state) {
     static const Expression condition = *Expression::parse(
         "calm and roles('leader') == 1 and in_touch(leader) >= majority and in_touch(leader) >= running and "
-        "hanging == 0 and waiting == 0");
-    return condition.holds(state, {});
+        "hanging == 0");
+    static const Expression requestsAreWaiting = *Expression::parse("waiting > 0");  // unknown on etcd
+    return condition.holds(state, {}) && !requestsAreWaiting.holds(state, {});
 }
 
 bool isAboutToChange(const observe::ClusterState& state) {

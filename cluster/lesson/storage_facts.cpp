@@ -84,86 +84,92 @@ constexpr std::array kStorageFacts{
     Fact{"revision", 0, 1, "revision or revision(NODE)", "the store's revision",
          [](S s, A a) {
              return a.empty() ? number(s.revision) : ofMember(s, a[0], [](auto& n) { return number(n.revision); });
-         }},
+         },
+         ofNode({Facet::appliedIndex})},
     Fact{"compacted", 1, 1, "compacted(NODE)", "the node's compaction revision",
-         [](S s, A a) { return ofMember(s, a[0], [](auto& n) { return number(n.compactRevision); }); }},
+         [](S s, A a) { return ofMember(s, a[0], [](auto& n) { return number(n.compactRevision); }); },
+         ofNode({Facet::internals})},
     Fact{"purged", 1, 1, "purged(NODE)", "the last compaction whose rows the node has removed",
          [](S s, A a) {
              return ofStorage(s, a[0], [](const observe::FullState& f) {
                  return f.recentChanges ? f.recentChanges->finishedCompaction : 0;
              });
          },
-         true},
+         ofNode({Facet::internals}), true},
     Fact{"keys", 1, 1, "keys(NODE)", "number of keys in the node's store",
          [](S s, A a) {
              return ofStorage(s, a[0],
                               [](const observe::FullState& f) { return f.recentChanges ? f.recentChanges->keys : 0; });
          },
-         true},
+         ofNode({Facet::store}), true},
     Fact{"saved", 1, 1, "saved(NODE)", "the consistent index that the node's backend has saved to disk",
          [](S s, A a) {
              return ofStorage(s, a[0],
                               [](const observe::FullState& f) { return f.backend ? f.backend->consistentIndex : 0; });
          },
-         true},
+         ofNode({Facet::internals}), true},
     Fact{"db_size", 1, 1, "db_size(NODE)", "the size of the node's backend in bytes, as counted against the quota",
          [](S s, A a) {
              return ofStorage(s, a[0], [](const observe::FullState& f) { return f.backend ? f.backend->size : 0; });
          },
-         true},
+         ofNode({Facet::internals}), true},
     Fact{"db_used", 1, 1, "db_used(NODE)", "number of bytes in use in the node's backend",
          [](S s, A a) {
              return ofStorage(s, a[0],
                               [](const observe::FullState& f) { return f.backend ? f.backend->sizeInUse : 0; });
          },
-         true},
+         ofNode({Facet::internals}), true},
     Fact{"written", 1, 1, "written(NODE)",
          "the last index that the node has written to its WAL, with or without an fsync",
          [](S s, A a) {
              return ofStorage(s, a[0],
                               [](const observe::FullState& f) { return f.wal ? f.wal->written.lastIndex : 0; });
          },
-         true},
+         ofNode({Facet::durableIndex}), true},
     Fact{"wal_snapshot", 1, 1, "wal_snapshot(NODE)", "the index of the last snapshot record in the node's WAL",
          [](S s, A a) {
              return ofStorage(s, a[0], [](const observe::FullState& f) {
                  return f.wal && f.wal->snapshot ? f.wal->snapshot->index : 0;
              });
          },
-         true},
+         ofNode({Facet::durableIndex}), true},
     Fact{"replayed", 1, 1, "replayed(NODE)", "number of entries that the node replayed from its WAL when it started",
-         [](S s, A a) { return ofStorage(s, a[0], replayedEntries); }, true},
+         [](S s, A a) { return ofStorage(s, a[0], replayedEntries); }, ofNode({Facet::internals}), true},
     Fact{"queued", 1, 1, "queued(NODE)", "number of batches in the node's longest watch queue",
-         [](S s, A a) { return ofStorage(s, a[0], longestWatchQueue); }, true},
+         [](S s, A a) { return ofStorage(s, a[0], longestWatchQueue); }, ofNode({Facet::internals}), true},
     Fact{"blocked", 1, 1, "blocked(NODE)", "number of the node's watch streams whose client has stopped reading",
          [](S s, A a) {
              return ofStorage(s, a[0], [](const observe::FullState& f) {
                  return std::ranges::count(f.watchQueues, true, &observe::WatchQueue::blocked);
              });
          },
-         true},
+         ofNode({Facet::internals}), true},
     Fact{"stalled", 1, 2, "stalled(NODE, 'backend')",
          "true if background work is stalled on the node, optionally only 'backend', 'catch-up' or 'compaction'",
-         isStalled, true},
+         isStalled, ofNode({Facet::internals}), true},
     Fact{"watchers", 1, 2, "watchers(NODE, 'unsynced')",
          "number of watchers on the node, optionally only 'synced', 'unsynced' or 'victim' ones; 'canceled' counts "
          "the watchers that compaction canceled, up to two",
-         watchersIn},
+         watchersIn, ofNode({Facet::internals})},
     Fact{"delivered", 1, 1, "delivered(NODE)", "the newest revision that the node has sent to its current watchers",
-         [](S s, A a) { return ofMember(s, a[0], newestDeliveredRevision); }, true},
+         [](S s, A a) { return ofMember(s, a[0], newestDeliveredRevision); }, ofNode({Facet::internals}), true},
     Fact{"leases", 1, 1, "leases(NODE)", "number of leases on the node",
-         [](S s, A a) { return ofMember(s, a[0], [](auto& n) { return count(n.leases.size()); }); }},
-    Fact{"left", 1, 1, "left(LEASE)", "seconds until the lease expires, as tracked by the leader", leaseLeft},
+         [](S s, A a) { return ofMember(s, a[0], [](auto& n) { return count(n.leases.size()); }); },
+         ofNode({Facet::internals})},
+    Fact{"left", 1, 1, "left(LEASE)", "seconds until the lease expires, as tracked by the leader", leaseLeft,
+         ofLeader({Facet::role, Facet::internals})},
     Fact{"alarms", 0, 0, "alarms", "number of active alarms",
          [](S s, A) {
              const NodeState* leader = leaderOf(s);
              return count(leader == nullptr ? 0 : leader->alarms.size());
-         }},
+         },
+         ofLeader({Facet::role, Facet::internals})},
     Fact{"waiting", 0, 0, "waiting", "number of client requests that are still waiting for a response",
          [](S s, A) {
              return count(static_cast<std::size_t>(std::count_if(
                  s.calls.begin(), s.calls.end(), [](const auto& call) { return call.second.answeredNs == 0; })));
-         }},
+         },
+         ofEveryNode({Facet::requests})},
 };
 
 }  // namespace
