@@ -101,7 +101,7 @@ constexpr std::array kStorageFacts{
              return ofStorage(s, a[0],
                               [](const observe::FullState& f) { return f.recentChanges ? f.recentChanges->keys : 0; });
          },
-         ofNode({Facet::store}), true},
+         ofNode({Facet::store, Facet::internals}), true},
     Fact{"saved", 1, 1, "saved(NODE)", "the consistent index that the node's backend has saved to disk",
          [](S s, A a) {
              return ofStorage(s, a[0],

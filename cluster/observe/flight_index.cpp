@@ -98,7 +98,8 @@ void FlightIndex::add(const Event& event) {
         }
     } else if (const auto* received = std::get_if<MessageReceived>(&event.kind)) {
         Kept& flight = flightOf(received->message, event.atNs);
-        if (flight.sentNs == 0 && m_silent.contains(received->message.key.sender)) {
+        if (m_proxied.contains(event.node)) m_observedLinks.insert({received->message.from, event.node});
+        if (flight.sentNs == 0 && mayHideSending(received->message.key.sender)) {
             flight.sentNs = event.atNs - kUntoldFlight;
             flight.untold = UntoldEnd::sending;
         }
@@ -121,14 +122,15 @@ void FlightIndex::add(const Event& event) {
         if (flight.end != FlightEnd::flying) return;
         if (flight.sentNs == 0) {
             flight.sentNs = event.atNs;
-            if (m_silent.contains(delayed->message.key.sender)) flight.untold = UntoldEnd::sending;
+            if (mayHideSending(delayed->message.key.sender)) flight.untold = UntoldEnd::sending;
         }
         flight.held = delayed->untilNs == 0;
         if (flight.held) flight.heldNs = event.atNs;
         flight.endNs = delayed->untilNs;
         flight.droppedAtReceiver = delayed->atReceiver;  // should it be lost, then where it waits
     } else if (const auto* process = std::get_if<ProcessChanged>(&event.kind)) {
-        if (process->state == ProcessState::running && !m_reporting.contains(event.node)) m_silent.insert(event.node);
+        const bool mayRun = process->state == ProcessState::running || process->state == ProcessState::unreachable;
+        if (mayRun && !m_reporting.contains(event.node)) m_silent.insert(event.node);
         if (process->state != ProcessState::stopped) {
             m_stoppedNs.erase(event.node);
             return;
@@ -137,17 +139,26 @@ void FlightIndex::add(const Event& event) {
         receiverEnded(event.node, event.atNs);
     } else if (std::holds_alternative<StreamEnded>(event.kind)) {
         receiverEnded(event.node, event.atNs);
-    } else if (std::holds_alternative<Shared<FullState>>(event.kind)) {
+    } else if (const auto* full = std::get_if<Shared<FullState>>(&event.kind)) {
         m_stoppedNs.erase(event.node);
-        m_reporting.insert(event.node);
-        m_silent.erase(event.node);
+        setEvidence(event.node, (*full)->evidence);
     }
 }
 
-// Sent to a member that reports nothing, and nothing else is known of its end.
+void FlightIndex::setEvidence(NodeId node, const Evidence& evidence) {
+    for (std::set<NodeId>* nodes : {&m_reporting, &m_silent, &m_proxied}) nodes->erase(node);
+    (evidence.has(Facet::messages) ? m_reporting : m_silent).insert(node);
+    if (evidence.sourceOf(Facet::messages) == Source::wire) m_proxied.insert(node);
+}
+
+// Its arrival cannot be observed, and nothing else is known of its end.
 bool FlightIndex::arrivesUntold(const Flight& flight) const {
     const bool open = flight.end == FlightEnd::flying || flight.end == FlightEnd::unknown;
-    return open && !flight.held && flight.sentNs != 0 && m_silent.contains(flight.message.to);
+    if (!open || flight.held || flight.sentNs == 0) return false;
+    const NodeId from = flight.message.from, to = flight.message.to;
+    const bool bypassesProxy =
+        m_proxied.contains(to) && !m_proxied.contains(from) && !m_observedLinks.contains({from, to});
+    return bypassesProxy || m_silent.contains(to);
 }
 
 void FlightIndex::dropBefore(TimeNs time) {

@@ -21,7 +21,9 @@ namespace raftarium::observe {
 // How a message of which the receiver says nothing ends: dropped, if the receiver's process was known not to run when
 // it was sent; else unknown, as soon as a message sent later on the same link has arrived 250 ms after it was sent,
 // when the receiver's process or stream ended, or after 5 s. Of a member that runs and has never reported anything
-// nothing is expected: what is sent to it arrives, and what comes from it was sent (UntoldEnd).
+// nothing is expected: what is sent to it arrives, and what comes from it was sent (UntoldEnd). The same holds
+// for a member without the messages facet. A proxy sees only the connections to its own member, so it also holds for a
+// message that bypassed the proxy on its way between a proxied member and one without a proxy.
 class FlightIndex {
 public:
     void add(const Event& event);
@@ -56,6 +58,8 @@ private:
     void receiverEnded(NodeId node, TimeNs at);
     TimeNs lastInstant(const Flight& flight, TimeNs now) const;
     bool arrivesUntold(const Flight& flight) const;
+    bool mayHideSending(NodeId sender) const { return m_silent.contains(sender) || m_proxied.contains(sender); }
+    void setEvidence(NodeId node, const Evidence& evidence);
 
     std::map<std::int64_t, Bucket> m_buckets;  // by the time of the first word of a message
     FlightTable<Kept> m_byKey;
@@ -63,7 +67,9 @@ private:
     std::vector<Flight*> m_long;  // took longer than a bucket search looks back
     std::deque<Flight> m_past;    // long ones that were let go, newest last
     std::map<NodeId, TimeNs> m_stoppedNs;
-    std::set<NodeId> m_reporting, m_silent;  // have sent their state; run, and have not
+    std::set<NodeId> m_reporting, m_silent;  // their messages are observed; they may run, and are not observed
+    std::set<NodeId> m_proxied;              // their messages are observed on the wire
+    std::set<Link> m_observedLinks;          // to a proxied member, on which an arrival has been observed
 };
 
 }  // namespace raftarium::observe

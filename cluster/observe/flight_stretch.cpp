@@ -15,10 +15,13 @@ constexpr std::uint64_t kKept = 256 * Journal::kBlock;  // before it begins anew
 }  // namespace
 
 void FlightStretch::note(const Event& event) {
-    if (const auto* process = std::get_if<ProcessChanged>(&event.kind))
+    if (const auto* process = std::get_if<ProcessChanged>(&event.kind)) {
         m_processes.push_back({event.atNs, event.node, 0, ProcessChanged{process->state, {}, 0, 0, {}}});
-    else if (std::holds_alternative<Shared<FullState>>(event.kind))  // whoever reports runs
-        m_processes.push_back({event.atNs, event.node, 0, ProcessChanged{ProcessState::running, {}, 0, 0, {}}});
+    } else if (const auto* full = std::get_if<Shared<FullState>>(&event.kind)) {
+        FullState slim;  // the index needs only to know whether the node's messages are observed
+        slim.evidence = (*full)->evidence;
+        m_processes.push_back({event.atNs, event.node, 0, Shared<FullState>(std::move(slim))});
+    }
 }
 
 const FlightIndex& FlightStretch::around(const Journal& journal, TimeNs from, TimeNs to) {

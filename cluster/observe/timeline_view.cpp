@@ -3,6 +3,8 @@
 
 #include "cluster/observe/timeline_view.h"
 
+#include "cluster/observe/process_after.h"
+
 #include <algorithm>
 #include <iterator>
 
@@ -21,7 +23,7 @@ RoleSpan& lane(std::vector<RoleSpan>& spans, TimeNs at) {
 void go(std::vector<RoleSpan>& spans, TimeNs at, RoleSpan changed) {
     RoleSpan& last = spans.back();
     if (last.role == changed.role && last.term == changed.term && last.process == changed.process &&
-        last.known == changed.known)
+        last.known == changed.known && last.hasRole == changed.hasRole)
         return;
     changed.fromNs = std::max(at, last.fromNs);
     changed.toNs = 0;
@@ -114,6 +116,62 @@ void TimelineView::action(TimeNs at, const ActionTaken& taken) {
     m_actions.insert(place, {at, taken.line, taken.outcome == telemetry::ActionOutcome::failed});
 }
 
+void TimelineView::addFullState(const Event& event, const FullState& full, RoleSpan& now) {
+    const ProcessState before = std::exchange(now.process, processAfter(full, now.process));
+    if (before == ProcessState::unreachable && now.process != before) trouble(event.atNs, event.node, true, false);
+    now.hasRole = full.evidence.has(Facet::role);
+    if (now.hasRole && now.role == Role::leader && full.role != Role::leader) leaderGone(event.atNs, event.node);
+    now.role = full.role;
+    now.term = full.term;
+    now.known = !full.evidence.isEmpty();
+    term(event.atNs, now.term, full.role == Role::leader ? event.node : full.leader);
+    cuts(event.atNs, event.node, full.faults);
+}
+
+void TimelineView::addRole(const Event& event, const RoleChanged& change, RoleSpan& now) {
+    const TimeNs at = event.atNs;
+    if (now.role == Role::leader && change.role != Role::leader) leaderGone(at, event.node);
+    now.role = change.role;
+    now.term = change.term;
+    now.hasRole = true;
+
+    // If a leader cannot be observed, only its followers show when it is elected and when it is gone.
+    const auto isUnseen = [this](NodeId id) {
+        const auto found = m_lanes.find(id);
+        if (found == m_lanes.end() || found->second.empty()) return false;
+        return found->second.back().process == ProcessState::unreachable;
+    };
+    const TermSpan before = m_terms.empty() ? TermSpan{} : m_terms.back();
+    const NodeId leader = change.role == Role::leader ? event.node : change.leader;
+    if (leader == 0 && change.term == before.term && isUnseen(before.leader)) leaderGone(at, before.leader);
+    term(at, change.term, leader);
+    const bool isNews = change.term >= before.term && (change.term > before.term || leader != before.leader);
+    if (change.role == Role::leader || (isNews && isUnseen(leader))) tick(event, TickKind::election);
+}
+
+void TimelineView::addProcess(const Event& event, ProcessState process, bool first, RoleSpan& now) {
+    const TimeNs at = event.atNs;
+    const ProcessState before = std::exchange(now.process, process);
+    // A member that has never responded may simply be out of reach, such as behind an SSH tunnel.
+    const bool down = process == ProcessState::stopped || process == ProcessState::paused ||
+                      (process == ProcessState::unreachable && now.hasRole);
+    trouble(at, event.node, true, down && !first);
+    if (process == ProcessState::unreachable) {
+        now.known = false;
+    } else if (process == ProcessState::stopped) {
+        leaderGone(at, event.node);
+        if (now.role != Role::learner) now.role = Role::follower;
+        cuts(at, event.node, {});
+        if (!first && before != ProcessState::stopped) tick(event, TickKind::crash);
+    } else if (process == ProcessState::running) {
+        // Responding again is not a start. The full state that ends the outage can come before this event.
+        const std::vector<RoleSpan>& spans = m_lanes[event.node];
+        const bool wasBack = before == ProcessState::running && spans.size() > 1 &&
+                             spans[spans.size() - 2].process == ProcessState::unreachable;
+        if (before != ProcessState::unreachable && !wasBack) tick(event, TickKind::start);
+    }
+}
+
 void TimelineView::add(const Event& event) {
     const TimeNs at = event.atNs;
     m_activity.add(event);
@@ -126,36 +184,20 @@ void TimelineView::add(const Event& event) {
     auto& spans = m_lanes[event.node];
     const bool first = spans.empty();
     RoleSpan now = lane(spans, at);
+    // Only the node's own reports imply a role.
+    if (first && (event.source != Source::reported || std::holds_alternative<ProcessChanged>(event.kind) ||
+                  std::holds_alternative<StreamEnded>(event.kind)))
+        now.hasRole = false;
+    if (event.source == Source::polled && now.process == ProcessState::running) now.known = true;
     if (const auto* full = std::get_if<Shared<FullState>>(&event.kind)) {
-        now.role = (*full)->role;
-        now.term = (*full)->term;
-        now.known = true;
-        if (now.process != ProcessState::paused) now.process = ProcessState::running;
-        term(at, now.term, (*full)->role == Role::leader ? event.node : (*full)->leader);
-        cuts(at, event.node, (*full)->faults);
+        addFullState(event, **full, now);
     } else if (const auto* role = std::get_if<RoleChanged>(&event.kind)) {
-        if (now.role == Role::leader && role->role != Role::leader) leaderGone(at, event.node);
-        now.role = role->role;
-        now.term = role->term;
-        term(at, role->term, role->role == Role::leader ? event.node : role->leader);
-        if (role->role == Role::leader) tick(event, TickKind::election);
+        addRole(event, *role, now);
     } else if (const auto* seen = std::get_if<TermChanged>(&event.kind)) {
         now.term = seen->term;
         term(at, seen->term, 0);
     } else if (const auto* process = std::get_if<ProcessChanged>(&event.kind)) {
-        const bool ended = !first && now.process != ProcessState::stopped;
-        now.process = process->state;
-        if (first) spans.back().process = process->state;
-        const bool down = process->state == ProcessState::stopped || process->state == ProcessState::paused;
-        trouble(at, event.node, true, down && !first);
-        if (process->state == ProcessState::stopped) {
-            leaderGone(at, event.node);
-            if (now.role != Role::learner) now.role = Role::follower;
-            cuts(at, event.node, {});
-            if (ended) tick(event, TickKind::crash);  // not one that was never seen running
-        } else if (process->state == ProcessState::running) {
-            tick(event, TickKind::start);
-        }
+        addProcess(event, process->state, first, now);
     } else if (std::holds_alternative<StreamEnded>(event.kind)) {
         now.known = false;
     } else if (const auto* faults = std::get_if<FaultsChanged>(&event.kind)) {

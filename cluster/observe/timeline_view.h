@@ -56,7 +56,8 @@ public:
     static constexpr std::size_t kTicksMax = 16'384;
     // Spans during which at least one link was cut.
     const std::vector<TermSpan>& faults() const { return m_faults; }
-    // Spans during which something was wrong: a link cut, lossy or held, a process stopped or paused.
+    // Spans during which something was wrong: a link cut, lossy or held, a process stopped, paused or no longer
+    // reachable.
     const std::vector<TermSpan>& troubles() const { return m_troubles; }
     const ClientLane& clients() const { return m_clients; }
     const Activity& activity() const { return m_activity; }
@@ -64,6 +65,10 @@ public:
     const Transfers& transfers() const { return m_transfers; }
 
 private:
+    // These three update `now`, the node's span from this event on.
+    void addFullState(const Event& event, const FullState& full, RoleSpan& now);
+    void addRole(const Event& event, const RoleChanged& change, RoleSpan& now);
+    void addProcess(const Event& event, ProcessState process, bool first, RoleSpan& now);
     void action(TimeNs at, const ActionTaken& taken);
     void tick(const Event& event, TickKind kind);
     void term(TimeNs at, std::uint64_t term, NodeId leader);

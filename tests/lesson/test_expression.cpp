@@ -4,6 +4,7 @@
 // These tests cover expressions and the facts that they use.
 #include "cluster/lesson/expression.h"
 #include "cluster/lesson/facts.h"
+#include "cluster/lesson/needed_facets.h"
 #include "cluster/lesson/placeholders.h"
 #include "cluster/observe/history.h"
 #include "cluster/telemetry/app_watch.h"
@@ -123,6 +124,34 @@ private slots:
         QVERIFY(calm->holds(state, {}));
         nodeOf(state, 3).log.appliedIndex = 2;
         QVERIFY(!calm->holds(state, {}));
+    }
+
+    void anUnknownValueSatisfiesNoComparison() {
+        observe::ClusterState state = modelCluster();
+        nodeOf(state, 2).evidence = observe::Evidence::none().set(observe::Facet::role, observe::Source::polled);
+        nodeOf(state, 2).log = {};
+        const auto holds = [&state](const char* text) { return Expression::parse(text)->holds(state, {}); };
+        for (const char* text : {"last(n2) == 0", "last(n2) != 3", "not last(n2) > 0", "last(n2) + 1 < 2", "not calm",
+                                 "logs_with('put x = 1') == 2", "term == 2 and last(n2) == 0", "waiting == 0"})
+            QVERIFY2(!holds(text), text);
+        for (const char* text : {"last(n2) == 0 or term(n2) == 2", "not (last(n2) == 0 and term == 1)", "last(n1) == 3",
+                                 "roles('follower') == 2"})
+            QVERIFY2(holds(text), text);
+        QCOMPARE(fillIn("{last(n2)} {last(n1)}", state, {}), std::string("? 3"));
+        QCOMPARE(Expression::parse("last(n2) > 0")->answers(state, {}), std::string("last('n2') = unknown"));
+
+        nodeOf(state, 2).evidence = observe::Evidence::none();
+        QVERIFY(!holds("roles('leader') == 1"));
+        nodeOf(state, 2).process = observe::ProcessState::stopped;  // it was never started
+        QVERIFY(holds("logs_with('put x = 1') == 2 and calm"));
+    }
+
+    void conditionsAndTextsListTheirFacets() {
+        using observe::Facet;
+        QVERIFY(facetsNeededBy(*Expression::parse("running == 3")).empty());
+        QVERIFY(facetsNeededBy(*Expression::parse("durable(leader) > last(n1)")) ==
+                std::vector({Facet::role, Facet::log, Facet::durableIndex}));
+        QVERIFY(facetsNeededBy("{leases(n1)} in term {term}") == std::vector({Facet::role, Facet::internals}));
     }
 
     void textsAreFilledIn() {

@@ -20,8 +20,14 @@ struct StorageSentence {
     using MaybeText = std::optional<base::Text>;
     using Text = base::Text;
     const std::string name;
+    const Source source;
 
     MaybeText operator()(const KeyChanged& change) const {
+        if (change.index == 0 && source != Source::reported)  // a watch does not say which entry it was
+            return Text{change.deleted
+                            ? RAFTARIUM_TEXT("Why", "A watch on {0} shows that {1} was deleted at revision {2}")
+                            : RAFTARIUM_TEXT("Why", "A watch on {0} shows that {1} was written at revision {2}"),
+                        {name, keyInSentence(change.key), change.main}};
         if (change.deleted)
             return Text{RAFTARIUM_TEXT(
                             "Why", "{0} applies entry {1}, which deletes {2} and leaves a tombstone at revision {3}"),
@@ -68,6 +74,8 @@ struct StorageSentence {
         return explainWalRecord(entry == written.records.rend() ? written.records.back() : *entry, name);
     }
     MaybeText operator()(const WalSynced& sync) const {
+        if (source != Source::reported)  // the fsync itself cannot be observed
+            return Text{RAFTARIUM_TEXT("Why", "{0} has stored its log up to entry {1}"), {name, sync.index}};
         return Text{RAFTARIUM_TEXT("Why", "{0} calls fsync, which makes its WAL durable up to entry {1}"),
                     {name, sync.index}};
     }
@@ -78,7 +86,7 @@ struct StorageSentence {
             {name, saved.consistentIndex}};
     }
     MaybeText operator()(const Compacted& compacted) const {
-        if (compacted.finished)
+        if (compacted.finished && source == Source::reported)  // otherwise the number of rows is unknown
             return Text{
                 RAFTARIUM_TEXT(
                     "Why",
@@ -145,7 +153,7 @@ struct StorageSentence {
 }  // namespace
 
 std::optional<base::Text> explainStorageEvent(const Event& event, const ClusterState& before) {
-    return std::visit(StorageSentence{before.nameOf(event.node)}, event.kind);
+    return std::visit(StorageSentence{before.nameOf(event.node), event.source}, event.kind);
 }
 
 base::Text explainWalRecord(const WalRecord& record, const std::string& nodeName) {

@@ -3,6 +3,7 @@
 
 #include "cluster/observe/causes/why.h"
 
+#include "cluster/observe/causes/evidence_end.h"
 #include "cluster/observe/causes/put_trail.h"
 #include "cluster/observe/causes/why_chain.h"
 
@@ -24,7 +25,18 @@ public:
         Why why = position ? whyEvent(m_history, *position, m_state.configuration.voters) : Why{};
         why.incomplete = why.incomplete || !position;
         const std::string name = m_state.nameOf(id);
-        if (node->process == ProcessState::running && node->role == Role::follower && node->leader != 0)
+        const bool isSeen = node->has(Facet::role) && node->process != ProcessState::unreachable;
+        if (!position && node->evidence.sourceOf(Facet::role) == Source::polled)
+            why.steps.push_back(onlyPolledStep(m_state, id, m_at));
+        if (!isSeen && m_state.leader == id)
+            why.answer = {
+                RAFTARIUM_TEXT("Why",
+                               "{0} cannot be observed from here, but it was last reported as the leader of term {1}"),
+                {name, m_state.term}};
+        else if (!isSeen && node->process == ProcessState::running)
+            why.answer = {RAFTARIUM_TEXT("Why", "{0}’s role is unknown because nothing about it has been observed"),
+                          {name}};
+        else if (node->process == ProcessState::running && node->role == Role::follower && node->leader != 0)
             why.answer = {RAFTARIUM_TEXT("Why", "{0} follows {1}, the leader of term {2}"),
                           {name, m_state.nameOf(node->leader), node->term}};
         else if (!position)
@@ -47,7 +59,11 @@ public:
         why.subject = key;
         const Event& last = graph.event(ends.back());
         const auto* sent = std::get_if<MessageSent>(&last.kind);
-        if (sent)
+        const NodeState* const receiver = sent ? m_state.node(sent->message.to) : nullptr;
+        if (receiver && receiver->process != ProcessState::stopped && !receiver->has(Facet::messages))
+            why.answer = {RAFTARIUM_TEXT("Why", "{1} sent this message, but its arrival at {0} cannot be observed"),
+                          {m_state.nameOf(receiver->id), m_state.nameOf(sent->message.from)}};
+        else if (sent)
             why.answer = {RAFTARIUM_TEXT("Why", "{0} has not reported receiving this message from {1}"),
                           {m_state.nameOf(sent->message.to), m_state.nameOf(sent->message.from)}};
         return why;

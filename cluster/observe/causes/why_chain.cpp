@@ -3,6 +3,7 @@
 
 #include "cluster/observe/causes/why_chain.h"
 
+#include "cluster/observe/causes/evidence_end.h"
 #include "cluster/observe/causes/storage_text.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/feed/feed_parts.h"
@@ -36,6 +37,7 @@ public:
             std::visit(*this, m_event->kind);
         }
         closeGroups();
+        addEvidenceEnd();
         for (const Place cause : causes) why.incomplete = why.incomplete || !m_graph.complete(cause);
         why.steps = std::move(m_steps);
         return why;
@@ -122,6 +124,16 @@ private:
     }
     void add() {
         if (auto line = describe(*m_event, before(m_place))) add(std::move(line->text), byHand(m_graph, m_place));
+    }
+    // Looks at the events that have a step, from the oldest on, and then at the event that was asked about.
+    void addEvidenceEnd() {
+        std::vector<Place> places(m_told.rbegin(), m_told.rend());
+        places.push_back(m_start);
+        for (const Place place : places) {
+            const Event& event = m_graph.event(place);
+            if (event.source == Source::reported && !std::holds_alternative<ProcessChanged>(event.kind)) continue;
+            if (auto step = evidenceEndAt(event, before(place))) return m_steps.push_back(std::move(*step));
+        }
     }
     void addStorageStep() {
         if (auto sentence = explainStorageEvent(*m_event, before(m_place))) add(std::move(*sentence));

@@ -19,6 +19,12 @@ bool isStored(const NodeState* node, const EntryRef& entry) {
     return !own || entry.term == 0 || own->term == entry.term;
 }
 
+// A node that is down cannot acknowledge an entry, whatever its log holds.
+bool isLogUnknown(const NodeState* node) {
+    return node && !node->has(Facet::durableIndex) && node->process != ProcessState::stopped &&
+           node->process != ProcessState::starting;
+}
+
 class Missing {
 public:
     Missing(const History& history, const EntryRef& entry, TimeNs at)
@@ -27,8 +33,11 @@ public:
     Why explain() {
         const std::vector<NodeId>& voters = m_state.configuration.voters;
         const std::size_t needed = voters.size() / 2 + 1;
-        std::vector<NodeId> stored, lacking;
-        for (const NodeId id : voters) (isStored(m_state.node(id), m_entry) ? stored : lacking).push_back(id);
+        std::vector<NodeId> stored, lacking, unknown;
+        for (const NodeId id : voters) {
+            const NodeState* const node = m_state.node(id);
+            (isLogUnknown(node) ? unknown : isStored(node, m_entry) ? stored : lacking).push_back(id);
+        }
         Why why;
         why.subject = m_entry;
         if (const std::uint64_t term = replacedInTerm(m_state, m_entry); term != 0) {
@@ -38,7 +47,13 @@ public:
                           {m_entry.index, m_entry.term, term}};
             return why;
         }
-        if (m_state.leader == 0) {
+        if (!unknown.empty()) {
+            why.answer = {
+                RAFTARIUM_TEXT("Why",
+                               "Entry {0} is not known to be committed, and it is unknown whether it is stored on {1}"),
+                {m_entry.index, namesOf(m_state, unknown)}};
+            why.incomplete = true;
+        } else if (m_state.leader == 0) {
             why.answer = {
                 RAFTARIUM_TEXT(
                     "Why",

@@ -14,7 +14,11 @@ void Checker::beginAt(const ClusterState& now) {
     const std::uint64_t clusterId = m_clusterId;
     beginAnew();
     for (const auto& [id, node] : now.nodes) {
-        if (!node.known || node.left) continue;
+        if (node.left) continue;
+        if (!node.known) {  // it counts as a node that the checks do not cover
+            add({now.nowNs, id, 0, ProcessChanged{node.process, node.name, 0, 0, {}}});
+            continue;
+        }
         FullState whole = fullStateOf(node);
         whole.clusterId = clusterId;
         add({now.nowNs, id, 0, Shared<FullState>(std::move(whole))});

@@ -21,6 +21,7 @@ struct Checker::Visitor {
 
     MaybeViolation operator()(const Shared<FullState>& boxed) const {
         const FullState& full = *boxed;
+        member.evidence = full.evidence;
         member.told = true;
         member.awaitsState = false;
         member.running = true;
@@ -29,6 +30,8 @@ struct Checker::Visitor {
         member.term = full.term;
         member.leads = full.role == Role::leader;
         member.leadsBy = by();
+        member.commitAsLeader.reset();
+        if (member.leads && member.evidence.has(Facet::commitIndex)) member.commitAsLeader = full.commitIndex;
         member.durable = full.durableIndex;
         member.commit = full.commitIndex;
         member.commitBy = by();
@@ -49,6 +52,7 @@ struct Checker::Visitor {
         member.leads = change.role == Role::leader;
         if (!member.leads || led) return std::nullopt;
         member.leadsBy = by();
+        member.commitAsLeader.reset();
         member.match.clear();
         member.counted.reset();
         return leads();
@@ -60,6 +64,7 @@ struct Checker::Visitor {
         return std::nullopt;
     }
     MaybeViolation operator()(const VoteCast& vote) const {
+        if (!member.evidence.has(Facet::log)) return std::nullopt;
         return ElectionChecks::logIsNewEnough(event, vote, nameOf);
     }
     MaybeViolation operator()(const MessageSent& sent) const {
@@ -74,7 +79,7 @@ struct Checker::Visitor {
                               message.kind == MessageKind::snapshot || message.kind == MessageKind::timeoutNow;
         if (!asLeader || message.term == member.messageTerm || message.from != member.id) return std::nullopt;
         member.messageTerm = message.term;
-        return c.m_elections.leads(member, message.term, by(), true, nameOf);
+        return c.m_elections.leads(member, message.term, by(), ElectionChecks::Proof::message, nameOf);
     }
 
     MaybeViolation operator()(const LogAppended& appended) const {
@@ -83,7 +88,8 @@ struct Checker::Visitor {
         if (member.snapshotComing != 0 && appended.firstIndex == member.snapshotComing + 1)
             member.log.clear(member.snapshotComing);
         if (auto violation = c.m_logs.appended(member, event, appended, nameOf)) return violation;
-        return c.m_commits.compare(member, nameOf);
+        if (auto violation = c.m_commits.compare(member, nameOf)) return violation;
+        return member.leads && member.isInferred() ? c.m_commits.leads(member, member.leadsBy, nameOf) : std::nullopt;
     }
     MaybeViolation operator()(const LogTruncated& cut) const {
         return member.told ? c.m_logs.truncated(member, event, cut, nameOf) : std::nullopt;
@@ -93,10 +99,16 @@ struct Checker::Visitor {
         return std::nullopt;
     }
     MaybeViolation operator()(const CommitAdvanced& commit) const {
+        if (member.leads && !member.commitAsLeader) member.commitAsLeader = commit.index;
         return member.awaitsState ? std::nullopt : c.m_commits.advanced(member, event, commit, nameOf);
     }
     MaybeViolation operator()(const Applied& applied) const {
-        return member.awaitsState ? std::nullopt : c.m_stores.applied(member, event, applied, nameOf);
+        if (member.awaitsState) return std::nullopt;
+        if (auto violation = c.m_stores.applied(member, event, applied, nameOf)) return violation;
+        const bool confirmsTerm = event.source == Source::polled && member.leads && member.commitAsLeader &&
+                                  applied.lastIndex > *member.commitAsLeader;
+        if (!confirmsTerm) return std::nullopt;
+        return c.m_elections.leads(member, member.term, by(), ElectionChecks::Proof::role, nameOf);
     }
     MaybeViolation operator()(const SnapshotProgress& snapshot) const {
         if (snapshot.phase == SnapshotPhase::receiving) member.snapshotComing = snapshot.index;
@@ -126,7 +138,7 @@ struct Checker::Visitor {
         return std::nullopt;
     }
     MaybeViolation operator()(const KeyChanged& change) const {
-        c.m_calls.changed(event, change);
+        if (event.source == Source::reported) c.m_calls.changed(event, change);
         return c.m_stores.changed(event, change, nameOf);
     }
     MaybeViolation operator()(const ClientRequest& request) const { return c.m_calls.asked(event, request, nameOf); }
@@ -146,6 +158,7 @@ struct Checker::Visitor {
     }
     MaybeViolation operator()(const ProcessChanged& change) const {
         member.running = change.state == ProcessState::running || change.state == ProcessState::paused;
+        if (change.state == ProcessState::unreachable) member.commitAsLeader.reset();
         if (!change.name.empty()) c.m_names[member.id] = change.name;
         return std::nullopt;
     }
@@ -155,7 +168,9 @@ struct Checker::Visitor {
     }
 
     MaybeViolation leads() const {
-        if (auto violation = c.m_elections.leads(member, member.term, by(), false, nameOf)) return violation;
+        const bool isPolled = event.source == Source::polled || member.evidence.sourceOf(Facet::role) == Source::polled;
+        const auto proof = isPolled ? ElectionChecks::Proof::unconfirmedPoll : ElectionChecks::Proof::role;
+        if (auto violation = c.m_elections.leads(member, member.term, by(), proof, nameOf)) return violation;
         return c.m_commits.leads(member, by(), nameOf);
     }
     void takeConfiguration(const Configuration& configuration) const {
@@ -175,13 +190,16 @@ void Checker::add(const Event& event) {
         const auto known = m_members.find(event.node);
         // Entries that were on disk are gone: somebody deleted the data, and the cluster begins anew.
         const bool wiped = known != m_members.end() && known->second.incarnation != full.incarnation &&
-                           full.lastIndex < known->second.durable;
-        if (wiped || (m_clusterId != 0 && full.clusterId != m_clusterId)) beginAnew();
-        m_clusterId = full.clusterId;
+                           full.evidence.has(Facet::log) && full.lastIndex < known->second.durable;
+        if (wiped || (m_clusterId != 0 && full.clusterId != 0 && full.clusterId != m_clusterId)) beginAnew();
+        if (full.clusterId != 0) m_clusterId = full.clusterId;
         if (!full.name.empty()) m_names[event.node] = full.name;
     }
     CheckedMember& member = m_members[event.node];
     member.id = event.node;
+    // Only a Raftarium node has numbered events of its own without a full state that lists its facets.
+    if (member.evidence.isEmpty() && member.incarnation == 0 && event.sequence != 0 && event.source == Source::reported)
+        member.evidence = Evidence();
     const bool inState = event.sequence != 0 && event.sequence <= member.fullSequence &&
                          !std::holds_alternative<Shared<FullState>>(event.kind);
     if (inState) return;

@@ -4,6 +4,9 @@
 // Checks Raft's safety properties (paper, figure 3) and the linearizability of clients' calls on a running cluster, or
 // on a recording, from telemetry alone. The first broken property ends the checks: what comes behind it may only follow
 // from it. Memory is bounded, whatever the length of the run.
+//
+// The facets of an inferred node come from sources that lag each other. For such a node, a violation is reported only
+// if it holds in any order in which the sources can be seen.
 #pragma once
 
 #include "cluster/observe/checks/call_checks.h"
@@ -23,6 +26,7 @@ enum class LightState : std::uint8_t {
     unknown,  // nothing was there to check yet, or telemetry is missing
     kept,
     broken,
+    notChecked,  // the nodes lack the facets that the check needs
 };
 struct Light {
     LightState state = LightState::unknown;
@@ -45,6 +49,7 @@ private:
     void silent(CheckedMember& member, TimeNs at, std::uint64_t lost);
     void beginAnew();
     std::string nameOf(NodeId id) const;
+    std::optional<base::Text> whyNotChecked(Property property) const;
     std::optional<base::Text> whyUnknown(Property property) const;
     base::Text whatWasChecked(Property property) const;
 

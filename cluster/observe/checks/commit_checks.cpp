@@ -50,12 +50,15 @@ MaybeViolation CommitChecks::advanced(CheckedMember& member, const Event& event,
                                       const NameOf& nameOf) {
     const EventRef by = refOf(event);
     const std::uint64_t known = m_committed.termAt(commit.index);
-    if (known != 0 && commit.term != 0 && known != commit.term) {
+    const bool isTermCertain = !member.isInferred() || (event.source != Source::polled && commit.term == member.term);
+    if (known != 0 && commit.term != 0 && known != commit.term && isTermCertain) {
         return violationOf(Property::stateMachineSafety, oneEntryRule(),
                            committedFact(commit.index, known, reporterOf(commit.index, by), nameOf),
                            committedFact(commit.index, commit.term, by, nameOf));
     }
-    if (member.leads && commit.term != 0 && commit.term < member.term) {
+    // An inferred leader's commit may be one that it learned as a follower, and its acknowledgments may be seen later.
+    const bool counts = member.leads && !member.isInferred();
+    if (counts && commit.term != 0 && commit.term < member.term) {
         const std::string name = nameOf(member.id);
         return violationOf(
             Property::leaderCompleteness,
@@ -70,13 +73,15 @@ MaybeViolation CommitChecks::advanced(CheckedMember& member, const Event& event,
     }
     member.commit = std::max(member.commit, commit.index);
     member.commitBy = by;
-    if (member.leads && !member.counted) member.counted = CheckedMember::Counted{commit.index, by};
+    if (counts && !member.counted) member.counted = CheckedMember::Counted{commit.index, by};
     return compare(member, nameOf);
 }
 
 MaybeViolation CommitChecks::compare(CheckedMember& member, const NameOf& nameOf) {
     const std::uint64_t upTo = std::min(member.commit, member.log.last());
     if (member.log.empty() || upTo <= member.compared) return std::nullopt;
+    // An inferred log can lag and still show entries that were replaced. Up to an entry of the current term, it cannot.
+    if (member.isInferred() && (member.term == 0 || member.log.termAt(upTo) != member.term)) return std::nullopt;
     const std::uint64_t from = std::max(member.compared + 1, member.log.first());
     if (const std::uint64_t index = firstDifference(m_committed, member.log, from, upTo)) {
         return violationOf(Property::stateMachineSafety, oneEntryRule(),
@@ -126,6 +131,9 @@ MaybeViolation CommitChecks::leaderHas(const Leader& leader, std::uint64_t term,
 
 MaybeViolation CommitChecks::leads(const CheckedMember& member, const EventRef& by, const NameOf& nameOf) {
     if (!member.told) return std::nullopt;
+    // An inferred log is complete only once it shows the leader's first entry.
+    if (member.isInferred() && (member.log.lastTerm() != member.term || m_leaders.contains(member.term)))
+        return std::nullopt;
     const Leader& leader = m_leaders.insert_or_assign(member.term, Leader{by, member.log}).first->second;
     ++m_leadersChecked;
     std::uint64_t upTo = 0;

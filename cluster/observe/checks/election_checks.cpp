@@ -22,20 +22,22 @@ Fact voteFact(const EventRef& by, const std::string& voter, const std::string& c
 
 }  // namespace
 
-MaybeViolation ElectionChecks::leads(const CheckedMember& member, std::uint64_t term, const EventRef& by,
-                                     bool bySending, const NameOf& nameOf) {
+MaybeViolation ElectionChecks::leads(const CheckedMember& member, std::uint64_t term, const EventRef& by, Proof proof,
+                                     const NameOf& nameOf) {
     if (term == 0) return std::nullopt;
-    const auto [known, first] = m_leaders.try_emplace(term, Leader{member.id, by, bySending});
+    const auto [known, first] = m_leaders.try_emplace(term, Leader{member.id, by, proof});
     if (first) {
         ++m_leaderCount;
         if (m_leaders.size() > kTermsMax) m_leaders.erase(m_leaders.begin());
         return std::nullopt;
     }
-    const Leader& other = known->second;
+    Leader& other = known->second;
+    if (proof == Proof::unconfirmedPoll) return std::nullopt;
+    if (other.proof == Proof::unconfirmedPoll) other = {member.id, by, proof};
     if (other.node == member.id) return std::nullopt;
     return violationOf(Property::electionSafety, {RAFTARIUM_TEXT("Checks", "A term has at most one leader."), {}},
-                       leaderFact(other.by, nameOf(other.node), term, other.bySending),
-                       leaderFact(by, nameOf(member.id), term, bySending));
+                       leaderFact(other.by, nameOf(other.node), term, other.proof == Proof::message),
+                       leaderFact(by, nameOf(member.id), term, proof == Proof::message));
 }
 
 MaybeViolation ElectionChecks::votes(NodeId voter, NodeId candidate, std::uint64_t term, const EventRef& by,

@@ -15,8 +15,14 @@ namespace raftarium::observe {
 
 class ElectionChecks {
 public:
-    // `member` leads in `term`: it says so itself, or sends what only a leader sends.
-    MaybeViolation leads(const CheckedMember& member, std::uint64_t term, const EventRef& by, bool bySending,
+    enum class Proof : std::uint8_t {
+        role,
+        message,  // that only a leader sends
+        // etcd's Status has the term of the last applied entry, so a new leader briefly claims its predecessor's term.
+        // Such a claim is counted, but it contradicts nothing.
+        unconfirmedPoll,
+    };
+    MaybeViolation leads(const CheckedMember& member, std::uint64_t term, const EventRef& by, Proof proof,
                          const NameOf& nameOf);
     MaybeViolation votes(NodeId voter, NodeId candidate, std::uint64_t term, const EventRef& by, const NameOf& nameOf);
     static MaybeViolation logIsNewEnough(const Event& event, const VoteCast& vote, const NameOf& nameOf);
@@ -29,7 +35,7 @@ private:
     struct Leader {
         NodeId node = 0;
         EventRef by;
-        bool bySending = false;
+        Proof proof = Proof::role;
     };
     struct Vote {
         NodeId candidate = 0;

@@ -51,6 +51,15 @@ Fact beginFact(const EventRef& by, const std::string& name, const TermRun& run, 
              {name, run.first, run.term, termBefore}}};
 }
 
+MaybeViolation leaderRemoved(const CheckedMember& member, const CheckedMember::Cut& cut, const NameOf& nameOf) {
+    const std::string name = nameOf(member.id);
+    return violationOf(
+        Property::leaderAppendOnly,
+        {RAFTARIUM_TEXT("Checks", "A leader only appends to its log. It never removes or replaces an entry."), {}},
+        {member.leadsBy, {RAFTARIUM_TEXT("Checks", "{0} is the leader in term {1}."), {name, member.term}}},
+        {cut.by, {RAFTARIUM_TEXT("Checks", "{0} removes entries {1} to {2} from its log."), {name, cut.from, cut.to}}});
+}
+
 }  // namespace
 
 MaybeViolation LogChecks::compareRun(const CheckedMember& member, std::size_t place, const EventRef& by,
@@ -118,6 +127,11 @@ MaybeViolation LogChecks::replaced(CheckedMember& member, const EventRef& by, co
     if (!member.cut) return std::nullopt;
     const CheckedMember::Cut cut = *member.cut;
     member.cut.reset();
+    if (member.isInferred()) {
+        const bool stillLeads = member.leads && member.term == cut.leaderTerm;
+        if (!stillLeads || member.log.termAt(cut.from) != member.term) return std::nullopt;
+        return leaderRemoved(member, cut, nameOf);
+    }
     if (cut.term == 0 || member.log.termAt(cut.from) != cut.term) return std::nullopt;
     const std::string name = nameOf(member.id);
     return violationOf(
@@ -150,19 +164,13 @@ MaybeViolation LogChecks::appended(CheckedMember& member, const Event& event, co
 MaybeViolation LogChecks::truncated(CheckedMember& member, const Event& event, const LogTruncated& cut,
                                     const NameOf& nameOf) {
     const EventRef by = refOf(event);
-    if (member.leads) {
-        const std::string name = nameOf(member.id);
-        return violationOf(
-            Property::leaderAppendOnly,
-            {RAFTARIUM_TEXT("Checks", "A leader only appends to its log. It never removes or replaces an entry."), {}},
-            {member.leadsBy, {RAFTARIUM_TEXT("Checks", "{0} is the leader in term {1}."), {name, member.term}}},
-            {by,
-             {RAFTARIUM_TEXT("Checks", "{0} removes entries {1} to {2} from its log."),
-              {name, cut.fromIndex, cut.toIndex}}});
-    }
+    // An inferred node may have stepped down unseen. The entries that it appends next decide that.
+    if (member.leads && !member.isInferred()) return leaderRemoved(member, {cut.fromIndex, 0, by, cut.toIndex}, nameOf);
+    const bool seemsToLead = member.leads && member.log.lastTerm() == member.term;
     // Two cuts before the next entries come: what stood there in between is not told.
     const bool again = member.cut.has_value();
-    member.cut = CheckedMember::Cut{cut.fromIndex, again ? 0 : cut.fromTerm, by};
+    member.cut =
+        CheckedMember::Cut{cut.fromIndex, again ? 0 : cut.fromTerm, by, cut.toIndex, seemsToLead ? member.term : 0};
     member.log.cutFrom(cut.fromIndex);
     member.durable = std::min(member.durable, member.log.last());
     return std::nullopt;

@@ -25,13 +25,16 @@ struct CheckedMember {
     bool told = false;
     bool awaitsState = false;  // its stream broke: the next one begins with a full state
     Evidence evidence = Evidence::none();
+    bool isInferred() const { return !evidence.isAllReported(); }
     bool running = true;
     TimeNs silentNs = 0;  // since when it is not told
     std::uint64_t lost = 0;
 
     std::uint64_t term = 0;
     bool leads = false;
-    EventRef leadsBy;               // the event that says so
+    EventRef leadsBy;  // the event that says so
+    // A polled leader's commit index. Its term is certain once it has applied a later entry (election_checks.h).
+    std::optional<std::uint64_t> commitAsLeader;
     std::uint64_t messageTerm = 0;  // the last term in which it was seen to send as a leader
 
     TermRuns log;
@@ -45,6 +48,8 @@ struct CheckedMember {
     struct Cut {
         std::uint64_t from = 0, term = 0;
         EventRef by;
+        std::uint64_t to = 0;
+        std::uint64_t leaderTerm = 0;  // if it seemed to be the leader, and had entries of its own term
     };
     std::optional<Cut> cut;
 

@@ -15,12 +15,11 @@ base::Text sameStoreRule() {
     return {RAFTARIUM_TEXT("Checks", "Nodes that have applied the same entries have identical stores."), {}};
 }
 
-std::uint64_t changeContent(const KeyChanged& change) {
-    const std::hash<std::string_view> hash;
-    std::uint64_t mixed = hash(change.key.view());
-    for (const std::uint64_t value :
-         {std::uint64_t{hash(change.value.view())}, std::uint64_t{change.valueSize}, std::uint64_t{change.deleted},
-          change.index, static_cast<std::uint64_t>(change.version)})
+// Hashes the first `bytes` of the value, and everything else but the key.
+std::uint64_t changeContent(const KeyChanged& change, std::size_t bytes, std::uint64_t index) {
+    std::uint64_t mixed = std::hash<std::string_view>()(change.value.view().substr(0, bytes));
+    for (const std::uint64_t value : {std::uint64_t{change.valueSize}, std::uint64_t{change.deleted}, index,
+                                      static_cast<std::uint64_t>(change.version)})
         mixed = (mixed ^ value) * 0x9E3779B97F4A7C15ULL;
     return mixed | 1;
 }
@@ -60,8 +59,14 @@ MaybeViolation StoreChecks::revisionFits(std::uint64_t index, const Revision& mi
 
 MaybeViolation StoreChecks::applied(CheckedMember& member, const Event& event, const Applied& applied,
                                     const NameOf& nameOf) {
+    if (!member.evidence.has(Facet::log)) {
+        // Status reads the applied index and the revision at different moments. Only the log can pair them.
+        if (applied.firstIndex != 0 && applied.firstIndex <= applied.lastIndex)
+            m_entries += applied.lastIndex + 1 - applied.firstIndex;
+        return std::nullopt;
+    }
     const EventRef by = refOf(event);
-    if (member.told && member.commit != 0 && applied.lastIndex > member.commit) {
+    if (member.told && !member.isInferred() && member.commit != 0 && applied.lastIndex > member.commit) {
         const std::string name = nameOf(member.id);
         return violationOf(
             Property::stateMachineSafety, {RAFTARIUM_TEXT("Checks", "A node applies only committed entries."), {}},
@@ -78,12 +83,25 @@ MaybeViolation StoreChecks::applied(CheckedMember& member, const Event& event, c
     return revisionFits(applied.lastIndex, {applied.revision, by}, nameOf);
 }
 
+bool StoreChecks::agree(const Change& a, const Change& b) {
+    // A watch on a prefix does not see all changes of a transaction, so it numbers them differently than a node does.
+    if (a.key != b.key) return (a.exactContent == 0) != (b.exactContent == 0);
+    return a.exactContent == 0 || b.exactContent == 0 ? a.content == b.content : a.exactContent == b.exactContent;
+}
+
 MaybeViolation StoreChecks::changed(const Event& event, const KeyChanged& change, const NameOf& nameOf) {
     if (change.main == 0) return std::nullopt;
     if (m_changes.empty()) m_changes.resize(kChanges);
     Change& known = m_changes[static_cast<std::size_t>(change.main + change.sub * 8191) & (kChanges - 1)];
-    const Change mine{change.main, change.sub, changeContent(change), refOf(event)};
-    if (known.main != mine.main || known.sub != mine.sub || known.content == mine.content) {
+    constexpr std::size_t kBytesInEveryPreview = 16;
+    const Change mine{
+        change.main,
+        change.sub,
+        std::hash<std::string_view>()(change.key.view()),
+        changeContent(change, kBytesInEveryPreview, 0),
+        event.source == Source::reported ? changeContent(change, std::string_view::npos, change.index) : 0,
+        refOf(event)};
+    if (known.main != mine.main || known.sub != mine.sub || agree(known, mine)) {
         known = mine;
         return std::nullopt;
     }

@@ -30,9 +30,11 @@ private:
     };
     struct Change {
         std::int64_t main = 0, sub = 0;
-        std::uint64_t content = 0;
+        std::uint64_t key = 0, content = 0;  // hashes
+        std::uint64_t exactContent = 0;      // with the log index and the whole preview; 0 if a watch delivered it
         EventRef by;
     };
+    static bool agree(const Change& a, const Change& b);
     MaybeViolation revisionFits(std::uint64_t index, const Revision& mine, const NameOf& nameOf);
 
     std::map<std::uint64_t, Revision> m_revisions;  // by index of the entry applied last

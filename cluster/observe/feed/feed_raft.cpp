@@ -22,7 +22,33 @@ bool isOwn(const LogEntry& entry) {
            isMemberChange(kind);
 }
 
+// An election timer cannot be observed, so only the node itself can say that it expired.
+bool isCauseUnseen(const Event& event, const RoleChanged& change) {
+    return event.source != Source::reported &&
+           (change.cause == RoleCause::unknown || change.cause == RoleCause::electionTimeout);
+}
+
+MaybeLine becameFollowerUnseen(const Event& event, const ClusterState& before, const RoleChanged& change) {
+    const std::string self = before.nameOf(event.node), term = text(change.term);
+    const NodeState* const was = before.node(event.node);
+    if (was && was->role == Role::leader) return feedLine(event, Say::noLongerLeader, {self}, 1);
+    const bool isUnchanged = was && was->role == change.role && was->leader == change.leader;
+    if (change.leader == 0) {
+        if (isUnchanged) return std::nullopt;
+        FeedLine line = feedLine(event, Say::hasNoLeader, {self, term});
+        line.quiet = event.source != Source::polled;  // polling shows no other sign of an election
+        return line;
+    }
+    if (isUnchanged && was->term == change.term) return std::nullopt;
+    const NodeState* const leader = before.node(change.leader);
+    const bool isNews = before.leader != change.leader || before.term < change.term;
+    if (isNews && (leader == nullptr || !leader->known))  // the leader will have no line of its own
+        return feedLine(event, Say::namesLeader, {self, before.nameOf(change.leader), term}, 1);
+    return feedLine(event, Say::follows, {self, before.nameOf(change.leader), term});
+}
+
 MaybeLine becameFollower(const Event& event, const ClusterState& before, const RoleChanged& change) {
+    if (isCauseUnseen(event, change)) return becameFollowerUnseen(event, before, change);
     const std::string self = before.nameOf(event.node), term = text(change.term);
     const NodeState* was = before.node(event.node);
     const Role role = was ? was->role : Role::follower;
@@ -46,6 +72,7 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const RoleChan
         case Role::preCandidate:
             return feedLine(event, Say::preElectionStarted, {self, text(change.term + 1)});
         case Role::candidate:
+            if (isCauseUnseen(event, change)) return feedLine(event, Say::electionSeen, {self, term}, 1);
             if (was && was->deadline.timeoutNs > 0 &&
                 (change.cause == RoleCause::unknown || change.cause == RoleCause::electionTimeout))
                 return feedLine(event, Say::electionStarted, {self, term, milliseconds(was->deadline.timeoutNs)}, 1);
@@ -80,6 +107,8 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const VoteCast
     switch (vote.result) {
         case VoteResult::granted:
             if (vote.preVote) return feedLine(event, Say::votedPre, {self, candidate, term});
+            if (const NodeState* voter = before.node(event.node); voter && !voter->has(Facet::log))
+                return feedLine(event, Say::votedSeen, {self, candidate, term});
             return feedLine(event, Say::voted, {self, candidate, term, theirTerm, theirIndex, ownTerm, ownIndex});
         case VoteResult::alreadyVoted:
             return feedLine(event, Say::refusedVoted, {self, candidate, term, before.nameOf(vote.votedFor)});
@@ -127,6 +156,8 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const WalSynce
 MaybeLine sayPart(const Event& event, const ClusterState& before, const CommitAdvanced& commit) {
     const NodeState* node = before.node(event.node);
     if (!node || node->role != Role::leader || commit.index <= node->log.commitIndex) return std::nullopt;
+    if (!node->has(Facet::log) && event.source == Source::polled)
+        return feedLine(event, Say::commitPolled, {before.nameOf(event.node), text(commit.index)});
     const LogEntry* entry = node->log.find(commit.index);
     // A new leader's first entry, the cluster's version, members; what comes of the latter has a line.
     if (commit.index == node->log.commitIndex + 1 && entry && isOwn(*entry))
@@ -202,6 +233,8 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const Snapshot
             if (snapshot.bytesTotal != 0) return std::nullopt;  // how far it has come
             return feedLine(event, Say::snapshotSending, {self, before.nameOf(snapshot.peer), text(snapshot.index)}, 1);
         case SnapshotPhase::failed:
+            if (snapshot.bytesTotal == 0 && event.source != Source::reported)
+                return feedLine(event, Say::snapshotFailedSeen, {self, before.nameOf(snapshot.peer)}, 2);
             return feedLine(event, Say::snapshotFailed,
                             {self, before.nameOf(snapshot.peer), text(snapshot.bytesDone), text(snapshot.bytesTotal)},
                             2);

@@ -78,15 +78,23 @@ base::Text unsyncedReason(WatcherCause cause) {
 
 MaybeLine sayPart(const Event& event, const ClusterState& before, const FullState& full) {
     const NodeState* was = before.node(event.node);
+    const std::string self = full.name.empty() ? before.nameOf(event.node) : full.name;
+    if (was && was->process == ProcessState::unreachable && !full.evidence.isEmpty())
+        return feedLine(event, Say::respondsAgain, {self}, 1);
+    if (!full.evidence.has(Facet::role)) return std::nullopt;
+    if (!full.evidence.has(Facet::log)) {
+        if (was && was->has(Facet::role) && was->term == full.term && was->role == full.role) return std::nullopt;
+        return feedLine(event, full.role == Role::leader ? Say::isLeader : Say::isInTerm, {self, text(full.term)});
+    }
     const bool again = was && was->incarnation == full.incarnation && full.incarnation != 0;
     if (was && was->known && again) return std::nullopt;
-    return feedLine(event, again ? Say::heardAgain : Say::reports,
-                    {full.name.empty() ? before.nameOf(event.node) : full.name, text(full.term), text(full.lastIndex)});
+    return feedLine(event, again ? Say::heardAgain : Say::reports, {self, text(full.term), text(full.lastIndex)});
 }
 
 MaybeLine sayPart(const Event& event, const ClusterState& before, const StreamEnded&) {
     const NodeState* was = before.node(event.node);
     if (!was || !was->known || was->process == ProcessState::stopped) return std::nullopt;
+    if (was->evidence.sourceOf(Facet::role) == Source::polled) return std::nullopt;  // it never sent telemetry
     return feedLine(event, Say::silent, {before.nameOf(event.node)}, 2);
 }
 
@@ -98,12 +106,14 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const ProcessC
             return feedLine(event, Say::starts, {self}, 1);
         case ProcessState::running:
             if (was && was->process == ProcessState::paused) return feedLine(event, Say::resumed, {self}, 1);
+            if (was && was->process == ProcessState::unreachable) return feedLine(event, Say::respondsAgain, {self}, 1);
             if (was && was->process == ProcessState::stopped) return feedLine(event, Say::starts, {self}, 1);
             return std::nullopt;
         case ProcessState::paused:
             return feedLine(event, Say::paused, {self}, 2);
         case ProcessState::unreachable:
-            return feedLine(event, Say::silent, {self}, 2);
+            if (was && was->process == ProcessState::unreachable) return std::nullopt;
+            return feedLine(event, Say::unreachable, {self}, 2);
         case ProcessState::stopped: {
             // Members that were never started are told as stopped when a cluster is opened.
             const bool plain = process.signal == 0 && process.exitCode == 0 && process.text.empty();
@@ -225,6 +235,7 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const LeaseCha
 MaybeLine sayPart(const Event& event, const ClusterState& before, const Compacted& compacted) {
     if (!speaksForAll(event, before)) return std::nullopt;
     if (!compacted.finished) return feedLine(event, Say::compactionScheduled, {text(compacted.revision)}, 1);
+    if (event.source != Source::reported) return std::nullopt;  // the number of rows is unknown
     return feedLine(event, Say::compactionDone, {text(compacted.revision), text(compacted.rowsRemoved)});
 }
 

@@ -55,7 +55,8 @@ void FeedWriter::take(const Event& event, const ClusterState& before) {
     }
     if (std::holds_alternative<PaceChanged>(event.kind)) m_pacedNs = event.atNs;
     const auto* process = std::get_if<ProcessChanged>(&event.kind);
-    if (process && process->state == ProcessState::stopped) forgetSilence(event.node);
+    if (process && (process->state == ProcessState::stopped || process->state == ProcessState::unreachable))
+        forgetSilence(event.node);
     if (std::holds_alternative<Shared<FullState>>(event.kind) && forgetSilence(event.node)) return;
     auto line = describe(event, before);
     if (!line) return;

@@ -209,6 +209,17 @@ constexpr std::array kSentences = {
 
     Sentence{Say::actionTaken, RAFTARIUM_TEXT("Feed", "Manual action: {0}"), 1, Tone::quiet},
     Sentence{Say::actionFailed, RAFTARIUM_TEXT("Feed", "Manual action failed ({0}): {1}"), 2, Tone::aside},
+    Sentence{Say::electionSeen, RAFTARIUM_TEXT("Feed", "{0} starts an election for term {1}"), 2},
+    Sentence{Say::noLongerLeader, RAFTARIUM_TEXT("Feed", "{0} is no longer the leader"), 1},
+    Sentence{Say::hasNoLeader, RAFTARIUM_TEXT("Feed", "{0} has no leader in term {1}"), 2},
+    Sentence{Say::namesLeader, RAFTARIUM_TEXT("Feed", "{0} reports that {1} is the leader in term {2}"), 3},
+    Sentence{Say::isLeader, RAFTARIUM_TEXT("Feed", "{0} is the leader in term {1}"), 2},
+    Sentence{Say::isInTerm, RAFTARIUM_TEXT("Feed", "{0} is in term {1}"), 2, Tone::quiet},
+    Sentence{Say::votedSeen, RAFTARIUM_TEXT("Feed", "{0} votes for {1} in term {2}"), 3, Tone::quiet},
+    Sentence{Say::snapshotFailedSeen, RAFTARIUM_TEXT("Feed", "The snapshot transfer from {0} to {1} failed"), 2},
+    Sentence{Say::commitPolled, RAFTARIUM_TEXT("Feed", "{0}'s commit index is now {1}"), 2, Tone::quiet},
+    Sentence{Say::unreachable, RAFTARIUM_TEXT("Feed", "{0} cannot be reached from here"), 1},
+    Sentence{Say::respondsAgain, RAFTARIUM_TEXT("Feed", "{0} responds again"), 1},
 };
 
 constexpr std::size_t placesIn(std::string_view text) {

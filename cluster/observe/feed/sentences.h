@@ -117,6 +117,18 @@ enum class Say : std::uint8_t {
     eventsSampled,
     actionTaken,
     actionFailed,
+    // These claim only what can be seen of a node that does not report.
+    electionSeen,
+    noLongerLeader,
+    hasNoLeader,
+    namesLeader,
+    isLeader,
+    isInTerm,
+    votedSeen,
+    snapshotFailedSeen,
+    commitPolled,
+    unreachable,
+    respondsAgain,
     count,
 };
 

@@ -28,8 +28,28 @@ void forgetData(ClusterState& state) {
         node.processText = was.processText;
         node.exitSignal = was.exitSignal;
         node.left = was.left;
+        // What was inferred about the old cluster says nothing about the new one.
+        if (!was.evidence.isAllReported()) node.evidence = Evidence::none();
     }
     state = std::move(fresh);
+}
+
+// Returns the leader of the highest term according to the reachable nodes, or else to the unreachable ones. Returns
+// nullopt if no such node is in that term.
+std::optional<NodeId> leaderAccordingTo(const ClusterState& state, bool reachable) {
+    std::optional<NodeId> named;
+    for (const auto& [id, node] : state.nodes) {
+        if (node.left || !node.has(Facet::role) || node.term != state.term) continue;
+        if (node.process == ProcessState::stopped || (node.process != ProcessState::unreachable) != reachable) continue;
+        if (node.role == Role::leader) return id;
+        if (named.value_or(0) == 0) named = node.leader;
+    }
+    // The followers are believed unless their leader is known to be down, or to be something else in this term.
+    const NodeState* const leader = named.value_or(0) == 0 ? nullptr : state.node(*named);
+    if (leader == nullptr) return named;
+    const bool lags = !leader->evidence.isAllReported() && leader->term < state.term;
+    const bool isUnseen = !leader->known || !leader->has(Facet::role) || lags;
+    return isUnseen && leader->process != ProcessState::stopped ? *named : NodeId{0};
 }
 
 }  // namespace
@@ -69,21 +89,9 @@ void findLeader(ClusterState& state) {
     // A removed member may have asked for votes in terms that the others never saw.
     for (const auto& [id, node] : state.nodes)
         if (!node.left) state.term = std::max(state.term, node.term);
-    state.leader = 0;
-    NodeId heardOf = 0;
-    for (const auto& [id, node] : state.nodes) {
-        if (node.left || node.term != state.term || node.process == ProcessState::stopped) continue;
-        if (node.role == Role::leader) {
-            state.leader = id;
-            return;
-        }
-        if (node.leader != 0 && heardOf == 0) heardOf = node.leader;
-    }
-    // A leader whose own stream is silent is known by its followers, unless it is known not to run or to be something
-    // else in this term.
-    const NodeState* claimed = state.node(heardOf);
-    if (heardOf != 0 && (!claimed || (!claimed->known && claimed->process != ProcessState::stopped)))
-        state.leader = heardOf;
+    std::optional<NodeId> leader = leaderAccordingTo(state, true);
+    if (!leader) leader = leaderAccordingTo(state, false);
+    state.leader = leader.value_or(0);
 }
 
 void reduce(ClusterState& state, const Event& event) {
@@ -99,8 +107,11 @@ void reduce(ClusterState& state, const Event& event) {
         node.known =
             !std::holds_alternative<ProcessChanged>(event.kind) && !std::holds_alternative<StreamEnded>(event.kind);
         if (node.known) node.process = ProcessState::running;
-        if (!node.known) node.evidence = Evidence::none();
+        if (!node.known || event.source != Source::reported) node.evidence = Evidence::none();
     }
+    // A successful poll makes the remembered values current again.
+    if (event.source == Source::polled && node.process == ProcessState::running && !node.evidence.isEmpty())
+        node.known = true;
     std::visit([&](const auto& kind) { reducePart(state, node, event, kind); }, event.kind);
     reduceStorage(node, event);
     if (state.nowNs - state.sweptNs >= kSweepPeriod) {

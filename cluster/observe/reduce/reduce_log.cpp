@@ -38,7 +38,7 @@ void restoreLog(LogView& log, const FullState& full) {
     else
         log.entries.clear();
     appendEntries(log, full.tail);
-    log.firstIndex = full.firstIndex;
+    log.firstIndex = full.evidence.has(Facet::log) ? full.firstIndex : 1;
     log.lastIndex = full.lastIndex;
     log.durableIndex = full.durableIndex;
     log.commitIndex = full.commitIndex;
@@ -86,9 +86,10 @@ void reducePart(ClusterState& state, NodeState& node, const Event&, const Commit
     state.commitIndex = std::max(state.commitIndex, commit.index);
 }
 
-void reducePart(ClusterState& state, NodeState& node, const Event&, const Applied& applied) {
+void reducePart(ClusterState& state, NodeState& node, const Event& event, const Applied& applied) {
     node.log.appliedIndex = std::max(node.log.appliedIndex, applied.lastIndex);
-    if (applied.revision != 0) node.revision = applied.revision;
+    // A poll can be older than the latest change that a watch has delivered.
+    if (applied.revision > (event.source == Source::reported ? 0 : node.revision)) node.revision = applied.revision;
     state.revision = std::max(state.revision, applied.revision);
 }
 

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Roles, terms, votes, membership, faults and the life of the process.
+#include "cluster/observe/process_after.h"
 #include "cluster/observe/reduce/reducers.h"
 
 #include <algorithm>
@@ -57,11 +58,14 @@ void setConfiguration(ClusterState& state, NodeState& node, const Configuration&
 
 void reducePart(ClusterState& state, NodeState& node, const Event& event, const FullState& full) {
     if (!full.name.empty()) node.name = full.name;
+    // An inferred state is published again whenever its evidence changes, which can be in the middle of an election.
+    const bool keepsTally = node.known && !full.evidence.isAllReported() && node.incarnation == full.incarnation &&
+                            node.term == full.term && node.role == full.role;
+    if (!keepsTally) node.tally.reset();
     node.incarnation = full.incarnation;
     node.pid = full.pid;
-    // A paused process cannot speak: what arrives was said before it was paused.
-    if (node.process != ProcessState::paused) node.process = ProcessState::running;
-    node.known = true;
+    node.process = processAfter(full, node.process);
+    node.known = !full.evidence.isEmpty();
     node.evidence = full.evidence;
     node.version = full.version;
     node.role = full.role;
@@ -70,10 +74,10 @@ void reducePart(ClusterState& state, NodeState& node, const Event& event, const 
     node.leader = full.leader;
     node.deadline = full.deadline;
     node.deadlineSetNs = full.deadline.deadlineNs - full.deadline.timeoutNs;
-    node.tally.reset();
     restoreLog(node.log, full);
     node.progress = full.progress;
-    setConfiguration(state, node, full.configuration, full.appliedIndex);
+    setConfiguration(state, node, full.configuration,
+                     node.has(Facet::appliedIndex) ? full.appliedIndex : full.commitIndex);
     node.revision = full.revision;
     node.compactRevision = full.compactRevision;
     setFaults(node, full.faults);
@@ -101,6 +105,7 @@ void reducePart(ClusterState& state, NodeState& node, const Event&, const Proces
     node.process = process.state;
     node.processText = process.text;
     node.exitSignal = process.signal;
+    if (process.state == ProcessState::unreachable) node.known = false;  // it may well be running, so nothing is reset
     if (process.state == ProcessState::stopped || process.state == ProcessState::starting) {
         // Term, vote and log are on its disk; the rest was memory.
         node.known = node.ready = false;
@@ -152,8 +157,10 @@ void reducePart(ClusterState&, NodeState& node, const Event& event, const Electi
     node.deadlineSetNs = event.atNs;
 }
 
-void reducePart(ClusterState& state, NodeState& node, const Event&, const ConfigurationChanged& change) {
-    setConfiguration(state, node, change.configuration, change.index);
+void reducePart(ClusterState& state, NodeState& node, const Event& event, const ConfigurationChanged& change) {
+    // A polled member list is current, but it does not say which entry changed it.
+    const bool lacksIndex = event.source == Source::polled && change.index == 0;
+    setConfiguration(state, node, change.configuration, lacksIndex ? state.configurationIndex : change.index);
 }
 
 void reducePart(ClusterState&, NodeState& node, const Event&, const ProgressChanged& change) {

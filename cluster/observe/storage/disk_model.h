@@ -52,7 +52,7 @@ struct DiskModel {
     static constexpr std::size_t kMaxAppends = 8;
     static constexpr std::size_t kMaxChanges = 6;
 
-    bool reported = false;            // false for etcd nodes and old recordings, which do not list their records
+    bool reported = false;            // false for remote nodes and old recordings, which do not list their records
     std::vector<DiskRecord> records;  // the newest, in file order and without gaps
     WalOffset written, synced;        // the ends of the data that write() and fsync have covered
     std::uint64_t writtenIndex = 0;   // the node's log is in the WAL up to this entry

@@ -140,6 +140,10 @@ void addRecentChanges(StoreRows& store, const FullState& full, std::int64_t revi
 void addFullState(NodeState& node, const FullState& full, TimeNs atNs) {
     const std::int64_t revision = std::clamp<std::int64_t>(full.revision, 1, kMaxRevision);
     StoreModel& model = node.storage.store.edit();
+    if (full.revision == 0 && !full.evidence.isAllReported()) {  // the store is unknown, not empty
+        model.store.markGap(model.store.revision + 1, model.store.revision);
+        return;
+    }
     const bool otherCluster = model.clusterId != 0 && full.clusterId != 0 && full.clusterId != model.clusterId;
     // An excerpt of a recording reports each live key before its first full state, which is not a complete history.
     const bool afterExcerptKeys = !model.hasFullState && !model.store.rows.empty();
@@ -159,7 +163,7 @@ void addFullState(NodeState& node, const FullState& full, TimeNs atNs) {
         addRecentChanges(model.store, full, revision);
     else
         advanceTo(node, revision);
-    if (full.compactRevision < model.compaction.scheduled) {
+    if (full.compactRevision < model.compaction.scheduled && full.evidence.has(Facet::internals)) {
         // The node crashed before it saved the compaction, so the rows are back.
         model.compaction = {};
         for (StoreRow& row : model.store.rows) row.removed = false;
@@ -176,7 +180,8 @@ void reduceStoreModel(NodeState& node, const Event& event) {
     if (const auto* change = std::get_if<KeyChanged>(&event.kind)) {
         addChange(node, *change, event.atNs);
     } else if (const auto* applied = std::get_if<Applied>(&event.kind)) {
-        advanceTo(node, applied->revision);
+        // A poll can be ahead of the watch, which still delivers every change.
+        if (event.source == Source::reported || !node.has(Facet::store)) advanceTo(node, applied->revision);
     } else if (const auto* request = std::get_if<ClientRequest>(&event.kind)) {
         addRequest(node, *request, event.atNs);
     } else if (const auto* read = std::get_if<KeyRead>(&event.kind)) {
@@ -199,6 +204,7 @@ void reduceStoreModel(NodeState& node, const Event& event) {
 
 void addStoreModel(const NodeState& node, FullState& full) {
     const StoreModel& model = *node.storage.store;
+    if (!node.has(Facet::store) && model.store.rows.empty()) return;
     RecentChanges& recent = full.recentChanges.emplace();
     for (const StoreRow& row : model.store.rows) {
         if (row.removed) continue;

@@ -30,6 +30,7 @@ bool isOfSupervisor(const Event& event) {
 base::Status EventWriter::write(const Event& event) {
     if (isOfSupervisor(event)) return m_writer->add(event);
     if (std::holds_alternative<Shared<FullState>>(event.kind)) {
+        if (auto written = writeNode(event.node); !written) return written;  // it may be in the middle of a stream
         telemetry::v1::EventBatch batch;
         telemetry::encodeFullState(event, kDescriber, batch);
         return m_writer->add(event.node, batch);

@@ -25,6 +25,26 @@ namespace pb = trace::v1;
 constexpr TimeNs kLateNs = 2'000'000'000;
 constexpr std::uint32_t kVersionInOrder = 3;  // before it a saved session ended with the rest of each quiet node
 
+// Older versions began an excerpt with a state of zeros for a node that had never reported.
+void upgradeFullState(Event& event) {
+    const FullState& full = *std::get<Shared<FullState>>(event.kind);
+    const bool isBlank = event.sequence == 0 && full.incarnation == 0 && full.pid == 0 && full.term == 0 &&
+                         full.firstIndex == 1 && full.lastIndex == 0 && full.configuration.voters.empty();
+    if (!isBlank || !full.evidence.isAllReported()) return;
+    FullState unknown;
+    unknown.name = full.name;
+    unknown.evidence = Evidence::none();
+    event.kind = Shared<FullState>(std::move(unknown));
+}
+
+// Older versions recorded a remote member that did not respond as stopped.
+void upgradeProcess(Event& event) {
+    auto* const process = std::get_if<ProcessChanged>(&event.kind);
+    if (process == nullptr || process->state != ProcessState::stopped) return;
+    if (process->text.starts_with("not responding at ") || process->text.starts_with("does not answer at "))
+        process->state = ProcessState::unreachable;
+}
+
 class FileReader final : public TraceReader {
 public:
     explicit FileReader(std::unique_ptr<TraceRecords> records) : m_records(std::move(records)) {}
@@ -90,10 +110,13 @@ private:
         if (!parse(bytes, record))
             return m_records->damaged({RAFTARIUM_TEXT("Recording", "cannot parse a record"), {}});
         if (record.has_batch()) {
+            const std::size_t first = m_waiting.size();
             (void)telemetry::decodeBatch(record.batch().batch(), record.batch().node_id(), m_waiting);
+            if (record.batch().batch().has_full_state()) upgradeFullState(m_waiting[first]);
         } else if (record.has_mark()) {
             m_marks.emplace_back(record.mark().at_ns(), record.mark().text());
         } else if (Event event; telemetry::decodeSupervisorEvent(record, event)) {
+            upgradeProcess(event);
             m_waiting.push_back(std::move(event));
         }  // else it is of a newer writer
         return {};

@@ -6,6 +6,7 @@
 #include "cluster/control/fd.h"
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/live_feed.h"
+#include "cluster/observe/evidence_text.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "cluster/observe/trace/trace_records.h"
@@ -51,19 +52,34 @@ std::string timeOfDay(std::int64_t wallNs) {
 }
 
 // "   12.345 s  n2 won the election ..."
-std::string feedText(const observe::FeedLine& line, const Origin& origin) {
-    const observe::TimeNs sinceNs = line.atNs - origin.beginNs;
+std::string feedText(observe::TimeNs atNs, const std::string& text, const Origin& origin) {
+    const observe::TimeNs sinceNs = atNs - origin.beginNs;
     std::array<char, 32> at;
     std::snprintf(at.data(), at.size(), "%10.3f s  ", static_cast<double>(sinceNs) / 1e9);
-    return at.data() + (origin.wallNs ? timeOfDay(*origin.wallNs + sinceNs) : std::string()) + line.plain() + "\n";
+    return at.data() + (origin.wallNs ? timeOfDay(*origin.wallNs + sinceNs) : std::string()) + text + "\n";
+}
+
+observe::Evidence evidenceOf(const observe::ClusterState& state, observe::NodeId id) {
+    const observe::NodeState* const node = state.node(id);
+    return node == nullptr ? observe::Evidence::none() : node->evidence;
 }
 
 // Tells what each event means and takes it into the state.
 std::string tell(observe::ClusterState& state, const std::vector<observe::Event>& events, const Origin& origin) {
     std::string out;
     for (const observe::Event& event : events) {
-        if (const auto line = observe::describe(event, state)) out += feedText(*line, origin);
+        if (const auto line = observe::describe(event, state)) {
+            std::string text = line->plain();
+            if (event.source != observe::Source::reported)
+                text += std::string(" [") + observe::sourceName(event.source) + "]";
+            out += feedText(event.atNs, text, origin);
+        }
+        const observe::Evidence before = evidenceOf(state, event.node);
         observe::reduce(state, event);
+        const observe::Evidence after = evidenceOf(state, event.node);
+        if (after != before && !after.isAllReported())
+            out += feedText(event.atNs, state.nameOf(event.node) + " evidence (" + observe::evidenceText(after) + ")",
+                            origin);
     }
     return out;
 }
@@ -76,6 +92,7 @@ observe::ClusterState stateOf(const control::ClusterStatus& status) {
         entry.id = node.spec.id;
         entry.name = node.spec.name;
         entry.process = node.process;
+        entry.evidence = observe::Evidence::none();
     }
     return state;
 }

@@ -7,6 +7,7 @@
 #include "cluster/observe/causes/put_trail.h"
 #include "cluster/observe/causes/why.h"
 #include "cluster/observe/feed/sentences.h"
+#include "cluster/observe/storage/store_model.h"
 #include "gui/models/text/role_text.h"
 #include "gui/models/text/say.h"
 #include "gui/page/player/json.h"
@@ -22,6 +23,7 @@ namespace raftarium::player {
 
 namespace {
 
+using observe::Facet;
 using observe::KeyChanged;
 using observe::PutStep;
 
@@ -32,12 +34,17 @@ constexpr std::size_t kShownBytes = 120;  // of a key or value
 void addNode(Json& json, const observe::ClusterState& state, const Member& member) {
     json.open('{').add("id", base::hexId(member.id)).add("name", member.name);
     if (const observe::NodeState* node = state.node(member.id)) {
-        json.add("role", gui::roleWord(node->role).toStdString());
-        json.add("process", gui::processWord(node->process).toStdString());
-        json.add("known", node->known).add("term", node->term).add("leader", base::hexId(node->leader));
-        json.add("vote", base::hexId(node->votedFor)).add("revision", node->revision);
-        json.add("first", node->log.firstIndex).add("last", node->log.lastIndex).add("disk", node->log.durableIndex);
-        json.add("commit", node->log.commitIndex).add("applied", node->log.appliedIndex);
+        const bool hasRole = node->has(Facet::role), hasLog = node->has(Facet::log);
+        const bool hasApplied = node->has(Facet::appliedIndex);
+        json.addIf(hasRole, "role", gui::roleWord(node->role).toStdString());
+        json.add("process", gui::processWord(node->process).toStdString()).add("known", node->known);
+        json.addIf(hasRole, "term", node->term).addIf(hasRole, "leader", base::hexId(node->leader));
+        json.addIf(node->has(Facet::vote), "vote", base::hexId(node->votedFor));
+        json.addIf(hasApplied, "revision", node->revision);
+        json.addIf(hasLog, "first", node->log.firstIndex).addIf(hasLog, "last", node->log.lastIndex);
+        json.addIf(node->has(Facet::durableIndex), "disk", node->log.durableIndex);
+        json.addIf(node->has(Facet::commitIndex), "commit", node->log.commitIndex);
+        json.addIf(hasApplied, "applied", node->log.appliedIndex);
     }
     json.close('}');
 }
@@ -90,8 +97,10 @@ std::string Session::state(observe::TimeNs at) {
     const observe::TimeNs now = clock(at);
     const observe::ClusterState& state = m_history.show(now);
     Json json;
-    json.open('{').add("term", state.term).add("leader", base::hexId(state.leader)).add("commit", state.commitIndex);
-    json.add("revision", state.revision).add("messages", m_history.flights(now, now).size());
+    json.open('{').addIf(state.has(Facet::role), "term", state.term).add("leader", base::hexId(state.leader));
+    json.addIf(state.has(Facet::commitIndex), "commit", state.commitIndex);
+    json.addIf(state.has(Facet::appliedIndex), "revision", state.revision)
+        .add("messages", m_history.flights(now, now).size());
     json.key("nodes").open('[');
     for (const Member& member : members(state)) addNode(json, state, member);
     return json.close(']').close('}').take();
@@ -123,8 +132,14 @@ std::string Session::keys(observe::TimeNs at) {
         if (change.main > found.revision) found = {change.main, std::string(change.value.view()), change.deleted};
         return keys.size() < kKeysMost;
     });
+    // A watch does not show the keys that existed before it began.
+    const bool isKnown = std::any_of(state.nodes.begin(), state.nodes.end(), [](const auto& entry) {
+        const observe::NodeState& node = entry.second;
+        return node.has(Facet::store) && (node.evidence.isAllReported() || node.storage.store->store.keys);
+    });
     Json json;
-    json.open('{').add("revision", state.revision).key("keys").open('[');
+    json.open('{').addIf(state.has(Facet::appliedIndex), "revision", state.revision);
+    json.add("known", isKnown).key("keys").open('[');
     for (const auto& [key, found] : keys) {
         if (found.deleted) continue;
         json.open('{').add("key", base::byteTextEnds(key, kShownBytes));

@@ -37,6 +37,11 @@ public:
     Json& add(std::string_view name, const T& one) {
         return key(name).value(one);
     }
+    // Adds null if the value is not known.
+    template <typename T>
+    Json& addIf(bool known, std::string_view name, const T& one) {
+        return known ? add(name, one) : key(name).plain("null");
+    }
     std::string take() { return std::move(m_text); }
 
 private:

@@ -217,9 +217,9 @@ class Page {
     const hint = part("hint", HTMLElement)
     if (kind === "keys") {
       const answer = recording.keysAt(at)
-      told.textContent = answer.keys.length < MAX_KEYS ? "" : say("manyKeys")
+      told.textContent = answer.keys.length >= MAX_KEYS ? say("manyKeys") : answer.known ? "" : say("unknownKeys")
       stages.replaceChildren(...keyRows(answer, this.session.values))
-      hint.textContent = answer.keys.length === 0 ? `${say("none")} ${say("hint")}` : this.session.values ? say("hint") : say("noValues")
+      hint.textContent = answer.keys.length === 0 && answer.known ? `${say("none")} ${say("hint")}` : this.session.values ? say("hint") : say("noValues")
       return
     }
     const answer = kind === "way" ? recording.writeAt(at, entry ?? 0)

@@ -129,6 +129,8 @@ interface Happened {
   text: string
 }
 interface KeysAnswer {
-  revision: number
+  revision: number | null
+  /** False if the cluster may have keys that were not observed. */
+  known: boolean
   keys: { key: string; value: string; revision: number }[]
 }
