@@ -126,6 +126,7 @@ public:
         m_trail.revision = wanted.revision;
         m_trail.text = std::move(text);
         for (std::size_t at = m_begin; at < m_end; ++at) {
+            m_position = at;
             m_event = &m_history.at(at);
             std::visit(*this, m_event->kind);
         }
@@ -151,7 +152,7 @@ public:
     }
     void operator()(const LogAppended& appended) {
         if (!covers(appended.firstIndex, appended.lastIndex, appended.lastTerm)) return;
-        if (m_trail.leader == 0) m_trail.leader = m_event->node;  // who has it first made it
+        if (m_trail.leader == 0) m_trail.leader = creator();
         if (m_event->node == m_trail.leader) note(PutStep::proposed);
     }
     void operator()(const WalSynced& sync) {
@@ -207,6 +208,15 @@ public:
     void operator()(const Other&) {}
 
 private:
+    // The first node to have the entry created it, unless that node follows a leader whose log is seen late or not at
+    // all.
+    NodeId creator() const {
+        const NodeId first = m_event->node;
+        const ClusterState state = m_history.stateBefore(m_position);
+        const NodeState* const node = state.node(first);
+        const NodeState* const leader = node ? state.node(node->leader) : nullptr;
+        return leader && !leader->evidence.isAllReported() ? leader->id : first;
+    }
     bool covers(std::uint64_t first, std::uint64_t last, std::uint64_t lastTerm) const {
         return first <= m_trail.index && m_trail.index <= last && m_trail.term <= lastTerm;
     }
@@ -229,7 +239,7 @@ private:
     }
 
     const History& m_history;
-    std::size_t m_begin = 0, m_end = 0;
+    std::size_t m_begin = 0, m_end = 0, m_position = 0;
     const Event* m_event = nullptr;
     PutTrail m_trail;
     std::map<NodeId, TimeNs> m_sent, m_arrived, m_synced, m_confirmed;  // by follower; of the entry
