@@ -39,7 +39,8 @@ private slots:
     }
 
     void aLearnerDoesNotMakeARemoteClusterChecked() {
-        EvidenceScript script(EvidenceScript::polled());
+        // One watch serves all polled nodes, so their stores cannot be compared.
+        EvidenceScript script(EvidenceScript::polled().set(Facet::store, Source::watched));
         script.state(4, EvidenceScript::stateOf(4, Evidence()));
         poll(script, 1, 5, 2);
         QVERIFY(is(script, Property::electionSafety, LightState::kept));

@@ -28,7 +28,7 @@ bool isCoveredBy(Property property, const CheckedMember& member) {
         case Property::leaderCompleteness:
             return has({Facet::role, Facet::log, Facet::commitIndex});
         case Property::stateMachineSafety:
-            return has({Facet::log, Facet::commitIndex}) || has({Facet::store});
+            return has({Facet::log, Facet::commitIndex});
         case Property::linearizability:
             break;
     }

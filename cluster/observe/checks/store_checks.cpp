@@ -59,12 +59,8 @@ MaybeViolation StoreChecks::revisionFits(std::uint64_t index, const Revision& mi
 
 MaybeViolation StoreChecks::applied(CheckedMember& member, const Event& event, const Applied& applied,
                                     const NameOf& nameOf) {
-    if (!member.evidence.has(Facet::log)) {
-        // Status reads the applied index and the revision at different moments. Only the log can pair them.
-        if (applied.firstIndex != 0 && applied.firstIndex <= applied.lastIndex)
-            m_entries += applied.lastIndex + 1 - applied.firstIndex;
-        return std::nullopt;
-    }
+    // Status reads the applied index and the revision at different moments. Only the log can pair them.
+    if (!member.evidence.has(Facet::log)) return std::nullopt;
     const EventRef by = refOf(event);
     if (member.told && !member.isInferred() && member.commit != 0 && applied.lastIndex > member.commit) {
         const std::string name = nameOf(member.id);

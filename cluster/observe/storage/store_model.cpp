@@ -180,8 +180,9 @@ void reduceStoreModel(NodeState& node, const Event& event) {
     if (const auto* change = std::get_if<KeyChanged>(&event.kind)) {
         addChange(node, *change, event.atNs);
     } else if (const auto* applied = std::get_if<Applied>(&event.kind)) {
-        // A poll can be ahead of the watch, which still delivers every change.
-        if (event.source == Source::reported || !node.has(Facet::store)) advanceTo(node, applied->revision);
+        // A proxy's poll can be ahead of its watch, which still delivers every change. A remote watch may skip some.
+        const bool changesFollow = node.evidence.sourceOf(Facet::store) == Source::watched && node.has(Facet::log);
+        if (!changesFollow) advanceTo(node, applied->revision);
     } else if (const auto* request = std::get_if<ClientRequest>(&event.kind)) {
         addRequest(node, *request, event.atNs);
     } else if (const auto* read = std::get_if<KeyRead>(&event.kind)) {
