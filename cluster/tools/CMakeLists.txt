@@ -4,7 +4,7 @@ file(GLOB RAFTARIUM_CTL_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURC
 list(REMOVE_ITEM RAFTARIUM_CTL_SOURCES ctl/ctl_main.cpp)
 raftarium_layer(ctl SOURCES ${RAFTARIUM_CTL_SOURCES}
   DEPS raftarium_commit raftarium_control raftarium_exercise raftarium_laboratory raftarium_lesson raftarium_inspect raftarium_page raftarium_load raftarium_manual raftarium_mvcc
-    raftarium_node CLI11::CLI11 nlohmann_json::nlohmann_json)
+    raftarium_node raftarium_proxy CLI11::CLI11 nlohmann_json::nlohmann_json)
 target_precompile_headers(raftarium_ctl PRIVATE ${RAFTARIUM_COMMON_HEADERS} <CLI/CLI.hpp> <nlohmann/json.hpp>)
 
 add_executable(raftariumctl ctl/ctl_main.cpp)

@@ -142,6 +142,7 @@ int run(node::Config config, const sigset_t& signals) {
         return kExitCannotRun;
     }
     rpc::PeerTransport transport{rpc::PeerAccess(config)};
+    transport.setNotesDirectory(config.notesDirectory);
     const bool first = node::Node::isFirstStart(config);
     const base::Result<node::Membership> existing = first ? queryMembership(config) : node::Membership();
     if (!existing) {

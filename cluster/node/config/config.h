@@ -111,6 +111,7 @@ struct Config {
     bool logRotationInvalid = false;  // --log-rotation-config-json is malformed, which matters only with rotation
     bool exitWithParent = false;      // PR_SET_PDEATHSIG re-check, set by the controller
     bool takesMembers = true;         // false: of a program that others must not join (tools/node_program.h); no flag
+    std::string notesDirectory;       // where the proxies of etcd members listen; empty if there are none
 
     friend bool operator==(const Config&, const Config&) = default;
 };

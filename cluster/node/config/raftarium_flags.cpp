@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::size_t kMaxInstanceToken = 64;
 constexpr std::size_t kMaxSocketPath = 107;
+constexpr std::size_t kMaxNotesDirectory = 84;  // leaves room for the name of a socket
 using C = Config;
 using S = const std::string;
 
@@ -43,6 +44,12 @@ base::Status setAdminSocket(C& config, S& value) {
     return {};
 }
 
+base::Status setNotesDirectory(C& config, S& value) {
+    if (value.size() > kMaxNotesDirectory) return wants("must be at most 84 characters");
+    config.notesDirectory = value;
+    return {};
+}
+
 base::Status setApiLevel(C& config, S& value) {
     std::string level;
     if (auto status = setOneOf(level, value, {"3.4", "3.5"}); !status) return status;
@@ -70,6 +77,8 @@ std::vector<Flag> raftariumFlags() {
         {"instance-token", group,
          "token shared by the members of a cloned cluster; must differ from the original cluster's token", false,
          setInstanceToken},
+        {"notes-dir", group, "directory shared with the proxies of the etcd members in a mixed cluster", false,
+         setNotesDirectory},
         {"exit-with-parent", group, "exit when the parent process exits", true,
          [](C& c, S& v) { return setBoolean(c.exitWithParent, v); }},
     };

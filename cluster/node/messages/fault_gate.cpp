@@ -141,6 +141,10 @@ std::vector<MessageInfo> FaultGate::held() const {
     return out;
 }
 
+bool FaultGate::keeps(const MessageId& id) const {
+    return std::any_of(m_kept.rbegin(), m_kept.rend(), [&id](const Kept& kept) { return kept.message.id == id; });
+}
+
 base::Status FaultGate::resolve(const MessageId& id, HeldAction action, base::Nanoseconds now,
                                 std::vector<GatedMessage>& through, std::vector<GateEvent>& events) {
     bool found = id == MessageId{};

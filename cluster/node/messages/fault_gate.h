@@ -59,6 +59,7 @@ public:
     base::Nanoseconds nextDueNs() const;  // max() if none
 
     std::vector<MessageInfo> held() const;
+    bool keeps(const MessageId& id) const;  // a copy of this message is delayed or held
     // A zero id means all held messages. Errc::notFound if there is no such message. HeldAction::duplicate lets a
     // proposal go once. On a link with a delay what is let go takes that time, and is not in `through` yet.
     base::Status resolve(const MessageId& id, HeldAction action, base::Nanoseconds now,

@@ -3,52 +3,31 @@
 
 #include "cluster/rpc/admin/admin_port.h"
 
-#include "cluster/rpc/admin/admin_socket.h"
+#include "cluster/base/version.h"
 
 #include <utility>
 
 namespace raftarium::rpc {
-namespace {
 
-constexpr base::Nanoseconds kLastBatches = 100 * base::kMillisecond;
-
-}  // namespace
-
-AdminPort::AdminPort(const ApiContext& context, Log log)
-    : m_telemetry(context),
-      m_control(context),
-      m_storeCalls(context),
-      m_server(m_edge, &m_methods, nullptr, EdgeLimits(), Http1Options(), std::move(log)) {
-    m_telemetry.registerMethods(m_methods);
-    m_control.registerMethods(m_methods);
-    m_storeCalls.registerMethods(m_methods);
-}
-
-AdminPort::~AdminPort() = default;
-
-base::Status AdminPort::start(const std::string& path) {
-    if (base::Status ready = prepareAdminSocket(path); !ready) return ready;
-    EdgePort port;
-    port.flag = "--admin-socket";
-    port.url = path;
-    port.address.scheme = "unix";
-    port.address.host = path;
-    if (base::Status opened = m_server.open(port, ListenOptions()); !opened) return opened;
-    m_edge.start();
-    m_started = true;
-    m_server.begin();
-    return {};
+AdminPort::AdminPort(const ApiContext& context, EdgeServer::Log log)
+    : m_node(context.node()), m_control(context), m_storeCalls(context), m_server(*this, std::move(log)) {
+    m_control.registerMethods(m_server.methods());
+    m_storeCalls.registerMethods(m_server.methods());
 }
 
 bool AdminPort::end(base::Nanoseconds within) {
-    if (!m_started) return true;
     m_storeCalls.stop();
-    m_edge.runAndWait([this] { m_telemetry.finishAll(); });
-    m_server.drain(kLastBatches);
-    if (!m_server.end(within)) return false;
-    m_edge.stop();
-    m_started = false;
-    return true;
+    return m_server.end(within);
+}
+
+bool AdminPort::requestState(std::function<void(telemetry::Event)> done) {
+    return m_node.post([done = std::move(done)](node::RaftLoop& raft) {
+        telemetry::Event event = raft.fullState();
+        telemetry::FullState state = *std::get<telemetry::Shared<telemetry::FullState>>(event.kind);
+        state.version = base::raftariumVersion();
+        event.kind = std::move(state);
+        done(std::move(event));
+    });
 }
 
 }  // namespace raftarium::rpc

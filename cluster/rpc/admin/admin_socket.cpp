@@ -15,8 +15,9 @@
 namespace raftarium::rpc {
 namespace {
 
-base::Error refuse(const std::string& path, const std::string& why) {
-    return {base::Errc::invalidArgument, "--admin-socket " + path + ": " + why, 0};
+// `subject` is a flag and its value.
+base::Error refuse(const std::string& subject, const std::string& why) {
+    return {base::Errc::invalidArgument, subject + ": " + why, 0};
 }
 
 bool someoneListens(const std::string& path) {
@@ -30,21 +31,22 @@ bool someoneListens(const std::string& path) {
     return connected;
 }
 
-base::Status checkDirectory(const std::string& path, const std::string& directory) {
+base::Status checkDirectory(const std::string& subject, const std::string& directory) {
     std::error_code error;
     std::filesystem::create_directories(std::filesystem::path(directory).parent_path(), error);
     // Members that start together may share the directory: one of them makes it, the others find it.
     if (mkdir(directory.c_str(), 0700) != 0 && errno != EEXIST) {
-        return refuse(path, "cannot create the directory " + directory + ": " + std::strerror(errno));
+        return refuse(subject, "cannot create the directory " + directory + ": " + std::strerror(errno));
     }
     struct stat info = {};
-    if (lstat(directory.c_str(), &info) != 0) return refuse(path, directory + ": " + std::strerror(errno));
-    if (!S_ISDIR(info.st_mode)) return refuse(path, directory + " is not a directory");
+    if (lstat(directory.c_str(), &info) != 0) return refuse(subject, directory + ": " + std::strerror(errno));
+    if (!S_ISDIR(info.st_mode)) return refuse(subject, directory + " is not a directory");
     if (info.st_uid != geteuid()) {
-        return refuse(path, directory + " belongs to another user; choose a directory that you own");
+        return refuse(subject, directory + " belongs to another user; choose a directory that you own");
     }
     if ((info.st_mode & 077) != 0) {
-        return refuse(path, directory + " is accessible to other users; make it private with: chmod 700 " + directory);
+        return refuse(subject,
+                      directory + " is accessible to other users; make it private with: chmod 700 " + directory);
     }
     return {};
 }
@@ -52,20 +54,24 @@ base::Status checkDirectory(const std::string& path, const std::string& director
 }  // namespace
 
 base::Status prepareAdminSocket(const std::string& path) {
-    if (path.empty() || path.front() != '/') return refuse(path, "the path must be absolute");
+    return preparePrivateSocket("--admin-socket " + path, path);
+}
+
+base::Status preparePrivateSocket(const std::string& subject, const std::string& path) {
+    if (path.empty() || path.front() != '/') return refuse(subject, "the path must be absolute");
     if (path.size() > kSocketPathBytesMax) {
-        return refuse(path, "the path is " + std::to_string(path.size()) +
-                                " bytes long, but a socket path is limited to " + std::to_string(kSocketPathBytesMax) +
-                                "; choose a shorter one");
+        return refuse(subject, "the path is " + std::to_string(path.size()) +
+                                   " bytes long, but a socket path is limited to " +
+                                   std::to_string(kSocketPathBytesMax) + "; choose a shorter one");
     }
     const std::string directory = std::filesystem::path(path).parent_path().string();
-    if (base::Status checked = checkDirectory(path, directory); !checked) return checked;
+    if (base::Status checked = checkDirectory(subject, directory); !checked) return checked;
     struct stat info = {};
     if (lstat(path.c_str(), &info) != 0) return {};
-    if (!S_ISSOCK(info.st_mode)) return refuse(path, "the path exists and is not a socket");
-    if (someoneListens(path)) return refuse(path, "another process is already listening on it");
+    if (!S_ISSOCK(info.st_mode)) return refuse(subject, "the path exists and is not a socket");
+    if (someoneListens(path)) return refuse(subject, "another process is already listening on it");
     if (unlink(path.c_str()) != 0)
-        return refuse(path, std::string("cannot remove the old socket: ") + std::strerror(errno));
+        return refuse(subject, std::string("cannot remove the old socket: ") + std::strerror(errno));
     return {};
 }
 

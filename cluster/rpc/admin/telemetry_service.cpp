@@ -3,7 +3,6 @@
 
 #include "cluster/rpc/admin/telemetry_service.h"
 
-#include "cluster/base/version.h"
 #include "cluster/node/telemetry/telemetry_sampler.h"
 #include "cluster/node/telemetry/telemetry_values.h"
 #include "proto/raftarium/telemetry.pb.h"
@@ -12,6 +11,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <iterator>
 #include <utility>
 
 namespace raftarium::rpc {
@@ -34,7 +34,7 @@ bool wasOverrun(const std::vector<telemetry::Event>& events) {
 
 class TelemetryStream final : public StreamCall, Task {
 public:
-    explicit TelemetryStream(TelemetryService& service) : m_service(service), m_context(service.m_context) {}
+    explicit TelemetryStream(TelemetryService& service) : m_service(service), m_source(service.m_source) {}
     void lastBatch();
 
 private:
@@ -48,15 +48,18 @@ private:
 
     bool askState();
     void begin(const telemetry::Event& state);
+    void writeState(const telemetry::Event& state);
+    void writeEvents();
     void wake();  // any thread
     void pump();
 
     TelemetryService& m_service;
-    const ApiContext& m_context;
+    TelemetrySource& m_source;
     std::unique_ptr<node::TelemetryHub::Cursor> m_cursor;
     std::unique_ptr<node::TelemetrySampler> m_sampler;
     std::unique_ptr<EdgeTimer> m_timer;
-    std::vector<telemetry::Event> m_events;
+    std::vector<telemetry::Event> m_events;  // read from the hub, but not written yet
+    std::size_t m_lastBatchSize = 0;
     std::atomic<bool> m_wakePosted{false};
     std::uint64_t m_skipUpTo = 0;  // events the full state already contains
     bool m_resumed = false;
@@ -68,8 +71,8 @@ private:
     bool m_released = false;
 };
 
-TelemetryService::TelemetryService(const ApiContext& context)
-    : m_context(context), m_rates(context.node().telemetry(), node::processCpuNs) {}
+TelemetryService::TelemetryService(TelemetrySource& source)
+    : m_source(source), m_rates(source.hub(), node::processCpuNs) {}
 
 void TelemetryService::registerMethods(MethodTable& table) {
     table.add({.path = "/raftarium.telemetry.v1.Telemetry/Subscribe", .kind = MethodKind::serverStream, .open = [this] {
@@ -98,9 +101,9 @@ void TelemetryStream::received(std::string_view message) {
     const std::uint32_t asked = request.max_events_per_second();
     m_sampler = std::make_unique<node::TelemetrySampler>(node::TelemetryRates::rateOf(asked));
     m_timer = std::make_unique<EdgeTimer>(edge());
-    m_service.m_rates.add(this, asked, monotonicNow());
-    node::TelemetryHub& hub = m_context.node().telemetry();
-    m_resumed = request.after_sequence() != 0 && request.incarnation() == m_context.node().status().incarnation;
+    m_service.m_rates.add(this, asked, base::SystemClock().monotonicNow());
+    node::TelemetryHub& hub = m_source.hub();
+    m_resumed = request.after_sequence() != 0 && request.incarnation() == m_source.incarnation();
     // The cursor stands before the state is taken, so that no event falls between the two.
     m_cursor = hub.subscribe(m_resumed ? request.after_sequence() : hub.lastSequence(), [this] { wake(); });
     askState();
@@ -108,8 +111,8 @@ void TelemetryStream::received(std::string_view message) {
 
 // False: the node is ending.
 bool TelemetryStream::askState() {
-    m_asking = m_context.node().post([this](node::RaftLoop& raft) {
-        edge().post([this, state = raft.fullState()] {
+    m_asking = m_source.requestState([this](telemetry::Event taken) {
+        edge().post([this, state = std::move(taken)] {
             m_asking = false;
             if (m_released) return release();
             begin(state);
@@ -122,10 +125,13 @@ void TelemetryStream::begin(const telemetry::Event& state) {
     if (m_over || finished()) return;
     m_begun = true;
     if (!m_resumed) m_skipUpTo = state.sequence;
+    writeState(state);
+}
+
+void TelemetryStream::writeState(const telemetry::Event& state) {
     google::protobuf::Arena arena;
     auto& batch = *google::protobuf::Arena::CreateMessage<telemetrypb::EventBatch>(&arena);
     telemetry::encodeFullState(state, node::describer(), batch);
-    batch.mutable_node()->set_version(std::string(base::raftariumVersion()));
     write(encode(batch));
 }
 
@@ -145,8 +151,7 @@ void TelemetryStream::run() {
 
 void TelemetryStream::pump() {
     if (m_over || writing() || finished()) return;
-    while (true) {
-        m_events.clear();
+    while (m_events.empty()) {
         if (m_cursor->read(m_events, kBatchEventsMax) == 0) {
             if (m_ending) finish({});
             return;
@@ -154,19 +159,36 @@ void TelemetryStream::pump() {
         if (m_skipUpTo != 0) {
             std::erase_if(m_events, [this](const auto& event) { return event.sequence <= m_skipUpTo; });
         }
-        const base::Nanoseconds now = monotonicNow();
+        const base::Nanoseconds now = base::SystemClock().monotonicNow();
         m_service.m_rates.update(now);
         m_overrun |= wasOverrun(m_events);
         m_sampler->thin(m_events, now);
-        if (!m_events.empty()) break;
     }
+    writeEvents();
+}
+
+// A full state among the events needs a batch of its own.
+void TelemetryStream::writeEvents() {
+    const auto state = std::find_if(m_events.begin(), m_events.end(), [](const telemetry::Event& event) {
+        return std::holds_alternative<telemetry::Shared<telemetry::FullState>>(event.kind);
+    });
+    if (state == m_events.begin()) {
+        writeState(*state);
+        m_events.erase(state);
+        return;
+    }
+    std::vector<telemetry::Event> later(std::make_move_iterator(state), std::make_move_iterator(m_events.end()));
+    m_events.erase(state, m_events.end());
     google::protobuf::Arena arena;
     auto& batch = *google::protobuf::Arena::CreateMessage<telemetrypb::EventBatch>(&arena);
     telemetry::encodeEvents(m_events, node::describer(), batch);
+    m_lastBatchSize = m_events.size();
+    m_events.assign(std::make_move_iterator(later.begin()), std::make_move_iterator(later.end()));
     write(encode(batch));
 }
 
 void TelemetryStream::written() {
+    if (!m_events.empty()) return pump();
     if (m_overrun && !m_ending) {
         m_overrun = m_resumed = m_begun = false;
         if (askState()) return;
@@ -175,7 +197,7 @@ void TelemetryStream::written() {
     if (m_ending || m_service.m_rates.gathered()) return pump();
     // Reading until nothing is left is what arms the hub's wake-up again; a pause keeps the batches large.
     if (!m_timer->pending())
-        m_timer->start(m_events.size() >= kBatchEventsMax / 2 ? 0 : kBatchWait, [this] { pump(); });
+        m_timer->start(m_lastBatchSize >= kBatchEventsMax / 2 ? 0 : kBatchWait, [this] { pump(); });
 }
 
 void TelemetryStream::lastBatch() {
@@ -188,7 +210,7 @@ void TelemetryStream::cancelled() {
     m_over = true;
     m_service.m_streams.erase(this);
     m_cursor.reset();
-    m_service.m_rates.remove(this, monotonicNow());
+    m_service.m_rates.remove(this, base::SystemClock().monotonicNow());
 }
 
 void TelemetryStream::release() {

@@ -7,7 +7,8 @@
 #pragma once
 
 #include "cluster/node/telemetry/telemetry_rates.h"
-#include "cluster/rpc/api/api_context.h"
+#include "cluster/rpc/admin/telemetry_source.h"
+#include "cluster/rpc/call/method_table.h"
 
 #include <set>
 
@@ -17,14 +18,14 @@ class TelemetryStream;
 
 class TelemetryService {
 public:
-    explicit TelemetryService(const ApiContext& context);
+    explicit TelemetryService(TelemetrySource& source);
     void registerMethods(MethodTable& table);
     // Ends the streams after a last batch. Edge thread.
     void finishAll();
 
 private:
     friend class TelemetryStream;
-    const ApiContext& m_context;
+    TelemetrySource& m_source;
     std::set<TelemetryStream*> m_streams;
     bool m_stopping = false;
     node::TelemetryRates m_rates;

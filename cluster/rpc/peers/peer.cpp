@@ -20,10 +20,6 @@ constexpr base::Nanoseconds kPostWithin = 5 * base::kSecond;
 constexpr base::Nanoseconds kPostPause = 50 * base::kMillisecond;
 constexpr std::size_t kPostsMax = 64;  // as in etcd
 
-std::string_view streamPath(StreamKind kind) {
-    return kind == StreamKind::appends ? "/raft/stream/msgapp/" : "/raft/stream/message/";
-}
-
 // A request of a client that a follower forwards keeps the id of the member that made it.
 bool isForwarded(const raft::Message& message) {
     return message.type == raft::MessageType::prop || message.type == raft::MessageType::readIndex ||
@@ -80,7 +76,17 @@ void Peer::send(node::Outgoing&& outgoing) {
     if (outgoing.message.type == raft::MessageType::app && m_writers[at(StreamKind::appends)] != nullptr)
         writer = m_writers[at(StreamKind::appends)];
     if (writer == nullptr) return post(std::move(outgoing));
+    if (m_network.notes.enabled() && writer->hasRoomFor(outgoing.message)) {
+        const node::NodeStatus self = m_network.node.status();
+        if (!m_network.notes.announce(outgoing.message, {self.nodeId, self.incarnation, outgoing.counter}))
+            writer->setPaused(true);
+    }
     if (!writer->add(std::move(outgoing))) lost(1);
+}
+
+void Peer::resumeStreams() {
+    for (StreamWriter* writer : m_writers)
+        if (writer != nullptr) writer->setPaused(false);
 }
 
 void Peer::post(node::Outgoing&& outgoing) {
@@ -174,6 +180,7 @@ void Peer::dialLater(StreamKind kind) {
 void Peer::readerOpened(StreamReader& reader, const PeerSelf& peer) {
     m_other = peer;
     m_other.id = m_id;
+    m_messageIncarnation = reader.messageIncarnation();
     m_incoming[at(reader.kind())].retryAfter = kFirstRedial;
     m_lastRefusal.clear();
     if (const base::Nanoseconds after = m_reachability.succeeded(m_network.connections.edge().now()); after > 0)
@@ -184,9 +191,9 @@ void Peer::readerOpened(StreamReader& reader, const PeerSelf& peer) {
 
 bool Peer::received(raft::Message&& message, std::uint64_t counter) {
     if (message.from != m_id && !isForwarded(message)) return false;
-    m_network.node.receive(std::move(message), m_other.incarnation == 0
+    m_network.node.receive(std::move(message), m_messageIncarnation == 0
                                                    ? nextUncounted()
-                                                   : node::MessageId{m_id, m_other.incarnation, counter});
+                                                   : node::MessageId{m_id, m_messageIncarnation, counter});
     return true;
 }
 

@@ -8,6 +8,7 @@
 
 #include "cluster/node/node.h"
 #include "cluster/rpc/edge/http_client.h"
+#include "cluster/rpc/notes/note_client.h"
 #include "cluster/rpc/peers/peer_access.h"
 #include "cluster/rpc/peers/peer_headers.h"
 #include "cluster/rpc/peers/reachability.h"
@@ -28,6 +29,7 @@ struct PeerNetwork {
     node::Node& node;
     ClientConnections& connections;
     const PeerAccess& access;
+    NoteClient& notes;
     std::vector<std::string> ownPeerUrls;
     std::function<void()> toldRemoved;  // another member says that this one is no member any more
 };
@@ -39,6 +41,7 @@ public:
 
     void setUrls(std::vector<std::string> urls);  // dials with the first ones
     void send(node::Outgoing&& outgoing);
+    void resumeStreams();  // its proxy has all notes about the queued messages
     // The other member, which says this of itself, has asked for a stream: what speaks on its connection.
     std::unique_ptr<Protocol> openStream(ProtocolHost& host, StreamKind kind, const PeerSelf& other);
 
@@ -88,6 +91,7 @@ private:
     std::vector<std::string> m_urls;
     std::size_t m_url = 0;
     PeerSelf m_other;
+    std::uint64_t m_messageIncarnation = 0;    // see StreamReader
     std::uint64_t m_uncounted = 0;             // messages that came without a counter
     std::array<StreamWriter*, 2> m_writers{};  // by StreamKind; their connections own them
     std::array<Incoming, 2> m_incoming;        // likewise

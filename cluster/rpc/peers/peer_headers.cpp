@@ -61,6 +61,13 @@ PeerSelf peerSelfOf(std::string_view from, std::string_view incarnation, std::st
     return out;
 }
 
+telemetry::MessageKey messageKeyOf(const HttpRequest& request) {
+    const PeerSelf sender = peerSelfOf(request.header("x-server-from"), request.header(kIncarnationHeader), {});
+    if (sender.incarnation == 0) return {sender.id, 0, 0};
+    return {sender.id, sender.incarnation,
+            base::parseNumber<std::uint64_t>(request.header(kCounterHeader)).value_or(0)};
+}
+
 std::optional<HttpResponse> refusalOf(const HttpRequest& request, const node::NodeStatus& self,
                                       const PeerAccess& access) {
     if (!speaksWith(request)) return refused(412, kIncompatibleVersion);

@@ -7,6 +7,9 @@
 //                  wants, carry counters (stream_frames.h)
 //   x-first-start  1: it had no data when it started, and has not published itself since
 //   x-instance     of a copied cluster: see peer_access.h
+//
+// A proxy in front of etcd adds x-message-incarnation to the response of a stream whose frames carry its counters. It
+// cannot use x-incarnation, because the reader would then take etcd for one of our nodes.
 #pragma once
 
 #include "cluster/node/node.h"
@@ -23,6 +26,7 @@ namespace raftarium::rpc {
 inline constexpr std::string_view kClusterIdHeader = "x-etcd-cluster-id";
 inline constexpr std::string_view kServerVersionHeader = "x-server-version";
 inline constexpr std::string_view kIncarnationHeader = "x-incarnation";
+inline constexpr std::string_view kMessageIncarnationHeader = "x-message-incarnation";
 inline constexpr std::string_view kCounterHeader = "x-message-counter";  // of the message in POST /raft
 
 // etcd's texts, by which it tells refusals of the same status apart.
@@ -42,6 +46,8 @@ struct PeerSelf {
     std::string version;            // "3.5.16"
 };
 PeerSelf peerSelfOf(std::string_view from, std::string_view incarnation, std::string_view version);
+// Returns the key of the message in a request. Its incarnation and counter are 0 if the sender is etcd.
+telemetry::MessageKey messageKeyOf(const HttpRequest& request);
 
 // Why a request of another member is refused, with the status and text that etcd gives; nullopt: it is not.
 std::optional<HttpResponse> refusalOf(const HttpRequest& request, const node::NodeStatus& self,

@@ -5,7 +5,6 @@
 
 #include "cluster/base/coding.h"
 #include "cluster/base/json_limits.h"
-#include "cluster/base/numbers.h"
 #include "cluster/mvcc/store_scanner.h"
 #include "cluster/node/members/membership_json.h"
 #include "cluster/rpc/http/http_endpoints.h"
@@ -37,14 +36,13 @@ std::string timeNow() {
 
 void PeerRoutes::addTo(HttpRoutes& routes) {
     // The longer path answers for the shorter one's last part, which is the id of the member that asks.
-    for (const auto& [path, kind] : {std::pair{"/raft/stream/message/", StreamKind::messages},
-                                     std::pair{"/raft/stream/msgapp/", StreamKind::appends}}) {
-        routes.addTakeover("GET", path, [this, kind = kind](const HttpRequest& request, ProtocolHost& host) {
+    for (const StreamKind kind : {StreamKind::messages, StreamKind::appends}) {
+        routes.addTakeover("GET", streamPath(kind), [this, kind](const HttpRequest& request, ProtocolHost& host) {
             return m_transport.openStream(request, kind, host);
         });
     }
     routes.add("/raft", {"POST"}, [this](const HttpExchangePtr& exchange) { message(exchange); });
-    addSnapshotRoute(routes, m_context.node(), m_transport.access(), m_work);
+    addSnapshotRoute(routes, m_context.node(), m_transport, m_work);
     addQuestions(routes);
     addLeaderRoutes(routes, m_leaderCalls);
     // Every other call is for members of the same instance, too.
@@ -68,11 +66,13 @@ void PeerRoutes::message(const HttpExchangePtr& exchange) {
     if (node.wasRemoved(message->from) || node.wasRemoved(sender.id))
         return exchange->respond(HttpResponse::error(403, "cannot process message from removed member"));
     m_transport.meet(request, sender.id);
-    node::MessageId id{sender.id, sender.incarnation,
-                       base::parseNumber<std::uint64_t>(request.header(kCounterHeader)).value_or(0)};
-    if (sender.incarnation == 0) id = m_transport.nextUncounted(sender.id);
     node.figures().peers.of(sender.id).bytesReceived.add(request.body.size());
-    node.receive(std::move(*message), id);
+    // This request has bypassed the sender's proxy, if there is one, which still has to apply its faults.
+    const node::MessageId id = messageKeyOf(request);
+    const bool submitted = m_transport.notes().submit(*message, id, [&node, kept = *message](const Verdict& verdict) {
+        for (std::uint32_t i = 0; i < verdict.copies; ++i) node.receive(raft::Message(kept), verdict.key);
+    });
+    if (!submitted) node.receive(std::move(*message), id.incarnation != 0 ? id : m_transport.nextUncounted(sender.id));
     exchange->respond({204, {}, {}});
 }
 

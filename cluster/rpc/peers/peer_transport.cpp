@@ -45,7 +45,10 @@ void PeerTransport::start(node::Node& node, EdgeThread& edge, std::shared_ptr<tl
         const auto toldRemoved = [this] {
             if (const auto tell = std::exchange(m_whenRemoved, nullptr)) tell();
         };
-        m_network.emplace(PeerNetwork{node, *m_connections, m_access, ownPeerUrls, toldRemoved});
+        m_notes.emplace(edge, m_notesDirectory, [this](std::uint64_t member) {
+            if (const auto peer = m_peers.find(member); peer != m_peers.end()) peer->second->resumeStreams();
+        });
+        m_network.emplace(PeerNetwork{node, *m_connections, m_access, *m_notes, ownPeerUrls, toldRemoved});
         m_forwardTimer = std::make_unique<EdgeTimer>(edge);
         for (const auto& [id, urls] : std::exchange(m_early, {})) setPeer(id, urls);
     });
@@ -66,6 +69,7 @@ void PeerTransport::end() {
     for (const auto& forward : std::exchange(m_forwards, {}))
         forward->finish({StatusCode::unavailable, "this member is shutting down"}, {});
     m_forwardTimer.reset();
+    m_notes->stop();
     m_peers.clear();
     m_connections->end();
 }

@@ -31,6 +31,8 @@ public:
     // Called once, on the edge thread, when a peer refuses this member because it was removed from the cluster. The log
     // entry of the removal may never reach it. Set this before start().
     void onRemoved(std::function<void()> callback) { m_whenRemoved = std::move(callback); }
+    // Sets where the proxies of etcd members listen (notes/note.h). Call this before start().
+    void setNotesDirectory(std::string directory) { m_notesDirectory = std::move(directory); }
     // Before node.start(); the node was created with this transport, and `edge` runs. `tls` may be null: then members
     // at https URLs cannot be reached. The answer to a broken certificate is the caller's.
     void start(node::Node& node, EdgeThread& edge, std::shared_ptr<tls::ClientContext> tls,
@@ -65,6 +67,7 @@ public:
     // See Peer. With the counter 0 for a member that is not known. Edge thread.
     node::MessageId nextUncounted(std::uint64_t member);
     const PeerAccess& access() const { return m_access; }
+    NoteClient& notes() { return *m_notes; }  // after start(), on the edge thread
 
 private:
     struct Forward;
@@ -76,10 +79,12 @@ private:
     std::map<std::uint64_t, std::vector<std::string>> m_early;  // peers that were set before start()
     EdgeThread* m_edge = nullptr;
     std::function<void()> m_whenRemoved;
+    std::string m_notesDirectory;
 
     // Since start(), on the edge thread.
     std::optional<Dialer> m_dialer;
     std::optional<ClientConnections> m_connections;
+    std::optional<NoteClient> m_notes;
     std::optional<PeerNetwork> m_network;
     std::map<std::uint64_t, std::unique_ptr<Peer>> m_peers;
     std::set<std::shared_ptr<Forward>> m_forwards;

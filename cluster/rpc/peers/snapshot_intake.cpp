@@ -95,9 +95,11 @@ private:
 
 class Intake final : public Protocol {
 public:
-    Intake(ProtocolHost& host, node::Node& node, WorkThread& work, Http1Body body, const node::MessageId& id, bool lmdb)
+    Intake(ProtocolHost& host, node::Node& node, NoteClient& notes, WorkThread& work, Http1Body body,
+           const node::MessageId& id, bool lmdb)
         : m_host(host),
           m_node(node),
+          m_notes(notes),
           m_work(work),
           m_body(std::move(body)),
           m_id(id),
@@ -164,7 +166,7 @@ private:
         });
     }
     void written(const base::Status& status, bool last) {
-        m_writing = false;
+        m_writing = last;  // nothing is written after the last piece
         if (m_answered) return;
         if (!status) {
             m_node.warn("failed to receive a snapshot: " + status.error().text);
@@ -172,7 +174,22 @@ private:
         }
         m_host.changed();  // it may want input again
         if (!last) return writeOn();
-        m_node.post([message = m_message, id = m_id, path = m_store->keep()](node::RaftLoop& raft) {
+        // The request has bypassed the sender's proxy, if there is one, which still has to apply its faults.
+        const bool submitted = m_notes.submit(*m_message, m_id, [self = m_self](const Verdict& verdict) {
+            if (*self == nullptr) return;
+            if (verdict.copies > 0) return (*self)->deliver(verdict.key);
+            if (verdict.last) (*self)->answer(503, "the snapshot was dropped by a link fault");
+        });
+        if (!submitted) deliver(m_id.incarnation != 0 ? m_id : uncountedId());
+    }
+    // A member of etcd gives its messages no ids; see Peer::nextUncounted(). Stores are counted apart.
+    node::MessageId uncountedId() const {
+        static std::uint64_t uncounted = std::uint64_t{1} << 40;
+        return {m_id.sender, m_node.status().incarnation, ++uncounted};
+    }
+    void deliver(const node::MessageId& id) {
+        if (m_answered) return;
+        m_node.post([message = m_message, id, path = m_store->keep()](node::RaftLoop& raft) {
             raft.receiveSnapshot(std::move(*message), id, path);
         });
         answer(204, {});
@@ -191,6 +208,7 @@ private:
 
     ProtocolHost& m_host;
     node::Node& m_node;
+    NoteClient& m_notes;
     WorkThread& m_work;
     Http1Body m_body;
     const node::MessageId m_id;
@@ -206,33 +224,23 @@ private:
     bool m_answered = false;
 };
 
-// A member of etcd gives its messages no ids; see Peer::nextUncounted(). Stores are counted apart. Edge thread.
-node::MessageId idOfStore(const HttpRequest& request, const PeerSelf& sender, const node::Node& node) {
-    static std::uint64_t uncounted = std::uint64_t{1} << 40;
-    if (sender.incarnation == 0) return {sender.id, node.status().incarnation, ++uncounted};
-    return {sender.id, sender.incarnation,
-            base::parseNumber<std::uint64_t>(request.header(kCounterHeader)).value_or(0)};
-}
-
 }  // namespace
 
-void addSnapshotRoute(HttpRoutes& routes, node::Node& node, const PeerAccess& access, WorkThread& work) {
-    routes.addTakeover("POST", std::string(kSnapshotPath),
-                       [&node, &access, &work](const HttpRequest& request, ProtocolHost& host) -> HttpTakeover {
-                           if (auto refusal = refusalOf(request, node.status(), access)) return std::move(*refusal);
-                           const PeerSelf sender =
-                               peerSelfOf(request.header("x-server-from"), request.header(kIncarnationHeader),
-                                          request.header(kServerVersionHeader));
-                           if (node.wasRemoved(sender.id))
-                               return HttpResponse::error(403, "the sender was removed from the cluster");
-                           const bool chunked = !request.header("transfer-encoding").empty();
-                           const auto length = base::parseNumber<std::uint64_t>(request.header("content-length"));
-                           if (!chunked && length.value_or(0) == 0)
-                               return HttpResponse::error(400, "the request has no body");
-                           return HttpTakeover(std::make_unique<Intake>(
-                               host, node, work, chunked ? Http1Body::inChunks() : Http1Body::ofLength(*length),
-                               idOfStore(request, sender, node), request.header(kStoreHeader) == kLmdbStore));
-                       });
+void addSnapshotRoute(HttpRoutes& routes, node::Node& node, PeerTransport& transport, WorkThread& work) {
+    routes.addTakeover(
+        "POST", std::string(kSnapshotPath),
+        [&node, &transport, &work](const HttpRequest& request, ProtocolHost& host) -> HttpTakeover {
+            if (auto refusal = refusalOf(request, node.status(), transport.access())) return std::move(*refusal);
+            const PeerSelf sender = peerSelfOf(request.header("x-server-from"), request.header(kIncarnationHeader),
+                                               request.header(kServerVersionHeader));
+            if (node.wasRemoved(sender.id)) return HttpResponse::error(403, "the sender was removed from the cluster");
+            const bool chunked = !request.header("transfer-encoding").empty();
+            const auto length = base::parseNumber<std::uint64_t>(request.header("content-length"));
+            if (!chunked && length.value_or(0) == 0) return HttpResponse::error(400, "the request has no body");
+            return HttpTakeover(std::make_unique<Intake>(
+                host, node, transport.notes(), work, chunked ? Http1Body::inChunks() : Http1Body::ofLength(*length),
+                messageKeyOf(request), request.header(kStoreHeader) == kLmdbStore));
+        });
 }
 
 }  // namespace raftarium::rpc

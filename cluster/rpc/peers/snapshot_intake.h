@@ -8,11 +8,11 @@
 #include "cluster/node/node.h"
 #include "cluster/rpc/call/work_thread.h"
 #include "cluster/rpc/edge/http_exchange.h"
-#include "cluster/rpc/peers/peer_access.h"
+#include "cluster/rpc/peers/peer_transport.h"
 
 namespace raftarium::rpc {
 
 // All must outlive the routes, and `work` must have stopped before the edge does.
-void addSnapshotRoute(HttpRoutes& routes, node::Node& node, const PeerAccess& access, WorkThread& work);
+void addSnapshotRoute(HttpRoutes& routes, node::Node& node, PeerTransport& transport, WorkThread& work);
 
 }  // namespace raftarium::rpc

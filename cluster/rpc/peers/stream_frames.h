@@ -27,6 +27,11 @@ namespace raftarium::rpc {
 
 enum class StreamKind : std::uint8_t { messages, appends };
 
+// A stream's path is followed by the ID of the member that reads it.
+inline const char* streamPath(StreamKind kind) {
+    return kind == StreamKind::appends ? "/raft/stream/msgapp/" : "/raft/stream/message/";
+}
+
 class FrameWriter {
 public:
     // `counters`: the receiver understands them.

@@ -4,6 +4,7 @@
 #include "cluster/rpc/peers/stream_reader.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/base/numbers.h"
 
 #include <utility>
 
@@ -16,13 +17,14 @@ constexpr std::size_t kRefusalTextMax = 4096;
 }  // namespace
 
 StreamReader::StreamReader(ProtocolHost& host, Owner& owner, StreamKind kind, std::uint64_t from, std::uint64_t to,
-                           std::string request)
+                           std::string request, bool counters)
     : m_host(host),
       m_owner(&owner),
       m_kind(kind),
       m_from(from),
       m_to(to),
       m_request(std::move(request)),
+      m_counters(counters),
       m_response(*this),
       m_timer(host.edge()),
       m_heardNs(host.edge().now()) {
@@ -50,13 +52,18 @@ void StreamReader::produce(std::string& out, std::size_t) {
 }
 
 void StreamReader::responseBegan(const Http1ResponseHead& head) {
+    m_head = head;
     if (head.status != 200) {
         m_refusal = head.status;
         return;
     }
     const PeerSelf peer =
         peerSelfOf(base::hexId(m_from), head.header(kIncarnationHeader), head.header(kServerVersionHeader));
-    m_frames.emplace(m_kind, peer.incarnation != 0, m_from, m_to,
+    if (m_counters) {
+        m_messageIncarnation =
+            base::parseNumber<std::uint64_t>(head.header(kMessageIncarnationHeader)).value_or(peer.incarnation);
+    }
+    m_frames.emplace(m_kind, m_messageIncarnation != 0, m_from, m_to,
                      [this](raft::Message&& message, std::uint64_t counter) {
                          if (m_closing || m_owner == nullptr) return;
                          if (!m_owner->received(std::move(message), counter))

@@ -31,12 +31,16 @@ public:
         // It exists no longer. `status` is that of the response if the stream was refused, else 0.
         virtual void readerEnded(StreamReader& reader, int status, const std::string& why) = 0;
     };
-    // `request` is whole. The stream goes from member `from` to member `to`.
+    // `request` is whole. The stream goes from member `from` to member `to`. `counters` is false if the request
+    // does not ask for them.
     StreamReader(ProtocolHost& host, Owner& owner, StreamKind kind, std::uint64_t from, std::uint64_t to,
-                 std::string request);
+                 std::string request, bool counters = true);
     ~StreamReader() override;
 
     StreamKind kind() const { return m_kind; }
+    const Http1ResponseHead& head() const { return m_head; }  // status 0 until the response begins
+    // The incarnation in the keys of this stream's messages; 0 if they carry no counters.
+    std::uint64_t messageIncarnation() const { return m_messageIncarnation; }
     void abandon();  // the owner does not want it any more; the connection is closed
 
     void receive(std::string_view bytes) override;
@@ -60,7 +64,10 @@ private:
     const std::uint64_t m_from;
     const std::uint64_t m_to;
     std::string m_request;
+    const bool m_counters;
     Http1ResponseReader m_response;
+    Http1ResponseHead m_head;
+    std::uint64_t m_messageIncarnation = 0;
     std::optional<FrameReader> m_frames;  // since the stream was accepted
     int m_refusal = 0;                    // the status
     std::string m_why;

@@ -39,10 +39,18 @@ StreamWriter::~StreamWriter() {
     if (m_owner != nullptr) m_owner->writerEnded(*this, m_queue.size());
 }
 
+bool StreamWriter::hasRoomFor(const raft::Message& message) const {
+    if (m_closing || m_queue.size() >= kQueuedMessagesMax) return false;
+    return m_queue.empty() || m_queuedBytes + roughSize(message) <= kQueuedBytesMax;
+}
+
+void StreamWriter::setPaused(bool paused) {
+    if (std::exchange(m_paused, paused) && !paused) m_host.changed();
+}
+
 bool StreamWriter::add(node::Outgoing&& outgoing) {
-    const std::size_t size = roughSize(outgoing.message);
-    if (m_closing || m_queue.size() >= kQueuedMessagesMax || m_queuedBytes + size > kQueuedBytesMax) return false;
-    m_queuedBytes += size;
+    if (!hasRoomFor(outgoing.message)) return false;
+    m_queuedBytes += roughSize(outgoing.message);
     m_queue.push_back(std::move(outgoing));
     m_host.changed();
     return true;
@@ -51,7 +59,7 @@ bool StreamWriter::add(node::Outgoing&& outgoing) {
 void StreamWriter::produce(std::string& out, std::size_t atMost) {
     if (!m_head.empty()) out += std::exchange(m_head, {});
     const std::size_t before = out.size();
-    while (!m_queue.empty() && out.size() < atMost) {
+    while ((!m_paused || m_closing) && !m_queue.empty() && out.size() < atMost) {
         const node::Outgoing& next = m_queue.front();
         m_queuedBytes -= roughSize(next.message);
         m_frames.add(next.message, next.counter, out);

@@ -33,6 +33,9 @@ public:
     StreamKind kind() const { return m_kind; }
     // False: too much waits already, and the message is dropped.
     bool add(node::Outgoing&& outgoing);
+    bool hasRoomFor(const raft::Message& message) const;
+    // While the writer is paused, messages stay queued and only link heartbeats are written.
+    void setPaused(bool paused);
     void abandon();  // the owner does not want it any more; the connection is closed when all that waits is written
 
     void receive(std::string_view) override {}
@@ -58,6 +61,7 @@ private:
     EdgeTimer m_timer;
     int m_unwrittenLooks = 0;
     bool m_signDue = false;
+    bool m_paused = false;
     bool m_closing = false;
 };
 

@@ -172,6 +172,7 @@ void addLessonCommands(Commands& commands);
 void addScheduleCommands(Commands& commands);
 void addScheduleRecordCommand(Commands& commands, CLI::App* schedules);
 void addExerciseCommands(Commands& commands);
+void addProxyCommand(Commands& commands);
 void addCommandsCommand(Commands& commands);
 void addCompletionCommand(Commands& commands);
 

@@ -98,6 +98,7 @@ void addOwn(Commands& commands) {
     addLessonCommands(commands);
     addScheduleCommands(commands);
     addExerciseCommands(commands);
+    addProxyCommand(commands);
     addCommandsCommand(commands);
 }
 

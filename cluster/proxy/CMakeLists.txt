@@ -1,0 +1,1 @@
+raftarium_layer(proxy PRECOMPILED messages DEPS raftarium_rpc raftarium_evidence raftarium_client)

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/rpc/admin/admin_server.h"
+
+#include "cluster/rpc/admin/admin_socket.h"
+
+#include <utility>
+
+namespace raftarium::rpc {
+namespace {
+
+constexpr base::Nanoseconds kLastBatches = 100 * base::kMillisecond;
+
+}  // namespace
+
+AdminServer::AdminServer(TelemetrySource& source, EdgeServer::Log log)
+    : m_telemetry(source), m_server(m_edge, &m_methods, nullptr, EdgeLimits(), Http1Options(), std::move(log)) {
+    m_telemetry.registerMethods(m_methods);
+}
+
+base::Status AdminServer::start(const std::string& path) {
+    if (base::Status ready = prepareAdminSocket(path); !ready) return ready;
+    EdgePort port;
+    port.flag = "--admin-socket";
+    port.url = path;
+    port.address.scheme = "unix";
+    port.address.host = path;
+    if (base::Status opened = m_server.open(port, ListenOptions()); !opened) return opened;
+    m_edge.start();
+    m_started = true;
+    m_server.begin();
+    return {};
+}
+
+bool AdminServer::end(base::Nanoseconds within) {
+    if (!m_started) return true;
+    m_edge.runAndWait([this] { m_telemetry.finishAll(); });
+    m_server.drain(kLastBatches);
+    if (!m_server.end(within)) return false;
+    m_edge.stop();
+    m_started = false;
+    return true;
+}
+
+}  // namespace raftarium::rpc
