@@ -70,9 +70,9 @@ std::string_view reasonOf(int status) { return toView(http::obsolete_reason(stat
 }  // namespace
 
 struct Http1Session::Parser {
-    explicit Parser(const Http1Options& options) {
+    Parser() {
         parser.header_limit(std::numeric_limits<std::uint32_t>::max());  // hasHeader() bounds it
-        parser.body_limit(options.maxBodyBytes);
+        parser.body_limit(std::numeric_limits<std::uint64_t>::max());    // takeHeader() sets it
     }
     http::request_parser<http::string_body> parser;
 };
@@ -219,7 +219,7 @@ bool Http1Session::readMore() {
         // Some clients send an empty line behind a body.
         m_input.erase(0, std::min(m_input.find_first_not_of("\r\n"), m_input.size()));
         if (m_input.empty()) return false;
-        m_parser = std::make_unique<Parser>(m_options);
+        m_parser = std::make_unique<Parser>();
         m_scanned = m_lines = 0;
     }
     auto& parser = m_parser->parser;
@@ -324,6 +324,12 @@ bool Http1Session::takeHeader() {
             takeOver(*takeover);
             return false;
         }
+        // A takeover reads its body in pieces, so the limit applies only from here on.
+        if (parser.content_length().value_or(0) > m_options.maxBodyBytes) {
+            refuse(413, "413 Request Entity Too Large");
+            return false;
+        }
+        m_parser->parser.body_limit(m_options.maxBodyBytes);
         m_arriving->wantsContinue = !expect.empty() && m_arriving->http11 && !parser.is_done();
         if (m_arriving->wantsContinue) m_host.changed();
         return true;
