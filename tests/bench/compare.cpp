@@ -18,6 +18,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <optional>
 #include <sys/resource.h>
 #include <thread>
 #include <unistd.h>
@@ -43,6 +44,7 @@ struct Measured {
 struct Peer {
     const char* name;
     std::string program;
+    std::string proxyProgram = {};  // if set, each member has a proxy with one telemetry subscriber, as in the app
 };
 
 double ownCpuSeconds() {
@@ -89,12 +91,16 @@ std::vector<Row> rows(std::uint64_t scale) {
 }
 
 // One round on members that are started anew. An error text or nothing.
-std::string measureOnce(const std::string& program, const Row& row, const std::string& directory,
-                        const bench::TlsFiles& tls, Measured& out) {
+std::string measureOnce(const Peer& peer, const Row& row, const std::string& directory, const bench::TlsFiles& tls,
+                        Measured& out) {
     bench::ServerGroup group;
-    std::string error = bench::ServerGroup::start(program, row.members, directory, {"--snapshot-count", "100000"},
+    group.useProxies(peer.proxyProgram);
+    std::string error = bench::ServerGroup::start(peer.program, row.members, directory, {"--snapshot-count", "100000"},
                                                   group, false, row.tls ? &tls : nullptr);
     if (!error.empty()) return error;
+    std::optional<bench::SubscriberProcess> subscriber;
+    if (!peer.proxyProgram.empty() && !subscriber.emplace(group.adminAddresses()).waitOpen())
+        return "a proxy's telemetry does not begin";
     auto load = row.spec;
     load.endpoints = group.endpoints();
     load.credentials = group.credentials();
@@ -137,7 +143,7 @@ bool compareRow(const std::vector<Peer>& peers, const Row& row, const std::strin
     for (int round = 0; round < rounds; ++round) {
         for (std::size_t i = 0; i < peers.size(); ++i) {
             Measured measured;
-            if (errors[i].empty()) errors[i] = measureOnce(peers[i].program, row, directory, tls, measured);
+            if (errors[i].empty()) errors[i] = measureOnce(peers[i], row, directory, tls, measured);
             results[i].push_back(measured);
         }
     }
@@ -161,6 +167,20 @@ bool compareRow(const std::vector<Peer>& peers, const Row& row, const std::strin
     }
     std::fflush(stdout);
     return errors.front().empty();
+}
+
+// Compares three members of `etcd` with and without proxies. The ratios are proxied to direct.
+int compareProxied(const Peer& etcd, const std::string& node, const std::string& filter, const std::string& directory,
+                   std::uint64_t scale, int rounds) {
+    const std::string raftariumctl = std::filesystem::path(node).replace_filename("raftariumctl");
+    const std::vector<Peer> peers = {{"proxied", etcd.program, raftariumctl}, etcd};
+    int failures = 0;
+    for (const Row& row : {Row{"proxy: put, 1 client", 3, spec(load::LoadKind::put, 1, 1, 3'000 * scale)},
+                           Row{"proxy: put, 100 / 10", 3, spec(load::LoadKind::put, 100, 10, 30'000 * scale)}}) {
+        if (std::string(row.name).find(filter) == std::string::npos) continue;
+        if (!compareRow(peers, row, directory, {}, rounds)) ++failures;
+    }
+    return failures;
 }
 
 // Rows in columns of their own.
@@ -298,6 +318,8 @@ int main(int argc, char** argv) {
         if (std::string(row.name).find(filter) == std::string::npos) continue;
         if (!compareRow(peers, row, directory, tls, rounds)) ++failures;
     }
+    if (peers.size() > 1 && earlier.empty())
+        failures += compareProxied(peers.back(), node, filter, directory, scale, rounds);
     failures += compareLongWork(peers, filter, directory, scale, stallKeys);
     std::filesystem::remove_all(directory + "-tls");
     if (std::string("open 1M keys").find(filter) != std::string::npos)

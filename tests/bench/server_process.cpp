@@ -3,6 +3,8 @@
 
 #include "tests/bench/server_process.h"
 
+#include "cluster/base/coding.h"
+#include "cluster/base/member_id.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/tls/certificates.h"
 #include "tests/ports/free_ports.h"
@@ -85,11 +87,13 @@ std::string ServerGroup::start(const std::string& program, int members, const st
         std::filesystem::create_directories(directory + "/admin");
         std::filesystem::permissions(directory + "/admin", std::filesystem::perms::owner_all);
     }
-    std::vector<std::string> peers, clients;
+    std::vector<std::string> peers, listeners, clients;
     std::string initial;
     const std::vector<int> ports = test::freePorts(2 * members);
     for (int i = 0; i < members; ++i) {
         peers.push_back("http://127.0.0.1:" + std::to_string(ports[static_cast<std::size_t>(2 * i)]));
+        listeners.push_back(out.m_proxyProgram.empty() ? peers.back()
+                                                       : "http://127.0.0.1:" + std::to_string(test::freePort()));
         clients.push_back((tls != nullptr ? "https://127.0.0.1:" : "127.0.0.1:") +
                           std::to_string(ports[static_cast<std::size_t>(2 * i + 1)]));
         initial += (i > 0 ? ",n" : "n") + std::to_string(i + 1) + "=" + peers.back();
@@ -104,7 +108,7 @@ std::string ServerGroup::start(const std::string& program, int members, const st
                                               "--data-dir",
                                               directory + "/" + name,
                                               "--listen-peer-urls",
-                                              peers[i],
+                                              listeners[i],
                                               "--initial-advertise-peer-urls",
                                               peers[i],
                                               "--listen-client-urls",
@@ -127,7 +131,21 @@ std::string ServerGroup::start(const std::string& program, int members, const st
         out.m_endpoints.push_back(clients[i]);
     }
     for (const Member& member : out.m_members) out.m_pids.push_back(launch(member.arguments, member.logFile));
+    for (std::size_t i = 0; i < peers.size() && !out.m_proxyProgram.empty(); ++i)
+        out.startProxy(i, peers[i], listeners[i]);
     return out.waitForAnswers();
+}
+
+void ServerGroup::startProxy(std::size_t member, const std::string& peerUrl, const std::string& targetUrl) {
+    const std::string name = "n" + std::to_string(member + 1);
+    const std::string sockets = std::filesystem::absolute(m_directory).string() + "/admin";
+    m_adminAddresses.push_back("unix:" + sockets + "/" + name);
+    m_pids.push_back(launch(
+        {m_proxyProgram, "proxy", "--name=" + name, "--id=" + base::hexId(base::memberId({peerUrl}, "bench")),
+         "--listen=" + peerUrl, "--target=" + targetUrl, "--admin-socket=" + sockets + "/" + name,
+         "--notes-dir=" + sockets, "--data-dir=" + m_directory + "/" + name, "--client-url=" + m_endpoints[member],
+         "--pid=" + std::to_string(m_pids[member]), "--heartbeat-ms=100", "--election-ms=1000"},
+        m_directory + "/" + name + "-proxy.log"));
 }
 
 std::string ServerGroup::waitForAnswers() {

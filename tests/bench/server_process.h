@@ -39,6 +39,10 @@ public:
     ServerGroup(const ServerGroup&) = delete;
     ServerGroup& operator=(const ServerGroup&) = delete;
 
+    // Makes start() put `raftariumctl proxy` in front of each member. The proxies have the admin sockets, and count
+    // in usage(). Such a group cannot be restarted.
+    void useProxies(const std::string& raftariumctl) { m_proxyProgram = raftariumctl; }
+
     const std::vector<std::string>& endpoints() const { return m_endpoints; }  // "https://..." if clients speak TLS
     const client::Credentials& credentials() const { return m_credentials; }
     const std::vector<std::string>& adminAddresses() const { return m_adminAddresses; }
@@ -49,6 +53,7 @@ public:
 
 private:
     std::string waitForAnswers();
+    void startProxy(std::size_t member, const std::string& peerUrl, const std::string& targetUrl);
     struct Member {
         std::vector<std::string> arguments;
         std::string logFile;
@@ -60,6 +65,7 @@ private:
     client::Credentials m_credentials;
     std::vector<std::string> m_adminAddresses;
     std::string m_directory;
+    std::string m_proxyProgram;
 };
 
 }  // namespace raftarium::bench

@@ -75,7 +75,7 @@ private slots:
                 "--listen-client-urls http://[::1]:4 --advertise-client-urls http://name:4 --snapshot-count 7 "
                 "--backend-batch-interval 1m30s --quota-backend-bytes -1 --log-outputs stderr,/x/y --wal-segment-bytes "
                 "65536 --admin-socket /run/x --peer-addresses http://h:3=http://127.0.0.1:5,*=http://127.0.0.1:6 "
-                "--instance-token copy-2 "
+                "--instance-token copy-2 --notes-dir /run/notes "
                 "--exit-with-parent --logger zap --cert-file= --auto-tls=false"),
             {});
         QVERIFY2(parsed.ok(), parsed.ok() ? "" : parsed.error().text.c_str());

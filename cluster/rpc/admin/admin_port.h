@@ -18,7 +18,7 @@ public:
     AdminPort(const ApiContext& context, EdgeServer::Log log);
 
     // See AdminServer. Call end() after the node has stopped.
-    base::Status start(const std::string& path) { return m_server.start(path); }
+    base::Status start(const std::string& path);
     [[nodiscard]] bool end(base::Nanoseconds within);
 
 private:
