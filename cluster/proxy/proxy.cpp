@@ -17,6 +17,8 @@ namespace {
 
 // Nothing blocks at shutdown, so this time is exceeded only if there is a bug.
 constexpr base::Nanoseconds kShutdownTimeout = 60 * base::kSecond;
+// The rest of the WAL can take many batches.
+constexpr base::Nanoseconds kSubscriberGrace = 2 * base::kSecond;
 
 struct PeerEndpoints {
     rpc::EdgePort port;
@@ -161,7 +163,7 @@ Proxy::Parts::~Parts() {
     });
     m_dialer.stop();
     if (m_control) m_control->stopTransfers();
-    RAFTARIUM_CHECK(m_admin.end(kShutdownTimeout));
+    RAFTARIUM_CHECK(m_admin.end(kShutdownTimeout, kSubscriberGrace));
     m_edge.runAndWait([this] { m_observer.reset(); });
     m_edge.stop();
 }

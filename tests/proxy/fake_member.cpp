@@ -56,7 +56,12 @@ public:
         if (const auto writer = writers.find({message.to, kind}); writer != writers.end())
             writer->second->add({std::move(message)});
     }
-    rpc::HttpHeaders headers() const { return {{"Host", "peer"}, {"X-Server-From", base::hexId(id)}}; }
+    rpc::HttpHeaders headers() const {
+        return {{"Host", "peer"},
+                {"X-Server-From", base::hexId(id)},
+                {"X-Server-Version", "3.5.0"},
+                {"X-Etcd-Cluster-ID", base::hexId(clusterId)}};
+    }
 
     void readerOpened(rpc::StreamReader&, const rpc::PeerSelf&) override { ++openReaders; }
     bool received(raft::Message&& message, std::uint64_t) override {
@@ -86,6 +91,7 @@ public:
     }
 
     const raft::NodeId id;
+    std::uint64_t clusterId = 0;
     rpc::EdgeThread edge{"fake"};
     rpc::Dialer dialer;
     rpc::ClientConnections connections{edge, dialer};
@@ -124,6 +130,8 @@ FakeMember::~FakeMember() {
     m_impl->dialer.stop();
     m_impl->edge.stop();
 }
+
+void FakeMember::setClusterId(std::uint64_t clusterId) { m_impl->clusterId = clusterId; }
 
 void FakeMember::follow(raft::NodeId peer, const std::string& url) {
     Impl& self = *m_impl;

@@ -27,6 +27,8 @@ public:
     FakeMember(raft::NodeId id, const std::string& listenUrl, const tls::Settings& tls);
     ~FakeMember();
 
+    // Our nodes accept requests only if they name their cluster. Call this before any request.
+    void setClusterId(std::uint64_t clusterId);
     // Dials both streams of the peer at `url`.
     void follow(raft::NodeId peer, const std::string& url);
     // Writes to the streams that the receivers have opened.

@@ -143,9 +143,33 @@ private slots:
         client::RangeOptions local;
         local.serializable = true;
         QVERIFY(follower.client->range("held", local)->kvs.empty());
-        QVERIFY(leader.admin->held().size() + m_members[2].admin->held().size() > 0);
+        PROXY_AWAIT(leader.admin->held().size() + m_members[2].admin->held().size() > 0);
         for (Member* sender : {&leader, &m_members[2]}) QVERIFY(sender->admin->control().clearLinkFaults().ok());
         PROXY_AWAIT(!follower.client->range("held", local)->kvs.empty());
+    }
+
+    // etcd uses the pipeline only while its streams are down, so a fake member sends the request in its name.
+    void ourNodeSubmitsPipelineMessagesToTheSendersProxy() {
+        Member &etcd = m_members[0], &ours = m_members[2];
+        constexpr raft::Index kMarker = 777'777;
+        test::FakeMember sender(etcd.id, freeUrl(), {});
+        sender.setClusterId(base::clusterId({etcd.id, m_members[1].id, ours.id}));
+        QVERIFY(etcd.admin->control().setLinkFaults({{.from = etcd.id, .to = ours.id, .hold = true}}).ok());
+        raft::Message stale = test::peerMessage(raft::MessageType::voteResp, etcd.id, ours.id, kMarker);
+        stale.term = stale.logTerm = 1;
+        QCOMPARE(sender.post(ours.peerUrl, stale).status, 204);
+        telemetry::MessageKey heldKey, receivedKey;
+        const auto findKeys = [&] {
+            for (const telemetry::Message& held : etcd.admin->held())
+                if (held.index == kMarker) heldKey = held.key;
+            for (const auto& received : ours.admin->all<telemetry::MessageReceived>())
+                if (received.message.index == kMarker) receivedKey = received.message.key;
+            return true;
+        };
+        PROXY_AWAIT(findKeys() && heldKey.counter != 0);
+        QCOMPARE(receivedKey.counter, 0U);
+        QVERIFY(etcd.admin->control().clearLinkFaults().ok());
+        PROXY_AWAIT(findKeys() && receivedKey == heldKey);
     }
 
     void theProxyExitsWithItsMember() {

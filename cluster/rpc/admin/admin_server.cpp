@@ -5,6 +5,8 @@
 
 #include "cluster/rpc/admin/admin_socket.h"
 
+#include <chrono>
+#include <thread>
 #include <utility>
 
 namespace raftarium::rpc {
@@ -33,9 +35,14 @@ base::Status AdminServer::start(const std::string& path) {
     return {};
 }
 
-bool AdminServer::end(base::Nanoseconds within) {
+bool AdminServer::end(base::Nanoseconds within, base::Nanoseconds subscriberGrace) {
     if (!m_started) return true;
     m_edge.runAndWait([this] { m_telemetry.finishAll(); });
+    const base::Nanoseconds deadline = base::SystemClock().monotonicNow() + subscriberGrace;
+    for (bool streaming = true; streaming && base::SystemClock().monotonicNow() < deadline;) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(1));
+        m_edge.runAndWait([&] { streaming = m_telemetry.hasStreams(); });
+    }
     m_server.drain(kLastBatches);
     if (!m_server.end(within)) return false;
     m_edge.stop();

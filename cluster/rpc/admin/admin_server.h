@@ -21,8 +21,8 @@ public:
     // Errors name the flag. Call this and end() on any thread except the server's own.
     base::Status start(const std::string& path);
     // Sends the remaining events to the subscribers and ends all calls. Returns false if a handler did not finish in
-    // time, in which case it may still use the server.
-    [[nodiscard]] bool end(base::Nanoseconds within);
+    // time, in which case it may still use the server. Slow subscribers get `subscriberGrace` of extra time.
+    [[nodiscard]] bool end(base::Nanoseconds within, base::Nanoseconds subscriberGrace = 0);
 
 private:
     EdgeThread m_edge{"admin"};
