@@ -146,9 +146,9 @@ base::Status Proxy::Parts::start(rpc::EdgePort port, const MakeObserver& makeObs
     port.policy = &m_policy;
     base::Status status = m_peerServer.open(port, {});
     if (status) m_edge.runAndWait([&] { status = createRelays(makeObserver); });
-    // The admin socket comes last, because the supervisor takes it as the sign that the proxy is ready.
     if (!status) return status;
     m_peerServer.begin();
+    // The admin socket comes last, because the supervisor takes it as the sign that the proxy is ready.
     return m_admin.start(m_options.adminSocket);
 }
 

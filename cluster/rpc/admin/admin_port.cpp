@@ -15,6 +15,8 @@ AdminPort::AdminPort(const ApiContext& context, EdgeServer::Log log)
     m_storeCalls.registerMethods(m_server.methods());
 }
 
+AdminPort::~AdminPort() = default;
+
 base::Status AdminPort::start(const std::string& path) { return m_server.start(path); }
 
 bool AdminPort::end(base::Nanoseconds within) {

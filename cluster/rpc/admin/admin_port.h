@@ -16,6 +16,7 @@ namespace raftarium::rpc {
 class AdminPort final : TelemetrySource {
 public:
     AdminPort(const ApiContext& context, EdgeServer::Log log);
+    ~AdminPort() override;
 
     // See AdminServer. Call end() after the node has stopped.
     base::Status start(const std::string& path);
