@@ -26,7 +26,8 @@ struct ObservedNode {
     std::uint64_t incarnation = 0;
 };
 
-// All methods are called on one thread, the host's. The observer waits for the disk and the network on its own threads.
+// All methods are called on one thread, the host's. The observer waits for the network on its own threads, but
+// reads the WAL on the host's thread, because each message must be interpreted after the records that it depends on.
 class NodeObserver {
 public:
     struct Host {
@@ -39,6 +40,7 @@ public:
         std::function<void()> republishState;
     };
 
+    // Reads the existing WAL before it returns, and calls neither `publish` nor `republishState`.
     static std::unique_ptr<NodeObserver> create(const ObservedNode& node, Host host);
     virtual ~NodeObserver() = default;
 
@@ -49,7 +51,8 @@ public:
     // The node's process has exited. This publishes the rest of its WAL before it returns.
     virtual void finish() = 0;
 
-    // The state after all published events. The host adds the link faults.
+    // Publishes any events that were held back under load, and returns the state after them. The host adds the link
+    // faults.
     virtual telemetry::FullState state() const = 0;
 };
 

@@ -78,6 +78,18 @@ bool applyJointChange(Configuration& configuration, const raft::Entry& entry) {
     return true;
 }
 
+void notePublication(MembershipHistory& history, const wire::DecodedRequest& request) {
+    if (request.kind == wire::DecodedRequest::Kind::clusterVersion) {
+        history.clusterVersion = request.clusterVersion;
+    } else if (const auto member = publishedMember(request)) {
+        updateMember(history.known[member->id], *member);
+    } else if (request.path == wire::kClusterVersionPath) {
+        history.clusterVersion = request.value;
+    }
+}
+
+}  // namespace
+
 bool applyMemberChange(Configuration& configuration, const raft::Entry& entry, const wire::Membership& stored) {
     if (entry.type == raft::EntryType::confChangeV2) return applyJointChange(configuration, entry);
     const auto change = raft::decodeConfChange(entry.data.view());
@@ -95,21 +107,15 @@ bool applyMemberChange(Configuration& configuration, const raft::Entry& entry, c
     return true;
 }
 
-void notePublication(MembershipHistory& history, const wire::DecodedRequest& request) {
-    using Kind = wire::DecodedRequest::Kind;
-    if (request.kind == Kind::clusterVersion) {
-        history.clusterVersion = request.clusterVersion;
-    } else if (request.kind == Kind::memberAttributes) {
-        updateMember(history.known[request.memberId], {0, std::string(request.memberName), {}, request.clientUrls});
-    } else if (request.path == wire::kClusterVersionPath) {
-        history.clusterVersion = request.value;
-    } else if (const auto id = wire::attributesPathMember(request.path)) {
-        if (const auto attributes = wire::attributesFromJson(request.value))
-            updateMember(history.known[*id], {0, attributes->name, {}, attributes->clientUrls});
-    }
+std::optional<wire::Member> publishedMember(const wire::DecodedRequest& request) {
+    if (request.kind == wire::DecodedRequest::Kind::memberAttributes)
+        return wire::Member{request.memberId, std::string(request.memberName), {}, request.clientUrls};
+    const auto id = wire::attributesPathMember(request.path);
+    if (!id) return std::nullopt;
+    const auto attributes = wire::attributesFromJson(request.value);
+    if (!attributes) return std::nullopt;
+    return wire::Member{*id, attributes->name, {}, attributes->clientUrls};
 }
-
-}  // namespace
 
 void updateMember(wire::Member& member, const wire::Member& newer) {
     if (!newer.name.empty()) member.name = newer.name;

@@ -9,9 +9,14 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
+
+namespace raftarium::wire {
+struct DecodedRequest;
+}  // namespace raftarium::wire
 
 namespace raftarium::inspect {
 
@@ -42,6 +47,11 @@ struct MembershipHistory {
     std::string clusterVersion;
 };
 
+// Applies a conf change entry, or returns false if every member rejects it. A second learner is accepted only if
+// `stored`, the membership in the database, knows it.
+bool applyMemberChange(Configuration& configuration, const raft::Entry& entry, const wire::Membership& stored);
+// Returns the ID, the name and the client URLs of the member that publishes itself with this request, if any.
+std::optional<wire::Member> publishedMember(const wire::DecodedRequest& request);
 // Copies the name and the URLs that `newer` has.
 void updateMember(wire::Member& member, const wire::Member& newer);
 

@@ -1,0 +1,1 @@
+raftarium_layer(evidence PRECOMPILED messages DEPS raftarium_client raftarium_inspect raftarium_node Threads::Threads)
