@@ -82,7 +82,7 @@ function(raftarium_tests folder)
   endforeach()
 endfunction()
 
-foreach(area ports base tls raft mvcc auth telemetry wire storage node rpc observe page inspect client control schedule laboratory lesson exercise course input tools fuzz conformance sim e2e gui bench layers)
+foreach(area ports base tls raft mvcc auth telemetry wire storage node rpc observe page inspect client evidence control schedule laboratory lesson exercise course input tools fuzz conformance sim e2e gui bench layers)
   add_subdirectory(${area})
 endforeach()
 add_subdirectory(proxy)

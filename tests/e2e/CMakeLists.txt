@@ -18,6 +18,8 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   ctl_beside_etcdctl.cpp
   ctl_decode.cpp
   ctl_postmortem.cpp
+  inference_beside_reports.cpp
+  inference_on_etcd.cpp
   mixed_cluster.cpp
   node_admin.cpp
   node_adoption.cpp
@@ -53,9 +55,10 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
   node_trial.cpp
   node_users.cpp
   node_watch.cpp
+  observed_cluster.cpp
   peers.cpp
   random_requests.cpp
-  DEPS raftarium_control raftarium_storage raftarium_proto_services raftarium_test_ports)
+  DEPS raftarium_control raftarium_inspect raftarium_storage raftarium_proto_services raftarium_test_ports)
 add_dependencies(test_e2e raftarium-node raftariumctl)
 
 # Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.

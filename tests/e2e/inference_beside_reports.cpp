@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// This test runs our own nodes behind proxies, as if they were etcd, and compares each event that a proxy infers with
+// the events that its node reports.
+#include "cluster/client/admin_client.h"
+#include "cluster/telemetry/operation_text.h"
+#include "tests/e2e/observed_cluster.h"
+#include "tests/runner/test_class.h"
+
+#include <QFile>
+
+#include <mutex>
+#include <set>
+
+using namespace raftarium;
+
+namespace {
+
+// EventFacts restates a node's events as single facts, because two streams may group the same facts differently.
+class EventFacts {
+public:
+    void add(const observe::Event& event) {
+        m_cause = event.cause;
+        std::visit([this](const auto& kind) { take(kind); }, event.kind);
+    }
+    std::map<std::string, std::set<std::string>> byTopic;
+
+private:
+    void note(const char* topic, std::initializer_list<std::uint64_t> numbers, const std::string& text = {}) {
+        std::string fact = text;
+        for (const std::uint64_t number : numbers) fact += " " + std::to_string(number);
+        byTopic[topic].insert(fact);
+    }
+    void noteUpTo(const char* topic, std::uint64_t& known, std::uint64_t index) {
+        while (known < index) note(topic, {++known});
+    }
+
+    void take(const observe::Shared<observe::FullState>& full) {
+        noteUpTo("committed", m_commit, full->commitIndex);
+        noteUpTo("applied", m_applied, full->appliedIndex);
+        noteUpTo("durable", m_durable, full->durableIndex);
+    }
+    void take(const observe::TermChanged& change) { note("term", {change.term}); }
+    void take(const observe::RoleChanged& change) {
+        // A follower may learn of a term and of its leader in one step or in two.
+        if (change.role != observe::Role::follower || change.leader != 0)
+            note("role", {static_cast<std::uint64_t>(change.role), change.term, change.leader});
+    }
+    void take(const observe::VoteCast& vote) {
+        const bool granted = vote.result == observe::VoteResult::granted;
+        note("vote", {vote.term, vote.candidate, vote.preVote, granted});
+        if (granted && !vote.preVote)
+            note("vote details", {vote.term, vote.candidateLastTerm, vote.candidateLastIndex, m_cause.key.sender});
+    }
+    void take(const observe::LogAppended& appended) {
+        for (const observe::LogEntry& entry : appended.entries)
+            note("entry", {entry.index, entry.term, entry.requestId}, telemetry::summaryOf(*entry.operation));
+    }
+    void take(const observe::LogTruncated& cut) { note("truncation", {cut.fromIndex, cut.fromTerm}); }
+    void take(const observe::WalSynced& synced) { noteUpTo("durable", m_durable, synced.index); }
+    void take(const observe::CommitAdvanced& commit) { noteUpTo("committed", m_commit, commit.index); }
+    void take(const observe::Applied& applied) { noteUpTo("applied", m_applied, applied.lastIndex); }
+    void take(const observe::KeyChanged& change) {
+        const auto revision = static_cast<std::uint64_t>(change.main);
+        note("change", {revision, change.deleted, change.valueSize}, std::string(change.key.view()));
+        if (change.index != 0) note("index of change", {revision, change.index, change.requestId});
+    }
+    template <typename Other>
+    void take(const Other&) {}
+
+    observe::Cause m_cause;
+    std::uint64_t m_commit = 0, m_applied = 0, m_durable = 0;
+};
+
+// A node's own telemetry, from the admin socket that the proxy does not use.
+class OwnReports {
+public:
+    OwnReports(const std::string& socket, std::uint64_t id) {
+        client::TelemetryStream::Callbacks callbacks;
+        callbacks.onEvents = [this](std::uint64_t, const std::vector<observe::Event>& events) {
+            const std::lock_guard lock(m_mutex);
+            for (const observe::Event& event : events) m_facts.add(event);
+        };
+        m_stream = client::TelemetryStream::open("unix:" + socket, id, std::move(callbacks));
+    }
+    EventFacts facts() const {
+        const std::lock_guard lock(m_mutex);
+        return m_facts;
+    }
+
+private:
+    mutable std::mutex m_mutex;
+    EventFacts m_facts;
+    std::unique_ptr<client::TelemetryStream> m_stream;
+};
+
+std::string factsMissingFrom(const std::set<std::string>& facts, const std::set<std::string>& wanted) {
+    std::string missing;
+    for (const std::string& fact : wanted)
+        if (!facts.contains(fact)) missing += " [" + fact + "]";
+    return missing;
+}
+
+}  // namespace
+
+class TestInferenceBesideReports : public QObject {
+    Q_OBJECT
+
+    // Returns a script that passes for etcd, and starts our node with an admin socket that is named after the node.
+    static std::string writeEtcdStandIn(const QTemporaryDir& directory) {
+        QFile script(directory.filePath(QStringLiteral("etcd")));
+        if (!script.open(QIODevice::WriteOnly)) return {};
+        script.write(QStringLiteral("#!/bin/sh\n"
+                                    "[ \"$1\" = --version ] && exec echo 'etcd Version: 3.5.0'\n"
+                                    "for flag; do case $flag in --name=*) name=${flag#--name=};; esac; done\n"
+                                    "exec '%1' \"$@\" --admin-socket='%2'/$name\n")
+                         .arg(e2e::ClusterFixture::binary("raftarium-node").c_str(), directory.path())
+                         .toUtf8());
+        script.setPermissions(script.permissions() | QFile::ExeOwner);
+        return script.fileName().toStdString();
+    }
+
+    static std::string differences(EventFacts inferred, EventFacts reported, const std::set<std::string>& complete) {
+        std::string problem;
+        for (const auto& [topic, facts] : inferred.byTopic)
+            if (const std::string invented = factsMissingFrom(reported.byTopic[topic], facts); !invented.empty())
+                problem += topic + " inferred but not reported:" + invented + "; ";
+        for (const std::string& topic : complete)
+            if (const std::string missed = factsMissingFrom(inferred.byTopic[topic], reported.byTopic[topic]);
+                !missed.empty())
+                problem += topic + " reported but not inferred:" + missed + "; ";
+        return problem;
+    }
+
+private slots:
+    void everyInferredEventIsReported() {
+        const QTemporaryDir directory;
+        e2e::ObservedCluster cluster;
+        VERIFY_EMPTY(cluster.startObserved({.name = {}, .nodes = 3, .etcdProgram = writeEtcdStandIn(directory)}));
+        std::map<std::string, OwnReports> reports;
+        for (const std::string& name : cluster.names()) {
+            const OwnReports& own =
+                reports.try_emplace(name, directory.path().toStdString() + "/" + name, cluster.nodeOf(name).id)
+                    .first->second;
+            QVERIFY(cluster.await(
+                [&] { return !own.facts().byTopic.empty() && cluster.observed(name).has(observe::Facet::store); }));
+        }
+        const observe::TimeNs beginNs = base::SystemClock().monotonicNow();
+        base::Rng rng(45);
+        // A killed node takes its last reports with it, so the rounds leave out the faults that restart a node.
+        const int rounds = e2e::isLongRun() ? 30 : 3;
+        for (int round = 0; round < rounds; ++round)
+            VERIFY_EMPTY(cluster.playRound(
+                static_cast<e2e::ObservedCluster::Fault>(round % e2e::ObservedCluster::kFaultsWithoutRestart), rng));
+
+        std::map<std::string, std::pair<std::size_t, std::size_t>> counts;
+        for (const auto& [name, own] : reports) {
+            const observe::NodeId id = cluster.nodeOf(name).id;
+            EventFacts inferred;
+            std::string problem;
+            // A state that lasts only a moment can go unseen, but nothing that the store depends on may be missing.
+            cluster.await([&, &own = own] {
+                inferred = {};
+                for (const observe::Event& event : cluster.events)
+                    if (event.node == id && event.atNs > beginNs) inferred.add(event);
+                return (problem = differences(inferred, own.facts(), {"committed", "applied", "durable", "change"}))
+                    .empty();
+            });
+            QVERIFY2(problem.empty(), (name + ": " + problem).c_str());
+            for (const auto& [topic, facts] : own.facts().byTopic) {
+                counts[topic].first += inferred.byTopic[topic].size();
+                counts[topic].second += facts.size();
+            }
+        }
+        for (const auto& [topic, count] : counts)
+            qInfo("%s: inferred %zu of %zu", topic.c_str(), count.first, count.second);
+        for (const char* topic : {"term", "role", "vote", "vote details", "entry", "change", "index of change"})
+            QVERIFY2(counts[topic].first > 0, topic);
+    }
+};
+
+RAFTARIUM_TEST_CLASS(TestInferenceBesideReports)
+#include "inference_beside_reports.moc"
