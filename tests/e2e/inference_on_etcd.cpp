@@ -31,10 +31,7 @@ class TestInferenceOnEtcd : public QObject {
 private slots:
     void initTestCase() { RAFTARIUM_SKIP_WITHOUT(!e2e::etcd35().isEmpty(), "needs etcd 3.5"); }
     void init() { m_cluster = std::make_unique<e2e::ObservedCluster>(); }
-    void cleanup() {
-        if (QTest::currentTestFailed()) m_cluster->showLogs();
-        m_cluster.reset();
-    }
+    void cleanup() { m_cluster.reset(); }
 
     void stateMatchesAfterFaults_data() {
         QTest::addColumn<QString>("program");

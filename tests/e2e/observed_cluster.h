@@ -19,6 +19,10 @@ public:
     enum class Fault : std::uint8_t { isolateLeader, pause, oneWayCut, hold, loss, partition, kill, killAll };
     static constexpr int kFaultCount = 8, kFaultsWithoutRestart = 6;
 
+    ~ObservedCluster() {
+        if (QTest::currentTestFailed()) showLogs();
+    }
+
     std::string startObserved(control::CreateOptions options);
     std::string apply(const control::Action& action);
 
