@@ -3,6 +3,7 @@
 
 #include "gui/disk/disk_sections.h"
 
+#include "gui/glyphs/node_knowledge.h"
 #include "gui/view/view_metrics.h"
 
 #include <array>
@@ -38,6 +39,14 @@ Layers requestedLayers(const ViewInput& input, const observe::NodeState& node) {
                   options.names("snapshot"), options.names("nodes")};
     layers.tape = !layers.nodes && (layers.tape || layers.commit || layers.cache || layers.restart);
     if (layers.nodes) layers.commit = layers.cache = true;
+    return layers;
+}
+
+// Without the backend's consistent index, neither the unsaved changes nor the replay after a restart can be known.
+Layers knownLayers(Layers layers, const observe::NodeState& node) {
+    if (!runsEtcd(&node)) return layers;
+    layers.tape = layers.tape || (layers.stores && !layers.nodes);
+    layers.stores = layers.restart = false;
     return layers;
 }
 
@@ -119,7 +128,7 @@ qreal tapeLines(const Layers& layers) { return 7.6 + (layers.commit ? 1.6 : 0) +
 
 Sections arrangeSections(Canvas& canvas, const observe::NodeState& node, const QRectF& body) {
     const ViewInput& input = canvas.input;
-    Layers& layers = canvas.layers = requestedLayers(input, node);
+    Layers& layers = canvas.layers = knownLayers(requestedLayers(input, node), node);
     const qreal unit = canvas.minPixels;
     const qreal width = body.width() / unit, height = body.height() / unit;
     const bool recordIsSelected =

@@ -6,6 +6,7 @@
 #include "cluster/telemetry/hanging_disk.h"
 #include "cluster/telemetry/operation_text.h"
 #include "gui/view/view_metrics.h"
+#include "gui/view/view_notice.h"
 
 namespace raftarium::gui::diskview {
 namespace {
@@ -69,9 +70,7 @@ QString hexText(std::uint64_t value, std::size_t digits) {
     return QString::fromStdString(text);
 }
 
-QString nodeName(const Canvas& canvas, observe::NodeId id) {
-    return QString::fromStdString(canvas.input.state->nameOf(id));
-}
+QString nodeName(const Canvas& canvas, observe::NodeId id) { return nameInSentence(canvas.input, id); }
 
 QString notRecordedText() { return QCoreApplication::translate("DiskView", "not recorded"); }
 
@@ -81,7 +80,7 @@ SyncStatus syncStatus(const Canvas& canvas, const DiskMoment& moment) {
     if (moment.down) return {};
     const observe::DiskModel& disk = *moment.disk;
     const observe::DiskFaults& faults = moment.node->disk;
-    if (disk.syncBeganNs != 0 && moment.node->known) {
+    if (disk.syncBeganNs != 0 && moment.node->known && moment.node->has(observe::Facet::internals)) {
         canvas.output.moving |= canvas.input.playing;
         const observe::TimeNs elapsedNs = canvas.input.now - disk.syncBeganNs;
         const QString seconds = QString::number(static_cast<double>(elapsedNs) / 1e9, 'f', 1);

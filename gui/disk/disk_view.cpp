@@ -5,15 +5,39 @@
 
 #include "gui/disk/disk_sections.h"
 #include "gui/disk/disk_text.h"
+#include "gui/glyphs/node_knowledge.h"
 #include "gui/view/node_strip.h"
 #include "gui/view/view_metrics.h"
+#include "gui/view/view_notice.h"
 
 namespace raftarium::gui {
 namespace diskview {
 namespace {
 
 QString durableStat(const observe::NodeState& node) {
+    if (!node.has(observe::Facet::durableIndex)) return {};
     return QCoreApplication::translate("DiskView", "durable %1").arg(node.log.durableIndex);
+}
+
+// Returns an empty string if the node's WAL is known, or if it is down and has never reported.
+QString unknownWalNotice(const ViewInput& input, const observe::NodeState& node) {
+    if (node.evidence.isEmpty()) return silenceNotice(input, node);
+    if (node.has(observe::Facet::durableIndex)) return {};
+    return (isPolled(&node)
+                ? QCoreApplication::translate("DiskView", "%1 is a remote member, so its WAL cannot be read from here.")
+                : QCoreApplication::translate("DiskView", "The WAL of %1 has not been read, so its disk is unknown."))
+        .arg(nameInSentence(input, node.id));
+}
+
+// Returns the part of `body` above the footnote.
+QRectF drawEtcdFootnote(const Canvas& canvas, const QRectF& body) {
+    const QRectF line(body.left(), body.bottom() - 1.4 * canvas.minPixels, body.width(), 1.4 * canvas.minPixels);
+    canvas.label(line,
+                 {QCoreApplication::translate(
+                      "DiskView", "This is read from the WAL. etcd does not report its backend or its fsync times."),
+                  QCoreApplication::translate("DiskView", "etcd does not report its backend.")},
+                 {.color = canvas.palette.dim, .pixels = canvas.minPixels});
+    return body.adjusted(0, 0, 0, -1.8 * canvas.minPixels);
 }
 
 QString descriptionOf(const Canvas& canvas, const observe::NodeState& node) {
@@ -65,7 +89,10 @@ public:
         const QRectF body = drawNodeStrip(input, durableStat, shapes, output);
         if (body.isEmpty()) return output;
         const observe::NodeState* node = shownNode(input);
-        if (node == nullptr)
+        const bool showsOneNode = node != nullptr && !input.options.names("nodes");
+        if (const QString notice = showsOneNode ? unknownWalNotice(input, *node) : QString(); !notice.isEmpty())
+            drawViewNotice(input, body, notice, shapes, output);
+        else if (node == nullptr)
             drawEmptyState(canvas, body, QCoreApplication::translate("DiskView", "No node has reported yet."),
                            QCoreApplication::translate("DiskView", "Start a cluster to see its WAL."));
         else if (node->log.lastIndex == 0 && node->storage.disk->records.empty() && !input.options.names("nodes"))
@@ -76,7 +103,7 @@ public:
                     ? QCoreApplication::translate("DiskView", "Start the node to see its WAL.")
                     : QCoreApplication::translate("DiskView", "Select another node to see a WAL."));
         else
-            drawSections(canvas, *node, body);
+            drawSections(canvas, *node, runsEtcd(node) ? drawEtcdFootnote(canvas, body) : body);
         return output;
     }
 };

@@ -6,6 +6,7 @@
 #include "gui/disk/disk_text.h"
 #include "gui/disk/node_columns.h"
 #include "gui/disk/tape_shapes.h"
+#include "gui/glyphs/node_disc.h"
 #include "gui/view/view_metrics.h"
 
 namespace raftarium::gui::diskview {
@@ -32,7 +33,7 @@ void drawNodeStatus(const Canvas& canvas, const DiskMoment& moment, const QRectF
         drawBox(canvas.shapes, statusBox, {.fill = palette.danger, .radius = 0.25 * unit});
         canvas.label(inset(statusBox, 0.3 * unit), {status.text, status.shortText},
                      {.color = palette.onDanger, .pixels = 1.1 * unit, .bold = true});
-    } else if (node.lastSyncNs != 0) {
+    } else if (node.lastSyncNs != 0 && node.has(observe::Facet::internals)) {
         const QString milliseconds = QString::number(static_cast<double>(node.lastSync.durationNs) / 1e6, 'f', 1);
         canvas.label(statusBox, {QCoreApplication::translate("DiskView", "last fsync: %1 ms").arg(milliseconds)},
                      {.color = palette.dim, .pixels = unit, .align = Qt::AlignLeft});
@@ -163,6 +164,7 @@ void drawNodeTapes(const Canvas& canvas, const QRectF& area) {
     for (const ViewNode& each : canvas.input.nodes) {
         const observe::NodeState* node = canvas.input.state->node(each.id);
         if (node == nullptr || motions.size() == maxRows) continue;
+        if (!node->has(observe::Facet::durableIndex) && !isDown(node)) continue;
         motions.push_back(diskMotion(canvas, *node));
     }
     if (motions.empty()) return;

@@ -15,10 +15,12 @@ Item {
     // What is on screen now, in the order to show it: names of `texts`.
     property var kinds: []
     property bool few: false  // at most four signs at a time
-    property int term: 4  // whose colour entries and members have
+    property real term: 4  // whose colour entries and members have
     // Most telling first.
     readonly property var texts: ({
         alarm: qsTr("rejects writes"), held: qsTr("held"), lost: qsTr("lost"), cut: qsTr("cut"), leader: qsTr("leader"), conflict: qsTr("conflicting"), committedElsewhere: qsTr("committed, not on this disk"),
+        unreachable: qsTr("unreachable from here"),
+        position: qsTr("position in the log"),
         victim: qsTr("victim"),
         watcher: qsTr("watcher"),
         committed: qsTr("committed"),

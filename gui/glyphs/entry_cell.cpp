@@ -27,6 +27,13 @@ EntryLook entryLook(const observe::LogView& log, std::uint64_t index) {
     return look;
 }
 
+EntryLook entryLook(const observe::NodeState& node, std::uint64_t index) {
+    EntryLook look = entryLook(node.log, index);
+    if (look.state == EntryState::committedElsewhere && !node.has(observe::Facet::durableIndex))
+        look.state = EntryState::committed;
+    return look;
+}
+
 void drawEntry(ShapeList& shapes, const EntryLook& entry, const QRectF& rect, const Palette& palette, float strength) {
     const qreal size = std::min(rect.width(), rect.height());  // a cell may be wide, so that a text finds room
     const qreal radius = size * 0.16;

@@ -28,6 +28,8 @@ struct EntryLook {
     std::uint64_t term = 0;  // 0: the entry is there, but was not reported
 };
 EntryLook entryLook(const observe::LogView& log, std::uint64_t index);
+// The same, but it makes no claim about the node's disk if its durable index is unknown.
+EntryLook entryLook(const observe::NodeState& node, std::uint64_t index);
 
 // `strength` below 1: of a node that does not run.
 void drawEntry(ShapeList& shapes, const EntryLook& entry, const QRectF& rect, const Palette& palette,

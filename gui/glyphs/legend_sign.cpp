@@ -55,6 +55,7 @@ const ByName<std::pair<Role, ProcessState>> kMembers{
     {QLatin1String("candidate"), {Role::candidate, ProcessState::running}},
     {QLatin1String("learner"), {Role::learner, ProcessState::running}},
     {QLatin1String("paused"), {Role::follower, ProcessState::paused}},
+    {QLatin1String("unreachable"), {Role::follower, ProcessState::unreachable}},
     {QLatin1String("stopped"), {Role::follower, ProcessState::stopped}}};
 
 template <typename Value>
@@ -88,7 +89,7 @@ void LegendSign::draw(ShapeList& shapes) {
     const Palette& palette = Theme::instance()->color();
     const QPointF middle(width() / 2, height() / 2);
     const qreal half = std::min(width(), height()) / 2, u = Theme::instance()->u();
-    const auto term = static_cast<std::uint64_t>(std::max(0, m_term));
+    const auto term = static_cast<std::uint64_t>(std::max(0.0, m_term));
     const QRectF cell(middle.x() - half * 0.84, middle.y() - half * 0.84, half * 1.68, half * 1.68);
     if (const auto* message = valueOf(kMessages, m_kind))
         drawGlyph(shapes, *message, middle, half * 0.78, palette, glyphLook(*message, palette).body);
@@ -119,7 +120,9 @@ void LegendSign::draw(ShapeList& shapes) {
         shapes.arc(middle, half * 0.74, 3 * u, 130, 230, palette.ring);
     } else if (m_kind == QLatin1String("alarm")) {
         drawAlarm(shapes, middle, {0, 0, half / 10, false}, palette);
-    } else if (m_kind == QLatin1String("client"))
+    } else if (m_kind == QLatin1String("position"))
+        shapes.roundRect({1, middle.y() - 4 * u, width() - 2, 8 * u}, 4 * u, palette.termFill(term));
+    else if (m_kind == QLatin1String("client"))
         shapes.ring(middle, half * 0.74, 2 * u, palette.client);
     else if (m_kind == QLatin1String("watcher") || m_kind == QLatin1String("victim"))
         drawEyeBadge(shapes, middle, half * 0.88, m_kind == QLatin1String("victim"), palette);

@@ -16,7 +16,7 @@ class LegendSign : public raftarium::gui::ShapeItem {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(QString kind MEMBER m_kind NOTIFY changed)  // as Legend.qml names them; another one draws nothing
-    Q_PROPERTY(int term MEMBER m_term NOTIFY changed)      // whose colour entries and members have
+    Q_PROPERTY(double term MEMBER m_term NOTIFY changed)   // whose colour entries and members have
 
 public:
     explicit LegendSign(QQuickItem* parent = nullptr);
@@ -29,7 +29,7 @@ protected:
 
 private:
     QString m_kind;
-    int m_term = 4;
+    double m_term = 4;
 };
 
 }  // namespace raftarium::gui

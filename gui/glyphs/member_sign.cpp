@@ -38,7 +38,9 @@ void MemberSign::draw(ShapeList& shapes) {
     const bool crowned = node.role == observe::Role::leader && !isDown(&node);
     const qreal ring = half * (crowned ? 0.8 : 0.96), body = ringed ? ring * 0.78 : half * 0.94;
     const QPointF centre(width() / 2, height() / 2 + (crowned ? half * 0.2 : 0));
-    drawNodeDisc(shapes, &node, centre, {body, ring, std::max(half / 26, 0.5), m_named}, Theme::instance()->color());
+    const DiscSize size{body, ring, std::max(half / 26, 0.5), m_named};
+    if (crowned && !isCurrent(&node)) drawLeaderMark(shapes, node.term, centre, size, Theme::instance()->color());
+    drawNodeDisc(shapes, &node, centre, size, Theme::instance()->color());
 }
 
 }  // namespace raftarium::gui

@@ -27,11 +27,25 @@ void drawCrown(ShapeList& shapes, QPointF centre, qreal ring, qreal radius, cons
     shapes.convex(right, color);
 }
 
+// The outline is solid, because a dashed one means that the node has stopped.
+void drawUnreachableDisc(ShapeList& shapes, std::uint64_t term, QPointF centre, const DiscSize& size,
+                         const Palette& palette) {
+    const qreal r = size.body;
+    shapes.disc(centre, r, term == 0 ? palette.stage : withAlpha(termBodyColor(palette, term), 0.3F));
+    shapes.ring(centre, r - size.unit, 2 * size.unit, term == 0 ? palette.dim : palette.termEdge(term));
+
+    const qreal badge = std::max(0.27 * r, std::min(0.5 * r, 8 * size.unit)), pen = 0.2 * badge;
+    const QPointF at = centre + QPointF(-0.78, -0.78) * r;
+    shapes.disc(at, badge + 2 * size.unit, palette.stage);
+    shapes.disc(at, badge, palette.warning);
+    shapes.arc(at - QPointF(0, 0.27 * badge), 0.3 * badge, pen, 280, 260, palette.stage);
+    shapes.line(at - QPointF(0, 0.05 * badge), at + QPointF(0, 0.27 * badge), pen, palette.stage);
+    shapes.disc(at + QPointF(0, 0.55 * badge), 0.65 * pen, palette.stage);
+}
+
 }  // namespace
 
-bool isSilent(const NodeState& node) {
-    return !node.known && node.process == ProcessState::running && node.term == 0 && node.log.lastIndex == 0;
-}
+bool isSilent(const NodeState& node) { return node.evidence.isEmpty() && !isDown(&node); }
 
 bool isDown(const NodeState* node) {
     return !node || node->process == ProcessState::stopped || node->process == ProcessState::starting;
@@ -65,6 +79,7 @@ void drawNodeDisc(ShapeList& shapes, const NodeState* node, QPointF centre, cons
         shapes.line(at + QPointF(-x, x), at + QPointF(x, -x), 2.6 * u, p.stoppedEdge);
         return;
     }
+    if (isUnreachable(node)) return drawUnreachableDisc(shapes, node->term, centre, size, p);
     const QColor fill = termBodyColor(p, node->term);
     const QColor edge = p.termEdge(node->term);
     const bool hollow = node->role == Role::learner;
@@ -90,11 +105,14 @@ void drawNodeDisc(ShapeList& shapes, const NodeState* node, QPointF centre, cons
         const qreal gap = r + (size.ring - r) * 0.5;
         shapes.dashedRing(centre, gap, 2.4 * u, node->role == Role::candidate ? 22 : 34, p.ring);
     }
-    if (node->role == Role::leader) {
-        shapes.ring(centre, size.ring, 2.6 * u, p.termEdge(node->term));
-        shapes.ring(centre, size.ring - (size.ring - r) * 0.52, 1.8 * u, p.termEdge(node->term));
-        drawCrown(shapes, centre, size.ring, r, p.ring);
-    }
+    if (node->role == Role::leader) drawLeaderMark(shapes, node->term, centre, size, p);
+}
+
+void drawLeaderMark(ShapeList& shapes, std::uint64_t term, QPointF centre, const DiscSize& size,
+                    const Palette& palette) {
+    shapes.ring(centre, size.ring, 2.6 * size.unit, palette.termEdge(term));
+    shapes.ring(centre, size.ring - (size.ring - size.body) * 0.52, 1.8 * size.unit, palette.termEdge(term));
+    drawCrown(shapes, centre, size.ring, size.body, palette.ring);
 }
 
 }  // namespace raftarium::gui

@@ -7,6 +7,10 @@
 #include "gui/glyphs/log_marks.h"
 #include "gui/glyphs/node_disc.h"
 #include "gui/logs/matrix_frame.h"
+#include "gui/view/log_position.h"
+#include "gui/view/view_shapes.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -22,7 +26,7 @@ bool isSelectedEntry(const MatrixFrame& frame, const observe::LogEntry* entry) {
 
 void drawMatrixCells(ShapeList& shapes, const MatrixFrame& frame, std::size_t place) {
     const MatrixRow& row = frame.view.rows[place];
-    if (!row.node || isSilent(*row.node)) return;
+    if (!hasFacet(row.node, observe::Facet::log)) return;
     const float strength = isDown(row.node) ? kDownRowStrength : 1;
     const Palette& palette = *frame.palette;
     const qreal u = frame.layout.unit;
@@ -83,9 +87,49 @@ void drawMatrixMember(ShapeList& shapes, const MatrixFrame& frame, std::size_t p
     const qreal body = std::min(layout.rowHeight * 0.28, 22 * u);
     const QPointF centre(14 * u + layout.discs / 2, frame.rowMiddle(place));
     const observe::NodeState* node = frame.view.rows[place].node;
-    drawNodeDisc(shapes, node, centre,
-                 {body, body + std::max(3.5 * u, body * 0.24), u * 0.8, !isDown(node) || !layout.rolesShown},
-                 *frame.palette);
+    const DiscSize size{body, body + std::max(3.5 * u, body * 0.24), u * 0.8, !isDown(node) || !layout.rolesShown};
+    if (frame.view.rows[place].namedLeader) drawLeaderMark(shapes, frame.view.term, centre, size, *frame.palette);
+    drawNodeDisc(shapes, node, centre, size, *frame.palette);
+}
+
+// A row whose entries are not visible shows the node's position, or else says that nothing is known.
+void drawRowWithoutLog(ShapeList& shapes, const MatrixFrame& frame, std::size_t place) {
+    const observe::NodeState* node = frame.view.rows[place].node;
+    if (hasFacet(node, observe::Facet::log)) return;
+    const MatrixLayout& layout = frame.layout;
+    const Lettering look{.color = frame.palette->dim,
+                         .pixels = static_cast<int>(layout.metrics.body),
+                         .across = Qt::AlignLeft,
+                         .isData = false};
+    const qreal left = layout.columns.left() + (layout.rolesShown ? 0 : 8 * layout.unit);
+    const qreal right = layout.columns.right() + (frame.view.lastIndex == 0 ? layout.sides : 0);
+    const qreal top = std::max(frame.rowTops[place] + layout.unit, frame.rowMiddle(place) - 1.1 * look.pixels);
+    const QRectF area(left, top, right - left, frame.rowTops[place] + layout.rowHeight - layout.unit - top);
+    if (hasOnlyLogPosition(node))
+        drawLogPosition(shapes, area, *node, frame.view.commitIndex, *frame.palette, look);
+    else if (isUnreachable(node))
+        drawFirstFittingText(
+            shapes, {left, frame.rowMiddle(place) - look.pixels, area.width(), 2.0 * look.pixels},
+            {QCoreApplication::translate("LogMatrix", "No response from this node, so its log is unknown."),
+             QCoreApplication::translate("LogMatrix", "log unknown")},
+            look, look.pixels);
+}
+
+// Without any entries there are no indexes to write, so the header explains why.
+void drawPolledHeader(ShapeList& shapes, const MatrixFrame& frame) {
+    const MatrixLayout& layout = frame.layout;
+    const int pixels = static_cast<int>(layout.metrics.small);
+    const qreal margin = 16 * layout.unit;
+    drawFirstFittingText(
+        shapes, {margin, layout.header, layout.width - 2 * margin, layout.headerHeight},
+        {QCoreApplication::translate("LogMatrix",
+                                     "A client can poll each member’s commit and applied index, but not its entries."),
+         QCoreApplication::translate("LogMatrix", "A client cannot read log entries.")},
+        {.color = frame.palette->dim,
+         .pixels = static_cast<int>(layout.metrics.body),
+         .across = Qt::AlignLeft,
+         .isData = false},
+        pixels);
 }
 
 }  // namespace
@@ -108,7 +152,11 @@ void drawMatrix(ShapeList& shapes, const MatrixFrame& frame) {
     shapes.rect({2 * u, layout.header - 4 * u, layout.names - layout.gap - 2 * u, height}, palette.stage);
     const qreal right = layout.columns.right() + layout.gap + 18 * u;
     if (layout.sides > 0) shapes.rect({right, layout.header - 4 * u, layout.sides - 18 * u, height}, palette.stage);
-    for (std::size_t place = 0; place < frame.view.rows.size(); ++place) drawMatrixMember(shapes, frame, place);
+    for (std::size_t place = 0; place < frame.view.rows.size(); ++place) {
+        drawMatrixMember(shapes, frame, place);
+        drawRowWithoutLog(shapes, frame, place);
+    }
+    if (frame.view.polled) drawPolledHeader(shapes, frame);
     if (layout.learnersGap > 0) {
         const qreal y = layout.rowTop(layout.voters) - layout.learnersGap / 2;
         shapes.dashedLine({14 * u, y}, {layout.columns.right() + layout.sides, y}, 1.4 * u, 2 * u, 5 * u,

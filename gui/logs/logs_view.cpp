@@ -88,15 +88,16 @@ void drawLogsLegend(const ViewInput& input, const MatrixFrame& frame, ShapeList&
 
 void addRowHitAreas(const MatrixFrame& frame, std::size_t place, ViewOutput& output) {
     const MatrixRow& row = frame.view.rows[place];
-    output.hitAreas.push_back({.rect = frame.rowRect(place), .node = row.id, .tooltip = rowDescription(row)});
-    if (!row.node || isSilent(*row.node)) return;
+    output.hitAreas.push_back(
+        {.rect = frame.rowRect(place), .node = row.id, .tooltip = rowDescription(frame.view, row)});
+    if (!hasFacet(row.node, observe::Facet::log)) return;
     for (const MatrixColumn& column : frame.columns) {
         const observe::LogEntry* entry = row.node->log.find(column.index);
         if (!entry) continue;
         const QString tooltip =
             QCoreApplication::translate("LogsView", "Index %1, term %2: %3 (%4)")
                 .arg(QString::number(entry->index), QString::number(entry->term), entrySummary(frame.view, *entry),
-                     entryStateText(entryLook(row.node->log, entry->index).state));
+                     entryStateText(entryLook(*row.node, entry->index).state));
         output.hitAreas.push_back({.rect = frame.cell(place, column),
                                    .node = row.id,
                                    .subject = observe::EntryRef{entry->index, entry->term},
@@ -127,7 +128,7 @@ public:
         output.description = QCoreApplication::translate("LogMatrix", "Logs, %1").arg(range);
         for (std::size_t place = 0; place < frame.view.rows.size(); ++place) {
             addRowHitAreas(frame, place, output);
-            output.description += QStringLiteral("\n") + rowDescription(frame.view.rows[place]);
+            output.description += QStringLiteral("\n") + rowDescription(frame.view, frame.view.rows[place]);
         }
         return output;
     }

@@ -51,7 +51,7 @@ bool MatrixCuts::advance(const MatrixView& before, const MatrixView& now, std::u
 
 ShownEntry MatrixCuts::shown(const observe::NodeState& node, std::uint64_t index) const {
     const auto found = m_cuts.find(node.id);
-    if (found == m_cuts.end() || index < found->second.from) return {entryLook(node.log, index)};
+    if (found == m_cuts.end() || index < found->second.from) return {entryLook(node, index)};
     const Cut& cut = found->second;
     const auto place = static_cast<std::size_t>(index - cut.from);
     if (cut.ageS < kCutS) {
@@ -59,7 +59,7 @@ ShownEntry MatrixCuts::shown(const observe::NodeState& node, std::uint64_t index
         return {cut.old[place], 1 - entryFadeShare(cut.ageS / kCutS, cut.old.size() - 1 - place, cut.old.size())};
     }
     const std::size_t fresh = node.log.lastIndex < cut.from ? 0 : node.log.lastIndex - cut.from + 1;
-    const ShownEntry now{entryLook(node.log, index)};
+    const ShownEntry now{entryLook(node, index)};
     if (now.look.state == EntryState::missing) return now;
     return {now.look,
             entryFadeShare((cut.ageS - kCutS) / kComeS, std::min(place, fresh), std::max<std::size_t>(fresh, 1))};

@@ -3,9 +3,24 @@
 
 #include "gui/logs/matrix_frame.h"
 
+#include "gui/view/short_names.h"
+
 #include <algorithm>
 
 namespace raftarium::gui {
+
+namespace {
+
+// A name that is too long for its disc is written beside it, if the layout has room there.
+void shortenRowNames(MatrixView& view, const MatrixLayout& layout) {
+    std::vector<QString> names;
+    for (const MatrixRow& row : view.rows) names.push_back(row.name);
+    const Lettering look{.color = {}, .pixels = static_cast<int>(layout.metrics.body), .weight = QFont::DemiBold};
+    names = shortNames(names, look, layout.rolesShown ? 7.2 * layout.metrics.body - 2 * layout.unit : layout.discs);
+    for (std::size_t row = 0; row < names.size(); ++row) view.rows[row].shortName = names[row];
+}
+
+}  // namespace
 
 void MatrixFrame::read(const ViewInput& input, const MatrixMetrics& metrics) {
     palette = input.palette;
@@ -16,6 +31,7 @@ void MatrixFrame::read(const ViewInput& input, const MatrixMetrics& metrics) {
         if (const auto* entry = std::get_if<observe::EntryRef>(&subject)) selected = *entry;
     selectedRow = -1;
     rowTops.clear();
+    shortenRowNames(view, layout);
     for (std::size_t row = 0; row < view.rows.size(); ++row) {
         rowTops.push_back(layout.rowTop(row));
         if (view.rows[row].id == input.selectedNode) selectedRow = static_cast<int>(row);

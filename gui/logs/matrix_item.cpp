@@ -7,6 +7,7 @@
 #include "gui/logs/matrix_text.h"
 #include "gui/models/view_input.h"
 #include "gui/theme/theme.h"
+#include "gui/view/log_position.h"
 
 #include <algorithm>
 #include <cmath>
@@ -107,7 +108,7 @@ void MatrixItem::arrange(qreal seconds, bool jumped) {
     if (m_moving) m_session->keepMoving(kMoveTimeS);
     std::vector<AccessibleRow> rows;
     for (std::size_t row = 0; row < m_frame.view.rows.size(); ++row)
-        rows.push_back({m_frame.rowRect(row), rowDescription(m_frame.view.rows[row])});
+        rows.push_back({m_frame.rowRect(row), rowDescription(m_frame.view, m_frame.view.rows[row])});
     m_members.set(std::move(rows));
     if (QStringList signs = signsInView(); signs != m_signs) {
         m_signs = std::move(signs);
@@ -231,21 +232,26 @@ qreal MatrixItem::shareTo() const {
 
 double MatrixItem::term() const {
     const auto& view = m_frame.view;
-    return view.rows.empty() || !view.rows.front().node ? 1 : static_cast<double>(view.rows.front().node->term);
+    if (view.rows.empty() || !view.rows.front().node) return 1;
+    return static_cast<double>(view.rows.front().namedLeader ? view.term : view.rows.front().node->term);
 }
 
 QStringList MatrixItem::signsInView() const {
-    QStringList out{QStringLiteral("inLog"), QStringLiteral("onDisk"), QStringLiteral("committed"),
-                    QStringLiteral("applied")};
+    QStringList out;
+    if (!m_frame.view.polled)
+        out = {QStringLiteral("inLog"), QStringLiteral("onDisk"), QStringLiteral("committed"),
+               QStringLiteral("applied")};
     bool elsewhere = false, missing = false, conflict = false, compacted = false, progress = false;
     for (const MatrixRow& row : m_frame.view.rows) {
         progress |= row.progress != nullptr;
         conflict |= row.conflictFrom != 0;
+        if (hasOnlyLogPosition(row.node)) out << QStringLiteral("position");
+        if (isUnreachable(row.node)) out << QStringLiteral("unreachable");
+        if (!hasFacet(row.node, observe::Facet::log)) continue;
         for (const MatrixColumn& column : m_frame.columns) {
-            elsewhere |= row.node && entryLook(row.node->log, column.index).state == EntryState::committedElsewhere;
-            missing |= row.node && !isSilent(*row.node) && column.index > row.node->log.lastIndex &&
-                       m_frame.view.isWanted(column.index);
-            compacted |= row.node && column.index < row.node->log.firstIndex;
+            elsewhere |= entryLook(*row.node, column.index).state == EntryState::committedElsewhere;
+            missing |= column.index > row.node->log.lastIndex && m_frame.view.isWanted(column.index);
+            compacted |= column.index < row.node->log.firstIndex;
         }
     }
     if (elsewhere) out << QStringLiteral("committedElsewhere");
@@ -253,6 +259,7 @@ QStringList MatrixItem::signsInView() const {
     if (compacted) out << QStringLiteral("compacted");
     if (conflict) out << QStringLiteral("conflict");
     if (progress) out << QStringLiteral("match") << QStringLiteral("next");
+    out.removeDuplicates();
     return out;
 }
 

@@ -6,6 +6,7 @@
 #include "gui/glyphs/entry_cell.h"
 #include "gui/glyphs/node_disc.h"
 #include "gui/logs/matrix_text.h"
+#include "gui/view/short_names.h"
 #include "gui/view/view_metrics.h"
 
 #include <QCoreApplication>
@@ -88,7 +89,7 @@ void MatrixLabeler::header() {
         tag.look.weight = QFont::DemiBold;
         tag.back = palette.text;
     }
-    if (layout.sides <= 0 || !frame.view.leader) return;
+    if (layout.sides <= 0 || !hasFacet(frame.view.leader, observe::Facet::progress)) return;
     const qreal left = layout.columns.right() + 30 * layout.unit, width = layout.sides - 22 * layout.unit;
     const QString leader = QString::fromStdString(frame.view.leader->name);
     put({left, layout.header, width, line},
@@ -105,12 +106,14 @@ void MatrixLabeler::member(std::size_t place) {
     const Palette& palette = *frame.palette;
     const qreal u = layout.unit, middle = frame.rowMiddle(place);
     const bool down = isDown(row.node);
-    const bool hollow = row.learner || !row.node || !row.node->known;
+    const bool hollow = row.learner || !isCurrent(row.node);
     const qreal disc = std::min(layout.rowHeight * 0.56, 44 * u);
     const QRectF inDisc(14 * u + layout.discs / 2 - disc / 2, middle - disc / 2, disc, disc);
-    const bool nameBeside = down && layout.rolesShown;  // a cross has the disc
-    MatrixLabel& name = put(inDisc, nameBeside ? QString() : row.name, std::min(body, disc * 0.46),
-                            down || hollow ? palette.text : palette.termText(row.node->term));
+    const bool longName = row.name.size() > 3 && strongWidth(row.name) > disc;
+    const bool nameBeside = (down || longName) && layout.rolesShown;  // a stopped node's disc has a cross
+    MatrixLabel& name =
+        put(longName ? inDisc.adjusted(-8 * u, 0, 8 * u, 0) : inDisc, nameBeside ? QString() : row.shortName,
+            std::min(body, disc * 0.46), down || hollow ? palette.text : palette.termText(row.node->term));
     name.look.across = Qt::AlignHCenter;
     name.look.weight = QFont::DemiBold;
     if (!layout.rolesShown) return;
@@ -118,12 +121,18 @@ void MatrixLabeler::member(std::size_t place) {
     const qreal line = std::min(body * 1.3, layout.rowHeight / 2 - u);
     const bool twoLines = line >= body;
     MatrixLabel& first = put({left, middle - (twoLines ? line : line / 2), width, line},
-                             nameBeside ? row.name : rowRoleText(row), body, palette.text);
+                             nameBeside ? row.shortName : rowRoleText(row), body, palette.text);
     first.look.isData = nameBeside;
     first.look.weight = QFont::DemiBold;
-    if (twoLines)
-        put({left, middle, width, line}, rowStateText(row), std::min(body, line * 0.8), palette.dim).look.isData =
-            false;
+    if (!twoLines) return;
+    MatrixLabel& second = put({left, middle, width, line}, rowStateText(row), std::min(body, line * 0.8), palette.dim);
+    second.look.isData = false;
+    if (down || !isCurrent(row.node)) return;
+    const QString marked = second.text + QStringLiteral(" · etcd");
+    if (nameBeside)
+        second.text = rowRoleText(row);
+    else if (runsEtcd(row.node) && textWidth(marked, second.look) <= width)
+        second.text = marked;
 }
 
 // Shortens "put x = 5" to "x = 5", and any summary by whole words.
@@ -168,13 +177,12 @@ void MatrixLabeler::content(const MatrixRow& row, const QRectF& cell, const Entr
 void MatrixLabeler::cells(std::size_t place) {
     const MatrixRow& row = frame.view.rows[place];
     const MatrixColumn* wide = frame.column(frame.atHand);
-    if (row.node && isSilent(*row.node)) return;
-    const bool reads = row.node && wide && inView(*wide) && open(*wide);
+    if (!hasFacet(row.node, observe::Facet::log)) return;
+    const bool reads = wide && inView(*wide) && open(*wide);
     const ShownEntry shown = reads ? frame.cuts.shown(*row.node, wide->index) : ShownEntry{{}, 0};
     if (reads && shown.strength >= 0.5F &&
         (shown.look.state != EntryState::missing || frame.view.isWanted(wide->index)))
         content(row, frame.cell(place, *wide), shown.look, row.node->log.find(wide->index));
-    if (!row.node) return;
     const Palette& palette = *frame.palette;
     const qreal pixels = std::min(frame.layout.metrics.title * 1.25, frame.layout.cellHeight * 0.5);
     for (const MatrixColumn& column : frame.columns) {
@@ -183,8 +191,8 @@ void MatrixLabeler::cells(std::size_t place) {
         const EntryLook& look = entry.look;
         QRectF box = frame.cell(place, column);
         if (open(column)) box.setWidth(frame.layout.cellWidth * 0.66);
-        MatrixLabel& text =
-            put(box, number(look.term), pixels, isFilled(look.state) ? palette.termText(look.term) : palette.text);
+        MatrixLabel& text = put(box, cellTermText(look.term), pixels,
+                                isFilled(look.state) ? palette.termText(look.term) : palette.text);
         text.look.across = Qt::AlignHCenter;
         text.look.fixed = true;
         text.look.weight = QFont::DemiBold;
@@ -223,7 +231,7 @@ void MatrixLabeler::progress(std::size_t place) {
     const MatrixRow& row = frame.view.rows[place];
     const MatrixLayout& layout = frame.layout;
     const Palette& palette = *frame.palette;
-    if (layout.sides <= 0 || !frame.view.leader) return;
+    if (layout.sides <= 0 || !hasFacet(frame.view.leader, observe::Facet::progress)) return;
     const qreal left = layout.columns.right() + 30 * layout.unit, width = layout.sides - 22 * layout.unit;
     const qreal line = std::min(body * 1.3, layout.rowHeight / 2 - layout.unit);
     const qreal middle = frame.rowMiddle(place);

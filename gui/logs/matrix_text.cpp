@@ -7,17 +7,25 @@
 #include "cluster/telemetry/operation_text.h"
 #include "gui/glyphs/node_disc.h"
 #include "gui/models/text/role_text.h"
+#include "gui/view/log_position.h"
 
 #include <QCoreApplication>
+#include <QStringList>
 
 namespace raftarium::gui {
 
 QString rowRoleText(const MatrixRow& row) {
-    return row.node ? roleTitle(row.learner ? observe::Role::learner : row.node->role) : QString();
+    if (!row.node) return {};
+    if (row.namedLeader) return roleTitle(observe::Role::leader);
+    if (row.learner) return roleTitle(observe::Role::learner);
+    if (isUnreachable(row.node) || !row.node->has(observe::Facet::role))
+        return QCoreApplication::translate("StageModel", "Role unknown");
+    return isLeaderless(row.node) ? QCoreApplication::translate("StageModel", "No leader") : roleTitle(row.node->role);
 }
 
 QString rowStateText(const MatrixRow& row) {
     if (!row.node) return QCoreApplication::translate("raftarium::gui::MatrixItem", "not known yet");
+    if (isUnreachable(row.node)) return QCoreApplication::translate("NodeStrip", "unreachable");
     if (isSilent(*row.node)) return QCoreApplication::translate("raftarium::gui::MatrixItem", "log not visible");
     if (isDown(row.node)) return QCoreApplication::translate("raftarium::gui::MatrixItem", "stopped");
     if (row.node->process == observe::ProcessState::paused)
@@ -26,9 +34,15 @@ QString rowStateText(const MatrixRow& row) {
     return QCoreApplication::translate("raftarium::gui::MatrixItem", "term %1").arg(row.node->term);
 }
 
-QString rowDescription(const MatrixRow& row) {
-    if (!row.node)
-        return QCoreApplication::translate("raftarium::gui::MatrixItem", "%1: %2").arg(row.name, rowStateText(row));
+QString rowDescription(const MatrixView& view, const MatrixRow& row) {
+    if (!hasFacet(row.node, observe::Facet::log)) {
+        QStringList parts;
+        if (row.namedLeader || hasFacet(row.node, observe::Facet::role)) parts.append(rowRoleText(row));
+        parts.append(rowStateText(row));
+        if (hasOnlyLogPosition(row.node)) parts.append(logPositionText(*row.node, view.commitIndex));
+        return QCoreApplication::translate("raftarium::gui::MatrixItem", "%1: %2")
+            .arg(row.name, parts.join(QStringLiteral(" · ")));
+    }
     return QCoreApplication::translate("raftarium::gui::MatrixItem", "%1: %2, %3, last index %4, commit index %5")
         .arg(row.name, rowRoleText(row), rowStateText(row), QString::number(row.node->log.lastIndex),
              QString::number(row.node->log.commitIndex));
@@ -45,6 +59,8 @@ QString entrySummary(const MatrixView& view, const observe::LogEntry& entry) {
 }
 
 QString indexRangeText(const MatrixView& view, const IndexRange& visible) {
+    if (!view.nodes.empty() && !view.hasLogs())
+        return QCoreApplication::translate("raftarium::gui::MatrixItem", "no entries are visible");
     if (view.lastIndex == 0) return QCoreApplication::translate("raftarium::gui::MatrixItem", "all logs are empty");
     return QCoreApplication::translate("raftarium::gui::MatrixItem", "index %1–%2 of %3")
         .arg(QString::number(visible.first), QString::number(visible.last), QString::number(view.lastIndex));

@@ -10,7 +10,7 @@ namespace raftarium::gui {
 
 QString rowRoleText(const MatrixRow& row);   // "Leader"
 QString rowStateText(const MatrixRow& row);  // "term 3", "stopped"
-QString rowDescription(const MatrixRow& row);
+QString rowDescription(const MatrixView& view, const MatrixRow& row);
 // The entry's operation, with node names in place of member IDs.
 QString entrySummary(const MatrixView& view, const observe::LogEntry& entry);
 QString indexRangeText(const MatrixView& view, const IndexRange& visible);  // "index 31–40 of 40"

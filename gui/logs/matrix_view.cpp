@@ -3,6 +3,8 @@
 
 #include "gui/logs/matrix_view.h"
 
+#include "gui/glyphs/node_knowledge.h"
+
 #include <algorithm>
 #include <limits>
 
@@ -17,6 +19,10 @@ int rankOfRow(const MatrixRow& row, observe::NodeId leader) { return row.id == l
 std::size_t MatrixView::learners() const {
     return static_cast<std::size_t>(
         std::count_if(rows.begin(), rows.end(), [](const MatrixRow& row) { return row.learner; }));
+}
+
+bool MatrixView::hasLogs() const {
+    return std::ranges::any_of(nodes, [](const observe::NodeState& node) { return node.has(observe::Facet::log); });
 }
 
 std::uint64_t conflictOf(const observe::NodeState& node, const observe::NodeState& other, bool otherLeads) {
@@ -44,12 +50,17 @@ MatrixView matrixView(const observe::ClusterState& state, const std::vector<View
             std::find_if(view.nodes.begin(), view.nodes.end(), [id](const auto& node) { return node.id == id; });
         return found == view.nodes.end() ? nullptr : &*found;
     };
-    view.leader = find(state.leader);
+    // The other logs cannot be compared with a leader whose log is not visible.
+    if (hasFacet(find(state.leader), observe::Facet::log)) view.leader = find(state.leader);
+    view.term = state.term;
+    view.polled = isPolledCluster(state);
     view.commitIndex = state.commitIndex;
     // Without a leader, whoever has committed most says what will stay.
     const observe::NodeState* measure = view.leader;
     for (const observe::NodeState& node : view.nodes)
-        if (!view.leader && (!measure || node.log.commitIndex > measure->log.commitIndex)) measure = &node;
+        if (!view.leader && node.has(observe::Facet::log) &&
+            (!measure || node.log.commitIndex > measure->log.commitIndex))
+            measure = &node;
     std::uint64_t first = std::numeric_limits<std::uint64_t>::max();
     for (const ViewNode& member : members) {
         MatrixRow row;
@@ -59,11 +70,13 @@ MatrixView matrixView(const observe::ClusterState& state, const std::vector<View
         const auto& learners = state.configuration.learners;
         row.learner = (row.node && row.node->role == observe::Role::learner) ||
                       std::find(learners.begin(), learners.end(), member.id) != learners.end();
-        if (row.node) {
+        row.namedLeader = isNamedLeader(row.node, state);
+        if (hasFacet(row.node, observe::Facet::log)) {
             const observe::LogView& log = row.node->log;
             if (log.lastIndex > 0) first = std::min(first, log.firstIndex);
             view.lastIndex = std::max(view.lastIndex, log.lastIndex);
-            if (row.node != measure) row.conflictFrom = conflictOf(*row.node, *measure, view.leader != nullptr);
+            if (measure && row.node != measure)
+                row.conflictFrom = conflictOf(*row.node, *measure, view.leader != nullptr);
             row.hasCommitted =
                 log.lastIndex >= view.commitIndex && (row.conflictFrom == 0 || row.conflictFrom > view.commitIndex);
         }

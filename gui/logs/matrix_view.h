@@ -20,6 +20,8 @@ struct MatrixRow {
     const observe::Progress* progress = nullptr;  // the leader's view of it; null for the leader, and without one
     bool learner = false;
     std::uint64_t conflictFrom = 0;  // from here to its end the leader's log contradicts it; 0: nowhere
+    QString shortName;               // fits its place in the layout
+    bool namedLeader = false;        // see isNamedLeader()
     bool hasCommitted = false;       // agrees with the others up to the commit index
 };
 
@@ -35,8 +37,11 @@ struct MatrixView {
     // Of all logs together. Where all are compacted, the last entry that is gone still has a column, to show it.
     std::uint64_t firstIndex = 1, lastIndex = 0;
     std::uint64_t commitIndex = 0;
+    std::uint64_t term = 0;
+    bool polled = false;  // see isPolledCluster()
 
     std::size_t learners() const;
+    bool hasLogs() const;  // the entries of at least one node are known
     // The leader has the entry, or it is committed: a row without it lacks something.
     bool isWanted(std::uint64_t index) const {
         return index <= commitIndex || (leader && index <= leader->log.lastIndex);

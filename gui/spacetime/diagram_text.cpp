@@ -52,6 +52,7 @@ QString diagramLabel(const DiagramScene::Client& client) {
 }
 
 QString diagramLabel(const DiagramScene::Sync& sync) {
+    if (sync.toNs == sync.fromNs) return QCoreApplication::translate("SpaceTime", "on disk");  // it was not timed
     return QCoreApplication::translate("SpaceTime", "fsync %1").arg(durationText(sync.toNs - sync.fromNs));
 }
 
@@ -67,6 +68,10 @@ QString diagramLabel(const DiagramScene::Mark& mark) {
             return QCoreApplication::translate("SpaceTime", "stops");
         case DiagramScene::What::start:
             return QCoreApplication::translate("SpaceTime", "starts");
+        case DiagramScene::What::unreachable:
+            return QCoreApplication::translate("NodeStrip", "unreachable");
+        case DiagramScene::What::reachable:
+            return QCoreApplication::translate("SpaceTime", "responds");
         case DiagramScene::What::fault:
         case DiagramScene::What::lost:
             break;
@@ -74,7 +79,10 @@ QString diagramLabel(const DiagramScene::Mark& mark) {
     return {};
 }
 
-QString foldLabel(const FoldedScale::Piece& fold) {
+QString foldLabel(const FoldedScale::Piece& fold, bool heartbeatsAreVisible) {
+    if (!heartbeatsAreVisible)
+        return QCoreApplication::translate("SpaceTime", "%1 without elections")
+            .arg(durationText(fold.toNs - fold.fromNs));
     return QCoreApplication::translate("SpaceTime", "%1 of heartbeats hidden")
         .arg(durationText(fold.toNs - fold.fromNs));
 }

@@ -97,7 +97,7 @@ void drawLaneNames(ShapeList& shapes, const SpaceTimeFrame& frame) {
     draw(QCoreApplication::translate("raftarium::gui::SpaceTimeItem", "clients"), layout.writersY(), false, false);
     for (std::size_t i = 0; i < layout.lanes.size(); ++i) {
         const SpaceTimeLane& lane = layout.lanes[i];
-        draw(lane.name, layout.y(static_cast<int>(i)), true, nodeOfLane(lane, *frame.input.state) != nullptr);
+        draw(lane.shortName, layout.y(static_cast<int>(i)), true, nodeOfLane(lane, *frame.input.state) != nullptr);
     }
     draw(QCoreApplication::translate("raftarium::gui::SpaceTimeItem", "watchers"), layout.watchersY(), false, false);
 }

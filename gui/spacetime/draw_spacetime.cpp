@@ -7,6 +7,9 @@
 #include "gui/glyphs/node_disc.h"
 #include "gui/spacetime/diagram_text.h"
 #include "gui/spacetime/draw_parts.h"
+#include "gui/view/view_metrics.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 #include <cmath>
@@ -41,6 +44,11 @@ void drawLaneLines(ShapeList& shapes, const SpaceTimeFrame& frame) {
             const QPointF a(frame.x(std::max(span->fromNs, from)), layout.y(lane));
             const QPointF b(frame.x(span->toNs > 0 ? std::min(span->toNs, to) : to), layout.y(lane));
             if (b.x() <= a.x()) continue;
+            const bool unknown = span->process == observe::ProcessState::running && !span->hasRole;
+            if (unknown || span->process == observe::ProcessState::unreachable) {
+                shapes.line(a, b, 1.5 * u, withAlpha(p.dim, 0.5F));
+                continue;
+            }
             if (span->process != observe::ProcessState::running) {
                 shapes.dashedLine(a, b, 1.5 * u, 2 * u, 6 * u, p.stoppedEdge);
                 continue;
@@ -62,9 +70,31 @@ void placeDiagramFolds(const SpaceTimeFrame& frame, SpaceTimeDrawing& out, TextR
         const qreal left = std::max(0.0, piece.left), right = std::min(piece.right, frame.scale.view().width);
         if (right - left < 20 * u) continue;
         const QRectF column(layout.left + left + 3 * u, top, right - left - 6 * u, bottom - top);
-        out.folds.push_back({column, foldLabel(piece)});
+        out.folds.push_back({column, foldLabel(piece, !isPolledCluster(*frame.input.state))});
         room.addUpright({column.center().x(), column.center().y(), out.folds.back().label, PictureWord::Quiet, true});
     }
+}
+
+// An empty lane would suggest that nothing happened, so a lane that cannot be observed says so.
+void placeUnknownLaneNotes(const SpaceTimeFrame& frame, TextRoom& room) {
+    const observe::ClusterState& state = *frame.input.state;
+    const SpaceTimeLayout& layout = frame.layout;
+    const bool polled = isPolledCluster(state);
+    if (!polled && !state.has(observe::Facet::role)) return;
+    const auto place = [&](qreal y, const QString& full) {
+        const Lettering look{.color = {}, .pixels = layout.metrics.labelPixels};
+        const bool fits = textWidth(full, look) + 8 * layout.unit <= layout.width - layout.left;
+        const QString text = fits ? full : QCoreApplication::translate("SpaceTime", "not visible");
+        room.add({layout.left + 4 * layout.unit + textWidth(text, look) / 2, y - 0.8 * look.pixels, text,
+                  PictureWord::Quiet});
+    };
+    if (polled)
+        place(layout.writersY(), QCoreApplication::translate(
+                                     "SpaceTime", "This cluster is polled, so messages and requests are not visible."));
+    else if (!state.has(observe::Facet::requests))
+        place(layout.writersY(), QCoreApplication::translate("SpaceTime", "etcd does not report client requests."));
+    if (!state.has(observe::Facet::internals))
+        place(layout.watchersY(), QCoreApplication::translate("SpaceTime", "etcd does not report its watchers."));
 }
 
 void drawDiagramFolds(ShapeList& shapes, const SpaceTimeFrame& frame, const SpaceTimeDrawing& out) {
@@ -138,6 +168,11 @@ void drawDiagramMarks(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeD
                 shapes.line(at - QPointF(7, 7) * u, at + QPointF(7, 7) * u, 3 * u, withAlpha(p.danger, strength));
                 shapes.line(at - QPointF(7, -7) * u, at + QPointF(7, -7) * u, 3 * u, withAlpha(p.danger, strength));
                 break;
+            case DiagramScene::What::unreachable:
+                shapes.disc(at, 6 * u, p.stage);
+                shapes.ring(at, 6 * u, 2 * u, withAlpha(p.warning, strength));
+                break;
+            case DiagramScene::What::reachable:
             case DiagramScene::What::start:
                 shapes.disc(at, 5 * u, withAlpha(p.accent, strength));
                 break;
@@ -218,7 +253,10 @@ void drawDiagramMembers(ShapeList& shapes, const SpaceTimeFrame& frame) {
             shapes.dashedRing({x, layout.y(static_cast<int>(lane))}, radius * 0.6, 1.5 * u, 12, p.strongLine);
             continue;
         }
-        drawNodeDisc(shapes, shown, {x, layout.y(static_cast<int>(lane))}, {radius, radius + 4 * u, u}, p);
+        const QPointF center(x, layout.y(static_cast<int>(lane)));
+        const DiscSize size{radius, radius + 4 * u, u};
+        if (isNamedLeader(shown, *frame.input.state)) drawLeaderMark(shapes, frame.input.state->term, center, size, p);
+        drawNodeDisc(shapes, shown, center, size, p);
     }
     for (const qreal y : {layout.writersY(), layout.watchersY()}) shapes.ring({x, y}, radius * 0.8, 2 * u, p.client);
 }
@@ -229,6 +267,7 @@ void drawSpaceTime(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDraw
     const SpaceTimeLayout& layout = frame.layout;
     TextRoom room(out.labels, layout.metrics.labelPixels, {layout.left, 0, layout.width - layout.left, layout.height});
     placeDiagramFolds(frame, out, room);
+    placeUnknownLaneNotes(frame, room);
     const std::vector<InstantBadge> badges = placeInstantBadges(frame, room);
     drawLaneLines(shapes, frame);
     drawFlights(shapes, frame, out, false);

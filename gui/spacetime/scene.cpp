@@ -4,6 +4,7 @@
 #include "gui/spacetime/scene.h"
 
 #include "cluster/telemetry/operation_text.h"
+#include "gui/glyphs/node_knowledge.h"
 
 #include <algorithm>
 
@@ -17,6 +18,7 @@ using namespace observe;
 struct Collect {
     DiagramScene& scene;
     const Event& event;
+    const ClusterState& latest;
 
     void mark(DiagramScene::What what, std::uint64_t number = 0) const {
         scene.marks.push_back({what, event.node, event.atNs, number, refOf(event)});
@@ -48,7 +50,10 @@ struct Collect {
     void operator()(const ProcessChanged& process) const {
         if (process.state == ProcessState::stopped || process.state == ProcessState::paused)
             mark(DiagramScene::What::end);
-        if (process.state == ProcessState::running) mark(DiagramScene::What::start);
+        if (process.state == ProcessState::unreachable) mark(DiagramScene::What::unreachable);
+        // A remote member that responds again has not necessarily restarted.
+        if (process.state == ProcessState::running)
+            mark(isPolled(latest.node(event.node)) ? DiagramScene::What::reachable : DiagramScene::What::start);
     }
     void operator()(const FaultsChanged&) const { mark(DiagramScene::What::fault); }
     void operator()(const Lost& lost) const { mark(DiagramScene::What::lost, lost.count); }
@@ -73,7 +78,7 @@ DiagramScene collectScene(const observe::History& history, observe::TimeNs from,
     const std::size_t step = (end - begin) / DiagramScene::kEventsMax + 1;
     scene.thinned = scene.thinned || step > 1;
     for (std::size_t at = begin; at < end; at += step)
-        std::visit(diagram::Collect{scene, history.at(at)}, history.at(at).kind);
+        std::visit(diagram::Collect{scene, history.at(at), history.live()}, history.at(at).kind);
     return scene;
 }
 

@@ -30,7 +30,7 @@ struct DiagramScene {
         std::string text;
         observe::EventRef ref;
     };
-    enum class What : std::uint8_t { commit, campaign, leader, start, end, fault, lost };
+    enum class What : std::uint8_t { commit, campaign, leader, start, end, fault, lost, unreachable, reachable };
     struct Mark {
         What what = What::commit;
         observe::NodeId node = 0;

@@ -3,6 +3,9 @@
 
 #include "gui/spacetime/spacetime_layout.h"
 
+#include "gui/view/short_names.h"
+#include "gui/view/view_metrics.h"
+
 #include <algorithm>
 
 namespace raftarium::gui {
@@ -24,6 +27,21 @@ std::vector<SpaceTimeLane> spaceTimeLanes(const ViewInput& input) {
     std::vector<SpaceTimeLane> lanes;
     for (auto& [order, lane] : sorted) lanes.push_back(std::move(lane));
     return lanes;
+}
+
+// Long names get up to a quarter of the width, except on a phone.
+void fitLaneNames(SpaceTimeLayout& layout) {
+    const qreal u = layout.unit;
+    const Lettering look{.color = {}, .pixels = layout.metrics.namePixels, .weight = QFont::DemiBold};
+    const qreal margins = layout.metrics.compact ? 0 : 60 * u;
+    const qreal maxLeft = layout.metrics.compact ? layout.left : std::max(layout.left, layout.width / 4);
+    std::vector<QString> names;
+    for (const SpaceTimeLane& lane : layout.lanes) names.push_back(lane.name);
+    names = shortNames(names, look, maxLeft - margins);
+    for (std::size_t lane = 0; lane < names.size(); ++lane) {
+        layout.lanes[lane].shortName = names[lane];
+        layout.left = std::clamp(margins + textWidth(names[lane], look), layout.left, maxLeft);
+    }
 }
 
 }  // namespace
@@ -48,6 +66,7 @@ SpaceTimeLayout layOutSpaceTime(const ViewInput& input, const SpaceTimeMetrics& 
     layout.height = input.size.height();
     layout.left = (metrics.compact ? 76 : 128) * u;
     layout.lanes = spaceTimeLanes(input);
+    fitLaneNames(layout);
     for (std::size_t lane = 0; lane < layout.lanes.size(); ++lane)
         for (const observe::NodeId id : layout.lanes[lane].ids) layout.laneOf[id] = static_cast<int>(lane);
     const qreal above = metrics.top + 58 * u, below = metrics.bottom + 40 * u;

@@ -24,6 +24,7 @@ struct SpaceTimeMetrics {
 struct SpaceTimeLane {
     QString name;
     std::vector<observe::NodeId> ids;
+    QString shortName;  // fits the room at the left
 };
 
 struct SpaceTimeLayout {

@@ -5,6 +5,7 @@
 
 #include "cluster/observe/feed/message_names.h"
 #include "gui/glyphs/message_glyphs.h"
+#include "gui/glyphs/node_knowledge.h"
 #include "gui/models/text/say.h"
 #include "gui/spacetime/diagram_cache.h"
 #include "gui/spacetime/diagram_fit.h"
@@ -137,6 +138,9 @@ public:
             "SpaceTimeView",
             "Space-time diagram with %n messages. Time runs to the right, and each node has its own line.", nullptr,
             static_cast<int>(scene.flights.size()));
+        if (isPolledCluster(*input.state))
+            output.description = QCoreApplication::translate(
+                "SpaceTime", "This cluster is polled, so messages and requests are not visible.");
         return output;
     }
 

@@ -13,6 +13,7 @@ Item {
     id: root
 
     required property string name
+    required property string discName
     required property point centre
     required property rect words
     required property string termText
@@ -36,12 +37,12 @@ Item {
         id: nameLabel
         x: root.centre.x - width / 2
         y: root.centre.y - (root.valued ? root.disc * 0.46 + height / 2 : root.termShown ? height * 0.78 : root.dim ? height * 0.9 : height / 2)
-        text: root.name
+        text: root.discName
         isData: true
         color: root.ink
         font.weight: Font.Bold
         // Members of other clusters have longer names than ours.
-        font.pixelSize: Math.max(Theme.bodySize, Math.round(root.disc * (root.valued ? 0.28 : root.dim ? 0.42 : 0.5) * Math.min(1, 6 / Math.max(1, root.name.length))))
+        font.pixelSize: Math.max(Theme.bodySize, Math.round(root.disc * (root.valued ? 0.28 : root.dim ? 0.42 : 0.5) * Math.min(1, 6 / Math.max(1, root.discName.length))))
     }
     TextLabel {
         visible: root.termShown && !root.scene.valueShown

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What can be done to a node. Each entry has its place, whatever state the node is in; one that cannot be done says why.
+// Actions that the node does not support at all are left out.
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
@@ -16,6 +17,10 @@ PopupMenu {
     property string line     // the text at the node on the stage
     property bool cutOff     // no message of it passes
     property bool faulty     // some link of it is not whole
+    property bool hasProcess: true
+    property bool hasLinkFaults: true
+    property bool hasTimerControl: true
+    property bool hasDiskFaults: true
     readonly property bool runs: process === NodeProcess.Running
     signal wipeAsked(string node)
     signal removeAsked(string node)
@@ -26,18 +31,58 @@ PopupMenu {
     }
     function act(what: int) { session.actions.node(what, node) }
 
+    component OptionalEntry: MenuEntry {
+        property bool offered: true
+
+        visible: offered
+        enabled: offered
+    }
+
     heading: node.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : ""
 
     MenuEntry { text: qsTr("Explain this state"); keys: "W"; onChosen: root.session.why.askNode(root.node) }
+    MenuLine { visible: root.hasProcess }
+    OptionalEntry {
+        offered: root.hasProcess
+        text: qsTr("Start")
+        why: root.whyNot(Actions.Start)
+        onChosen: root.act(Actions.Start)
+    }
+    OptionalEntry {
+        offered: root.hasProcess
+        text: qsTr("Resume (SIGCONT)")
+        why: root.whyNot(Actions.Resume)
+        onChosen: root.act(Actions.Resume)
+    }
+    OptionalEntry {
+        offered: root.hasProcess
+        text: qsTr("Pause (SIGSTOP)")
+        why: root.whyNot(Actions.Pause)
+        onChosen: root.act(Actions.Pause)
+    }
+    OptionalEntry {
+        offered: root.hasProcess
+        text: qsTr("Restart")
+        why: root.whyNot(Actions.Stop)
+        onChosen: root.act(Actions.Restart)
+    }
+    OptionalEntry {
+        offered: root.hasProcess
+        text: qsTr("Stop (SIGTERM)")
+        why: root.whyNot(Actions.Stop)
+        onChosen: root.act(Actions.Stop)
+    }
+    OptionalEntry {
+        offered: root.hasProcess
+        text: qsTr("Kill (SIGKILL)")
+        keys: "K"
+        danger: true
+        why: root.whyNot(Actions.Kill)
+        onChosen: root.act(Actions.Kill)
+    }
     MenuLine {}
-    MenuEntry { text: qsTr("Start"); why: root.whyNot(Actions.Start); onChosen: root.act(Actions.Start) }
-    MenuEntry { text: qsTr("Resume (SIGCONT)"); why: root.whyNot(Actions.Resume); onChosen: root.act(Actions.Resume) }
-    MenuEntry { text: qsTr("Pause (SIGSTOP)"); why: root.whyNot(Actions.Pause); onChosen: root.act(Actions.Pause) }
-    MenuEntry { text: qsTr("Restart"); why: root.whyNot(Actions.Stop); onChosen: root.act(Actions.Restart) }
-    MenuEntry { text: qsTr("Stop (SIGTERM)"); why: root.whyNot(Actions.Stop); onChosen: root.act(Actions.Stop) }
-    MenuEntry { text: qsTr("Kill (SIGKILL)"); keys: "K"; danger: true; why: root.whyNot(Actions.Kill); onChosen: root.act(Actions.Kill) }
-    MenuLine {}
-    MenuEntry {
+    OptionalEntry {
+        offered: root.hasTimerControl
         text: qsTr("Start an election now")
         why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
            : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node) : root.whyNot(Actions.Campaign)
@@ -46,28 +91,45 @@ PopupMenu {
     MenuEntry {
         text: qsTr("Transfer leadership")
         why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
-           : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node) : root.whyNot(Actions.Campaign)
+           : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node) : root.whyNot(Actions.Transfer)
         onChosen: root.act(Actions.Transfer)
     }
     MenuEntry {
         text: qsTr("Promote to voter")
-        why: root.role === "learner" ? root.whyNot(Actions.Campaign) : qsTr("%1 is already a voter.").arg(root.node)
+        why: root.role === "learner" ? root.whyNot(root.hasTimerControl ? Actions.Campaign : Actions.Promote)
+                                     : qsTr("%1 is already a voter.").arg(root.node)
         onChosen: root.act(Actions.Promote)
     }
-    MenuLine {}
-    MenuEntry {
+    MenuLine { visible: root.hasLinkFaults }
+    OptionalEntry {
+        offered: root.hasLinkFaults
         text: qsTr("Isolate")
         why: root.cutOff ? qsTr("%1 is already isolated.").arg(root.node) : ""
         onChosen: root.session.actions.isolate(root.node)
     }
-    MenuEntry {
+    OptionalEntry {
+        offered: root.hasLinkFaults
         text: qsTr("Heal all its links")
         why: root.faulty ? "" : qsTr("All of %1’s links are healthy.").arg(root.node)
         onChosen: root.session.actions.heal(root.node, "*", true)
     }
-    MenuEntry { text: qsTr("Slow its disk by 0.5 s"); onChosen: root.session.faults.slowDisk(root.node, 500) }
-    MenuEntry { text: qsTr("Clear disk faults"); onChosen: root.session.faults.slowDisk(root.node, 0) }
+    OptionalEntry {
+        offered: root.hasDiskFaults
+        text: qsTr("Slow its disk by 0.5 s")
+        onChosen: root.session.faults.slowDisk(root.node, 500)
+    }
+    OptionalEntry {
+        offered: root.hasDiskFaults
+        text: qsTr("Clear disk faults")
+        onChosen: root.session.faults.slowDisk(root.node, 0)
+    }
     MenuLine {}
-    MenuEntry { text: qsTr("Wipe data…"); danger: true; why: root.whyNot(Actions.Wipe); onChosen: root.wipeAsked(root.node) }
+    OptionalEntry {
+        offered: root.hasProcess
+        text: qsTr("Wipe data…")
+        danger: true
+        why: root.whyNot(Actions.Wipe)
+        onChosen: root.wipeAsked(root.node)
+    }
     MenuEntry { text: qsTr("Remove from the cluster…"); danger: true; why: root.whyNot(Actions.Remove); onChosen: root.removeAsked(root.node) }
 }

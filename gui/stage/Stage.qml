@@ -44,6 +44,10 @@ Rectangle {
         nodeMenu.line = row.line ?? ""
         nodeMenu.cutOff = links.cutOff
         nodeMenu.faulty = links.faulty
+        nodeMenu.hasProcess = stage.can(name, StageItem.LocalProcess)
+        nodeMenu.hasLinkFaults = stage.can(name, StageItem.LinkFaults)
+        nodeMenu.hasTimerControl = stage.can(name, StageItem.TimerControl)
+        nodeMenu.hasDiskFaults = stage.can(name, StageItem.DiskFaults)
         nodeMenu.node = name
         root.openBeside(nodeMenu, place.x, place.y - stage.ringRadius, stage.ringRadius)
     }
@@ -120,12 +124,19 @@ Rectangle {
         x: Theme.gapLarge
         y: root.corner.height
         spacing: Theme.gap
+        TextLabel {
+            visible: stage.polled
+            text: qsTr("Polled: messages are not visible")
+            quiet: true
+        }
         StageSwitch {
+            visible: !stage.polled
             text: [qsTr("Messages: focus"), qsTr("Messages: dimmed"), qsTr("Messages: all")][stage.messageFocus]
             hint: qsTr("Focus shows only votes, entries and rejections. Dimmed also shows the other messages, faded. All shows every message in full. (G)")
             onClicked: stage.messageFocus = (stage.messageFocus + 1) % 3
         }
         StageSwitch {
+            visible: !stage.polled
             text: root.valuesShown ? qsTr("Cells: values") : qsTr("Cells: terms")
             hint: qsTr("“Values” labels cells, nodes and messages with the data that clients wrote. “Terms” labels each cell with its entry’s term.")
             onClicked: root.valuesAsked(!root.valuesShown)

@@ -54,6 +54,8 @@ MouseArea {
         const far = Math.hypot(mouse.x - pressedAt.x, mouse.y - pressedAt.y) > 12
         if (pullingWall || !far && !drawing)
             return
+        if (!drawing && !scene.canPartition())
+            return
         if (!drawing && (partitionTool || pressedOn.kind === undefined || pressedOn.kind === "link")) {
             drawing = true
             scene.hover(-1, -1)

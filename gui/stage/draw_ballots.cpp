@@ -94,7 +94,8 @@ void drawBallots(ShapeList& shapes, const StageFrame& frame) {
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const NodeState* node = frame.node(place);
         const auto& voters = frame.state->configuration.voters;
-        if (isDown(node) || !node->known || std::find(voters.begin(), voters.end(), node->id) == voters.end()) continue;
+        if (isDown(node) || !isCurrent(node) || !node->has(observe::Facet::vote)) continue;
+        if (std::find(voters.begin(), voters.end(), node->id) == voters.end()) continue;
         const NodePlace& at = frame.layout->places[place];
         const qreal gap = 3 * frame.layout->unit;
         const QRectF room = at.log.isNull() ? at.words : at.log.adjusted(0, gap, 0, -gap);

@@ -6,6 +6,8 @@
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/log_window.h"
 #include "gui/stage/stage_frame.h"
+#include "gui/view/log_position.h"
+#include "gui/view/short_names.h"
 #include "gui/view/view_metrics.h"
 #include "gui/view/view_shapes.h"
 
@@ -20,10 +22,25 @@ namespace {
 
 using observe::NodeState;
 
+// An index in the millions is wider than several cells, so only the newest one is written, within the log's width.
+void drawNewestIndex(ShapeList& shapes, const StageFrame& frame, std::size_t place, const LogWindow& window) {
+    const StageLayout& layout = *frame.layout;
+    const QRectF& log = layout.places[place].log;
+    const QRectF cell = layout.cellRect(place, static_cast<int>(window.highest - window.first));
+    const Lettering look{.color = frame.palette->dim, .pixels = frame.bodySize};
+    QString text = QString::number(window.highest);
+    if (textWidth(text, look) > log.width()) text = lastDigitsText(window.highest, 4);
+    const qreal width = std::min(textWidth(text, look), log.width());
+    const qreal left = std::max(log.left(), std::min(cell.center().x() - width / 2, log.right() - width));
+    shapes.text({left, cell.top() - layout.rulerHeight, width, layout.rulerHeight}, text, look);
+}
+
 // Long indexes are written over every second or third cell, always over the last.
 void drawRuler(ShapeList& shapes, const StageFrame& frame, std::size_t place, const LogWindow& window) {
     const StageLayout& layout = *frame.layout;
     if (layout.rulerHeight <= 0) return;
+    constexpr std::uint64_t kLongIndex = 1'000'000;
+    if (window.highest >= kLongIndex) return drawNewestIndex(shapes, frame, place, window);
     const int columns = layout.columns;
     const QString last = QString::number(window.first + static_cast<std::uint64_t>(std::max(0, columns - 1)));
     const qreal wanted = static_cast<qreal>(last.size()) * layout.rulerHeight * 0.52 + 4;
@@ -55,13 +72,13 @@ void drawLog(ShapeList& shapes, const StageFrame& frame, std::size_t place, cons
             shapes.roundRect(cell, 0.16 * cell.height(), withAlpha(p.track, 0.25F));
             continue;
         }
-        const EntryLook look = entryLook(node.log, index);
+        const EntryLook look = entryLook(node, index);
         drawEntry(shapes, look, cell, p, down ? 0.42F : 1.0F);
         if (index == frame.selectedIndex)
             shapes.roundFrame(cell.adjusted(-3 * u, -3 * u, 3 * u, 3 * u), 6 * u, 1.8 * u, p.accent);
         if (look.state == EntryState::missing || look.state == EntryState::compacted) continue;
         const bool filled = isFilled(look.state) && !down;
-        shapes.text(cell, look.term > 0 ? QString::number(look.term) : QStringLiteral("·"),
+        shapes.text(cell, look.term > 0 ? cellTermText(look.term) : QStringLiteral("·"),
                     {.color = filled ? p.termText(look.term) : p.text,
                      .pixels = std::max(frame.bodySize, static_cast<int>(std::lround(frame.layout->cell * 0.54))),
                      .weight = QFont::Bold,
@@ -76,7 +93,7 @@ void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, c
     for (const ValueCell& cell : cellsOfLog(frame.cells, node.log)) {
         const QRectF rect = placeOf(cell, *frame.layout, place);
         const std::uint64_t last = cell.folded ? std::clamp(node.log.lastIndex, cell.first, cell.last) : cell.last;
-        EntryLook look = entryLook(node.log, last);
+        EntryLook look = entryLook(node, last);
         look.applied = false;
         // On a sheet it is no news that a member which has just started does not know yet what is committed.
         const bool old = frame.looks.sheet && look.state == EntryState::onDisk && last <= frame.state->commitIndex;
@@ -96,6 +113,7 @@ void drawValues(ShapeList& shapes, const StageFrame& frame, std::size_t place, c
             shapes.text(rect, brief, text);
     }
     if (!frame.looks.sheet || frame.cells.empty() || frame.cells.back().folded || down) return;
+    if (!node.has(observe::Facet::durableIndex)) return;
     // In place of a legend.
     const QRectF newest = placeOf(frame.cells.back(), *frame.layout, place);
     const EntryState state = entryLook(node.log, frame.cells.back().last).state;
@@ -125,6 +143,17 @@ void drawUnseen(ShapeList& shapes, const StageFrame& frame, std::size_t place, c
                          frame.bodySize);
 }
 
+// A polled node has no quorum meter, so its position takes that row too.
+void drawPosition(ShapeList& shapes, const StageFrame& frame, std::size_t place, const NodeState& node) {
+    const NodePlace& at = frame.layout->places[place];
+    const qreal gap = 2 * frame.layout->unit, line = 1.3 * frame.bodySize;
+    QRectF area = (at.meter.isNull() ? at.log : at.log.united(at.meter)).adjusted(0, gap, 0, -gap);
+    const qreal spare = std::max(0.0, area.height() - 3.7 * line);
+    if (at.words.top() > area.top()) area.setTop(area.top() + spare);
+    drawLogPosition(shapes, at.nearDisc(area, 11.0 * frame.bodySize), node, frame.state->commitIndex, *frame.palette,
+                    {.color = {}, .pixels = frame.bodySize});
+}
+
 }  // namespace
 
 void drawLogs(ShapeList& shapes, const StageFrame& frame) {
@@ -132,13 +161,16 @@ void drawLogs(ShapeList& shapes, const StageFrame& frame) {
     const LogWindow window = logWindow(*frame.state, frame.layout->columns);
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const NodeState* node = frame.node(place);
-        if (node && isSilent(*node)) {
+        const bool hasLog = hasFacet(node, observe::Facet::log);
+        if (hasOnlyLogPosition(node)) {
+            drawPosition(shapes, frame, place, *node);
+        } else if (!hasLog && !isDown(node)) {
             drawUnseen(shapes, frame, place, window);
         } else if (frame.looks.values) {
-            if (node) drawValues(shapes, frame, place, *node);
+            if (hasLog) drawValues(shapes, frame, place, *node);
         } else {
             drawRuler(shapes, frame, place, window);
-            if (node) drawLog(shapes, frame, place, *node, window);
+            if (hasLog) drawLog(shapes, frame, place, *node, window);
         }
     }
 }

@@ -16,7 +16,8 @@ using observe::NodeState;
 using observe::Role;
 
 bool hasDeadline(const NodeState* node) {
-    return !isDown(node) && node->known && node->role != Role::leader && node->role != Role::learner;
+    return !isDown(node) && isCurrent(node) && node->has(observe::Facet::timer) && node->role != Role::leader &&
+           node->role != Role::learner;
 }
 
 void drawDeadline(ShapeList& shapes, const StageFrame& frame, const NodeState& node, QPointF centre) {
@@ -79,7 +80,9 @@ void drawNodes(ShapeList& shapes, const StageFrame& frame) {
         if (number == frame.selected || number == frame.hovered)
             shapes.ring(centre, ring + 6.5 * u, (number == frame.selected ? 1.8 : 1.0) * u,
                         withAlpha(frame.palette->accent, number == frame.selected ? 0.95F : 0.6F));
-        drawNodeDisc(shapes, node, centre, {frame.layout->discRadius, ring, u, true}, *frame.palette);
+        const DiscSize size{frame.layout->discRadius, ring, u, true};
+        if (isNamedLeader(node, *frame.state)) drawLeaderMark(shapes, frame.state->term, centre, size, *frame.palette);
+        drawNodeDisc(shapes, node, centre, size, *frame.palette);
         if (hasDeadline(node) && !frame.looks.quiet) shapes.ring(centre, ring, 3.4 * u, frame.palette->ringTrack);
         if (node && frame.looks.discValue) drawValue(shapes, frame, place, *node);
     }

@@ -27,6 +27,9 @@ std::optional<Quorum> quorumOf(const observe::NodeState& node, const observe::Cl
     const bool campaigning =
         (node.role == observe::Role::candidate || node.role == observe::Role::preCandidate) && node.tally;
     if (!campaigning && (node.role != observe::Role::leader || node.log.lastIndex == 0)) return std::nullopt;
+    const bool countsDisks = node.has(observe::Facet::progress) && node.has(observe::Facet::durableIndex);
+    if (campaigning ? !node.has(observe::Facet::vote) : !countsDisks) return std::nullopt;
+
     const auto agrees = [&](observe::NodeId voter) {
         if (campaigning) return std::count(node.tally->granted.begin(), node.tally->granted.end(), voter) > 0;
         if (voter == node.id) return node.log.durableIndex >= node.log.lastIndex;

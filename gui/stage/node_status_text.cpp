@@ -71,9 +71,16 @@ StatusTexts nodeStatusTexts(const NodeState& node, const observe::ClusterState& 
     if (node.process == ProcessState::stopped) return {QCoreApplication::translate("StageModel", "Stopped")};
     if (node.process == ProcessState::starting) return {QCoreApplication::translate("StageModel", "Starting")};
     if (node.process == ProcessState::paused) return {QCoreApplication::translate("StageModel", "Paused")};
+    if (isUnreachable(&node)) {
+        const QString unreachable = QCoreApplication::translate("StageModel", "Unreachable");
+        if (state.leader != node.id) return {unreachable};
+        return {QCoreApplication::translate("StageModel", "Leader · unreachable"), unreachable};
+    }
     if (!node.known && state.leader == node.id)
         return {QCoreApplication::translate("StageModel", "Leader · no telemetry"), roleTitle(Role::leader)};
     if (!node.known) return {QCoreApplication::translate("StageModel", "No telemetry")};
+    if (!node.has(observe::Facet::role)) return {QCoreApplication::translate("StageModel", "Role unknown")};
+    if (isLeaderless(&node)) return {QCoreApplication::translate("StageModel", "No leader")};
     const QString role = roleTitle(node.role);
     if (StatusTexts texts = troubledNodeTexts(node, alarmOf(state, node.id), role); !texts.empty()) return texts;
     if (!detailed || node.role == Role::leader) return {role};
@@ -81,7 +88,7 @@ StatusTexts nodeStatusTexts(const NodeState& node, const observe::ClusterState& 
         return {QCoreApplication::translate("StageModel", "%1 · receiving snapshot").arg(role), role};
     if (node.role == Role::learner)
         return {QCoreApplication::translate("StageModel", "%1 · non-voting").arg(role), role};
-    if (node.deadline.timeoutNs > 0 && node.deadline.deadlineNs > 0)
+    if (node.has(observe::Facet::timer) && node.deadline.timeoutNs > 0 && node.deadline.deadlineNs > 0)
         return {QCoreApplication::translate("StageModel", "%1 · timeout %2")
                     .arg(role, durationText(node.deadline.timeoutNs)),
                 role};

@@ -18,7 +18,8 @@ namespace ring_hit_areas {
 
 QString nameAt(const StageFrame& frame, std::size_t place) { return frame.names.value(static_cast<qsizetype>(place)); }
 
-QString entryTooltip(const observe::LogView& log, std::uint64_t index, const QString& nodeName) {
+QString entryTooltip(const observe::NodeState& node, std::uint64_t index, const QString& nodeName) {
+    const observe::LogView& log = node.log;
     const QString number = QString::number(index);
     if (index > log.lastIndex)
         return QCoreApplication::translate("Ring", "index %1: not on %2 yet").arg(number, nodeName);
@@ -30,6 +31,8 @@ QString entryTooltip(const observe::LogView& log, std::uint64_t index, const QSt
         pattern = QCoreApplication::translate("Ring", "index %1, term %2: %3 (committed and applied)");
     else if (index <= log.commitIndex)
         pattern = QCoreApplication::translate("Ring", "index %1, term %2: %3 (committed)");
+    else if (!node.has(observe::Facet::durableIndex))
+        pattern = QCoreApplication::translate("Ring", "index %1, term %2: %3 (not committed)");
     else if (index <= log.durableIndex)
         pattern = QCoreApplication::translate("Ring", "index %1, term %2: %3 (on disk, not committed)");
     else
@@ -38,7 +41,7 @@ QString entryTooltip(const observe::LogView& log, std::uint64_t index, const QSt
 }
 
 HitArea entryArea(const QRectF& rect, const observe::NodeState& node, std::uint64_t index, const QString& nodeName) {
-    HitArea area{.rect = rect, .node = node.id, .tooltip = entryTooltip(node.log, index, nodeName)};
+    HitArea area{.rect = rect, .node = node.id, .tooltip = entryTooltip(node, index, nodeName)};
     if (const observe::LogEntry* entry = node.log.find(index)) area.subject = observe::EntryRef{index, entry->term};
     return area;
 }
@@ -55,7 +58,7 @@ void addRingCellAreas(const StageFrame& frame, ViewOutput& output) {
     };
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const observe::NodeState* node = frame.node(place);
-        if (!node) continue;
+        if (!hasFacet(node, observe::Facet::log)) continue;
         const QString name = ring_hit_areas::nameAt(frame, place);
         for (const ValueCell& cell : cellsOfLog(frame.cells, node->log)) {
             const QRectF rect = padded(placeOf(cell, layout, place));
@@ -88,6 +91,7 @@ void addRingWatcherAreas(const StageFrame& frame, ViewOutput& output) {
 }
 
 void addRingNodeAreas(const StageFrame& frame, ViewOutput& output) {
+    const std::vector<QString> names = ringDiscNames({frame.names.begin(), frame.names.end()}, *frame.layout);
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const observe::NodeState* node = frame.node(place);
         const QString name = ring_hit_areas::nameAt(frame, place);
@@ -100,6 +104,14 @@ void addRingNodeAreas(const StageFrame& frame, ViewOutput& output) {
         else if (!isDown(node) && !node->alarms.empty())
             area.tooltip = QCoreApplication::translate("Ring", "%1 rejects writes because %2 raised an alarm.")
                                .arg(name, QString::fromStdString(frame.state->nameOf(node->alarms.front().member)));
+        else if (isUnreachable(node))
+            area.tooltip =
+                QCoreApplication::translate("Ring", "%1 does not respond from here. It may still be running.")
+                    .arg(name);
+        else if (runsEtcd(node))
+            area.tooltip = name + QStringLiteral(" · ") + inferredNodeDetails(*node, *frame.state);
+        else if (names[place] != name)
+            area.tooltip = name;
         output.hitAreas.push_back(std::move(area));
     }
 }

@@ -5,6 +5,8 @@
 
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/node_status_text.h"
+#include "gui/view/log_position.h"
+#include "gui/view/short_names.h"
 #include "gui/view/view_metrics.h"
 
 #include <QCoreApplication>
@@ -17,10 +19,10 @@ namespace {
 
 bool discHasSecondLine(const StageFrame& frame) { return frame.layout->discRadius > 2 * frame.bodySize; }
 
-void drawRingDiscText(ShapeList& shapes, const StageFrame& frame, std::size_t place, const RingLabel& label) {
+void drawRingDiscText(ShapeList& shapes, const StageFrame& frame, std::size_t place, const QString& name,
+                      const RingLabel& label) {
     const qreal disc = frame.layout->discRadius;
     const QPointF center = frame.layout->places[place].centre;
-    const QString name = frame.names.value(static_cast<qsizetype>(place));
     const bool hasSecondLine = discHasSecondLine(frame) && !label.dim && !label.termText.isEmpty();
     // drawNodes() draws the value.
     const bool showsValue =
@@ -48,7 +50,29 @@ QString fittingRingStatus(const std::vector<QString>& texts, const StageLayout& 
     return texts.back();
 }
 
+// A large term loses its label and then its first digits, so that it stays on the disc.
+QString ringTermText(std::uint64_t term, const StageLayout& layout) {
+    constexpr std::uint64_t kLargeTerm = 1000;
+    const QString labeled = QCoreApplication::translate("Ring", "term %1").arg(term);
+    if (term < kLargeTerm || layout.discRadius <= 2 * layout.text) return labeled;
+    const Lettering look{.color = {}, .pixels = std::max(layout.text, qRound(layout.discRadius * 0.27))};
+    for (const QString& text : {labeled, QString::number(term)})
+        if (textWidth(text, look) <= 1.65 * layout.discRadius) return text;
+    return lastDigitsText(term, 3);
+}
+
 }  // namespace
+
+std::vector<QString> ringDiscNames(const std::vector<QString>& names, const StageLayout& layout) {
+    return shortNames(names, {.color = {}, .pixels = layout.text, .weight = QFont::Bold}, 1.9 * layout.discRadius);
+}
+
+QString inferredNodeDetails(const observe::NodeState& node, const observe::ClusterState& state) {
+    if (!runsEtcd(&node)) return {};
+    const QString program = QString::fromStdString(node.version.empty() ? "etcd" : "etcd " + node.version);
+    if (!hasOnlyLogPosition(&node)) return program;
+    return program + QStringLiteral(" · ") + logPositionText(node, state.commitIndex);
+}
 
 RingLabel ringLabel(const observe::ClusterState& state, observe::NodeId id, const StageLayout& layout,
                     const Palette& palette, const StageLooks& looks) {
@@ -60,13 +84,13 @@ RingLabel ringLabel(const observe::ClusterState& state, observe::NodeId id, cons
         label.status = QCoreApplication::translate("Ring", "Not started");
         return label;
     }
-    if (!label.dim && node->known && node->role != observe::Role::learner) label.ink = palette.termText(node->term);
+    if (!label.dim && isCurrent(node) && node->role != observe::Role::learner) label.ink = palette.termText(node->term);
     if (looks.discValue)
         label.termText = valueOf(node->log);
     else if (node->term > 0)
-        label.termText = QCoreApplication::translate("Ring", "term %1").arg(node->term);
+        label.termText = ringTermText(node->term, layout);
     const bool detailed = layout.detail == NodeDetail::full && !looks.values;
-    if (!looks.sheet || node->role != observe::Role::follower || label.dim)
+    if (!looks.sheet || node->role != observe::Role::follower || label.dim || isUnreachable(node))
         label.status = fittingRingStatus(nodeStatusTexts(*node, state, detailed), layout);
     if (node->process == observe::ProcessState::stopped)
         label.stopReason = node->exitSignal != 0
@@ -78,11 +102,13 @@ RingLabel ringLabel(const observe::ClusterState& state, observe::NodeId id, cons
 
 void drawRingLabels(ShapeList& shapes, const StageFrame& frame) {
     const Palette& palette = *frame.palette;
+    const std::vector<QString> names = ringDiscNames({frame.names.begin(), frame.names.end()}, *frame.layout);
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         RingLabel label = ringLabel(*frame.state, frame.ids[place], *frame.layout, palette, frame.looks);
-        drawRingDiscText(shapes, frame, place, label);
+        drawRingDiscText(shapes, frame, place, names[place], label);
         // A small disc, as on a phone, has no room for the term. Its outline and crown still show the role.
-        const bool movesTerm = !frame.looks.discValue && !discHasSecondLine(frame) && !label.dim && !label.alarmed;
+        const bool movesTerm = !frame.looks.discValue && !discHasSecondLine(frame) && !label.dim && !label.alarmed &&
+                               !isUnreachable(frame.node(place)) && !isLeaderless(frame.node(place));
         if (movesTerm && !label.termText.isEmpty() && !label.status.isEmpty())
             label.status = fittingRingStatus({label.status + QStringLiteral(" · ") + label.termText, label.termText},
                                              *frame.layout);

@@ -19,6 +19,12 @@ struct RingLabel {
 RingLabel ringLabel(const observe::ClusterState& state, observe::NodeId id, const StageLayout& layout,
                     const Palette& palette, const StageLooks& looks);
 
+// Returns the names as they are written on the discs.
+std::vector<QString> ringDiscNames(const std::vector<QString>& names, const StageLayout& layout);
+
+// Such as "etcd 3.5.21 · commit 812 · applied 812". It is empty for a node that reports its own state.
+QString inferredNodeDetails(const observe::NodeState& node, const observe::ClusterState& state);
+
 inline bool discHasRoomForValue(const StageLayout& layout) { return layout.discRadius >= 1.6 * layout.text; }
 
 void drawRingLabels(ShapeList& shapes, const StageFrame& frame);

@@ -93,6 +93,7 @@ RingScene::LayoutChange RingScene::updateLayout(const ViewInput& input, const Ri
 
 void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, const StageLayout& shown) {
     m_frame.looks = style.looks;
+    if (isPolledCluster(*input.state)) m_frame.looks.values = m_frame.looks.discValue = false;  // values come from logs
     m_frame.focus = style.focus;
     m_frame.state = input.state;
     m_frame.now = input.now;
@@ -164,6 +165,7 @@ void RingScene::drawForeground(ShapeList& shapes) const {
     drawRingWatchers(shapes, m_frame);
     shapes.beginPart();
     drawNodes(shapes, m_frame);
+    drawEtcdBadges(shapes, m_frame);
     shapes.beginPart();
     if (m_frame.looks.ballots)
         drawBallots(shapes, m_frame);

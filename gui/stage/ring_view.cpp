@@ -63,11 +63,14 @@ private:
 
     static QString describe(const StageFrame& frame) {
         QStringList sentences;
-        for (std::size_t place = 0; place < frame.ids.size(); ++place)
-            if (const observe::NodeState* node = frame.node(place))
-                sentences.append(QCoreApplication::translate("Ring", "Node %1: %2.")
-                                     .arg(frame.names.value(static_cast<qsizetype>(place)),
-                                          nodeStatusTexts(*node, *frame.state, false).front()));
+        for (std::size_t place = 0; place < frame.ids.size(); ++place) {
+            const observe::NodeState* node = frame.node(place);
+            if (!node) continue;
+            QString status = nodeStatusTexts(*node, *frame.state, false).front();
+            if (runsEtcd(node)) status += QStringLiteral(" · ") + inferredNodeDetails(*node, *frame.state);
+            sentences.append(QCoreApplication::translate("Ring", "Node %1: %2.")
+                                 .arg(frame.names.value(static_cast<qsizetype>(place)), status));
+        }
         int clients = 0;
         for (const RingWatchClient& client : frame.watchClients) clients += client.streams;
         if (clients > 0)

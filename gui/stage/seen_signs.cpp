@@ -7,6 +7,7 @@
 #include "gui/glyphs/node_disc.h"
 #include "gui/stage/log_window.h"
 #include "gui/stage/shown_flight.h"
+#include "gui/view/log_position.h"
 
 #include <algorithm>
 #include <string_view>
@@ -44,6 +45,8 @@ constexpr std::string_view kNames[] = {"append",
                                        "applied",
                                        "missing",
                                        "compacted",
+                                       "position",
+                                       "unreachable",
                                        "learner",
                                        "deadline",
                                        "alarm",
@@ -144,13 +147,15 @@ void SeenSigns::lookAtLogs(const StageFrame& frame) {
     for (std::size_t place = 0; place < frame.ids.size(); ++place) {
         const observe::NodeState* node = frame.node(place);
         if (!node) continue;
-        if (!frame.looks.quiet && node->known && node->deadline.deadlineNs > 0 && node->role != observe::Role::leader)
-            see("deadline");
+        const bool showsTimer = !frame.looks.quiet && isCurrent(node) && node->has(observe::Facet::timer);
+        if (showsTimer && node->deadline.deadlineNs > 0 && node->role != observe::Role::leader) see("deadline");
         if (node->role == observe::Role::learner) see("learner");
         if (!node->alarms.empty()) see("alarm");
-        if (isSilent(*node) || frame.looks.ballots) continue;
+        if (isUnreachable(node)) see("unreachable");
+        if (hasOnlyLogPosition(node) && frame.layout->columns > 0) see("position");
+        if (!node->has(observe::Facet::log) || frame.looks.ballots) continue;
         for (std::uint64_t index = window.first; index <= window.highest && frame.layout->columns > 0; ++index) {
-            const EntryLook look = entryLook(node->log, index);
+            const EntryLook look = entryLook(*node, index);
             states[static_cast<std::size_t>(look.state)] = true;
             applied |= look.applied;
         }

@@ -103,6 +103,7 @@ QVariantMap StageCard::ofEntry(const StageFrame& frame, const observe::EntryRef&
     QStringList disk, committed, without;
     for (const Roster::Node& member : session.roster()->nodes()) {
         const observe::NodeState* node = frame.state->node(member.id);
+        if (node && !node->has(observe::Facet::log)) continue;
         const observe::LogEntry* entry = node ? node->log.find(ref.index) : nullptr;
         // Of an old one nobody may know any more what it is.
         if (!entry && node && ref.index <= node->log.lastIndex) continue;

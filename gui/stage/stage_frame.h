@@ -108,6 +108,7 @@ void drawWalls(ShapeList& shapes, const StageFrame& frame);
 void drawClients(ShapeList& shapes, const StageFrame& frame);
 void drawRingWatchers(ShapeList& shapes, const StageFrame& frame);
 void drawNodes(ShapeList& shapes, const StageFrame& frame);
+void drawEtcdBadges(ShapeList& shapes, const StageFrame& frame);
 void drawLogs(ShapeList& shapes, const StageFrame& frame);
 void drawQuorums(ShapeList& shapes, const StageFrame& frame);
 void drawDeadlines(ShapeList& shapes, const StageFrame& frame);  // until an election

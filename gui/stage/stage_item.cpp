@@ -3,6 +3,7 @@
 
 #include "gui/stage/stage_item.h"
 
+#include "gui/glyphs/node_knowledge.h"
 #include "gui/models/view_input.h"
 #include "gui/theme/theme.h"
 
@@ -124,6 +125,11 @@ void StageItem::frame() {
     if (m_card.refresh(current, *m_session, m_notes.places())) emit cardChanged();
     if (m_signs.look(current, m_slowMotion > 0)) emit kindsChanged();
     redraw();
+    if (const bool polled = isPolledCluster(*input.state); polled != m_polled) {
+        m_polled = polled;
+        emit polledChanged();
+        emit looksChanged();
+    }
 }
 
 void StageItem::updateSlowMotion() {

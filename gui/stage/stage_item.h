@@ -39,6 +39,8 @@ class StageItem : public raftarium::gui::ShapeItem {
     Q_PROPERTY(bool valueShown READ valueShown NOTIFY looksChanged)
     Q_PROPERTY(int textSize READ textSize NOTIFY layoutChanged)  // of what is written on the stage
     Q_PROPERTY(bool divided READ divided NOTIFY sceneChanged)
+    // The cluster is only polled, so neither messages nor log entries are visible.
+    Q_PROPERTY(bool polled READ polled NOTIFY polledChanged)
     Q_PROPERTY(QVariantList notes READ notes NOTIFY notesChanged)  // see stage_notes.h
     Q_PROPERTY(QVariantMap card READ card NOTIFY cardChanged)      // see stage_card.h
     Q_PROPERTY(QStringList kinds READ kinds NOTIFY kindsChanged)   // what the legend explains
@@ -46,6 +48,9 @@ class StageItem : public raftarium::gui::ShapeItem {
     Q_PROPERTY(qreal slowMotion READ slowMotion NOTIFY slowMotionChanged)
 
 public:
+    enum Capability { LocalProcess, LinkFaults, TimerControl, DiskFaults };  // see control::Capabilities
+    Q_ENUM(Capability)
+
     explicit StageItem(QQuickItem* parent = nullptr);
 
     Session* session() const { return m_session; }
@@ -57,9 +62,10 @@ public:
     void setMessageFocus(int focus);
     const QStringList& looks() const { return m_looks; }
     void setLooks(const QStringList& looks);
-    bool valueShown() const { return m_style.looks.discValue; }
+    bool valueShown() const { return m_style.looks.discValue && !m_polled; }
     int textSize() const { return layout().text; }
     bool divided() const { return !m_scene.frame().walls.empty(); }
+    bool polled() const { return m_polled; }
     QVariantList notes() const { return m_notes.list(); }
     QVariantMap card() const { return m_card.shown(); }
     QStringList kinds() const { return m_signs.names(); }
@@ -77,6 +83,8 @@ public:
     Q_INVOKABLE QPointF centreOf(const QString& name) const;
     // {cutOff: no message from or to it passes, faulty: something is done to one of its links}
     Q_INVOKABLE QVariantMap linksOf(const QString& name) const;
+    Q_INVOKABLE bool can(const QString& name, Capability capability) const;
+    Q_INVOKABLE bool canPartition() const;
 
 signals:
     void sessionChanged();
@@ -85,6 +93,7 @@ signals:
     void messageFocusChanged();
     void looksChanged();
     void sceneChanged();
+    void polledChanged();
     void notesChanged();
     void cardChanged();
     void kindsChanged();
@@ -120,6 +129,7 @@ private:
     QStringList m_looks;
     QSizeF m_corner{0, 0};
     qreal m_bottomReserve = 0, m_slowMotion = 0;
+    bool m_polled = false;
     SeenSigns m_signs;
 };
 

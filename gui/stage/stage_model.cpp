@@ -3,6 +3,7 @@
 
 #include "gui/stage/stage_model.h"
 
+#include "gui/glyphs/node_knowledge.h"
 #include "gui/models/text/role_text.h"
 #include "gui/stage/ring_labels.h"
 
@@ -20,6 +21,7 @@ QList<int> changedRoles(const StageModel::Row& a, const StageModel::Row& b) {
     };
     using Model = StageModel;
     add(a.name != b.name, Model::NameRole);
+    add(a.discName != b.discName, Model::DiscNameRole);
     add(a.centre != b.centre, Model::CentreRole);
     add(a.words != b.words, Model::WordsRole);
     add(a.termText != b.termText, Model::TermTextRole);
@@ -29,7 +31,8 @@ QList<int> changedRoles(const StageModel::Row& a, const StageModel::Row& b) {
     add(a.alarmed != b.alarmed, Model::AlarmedRole);
     add(a.process != b.process, Model::ProcessRole);
     add(a.role != b.role, Model::RoleRole);
-    add(a.name != b.name || a.line != b.line || a.termText != b.termText || a.reason != b.reason,
+    add(a.name != b.name || a.line != b.line || a.termText != b.termText || a.reason != b.reason ||
+            a.details != b.details,
         Model::DescriptionRole);
     return roles;
 }
@@ -66,25 +69,22 @@ QVariant StageModel::data(const QModelIndex& index, int role) const {
         case RoleRole:
             return row.role;
         case DescriptionRole:
-            return row.reason.isEmpty() ? tr("%1, %2, %3").arg(row.name, row.line, row.termText)
-                                        : tr("%1 is stopped: %2").arg(row.name, row.reason);
+            if (!row.reason.isEmpty()) return tr("%1 is stopped: %2").arg(row.name, row.reason);
+            return tr("%1, %2, %3")
+                .arg(row.name, row.line,
+                     row.details.isEmpty() ? row.termText : QStringLiteral("%1 · %2").arg(row.termText, row.details));
+        case DiscNameRole:
+            return row.discName;
         default:
             return {};
     }
 }
 
 QHash<int, QByteArray> StageModel::roleNames() const {
-    return {{NameRole, "name"},
-            {CentreRole, "centre"},
-            {WordsRole, "words"},
-            {TermTextRole, "termText"},
-            {InkRole, "ink"},
-            {LineRole, "line"},
-            {DimRole, "dim"},
-            {AlarmedRole, "alarmed"},
-            {ProcessRole, "process"},
-            {RoleRole, "role"},
-            {DescriptionRole, "description"}};
+    return {{NameRole, "name"},       {DiscNameRole, "discName"}, {CentreRole, "centre"},
+            {WordsRole, "words"},     {TermTextRole, "termText"}, {InkRole, "ink"},
+            {LineRole, "line"},       {DimRole, "dim"},           {AlarmedRole, "alarmed"},
+            {ProcessRole, "process"}, {RoleRole, "role"},         {DescriptionRole, "description"}};
 }
 
 QVariant StageModel::named(const QString& name) const {
@@ -106,11 +106,14 @@ void StageModel::refresh(const Session& session, const StageLayout& layout, cons
         m_rows.assign(count, {});
         endResetModel();
     }
+    const QStringList names = session.roster()->names();
+    const std::vector<QString> discNames = ringDiscNames({names.begin(), names.end()}, layout);
     for (std::size_t i = 0; i < count; ++i) {
         const Roster::Node& ref = session.roster()->nodes()[i];
         const NodePlace& place = layout.places[i];
         Row row;
         row.name = ref.name;
+        row.discName = discNames[i];
         row.centre = place.centre;
         row.words = nodeLabelRect(layout, i, looks);
         const RingLabel label = ringLabel(state, ref.id, layout, palette, looks);
@@ -122,7 +125,10 @@ void StageModel::refresh(const Session& session, const StageLayout& layout, cons
         row.alarmed = label.alarmed;
         const observe::NodeState* node = state.node(ref.id);
         row.process = node ? NodeProcess::of(node->process) : NodeProcess::Stopped;
-        if (node) row.role = roleWord(node->role);
+        if (node) {
+            row.role = roleWord(isNamedLeader(node, state) ? observe::Role::leader : node->role);
+            row.details = inferredNodeDetails(*node, state);
+        }
         const QList<int> roles = changedRoles(m_rows[i], row);
         if (roles.isEmpty()) continue;
         m_rows[i] = std::move(row);

@@ -35,6 +35,7 @@ public:
         ProcessRole,
         RoleRole,
         DescriptionRole,
+        DiscNameRole,
     };
     struct Row {
         QString name;
@@ -45,7 +46,9 @@ public:
         bool dim = false, alarmed = false;
         NodeProcess::State process = NodeProcess::Running;
         QString role;
-        QString reason;  // why it is stopped
+        QString reason;    // why it is stopped
+        QString discName;  // the name, shortened to fit the disc
+        QString details;   // of a node that runs etcd
         friend bool operator==(const Row&, const Row&) = default;
     };
 

@@ -50,7 +50,7 @@ QVariantMap StageItem::linkAt(QPointF point) const {
         nearest = distance;
         under = &link;
     }
-    if (!under) return {};
+    if (!under || !(can(nameAt(under->a), LinkFaults) || can(nameAt(under->b), LinkFaults))) return {};
     return {{QStringLiteral("kind"), QStringLiteral("link")},
             {QStringLiteral("from"), nameAt(under->a)},
             {QStringLiteral("to"), nameAt(under->b)},
@@ -134,6 +134,27 @@ QVariantMap StageItem::linksOf(const QString& name) const {
         faulty += !link.isPlain();
     }
     return {{QStringLiteral("cutOff"), all > 0 && cut == all}, {QStringLiteral("faulty"), faulty > 0}};
+}
+
+bool StageItem::can(const QString& name, Capability capability) const {
+    if (!m_session) return false;
+    const control::Capabilities& capabilities = m_session->roster()->capabilitiesOf(name);
+    switch (capability) {
+        case LocalProcess:
+            return capabilities.localProcess;
+        case LinkFaults:
+            return capabilities.linkFaults;
+        case TimerControl:
+            return capabilities.timerControl;
+        case DiskFaults:
+            return capabilities.diskFaults;
+    }
+    return false;
+}
+
+bool StageItem::canPartition() const {
+    const QStringList& names = m_scene.frame().names;
+    return std::any_of(names.begin(), names.end(), [this](const QString& name) { return can(name, LinkFaults); });
 }
 
 QPointF StageItem::centreOf(const QString& name) const {

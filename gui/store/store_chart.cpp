@@ -266,9 +266,7 @@ void drawChart(const Canvas& canvas, const Scene& scene, const Layout& layout) {
         canvas.elidedText(firstRow,
                           scene.revision == 1 ? QCoreApplication::translate(
                                                     "StoreView", "The store is empty. Put a key to create revision 2.")
-                          : scene.model.store.keys == 0
-                              ? QCoreApplication::translate("StoreView", "The store has no keys.")
-                              : QCoreApplication::translate("StoreView", "This node’s changes were not recorded."),
+                                              : noKeysText(scene),
                           canvas.label(canvas.palette.dim, 1.15));
     drawFolds(canvas, layout.rows.folds,
               {firstRow.left(), layout.rowTop(std::max<std::size_t>(rows.size(), 1)), firstRow.width(),

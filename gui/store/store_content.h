@@ -27,6 +27,9 @@ struct Scene {
 };
 Scene sceneOf(const ViewInput& input, const observe::NodeState& node);
 
+// Explains why the chart has no rows.
+QString noKeysText(const Scene& scene);
+
 // A cell is a run of revisions in which a key does not change.
 struct Cell {
     enum class Kind : std::uint8_t { value, tombstone, absent, unknown };

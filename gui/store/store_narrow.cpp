@@ -84,12 +84,7 @@ void drawNarrow(const Canvas& smallest, const Scene& scene, const QRectF& body) 
     if (const QRectF rect = take(!cards.empty(), cardsSize(cards).height()); !rect.isEmpty())
         drawCards(canvas, cards, rect);
     if (rows.keys.empty()) {
-        if (showsChart)
-            canvas.elidedText(rest,
-                              scene.model.store.keys == 0
-                                  ? QCoreApplication::translate("StoreView", "The store has no keys.")
-                                  : QCoreApplication::translate("StoreView", "This node’s changes were not recorded."),
-                              canvas.label(canvas.palette.dim));
+        if (showsChart) canvas.elidedText(rest, noKeysText(scene), canvas.label(canvas.palette.dim));
         return;
     }
     const KeyRow& row = rows.keys.front();

@@ -3,6 +3,8 @@
 
 #include "gui/store/store_content.h"
 
+#include <QCoreApplication>
+
 namespace raftarium::gui::storeview {
 namespace {
 
@@ -53,6 +55,13 @@ Scene sceneOf(const ViewInput& input, const observe::NodeState& node) {
     else
         scene.layers.read = false;
     return scene;
+}
+
+QString noKeysText(const Scene& scene) {
+    if (scene.model.store.keys == 0) return QCoreApplication::translate("StoreView", "The store has no keys.");
+    if (scene.node.evidence.sourceOf(observe::Facet::store) == observe::Source::watched)
+        return QCoreApplication::translate("StoreView", "No key has changed since the watch began.");
+    return QCoreApplication::translate("StoreView", "This node’s changes were not recorded.");
 }
 
 KeyRow keyRowOf(const Scene& scene, std::string_view key) {

@@ -8,13 +8,27 @@
 #include "gui/store/store_parts.h"
 #include "gui/store/store_text.h"
 #include "gui/view/node_strip.h"
+#include "gui/view/view_notice.h"
 
 namespace raftarium::gui {
 namespace storeview {
 namespace {
 
 QString revisionStat(const observe::NodeState& node) {
+    if (!node.has(observe::Facet::appliedIndex)) return {};
     return QCoreApplication::translate("StoreView", "revision %1").arg(node.revision);
+}
+
+// Returns an empty string if the node's key changes are known, or if it is down and has never reported.
+QString unknownStoreNotice(const ViewInput& input, const observe::NodeState& node) {
+    if (node.evidence.isEmpty()) return silenceNotice(input, node);
+    if (node.has(observe::Facet::store)) return {};
+    for (const ViewNode& other : input.nodes)
+        if (hasFacet(input.state->node(other.id), observe::Facet::store))
+            return QCoreApplication::translate("StoreView", "Keys are not watched on this node. Select %1 to see them.")
+                .arg(nameInSentence(input, other.id));
+    return QCoreApplication::translate("StoreView", "Key changes are not visible, because no watch is open on %1.")
+        .arg(nameInSentence(input, node.id));
 }
 
 QString describe(const ViewInput& input, const Scene& scene) {
@@ -55,18 +69,25 @@ public:
         if (body.isEmpty()) return output;
         const Canvas canvas{input, *input.palette, shapes, output, static_cast<qreal>(minTextPixels(input))};
         const observe::NodeState* node = shownNode(input);
-        if (!node || (node->revision == 0 && !node->storage.store->hasFullState)) {
+        if (const QString notice = node ? unknownStoreNotice(input, *node) : QString(); !notice.isEmpty()) {
+            drawViewNotice(input, body, notice, shapes, output);
+            return output;
+        }
+        if (!node || (node->revision == 0 && (!node->storage.store->hasFullState || runsEtcd(node)))) {
             output.description = node
                                      ? QCoreApplication::translate("StoreView", "This node has not reported its store.")
                                      : QCoreApplication::translate("StoreView", "Start a node to see its store.");
             canvas.elidedText(body, output.description, canvas.label(canvas.palette.dim, kLarge));
             return output;
         }
-        if (isDown(node)) {
+        if (isDown(node) || isUnreachable(node)) {
             const QRectF line(body.left(), body.top(), body.width(), 1.5 * canvas.em);
+            const bool down = isDown(node);
             canvas.elidedText(
-                line, QCoreApplication::translate("StoreView", "This node is down. This is its last known state."),
-                canvas.label(canvas.palette.danger, 1, QFont::DemiBold));
+                line,
+                down ? QCoreApplication::translate("StoreView", "This node is down. This is its last known state.")
+                     : QCoreApplication::translate("StoreView", "Unreachable. This is the last known state."),
+                canvas.label(down ? canvas.palette.danger : canvas.palette.warning, 1, QFont::DemiBold));
             body.setTop(line.bottom() + 0.3 * canvas.em);
         }
         const Scene scene = sceneOf(input, *node);

@@ -28,8 +28,11 @@ Item {
     Item {
         id: names
         readonly property real textSize: Math.min(Theme.smallSize, Math.max(9, strip.laneHeight * 0.9))
+        readonly property var shortNames: Array.from(
+            strip.fittingNames(root.session.roster.laneNames, textSize, Math.min(root.width / 7, 10 * textSize)))
+        readonly property real longest: Math.max(0, ...shortNames.map(name => name.length)) * 0.62 * textSize
         visible: !strip.thin
-        width: visible ? Math.max(42 * Theme.u, clientsMetrics.width + Theme.gap + 2) : 0
+        width: visible ? Math.max(42 * Theme.u, Math.max(clientsMetrics.width, longest) + Theme.gap + 2) : 0
         height: parent.height
         Repeater {
             model: root.session.roster.laneNames
@@ -40,7 +43,7 @@ Item {
                 y: strip.lanesTop + index * strip.laneHeight
                 height: strip.laneHeight
                 horizontalAlignment: Text.AlignRight
-                text: modelData
+                text: names.shortNames[index] ?? modelData
                 isData: true
                 fixed: true
                 font.pixelSize: names.textSize

@@ -23,6 +23,7 @@ Item {
             required property real room
             required property string label
             required property real term
+            readonly property string digits: term.toFixed(0)  // arg() would write a million as 1e+06
             // TextMetrics measures its text again on every read, and `width` changes with every frame.
             readonly property real fullWidth: termAndLeader.width
             readonly property real shortWidth: termAlone.width
@@ -32,13 +33,13 @@ Item {
             height: root.tape.tapeHeight
             visible: implicitWidth + 2 * Theme.u <= room  // a short term has no room even for its number
             text: label.length > 0 && fullWidth <= spare ? termAndLeader.text
-                : shortWidth <= spare ? termAlone.text : term
+                : shortWidth <= spare ? termAlone.text : digits
             color: label.length > 0 ? Theme.termText(term) : Theme.color.text  // without a leader the band is pale
             font.pixelSize: Theme.bodySize
             font.weight: Font.DemiBold
             elide: Text.ElideNone
-            TextMetrics { id: termAndLeader; font: termLabel.font; text: qsTr("term %1 · %2").arg(termLabel.term).arg(termLabel.label) }
-            TextMetrics { id: termAlone; font: termLabel.font; text: qsTr("term %1").arg(termLabel.term) }
+            TextMetrics { id: termAndLeader; font: termLabel.font; text: qsTr("term %1 · %2").arg(termLabel.digits).arg(termLabel.label) }
+            TextMetrics { id: termAlone; font: termLabel.font; text: qsTr("term %1").arg(termLabel.digits) }
         }
     }
     Repeater {

@@ -27,6 +27,12 @@ void drawSpans(ShapeList& shapes, const TimelineFrame& frame, const std::vector<
             shapes.rect({bar.left(), std::round(y + height / 2), bar.width(), 1}, p.strongLine);
             continue;
         }
+        // An outline shows that the role is unknown. The node may well be running.
+        if (span->process == ProcessState::unreachable || !span->hasRole) {
+            const QColor edge = span->process == ProcessState::unreachable ? withAlpha(p.warning, 0.7F) : p.strongLine;
+            shapes.dashedFrame(bar, 1, edge);
+            continue;
+        }
         // The height of the bar shows the role: full for a leader, thin for a follower.
         const QColor fill = p.termFill(span->term);
         const float strength = !span->known || span->process == ProcessState::paused ? 0.25F : 1.0F;

@@ -69,6 +69,8 @@ public:
     Q_INVOKABLE void mapTo(qreal x);  // centres the view on the place of the small map under x
     Q_INVOKABLE void showAll();
     Q_INVOKABLE void showPlayhead();
+    // Returns the lane names, shortened to fit `width` in the monospaced font.
+    Q_INVOKABLE QStringList fittingNames(const QStringList& names, qreal pixels, qreal width) const;
     Q_INVOKABLE bool inMap(qreal y) const;
     // What is under the pointer: the time, and what is known of it there. Empty outside of the recording.
     Q_INVOKABLE QString textAt(qreal x, qreal y) const;

@@ -7,6 +7,7 @@
 #include "gui/theme/theme.h"
 #include "gui/timeline/draw_timeline.h"
 #include "gui/timeline/timeline_item.h"
+#include "gui/view/short_names.h"
 
 #include <QFont>
 #include <QFontMetricsF>
@@ -42,16 +43,25 @@ TimeNs roundStep(double least, bool seconds) {
 
 }  // namespace
 
+QStringList TimelineItem::fittingNames(const QStringList& names, qreal pixels, qreal width) const {
+    const Lettering look{.color = {}, .pixels = static_cast<int>(std::ceil(pixels)), .fixed = true};
+    const std::vector<QString> fitting = shortNames(std::vector<QString>(names.begin(), names.end()), look, width);
+    return {fitting.begin(), fitting.end()};
+}
+
 void TimelineItem::refreshTerms() {
     std::vector<LabelModel::Label> labels;
     const auto& terms = m_session->timeline().terms();
+    const QStringList names = m_session->roster()->laneNames();
+    const QStringList shortened = fittingNames(names, 10, 100);  // about 16 characters
     const TimeNs last = timeAt(width());
     for (auto span = firstVisible(terms, timeAt(0)); span != terms.end() && span->fromNs < last; ++span) {
         const qreal left = std::max(0.0, xOf(span->fromNs));
         const qreal right = std::min(width(), xOf(span->toNs > 0 ? span->toNs : m_session->player()->edgeNs()));
         if (right - left < 18 * Theme::instance()->u()) continue;
-        labels.push_back({left, right - left, span->leader ? m_session->roster()->nameOf(span->leader) : QString(),
-                          static_cast<double>(span->term)});
+        const QString leader = m_session->roster()->nameOf(span->leader);
+        labels.push_back(
+            {left, right - left, shortened.value(names.indexOf(leader), leader), static_cast<double>(span->term)});
     }
     m_termLabels.set(std::move(labels));
 }
@@ -156,10 +166,13 @@ QString TimelineItem::memberText(const Roster::Lane& member, qreal x) const {
     }
     if (!shown) return {};
     if (shown->process == observe::ProcessState::stopped) return tr("%1 stopped").arg(member.name);
+    if (shown->process == observe::ProcessState::unreachable) return tr("%1: unreachable from here").arg(member.name);
+    if (!shown->hasRole) return tr("%1: role unknown").arg(member.name);
     return tr("%1: %2, term %3").arg(member.name, roleTitle(shown->role), QString::number(shown->term));
 }
 
 QString TimelineItem::clientsText(TimeNs time) const {
+    if (!m_session->history().live().has(observe::Facet::requests)) return tr("client requests are not visible");
     const observe::ClientLane& lane = m_session->timeline().clients();
     const TimeNs slot = time < lane.beginNs() ? -1 : (time - lane.beginNs()) / lane.widthNs();
     if (slot < 0 || slot >= static_cast<TimeNs>(lane.columns().size())) return tr("no client requests");

@@ -4,6 +4,7 @@
 #include "gui/view/node_strip.h"
 
 #include "gui/glyphs/node_disc.h"
+#include "gui/view/short_names.h"
 #include "gui/view/view_metrics.h"
 #include "gui/view/view_shapes.h"
 
@@ -20,6 +21,7 @@ struct StripButton {
     const observe::NodeState* state = nullptr;
     QString stat;
     bool leads = false;
+    QString name;  // shortened to fit
 };
 
 Lettering stripLettering(const ViewInput& input, const QColor& color) {
@@ -28,7 +30,7 @@ Lettering stripLettering(const ViewInput& input, const QColor& color) {
 
 // The disc stretches into a pill for a long name.
 qreal nameWidth(const StripButton& button, const Lettering& look) {
-    return std::clamp(textWidth(button.node->name, look) + 0.4 * look.pixels, 1.6 * look.pixels, 7.0 * look.pixels);
+    return std::clamp(textWidth(button.name, look) + 0.4 * look.pixels, 1.6 * look.pixels, 7.0 * look.pixels);
 }
 
 qreal buttonWidth(const StripButton& button, const Lettering& look) {
@@ -50,7 +52,7 @@ void drawStripCrown(ShapeList& shapes, QPointF center, qreal radius, const QColo
 // The ring drains in 24 steps, so that most frames of an idle view are identical and cost nothing to render.
 void drawElectionRing(const ViewInput& input, const observe::NodeState& node, QPointF center, qreal radius,
                       ShapeList& shapes) {
-    if (node.deadline.timeoutNs <= 0 || node.role == observe::Role::leader) return;
+    if (!node.has(observe::Facet::timer) || node.deadline.timeoutNs <= 0 || node.role == observe::Role::leader) return;
     const qreal left =
         static_cast<qreal>(node.deadline.deadlineNs - input.now) / static_cast<qreal>(node.deadline.timeoutNs);
     const qreal sweep = 15 * std::ceil(24 * std::clamp(left, 0.0, 1.0));
@@ -61,7 +63,7 @@ void drawStripButton(const ViewInput& input, const StripButton& button, const QR
                      ShapeList& shapes) {
     const Palette& palette = *input.palette;
     const bool down = isDown(button.state);
-    const std::uint64_t term = down ? 0 : button.state->term;
+    const std::uint64_t term = down || isUnreachable(button.state) ? 0 : button.state->term;
     const Lettering name = stripLettering(input, palette.termText(term));
     const qreal pixels = name.pixels;
     drawBox(shapes, rect,
@@ -71,8 +73,8 @@ void drawStripButton(const ViewInput& input, const StripButton& button, const QR
              .radius = rect.height() / 2});
     const QRectF disc(rect.left() + 0.3 * pixels, rect.center().y() - 0.8 * pixels, nameWidth(button, name),
                       1.6 * pixels);
-    drawTag(shapes, disc, button.node->name, name,
-            {.fill = palette.termFill(term),
+    drawTag(shapes, disc, button.name, name,
+            {.fill = isUnreachable(button.state) ? palette.stage : palette.termFill(term),
              .edge = palette.termEdge(term),
              .edgeWidth = pixels / 16,
              .radius = disc.height() / 2,
@@ -88,6 +90,12 @@ void drawStripButton(const ViewInput& input, const StripButton& button, const QR
     }
     if (button.leads)
         drawStripCrown(shapes, {rect.right() - 1.1 * pixels, rect.center().y()}, 0.5 * pixels, palette.text);
+}
+
+QString stripStat(const observe::NodeState* node, QString (*statOf)(const observe::NodeState&)) {
+    if (isDown(node)) return QCoreApplication::translate("NodeStrip", "down");
+    if (isUnreachable(node)) return QCoreApplication::translate("NodeStrip", "unreachable");
+    return statOf(*node);
 }
 
 }  // namespace
@@ -108,11 +116,11 @@ QRectF drawNodeStrip(const ViewInput& input, QString (*statOf)(const observe::No
     const qreal height = 2.2 * look.pixels;
     const observe::NodeState* shown = shownNode(input);
     std::vector<StripButton> buttons;
+    const std::vector<QString> names = shortNames(input.nodes, look, (isNarrow(input) ? 4.0 : 6.6) * look.pixels);
     for (const ViewNode& node : input.nodes) {
         const observe::NodeState* state = input.state->node(node.id);
-        const bool down = isDown(state);
-        buttons.push_back({&node, state, down ? QCoreApplication::translate("NodeStrip", "down") : statOf(*state),
-                           !down && node.id == input.state->leader});
+        buttons.push_back({&node, state, stripStat(state, statOf), !isDown(state) && node.id == input.state->leader,
+                           names[buttons.size()]});
     }
     const auto totalWidth = [&] {
         qreal width = -gap;

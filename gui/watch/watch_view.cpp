@@ -3,8 +3,10 @@
 
 #include "gui/watch/watch_view.h"
 
+#include "gui/glyphs/node_disc.h"
 #include "gui/view/node_strip.h"
 #include "gui/view/view_metrics.h"
+#include "gui/view/view_notice.h"
 #include "gui/watch/watch_fit.h"
 #include "gui/watch/watch_painter.h"
 
@@ -15,7 +17,17 @@ namespace watchview {
 namespace {
 
 QString revisionStat(const observe::NodeState& node) {
+    if (!node.has(observe::Facet::appliedIndex)) return {};
     return QCoreApplication::translate("WatchStage", "rev. %1").arg(node.revision);
+}
+
+// Returns an empty string if the node's watchers are known. A node that is down has none.
+QString unknownWatchersNotice(const ViewInput& input, const observe::NodeState& node) {
+    if (node.evidence.isEmpty())
+        return isDown(&node) ? QCoreApplication::translate("WatchStage", "This node is down, so its watchers are gone.")
+                             : silenceNotice(input, node);
+    if (node.has(observe::Facet::internals)) return {};
+    return QCoreApplication::translate("WatchStage", "etcd does not report its watchers, so they cannot be shown.");
 }
 
 QString sceneDescription(const ViewInput& input, const Scene& scene) {
@@ -52,6 +64,10 @@ public:
         ViewOutput output;
         const QRectF body = drawNodeStrip(input, revisionStat, shapes, output);
         const observe::NodeState* node = shownNode(input);
+        if (const QString notice = node ? unknownWatchersNotice(input, *node) : QString(); !notice.isEmpty()) {
+            drawViewNotice(input, body, notice, shapes, output);
+            return output;
+        }
         const Scene scene = node ? buildScene(input, *node) : Scene{};
         const Painter painter{input, scene, *input.palette, shapes, output};
         const int minPixels = minTextPixels(input);

@@ -5,7 +5,7 @@
 //   show_synthetic [--nodes N] [--puts PER_SECOND] [--classroom] [--at SECONDS] [--pause] + the options of raftarium
 // Saves a picture with --screenshot, then says the state and what a frame cost (FrameStats). With --measure SECONDS it
 // only says the latter, in a line; with --pause, of a view that stands still. --keys N and --watchers N add the events
-// that the storage views draw.
+// that the storage views draw. --etcd, --mixed, --connected and --joined show only what is known of such a cluster.
 #include "gui/app/frame_stats.h"
 #include "gui/app/options.h"
 #include "gui/app/window.h"
@@ -13,6 +13,7 @@
 #include "gui/theme/theme.h"
 #include "tests/bench/resident_memory.h"
 #include "tests/observe/synthetic_cluster.h"
+#include "tests/observe/synthetic_evidence.h"
 #include "tests/observe/synthetic_storage.h"
 
 #include <QDir>
@@ -47,6 +48,16 @@ void say(const gui::FrameStats& stats, double memoryBeforeMb) {
     std::fflush(stdout);
 }
 
+testing::SyntheticEvidence takeEvidence(QStringList& arguments) {
+    using enum testing::SyntheticNode;
+    const auto take = [&arguments](const char* flag) { return arguments.removeAll(QLatin1String(flag)) > 0; };
+    if (take("--etcd")) return {.nodes = {9, proxied}};
+    if (take("--mixed")) return {.nodes = {proxied, own, proxied, own, proxied}};
+    if (take("--connected")) return {.nodes = {polled, polled, silent, polled, polled}, .aged = true};
+    if (take("--joined")) return {.nodes = {polled, polled, silent, own, polled}, .aged = true};
+    return {};
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -56,7 +67,8 @@ int main(int argc, char** argv) {
     if (arguments.contains(QStringLiteral("--help"))) {
         std::puts(
             "show_synthetic [--nodes N] [--puts PER_SECOND] [--classroom] [--at SECONDS] [--pause] [--measure SECONDS] "
-            "[--keys N] [--watchers N] [--reduce-motion] + the options of raftarium");
+            "[--keys N] [--watchers N] [--reduce-motion] [--etcd|--mixed|--connected|--joined] + the options of "
+            "raftarium");
         return 0;
     }
     const auto takeFlag = [&](const QString& name) { return arguments.removeAll(name) > 0; };
@@ -85,6 +97,7 @@ int main(int argc, char** argv) {
     if (measureS > 0) model.durationNs = static_cast<observe::TimeNs>((measureS + 4) * 1e9);
     const testing::SyntheticStorage storage{static_cast<std::uint64_t>(takeValue(QStringLiteral("--keys"), 0)),
                                             static_cast<std::uint64_t>(takeValue(QStringLiteral("--watchers"), 0))};
+    const testing::SyntheticEvidence evidence = takeEvidence(arguments);
     const bool pause = takeFlag(QStringLiteral("--pause"));
     const bool reduceMotion = takeFlag(QStringLiteral("--reduce-motion"));
     const auto options = gui::parseOptions(arguments);
@@ -101,6 +114,7 @@ int main(int argc, char** argv) {
         model.durationNs = static_cast<observe::TimeNs>((startS + kLookS + kPauseS + 1) * 1e9);
     std::vector<observe::Event> events = testing::synthesize(model);
     if (storage.keys > 0) events = testing::withStorageEvents(std::move(events), storage);
+    if (!evidence.nodes.empty()) events = testing::withEvidence(events, testing::syntheticIds(model), evidence);
     QElapsedTimer wall;
     wall.start();
     // The model runs ahead of the clock until some seconds before the picture.

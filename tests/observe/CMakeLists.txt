@@ -1,5 +1,5 @@
 # The model cluster: other areas' tests link it too.
-add_library(raftarium_synthetic STATIC synthetic_cluster.cpp synthetic_storage.cpp)
+add_library(raftarium_synthetic STATIC synthetic_cluster.cpp synthetic_evidence.cpp synthetic_storage.cpp)
 target_include_directories(raftarium_synthetic PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(raftarium_synthetic PUBLIC raftarium_observe PRIVATE raftarium_warnings)
 

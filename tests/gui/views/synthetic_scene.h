@@ -16,8 +16,10 @@ inline constexpr std::pair<const char*, QSizeF> kNamedStages[] = {
 
 class SyntheticScene {
 public:
-    explicit SyntheticScene(const testing::SyntheticOptions& options = {}) : m_startNs(options.startNs) {
-        m_history.append(testing::synthesize(options),
+    explicit SyntheticScene(const testing::SyntheticOptions& options = {})
+        : SyntheticScene(options.startNs, testing::synthesize(options)) {}
+    SyntheticScene(observe::TimeNs startNs, std::vector<observe::Event> events) : m_startNs(startNs) {
+        m_history.append(std::move(events),
                          [this](const observe::Event& event, const observe::ClusterState&) { m_timeline.add(event); });
     }
 
