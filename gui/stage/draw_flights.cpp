@@ -4,6 +4,7 @@
 // Messages on their way. Nothing here remembers a frame: position, trail and end follow from the times of the message
 // and the playhead.
 #include "gui/glyphs/message_marks.h"
+#include "gui/glyphs/node_knowledge.h"
 #include "gui/glyphs/term_color.h"
 #include "gui/stage/shown_flight.h"
 #include "gui/stage/stage_frame.h"
@@ -149,6 +150,7 @@ void drawTransfer(ShapeList& shapes, const StageFrame& frame, const observe::Tra
     drawGlyph(shapes, MessageKind::snapshot, at, r * 0.8, p, p.snapshot);
     shapes.ring(at, r * 1.4, 3 * u, p.ringTrack);
     shapes.arc(at, r * 1.4, 3 * u, 0, 360 * transfer.share(), p.snapshot);
+    if (transfer.totalBytes == 0 && runsEtcd(frame.state->node(transfer.from))) return;  // its progress is unknown
     const int percent = static_cast<int>(100 * transfer.share());
     const QSizeF box(frame.bodySize * 3.4, frame.bodySize * 1.3);
     // On the side of its lane, away from the other direction's.

@@ -12,6 +12,7 @@
 #include "gui/stage/link_state.h"
 #include "gui/stage/partition_shape.h"
 #include "gui/stage/shown_calls.h"
+#include "gui/stage/stage_item.h"
 #include "gui/stage/stage_model.h"
 #include "gui/stage/stage_notes.h"
 #include "gui/theme/palette.h"
@@ -68,6 +69,7 @@ private slots:
     void meshesAreWhole();
     void labelsFollowTheCluster();
     void aFullStoreIsMarked();
+    void gesturesFollowCapabilities();
     void timelineZoomsAroundThePointer();
     void playheadIsNeverLost();
     void textIsLegible_data();
@@ -424,6 +426,29 @@ void TestStage::labelsFollowTheCluster() {
     labels.refresh(session, layout, Palette::night());
     QVERIFY(std::any_of(labels.rows().begin(), labels.rows().end(),
                         [](const auto& row) { return row.process == NodeProcess::Stopped; }));
+}
+
+void TestStage::gesturesFollowCapabilities() {
+    Session session([] { return TimeNs{0}; });
+    const testing::SyntheticOptions options{.nodes = 3};
+    session.startReplay(QStringLiteral("model"), testing::synthesize(options));
+    session.player()->seek(options.startNs + 5 * kSecond);
+    StageItem stage;
+    stage.setSize({900, 700});
+    stage.setSession(&session);
+    const QPointF link = (stage.centreOf("n1") + stage.centreOf("n2")) / 2;
+    for (const auto engine :
+         {control::EngineKind::raftarium, control::EngineKind::etcd, control::EngineKind::foreign}) {
+        std::vector<Roster::Endpoint> endpoints;
+        for (const Roster::Node& node : session.roster()->nodes())
+            endpoints.push_back({node.id, node.name, {}, {}, {}, engine});
+        session.roster()->setEndpoints(std::move(endpoints));
+        const bool local = engine != control::EngineKind::foreign;
+        QCOMPARE(stage.can("n1", StageItem::TimerControl), engine == control::EngineKind::raftarium);
+        QCOMPARE(stage.can("n1", StageItem::LocalProcess), local);
+        QCOMPARE(stage.canPartition(), local);
+        QCOMPARE(stage.at(link.x(), link.y()).value("kind") == "link", local);
+    }
 }
 
 void TestStage::aFullStoreIsMarked() {
