@@ -104,7 +104,14 @@ void drawRowWithoutLog(ShapeList& shapes, const MatrixFrame& frame, std::size_t 
     const qreal left = layout.columns.left() + (layout.rolesShown ? 0 : 8 * layout.unit);
     const qreal right = layout.columns.right() + (frame.view.lastIndex == 0 ? layout.sides : 0);
     const qreal top = std::max(frame.rowTops[place] + layout.unit, frame.rowMiddle(place) - 1.1 * look.pixels);
-    const QRectF area(left, top, right - left, frame.rowTops[place] + layout.rowHeight - layout.unit - top);
+    QRectF area(left, top, right - left, frame.rowTops[place] + layout.rowHeight - layout.unit - top);
+    // A long name takes the place of the term at the left, so the term is written here.
+    if (hasOnlyLogPosition(node) && frame.view.polled && area.width() > 48 * look.pixels) {
+        area.setRight(right - 8 * look.pixels);
+        drawFirstFittingText(shapes, {area.right() + look.pixels, top, 7.0 * look.pixels, 2.2 * look.pixels},
+                             {QCoreApplication::translate("raftarium::gui::MatrixItem", "term %1").arg(node->term)},
+                             look, look.pixels);
+    }
     if (hasOnlyLogPosition(node))
         drawLogPosition(shapes, area, *node, frame.view.commitIndex, *frame.palette, look);
     else if (isUnreachable(node))

@@ -16,7 +16,8 @@ void shortenRowNames(MatrixView& view, const MatrixLayout& layout) {
     std::vector<QString> names;
     for (const MatrixRow& row : view.rows) names.push_back(row.name);
     const Lettering look{.color = {}, .pixels = static_cast<int>(layout.metrics.body), .weight = QFont::DemiBold};
-    names = shortNames(names, look, layout.rolesShown ? 7.2 * layout.metrics.body - 2 * layout.unit : layout.discs);
+    names =
+        shortNames(names, look, layout.rolesShown ? 7.2 * layout.metrics.body - 2 * layout.unit : 0.7 * layout.discs);
     for (std::size_t row = 0; row < names.size(); ++row) view.rows[row].shortName = names[row];
 }
 

@@ -128,6 +128,11 @@ void drawDiagramLabels(ShapeList& shapes, const SpaceTimeFrame& frame, const Spa
     for (const PictureWord& word : out.labels) drawDiagramLabel(shapes, frame, word);
     drawTimeAxis(shapes, frame);
     drawLaneNames(shapes, frame);
+    const SpaceTimeLayout& layout = frame.layout;
+    if (layout.note.isEmpty()) return;
+    const int pixels = layout.metrics.labelPixels;
+    shapes.text({0, layout.watchersY() + 38 * layout.unit, layout.width, 1.4 * pixels}, layout.note,
+                {.color = frame.palette.dim, .pixels = pixels, .isData = false});
 }
 
 }  // namespace raftarium::gui

@@ -7,9 +7,6 @@
 #include "gui/glyphs/node_disc.h"
 #include "gui/spacetime/diagram_text.h"
 #include "gui/spacetime/draw_parts.h"
-#include "gui/view/view_metrics.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 #include <cmath>
@@ -73,28 +70,6 @@ void placeDiagramFolds(const SpaceTimeFrame& frame, SpaceTimeDrawing& out, TextR
         out.folds.push_back({column, foldLabel(piece, !isPolledCluster(*frame.input.state))});
         room.addUpright({column.center().x(), column.center().y(), out.folds.back().label, PictureWord::Quiet, true});
     }
-}
-
-// An empty lane would suggest that nothing happened, so a lane that cannot be observed says so.
-void placeUnknownLaneNotes(const SpaceTimeFrame& frame, TextRoom& room) {
-    const observe::ClusterState& state = *frame.input.state;
-    const SpaceTimeLayout& layout = frame.layout;
-    const bool polled = isPolledCluster(state);
-    if (!polled && !state.has(observe::Facet::role)) return;
-    const auto place = [&](qreal y, const QString& full) {
-        const Lettering look{.color = {}, .pixels = layout.metrics.labelPixels};
-        const bool fits = textWidth(full, look) + 8 * layout.unit <= layout.width - layout.left;
-        const QString text = fits ? full : QCoreApplication::translate("SpaceTime", "not visible");
-        room.add({layout.left + 4 * layout.unit + textWidth(text, look) / 2, y - 0.8 * look.pixels, text,
-                  PictureWord::Quiet});
-    };
-    if (polled)
-        place(layout.writersY(), QCoreApplication::translate(
-                                     "SpaceTime", "This cluster is polled, so messages and requests are not visible."));
-    else if (!state.has(observe::Facet::requests))
-        place(layout.writersY(), QCoreApplication::translate("SpaceTime", "etcd does not report client requests."));
-    if (!state.has(observe::Facet::internals))
-        place(layout.watchersY(), QCoreApplication::translate("SpaceTime", "etcd does not report its watchers."));
 }
 
 void drawDiagramFolds(ShapeList& shapes, const SpaceTimeFrame& frame, const SpaceTimeDrawing& out) {
@@ -267,7 +242,6 @@ void drawSpaceTime(ShapeList& shapes, const SpaceTimeFrame& frame, SpaceTimeDraw
     const SpaceTimeLayout& layout = frame.layout;
     TextRoom room(out.labels, layout.metrics.labelPixels, {layout.left, 0, layout.width - layout.left, layout.height});
     placeDiagramFolds(frame, out, room);
-    placeUnknownLaneNotes(frame, room);
     const std::vector<InstantBadge> badges = placeInstantBadges(frame, room);
     drawLaneLines(shapes, frame);
     drawFlights(shapes, frame, out, false);

@@ -3,8 +3,11 @@
 
 #include "gui/spacetime/spacetime_layout.h"
 
+#include "gui/glyphs/node_knowledge.h"
 #include "gui/view/short_names.h"
 #include "gui/view/view_metrics.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -27,6 +30,16 @@ std::vector<SpaceTimeLane> spaceTimeLanes(const ViewInput& input) {
     std::vector<SpaceTimeLane> lanes;
     for (auto& [order, lane] : sorted) lanes.push_back(std::move(lane));
     return lanes;
+}
+
+// An empty lane would suggest that nothing happened there. Returns an empty string if all lanes can be observed.
+QString unknownLanesNote(const observe::ClusterState& state, bool compact) {
+    if (isPolledCluster(state))
+        return compact ? QCoreApplication::translate("Stage", "Polled: messages are not visible")
+                       : QCoreApplication::translate(
+                             "SpaceTime", "This cluster is polled, so messages and requests are not visible.");
+    if (!state.has(observe::Facet::role) || state.has(observe::Facet::requests)) return {};
+    return QCoreApplication::translate("SpaceTime", "etcd does not report requests or watchers.");
 }
 
 // Long names get up to a quarter of the width, except on a phone.
@@ -69,7 +82,9 @@ SpaceTimeLayout layOutSpaceTime(const ViewInput& input, const SpaceTimeMetrics& 
     fitLaneNames(layout);
     for (std::size_t lane = 0; lane < layout.lanes.size(); ++lane)
         for (const observe::NodeId id : layout.lanes[lane].ids) layout.laneOf[id] = static_cast<int>(lane);
-    const qreal above = metrics.top + 58 * u, below = metrics.bottom + 40 * u;
+    layout.note = unknownLanesNote(input.history->live(), metrics.compact);
+    const qreal noteHeight = layout.note.isEmpty() ? 0 : 1.4 * metrics.labelPixels;
+    const qreal above = metrics.top + 58 * u, below = metrics.bottom + 40 * u + noteHeight;
     const qreal room = layout.height - above - below;
     const auto gaps = static_cast<qreal>(layout.lanes.size() + 1);
     layout.pitch = std::clamp(room / gaps, 20 * u, 118 * u);

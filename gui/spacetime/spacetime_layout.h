@@ -33,6 +33,7 @@ struct SpaceTimeLayout {
     qreal width = 0, height = 0;                   // of the view
     std::vector<SpaceTimeLane> lanes;              // of all nodes in the history
     std::map<observe::NodeId, int> laneOf;
+    QString note;  // below the lanes; it says which events cannot be observed
 
     qreal y(int lane) const { return top + pitch * (lane + 1); }  // -1: writers, lanes.size(): watchers
     qreal writersY() const { return y(-1); }

@@ -139,8 +139,9 @@ public:
             "Space-time diagram with %n messages. Time runs to the right, and each node has its own line.", nullptr,
             static_cast<int>(scene.flights.size()));
         if (isPolledCluster(*input.state))
-            output.description = QCoreApplication::translate(
-                "SpaceTime", "This cluster is polled, so messages and requests are not visible.");
+            output.description = layout.note;
+        else if (!layout.note.isEmpty())
+            output.description += QStringLiteral(" ") + layout.note;
         return output;
     }
 

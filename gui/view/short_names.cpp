@@ -99,7 +99,7 @@ std::vector<QString> shortNames(const std::vector<ViewNode>& nodes, const Letter
     return shortNames(names, look, width);
 }
 
-QString cellTermText(std::uint64_t term) { return lastDigitsText(term, 2); }
+QString cellTermText(std::uint64_t term) { return term < 1000 ? QString::number(term) : lastDigitsText(term, 1); }
 
 QString lastDigitsText(std::uint64_t number, std::size_t digits) {
     const std::string all = std::to_string(number);

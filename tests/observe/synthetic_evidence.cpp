@@ -64,6 +64,7 @@ bool keepKnownPart(Event& event, const Evidence& evidence) {
         if (process->state == ProcessState::stopped) *process = {ProcessState::unreachable, process->name, 0, 0, {}};
         return process->state != ProcessState::starting;
     }
+    if (auto* commit = std::get_if<CommitAdvanced>(&event.kind)) commit->term = 0;
     auto* change = std::get_if<RoleChanged>(&event.kind);
     if (change && change->role != Role::leader) change->role = Role::follower;
     return isOneOf<RoleChanged, TermChanged, CommitAdvanced, Applied, ConfigurationChanged, StreamEnded>(event);
@@ -111,7 +112,10 @@ struct Aging {
         sync.index += kAgedIndexes;
         sync.term += kAgedTerms;
     }
-    void operator()(CommitAdvanced& commit) const { commit.index += kAgedIndexes; }
+    void operator()(CommitAdvanced& commit) const {
+        commit.index += kAgedIndexes;
+        commit.term += kAgedTerms;
+    }
     void operator()(Applied& applied) const {
         applied.firstIndex += kAgedIndexes;
         applied.lastIndex += kAgedIndexes;

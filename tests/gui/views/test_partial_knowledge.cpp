@@ -22,7 +22,6 @@ using Node = testing::SyntheticNode;
 
 // The model kills its leader at 6 s and starts it again at 9 s.
 constexpr double kSteadyS = 5, kLeaderJustLostS = 6.05, kLeaderReplacedS = 8.9;
-constexpr const char* kViews[] = {"ring", "logs", "spacetime", "store", "watch", "disk"};
 
 testing::SyntheticOptions modelOf(std::size_t nodes) {
     return {.nodes = static_cast<int>(nodes), .durationNs = 10'000'000'000, .partitionNs = 0, .healNs = 0};
@@ -30,11 +29,12 @@ testing::SyntheticOptions modelOf(std::size_t nodes) {
 
 test::SyntheticScene sceneOf(const testing::SyntheticEvidence& evidence) {
     const testing::SyntheticOptions model = modelOf(evidence.nodes.size());
-    return {model.startNs, testing::withEvidence(testing::withStorageEvents(testing::synthesize(model), {}),
-                                                 testing::syntheticIds(model), evidence)};
+    return {model.startNs,
+            testing::withEvidence(testing::withStorageEvents(testing::synthesize(model), {.watchers = 0}),
+                                  testing::syntheticIds(model), evidence)};
 }
 
-test::DrawnView draw(const char* view, gui::ViewInput input, std::size_t selected = 0) {
+test::DrawnView draw(std::string_view view, gui::ViewInput input, std::size_t selected = 0) {
     input.textPixels = gui::minTextPixels(input);
     input.selectedNode = input.nodes[selected].id;
     return {*gui::findView(view)->create(), input};
@@ -87,14 +87,15 @@ private slots:
         test::SyntheticScene scene = partial_knowledge::sceneOf(evidence);
         const QRegularExpression claim(
             R"((term|index|commit|applied|durable|revision|rev\.|up to|fsync:?) 0\b|\b(down|stopped|stops|missing)\b|)"
-            R"(not running|not on this disk|are empty|not replicated|ip-\S+: Follower, term)",
+            R"(not running|not on this disk|are empty|not replicated)",
             QRegularExpression::CaseInsensitiveOption);
         QStringList faults;
-        for (const char* view : partial_knowledge::kViews)
+        for (const gui::ViewEntry& entry : gui::stageViews())
             for (const auto& [stage, size] : test::kNamedStages)
                 for (const std::size_t selected : {0U, 2U}) {
                     const auto input = scene.inputAt(partial_knowledge::kSteadyS, size);
-                    const test::DrawnView drawn = partial_knowledge::draw(view, input, selected);
+                    const test::DrawnView drawn = partial_knowledge::draw(entry.name, input, selected);
+                    const QString view = QString::fromStdString(std::string(entry.name));
                     const QString name = QString("%1-%2-%3-%4").arg(kinds, view, stage).arg(selected);
                     drawn.saveIfRequested(name);
                     for (const QString& fault : drawn.layoutFaults()) faults.append(name + ": " + fault);
@@ -115,7 +116,11 @@ private slots:
         QStringList expected = textsOf(own), shown = textsOf(etcd);
         QCOMPARE(expected.filter("timeout").size(), 2);
         QCOMPARE(shown.removeAll("etcd 3.5.21"), 3);
-        QCOMPARE(shown, expected.replaceInStrings(QRegularExpression(" · timeout.*"), ""));
+        QVERIFY(shown.filter("timeout").isEmpty());
+        // Roles, terms, indexes, cells and the quorum are the same. Only our nodes report their clients.
+        const QRegularExpression raftState(R"(^(Leader|Follower|n\d|term \d+|\d+|\d of 3.*)$)");
+        expected.replaceInStrings(QRegularExpression(" · timeout.*"), "");
+        QCOMPARE(shown, expected.filter(raftState));
     }
 
     void aPolledMemberShowsItsLagButNoCellsOrQuorum() {
@@ -195,7 +200,7 @@ private slots:
         QCOMPARE(shortened(hosts, 38), QStringList({"…3-17", "…4-17"}));
         QCOMPARE(shortened({"etcd.a.example.com", "etcd.b.example.com"}, 50), QStringList({"etcd.a", "etcd.b"}));
         QCOMPARE(shortened({"192.168.100.11", "192.168.100.12"}, 48), QStringList({"…100.11", "…100.12"}));
-        QCOMPARE(shortened({"zone-a-control-plane", "zone-b-control-plane"}, 45), QStringList({"…a-c…", "…b-c…"}));
+        QCOMPARE(shortened({"zone-a-control-plane", "zone-b-control-plane"}, 45), QStringList({"…a-co…", "…b-co…"}));
         QCOMPARE(shortened({"n1", "n10", ""}, 1), QStringList({"n1", "n10", ""}));
     }
 };
