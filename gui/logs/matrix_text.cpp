@@ -8,6 +8,7 @@
 #include "gui/glyphs/node_disc.h"
 #include "gui/models/text/role_text.h"
 #include "gui/view/log_position.h"
+#include "gui/view/short_names.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -62,8 +63,10 @@ QString indexRangeText(const MatrixView& view, const IndexRange& visible) {
     if (!view.nodes.empty() && !view.hasLogs())
         return QCoreApplication::translate("raftarium::gui::MatrixItem", "no entries are visible");
     if (view.lastIndex == 0) return QCoreApplication::translate("raftarium::gui::MatrixItem", "all logs are empty");
+    constexpr std::size_t kMaxDigits = 5;
     return QCoreApplication::translate("raftarium::gui::MatrixItem", "index %1–%2 of %3")
-        .arg(QString::number(visible.first), QString::number(visible.last), QString::number(view.lastIndex));
+        .arg(lastDigitsText(visible.first, kMaxDigits), lastDigitsText(visible.last, kMaxDigits),
+             QString::number(view.lastIndex));
 }
 
 }  // namespace raftarium::gui

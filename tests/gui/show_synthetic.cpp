@@ -10,6 +10,7 @@
 #include "gui/app/options.h"
 #include "gui/app/window.h"
 #include "gui/models/state_json.h"
+#include "gui/models/text/language.h"
 #include "gui/theme/theme.h"
 #include "tests/bench/resident_memory.h"
 #include "tests/observe/synthetic_cluster.h"
@@ -106,6 +107,8 @@ int main(int argc, char** argv) {
         return 2;
     }
     model.nodes = options->nodes;
+    gui::Language language;
+    language.use(options->language);
     if (options->theme == QLatin1String("projector")) gui::Theme::instance()->setName(gui::Theme::Projector);
     if (options->scale > 0) gui::Theme::instance()->setScale(options->scale);
 
