@@ -3,6 +3,8 @@
 
 #include "gui/spacetime/diagram_fit.h"
 
+#include "gui/glyphs/node_knowledge.h"
+
 #include <algorithm>
 
 namespace raftarium::gui {
@@ -13,6 +15,7 @@ using observe::TimeNs;
 
 constexpr TimeNs kMinFittedNs = 3'000'000;
 constexpr TimeNs kMaxFittedNs = 20'000'000'000;
+constexpr TimeNs kMinPolledNs = 8'000'000'000;  // polling cannot resolve milliseconds
 constexpr std::size_t kMaxFittedEvents = 220;
 
 TimeNs medianFlightNs(const observe::History& history, TimeNs around) {
@@ -37,7 +40,9 @@ DiagramRange latestActivity(const observe::History& history, const observe::Busy
     if (at == spans.size() || (at > 0 && spans[at].fromNs > playhead)) --at;
     TimeNs from = spans[at].fromNs, to = std::clamp(spans[at].toNs, from, from + kMaxFittedNs);
     // A range that is too short would show only parts of arrows.
-    const TimeNs least = std::clamp(10 * medianFlightNs(history, playhead), kMinFittedNs, kMaxFittedNs);
+    const TimeNs least = isPolledCluster(history.live())
+                             ? kMinPolledNs
+                             : std::clamp(10 * medianFlightNs(history, playhead), kMinFittedNs, kMaxFittedNs);
     if (const TimeNs more = least - (to - from); more > 0) {
         from -= more / 2;
         to += more / 2;

@@ -42,7 +42,8 @@ Item {
         color: root.ink
         font.weight: Font.Bold
         // Members of other clusters have longer names than ours.
-        font.pixelSize: Math.max(Theme.bodySize, Math.round(root.disc * (root.valued ? 0.28 : root.dim ? 0.42 : 0.5) * Math.min(1, 6 / Math.max(1, root.discName.length))))
+        font.pixelSize: Math.max(Theme.bodySize, Math.round(root.disc * (root.valued ? 0.28 : root.dim ? 0.42 : 0.5)
+                                                            * Math.min(1, 6 / Math.max(1, root.discName.length))))
     }
     TextLabel {
         visible: root.termShown && !root.scene.valueShown

@@ -91,7 +91,8 @@ PopupMenu {
     MenuEntry {
         text: qsTr("Transfer leadership")
         why: root.role === "learner" ? qsTr("%1 is a learner, so it cannot vote or become leader.").arg(root.node)
-           : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node) : root.whyNot(Actions.Transfer)
+           : root.runs && root.role === "leader" ? qsTr("%1 is already the leader.").arg(root.node)
+           : root.whyNot(Actions.Transfer)
         onChosen: root.act(Actions.Transfer)
     }
     MenuEntry {

@@ -38,7 +38,11 @@ Item {
             font.pixelSize: Theme.bodySize
             font.weight: Font.DemiBold
             elide: Text.ElideNone
-            TextMetrics { id: termAndLeader; font: termLabel.font; text: qsTr("term %1 · %2").arg(termLabel.digits).arg(termLabel.label) }
+            TextMetrics {
+                id: termAndLeader
+                font: termLabel.font
+                text: qsTr("term %1 · %2").arg(termLabel.digits).arg(termLabel.label)
+            }
             TextMetrics { id: termAlone; font: termLabel.font; text: qsTr("term %1").arg(termLabel.digits) }
         }
     }

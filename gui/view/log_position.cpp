@@ -4,7 +4,6 @@
 #include "gui/view/log_position.h"
 
 #include "gui/glyphs/node_knowledge.h"
-#include "gui/glyphs/term_color.h"
 #include "gui/view/short_names.h"
 #include "gui/view/view_metrics.h"
 #include "gui/view/view_shapes.h"
@@ -63,7 +62,7 @@ qreal reachedShare(std::uint64_t lag) {
 void drawBar(ShapeList& shapes, const QRectF& bar, const observe::NodeState& node, std::uint64_t clusterCommit,
              const Palette& palette) {
     const qreal radius = bar.height() / 2;
-    const QColor fill = termBodyColor(palette, node.term), edge = palette.termEdge(node.term);
+    const QColor fill = palette.termFill(node.term), edge = palette.termEdge(node.term);
     if (!isCurrent(&node)) {
         drawBox(shapes, bar, {.edge = palette.strongLine, .edgeWidth = 1.2, .radius = radius});
         return;
