@@ -13,7 +13,7 @@ namespace raftarium::gui {
 std::vector<QString> shortNames(const std::vector<QString>& names, const Lettering& look, qreal width);
 std::vector<QString> shortNames(const std::vector<ViewNode>& nodes, const Lettering& look, qreal width);
 
-// Returns the term for a log cell. A term of more than three digits keeps its last two, as in "…13".
+// Returns the term for a log cell. A term of more than three digits keeps only its last one, as in "…3".
 QString cellTermText(std::uint64_t term);
 
 // Returns an ellipsis and the last `digits` digits, or the whole number if that is no longer.
