@@ -4,11 +4,9 @@
 #include "cluster/node/start/damage_store.h"
 
 #include "cluster/mvcc/txn/operations.h"
+#include "cluster/node/start/log_lock.h"
 #include "cluster/node/start/member_paths.h"
 #include "cluster/storage/backend/lmdb_backend.h"
-
-#include <algorithm>
-#include <memory>
 
 namespace raftarium::node {
 namespace {
@@ -18,20 +16,6 @@ struct Row {
     std::string record;
     std::int64_t revision = 0;
 };
-
-// A running member holds a lock on its log segments.
-base::Result<std::unique_ptr<base::File>> lockLog(base::FileSystem& fs, const std::string& directory) {
-    auto names = fs.list(directory);
-    if (!names) return names.error();
-    std::erase_if(*names, [](const std::string& name) { return !name.ends_with(".wal"); });
-    const auto newest = std::max_element(names->begin(), names->end());
-    if (newest == names->end())
-        return base::Error{base::Errc::notFound, directory + ": no WAL found in this directory"};
-    auto file = fs.open(directory + "/" + *newest, base::OpenMode::readWrite);
-    if (!file) return file;
-    if (auto status = (*file)->tryLock(); !status) return status.error();
-    return file;
-}
 
 }  // namespace
 

@@ -64,6 +64,7 @@ public:
     void addEntry(const raft::Entry& entry);
     void addState(const raft::HardState& state);
     void addSnapshotMark(const WalSnapshotMark& mark);
+    void addRecord(WalRecordType type, std::string_view data) { addFrame(type, {}, data); }  // already encoded
 
     std::uint32_t crc() const { return m_crc; }
     const std::string& buffer() const { return m_buffer; }

@@ -139,6 +139,8 @@ void addRestore(Commands& commands, CLI::App* snapshot) {
         command->get_option("--data-dir")->required();
     }
     options->forEtcd = commands.program() != Program::raftariumctl;
+    if (!options->forEtcd)
+        command->add_flag("--for-etcd", options->forEtcd, "Write a data directory that etcd can also start from");
     commands.onRun(command, [options, names, markCompacted]() -> base::Status {
         const auto file = onlyFile(*names, "snapshot restore requires exactly one argument");
         if (!file) return file.error();

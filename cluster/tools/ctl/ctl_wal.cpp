@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// raftariumctl wal dump, db dump, db damage.
+// raftariumctl wal dump, db dump, db damage, db relocate.
+#include "cluster/base/url.h"
 #include "cluster/inspect/database_dump.h"
 #include "cluster/inspect/wal_dump.h"
 #include "cluster/node/start/damage_store.h"
+#include "cluster/node/start/relocate.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
@@ -26,6 +28,26 @@ void addDamage(Commands& commands, CLI::App& database) {
     });
 }
 
+void addRelocate(Commands& commands, CLI::App& database) {
+    auto* relocate = database.add_subcommand(
+        "relocate", "Replaces peer URLs in a copy of a member's data directory, as 'cluster fork' does for etcd");
+    auto directory = std::make_shared<std::string>();
+    auto pairs = std::make_shared<std::vector<std::string>>();
+    relocate->add_option("directory", *directory, "Data directory of the stopped member")->required();
+    relocate->add_option("urls", *pairs, "Peer URLs to replace, each as OLD=NEW")->required();
+    commands.onRun(relocate, [directory, pairs]() -> base::Status {
+        node::PeerUrlChanges changes;
+        for (const std::string& pair : *pairs) {
+            const std::size_t equals = pair.find('=');
+            const std::string before = pair.substr(0, equals), after = pair.substr(equals + 1);
+            if (equals == std::string::npos || !base::Url::parse(before) || !base::Url::parse(after))
+                return usage(pair + ": must be two URLs, such as http://10.0.0.1:2380=http://10.0.0.2:2380");
+            changes[before] = after;
+        }
+        return node::relocateMember(storage::posixFileSystem(), *directory, changes);
+    });
+}
+
 void addDatabaseCommands(Commands& commands) {
     auto* database = commands.app().add_subcommand("db", "Reads the store files of Raftarium and etcd members");
     database->require_subcommand(1);
@@ -34,6 +56,7 @@ void addDatabaseCommands(Commands& commands) {
         "Prints a store's keys in revision order, followed by its leases and members (use -w json for JSON output)");
     addOfflineStoreCommands(commands, *database);
     addDamage(commands, *database);
+    addRelocate(commands, *database);
     auto path = std::make_shared<std::string>();
     dump->add_option("directory", *path, "Path to a data directory or database file")->required();
     commands.onRun(dump, [&commands, path]() -> base::Status {
