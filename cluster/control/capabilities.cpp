@@ -3,6 +3,8 @@
 
 #include "cluster/control/capabilities.h"
 
+#include <algorithm>
+
 namespace raftarium::control {
 
 const Capabilities& capabilitiesOf(EngineKind engine) {
@@ -14,11 +16,14 @@ const Capabilities& capabilitiesOf(EngineKind engine) {
                                              .diskFaults = true,
                                              .storeInternals = true,
                                              .jointConsensus = true};
-    // The proxy on the peer port provides the telemetry and the link faults.
-    static constexpr Capabilities kEtcd{.localProcess = true, .telemetry = true, .linkFaults = true};
+    static constexpr Capabilities kEtcd{.localProcess = true, .telemetry = true, .linkFaults = true, .proxied = true};
     static constexpr Capabilities kRemote;
     if (engine == EngineKind::foreign) return kRemote;
     return engine == EngineKind::etcd ? kEtcd : kRaftarium;
+}
+
+bool hasProxiedNode(const ClusterSpec& spec) {
+    return std::ranges::any_of(spec.nodes, [](const NodeSpec& node) { return capabilitiesOf(node.engine).proxied; });
 }
 
 }  // namespace raftarium::control

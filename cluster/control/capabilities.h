@@ -18,8 +18,11 @@ struct Capabilities {
     bool diskFaults = false;
     bool storeInternals = false;  // it reports watchers, leases and backend rows, and can hold background work
     bool jointConsensus = false;
+    bool proxied = false;  // a proxy on its peer port provides its telemetry and link faults
 };
 
 const Capabilities& capabilitiesOf(EngineKind engine);
+// Returns true if any node runs behind a proxy, which means that the cluster has a local etcd member.
+bool hasProxiedNode(const ClusterSpec& spec);
 
 }  // namespace raftarium::control

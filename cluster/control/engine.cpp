@@ -3,15 +3,16 @@
 
 #include "cluster/control/engine.h"
 
+#include "cluster/base/coding.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/client/users_client.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/tls_files.h"
 
 #include <absl/strings/str_join.h>
 
-#include <algorithm>
 #include <cstring>
 #include <sys/socket.h>
 #include <sys/un.h>
@@ -19,7 +20,6 @@
 namespace raftarium::control {
 namespace {
 
-constexpr std::int64_t kEtcdElectionPerHeartbeat = 5;
 // Small files keep a classroom's disk use low and cuts of segments frequent enough to be seen.
 constexpr const char* kWalSegmentBytes = "4000000";
 constexpr std::int64_t kAnswerWithinMs = 500;
@@ -39,26 +39,30 @@ void addPeerTls(const ClusterSpec& spec, const NodeSpec& node, std::vector<std::
     out.push_back(flag("peer-client-cert-auth", true));
 }
 
-std::vector<std::string> etcdArguments(const ClusterSpec& spec, const NodeSpec& node) {
+std::string urlBehindProxy(const NodeSpec& node) {
+    return std::string(node.peerTls ? "https://" : "http://") + kEtcdPeerHost + ":" + std::to_string(node.peerPort);
+}
+
+std::vector<std::string> commonArguments(const ClusterSpec& spec, const NodeSpec& node,
+                                         const std::string& listenPeerUrl) {
     std::vector<std::string> members;
     for (const NodeSpec& member : spec.nodes) {
         members.push_back(member.name + "=" + member.knownPeerUrl());
         for (std::size_t i = 1; i < member.peerUrls.size(); ++i)
             members.push_back(member.name + "=" + member.peerUrls[i]);
     }
-    const std::int64_t heartbeat =
-        std::min(spec.timing.heartbeatMs, spec.timing.electionMs / kEtcdElectionPerHeartbeat);
+    const PaceSpec pace = etcdPace(spec.timing);
     std::vector<std::string> out{flag("name", node.name),
                                  flag("data-dir", node.dataDir),
                                  flag("listen-client-urls", node.clientUrl()),
                                  flag("advertise-client-urls", node.clientUrl()),
-                                 flag("listen-peer-urls", node.peerUrl()),
+                                 flag("listen-peer-urls", listenPeerUrl),
                                  flag("initial-advertise-peer-urls", node.knownPeerUrl()),
                                  flag("initial-cluster", absl::StrJoin(members, ",")),
                                  flag("initial-cluster-state", std::string(spec.reconfigured ? "existing" : "new")),
                                  flag("initial-cluster-token", spec.token),
-                                 flag("heartbeat-interval", std::to_string(std::max<std::int64_t>(heartbeat, 1))),
-                                 flag("election-timeout", std::to_string(spec.timing.electionMs)),
+                                 flag("heartbeat-interval", std::to_string(pace.heartbeatMs)),
+                                 flag("election-timeout", std::to_string(pace.electionMs)),
                                  flag("pre-vote", spec.preVote)};
     if (spec.quotaBytes != 0) out.push_back(flag("quota-backend-bytes", std::to_string(spec.quotaBytes)));
     if (spec.snapshotCount != 0) out.push_back(flag("snapshot-count", std::to_string(spec.snapshotCount)));
@@ -77,8 +81,12 @@ std::vector<std::string> etcdArguments(const ClusterSpec& spec, const NodeSpec& 
     return out;
 }
 
+std::vector<std::string> etcdArguments(const ClusterSpec& spec, const NodeSpec& node) {
+    return commonArguments(spec, node, urlBehindProxy(node));
+}
+
 std::vector<std::string> ownArguments(const ClusterSpec& spec, const NodeSpec& node) {
-    std::vector<std::string> out = etcdArguments(spec, node);
+    std::vector<std::string> out = commonArguments(spec, node, node.peerUrl());
     for (std::string& more : std::vector<std::string>{
              flag("check-quorum", spec.checkQuorum), flag("wal-segment-bytes", std::string(kWalSegmentBytes)),
              flag("admin-socket", node.adminSocket), flag("exit-with-parent", true)})
@@ -96,15 +104,7 @@ std::vector<std::string> ownArguments(const ClusterSpec& spec, const NodeSpec& n
     return out;
 }
 
-// Asked before gRPC is: its channels wait a second after a refused connection.
-bool listensOnAdminSocket(const NodeSpec& node, const client::Credentials&) {
-    sockaddr_un address{};
-    address.sun_family = AF_UNIX;
-    if (node.adminSocket.size() >= sizeof address.sun_path) return false;
-    std::memcpy(address.sun_path, node.adminSocket.c_str(), node.adminSocket.size() + 1);
-    const Fd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
-    return socket && ::connect(socket.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
-}
+bool servesAdminSocket(const NodeSpec& node, const client::Credentials&) { return listensOnAdminSocket(node); }
 
 // An etcd opens its client port when it has joined its cluster.
 bool answersClients(const NodeSpec& node, const client::Credentials& credentials) {
@@ -116,10 +116,9 @@ bool answersClients(const NodeSpec& node, const client::Credentials& credentials
     return status.ok() || client::wantsUser(status.error());
 }
 
-constexpr Engine kEngines[] = {
-    {EngineKind::raftarium, "raftarium", "raftarium-node", true, true, ownArguments, listensOnAdminSocket},
-    {EngineKind::etcd, "etcd", "etcd", false, false, etcdArguments, answersClients},
-    {EngineKind::foreign, "foreign", "", false, false, nullptr, answersClients}};
+constexpr Engine kEngines[] = {{EngineKind::raftarium, "raftarium", "raftarium-node", ownArguments, servesAdminSocket},
+                               {EngineKind::etcd, "etcd", "etcd", etcdArguments, answersClients},
+                               {EngineKind::foreign, "foreign", "", nullptr, answersClients}};
 
 }  // namespace
 
@@ -133,6 +132,45 @@ std::optional<EngineKind> engineKind(std::string_view name) {
     for (const Engine& engine : kEngines)
         if (name == engine.name) return engine.kind;
     return std::nullopt;
+}
+
+std::vector<std::string> proxyArguments(const ClusterSpec& spec, const NodeSpec& node) {
+    const PaceSpec pace = etcdPace(spec.timing);
+    std::vector<std::string> out{"proxy",
+                                 flag("name", node.name),
+                                 flag("id", base::hexId(node.id)),
+                                 flag("listen", node.peerUrl()),
+                                 flag("target", urlBehindProxy(node)),
+                                 flag("admin-socket", node.adminSocket),
+                                 flag("data-dir", node.dataDir),
+                                 flag("client-url", node.clientUrl()),
+                                 flag("heartbeat-ms", std::to_string(pace.heartbeatMs)),
+                                 flag("election-ms", std::to_string(pace.electionMs)),
+                                 flag("pre-vote", spec.preVote),
+                                 "--exit-with-parent"};
+    const auto addFile = [&out](const char* name, const std::string& file) {
+        if (!file.empty()) out.push_back(flag(name, file));
+    };
+    const client::Credentials credentials = spec.credentials();
+    addFile("cacert", credentials.caFile);
+    addFile("cert", credentials.certFile);
+    addFile("key", credentials.keyFile);
+    if (!node.peerTls) return out;
+    const tls::CertificateFiles own = peerFiles(spec.directory, node.name);
+    addFile("peer-cert", own.certFile);
+    addFile("peer-key", own.keyFile);
+    addFile("peer-cacert", peerCaFiles(spec.directory).certFile);
+    return out;
+}
+
+// Asked before gRPC is: its channels wait a second after a refused connection.
+bool listensOnAdminSocket(const NodeSpec& node) {
+    sockaddr_un address{};
+    address.sun_family = AF_UNIX;
+    if (node.adminSocket.size() >= sizeof address.sun_path) return false;
+    std::memcpy(address.sun_path, node.adminSocket.c_str(), node.adminSocket.size() + 1);
+    const Fd socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+    return socket && ::connect(socket.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
 }
 
 }  // namespace raftarium::control

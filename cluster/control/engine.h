@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The program that a member is: how it is started, how one sees that it serves, what it reports and what can be done to
-// it. Ours reports everything and takes faults and settings while it runs; a real etcd has neither, but is a process
-// like any other, and its API is the same. A member that others run is not even a process of ours.
+// An engine is the program that a node runs. It provides the node's command line and detects when the node is serving.
+// What can be done with a node is described in capabilities.h.
 #pragma once
 
 #include "cluster/control/spec/cluster_spec.h"
@@ -19,11 +18,8 @@ struct Engine {
     EngineKind kind = EngineKind::raftarium;
     const char* name = "";     // in cluster.json: "raftarium", "etcd", "foreign"
     const char* program = "";  // file name of the program; empty: others run it
-    bool telemetry = false;    // its admin socket streams telemetry
-    bool control = false;      // it takes faults, pace and protocol switches while it runs, and campaigns when asked
-    // The command line, without the program; null where others run it. Heartbeat and election timeout obey etcd's rule
-    // (election at least five times the heartbeat); the real pace, which may break it, is set once the node runs, where
-    // the engine takes it.
+    // The command line, without the program; null for a remote member. Its pace is etcdPace() of the cluster's pace. A
+    // Raftarium node gets the exact pace once it is running.
     std::vector<std::string> (*arguments)(const ClusterSpec& spec, const NodeSpec& node) = nullptr;
     // A running process has begun to serve. Blocks at most a second; from any thread.
     bool (*serves)(const NodeSpec& node, const client::Credentials& credentials) = nullptr;
@@ -31,5 +27,10 @@ struct Engine {
 
 const Engine& engineOf(EngineKind kind);
 std::optional<EngineKind> engineKind(std::string_view name);
+
+// Returns the arguments of raftariumctl for the proxy of an etcd node, except --pid and --notes-dir.
+std::vector<std::string> proxyArguments(const ClusterSpec& spec, const NodeSpec& node);
+// Returns true if the node, or its proxy, accepts connections on the admin socket.
+bool listensOnAdminSocket(const NodeSpec& node);
 
 }  // namespace raftarium::control

@@ -4,8 +4,9 @@
 #include "cluster/control/why_not.h"
 
 #include "cluster/control/action/action_words.h"
-#include "cluster/control/engine.h"
+#include "cluster/control/capabilities.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/why_not_etcd.h"
 
 #include <absl/strings/str_join.h>
 
@@ -36,22 +37,10 @@ template <typename T>
 constexpr bool isStall = std::is_same_v<T, StallBackend> || std::is_same_v<T, StallCatchUp> ||
                          std::is_same_v<T, StallCompaction> || std::is_same_v<T, CatchUp>;
 
-// Returns whether the action needs the target node's own control service.
-bool needsControl(const Action& action) {
-    return std::visit(
-        [](const auto& one) {
-            using T = std::decay_t<decltype(one)>;
-            return std::is_same_v<T, Campaign> || std::is_same_v<T, TransferLeadership> || std::is_same_v<T, SetPace> ||
-                   std::is_same_v<T, SetProtocol> || std::is_same_v<T, SlowDisk> || std::is_same_v<T, FailDisk> ||
-                   std::is_same_v<T, HealDisk> || std::is_same_v<T, KeepVersions> ||
-                   std::is_same_v<T, RestoreCluster> || std::is_same_v<T, DamageStore> || isStall<T>;
-        },
-        action);
-}
-
 // A link cannot have faults if neither end supports fault injection.
 std::optional<base::Error> whyNoLink(const NodeStatus& from, const NodeStatus& to) {
-    if (&from == &to || engineOf(from.spec.engine).control || engineOf(to.spec.engine).control) return {};
+    if (&from == &to || capabilitiesOf(from.spec.engine).linkFaults || capabilitiesOf(to.spec.engine).linkFaults)
+        return {};
     return linkWithoutFaultSupport(from.spec.name, to.spec.name);
 }
 
@@ -259,15 +248,7 @@ std::optional<base::Error> whyNot(const Action& action, const ClusterStatus& sta
     if (joined)
         if (auto reason = whyNotInJoined(action, node, status.spec.writesAllowed)) return reason;
     if (auto reason = std::visit(LinkChecker{status}, action)) return reason;
-    if (needsControl(action)) {
-        for (const NodeStatus& one : status.nodes) {
-            if ((node != nullptr && node != &one) || engineOf(one.spec.engine).control) continue;
-            return base::sayError(
-                Errc::unimplemented,
-                {RAFTARIUM_TEXT("Control", "this action needs a Raftarium node, but {0} is running {1}"),
-                 {one.spec.name, engineOf(one.spec.engine).name}});
-        }
-    }
+    if (auto reason = whyNotOnEtcd(action, status, node)) return reason;
     return std::visit(ActionChecker{status, node}, action);
 }
 

@@ -3,6 +3,8 @@
 
 #include "cluster/control/chaos/chaos_run.h"
 
+#include "cluster/control/chaos/cluster_chaos.h"
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -103,9 +105,7 @@ void ChaosRun::apply(const ChaosAct& act, const std::vector<std::string>& ends) 
 }
 
 void ChaosRun::run() {
-    std::vector<std::string> names;
-    for (const NodeStatus& node : m_cluster->status().nodes) names.push_back(node.spec.name);
-    for (const ChaosAct& act : planChaos(names, m_options)) {
+    for (const ChaosAct& act : planClusterChaos(m_cluster->status(), m_options)) {
         if (!waitUntil(act.atMs)) break;
         const auto harm = std::find_if(m_harms.begin(), m_harms.end(), [&](const Harm& each) {
             return each.act.node == act.node && *each.act.undo == act.action;

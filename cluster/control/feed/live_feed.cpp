@@ -4,7 +4,7 @@
 #include "cluster/control/feed/live_feed.h"
 
 #include "cluster/base/clock.h"
-#include "cluster/control/engine.h"
+#include "cluster/control/capabilities.h"
 
 #include <algorithm>
 #include <utility>
@@ -73,7 +73,7 @@ void LiveFeed::listen(const ClusterStatus& status) {
                             [&](const NodeStatus& node) { return node.spec.id == stream.first; });
     });
     for (const NodeStatus& node : status.nodes) {
-        if (!engineOf(node.spec.engine).telemetry) continue;
+        if (!capabilitiesOf(node.spec.engine).telemetry) continue;
         auto& stream = m_streams[node.spec.id];
         if (!stream) stream = client::TelemetryStream::open("unix:" + node.spec.adminSocket, node.spec.id, callbacks);
     }

@@ -6,6 +6,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/base/coding.h"
 #include "cluster/base/json_limits.h"
+#include "cluster/control/engine.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/spec_file.h"
@@ -45,10 +46,11 @@ constexpr std::array<std::pair<Errc, const char*>, 12> kCodes{{{Errc::invalidArg
                                                                {Errc::unimplemented, "unimplemented"},
                                                                {Errc::internal, "internal"}}};
 
-constexpr std::array<std::pair<ProcessState, const char*>, 4> kStates{{{ProcessState::stopped, "stopped"},
+constexpr std::array<std::pair<ProcessState, const char*>, 5> kStates{{{ProcessState::stopped, "stopped"},
                                                                        {ProcessState::starting, "starting"},
                                                                        {ProcessState::running, "running"},
-                                                                       {ProcessState::paused, "paused"}}};
+                                                                       {ProcessState::paused, "paused"},
+                                                                       {ProcessState::unreachable, "unreachable"}}};
 
 json textToJson(const base::Text& text) {
     json values = json::array();
@@ -222,6 +224,8 @@ json statusToJson(const ClusterStatus& status) {
         nodes.push_back({{"name", node.spec.name},
                          {"id", base::hexId(node.spec.id)},
                          {"state", processStateName(node.process)},
+                         {"engine", engineOf(node.spec.engine).name},
+                         {"version", node.version},
                          {"pid", node.pid},
                          {"text", node.text},
                          {"message", node.message},
@@ -263,6 +267,7 @@ base::Result<ClusterStatus> statusFromJson(const json& object) {
                                     nodes[i].at("pid").get<int>(), nodes[i].at("text").get<std::string>(),
                                     nodes[i].at("logFile").get<std::string>()});
             NodeStatus& node = status.nodes.back();
+            node.version = nodes[i].value("version", std::string());
             node.message = nodes[i].contains("message") ? nodes[i]["message"].get<std::string>()
                                                         : telemetry::parseOldProcessMessage(node.text);
         }

@@ -3,7 +3,9 @@
 
 // Creating, listing and deleting clusters.
 #include "cluster/base/coding.h"
+#include "cluster/control/capabilities.h"
 #include "cluster/control/controller.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
@@ -11,6 +13,7 @@
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/spec/tls_files.h"
 #include "cluster/control/supervisor/cluster_lock.h"
+#include "cluster/control/why_not_etcd.h"
 
 #include <algorithm>
 #include <fcntl.h>
@@ -91,6 +94,33 @@ base::Status checkOptions(const CreateOptions& options) {
         {RAFTARIUM_TEXT("Control", "cannot create a cluster of {0} nodes: choose 1 to 9"), {options.nodes}});
 }
 
+// Returns the absolute path of the etcd program, or an empty string if no node runs etcd.
+base::Result<std::string> checkEtcdOptions(const CreateOptions& options) {
+    if (!capabilitiesOf(options.engine).proxied) return std::string();
+    if (options.etcdNodes < 0 || options.etcdNodes > options.nodes)
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Control", "cannot run etcd on {0} nodes because the cluster has {1}: choose 1 to {1}"),
+             {options.etcdNodes, options.nodes}});
+    if (!options.checkQuorum) return etcdAlwaysChecksQuorum();
+    if (!options.missingRule.empty())
+        return base::sayError(
+            base::Errc::unimplemented,
+            {RAFTARIUM_TEXT("Control", "Raft rules cannot be disabled in etcd: use Raftarium nodes instead"), {}});
+    if (const auto version = etcdVersion(options.etcdProgram); !version) return version;
+    return findEtcdProgram(options.etcdProgram);
+}
+
+// Makes the last nodes run etcd. In a mixed cluster, n1 and the nodes that are added later run Raftarium.
+void assignEtcdNodes(ClusterSpec& spec, const CreateOptions& options, const std::string& program) {
+    const int count = options.etcdNodes == 0 ? options.nodes : options.etcdNodes;
+    for (auto node = spec.nodes.end() - count; node != spec.nodes.end(); ++node) {
+        node->engine = options.engine;
+        node->program = program;
+    }
+    spec.timing = etcdPace(spec.timing);
+}
+
 }  // namespace
 
 base::Result<PortReservation> reservePorts(std::size_t count, std::uint64_t seed) {
@@ -113,6 +143,8 @@ base::Result<PortReservation> reservePort(std::uint16_t port) {
 
 base::Result<ClusterSpec> createCluster(const CreateOptions& options) {
     if (auto checked = checkOptions(options); !checked) return checked.error();
+    const auto etcdProgram = checkEtcdOptions(options);
+    if (!etcdProgram) return etcdProgram.error();
     if (auto made = makeClustersDirectory(); !made) return made.error();
     const std::uint64_t random = randomNumber();
     const auto reserved = reservePorts(static_cast<std::size_t>(options.nodes) * 2, random);
@@ -148,11 +180,11 @@ base::Result<ClusterSpec> createCluster(const CreateOptions& options) {
         node.peerPort = ports[2 * i + 1];
         node.peerTls = spec.peerTls;
         node.id = memberId(node.peerUrl(), spec.token);
-        node.engine = options.engine;
         node.tls = options.tls != ClientTls::off;
         node.dataDir = directory + "/" + node.name;
         spec.nodes.push_back(std::move(node));
     }
+    if (!etcdProgram->empty()) assignEtcdNodes(spec, options, *etcdProgram);
     // Built beside and renamed: a directory with a cluster's name always holds a spec.
     spec.directory = clustersDirectory() + "/.new-" + base::hexId(random);
     if (auto made = makeDirectory(spec.directory); !made) return made.error();
@@ -220,6 +252,7 @@ base::Status destroyCluster(const std::string& name) {
              {name, ClusterLock::holder(directory).pid}});
     }
     if (auto sockets = socketDirectory(directory); sockets) fs::remove_all(*sockets, error);
+    if (auto notes = notesDirectory(directory); notes) fs::remove_all(*notes, error);
     fs::remove_all(directory, error);
     if (error) return ioError("cannot delete " + directory, error.value());
     return {};

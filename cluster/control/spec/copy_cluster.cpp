@@ -4,12 +4,14 @@
 #include "cluster/control/spec/copy_cluster.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/control/capabilities.h"
 #include "cluster/control/controller.h"
-#include "cluster/control/engine.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/spec_file.h"
+#include "cluster/control/supervisor/store_tool.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <filesystem>
@@ -29,12 +31,10 @@ base::Status checkCopy(const ClusterSpec& from, const std::string& name) {
                             "{0} was created with a Raft rule disabled, so its data cannot be used elsewhere"),
              {from.name}});
     for (const NodeSpec& node : from.nodes) {
-        if (engineOf(node.engine).control) continue;
-        return base::sayError(base::Errc::unimplemented,
-                              {RAFTARIUM_TEXT("Control",
-                                              "cannot copy {0} because it is running {1}, so the copy would connect to "
-                                              "the original cluster. Only Raftarium nodes can be copied"),
-                               {node.name, engineOf(node.engine).name}});
+        if (capabilitiesOf(node.engine).localProcess) continue;
+        return base::sayError(
+            base::Errc::unimplemented,
+            {RAFTARIUM_TEXT("Control", "{0} is a remote member and cannot be controlled from here"), {node.name}});
     }
     std::error_code error;
     if (!fs::exists(clusterDirectory(name), error)) return {};
@@ -42,6 +42,32 @@ base::Status checkCopy(const ClusterSpec& from, const std::string& name) {
         base::Errc::exists,
         {RAFTARIUM_TEXT("Control", "cluster \"{0}\" already exists ({1}): choose another name, or destroy it first"),
          {name, clusterDirectory(name)}});
+}
+
+// etcd supports neither --peer-addresses nor --instance-token, so the copied data gets the copy's own peer URLs.
+base::Status relocateCopy(const ClusterSpec& from, ClusterSpec& copy) {
+    copy.instance.clear();
+    for (NodeSpec& node : copy.nodes) node.knownPeerPort = 0;
+    const auto hasData = [](const NodeSpec& node) {
+        std::error_code error;
+        return fs::exists(node.dataDir + "/member/wal", error);
+    };
+    if (std::ranges::none_of(from.nodes, hasData)) {
+        for (NodeSpec& node : copy.nodes) node.id = memberId(node.peerUrl(), copy.token);
+        return {};
+    }
+    for (NodeSpec node : from.nodes) {
+        // An initial member without data derives its ID from its peer URL, so it could not join the copy.
+        if (!hasData(node) && !from.reconfigured)
+            return base::sayError(
+                base::Errc::unavailable,
+                {RAFTARIUM_TEXT("Control", "cannot copy {0} because {1} has no data yet: start that node first"),
+                 {from.name, node.name}});
+        if (!hasData(node)) continue;
+        node.dataDir = copy.directory + "/" + node.name;
+        if (auto moved = relocateStore(node, from, copy); !moved) return moved;
+    }
+    return {};
 }
 
 }  // namespace
@@ -73,6 +99,7 @@ base::Result<ClusterSpec> copyCluster(const ClusterSpec& from, const std::string
         if (fs::exists(from.nodes[i].dataDir, error))
             made = copyTree(from.nodes[i].dataDir, spec.directory + "/" + node.name);
     }
+    if (made && hasProxiedNode(spec)) made = relocateCopy(from, spec);
     if (made) made = writeSpec(spec);
     if (made && ::rename(spec.directory.c_str(), directory.c_str()) != 0)
         made = ioError("cannot rename " + spec.directory + " to " + directory, errno);

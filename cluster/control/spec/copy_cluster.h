@@ -6,7 +6,8 @@
 // The copied members have the ids of the first ones, and their data knows them at the first ones' peer URLs. So each
 // keeps that URL (NodeSpec::knownPeerPort) beside the port where it really listens, and the cluster gets an instance of
 // its own, which its members ask of each other: no message goes from one cluster to the other
-// (rpc/peers/peer_access.h).
+// (rpc/peers/peer_access.h). A cluster with etcd nodes cannot do that, so the peer URLs in its copied data are
+// replaced instead (node/start/relocate.h).
 #pragma once
 
 #include "cluster/base/result.h"

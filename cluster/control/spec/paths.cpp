@@ -81,6 +81,27 @@ std::string shortHash(const std::string& text) {
     return base::hexId(head);
 }
 
+base::Result<std::string> directoryForSockets(const std::string& clusterDirectory, std::string_view longestName) {
+    const std::string runtime = runtimeDirectory();
+    std::vector<std::string> parents{"/tmp/raftarium-" + std::to_string(::geteuid())};
+    if (!runtime.empty()) parents.push_back(runtime + "/raftarium");
+    base::Status problem;
+    const auto usable = [&](const std::string& directory, const base::Status& parent) {
+        if (directory.size() + longestName.size() > kSocketPathMax) return false;
+        base::Status made = parent ? makePrivateDirectory(directory) : parent;
+        if (made) made = trySocketIn(directory);
+        if (!made) problem = made;
+        return made.ok();
+    };
+    const std::string own = clusterDirectory + "/run";
+    if (usable(own, {})) return own;
+    for (const std::string& parent : parents) {
+        const std::string directory = parent + "/" + shortHash(clusterDirectory);
+        if (usable(directory, makePrivateDirectory(parent))) return directory;
+    }
+    return problem.error();
+}
+
 }  // namespace
 
 std::string clustersDirectory() {
@@ -131,26 +152,16 @@ std::string logFile(const std::string& clusterDirectory, const std::string& node
     return clusterDirectory + "/logs/" + node + ".log";
 }
 
+std::string proxyLogFile(const std::string& clusterDirectory, const std::string& node) {
+    return logFile(clusterDirectory, node + ".proxy");
+}
+
 base::Result<std::string> socketDirectory(const std::string& clusterDirectory) {
-    constexpr std::size_t kNameMax = 11;  // "/supervisor"
-    const std::string runtime = runtimeDirectory();
-    std::vector<std::string> parents{"/tmp/raftarium-" + std::to_string(::geteuid())};
-    if (!runtime.empty()) parents.push_back(runtime + "/raftarium");
-    base::Status problem;
-    const auto usable = [&](const std::string& directory, const base::Status& parent) {
-        if (directory.size() + kNameMax > kSocketPathMax) return false;
-        base::Status made = parent ? makePrivateDirectory(directory) : parent;
-        if (made) made = trySocketIn(directory);
-        if (!made) problem = made;
-        return made.ok();
-    };
-    const std::string own = clusterDirectory + "/run";
-    if (usable(own, {})) return own;
-    for (const std::string& parent : parents) {
-        const std::string directory = parent + "/" + shortHash(clusterDirectory);
-        if (usable(directory, makePrivateDirectory(parent))) return directory;
-    }
-    return problem.error();
+    return directoryForSockets(clusterDirectory, "/supervisor");
+}
+
+base::Result<std::string> notesDirectory(const std::string& clusterDirectory) {
+    return directoryForSockets(clusterDirectory, "/0123456789abcdef.notes");
 }
 
 base::Status makeDirectory(const std::string& path) {

@@ -6,6 +6,7 @@
 //   $XDG_DATA_HOME/raftarium/clusters/NAME/   (0700)
 //       cluster.json   the spec             lock          held by the supervisor; says where its socket is
 //       n1/ n2/ ...    data directories     logs/n1.log   a node's own output; n1.log.1 ... of earlier starts
+//                                           logs/n1.proxy.log   the output of an etcd node's proxy
 //       tls/           certificates and keys of a cluster with TLS, see tls_files.h
 //       run/           unix sockets (0700): supervisor, n1, n2 ...
 #pragma once
@@ -27,11 +28,15 @@ std::string unusedClusterName(const std::string& stem);
 std::string specFile(const std::string& clusterDirectory);
 std::string lockFile(const std::string& clusterDirectory);
 std::string logFile(const std::string& clusterDirectory, const std::string& node);
+std::string proxyLogFile(const std::string& clusterDirectory, const std::string& node);
 
 // Where the sockets are: run/ in the cluster's directory. Made if missing. Where that path is too long, or its file
 // system has no sockets, they are in /tmp/raftarium-UID/HASH; and if that is not ours alone (a symbolic link, another
 // owner: others could take the nodes over) in $XDG_RUNTIME_DIR/raftarium/HASH, which is deleted at the last logout.
 base::Result<std::string> socketDirectory(const std::string& clusterDirectory);
+// Returns the directory for the sockets over which proxies notify each other. It is chosen in the same way, but their
+// names are longer.
+base::Result<std::string> notesDirectory(const std::string& clusterDirectory);
 
 base::Status makeDirectory(const std::string& path);  // with parents, 0700
 base::Text textOf(const base::Error& error);          // as data where it is said so, else as it stands

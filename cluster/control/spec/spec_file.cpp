@@ -7,7 +7,9 @@
 #include "cluster/base/json_limits.h"
 #include "cluster/base/member_id.h"
 #include "cluster/base/url.h"
+#include "cluster/control/capabilities.h"
 #include "cluster/control/engine.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
@@ -135,6 +137,7 @@ base::Result<NodeSpec> decodeNode(const json& object, std::size_t position, cons
         node.listenPeerUrl = fields.text("listenPeerUrl");
         if (!base::Url::parse(node.listenPeerUrl)) fields.fail("listenPeerUrl", "must be a URL");
     }
+    if (object.contains("program")) node.program = fields.text("program");
     node.clientPort = static_cast<std::uint16_t>(fields.number("clientPort", 1, 65535));
     node.peerPort = static_cast<std::uint16_t>(fields.number("peerPort", 1, 65535));
     if (object.contains("knownPeerPort"))
@@ -189,6 +192,13 @@ JoinedCluster joinedFrom(const json& object, Fields& outer) {
     joined.peerFiles.keyFile = fields.text("peerKeyFile");
     if (outer.error.empty()) outer.error = fields.error;
     return joined;
+}
+
+// Files of earlier versions hold the requested settings, not the ones that etcd runs with.
+void useEtcdSettings(ClusterSpec& spec) {
+    if (!hasProxiedNode(spec)) return;
+    spec.timing = etcdPace(spec.timing);
+    spec.checkQuorum = true;
 }
 
 std::string loopbackUrl(bool tls, std::uint16_t port) {
@@ -254,6 +264,7 @@ std::string encodeSpec(const ClusterSpec& spec) {
         if (!node.peerUrls.empty()) nodes.back()["peerUrls"] = node.peerUrls;
         if (!node.listenPeerUrl.empty()) nodes.back()["listenPeerUrl"] = node.listenPeerUrl;
         if (node.engine != EngineKind::raftarium) nodes.back()["engine"] = engineOf(node.engine).name;
+        if (!node.program.empty()) nodes.back()["program"] = node.program;
         if (node.knownPeerPort != 0) nodes.back()["knownPeerPort"] = node.knownPeerPort;
     }
     json object = {{"format", kFormat},
@@ -275,10 +286,8 @@ std::string encodeSpec(const ClusterSpec& spec) {
     if (spec.tls != ClientTls::off) object["tls"] = clientTlsName(spec.tls);
     if (spec.peerTls) object["peerTls"] = true;
     if (spec.joined) object["joined"] = joinedToJson(*spec.joined);
-    if (!spec.instance.empty()) {
-        object["instance"] = spec.instance;
-        object["copiedFrom"] = spec.copiedFrom;
-    }
+    if (!spec.instance.empty()) object["instance"] = spec.instance;
+    if (!spec.instance.empty() || !spec.copiedFrom.empty()) object["copiedFrom"] = spec.copiedFrom;
     if (spec.quotaBytes != 0) object["quotaBytes"] = spec.quotaBytes;
     if (spec.snapshotCount != 0) object["snapshotCount"] = spec.snapshotCount;
     if (spec.corruptCheckMs != 0) object["corruptCheckMs"] = spec.corruptCheckMs;
@@ -324,10 +333,8 @@ base::Result<ClusterSpec> decodeSpec(const std::string& text, const std::string&
     }
     if (object.contains("peerTls")) spec.peerTls = fields.flag("peerTls");
     if (object.contains("joined")) spec.joined = joinedFrom(object["joined"], fields);
-    if (object.contains("instance")) {
-        spec.instance = fields.text("instance");
-        spec.copiedFrom = fields.text("copiedFrom");
-    }
+    if (object.contains("instance")) spec.instance = fields.text("instance");
+    if (object.contains("copiedFrom")) spec.copiedFrom = fields.text("copiedFrom");
     if (object.contains("quotaBytes")) spec.quotaBytes = fields.number("quotaBytes", 0, INT64_MAX);
     if (object.contains("snapshotCount")) spec.snapshotCount = fields.number("snapshotCount", 0, kSnapshotCountMax);
     if (object.contains("corruptCheckMs")) spec.corruptCheckMs = fields.number("corruptCheckMs", 0, INT64_MAX);
@@ -366,6 +373,7 @@ base::Result<ClusterSpec> decodeSpec(const std::string& text, const std::string&
         spec.nodes.push_back(std::move(*node));
     }
     if (auto distinct = checkDistinct(spec); !distinct) return distinct.error();
+    useEtcdSettings(spec);
     return spec;
 }
 

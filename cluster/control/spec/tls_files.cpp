@@ -4,8 +4,11 @@
 #include "cluster/control/spec/tls_files.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/control/capabilities.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/paths.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
@@ -83,6 +86,16 @@ base::Result<CertificateAuthority> authorityOf(const CertificateFiles& files, co
 
 using Wanted = std::vector<std::pair<CertificateFiles, CertificateSpec>>;
 
+// Certificates that earlier versions issued to etcd nodes lack the address behind the proxy.
+bool lacksEtcdPeerHost(const CertificateFiles& files, const CertificateSpec& wanted,
+                       const CertificateAuthority& authority) {
+    if (std::ranges::count(wanted.hosts, kEtcdPeerHost) == 0) return false;
+    std::ostringstream text;
+    text << std::ifstream(files.certFile, std::ios::binary).rdbuf();
+    const auto info = tls::describeCertificate(text.str());
+    return info && authority.hasIssued(text.str()) && std::ranges::count(info->addresses, kEtcdPeerHost) == 0;
+}
+
 // All of one authority.
 base::Status ensureAll(const CertificateFiles& authorityFiles, const std::string& name, const Wanted& wanted) {
     bool isNew = false;
@@ -92,7 +105,7 @@ base::Status ensureAll(const CertificateFiles& authorityFiles, const std::string
         if (!isNew) {
             const auto lasts = lastsLong(files, &*authority);
             if (!lasts) return lasts.error();
-            if (*lasts) continue;
+            if (*lasts && !lacksEtcdPeerHost(files, certificate, *authority)) continue;
         }
         if (auto issued = issue(*authority, files, certificate); !issued) return issued;
     }
@@ -142,7 +155,10 @@ base::Status ensureCertificates(const ClusterSpec& spec) {
     if (!spec.peerTls) return {};
     if (auto made = makeDirectory(spec.directory + "/tls/peers"); !made) return made;
     Wanted wanted;
-    for (const NodeSpec& node : spec.nodes) wanted.emplace_back(peerFiles(spec.directory, node.name), ofMember(node));
+    for (const NodeSpec& node : spec.nodes) {
+        wanted.emplace_back(peerFiles(spec.directory, node.name), ofMember(node));
+        if (capabilitiesOf(node.engine).proxied) wanted.back().second.hosts.emplace_back(kEtcdPeerHost);
+    }
     return ensureAll(peerCaFiles(spec.directory), "Raftarium members of " + spec.name, wanted);
 }
 

@@ -4,6 +4,7 @@
 #include "cluster/control/store/node_access.h"
 
 #include "cluster/client/users_client.h"
+#include "cluster/control/capabilities.h"
 
 #include <algorithm>
 #include <chrono>
@@ -72,7 +73,9 @@ base::Result<client::StatusResult> statusOf(const NodeSpec& node, const client::
     options.credentials = credentials;
     options.dialTimeoutMs = options.requestTimeoutMs = withinMs;
     auto status = client::EtcdClient::create(options)->status();
-    if (status || node.engine != EngineKind::raftarium || !client::wantsUser(status.error())) return status;
+    const Capabilities& can = capabilitiesOf(node.engine);
+    const bool reportsItself = can.telemetry && !can.proxied;
+    if (status || !reportsItself || !client::wantsUser(status.error())) return status;
     if (auto told = askAdminSocket(node, withinMs)) return std::move(*told);
     return status;
 }

@@ -5,7 +5,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/control/action/timer_actions.h"
-#include "cluster/control/engine.h"
+#include "cluster/control/capabilities.h"
 #include "cluster/control/why_not.h"
 
 #include <algorithm>
@@ -22,7 +22,10 @@ FaultTable::FaultTable(const std::vector<NodeSpec>& nodes) { setNodes(nodes); }
 
 void FaultTable::setNodes(const std::vector<NodeSpec>& nodes) {
     std::vector<Node> now;
-    for (const NodeSpec& node : nodes) now.push_back({node.name, node.id, engineOf(node.engine).control});
+    for (const NodeSpec& node : nodes) {
+        const Capabilities& can = capabilitiesOf(node.engine);
+        now.push_back({node.name, node.id, can.linkFaults, can.timerControl});
+    }
     if (now == m_nodes) return;
     std::map<std::uint64_t, std::uint64_t> idNow;  // by the id of before
     for (const Node& before : m_nodes) {
@@ -46,9 +49,9 @@ bool FaultTable::takes(std::uint64_t id) const {
 base::Result<std::vector<std::uint64_t>> FaultTable::ids(const std::string& name) const {
     std::vector<std::uint64_t> found;
     std::vector<std::string> names;
-    for (const auto& [known, id, takes] : m_nodes) {
-        if (name == "*" || name == known) found.push_back(id);
-        names.push_back(known);
+    for (const Node& node : m_nodes) {
+        if (name == "*" || name == node.name) found.push_back(node.id);
+        names.push_back(node.name);
     }
     if (found.empty()) return unknownNode(name, names);
     return found;
@@ -60,9 +63,8 @@ base::Result<std::vector<FaultTable::Link>> FaultTable::links(const std::string&
     if (!begins) return begins.error();
     if (targetsTimers(to)) {
         std::vector<Link> own;
-        for (const std::uint64_t id : *begins)
-            if (takes(id)) own.emplace_back(id, id);
-        if (own.empty()) return linkWithoutFaultSupport(from, to);
+        for (const Node& node : m_nodes)
+            if (node.hasTimers && std::ranges::count(*begins, node.id) > 0) own.emplace_back(node.id, node.id);
         return own;
     }
     const auto ends = ids(to);
@@ -205,9 +207,10 @@ std::vector<observe::LinkFaults> FaultTable::set() const {
 
 std::vector<observe::LinkFaults> FaultTable::forNode(std::uint64_t id, std::int64_t linkDelayMs) const {
     std::vector<observe::LinkFaults> out;
-    for (const auto& [fromName, from, fromTakes] : m_nodes) {
-        for (const auto& [toName, to, toTakes] : m_nodes) {
+    for (const auto& [fromName, from, fromTakes, fromHasTimers] : m_nodes) {
+        for (const auto& [toName, to, toTakes, toHasTimers] : m_nodes) {
             if (from != id && to != id) continue;
+            if (from == to && !fromHasTimers) continue;
             const auto it = m_faults.find({from, to});
             const Faults faults = it == m_faults.end() ? Faults{} : it->second;
             observe::LinkFaults entry;

@@ -28,7 +28,7 @@ public:
     void setNodes(const std::vector<NodeSpec>& nodes);
 
     // Names of nodes; "*" stands for all. Nothing changes on an error. Links between two nodes that take no faults are
-    // left out (engine.h says so to people).
+    // left out (why_not.h explains this to the user).
     base::Status cut(const std::string& from, const std::string& to, bool bothWays, bool on = true);
     base::Status heal(const std::string& from, const std::string& to, bool bothWays);
     void healAll();
@@ -66,7 +66,8 @@ private:
     struct Node {
         std::string name;
         std::uint64_t id = 0;
-        bool takes = true;  // it is one of ours, which can be told of faults
+        bool takes = true;      // faults can be injected into its links
+        bool hasTimers = true;  // its timers can be held and delayed
         friend bool operator==(const Node&, const Node&) = default;
     };
     std::vector<Node> m_nodes;

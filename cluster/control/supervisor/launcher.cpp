@@ -29,6 +29,7 @@ struct Prepared {
     char* const* environment = nullptr;
     int input = -1, output = -1, report = -1;
     pid_t parent = 0;
+    bool suspended = false;
 };
 
 [[noreturn]] void childFailed(int errorNumber) {
@@ -58,6 +59,10 @@ struct Prepared {
     sigset_t none;
     ::sigemptyset(&none);
     ::sigprocmask(SIG_SETMASK, &none, nullptr);
+    if (prepared.suspended) {
+        ::close(kReportFd);  // so a failure of execve() shows only in the exit code
+        ::kill(::getpid(), SIGSTOP);
+    }
     ::execve(prepared.program, prepared.arguments, prepared.environment);
     childFailed(errno);
 }
@@ -84,6 +89,17 @@ int readReport(int fd) {
         count = ::read(fd, &errorNumber, sizeof errorNumber);
     } while (count < 0 && errno == EINTR);
     return count == sizeof errorNumber ? errorNumber : 0;
+}
+
+// Returns false if the process exits instead.
+bool awaitStopped(pid_t pid) {
+    siginfo_t info{};
+    int result = 0;
+    do {
+        // WNOWAIT: the end of the process, should it come instead, is left for reap().
+        result = ::waitid(P_PID, static_cast<id_t>(pid), &info, WSTOPPED | WEXITED | WNOWAIT);
+    } while (result != 0 && errno == EINTR);
+    return result == 0 && info.si_code == CLD_STOPPED;
 }
 
 }  // namespace
@@ -123,16 +139,7 @@ bool Launcher::signal(pid_t pid, int number) {
     return m_children.count(pid) != 0 && ::kill(pid, number) == 0;
 }
 
-bool Launcher::pause(pid_t pid) {
-    if (!signal(pid, SIGSTOP)) return false;
-    siginfo_t info{};
-    int result = 0;
-    do {
-        // WNOWAIT: the end of the process, should it come instead, is left for reap().
-        result = ::waitid(P_PID, static_cast<id_t>(pid), &info, WSTOPPED | WEXITED | WNOWAIT);
-    } while (result != 0 && errno == EINTR);
-    return result == 0 && info.si_code == CLD_STOPPED;
-}
+bool Launcher::pause(pid_t pid) { return signal(pid, SIGSTOP) && awaitStopped(pid); }
 
 void Launcher::run() {
     sigset_t all;
@@ -190,6 +197,7 @@ base::Status Launcher::fork(Command& command) {
     prepared.output = output.get();
     prepared.report = report.get();
     prepared.parent = ::getpid();
+    prepared.suspended = command.suspended;
 
     const pid_t pid = ::fork();
     if (pid < 0) return ioError("cannot start another process", errno);
@@ -199,6 +207,7 @@ base::Status Launcher::fork(Command& command) {
         ::waitpid(pid, nullptr, 0);
         return ioError("cannot run " + command.program, errorNumber);
     }
+    if (command.suspended) awaitStopped(pid);  // an earlier SIGCONT would be lost
     Child child;
     child.handle = Fd(static_cast<int>(::syscall(SYS_pidfd_open, pid, 0)));
     child.onExited = std::move(command.onExited);

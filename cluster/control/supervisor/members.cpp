@@ -3,6 +3,7 @@
 
 #include "cluster/control/supervisor/members.h"
 
+#include "cluster/control/capabilities.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/spec_file.h"
@@ -39,6 +40,7 @@ NodeSpec nodeLikeOthers(const ClusterSpec& spec, std::uint32_t number, const std
     NodeSpec node;
     node.name = "n" + std::to_string(number);
     node.engine = other.engine;
+    node.program = other.program;
     node.tls = spec.tls != ClientTls::off;
     node.peerTls = spec.peerTls;
     node.clientPort = ports.at(0);
@@ -85,12 +87,12 @@ base::Result<std::string> Members::add(bool learner) {
         return written.error();
     }
     reserved->lock = Fd();
+    m_changed();
     if (auto started = m_processes.start(node.name); !started) {
         return base::sayError(started.error().code,
                               {RAFTARIUM_TEXT("Control", "{0} was added as a member but did not start: {1}"),
                                {node.name, textOf(started.error())}});
     }
-    m_changed();
     return node.name;
 }
 
@@ -187,6 +189,9 @@ base::Status Members::wipe(const std::string& name) {
     if (runs)
         if (auto killed = m_processes.kill(name); !killed) return killed;
     if (auto deleted = deleteData(node.spec.dataDir); !deleted) return deleted;
+    // etcd derives its ID from its current peer URL, which is not the original one in a copy.
+    if (hasProxiedNode(m_table.spec()))
+        if (auto written = m_table.changeSpec(makeFirstMembers); !written) return written;
     return runs ? m_processes.start(name) : base::Status{};
 }
 
@@ -230,9 +235,8 @@ base::Status Members::rejoin(std::size_t index) {
         }
     });
     if (!written) return written;
-    if (auto started = m_processes.start(spec.name); !started) return started;
-    m_changed();
-    return {};
+    m_changed();  // first, so that no message to the new ID escapes the faults of its links
+    return m_processes.start(spec.name);
 }
 
 base::Status Members::wipeAll() {

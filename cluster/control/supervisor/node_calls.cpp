@@ -4,7 +4,7 @@
 #include "cluster/control/supervisor/node_calls.h"
 
 #include "cluster/control/action/action_words.h"
-#include "cluster/control/engine.h"
+#include "cluster/control/capabilities.h"
 #include "cluster/control/store/servers.h"
 #include "cluster/control/why_not.h"
 
@@ -22,18 +22,33 @@ bool mustNotDuplicate(const observe::Message& message, HeldAction action) {
     return action == HeldAction::duplicate && message.kind == observe::MessageKind::proposal;
 }
 
+// Returns once the target is the leader.
+base::Status moveEtcdLeader(const NodeSpec& leader, std::uint64_t target, const ClusterSpec& cluster,
+                            const NodeAccess& access) {
+    client::ClientOptions options;
+    options.endpoints = {leader.clientUrl()};
+    options.credentials = cluster.credentials();
+    // Raft abandons a transfer after one election timeout, but etcd keeps waiting until the request times out.
+    options.requestTimeoutMs = 2 * cluster.timing.electionMs + 2000;
+    const auto moved = access.etcd(options)->moveLeader(target);
+    if (moved) return {};
+    if (moved.error().code != base::Errc::timeout) return moved.error();
+    return base::sayError(
+        base::Errc::timeout,
+        {RAFTARIUM_TEXT("Control", "the leadership transfer timed out: check that {0} can reach the new leader"),
+         {leader.name}});
+}
+
 }  // namespace
 
 base::Result<NodeCalls::Control> NodeCalls::controlOf(const NodeEntry& node) const {
-    if (node.state != ProcessState::running) return notServing(node.spec.name, node.state);
+    if (!node.servesControl()) return notServing(node.spec.name, node.state);
     return m_access.control("unix:" + node.spec.adminSocket);
 }
 
 std::vector<NodeEntry> NodeCalls::listening() const {
     std::vector<NodeEntry> nodes = m_table.nodes();
-    std::erase_if(nodes, [](const NodeEntry& node) {
-        return node.removed || node.state != ProcessState::running || !engineOf(node.spec.engine).control;
-    });
+    std::erase_if(nodes, [](const NodeEntry& node) { return node.removed || !node.servesControl(); });
     return nodes;
 }
 
@@ -59,8 +74,10 @@ base::Status NodeCalls::releaseHolds(const std::string& name) const {
     const client::HoldSettings none{false, false, false};
     if (name != "*") return setHolds(name, none);
     base::Status first;
-    for (const NodeEntry& node : listening())
+    for (const NodeEntry& node : listening()) {
+        if (!capabilitiesOf(node.spec.engine).storeInternals) continue;
         if (auto released = setHolds(node.spec.name, none); !released && first) first = std::move(released);
+    }
     return first;
 }
 
@@ -77,11 +94,18 @@ base::Status NodeCalls::transferLeadership(const std::string& to) const {
         const auto known = std::find_if(now.nodes.begin(), now.nodes.end(),
                                         [&](const NodeEntry& one) { return !one.removed && one.spec.id == leader; });
         if (known == now.nodes.end()) continue;
+        if (known->state != ProcessState::running) continue;  // this node's view is stale, so try the next one
+        if (known->proxied) return moveEtcdLeader(known->spec, targetId, now.spec, m_access);
         const auto control = controlOf(*known);
-        if (!control) continue;  // this node's view is stale, so try the next one
+        if (!control) return control.error();
         if (auto done = (*control)->transferLeadership(targetId); !done) return done.error();
         return {};
     }
+    if (!capabilitiesOf(now.nodes.at(*target).spec.engine).timerControl)
+        return base::sayError(
+            base::Errc::unavailable,
+            {RAFTARIUM_TEXT("Control", "cannot transfer leadership because no leader is running: wait for an election"),
+             {}});
     return base::sayError(
         base::Errc::unavailable,
         {RAFTARIUM_TEXT(
@@ -98,7 +122,7 @@ base::Result<std::vector<observe::Message>> NodeCalls::held() const {
         auto state = (*control)->state();
         if (!state) {
             const auto index = m_table.find(node.spec.name);
-            if (!index || m_table.at(*index).starts != node.starts || m_table.at(*index).pid == 0)
+            if (!index || m_table.at(*index).starts != node.starts || !m_table.at(*index).servesControl())
                 continue;  // the node has exited, and its held messages are gone
             return state.error();
         }
@@ -126,7 +150,7 @@ base::Result<ActionOutcome> NodeCalls::resolveHeld(const HeldName& message, Held
     if (!index) return index.error();
     const NodeEntry sender = m_table.at(*index);
     // Messages are held at the sender, or at the receiver if the sender does not support fault injection.
-    const bool atSender = engineOf(sender.spec.engine).control;
+    const bool atSender = capabilitiesOf(sender.spec.engine).linkFaults;
     for (const NodeEntry& node : atSender ? std::vector<NodeEntry>{sender} : listening()) {
         const auto control = controlOf(node);
         if (!control) return control.error();

@@ -32,9 +32,18 @@ std::string directoryOfProgram() {
     return text.substr(0, text.rfind('/'));
 }
 
-bool isProgram(const std::string& path) {
-    struct stat status {};
-    return ::stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && ::access(path.c_str(), X_OK) == 0;
+// Returns the program's path in the first of these directories, or in $RAFTARIUM_BIN, that has it. If none does, it
+// returns an empty string, and `sought` lists the paths that were tried.
+std::string findInstalled(const char* name, std::vector<std::string> directories, std::string& sought) {
+    if (const char* const fallback = std::getenv("RAFTARIUM_BIN")) directories.emplace_back(fallback);
+    directories.erase(std::unique(directories.begin(), directories.end()), directories.end());
+    for (const std::string& directory : directories) {
+        if (directory.empty()) continue;
+        std::string path = directory + "/" + name;
+        if (isProgram(path)) return path;
+        sought += (sought.empty() ? "" : " or ") + path;
+    }
+    return {};
 }
 
 base::Status rotateLog(const std::string& path) {
@@ -55,6 +64,11 @@ base::Status rotateLog(const std::string& path) {
 
 }  // namespace
 
+bool isProgram(const std::string& path) {
+    struct stat status {};
+    return ::stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && ::access(path.c_str(), X_OK) == 0;
+}
+
 base::Result<std::string> findNodeProgram(const std::string& given) {
     if (!given.empty()) {
         if (isProgram(given)) return given;
@@ -62,18 +76,25 @@ base::Result<std::string> findNodeProgram(const std::string& given) {
                               {RAFTARIUM_TEXT("Control", "node program {0} is not an executable file"), {given}});
     }
     std::string sought;
-    const char* directory = std::getenv("RAFTARIUM_BIN");
-    for (const std::string& candidate : {directoryOfProgram(), std::string(directory != nullptr ? directory : "")}) {
-        if (candidate.empty()) continue;
-        std::string path = candidate + "/raftarium-node";
-        if (isProgram(path)) return path;
-        sought += (sought.empty() ? "" : " or ") + path;
-    }
+    if (std::string path = findInstalled("raftarium-node", {directoryOfProgram()}, sought); !path.empty()) return path;
     return base::sayError(
         base::Errc::notFound,
         {RAFTARIUM_TEXT("Control",
                         "raftarium-node not found: {0} is not an executable; install raftarium-node next to this "
                         "program, or set RAFTARIUM_BIN to the directory that contains raftarium-node"),
+         {sought}});
+}
+
+base::Result<std::string> findProxyProgram(const std::string& nodeProgram) {
+    const std::string besideNode = std::filesystem::path(nodeProgram).parent_path();
+    std::string sought;
+    if (std::string path = findInstalled("raftariumctl", {directoryOfProgram(), besideNode}, sought); !path.empty())
+        return path;
+    return base::sayError(
+        base::Errc::notFound,
+        {RAFTARIUM_TEXT("Control",
+                        "etcd nodes need raftariumctl as their proxy, but {0} is not an executable: install "
+                        "raftariumctl next to this program, or set RAFTARIUM_BIN to the directory that contains it"),
          {sought}});
 }
 
@@ -92,6 +113,12 @@ std::vector<std::string> nodeEnvironment() {
     for (char** entry = environ; *entry != nullptr; ++entry) {
         if (std::strncmp(*entry, "ETCD_", 5) != 0) out.emplace_back(*entry);
     }
+    return out;
+}
+
+std::vector<std::string> toolEnvironment() {
+    std::vector<std::string> out = nodeEnvironment();
+    std::erase_if(out, [](const std::string& entry) { return entry.starts_with("ETCDCTL_"); });
     return out;
 }
 

@@ -20,11 +20,18 @@ base::Result<std::string> findNodeProgram(const std::string& given);
 // raftarium-node-mutant, whose members lack a rule of Raft: beside the given raftarium-node.
 base::Result<std::string> findMutantProgram(const std::string& nodeProgram);
 
+// Returns raftariumctl next to the running program, next to the given raftarium-node, or in $RAFTARIUM_BIN.
+base::Result<std::string> findProxyProgram(const std::string& nodeProgram);
+
+bool isProgram(const std::string& path);  // an executable regular file
+
 // A program of another engine, on the path.
 base::Result<std::string> findProgram(const char* name);
 
 // Ours without ETCD_*: such a variable would change what the flags leave out.
 std::vector<std::string> nodeEnvironment();
+// The same without ETCDCTL_*, for raftariumctl.
+std::vector<std::string> toolEnvironment();
 
 // Makes a file ready for the output of another start, and says where in it that will begin. What earlier starts said
 // stays before it; a file that has grown beyond a mebibyte becomes n1.log.1, that one n1.log.2, up to n1.log.3.

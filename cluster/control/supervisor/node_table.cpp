@@ -6,6 +6,7 @@
 #include "cluster/base/clock.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
+#include "cluster/control/supervisor/proxied_process.h"
 #include "cluster/control/why_not.h"
 
 #include <algorithm>
@@ -14,6 +15,10 @@
 namespace raftarium::control {
 
 using observe::ProcessState;
+
+bool NodeEntry::servesControl() const {
+    return proxied ? proxyReady && proxied->bothRun() : pid != 0 && state == ProcessState::running;
+}
 
 NodeTable::NodeTable(ClusterSpec spec, Report report) : m_report(std::move(report)), m_spec(std::move(spec)) {
     for (const NodeSpec& node : m_spec.nodes) {
@@ -50,6 +55,7 @@ ClusterStatus NodeTable::status() const {
         out.nodes.push_back({node.spec, node.state, node.pid, node.text.english(),
                              logFile(now.spec.directory, node.spec.name), node.text});
         out.nodes.back().message = node.message;
+        out.nodes.back().version = node.version;
     }
     out.spec = std::move(now.spec);
     return out;
@@ -149,6 +155,21 @@ void NodeTable::notStarted(std::size_t index, base::Text why) {
     exited(index, 0, 0, std::move(why), std::move(message));
 }
 
+void NodeTable::setProxied(std::size_t index, std::shared_ptr<ProxiedProcess> process, std::string version) {
+    const MutexLock lock(m_mutex);
+    NodeEntry& node = m_nodes.at(index);
+    node.proxied = std::move(process);
+    node.version = std::move(version);
+}
+
+void NodeTable::setProxyReady(std::size_t index, std::uint64_t starts) {
+    const MutexLock lock(m_mutex);
+    NodeEntry& node = m_nodes.at(index);
+    if (node.starts != starts || !node.proxied) return;
+    node.proxyReady = true;
+    node.text = {RAFTARIUM_TEXT("Control", "etcd serves clients once it has reached a quorum"), {}};
+}
+
 void NodeTable::started(std::size_t index, pid_t pid) {
     const MutexLock lock(m_mutex);
     NodeEntry& node = m_nodes.at(index);
@@ -192,6 +213,8 @@ void NodeTable::exited(std::size_t index, int exitCode, int signal, base::Text t
     NodeEntry& node = m_nodes.at(index);
     node.state = ProcessState::stopped;
     node.pid = 0;
+    node.proxied.reset();
+    node.proxyReady = false;
     node.exitCode = exitCode;
     node.signal = signal;
     node.text = std::move(text);

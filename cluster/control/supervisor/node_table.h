@@ -15,12 +15,15 @@
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <sys/types.h>
 #include <vector>
 
 namespace raftarium::control {
+
+class ProxiedProcess;
 
 struct NodeEntry {
     NodeSpec spec;
@@ -31,9 +34,14 @@ struct NodeEntry {
     bool wasRunning = false;   // since the last start; if false, it resumes as "starting"
     bool removed = false;      // the entry is kept, so that indexes remain stable
     int exitCode = 0, signal = 0;
-    base::Text text;      // the status for display
-    std::string message;  // the part of it that the other fields do not describe
+    base::Text text;                          // the status for display
+    std::string message;                      // the part of it that the other fields do not describe
+    std::string version;                      // of the etcd program at the last start
+    std::shared_ptr<ProxiedProcess> proxied;  // set while an etcd node has a process
+    bool proxyReady = false;                  // its proxy has received the link faults
 
+    // A proxy accepts faults and lists held messages even while its etcd is starting or paused.
+    bool servesControl() const;
     bool listens() const { return pid != 0 && state != observe::ProcessState::paused; }
     bool isGone() const { return removed || spec.isForeign(); }  // we have no process to start or stop
 };
@@ -67,7 +75,9 @@ public:
     // --- The lifecycle of a local process, in order
     base::Result<NodeEntry> begin(std::size_t index);  // marks the node as starting, or explains why it cannot start
     void notStarted(std::size_t index, base::Text why);
+    void setProxied(std::size_t index, std::shared_ptr<ProxiedProcess> process, std::string version);  // etcd only
     void started(std::size_t index, pid_t pid);
+    void setProxyReady(std::size_t index, std::uint64_t starts);
     // Marks the node as serving; `problem` describes any rejected setting. Ignored if `starts` refers to an earlier
     // start.
     void serves(std::size_t index, std::uint64_t starts, base::Text problem);

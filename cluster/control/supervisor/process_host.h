@@ -19,6 +19,7 @@ struct Command {
     std::vector<std::string> environment;  // NAME=VALUE
     std::string outputFile;                // standard output and error, appended
     std::string directory = {};            // working directory; empty to inherit ours
+    bool suspended = false;                // the program does not begin to run until the process gets SIGCONT
     // These are called on a thread of the host, in this order. They must not call launch().
     std::function<void(pid_t)> onStarted;
     std::function<void(int exitCode, int signal)> onExited;

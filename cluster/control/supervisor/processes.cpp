@@ -3,11 +3,14 @@
 
 #include "cluster/control/supervisor/processes.h"
 
+#include "cluster/control/capabilities.h"
 #include "cluster/control/engine.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/tls_files.h"
 #include "cluster/control/supervisor/node_command.h"
+#include "cluster/control/supervisor/proxied_process.h"
 #include "cluster/control/why_not.h"
 
 #include <csignal>
@@ -36,6 +39,28 @@ base::Status awaitPorts(const NodeSpec& node, std::chrono::milliseconds within) 
     return {};
 }
 
+base::Error unusableEtcdProgram(const ClusterSpec& cluster, const base::Error& error) {
+    return base::sayError(error.code,
+                          {RAFTARIUM_TEXT("Control",
+                                          "{0}. To use another etcd program, stop the cluster and run 'raftariumctl "
+                                          "cluster start {1} --etcd-program PATH'"),
+                           {textOf(error), cluster.name}});
+}
+
+base::Result<std::string> programOfEtcdNode(const ClusterSpec& cluster, const NodeSpec& node) {
+    auto program = findEtcdProgram(node.program);
+    if (!program) return unusableEtcdProgram(cluster, program.error());
+    return program;
+}
+
+// The proxies and the Raftarium nodes of a cluster use the same directory.
+base::Status addNotesDirectory(const ClusterSpec& cluster, Command& command) {
+    const auto directory = notesDirectory(cluster.directory);
+    if (!directory) return directory.error();
+    command.arguments.push_back("--notes-dir=" + *directory);
+    return {};
+}
+
 }  // namespace
 
 // Prepares everything that the node needs to start, and returns the command to run.
@@ -50,13 +75,15 @@ base::Result<Command> Processes::prepare(std::size_t index, const NodeEntry& nod
     const auto begin = beginLog(command.outputFile);
     if (!begin) return begin.error();
     ::unlink(spec.adminSocket.c_str());
-    auto program = spec.engine != EngineKind::raftarium ? findProgram(engineOf(spec.engine).program)
-                   : cluster.lacksRule()                ? findMutantProgram(m_program)
-                                                        : base::Result<std::string>(m_program);
+    auto program = capabilitiesOf(spec.engine).proxied ? programOfEtcdNode(cluster, spec)
+                   : cluster.lacksRule()               ? findMutantProgram(m_program)
+                                                       : base::Result<std::string>(m_program);
     if (!program) return program.error();
     command.program = std::move(*program);
     command.arguments = engineOf(spec.engine).arguments(cluster, spec);
     if (m_timersHeld(spec.id)) command.arguments.emplace_back("--initial-election-tick-advance=false");
+    if (hasProxiedNode(cluster) && !capabilitiesOf(spec.engine).proxied)
+        if (auto added = addNotesDirectory(cluster, command); !added) return added.error();
     command.environment = nodeEnvironment();
     command.onStarted = [&table = m_table, index](pid_t pid) { table.started(index, pid); };
     command.onExited = [&table = m_table, index, log = command.outputFile, from = *begin](int exitCode, int signal) {
@@ -66,14 +93,47 @@ base::Result<Command> Processes::prepare(std::size_t index, const NodeEntry& nod
     return command;
 }
 
+base::Result<Processes::ProxyLaunch> Processes::prepareProxy(const NodeSpec& node) const {
+    const ClusterSpec cluster = m_table.spec();
+    auto version = etcdVersion(node.program);
+    if (!version) return unusableEtcdProgram(cluster, version.error());
+    auto program = findProxyProgram(m_program);
+    if (!program) return program.error();
+    Command command;
+    command.program = std::move(*program);
+    command.arguments = proxyArguments(cluster, node);
+    if (auto added = addNotesDirectory(cluster, command); !added) return added.error();
+    command.environment = toolEnvironment();
+    command.outputFile = proxyLogFile(cluster.directory, node.name);
+    const auto begin = beginLog(command.outputFile);
+    if (!begin) return begin.error();
+    return ProxyLaunch{std::move(command), *begin, std::move(*version)};
+}
+
+base::Status Processes::launchProxied(std::size_t index, const NodeSpec& node, Command etcd) {
+    auto proxy = prepareProxy(node);
+    if (!proxy) return notStarted(index, proxy.error());
+    const auto process = std::make_shared<ProxiedProcess>(
+        m_host, [&table = m_table, index](base::Text why) { table.notStarted(index, std::move(why)); });
+    m_table.setProxied(index, process, std::move(proxy->etcdVersion));
+    if (auto launched = process->launchEtcd(std::move(etcd)); !launched) return notStarted(index, launched.error());
+    return process->launchProxy(std::move(proxy->command), proxy->logBegin);
+}
+
+base::Status Processes::notStarted(std::size_t index, const base::Error& error) {
+    m_table.notStarted(index, textOf(error));
+    return error;
+}
+
 base::Status Processes::launch(std::size_t index, const std::vector<std::string>& flags) {
     const auto node = m_table.begin(index);
     if (!node) return node.error();
     auto command = prepare(index, *node);
-    if (command) command->arguments.insert(command->arguments.end(), flags.begin(), flags.end());
-    const base::Status launched = command ? m_host.launch(std::move(*command)) : base::Status(command.error());
-    if (!launched) m_table.notStarted(index, textOf(launched.error()));
-    return launched;
+    if (!command) return notStarted(index, command.error());
+    command->arguments.insert(command->arguments.end(), flags.begin(), flags.end());
+    if (capabilitiesOf(node->spec.engine).proxied) return launchProxied(index, node->spec, std::move(*command));
+    const base::Status launched = m_host.launch(std::move(*command));
+    return launched ? launched : notStarted(index, launched.error());
 }
 
 base::Status Processes::start(const std::string& node) {
@@ -104,6 +164,9 @@ base::Status Processes::awaitEnd(const Running& nodes, bool killAfterGrace) {
         if (m_table.awaitEnd(nodes, m_timeouts.grace)) return {};
         for (const auto& [index, node] : nodes) m_host.signal(node.pid, SIGKILL);
     }
+    if (!m_table.awaitEnd(nodes, m_timeouts.proxyWithin))
+        for (const auto& [index, node] : nodes)
+            if (node.proxied) node.proxied->killProxy();
     if (m_table.awaitEnd(nodes, m_timeouts.killedWithin)) return {};
     return base::sayError(
         base::Errc::timeout,
@@ -137,7 +200,8 @@ base::Status Processes::pause(const std::string& name) {
     if (!node) return node.error();
     const auto& [index, entry] = node->front();
     if (entry.state == ProcessState::paused) return alreadyPaused(name);
-    if (m_host.pause(entry.pid) && m_table.paused(index, entry.starts)) return {};
+    const bool paused = entry.proxied ? entry.proxied->pause() : m_host.pause(entry.pid);
+    if (paused && m_table.paused(index, entry.starts)) return {};
     return base::sayError(base::Errc::unavailable,
                           {RAFTARIUM_TEXT("Control", "{0} exited while it was being paused"), {name}});
 }
@@ -148,7 +212,10 @@ base::Status Processes::resume(const std::string& name) {
     const NodeEntry node = m_table.at(*index);
     if (node.pid == 0) return notRunning(name);
     if (node.state != ProcessState::paused) return notPaused(name);
-    m_host.signal(node.pid, SIGCONT);
+    if (node.proxied)
+        node.proxied->resume();
+    else
+        m_host.signal(node.pid, SIGCONT);
     if (!m_table.resumed(*index, node.starts)) return notRunning(name);
     return {};
 }

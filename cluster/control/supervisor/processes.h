@@ -23,6 +23,7 @@ public:
         std::chrono::milliseconds grace{5000};         // from SIGTERM to SIGKILL
         std::chrono::milliseconds killedWithin{5000};  // a killed process can linger in the kernel
         std::chrono::milliseconds portsWithin{2000};   // a process that was just killed may still hold the ports
+        std::chrono::milliseconds proxyWithin{3000};   // a proxy reads the rest of the WAL after etcd has exited
     };
 
     // `nodeProgram` is the path of raftarium-node. `table` and `host` must outlive this object.
@@ -51,9 +52,17 @@ public:
 
 private:
     using Running = std::vector<std::pair<std::size_t, NodeEntry>>;
+    struct ProxyLaunch {
+        Command command;
+        std::uint64_t logBegin = 0;
+        std::string etcdVersion;
+    };
 
     base::Status launch(std::size_t index, const std::vector<std::string>& flags = {});
     base::Result<Command> prepare(std::size_t index, const NodeEntry& node) const;
+    base::Result<ProxyLaunch> prepareProxy(const NodeSpec& node) const;
+    base::Status launchProxied(std::size_t index, const NodeSpec& node, Command etcd);
+    base::Status notStarted(std::size_t index, const base::Error& error);  // records the error and returns it
     base::Result<Running> runningOne(const std::string& node);
     void terminate(const NodeEntry& node);
     base::Status awaitEnd(const Running& nodes, bool killAfterGrace);

@@ -4,8 +4,11 @@
 #include "cluster/control/supervisor/settings.h"
 
 #include "cluster/base/clock.h"
+#include "cluster/control/capabilities.h"
 #include "cluster/control/engine.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/supervisor/proxied_process.h"
 #include "cluster/telemetry/hanging_disk.h"
 
 #include <algorithm>
@@ -18,6 +21,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kServesLookEvery{10};
 constexpr std::chrono::seconds kTakenWithin{10};
+constexpr std::chrono::seconds kProxyReadyWithin{60};  // a proxy reads the whole WAL before it listens
 constexpr std::int64_t kTicksPerHeartbeat = 10;
 constexpr observe::TimeNs kSyncDelayMax = 60 * base::kSecond;  // or telemetry::kHangingNs
 
@@ -48,16 +52,47 @@ bool Settings::needsSettings(const NodeEntry& node) const {
 void Settings::run() {
     while (!m_table.ending()) {
         const std::uint64_t seen = m_table.changes();
-        bool waiting = false;
+        bool waiting = !configureProxies();
         const std::vector<NodeEntry> nodes = m_table.nodes();
-        for (std::size_t index = 0; index < nodes.size(); ++index)
-            if (needsSettings(nodes[index]) && !sendInitial(index, nodes[index])) waiting = true;
+        for (std::size_t index = 0; index < nodes.size(); ++index) {
+            if (!needsSettings(nodes[index])) continue;
+            // Checking an etcd node without a quorum blocks, which must not delay the nodes that are still suspended.
+            const bool postponed = nodes[index].proxied && !configureProxies();
+            if (postponed || !sendInitial(index, nodes[index])) waiting = true;
+        }
         m_table.awaitChange(seen, waiting ? std::optional<std::chrono::milliseconds>(kServesLookEvery) : std::nullopt);
     }
 }
 
+// Returns true if no etcd node is waiting for its proxy anymore.
+bool Settings::configureProxies() {
+    bool done = true;
+    const std::vector<NodeEntry> nodes = m_table.nodes();
+    for (std::size_t index = 0; index < nodes.size(); ++index) {
+        const NodeEntry& node = nodes[index];
+        if (!node.proxied || node.pid == 0 || node.proxyReady) continue;
+        const base::Status sent = configureProxy(index, node);
+        if (sent) continue;
+        done = false;
+        if (!shouldRetry(node, kProxyReadyWithin))
+            node.proxied->fail({RAFTARIUM_TEXT("Control", "etcd was stopped because its proxy is down ({0}); see {1}"),
+                                {textOf(sent.error()), proxyLogFile(m_table.spec().directory, node.spec.name)}});
+    }
+    return done;
+}
+
+base::Status Settings::configureProxy(std::size_t index, const NodeEntry& node) {
+    if (!listensOnAdminSocket(node.spec))
+        return base::sayError(base::Errc::timeout, {RAFTARIUM_TEXT("Control", "not responding"), {}});
+    const MutexLock order(m_order);
+    if (auto sent = sendInOrder(node); !sent) return sent;
+    m_table.setProxyReady(index, node.starts);
+    node.proxied->release();
+    return {};
+}
+
 // A node listens briefly before it knows its identity, and rejects requests until then.
-bool Settings::shouldRetry(const NodeEntry& node) {
+bool Settings::shouldRetry(const NodeEntry& node, std::chrono::seconds within) {
     const MutexLock lock(m_mutex);
     SentSettings& sent = m_sent[node.spec.name];
     const auto now = std::chrono::steady_clock::now();
@@ -65,16 +100,16 @@ bool Settings::shouldRetry(const NodeEntry& node) {
         sent.refusedSince = now;
         sent.refusedWakes = node.wakes;
     }
-    return now - *sent.refusedSince < kTakenWithin;
+    return now - *sent.refusedSince < within;
 }
 
 // Returns true if the node has its settings, or if retrying is pointless.
 bool Settings::sendInitial(std::size_t index, const NodeEntry& node) {
-    const Engine& engine = engineOf(node.spec.engine);
-    if (!engine.serves(node.spec, m_table.spec().credentials())) return false;
+    if (node.proxied && !node.proxyReady) return false;
+    if (!engineOf(node.spec.engine).serves(node.spec, m_table.spec().credentials())) return false;
     const std::uint64_t before = version();
-    const base::Status sent = engine.control ? sendTo(node) : base::Status();
-    if (!sent && shouldRetry(node)) return false;
+    const base::Status sent = node.proxied ? base::Status() : sendTo(node);  // a proxy already has them
+    if (!sent && shouldRetry(node, kTakenWithin)) return false;
     {
         const MutexLock lock(m_mutex);
         m_sent[node.spec.name].wakes = node.wakes;
@@ -83,7 +118,7 @@ bool Settings::sendInitial(std::size_t index, const NodeEntry& node) {
     if (!sent) problem = {RAFTARIUM_TEXT("Control", "cannot set the pace and faults: {0}"), {textOf(sent.error())}};
     m_table.serves(index, node.starts, std::move(problem));
     // Concurrent changes only went to nodes marked as running, which this one was not yet.
-    if (engine.control && version() != before) (void)sendTo(node);
+    if (!node.proxied && version() != before) (void)sendTo(node);
     return true;
 }
 
@@ -106,6 +141,10 @@ observe::DiskFaults Settings::diskNow(const SentSettings& sent, const NodeEntry&
 
 base::Status Settings::sendTo(const NodeEntry& node) {
     const MutexLock order(m_order);
+    return sendInOrder(node);
+}
+
+base::Status Settings::sendInOrder(const NodeEntry& node) {
     const ClusterSpec spec = m_table.spec();
     std::vector<observe::LinkFaults> links;
     observe::DiskFaults disk;
@@ -121,6 +160,7 @@ base::Status Settings::sendTo(const NodeEntry& node) {
     const auto control = m_access.control("unix:" + node.spec.adminSocket);
     if (!links.empty())
         if (auto set = control->setLinkFaults(links); !set) return set.error();
+    if (!capabilitiesOf(node.spec.engine).liveSettings) return {};
     if (auto set = control->setPace(paceSettings(spec)); !set) return set.error();
     if (knowsDisk) return {};
     if (auto set = control->setDiskFaults(disk); !set) return set.error();
@@ -137,9 +177,9 @@ base::Status Settings::sendToAll() {
     for (std::size_t index = 0; index < count; ++index) {
         // Other nodes get all settings when they start, become reachable or resume.
         const auto running = [&]() -> std::optional<NodeEntry> {
+            const MutexLock order(m_order);  // waits for a proxy that is receiving the previous settings
             NodeEntry node = m_table.at(index);
-            const bool runs = node.pid != 0 && node.state == ProcessState::running;
-            if (!runs || !engineOf(node.spec.engine).control) return std::nullopt;
+            if (!node.servesControl()) return std::nullopt;
             return node;
         };
         const std::optional<NodeEntry> node = running();
@@ -187,7 +227,7 @@ base::Status Settings::setDisk(const std::string& name, const observe::DiskFault
 base::Status Settings::setPace(const PaceSpec& pace) {
     if (auto checked = checkPace(pace); !checked) return checked;
     const auto written = m_table.changeSpec([&](ClusterSpec& spec) {
-        spec.timing = pace;
+        spec.timing = hasProxiedNode(spec) ? etcdPace(pace) : pace;
         spec.pace = presetOf(pace).value_or(spec.pace);
     });
     if (!written) return written;

@@ -3,6 +3,7 @@
 
 // Settings sends the pace, the protocol options, and the link and disk faults to the nodes. A background thread waits
 // until each started or resumed node is serving and sends it all settings; only then is the node marked as running.
+// An etcd node gets only the link faults, through its proxy, and stays suspended until the proxy has them.
 // Calls are thread-safe, and return once the running nodes have applied the change.
 #pragma once
 
@@ -57,8 +58,11 @@ private:
     void run();
     bool needsSettings(const NodeEntry& node) const;
     bool sendInitial(std::size_t index, const NodeEntry& node);
-    bool shouldRetry(const NodeEntry& node);
+    bool configureProxies();
+    base::Status configureProxy(std::size_t index, const NodeEntry& node);
+    bool shouldRetry(const NodeEntry& node, std::chrono::seconds within);
     base::Status sendTo(const NodeEntry& node);
+    base::Status sendInOrder(const NodeEntry& node) RAFTARIUM_REQUIRES(m_order);
     std::uint64_t version() const;
     void noteChange();
     static observe::DiskFaults diskNow(const SentSettings& sent, const NodeEntry& node);

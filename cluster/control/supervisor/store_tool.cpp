@@ -3,6 +3,7 @@
 
 #include "cluster/control/supervisor/store_tool.h"
 
+#include "cluster/control/capabilities.h"
 #include "cluster/control/supervisor/launcher.h"
 #include "cluster/control/supervisor/node_command.h"
 
@@ -25,8 +26,7 @@ base::Status runStoreTool(const std::string& nodeProgram, const NodeSpec& node, 
     Command command;
     command.program = std::filesystem::path(*beside).replace_filename("raftariumctl");
     command.arguments = std::move(arguments);
-    command.environment = nodeEnvironment();
-    std::erase_if(command.environment, [](const std::string& entry) { return entry.starts_with("ETCDCTL_"); });
+    command.environment = toolEnvironment();
     command.outputFile = output;
     command.onStarted = [](pid_t) {};
     command.onExited = [&succeeded](int exitCode, int signal) { succeeded.set_value(exitCode == 0 && signal == 0); };
@@ -60,12 +60,20 @@ base::Status restoreStores(const std::string& nodeProgram, const ClusterSpec& sp
                                            "--initial-cluster-token=" + spec.token,
                                            "--initial-advertise-peer-urls=" + node.knownPeerUrl()};
         if (!hasHash) arguments.emplace_back("--skip-hash-check");
+        if (capabilitiesOf(node.engine).proxied) arguments.emplace_back("--for-etcd");
         if (auto restored = runStoreTool(nodeProgram, node, std::move(arguments)); !restored)
             return base::sayError(restored.error().code,
                                   {RAFTARIUM_TEXT("Opening", "Cannot create a cluster from {0}: {1}"),
                                    {snapshot, restored.error().text}});
     }
     return {};
+}
+
+base::Status relocateStore(const NodeSpec& node, const ClusterSpec& from, const ClusterSpec& to) {
+    std::vector<std::string> arguments{"db", "relocate", "--", node.dataDir};
+    for (std::size_t i = 0; i < from.nodes.size(); ++i)
+        arguments.push_back(from.nodes[i].knownPeerUrl() + "=" + to.nodes.at(i).knownPeerUrl());
+    return runStoreTool("", node, std::move(arguments));
 }
 
 base::Status damageStore(const std::string& nodeProgram, const NodeSpec& node, const std::string& key) {

@@ -18,4 +18,7 @@ base::Status restoreStores(const std::string& nodeProgram, const ClusterSpec& sp
                            const std::string& suffix = {});
 base::Status damageStore(const std::string& nodeProgram, const NodeSpec& node, const std::string& key);
 
+// Replaces the peer URLs of the cluster `from` with those of its copy `to`, in the data directory of one node.
+base::Status relocateStore(const NodeSpec& node, const ClusterSpec& from, const ClusterSpec& to);
+
 }  // namespace raftarium::control

@@ -3,6 +3,9 @@
 
 // raftariumctl cluster kill|cut|pace|...: one command for each verb of the actions, made from their descriptions.
 #include "cluster/control/action/action_words.h"
+#include "cluster/control/capabilities.h"
+#include "cluster/control/spec/paths.h"
+#include "cluster/control/spec/spec_file.h"
 #include "cluster/control/store/import_keys.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
@@ -134,6 +137,14 @@ base::Status refused(control::Cluster& cluster, const Action& action, base::Erro
     return error;
 }
 
+// etcd reads the pace and PreVote only at startup, so they can be changed while its cluster is stopped.
+bool changesEtcdSettings(const Action& action, const std::string& cluster) {
+    if (!std::holds_alternative<control::SetPace>(action) && !std::holds_alternative<control::SetProtocol>(action))
+        return false;
+    const auto spec = control::readSpec(control::clusterDirectory(cluster));
+    return spec && control::hasProxiedNode(*spec);
+}
+
 // "stop demo", as one types after "start demo", means the cluster if no node is called that.
 base::Result<std::unique_ptr<control::Cluster>> clusterFor(Commands& commands, Action& action) {
     const std::string& chosen = commands.global().cluster;
@@ -141,6 +152,7 @@ base::Result<std::unique_ptr<control::Cluster>> clusterFor(Commands& commands, A
     const bool onFiles =
         std::holds_alternative<control::RestoreCluster>(action) || std::holds_alternative<control::DamageStore>(action);
     if (onFiles && !chosen.empty()) return control::openCluster(chosen, "");  // it may be stopped
+    if (!chosen.empty() && changesEtcdSettings(action, chosen)) return control::openCluster(chosen, "");
     if (wipe != nullptr && wipe->node == "*") {
         // This is for a cluster that is stopped: it is opened for that.
         if (!chosen.empty()) return control::openCluster(chosen, "");

@@ -4,6 +4,7 @@
 // raftariumctl cluster chaos: disturbs a cluster by a timetable that a seed makes again.
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/chaos/chaos_run.h"
+#include "cluster/control/chaos/cluster_chaos.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
 #include <atomic>
@@ -66,10 +67,9 @@ base::Status chaos(const Commands& commands, const ChaosArguments& arguments) {
     if (!options) return options.error();
     std::printf("seed %llu\n", static_cast<unsigned long long>(options->seed));
     if (arguments.onlyPlan) {
-        std::vector<std::string> names;
-        for (const control::NodeSpec& node : spec.nodes) names.push_back(node.name);
         std::string out;
-        for (const control::ChaosAct& act : control::planChaos(names, *options)) out += lineOf(act, spec.name) + "\n";
+        for (const control::ChaosAct& act : control::planClusterChaos(cluster->status(), *options))
+            out += lineOf(act, spec.name) + "\n";
         return print(out);
     }
     std::atomic<bool> ended{false};

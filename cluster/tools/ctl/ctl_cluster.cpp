@@ -4,6 +4,8 @@
 // raftariumctl cluster ...: create, list, status, log, destroy.
 #include "cluster/base/coding.h"
 #include "cluster/control/action/command_text.h"
+#include "cluster/control/capabilities.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/spec/spec_file.h"
@@ -11,6 +13,7 @@
 #include "cluster/control/why_not.h"
 #include "cluster/observe/storage/storage_names.h"
 #include "cluster/telemetry/hanging_disk.h"
+#include "cluster/tools/ctl/ctl_cluster_engine.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
@@ -90,7 +93,7 @@ std::string faultText(const observe::LinkFaults& link, const std::map<std::uint6
 
 // Only the node itself knows its stalls. The result is empty if it has none or does not respond.
 std::string stallText(const control::NodeSpec& node) {
-    if (node.engine != control::EngineKind::raftarium || node.isForeign()) return {};
+    if (!control::capabilitiesOf(node.engine).storeInternals) return {};
     const auto state = client::ControlClient::create("unix:" + node.adminSocket)->state();
     if (!state || !state->holds.any()) return {};
     return node.name + " stalled: " + observe::stalledWork(state->holds) + "\n";
@@ -105,9 +108,13 @@ std::string remarkOf(const control::NodeStatus& node) {
 }
 
 std::string paceText(const control::ClusterSpec& spec) {
-    const bool preset = control::paceOf(spec.pace) == spec.timing;
-    return (preset ? control::paceName(spec.pace) : "own") + std::string(" (heartbeat ") +
-           goDuration(spec.timing.heartbeatMs * 1'000'000) + ", election " +
+    const control::PaceSpec preset = control::paceOf(spec.pace);
+    std::string name = control::paceName(spec.pace);
+    if (preset != spec.timing) {
+        const bool adjusted = control::hasProxiedNode(spec) && control::etcdPace(preset) == spec.timing;
+        name = adjusted ? name + ", adjusted for etcd" : "own";
+    }
+    return name + " (heartbeat " + goDuration(spec.timing.heartbeatMs * 1'000'000) + ", election " +
            goDuration(spec.timing.electionMs * 1'000'000) + " to " + goDuration(spec.timing.electionMs * 2'000'000) +
            ", link delay " + goDuration(spec.timing.linkDelayMs * 1'000'000) + ")";
 }
@@ -117,6 +124,7 @@ std::string statusText(const ClusterStatus& status) {
     if (!status.problem.empty()) out += "problem    " + status.problem + "\n";
     if (status.spec.nodes.empty()) return out;
     out += "directory  " + status.spec.directory + ", " + humanBytes(status.diskBytes) + "\n";
+    out += "engine     " + enginesText(status) + "\n";
     out += "pace       " + paceText(status.spec) + "\n";
     if (!status.spec.copiedFrom.empty()) out += "copied     from " + status.spec.copiedFrom + "\n";
     if (status.spec.tls != control::ClientTls::off) {
@@ -154,10 +162,11 @@ base::Status showStatus(const Commands& commands) {
     if (!format) return format.error();
     const auto name = commands.chosenCluster();
     if (!name) return name.error();
-    const auto all = control::listClusters();
+    auto all = control::listClusters();
     if (!all) return all.error();
-    for (const ClusterStatus& status : *all) {
+    for (ClusterStatus& status : *all) {
         if (status.spec.name != *name) continue;
+        addEtcdVersions(status);
         return print(*format == Format::json ? control::toLine(statusJson(status)) : statusText(status));
     }
     return base::Error{base::Errc::notFound,
@@ -218,11 +227,13 @@ void addCreateOptions(CLI::App* command, CreateArguments& arguments) {
         "Serve clients over HTTPS; a CA and certificates for localhost are generated in the cluster's directory");
     command->add_flag("--client-cert-auth", arguments.clientCertAuth,
                       "Require a client certificate signed by the cluster's CA; implies --tls");
+    addEngineOptions(command, arguments);
 }
 
 control::CreateOptions createOptions(const CreateArguments& arguments) {
     control::CreateOptions options = arguments.create;
     options.pace = control::pacePreset(arguments.pace).value_or(control::PacePreset::classroom);
+    options.engine = chosenEngine(arguments);
     options.tls = arguments.clientCertAuth ? control::ClientTls::mutual
                   : arguments.tls          ? control::ClientTls::server
                                            : control::ClientTls::off;
@@ -238,6 +249,7 @@ void addClusterCommands(Commands& commands) {
     create->add_option("name", arguments->create.name, "Cluster name (a-z, 0-9 and -)")->required();
     addCreateOptions(create, *arguments);
     commands.onRun(create, [arguments]() -> base::Status {
+        if (auto checked = checkEngineFlags(*arguments); !checked) return checked;
         const auto spec = control::createCluster(createOptions(*arguments));
         if (!spec) return spec.error();
         return print("created cluster " + spec->name + " with " + std::to_string(spec->nodes.size()) + " nodes in " +

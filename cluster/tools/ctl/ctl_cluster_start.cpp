@@ -3,6 +3,7 @@
 
 // raftariumctl cluster start: supervises in the foreground, or leaves a supervisor behind.
 #include "cluster/control/action/command_text.h"
+#include "cluster/control/capabilities.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/spec/data_home.h"
@@ -10,6 +11,7 @@
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/cluster_lock.h"
 #include "cluster/control/supervisor/node_command.h"
+#include "cluster/tools/ctl/ctl_cluster_engine.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
 #include <absl/strings/str_join.h>
@@ -42,7 +44,7 @@ constexpr const char* kDefaultCluster = "demo";
 
 struct StartArguments : CreateArguments {
     std::string node, nodeProgram;
-    bool nodesGiven = false, paceGiven = false, tlsGiven = false;
+    bool nodesGiven = false, paceGiven = false, tlsGiven = false, quotaGiven = false, snapshotCountGiven = false;
     bool newGiven = false;  // something that only a new cluster takes
     bool detach = false;
 };
@@ -197,9 +199,19 @@ base::Status checkKnown(const StartArguments& arguments, const control::ClusterS
     if (arguments.paceGiven && control::pacePreset(arguments.pace) != known.pace) {
         return usage("--pace=" + arguments.pace + ": cluster " + known.name +
                      " already exists with a different pace; change it with 'raftariumctl cluster pace " +
-                     arguments.pace + "' while it is running");
+                     arguments.pace +
+                     (control::hasProxiedNode(known) ? " --cluster " + known.name + "' while it is stopped"
+                                                     : "' while it is running"));
     }
-    return {};
+    const auto fixed = [&](const char* flag, std::int64_t given, std::int64_t has) {
+        return usage(flag + ("=" + std::to_string(given)) + ": cluster " + known.name +
+                     " already exists with the value " + std::to_string(has) + "; choose another name");
+    };
+    if (arguments.quotaGiven && arguments.create.quotaBytes != known.quotaBytes)
+        return fixed("--quota-backend-bytes", arguments.create.quotaBytes, known.quotaBytes);
+    if (arguments.snapshotCountGiven && arguments.create.snapshotCount != known.snapshotCount)
+        return fixed("--snapshot-count", arguments.create.snapshotCount, known.snapshotCount);
+    return applyEngineFlags(arguments, known);  // last, because it may change the cluster
 }
 
 bool hasNode(const control::ClusterSpec& spec, const std::string& name) {
@@ -277,6 +289,7 @@ base::Status chooseCluster(Commands& commands, StartArguments& arguments) {
 
 base::Status start(Commands& commands, StartArguments& arguments) {
     if (auto checked = control::checkDataHome(); !checked) return checked;
+    if (auto checked = checkEngineFlags(arguments); !checked) return checked;
     if (auto chosen = chooseCluster(commands, arguments); !chosen) return chosen;
     if (auto checked = control::checkClusterName(arguments.create.name); !checked) return usage(checked.error().text);
     auto known = control::readSpec(control::clusterDirectory(arguments.create.name));
@@ -355,8 +368,10 @@ void addClusterStartCommand(Commands& commands, CLI::App* cluster) {
         arguments->nodesGiven = command->count("--nodes") > 0;
         arguments->paceGiven = command->count("--pace") > 0;
         arguments->tlsGiven = arguments->tls || arguments->clientCertAuth;
+        arguments->quotaGiven = command->count("--quota-backend-bytes") > 0;
+        arguments->snapshotCountGiven = command->count("--snapshot-count") > 0;
         arguments->newGiven = arguments->nodesGiven || arguments->paceGiven || arguments->tlsGiven ||
-                              command->count("--quota-backend-bytes") > 0 || command->count("--snapshot-count") > 0;
+                              arguments->quotaGiven || arguments->snapshotCountGiven || hasEngineFlags(*arguments);
         return start(commands, *arguments);
     });
 }

@@ -119,6 +119,7 @@ base::Status print(const base::Result<std::string>& text);
 struct CreateArguments {
     control::CreateOptions create;  // name and nodes; see createOptions()
     std::string pace = "classroom";
+    std::string engine;  // empty if --engine was not given
     bool tls = false, clientCertAuth = false;
 };
 void addCreateOptions(CLI::App* command, CreateArguments& arguments);

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These functions find and check an installed etcd program, and describe the settings that etcd can run with.
+#pragma once
+
+#include "cluster/base/result.h"
+#include "cluster/control/spec/pace.h"
+
+#include <string>
+
+namespace raftarium::control {
+
+// etcd listens for its proxy at this address, on the node's own peer port, so it needs no port of its own. The proxy
+// listens on that port at 127.0.0.1.
+inline constexpr const char* kEtcdPeerHost = "127.0.0.2";
+
+// Returns the absolute path of the program. `given` is a path, which may start with "~" or name the program's
+// directory, or the name of a program on the PATH. If it is empty, "etcd" is used.
+base::Result<std::string> findEtcdProgram(const std::string& given);
+
+// Runs the program (see findEtcdProgram) with --version, for at most ten seconds, and returns a version such as
+// "3.5.16". Fails if the program is not etcd 3.4 or 3.5.
+base::Result<std::string> etcdVersion(const std::string& program);
+
+// Returns the closest pace that etcd can run at. etcd counts its election timeout in heartbeats, and needs at least
+// five of them.
+PaceSpec etcdPace(const PaceSpec& pace);
+
+}  // namespace raftarium::control
