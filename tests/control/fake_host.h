@@ -33,6 +33,7 @@ public:
             process.socket = std::move(*socket);
         }
         const auto started = command.onStarted;
+        process.frozen = command.suspended;
         process.command = std::move(command);
         pid_t pid = 0;
         {
@@ -84,6 +85,10 @@ public:
     std::string takeSignals() {
         const std::lock_guard lock(m_mutex);
         return std::exchange(m_signals, {});
+    }
+    bool isFrozen(pid_t pid) {
+        const std::lock_guard lock(m_mutex);
+        return m_running.at(pid).frozen;
     }
     std::vector<std::string> argumentsOf(pid_t pid) {
         const std::lock_guard lock(m_mutex);

@@ -30,8 +30,9 @@ struct TemporaryHome {
 class SupervisorFixture {
 public:
     explicit SupervisorFixture(int nodes)
-        : table(createCluster({.name = "demo", .nodes = nodes, .pace = PacePreset::etcd}).value(),
-                [this](observe::Event event) { note(event); }) {
+        : SupervisorFixture({.name = "demo", .nodes = nodes, .pace = PacePreset::etcd}) {}
+    explicit SupervisorFixture(const CreateOptions& options)
+        : table(createCluster(options).value(), [this](observe::Event event) { note(event); }) {
         table.setSockets(socketDirectory(table.spec().directory).value());
     }
     ~SupervisorFixture() { table.end(); }
@@ -46,8 +47,10 @@ public:
     TemporaryHome own;
     NodeTable table;
     FakeHost host;
-    Processes processes{
-        table, host, "raftarium-node", {.grace = kShort, .killedWithin = kShort, .portsWithin = kShort}};
+    Processes processes{table,
+                        host,
+                        "raftarium-node",
+                        {.grace = kShort, .killedWithin = kShort, .portsWithin = kShort, .proxyWithin = kShort}};
 
 private:
     static constexpr std::chrono::milliseconds kShort{20};

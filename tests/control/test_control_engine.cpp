@@ -1,21 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What can be done to a cluster as it is, and a cluster of real etcd processes.
-#include "cluster/client/etcd_client.h"
-#include "cluster/control/controller.h"
+// These tests check which actions are possible on a cluster, and the reasons for the others.
 #include "cluster/control/engine.h"
-#include "cluster/control/store/node_access.h"
-#include "cluster/control/supervisor/node_command.h"
-#include "cluster/control/supervisor/open_cluster.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/why_not.h"
-#include "tests/control/patience.h"
 #include "tests/runner/test_class.h"
 
-#include <QTemporaryDir>
 #include <QTest>
-
-#include <algorithm>
 
 using namespace raftarium;
 using namespace raftarium::control;
@@ -107,39 +99,43 @@ private slots:
         QCOMPARE(reason(WipeNode{"*"}, status), QString());
     }
 
-    void etcdTakesNoFaults() {
-        ClusterStatus status = fourNodes();
-        for (NodeStatus& node : status.nodes) node.spec.engine = EngineKind::etcd;
-        for (const Action& action :
-             {Action(CutLink{"n1", "n2"}), Action(HoldLink{"n1", "n2"}), Action(DelayLink{"*", "*", 100})})
-            QVERIFY(reason(action, status).startsWith("cannot inject faults between n1 and n2: at least one of them"));
-        for (const Action& action :
-             {Action(Campaign{"n1"}), Action(SetPace{paceOf(PacePreset::paper)}), Action(SetProtocol{false, {}})}) {
-            const auto why = whyNot(action, status);
-            QVERIFY(why.has_value());
-            QCOMPARE(why->code, base::Errc::unimplemented);
-            QVERIFY2(why->text.starts_with("this action needs a Raftarium node, but n1 is running etcd"),
-                     why->text.c_str());
-        }
-        for (const Action& action : {Action(KillNode{"n1"}), Action(PauseNode{"n1"}), Action(Put{"k", "v"}),
-                                     Action(AddNode{}), Action(HealAll{}), Action(StopAll{})})
-            QCOMPARE(reason(action, status), QString());
+    void whyNotOnEtcd_data() {
+        QTest::addColumn<QString>("line");
+        QTest::addColumn<QString>("says");
+        const auto row = [](const char* line, const char* says) {
+            QTest::newRow(line) << QString::fromLatin1(line) << QString::fromLatin1(says);
+        };
+        for (const char* line :
+             {"cut n3 n4", "hold n3 n4", "partition n1,n3 n2,n4", "kill n3", "add", "heal", "campaign n1",
+              "disk fail n1", "hold n1 timers", "heal * timers", "checkpoint copy", "pace classroom",
+              "pace --heartbeat 600ms --election 3s --link-delay 1s", "protocol --pre-vote on --check-quorum on"})
+            row(line, "");
+        row("campaign n4", "n4 runs etcd, which cannot be told to start an election");
+        row("disk slow n4 1s", "n4 runs etcd, which does not support disk faults");
+        row("stall backend n4", "n4 runs etcd, whose background work cannot be stalled");
+        row("hold * timers", "n3 runs etcd, whose election timer cannot be held");
+        row("pace paper", "n3 runs etcd, which reads its heartbeat and election timeout only at startup");
+        row("pace --heartbeat 1s --election 2s", "etcd needs an election timeout of at least five whole heartbeats");
+        row("protocol --pre-vote off", "n3 runs etcd, which reads its PreVote setting only at startup");
+        row("protocol --check-quorum off", "CheckQuorum cannot be turned off in etcd");
     }
-
-    // One end of ours is enough for a link; a cut that cannot be whole is refused.
-    void linksBesideEtcd() {
+    void whyNotOnEtcd() {
+        QFETCH(QString, line);
+        QFETCH(QString, says);
         ClusterStatus status = fourNodes();
         status.nodes[2].spec.engine = status.nodes[3].spec.engine = EngineKind::etcd;
-        const QString no = "cannot inject faults between n3 and n4";
-        for (const Action& action :
-             {Action(CutLink{"n1", "n3"}), Action(CutLink{"n3", "n1"}), Action(CutLink{"n1", "*"}),
-              Action(DelayLink{"*", "*", 100}), Action(HoldLink{"n3", "*"}), Action(HealLink{"n3", "n4"}),
-              Action(Partition{{{"n1"}}}), Action(Partition{{{"n1", "n2"}, {"n3", "n4"}}})})
-            QCOMPARE(reason(action, status), QString());
-        for (const Action& action :
-             {Action(CutLink{"n3", "n4"}), Action(CutLink{"n3", "*"}), Action(DropOnLink{"n3", "n4", 0.5}),
-              Action(Partition{{{"n1", "n3"}, {"n2", "n4"}}})})
-            QVERIFY2(reason(action, status).startsWith(no), qPrintable(reason(action, status)));
+        status.spec.timing = etcdPace(status.spec.timing);
+        const auto read = parseAction(line.toStdString());
+        QVERIFY2(read.ok(), read ? "" : read.error().text.c_str());
+        const QString said = reason(read->action, status);
+        QCOMPARE(says.isEmpty() ? said : said.left(says.size()), says);
+    }
+
+    void stoppedEtcdAcceptsNewSettings() {
+        ClusterStatus status = fourNodes();
+        status.nodes[1].spec.engine = EngineKind::etcd;
+        QCOMPARE(reason(SetPace{paceOf(PacePreset::paper)}, status), QString());
+        QCOMPARE(reason(SetProtocol{false, {}}, status), QString());
     }
 
     // In a cluster of others only our member and its links are ours to touch.
@@ -161,60 +157,6 @@ private slots:
         for (const EngineKind kind : {EngineKind::raftarium, EngineKind::etcd, EngineKind::foreign})
             QVERIFY(engineKind(engineOf(kind).name) == kind);
         QVERIFY(!engineKind("zookeeper"));
-    }
-
-    // Started with the engine's arguments; seen to serve by the engine; killed, paused and written to like ours.
-    void realEtcdNodes() {
-        RAFTARIUM_SKIP_WITHOUT(findProgram(engineOf(EngineKind::etcd).program), "etcd is not installed");
-        QTemporaryDir directory;
-        qputenv("XDG_DATA_HOME", directory.path().toUtf8());
-        qputenv("XDG_RUNTIME_DIR", directory.path().toUtf8());
-        const auto made =
-            createCluster({.name = "real", .nodes = 3, .pace = PacePreset::etcd, .engine = EngineKind::etcd});
-        QVERIFY2(made.ok(), made ? "" : made.error().text.c_str());
-        const std::string ours = qEnvironmentVariable("RAFTARIUM_TESTS_DIR").toStdString() + "/fake_node";
-        auto opened = openClusterWith("real", ours, realNodeAccess());
-        QVERIFY2(opened.ok(), opened ? "" : opened.error().text.c_str());
-        Cluster& cluster = **opened;
-        QCOMPARE(cluster.status().nodes.front().spec.engine, EngineKind::etcd);  // read back from its file
-        const auto applied = [&](const Action& action) {
-            const auto outcome = cluster.apply(action);
-            if (!outcome) qWarning("%s: %s", actionName(action), outcome.error().text.c_str());
-            return outcome.ok();
-        };
-        const auto running = [&] {
-            const auto nodes = cluster.status().nodes;
-            return std::count_if(nodes.begin(), nodes.end(),
-                                 [](const NodeStatus& node) { return node.process == ProcessState::running; });
-        };
-        QVERIFY(applied(StartAll{}));
-        QTRY_COMPARE_WITH_TIMEOUT(running(), 3, kWithinMs);
-        const NodeSpec first = cluster.status().nodes.front().spec;
-        QVERIFY(engineOf(EngineKind::etcd).serves(first, {}));
-
-        const auto written = cluster.apply(Put{"k", "v"});
-        QVERIFY2(written.ok(), written ? "" : written.error().text.c_str());
-        QVERIFY(written->revision > 1);
-        client::ClientOptions options;
-        options.endpoints = {first.clientUrl()};
-        const auto version = client::EtcdClient::create(options)->status();
-        QVERIFY(version.ok());
-        const auto deleted = cluster.apply(DeleteKey{"k", written->revision});
-        QVERIFY(deleted.ok() && deleted->keyDeleted);
-
-        QVERIFY(applied(KillNode{"n1"}));
-        QCOMPARE(cluster.status().nodes.front().text, std::string("killed (SIGKILL)"));
-        QVERIFY(!engineOf(EngineKind::etcd).serves(first, {}));
-        QVERIFY(applied(StartNode{"n1"}));
-        QTRY_COMPARE_WITH_TIMEOUT(running(), 3, kWithinMs);
-        QVERIFY(applied(PauseNode{"n2"}));
-        QVERIFY(applied(ResumeNode{"n2"}));
-        const auto cut = cluster.apply(CutLink{"n1", "n2"});
-        QVERIFY(!cut.ok());
-        QCOMPARE(cut.error().code, base::Errc::unimplemented);
-        QVERIFY(cluster.held().ok());
-        QVERIFY(applied(StopAll{}));
-        QCOMPARE(running(), 0);
     }
 };
 

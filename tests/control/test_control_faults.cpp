@@ -90,10 +90,10 @@ private slots:
         QVERIFY(table.set().empty());
     }
 
-    // What a member of etcd sends is stopped where it arrives; between two of them nothing can be done.
-    void besideEtcd() {
+    // What a remote member sends is stopped where it arrives; between two of them nothing can be done.
+    void besideRemoteMembers() {
         std::vector<NodeSpec> nodes = fiveNodes();
-        nodes[3].engine = nodes[4].engine = EngineKind::etcd;
+        nodes[3].engine = nodes[4].engine = EngineKind::foreign;
         FaultTable table(nodes);
         QVERIFY(table.cut("n1", "n4", true).ok());
         QVERIFY(linkAt(table, 1, 1, 4).cut && linkAt(table, 1, 4, 1).cut);

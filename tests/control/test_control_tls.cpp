@@ -228,8 +228,9 @@ private slots:
     void arguments() {
         const std::string folder = m_spec.directory + "/tls/";
         const std::string port = std::to_string(m_spec.nodes[1].clientPort);
-        const std::string peer = "https://127.0.0.1:" + std::to_string(m_spec.nodes[1].peerPort);
         for (const EngineKind kind : {EngineKind::raftarium, EngineKind::etcd}) {
+            const std::string peer = (kind == EngineKind::etcd ? "https://127.0.0.2:" : "https://127.0.0.1:") +
+                                     std::to_string(m_spec.nodes[1].peerPort);
             QCOMPARE(tlsFlags(kind, m_spec),
                      (std::vector<std::string>{
                          "--listen-client-urls=https://127.0.0.1:" + port,

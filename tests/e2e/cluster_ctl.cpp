@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl as a person uses it: alone, and beside a program that has the cluster open.
+#include "cluster/control/supervisor/node_command.h"
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/runner/test_class.h"
 
@@ -61,6 +62,39 @@ private slots:
     void cleanup() {
         ctl({"cluster", "stop"});
         m_fixture.reset();
+    }
+
+    void realEtcdIsPartitionedHeldAndHealed() {
+        RAFTARIUM_SKIP_WITHOUT(control::findProgram("etcd"), "etcd is not installed");
+        const Outcome started =
+            ctl({"cluster", "start", "demo", "--engine=etcd", "--nodes=3", "--pace=etcd", "--detach"});
+        VERIFY_DONE(started);
+        auto joined = control::joinCluster("demo");
+        VERIFY_OK(joined);
+        m_fixture->cluster = std::move(*joined);
+        const std::string version = m_fixture->cluster->status().nodes[0].version;
+        QVERIFY(version.starts_with("3."));
+        QVERIFY(ctl({"cluster", "status"}).out.contains(QString::fromStdString("engine     etcd " + version + " (/")));
+        QVERIFY(
+            ctl({"cluster", "start", "demo", "--engine=raftarium"}).error.contains("with etcd on 3 of its 3 nodes"));
+
+        const std::string old = m_fixture->awaitLeader(m_fixture->names());
+        const std::vector<std::string> rest = m_fixture->others({old});
+        const Outcome partitioned =
+            ctl({"cluster", "partition", QString::fromStdString(old), QString::fromStdString(rest[0] + "," + rest[1])});
+        VERIFY_DONE(partitioned);
+        QVERIFY(!m_fixture->awaitLeader(rest).empty());
+        QVERIFY(m_fixture->putSome(rest[0], 2));
+
+        // The old leader's messages are now held instead of dropped.
+        QCOMPARE(ctl({"cluster", "hold", QString::fromStdString(old), "*"}).code, 0);
+        VERIFY_OK(m_fixture->cluster->apply(control::Partition{{m_fixture->names()}}));
+        QVERIFY(e2e::eventually([&] {
+            return ctl({"cluster", "held"}).out.contains(QString::fromStdString(old + ":"));
+        }));
+        QCOMPARE(ctl({"cluster", "heal"}).code, 0);
+        VERIFY_EMPTY(m_fixture->verify());
+        QVERIFY(e2e::eventually([&] { return m_fixture->cluster->apply(control::TransferLeadership{old}).ok(); }));
     }
 
     void itActsOnAClusterThatAnotherHasOpen() {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Faults on the links between a member of ours and two of real etcd: both directions are stopped, delayed and held at
-// our end.
-#include "cluster/control/spec/spec_file.h"
+// These tests inject faults into a cluster of one Raftarium node and two real etcd nodes, and copy and restore it.
 #include "cluster/control/supervisor/node_command.h"
+#include "cluster/control/temporary_cluster.h"
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/runner/test_class.h"
 
@@ -18,15 +17,12 @@ private slots:
     void init() {
         RAFTARIUM_SKIP_WITHOUT(control::findProgram("etcd"), "etcd is not installed");
         m_fixture = std::make_unique<e2e::ClusterFixture>();
-        auto spec = control::createCluster({.name = "demo", .nodes = 3, .pace = control::PacePreset::etcd});
-        VERIFY_OK(spec);
-        spec->nodes[1].engine = spec->nodes[2].engine = control::EngineKind::etcd;
-        VERIFY_OK(control::writeSpec(*spec));
-        auto opened = control::openCluster("demo", m_fixture->program);
-        VERIFY_OK(opened);
-        m_fixture->cluster = std::move(*opened);
-        VERIFY_OK(m_fixture->cluster->apply(control::StartAll{}));
-        QVERIFY(e2e::eventually([&] { return m_fixture->running() == 3; }));
+        VERIFY_EMPTY(m_fixture->start({.name = "demo",
+                                       .nodes = 3,
+                                       .pace = control::PacePreset::etcd,
+                                       .engine = control::EngineKind::etcd,
+                                       .snapshotCount = 10,
+                                       .etcdNodes = 2}));
         // An etcd leads.
         QVERIFY(e2e::eventually([&] {
             const std::string leader = m_fixture->leaderAmong(m_fixture->names());
@@ -38,6 +34,7 @@ private slots:
     void cleanup() {
         if (!m_fixture) return;
         if (QTest::currentTestFailed()) m_fixture->showLogs();
+        if (m_fixture->cluster) control::killNodes(*m_fixture->cluster);
         m_fixture.reset();
     }
 
@@ -54,8 +51,8 @@ private slots:
         VERIFY_EMPTY(m_fixture->verify());
     }
 
-    // What an etcd sends is held where it arrives, and let go one by one.
-    void heldOnArrival() {
+    // What an etcd sends is held at its proxy, and delivered one by one.
+    void heldAtTheProxy() {
         const std::string leader = m_fixture->awaitLeader(m_fixture->names());
         VERIFY_OK(m_fixture->cluster->apply(control::HoldLink{leader, "n1"}));
         const std::int64_t before = revisionOf("n1");
@@ -77,15 +74,39 @@ private slots:
         VERIFY_EMPTY(m_fixture->verify());
     }
 
-    void betweenTwoOfThem() {
-        const auto cut = m_fixture->cluster->apply(control::CutLink{"n2", "n3"});
-        QVERIFY(!cut.ok());
-        QVERIFY2(cut.error().text.starts_with("cannot inject faults between n2 and n3"), cut.error().text.c_str());
-        VERIFY_OK(m_fixture->cluster->apply(control::DelayLink{"*", "*", 20}));
-        QCOMPARE(m_fixture->cluster->status().faults.size(), std::size_t{4});  // of six links
-        QVERIFY(m_fixture->putSome("n1", 3));
+    void restartedEtcdStaysIsolated() {
+        VERIFY_OK(m_fixture->cluster->apply(control::KillNode{"n3"}));
+        VERIFY_OK(m_fixture->cluster->apply(control::HoldLink{"n3", "*"}));
+        VERIFY_OK(m_fixture->cluster->apply(control::StartNode{"n3"}));
+        QVERIFY(e2e::eventually([&] {
+            const auto held = m_fixture->cluster->held();
+            return held && !held->empty();
+        }));
+        // It cannot publish itself to the cluster, so it serves no clients.
+        QCOMPARE(m_fixture->cluster->status().nodes[2].process, observe::ProcessState::starting);
         VERIFY_OK(m_fixture->cluster->apply(control::HealAll{}));
+        QVERIFY(e2e::eventually([&] { return m_fixture->running() == 3; }));
         VERIFY_EMPTY(m_fixture->verify());
+    }
+
+    // The copy must not reach the original, whose members have the same IDs.
+    void copyRunsNextToTheOriginal() {
+        QVERIFY(m_fixture->putSome("n2", 12));  // enough for a snapshot file
+        VERIFY_OK(m_fixture->cluster->apply(control::Checkpoint{"copy"}));
+        auto opened = control::openCluster("copy", m_fixture->program);
+        VERIFY_OK(opened);
+        const auto original = std::exchange(m_fixture->cluster, std::move(*opened));
+        VERIFY_OK(m_fixture->cluster->apply(control::StartAll{}));
+        QVERIFY(e2e::eventually([&] { return m_fixture->running() == 3; }));
+        QVERIFY(m_fixture->putSome("n3", 2));
+        VERIFY_EMPTY(m_fixture->verify());
+        for (const std::string& name : m_fixture->names()) {
+            const auto members = m_fixture->clientOf(name)->members();
+            VERIFY_OK(members);
+            for (const client::MemberInfo& member : members->second)
+                QCOMPARE(member.peerUrls, std::vector{m_fixture->nodeOf(member.name).peerUrl()});
+        }
+        control::killNodes(*original);
     }
 
 private:

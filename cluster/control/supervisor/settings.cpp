@@ -177,8 +177,11 @@ base::Status Settings::sendToAll() {
     for (std::size_t index = 0; index < count; ++index) {
         // Other nodes get all settings when they start, become reachable or resume.
         const auto running = [&]() -> std::optional<NodeEntry> {
-            const MutexLock order(m_order);  // waits for a proxy that is receiving the previous settings
             NodeEntry node = m_table.at(index);
+            if (node.proxied && !node.proxyReady) {
+                const MutexLock order(m_order);  // its proxy may be receiving the previous settings right now
+                node = m_table.at(index);
+            }
             if (!node.servesControl()) return std::nullopt;
             return node;
         };
