@@ -3,9 +3,11 @@
 
 #include "cluster/control/supervisor/local_cluster.h"
 
+#include "cluster/control/capabilities.h"
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/socket/supervisor_socket.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/store/servers.h"
 #include "cluster/control/supervisor/foreign_nodes.h"
 #include "cluster/control/supervisor/node_command.h"
 
@@ -33,7 +35,7 @@ LocalCluster::LocalCluster(ClusterSpec spec, std::string nodeProgram, NodeAccess
 
 LocalCluster::~LocalCluster() {
     m_foreign.reset();
-    (void)m_processes.stopAll();
+    (void)stopNodes();
     endSupervision();
     m_table.end();
     // Requests that are being answered end before what they use goes, and so do the callbacks.
@@ -44,6 +46,17 @@ LocalCluster::~LocalCluster() {
     }
     retired.clear();
     m_events.finish();
+}
+
+// An etcd leader that still has peers first transfers its leadership, and would wait in vain for one that is stopping
+// too. So it is stopped last.
+base::Status LocalCluster::stopNodes() {
+    const ClusterStatus now = m_table.status();
+    if (hasProxiedNode(now.spec)) {
+        const std::vector<NodeSpec> leaderFirst = runningNodes(now, {}, m_access);
+        if (!leaderFirst.empty()) (void)m_processes.stopAll(leaderFirst.front().name);
+    }
+    return m_processes.stopAll();
 }
 
 base::Status LocalCluster::beginSupervision(ClusterLock lock) {

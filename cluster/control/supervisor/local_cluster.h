@@ -53,6 +53,7 @@ private:
     void reportTaken(observe::Event event, const std::optional<std::string>& error);
     void report(observe::Event event);  // to subscribers here and elsewhere
 
+    base::Status stopNodes();
     base::Status beginSupervision(ClusterLock lock);
     base::Status ensureSupervision();
     void endSupervision();

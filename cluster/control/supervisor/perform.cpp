@@ -42,7 +42,7 @@ struct LocalCluster::Performer {
     Outcome operator()(const RestartNode& a) {
         return begun([&] { return on.m_processes.restart(a.node); });
     }
-    Outcome operator()(const StopAll&) { return outcomeOf(on.m_processes.stopAll()); }
+    Outcome operator()(const StopAll&) { return outcomeOf(on.stopNodes()); }
     Outcome operator()(const StopNode& a) { return outcomeOf(on.m_processes.stop(a.node)); }
     Outcome operator()(const KillNode& a) { return outcomeOf(on.m_processes.kill(a.node)); }
     Outcome operator()(const PauseNode& a) { return outcomeOf(on.m_processes.pause(a.node)); }

@@ -230,11 +230,11 @@ base::Status Processes::restart(const std::string& name, const std::vector<std::
     return launch(*index, flags);
 }
 
-base::Status Processes::stopAll() {
+base::Status Processes::stopAll(const std::string& except) {
     Running running;
     const std::size_t count = m_table.nodes().size();
     for (std::size_t index = 0; index < count; ++index) {
-        if (m_table.at(index).isGone()) continue;
+        if (const NodeEntry now = m_table.at(index); now.isGone() || now.spec.name == except) continue;
         NodeEntry node = m_table.settled(index);
         if (node.pid == 0) continue;
         terminate(node);

@@ -39,7 +39,7 @@ public:
     base::Status start(const std::string& node);
     base::Status startAll();  // starts the nodes that are down
     base::Status stop(const std::string& node);
-    base::Status stopAll();
+    base::Status stopAll(const std::string& except = {});
     base::Status kill(const std::string& node);
     base::Status pause(const std::string& node);
     base::Status resume(const std::string& node);
