@@ -60,7 +60,7 @@ struct CapabilityChecker {
     }
     Reason operator()(const DamageStore&) const {
         return unless(can.storeInternals,
-                      RAFTARIUM_TEXT("Control", "{0} runs etcd, and Raftarium does not modify etcd's database file"));
+                      RAFTARIUM_TEXT("Control", "{0} runs etcd, which does not support corrupting a stored value"));
     }
     Reason operator()(const SetProtocol& a) const {
         if (can.liveSettings) return {};

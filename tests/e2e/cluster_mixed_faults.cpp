@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These tests inject faults into a cluster of one Raftarium node and two real etcd nodes, and copy and restore it.
+// These tests inject faults into a cluster of one Raftarium node and two real etcd nodes, and copy it.
 #include "cluster/control/supervisor/node_command.h"
 #include "cluster/control/temporary_cluster.h"
 #include "tests/e2e/cluster_fixture.h"

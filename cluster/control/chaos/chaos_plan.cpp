@@ -4,12 +4,9 @@
 #include "cluster/control/chaos/chaos_plan.h"
 
 #include "cluster/base/rng.h"
-#include "cluster/control/capabilities.h"
-#include "cluster/control/chaos/cluster_chaos.h"
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 namespace raftarium::control {
 namespace {
@@ -24,9 +21,8 @@ struct Harm {
 
 class Planner {
 public:
-    Planner(const std::vector<std::string>& nodes, const ChaosOptions& options, std::set<std::string> withoutDiskFaults)
+    Planner(const std::vector<std::string>& nodes, const ChaosOptions& options)
         : m_nodes(nodes),
-          m_withoutDiskFaults(std::move(withoutDiskFaults)),
           m_options(options),
           m_most(options.anyNumber ? nodes.size() : minorityOf(nodes.size())),
           m_rng(options.seed) {}
@@ -85,19 +81,17 @@ private:
                 return {CutLink{node, "*", true}, CutLink{node, "*", true, false}};
             case 5:
                 return {DropOnLink{node, "*", static_cast<double>(amount) / 20, true}, DropOnLink{node, "*", 0, true}};
-            case 7:
-                if (!m_withoutDiskFaults.contains(node)) return {SlowDisk{node, amount * 50}, HealDisk{node}};
-                [[fallthrough]];
             case 6:
                 return {DelayLink{node, "*", m_options.linkDelayMs + amount * 40, amount * 40, true},
                         HealLink{node, "*", true}};
+            case 7:
+                return {SlowDisk{node, amount * 50}, HealDisk{node}};
             default:
                 return {TransferLeadership{node}, std::nullopt};
         }
     }
 
     const std::vector<std::string>& m_nodes;
-    const std::set<std::string> m_withoutDiskFaults;
     const ChaosOptions& m_options;
     const std::size_t m_most;
     base::Rng m_rng;
@@ -131,17 +125,7 @@ base::Status checkChaos(std::size_t nodes, const ChaosOptions& options) {
 }
 
 std::vector<ChaosAct> planChaos(const std::vector<std::string>& nodes, const ChaosOptions& options) {
-    return Planner(nodes, options, {}).run();
-}
-
-std::vector<ChaosAct> planClusterChaos(const ClusterStatus& cluster, const ChaosOptions& options) {
-    std::vector<std::string> names;
-    std::set<std::string> withoutDiskFaults;
-    for (const NodeStatus& node : cluster.nodes) {
-        names.push_back(node.spec.name);
-        if (!capabilitiesOf(node.spec.engine).diskFaults) withoutDiskFaults.insert(node.spec.name);
-    }
-    return Planner(names, options, std::move(withoutDiskFaults)).run();
+    return Planner(nodes, options).run();
 }
 
 }  // namespace raftarium::control
