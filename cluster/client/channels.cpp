@@ -4,6 +4,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/base/url.h"
 #include "cluster/client/channels_internal.h"
+#include "cluster/client/identify_internal.h"
 #include "cluster/client/keep_alive.h"
 #include "cluster/client/pem_files_internal.h"
 #include "cluster/client/read_only_internal.h"
@@ -40,6 +41,9 @@ std::atomic<int> probeEveryMs = kProbeEveryMs, probeAnswerMs = kProbeAnswerMs;  
 constexpr unsigned kLookAtFilesEverySeconds = 5;
 // A distant server needs three round trips or four, and is not reached at all if an attempt may take less.
 constexpr std::int64_t kAttemptShortestMs = 1500;
+constexpr std::int64_t kMinIdentifyTimeoutMs = 500;
+// gRPC backs off exponentially, with jitter, up to these delays.
+constexpr int kMaxReconnectDelayMs = 250, kMaxGroupReconnectDelayMs = 3000;
 
 base::Errc codeOf(grpc::StatusCode code) {
     switch (code) {
@@ -78,14 +82,17 @@ bool isOnThisMachine(const std::string& target) {
 
 std::shared_ptr<grpc::Channel> openChannel(const std::string& target,
                                            const std::shared_ptr<grpc::ChannelCredentials>& credentials, Probe probe,
-                                           std::int64_t dialTimeoutMs, bool readOnly) {
+                                           std::int64_t dialTimeoutMs, const Credentials& settings) {
+    const bool inGroup = settings.maxRequestsPerSecond > 0;
     grpc::ChannelArguments arguments;
     arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, 100);
     // Whatever its name says, this is how long an attempt to connect may take at least. A name may have a second
     // address: where the first is silent, a quarter of the time is left for that.
     const std::int64_t attemptMs = std::max(dialTimeoutMs * 3 / 4, kAttemptShortestMs);
     arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, static_cast<int>(std::min<std::int64_t>(attemptMs, INT32_MAX)));
-    arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, 250);
+    arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, inGroup ? kMaxGroupReconnectDelayMs : kMaxReconnectDelayMs);
+    // gRPC would resend a call, with its token, on a new connection whose cluster ID has not been checked.
+    if (inGroup) arguments.SetInt(GRPC_ARG_ENABLE_RETRIES, 0);
     arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
     // Channels with the same arguments would share one connection.
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
@@ -101,7 +108,8 @@ std::shared_ptr<grpc::Channel> openChannel(const std::string& target,
         arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, probeAnswerMs);
         arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // a watch sends no data while it waits
     }
-    if (readOnly) return openReadOnlyChannel(target, credentials, arguments);
+    if (settings.readOnly)
+        return openReadOnlyChannel(target, credentials, arguments, inGroup ? LoggedReads::reject : LoggedReads::allow);
     return grpc::CreateCustomChannel(target, credentials, arguments);
 }
 
@@ -200,6 +208,12 @@ base::Error errorOf(const grpc::Status& status, const std::string& where) {
                                               "the request was not sent because the connection to {0} is read-only: "
                                               "allow writes in the app's menu first"),
                                {where}});
+    if (status.error_message() == kLoggedReadMessage)
+        return base::sayError(base::Errc::unimplemented,
+                              {RAFTARIUM_TEXT("Client",
+                                              "the request was not sent because etcd would add it to the log, and the "
+                                              "connection to {0} is read-only: allow writes in the app's menu first"),
+                               {where}});
     base::Error error{codeOf(status.error_code()), status.error_message()};
     if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED) error.text = "timed out waiting for a response";
     if (status.error_code() == grpc::StatusCode::UNAVAILABLE && saysClosed(error.text))
@@ -211,6 +225,11 @@ base::Error errorOf(const grpc::Status& status, const std::string& where) {
     error.api = static_cast<int>(refusal);
     error.said = refusalInWords(refusal);
     return error;
+}
+
+base::Error otherClusterError(const std::string& where) {
+    return base::sayError(base::Errc::invalidArgument,
+                          {RAFTARIUM_TEXT("Client", "the server at {0} belongs to a different cluster"), {where}});
 }
 
 base::Result<Dialer> Dialer::create(const Credentials& credentials) {
@@ -229,13 +248,15 @@ base::Result<Endpoint> Dialer::dial(const std::string& address, Probe probe, std
     const bool tls = wantsTls(address, *url, m_secureByDefault);
     if (tls) quietHandshakes();
     const std::string target = url->address();
-    return Endpoint{target, tls ? m_credentials : nullptr,
-                    openChannel(target, tls ? m_secure : grpc::InsecureChannelCredentials(), probe, dialTimeoutMs,
-                                m_credentials->readOnly)};
+    return Endpoint{
+        target, tls ? m_credentials : nullptr,
+        openChannel(target, tls ? m_secure : grpc::InsecureChannelCredentials(), probe, dialTimeoutMs, *m_credentials)};
 }
 
 Endpoints::Endpoints(const Servers& servers, Probe probe, std::int64_t dialTimeoutMs)
-    : m_session(servers.credentials, servers.endpoints.size() > 1) {
+    : m_group(ClientGroup::of(servers)),
+      m_session(servers.credentials, servers.endpoints.size() > 1, m_group),
+      m_servers(servers.endpoints.size()) {
     if (servers.endpoints.empty()) m_bad = "no endpoint specified";
     const auto dialer = Dialer::create(servers.credentials);
     if (!dialer.ok()) m_bad = dialer.error().text;
@@ -259,29 +280,52 @@ base::Result<const Endpoint*> Endpoints::choose(std::int64_t timeoutMs, const st
             const std::size_t at = (first + i) % m_endpoints.size();
             // An endpoint that neither answers nor refuses must not use the time of the others.
             const auto share = m_endpoints.size() > 1 ? std::min(deadline, Clock::now() + 4 * kSlice) : deadline;
-            if (!awaitConnected(*m_endpoints[at].channel, share, stop)) continue;
+            grpc::Channel& channel = *m_endpoints[at].channel;
+            if (channel.GetState(false) != GRPC_CHANNEL_READY) m_servers[at] = Server::unchecked;
+            if (!awaitConnected(channel, share, stop)) continue;
+            if (!isOwnCluster(at, timeoutMs / std::ssize(m_endpoints), stop)) continue;
             m_preferred = at;
             return &m_endpoints[at];
         }
         // All refused. Wait until the first of them is tried again.
         if (again) {
             auto& channel = *m_endpoints[first % m_endpoints.size()].channel;
-            channel.WaitForStateChange(channel.GetState(true), std::min(deadline, Clock::now() + kSlice));
+            channel.WaitForStateChange(channel.GetState(false), std::min(deadline, Clock::now() + kSlice));
         }
     }
     if (stop && stop->load()) return base::Error{base::Errc::unavailable, "stopped"};
     return nobody();
 }
 
+bool Endpoints::isOwnCluster(std::size_t index, std::int64_t timeoutMs, const std::atomic<bool>* stop) {
+    if (!m_group || m_group->clusterId() == 0) return true;
+    if (const Server known = m_servers[index]; known != Server::unchecked) return known == Server::ownCluster;
+    const auto& channel = m_endpoints[index].channel;
+    Session anonymous({}, false, m_group);
+    const auto run = [&](const PreparedCall& call) {
+        return anonymous.run(channel, std::max(timeoutMs, kMinIdentifyTimeoutMs), call, true, stop);
+    };
+    Identity identity;
+    if (!identify(channel, run, identity).ok()) return false;
+    const bool own = identity.header.clusterId == m_group->clusterId();
+    m_servers[index] = own ? Server::ownCluster : Server::otherCluster;
+    return own;
+}
+
+std::string Endpoints::whyUnusable(std::size_t index) const {
+    if (m_servers[index] == Server::otherCluster) return "it belongs to a different cluster";
+    return whyUnreachable(m_endpoints[index]);
+}
+
 base::Error Endpoints::nobody() const {
     if (m_endpoints.size() == 1) {
         const Endpoint& only = m_endpoints.front();
-        return base::sayError(base::Errc::unavailable, {RAFTARIUM_TEXT("Client", "cannot connect to {0}: {1}"),
-                                                        {only.target, whyUnreachable(only)}});
+        return base::sayError(base::Errc::unavailable,
+                              {RAFTARIUM_TEXT("Client", "cannot connect to {0}: {1}"), {only.target, whyUnusable(0)}});
     }
     std::string all;
-    for (const Endpoint& endpoint : m_endpoints)
-        all += (all.empty() ? "" : "; ") + endpoint.target + ": " + whyUnreachable(endpoint);
+    for (std::size_t i = 0; i < m_endpoints.size(); ++i)
+        all += (all.empty() ? "" : "; ") + m_endpoints[i].target + ": " + whyUnusable(i);
     return base::sayError(base::Errc::unavailable,
                           {RAFTARIUM_TEXT("Client", "no endpoint is reachable ({0}): is the cluster running?"), {all}});
 }

@@ -37,6 +37,9 @@ bool awaitConnected(grpc::Channel& channel, std::chrono::system_clock::time_poin
 // Keeps the server's text. If there is none, `where` names the endpoint.
 base::Error errorOf(const grpc::Status& status, const std::string& where);
 
+// The error for a server that belongs to another cluster than the one that its ClientGroup expects.
+base::Error otherClusterError(const std::string& where);
+
 struct Endpoint {
     std::string target;                      // as gRPC names it: "127.0.0.1:2379", "unix:/path"
     std::shared_ptr<const Credentials> tls;  // null: without TLS
@@ -72,19 +75,27 @@ public:
     explicit Endpoints(const Servers& servers, Probe probe = Probe::no, std::int64_t dialTimeoutMs = kDialTimeoutMs);
 
     // An endpoint that is connected, or becomes so within `timeoutMs`. Endpoints that are ready come first. If `stop`
-    // is given and becomes true, the wait ends early.
+    // is given and becomes true, the wait ends early. In a ClientGroup, servers of other clusters are skipped.
     base::Result<const Endpoint*> choose(std::int64_t timeoutMs, const std::atomic<bool>* stop = nullptr);
     std::size_t size() const { return m_endpoints.size(); }
     // This endpoint did not answer, or its connection broke: the next choice begins behind it.
     void avoid(const Endpoint* endpoint);
     // Who asks them.
     Session& session() { return m_session; }
+    const ClientGroup* group() const { return m_group.get(); }  // null without a rate limit
 
 private:
-    base::Error nobody() const;
+    // What is known about the server on an endpoint's current connection.
+    enum class Server : std::uint8_t { unchecked, ownCluster, otherCluster };
 
+    base::Error nobody() const;
+    std::string whyUnusable(std::size_t index) const;
+    bool isOwnCluster(std::size_t index, std::int64_t timeoutMs, const std::atomic<bool>* stop);
+
+    const std::shared_ptr<ClientGroup> m_group;
     Session m_session;
     std::vector<Endpoint> m_endpoints;
+    std::vector<std::atomic<Server>> m_servers;  // one for each endpoint
     std::atomic<std::size_t> m_preferred = 0;
     std::string m_bad;
 };

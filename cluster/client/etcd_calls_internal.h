@@ -95,6 +95,11 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
                                         return (*stub.*method)(&context, request, &response);
                                     },
                                     kAnybodyMayAsk<Request>);
+        if constexpr (requires { response.header().cluster_id(); }) {
+            // A proxy may forward each request on one connection to a different server.
+            if (status.ok() && endpoints.group() && endpoints.group()->isOtherCluster(response.header().cluster_id()))
+                return otherClusterError((*endpoint)->target);
+        }
         if (status.ok()) return response;
         last = errorOf(status, (*endpoint)->target);
         if (!tries.goOn(status, **endpoint)) return last;

@@ -6,6 +6,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/client/etcd_calls_internal.h"
 #include "cluster/client/etcd_connection.h"
+#include "cluster/client/paged_range.h"
 #include "proto/etcd/rpc.grpc.pb.h"
 
 #include <utility>
@@ -32,9 +33,12 @@ public:
                                                   m_options.pings ? Probe::yes : Probe::no, m_options.dialTimeoutMs)) {}
 
     base::Result<RangeResult> range(const std::string& key, const RangeOptions& options) override {
-        const auto answer = call<pb::KV>(Retry::reads, &pb::KV::Stub::Range, rangeRequestOf(key, options));
-        if (!answer.ok()) return answer.error();
-        return rangeResultOf(*answer);
+        const auto read = [this](const std::string& from, const RangeOptions& page) -> base::Result<RangeResult> {
+            const auto answer = call<pb::KV>(Retry::reads, &pb::KV::Stub::Range, rangeRequestOf(from, page));
+            if (!answer.ok()) return answer.error();
+            return rangeResultOf(*answer);
+        };
+        return m_endpoints->group() ? readInPages(read, key, options) : read(key, options);
     }
 
     base::Result<PutResult> put(const std::string& key, const std::string& value, const PutOptions& options) override {
@@ -176,11 +180,7 @@ public:
     base::Result<StatusResult> status() override {
         const auto answer = call<pb::Maintenance>(Retry::reads, &pb::Maintenance::Stub::Status, pb::StatusRequest());
         if (!answer.ok()) return answer.error();
-        return StatusResult{
-            headerOf(answer->header()), answer->version(),          answer->dbsize(),
-            answer->dbsizeinuse(),      answer->leader(),           answer->raftindex(),
-            answer->raftterm(),         answer->raftappliedindex(), {answer->errors().begin(), answer->errors().end()},
-            answer->islearner()};
+        return statusResultOf(*answer);
     }
 
     base::Result<HashKvResult> hashKv(std::int64_t revision) override {

@@ -72,4 +72,11 @@ DeleteResult deleteResultOf(const pb::DeleteRangeResponse& in) {
     return out;
 }
 
+StatusResult statusResultOf(const pb::StatusResponse& in) {
+    return {headerOf(in.header()), in.version(),          in.dbsize(),
+            in.dbsizeinuse(),      in.leader(),           in.raftindex(),
+            in.raftterm(),         in.raftappliedindex(), {in.errors().begin(), in.errors().end()},
+            in.islearner()};
+}
+
 }  // namespace raftarium::client

@@ -20,6 +20,7 @@ class PutResponse;
 class RangeRequest;
 class RangeResponse;
 class ResponseHeader;
+class StatusResponse;
 }  // namespace etcdserverpb
 namespace mvccpb {
 class KeyValue;
@@ -38,6 +39,7 @@ etcdserverpb::PutRequest putRequestOf(const std::string& key, const std::string&
 RangeResult rangeResultOf(const etcdserverpb::RangeResponse& in);
 PutResult putResultOf(const etcdserverpb::PutResponse& in);
 DeleteResult deleteResultOf(const etcdserverpb::DeleteRangeResponse& in);
+StatusResult statusResultOf(const etcdserverpb::StatusResponse& in);
 
 std::unique_ptr<WatchHandle> startWatch(std::shared_ptr<Endpoints> endpoints, std::int64_t dialTimeoutMs,
                                         const std::string& key, const WatchOptions& options,

@@ -3,6 +3,7 @@
 
 // One watch, with a stream and a thread of its own. After a break it continues at the next revision, on any endpoint.
 #include "cluster/base/api_error.h"
+#include "cluster/client/backoff.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/client/etcd_connection.h"
 #include "cluster/client/watch_progress.h"
@@ -41,10 +42,10 @@ WatchUpdate updateOf(const pb::WatchResponse& in) {
 }
 
 // A server may accept a stream and end it at once, again and again.
-std::chrono::milliseconds pauseAfter(std::size_t failures) {
+std::chrono::milliseconds pauseAfter(std::size_t failures, bool inGroup) {
+    constexpr std::chrono::milliseconds kFirst{100}, kMax{1000}, kMaxInGroup{5000};
     return failures < 2 ? std::chrono::milliseconds(0)
-                        : std::chrono::milliseconds(
-                              std::min<std::int64_t>(1000, std::int64_t{25} << std::min<std::size_t>(failures, 6)));
+                        : backoffDelay(failures - 1, kFirst, inGroup ? kMaxInGroup : kMax);
 }
 
 // Shared by the handle and its thread, so that a handle may be destroyed inside its own callback.
@@ -66,7 +67,7 @@ public:
         for (std::size_t failures = 0; !m_stop; ++failures) {
             if (m_useful) failures = 1;
             m_useful = false;
-            waitFor(pauseAfter(failures));
+            waitFor(pauseAfter(failures, m_endpoints->group() != nullptr));
             const auto endpoint = m_endpoints->choose(m_dialTimeoutMs, &m_stop);
             if (!endpoint.ok()) {
                 reason = endpoint.error();
@@ -126,6 +127,7 @@ private:
     End follow(const Endpoint& endpoint) {
         if (const auto known = m_endpoints->session().begin(endpoint.channel, m_dialTimeoutMs); !known.ok())
             return {!mayComeBack(known), errorOf(known, endpoint.target)};
+        m_endpoints->session().awaitTurn(&m_stop);
         m_token = m_endpoints->session().token();
         grpc::ClientContext context;
         Session::add(context, m_token);
@@ -205,9 +207,27 @@ private:
     // The next stream has it.
     End renewToken(const Endpoint& endpoint) {
         m_tokenRenewed = true;
+        if (m_endpoints->group() != nullptr) return renewTokenIfInvalid(endpoint);
         const grpc::Status known = m_endpoints->session().renew(endpoint.channel, m_dialTimeoutMs, m_token);
         if (known.ok()) return {};
         return {!mayComeBack(known), errorOf(known, endpoint.target)};
+    }
+
+    // A login adds a log entry, and a watch outside the user's permissions is no reason for one. A read tells the two
+    // cases apart, and the session logs in again only if that read finds the token invalid.
+    End renewTokenIfInvalid(const Endpoint& endpoint) {
+        pb::RangeRequest request;
+        request.set_key(m_key.empty() ? std::string(1, '\0') : m_key);
+        request.set_serializable(true);
+        request.set_count_only(true);
+        pb::RangeResponse response;
+        const grpc::Status status =
+            m_endpoints->session().run(endpoint.channel, m_dialTimeoutMs, [&](grpc::ClientContext& context) {
+                return pb::KV::NewStub(endpoint.channel)->Range(&context, request, &response);
+            });
+        // The next stream reports a denied permission in the usual way.
+        if (status.ok() || status.error_code() == grpc::StatusCode::PERMISSION_DENIED) return {};
+        return {!mayComeBack(status), errorOf(status, endpoint.target)};
     }
 
     // Waits while the watch is paused; false if it ends meanwhile.

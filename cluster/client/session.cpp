@@ -5,6 +5,7 @@
 #include "proto/etcd/rpc.grpc.pb.h"
 
 #include <chrono>
+#include <utility>
 
 namespace raftarium::client {
 
@@ -26,6 +27,15 @@ std::shared_ptr<const base::Text> refusalInWords(base::ApiError refusal) {
     return nullptr;
 }
 
+Session::Session(const Credentials& credentials, bool several, std::shared_ptr<ClientGroup> group)
+    : m_user(credentials.user), m_password(credentials.password), m_several(several), m_group(std::move(group)) {
+    if (m_group && given()) m_token = m_group->shareToken(credentials, m_token);
+}
+
+void Session::awaitTurn(const std::atomic<bool>* stop) const {
+    if (m_group) m_group->awaitTurn(stop);
+}
+
 void Session::limit(grpc::ClientContext& context, std::int64_t timeoutMs) {
     if (timeoutMs > 0) context.set_deadline(std::chrono::system_clock::now() + std::chrono::milliseconds(timeoutMs));
 }
@@ -37,8 +47,8 @@ void Session::add(grpc::ClientContext& context, const std::string& token) {
 void Session::requireLeader(grpc::ClientContext& context) { context.AddMetadata("hasleader", "true"); }
 
 std::string Session::token() const {
-    const std::lock_guard lock(m_mutex);
-    return m_token;
+    const std::lock_guard lock(m_token->mutex);
+    return m_token->value;
 }
 
 bool Session::mayRepeat(std::string_view text) const {
@@ -51,22 +61,23 @@ bool Session::mayRepeat(std::string_view text) const {
 
 grpc::Status Session::begin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs) {
     const auto asked = [this] {
-        const std::lock_guard lock(m_mutex);
-        return m_asked;
+        const std::lock_guard lock(m_token->mutex);
+        return m_token->requested;
     };
     if (!given() || asked()) return grpc::Status::OK;
-    const std::lock_guard one(m_renewing);
+    const std::lock_guard one(m_token->renewing);
     return asked() ? grpc::Status::OK : authenticate(channel, timeoutMs);
 }
 
 grpc::Status Session::renew(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
                             const std::string& used) {
     if (!given()) return grpc::Status::OK;
-    const std::lock_guard one(m_renewing);
+    const std::lock_guard one(m_token->renewing);
     return token() != used ? grpc::Status::OK : authenticate(channel, timeoutMs);
 }
 
 grpc::Status Session::authenticate(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs) {
+    awaitTurn();
     grpc::ClientContext context;
     limit(context, timeoutMs > 0 ? timeoutMs : kAskWithinMs);
     if (m_several) requireLeader(context);
@@ -79,9 +90,9 @@ grpc::Status Session::authenticate(const std::shared_ptr<grpc::Channel>& channel
     const ApiError refusal = base::apiErrorNamed(status.error_message());
     if (refusal == ApiError::notSupportedForLearner) return grpc::Status::OK;
     if (!status.ok() && refusal != ApiError::authNotEnabled) return status;
-    const std::lock_guard lock(m_mutex);
-    m_token = answer.token();
-    m_asked = true;
+    const std::lock_guard lock(m_token->mutex);
+    m_token->value = answer.token();
+    m_token->requested = true;
     return grpc::Status::OK;
 }
 

@@ -7,12 +7,14 @@
 
 #include "cluster/base/api_error.h"
 #include "cluster/base/text.h"
+#include "cluster/client/client_group.h"
 #include "cluster/client/credentials.h"
 
 #include <grpcpp/channel.h>
 #include <grpcpp/client_context.h>
 #include <grpcpp/support/status.h>
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <mutex>
@@ -25,13 +27,23 @@ namespace raftarium::client {
 // it is none of them.
 std::shared_ptr<const base::Text> refusalInWords(base::ApiError refusal);
 
+// The sessions of one ClientGroup share this if they have the same user.
+struct AuthToken {
+    std::mutex renewing;  // held during a login, because one login is enough for all who wait
+    std::mutex mutex;     // guards the following fields
+    std::string value;
+    bool requested = false;
+};
+
 // Any thread. Without a name or without a password nobody is asked, and calls go without a token.
 class Session {
 public:
     // `several`: there are other endpoints to ask. Then a member without a leader, which can give no token, refuses at
-    // once.
-    explicit Session(const Credentials& credentials, bool several = false)
-        : m_user(credentials.user), m_password(credentials.password), m_several(several) {}
+    // once. With a `group`, the session uses the group's token and keeps to its rate limit.
+    explicit Session(const Credentials& credentials, bool several = false, std::shared_ptr<ClientGroup> group = {});
+
+    // Waits until the rate limit allows another request, or until `stop` is set. run() does this itself.
+    void awaitTurn(const std::atomic<bool>* stop = nullptr) const;
 
     // Asks this server for a token, unless one was asked for before. The error is that of Authenticate.
     grpc::Status begin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs);
@@ -50,10 +62,11 @@ public:
     // What anybody may ask needs none: it is answered also while nobody leads, when no token can be had.
     template <typename Call>
     grpc::Status run(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs, const Call& call,
-                     bool anybodyMayAsk = false) {
+                     bool anybodyMayAsk = false, const std::atomic<bool>* stop = nullptr) {
         if (!anybodyMayAsk)
             if (grpc::Status known = begin(channel, timeoutMs); !known.ok()) return known;
         for (bool again = true;; again = false) {
+            awaitTurn(stop);
             const std::string used = token();
             grpc::ClientContext context;
             add(context, used);
@@ -71,10 +84,8 @@ private:
 
     const std::string m_user, m_password;
     const bool m_several;
-    std::mutex m_renewing;  // held while a token is asked for: one is enough for all who wait
-    mutable std::mutex m_mutex;
-    std::string m_token;  // under m_mutex, like the next
-    bool m_asked = false;
+    const std::shared_ptr<ClientGroup> m_group;
+    std::shared_ptr<AuthToken> m_token = std::make_shared<AuthToken>();
 };
 
 }  // namespace raftarium::client

@@ -58,6 +58,11 @@ std::string hostOf(const std::string& target) {
     return host.size() > 2 && host.front() == '[' ? host.substr(1, host.size() - 2) : host;
 }
 
+bool isTlsAlert(unsigned long error) {
+    const int reason = ERR_GET_REASON(error);
+    return ERR_GET_LIB(error) == ERR_LIB_SSL && reason > SSL_AD_REASON_OFFSET && reason < SSL_AD_REASON_OFFSET + 256;
+}
+
 SslContext createTlsContext(const TlsClientConfig& config, Protocol protocol) {
     SslContext context(SSL_CTX_new(TLS_client_method()));
     if (config.files.ca.empty()) tls::trustSystemAuthorities(context.get());

@@ -38,6 +38,9 @@ Bio connectTo(const std::string& target);
 // Returns the host without the port and without the brackets of an IPv6 address.
 std::string hostOf(const std::string& target);
 
+// Returns whether this OpenSSL error is an alert that the server sent.
+bool isTlsAlert(unsigned long error);
+
 enum class Protocol : std::uint8_t { http1, http2 };
 SslContext createTlsContext(const TlsClientConfig& config, Protocol protocol);
 // Creates a session that expects a certificate for `host`. The caller performs the handshake.

@@ -13,11 +13,6 @@ namespace raftarium::client {
 
 namespace {
 
-bool isAlert(unsigned long error) {
-    const int reason = ERR_GET_REASON(error);
-    return ERR_GET_LIB(error) == ERR_LIB_SSL && reason > SSL_AD_REASON_OFFSET && reason < SSL_AD_REASON_OFFSET + 256;
-}
-
 std::string reasonOf(SSL* session, const TlsClientConfig& side, const std::string& host) {
     const unsigned long error = ERR_peek_error();
     const long verified = SSL_get_verify_result(session);
@@ -29,7 +24,7 @@ std::string reasonOf(SSL* session, const TlsClientConfig& side, const std::strin
     }
     const char* const text = ERR_reason_error_string(error);
     const std::string said = text != nullptr ? text : "it closed the connection";
-    if (isAlert(error)) {
+    if (isTlsAlert(error)) {
         if (side.files.cert.empty() && said.find("certificate") != std::string::npos)
             return "it requires a client certificate (" + said + "); specify one with --cert and --key";
         return "it rejected this client (" + said + ")";
@@ -58,7 +53,7 @@ std::string whyTlsFails(const std::string& target, const Credentials& credential
     char first = 0;
     errno = 0;
     if (SSL_read(session.get(), &first, 1) == 1) return {};
-    if (isAlert(ERR_peek_error())) return reasonOf(session.get(), side, host);
+    if (isTlsAlert(ERR_peek_error())) return reasonOf(session.get(), side, host);
     const bool silent = ERR_peek_error() == 0 && (errno == EAGAIN || errno == EWOULDBLOCK);
     if (silent) return {};
     // Some servers close without an alert.

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/base/api_error.h"
+#include "cluster/client/etcd_connection.h"
+#include "cluster/client/identify_internal.h"
+#include "cluster/telemetry/app_watch.h"
+#include "proto/etcd/rpc.grpc.pb.h"
+
+namespace raftarium::client {
+
+namespace pb = etcdserverpb;
+
+bool isAccessDenied(const grpc::Status& status) {
+    using base::ApiError;
+    const ApiError error = base::apiErrorNamed(status.error_message());
+    return error == ApiError::userEmpty || error == ApiError::permissionDenied || error == ApiError::authFailed ||
+           error == ApiError::userNotFound || error == ApiError::invalidAuthToken;
+}
+
+grpc::Status requestStatus(const std::shared_ptr<grpc::Channel>& channel, grpc::ClientContext& context, Identity& out) {
+    pb::StatusResponse response;
+    grpc::Status status = pb::Maintenance::NewStub(channel)->Status(&context, pb::StatusRequest(), &response);
+    if (status.ok()) out = {headerOf(response.header()), statusResultOf(response)};
+    return status;
+}
+
+grpc::Status identifyByWatch(const std::shared_ptr<grpc::Channel>& channel, const CallRunner& run, Identity& out) {
+    return run([&](grpc::ClientContext& context) {
+        pb::WatchRequest request;
+        request.mutable_create_request()->set_key(std::string(1, '\0'));
+        request.mutable_create_request()->set_watch_id(telemetry::kAppWatchMark);
+        pb::WatchResponse response;
+        const auto stub = pb::Watch::NewStub(channel);
+        const auto stream = stub->Watch(&context);
+        if (!stream->Write(request) || !stream->Read(&response)) {
+            const grpc::Status status = stream->Finish();
+            return status.ok() ? grpc::Status(grpc::StatusCode::UNAVAILABLE, "it closed the watch stream") : status;
+        }
+        context.TryCancel();
+        (void)stream->Finish();
+        out = {headerOf(response.header()), std::nullopt};
+        return grpc::Status::OK;
+    });
+}
+
+grpc::Status identify(const std::shared_ptr<grpc::Channel>& channel, const CallRunner& run, Identity& out) {
+    const grpc::Status status = run([&](grpc::ClientContext& context) { return requestStatus(channel, context, out); });
+    return isAccessDenied(status) ? identifyByWatch(channel, run, out) : status;
+}
+
+}  // namespace raftarium::client

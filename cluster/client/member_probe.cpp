@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/client/member_probe.h"
+
+#include "cluster/client/etcd_client.h"
+#include "cluster/client/etcd_connection.h"
+#include "cluster/client/identify_internal.h"
+#include "cluster/telemetry/app_watch.h"
+#include "proto/etcd/rpc.grpc.pb.h"
+
+#include <atomic>
+#include <mutex>
+
+namespace raftarium::client {
+
+namespace pb = etcdserverpb;
+
+namespace {
+
+constexpr std::int64_t kProbeTimeoutMs = 3000;
+
+class GrpcMemberProbe final : public MemberProbe {
+public:
+    GrpcMemberProbe(Endpoint endpoint, const Credentials& credentials, const std::shared_ptr<ClientGroup>& group)
+        : m_endpoint(std::move(endpoint)),
+          m_range(readableRange(credentials)),
+          m_group(group),
+          m_session(credentials, true, group),
+          m_anonymous({}, false, group) {}
+
+    base::Result<MemberSample> identify() override {
+        if (auto connected = connect(); !connected) return connected.error();
+        Identity identity;
+        const grpc::Status status = m_statusNeedsUser ? identifyByWatch(m_endpoint.channel, anonymous(), identity)
+                                                      : client::identify(m_endpoint.channel, anonymous(), identity);
+        if (status.ok() && !identity.status) m_statusNeedsUser = true;
+        return accept(status, std::move(identity));
+    }
+
+    base::Result<MemberSample> poll() override {
+        if (!m_statusNeedsUser || m_statusDenied || !isVerified()) {
+            auto sample = identify();
+            if (!sample || sample->status || m_statusDenied) return sample;
+        }
+        Identity identity;
+        const grpc::Status status = callAsUser(
+            [&](grpc::ClientContext& context) { return requestStatus(m_endpoint.channel, context, identity); });
+        if (status.ok()) return accept(status, std::move(identity));
+        m_statusDenied = isAccessDenied(status);
+        // A member without a leader cannot log anyone in, but it is still reachable.
+        return identify();
+    }
+
+    base::Result<std::pair<Header, std::vector<MemberInfo>>> members() override {
+        pb::MemberListResponse response;
+        const grpc::Status status = callAsUser([&](grpc::ClientContext& context) {
+            return pb::Cluster::NewStub(m_endpoint.channel)->MemberList(&context, pb::MemberListRequest(), &response);
+        });
+        if (!status.ok()) return errorOf(status, m_endpoint.target);
+        if (m_group->isOtherCluster(response.header().cluster_id())) return otherClusterError(m_endpoint.target);
+        std::vector<MemberInfo> members;
+        for (const pb::Member& member : response.members()) members.push_back(memberOf(member));
+        return std::pair{headerOf(response.header()), std::move(members)};
+    }
+
+    base::Status checkKeyAccess() override {
+        // Without a token, etcd would take the user from the client certificate.
+        grpc::Status status = isVerified() ? m_session.begin(m_endpoint.channel, kProbeTimeoutMs) : grpc::Status::OK;
+        if (status.ok())
+            status = callAsUser([this](grpc::ClientContext& context) { return countKeys(context, m_range.second); });
+        return status.ok() ? base::Status() : base::Status(errorOf(status, m_endpoint.target));
+    }
+
+    void keepTokenAlive() override {
+        const std::string token = m_session.token();
+        if (token.empty() || !isVerified()) return;
+        // An expired token is not renewed here, because a login is only worth its log entry for a real request.
+        (void)anonymous()([&](grpc::ClientContext& context) {
+            Session::add(context, token);
+            return countKeys(context, {});
+        });
+    }
+
+    void cancel() override {
+        const std::lock_guard lock(m_mutex);
+        m_canceled = true;
+        if (m_context != nullptr) m_context->TryCancel();
+    }
+
+private:
+    bool isVerified() {
+        if (m_endpoint.channel->GetState(false) != GRPC_CHANNEL_READY) m_verified = false;
+        return m_verified;
+    }
+
+    base::Status connect() {
+        if (isVerified()) return {};
+        m_statusNeedsUser = m_statusDenied = false;
+        const auto deadline = std::chrono::system_clock::now() + std::chrono::milliseconds(kProbeTimeoutMs);
+        if (awaitConnected(*m_endpoint.channel, deadline, &m_canceled)) return {};
+        const bool silent = m_canceled || m_endpoint.channel->GetState(false) != GRPC_CHANNEL_TRANSIENT_FAILURE;
+        return base::sayError(silent ? base::Errc::timeout : base::Errc::unavailable,
+                              {RAFTARIUM_TEXT("Client", "cannot connect to {0}: {1}"),
+                               {m_endpoint.target, silent ? "it is not responding" : whyUnreachable(m_endpoint)}});
+    }
+
+    base::Result<MemberSample> accept(const grpc::Status& status, Identity identity) {
+        m_verified = false;
+        if (!status.ok()) return errorOf(status, m_endpoint.target);
+        if (identity.header.clusterId == 0 || identity.header.memberId == 0)
+            return base::sayError(
+                base::Errc::unimplemented,
+                {RAFTARIUM_TEXT("Client", "{0} did not report a cluster ID and a member ID"), {m_endpoint.target}});
+        if (m_group->isOtherCluster(identity.header.clusterId)) return otherClusterError(m_endpoint.target);
+        m_verified = true;
+        return MemberSample{identity.header, std::move(identity.status)};
+    }
+
+    grpc::Status countKeys(grpc::ClientContext& context, const std::string& rangeEnd) const {
+        pb::RangeRequest request;
+        request.set_key(m_range.first);
+        request.set_range_end(rangeEnd);
+        request.set_serializable(true);
+        request.set_count_only(true);
+        context.AddMetadata(telemetry::kBackgroundMetadata, "true");
+        pb::RangeResponse response;
+        return pb::KV::NewStub(m_endpoint.channel)->Range(&context, request, &response);
+    }
+
+    CallRunner anonymous() {
+        return [this](const PreparedCall& call) { return runCancelable(m_anonymous, call); };
+    }
+
+    grpc::Status callAsUser(const PreparedCall& call) {
+        if (!isVerified()) return {grpc::StatusCode::UNAVAILABLE, "the connection was lost"};
+        return runCancelable(m_session, call);
+    }
+
+    // The session logs in only if the server rejects the call without a token.
+    grpc::Status runCancelable(Session& session, const PreparedCall& call) {
+        const auto cancelable = [&](grpc::ClientContext& context) {
+            if (!setContext(&context)) return grpc::Status::CANCELLED;
+            grpc::Status status = call(context);
+            setContext(nullptr);
+            return status;
+        };
+        return session.run(m_endpoint.channel, kProbeTimeoutMs, cancelable, true, &m_canceled);
+    }
+
+    bool setContext(grpc::ClientContext* context) {
+        const std::lock_guard lock(m_mutex);
+        m_context = m_canceled ? nullptr : context;
+        return !m_canceled;
+    }
+
+    const Endpoint m_endpoint;
+    const std::pair<std::string, std::string> m_range;
+    const std::shared_ptr<ClientGroup> m_group;
+    Session m_session, m_anonymous;
+    // These three describe the current connection.
+    bool m_verified = false, m_statusNeedsUser = false, m_statusDenied = false;
+    std::atomic<bool> m_canceled = false;
+    std::mutex m_mutex;
+    grpc::ClientContext* m_context = nullptr;  // of the running call; guarded by m_mutex
+};
+
+}  // namespace
+
+std::pair<std::string, std::string> readableRange(const Credentials& credentials) {
+    const std::string& prefix = credentials.keyPrefix;
+    return {prefix.empty() ? std::string(1, '\0') : prefix, prefixEnd(prefix)};
+}
+
+base::Result<std::unique_ptr<MemberProbe>> MemberProbe::create(const std::string& url, const Credentials& credentials,
+                                                               std::shared_ptr<ClientGroup> group) {
+    Credentials probing = credentials;
+    probing.readOnly = true;
+    probing.maxRequestsPerSecond = group->requestsPerSecond();
+    const auto dialer = Dialer::create(probing);
+    if (!dialer) return dialer.error();
+    // gRPC's attempt must outlast the probe's timeout. Otherwise a silent server looks like one that has refused.
+    auto endpoint = dialer->dial(url, Probe::no, 2 * kProbeTimeoutMs);
+    if (!endpoint) return endpoint.error();
+    return std::unique_ptr<MemberProbe>(std::make_unique<GrpcMemberProbe>(std::move(*endpoint), probing, group));
+}
+
+}  // namespace raftarium::client
