@@ -5,6 +5,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/control/capabilities.h"
+#include "cluster/control/feed/polling_source.h"
 
 #include <algorithm>
 #include <utility>
@@ -15,6 +16,17 @@ using observe::ProcessState;
 
 LiveFeed::LiveFeed(std::shared_ptr<Cluster> cluster, Observer observer, std::shared_ptr<Recording> recording)
     : m_cluster(std::move(cluster)), m_observer(std::move(observer)), m_recording(std::move(recording)) {
+    m_telemetry = openTelemetrySource(sourceCallbacks());
+    if (const ClusterSpec spec = m_cluster->status().spec; spec.joined) {
+        auto* const monitored = dynamic_cast<MonitoredCluster*>(m_cluster.get());
+        // Our own learner reports the key changes, if there is one.
+        m_polling =
+            openPollingSource(monitored ? monitored->monitor() : MemberMonitor::ofJoined(spec, kStagePollInterval),
+                              spec.joined->hasLearner ? WatchKeys::no : WatchKeys::yes, sourceCallbacks());
+        m_ownNodes.emplace();
+        for (const NodeSpec& node : spec.nodes)
+            if (capabilitiesOf(node.engine).telemetry) m_ownNodes->push_back(node.id);
+    }
     m_cluster->onEvent([this](observe::Event event) { take(std::move(event)); });
     m_cluster->onEnded([this] {
         if (m_observer.onEnded) m_observer.onEnded();
@@ -36,31 +48,37 @@ LiveFeed::~LiveFeed() {
     }
     m_changed.notify_all();
     m_thread.join();
-    m_streams.clear();
+    m_polling.reset();
+    m_telemetry.reset();
 }
 
 void LiveFeed::take(observe::Event event) {
-    if (m_recording) m_recording->add(event);
     const auto* process = std::get_if<observe::ProcessChanged>(&event.kind);
-    // A member that joins or leaves is seen by its process: it starts, or ends.
-    if (process != nullptr && process->state != ProcessState::running) {
+    const bool polled = process != nullptr && m_ownNodes && std::ranges::count(*m_ownNodes, event.node) == 0;
+    // A member that joins or leaves is seen by its process: it starts, or ends. A remote member's URL can also change.
+    if (polled || (process != nullptr && process->state != ProcessState::running)) {
         {
             const std::lock_guard lock(m_mutex);
             m_membersChanged = true;
         }
         m_changed.notify_all();
     }
+    if (polled) return;  // the polling source reports this in order with the member's other events
+    if (m_recording) m_recording->add(event);
     if (!m_observer.onEvents) return;
     std::vector<observe::Event> events;
     events.push_back(std::move(event));
     m_observer.onEvents(std::move(events));
 }
 
-void LiveFeed::listen(const ClusterStatus& status) {
-    client::TelemetryStream::Callbacks callbacks;
+EventCallbacks LiveFeed::sourceCallbacks() const {
+    EventCallbacks callbacks;
     callbacks.onEvents = [this](std::uint64_t, std::vector<observe::Event> events) {
-        for (const observe::Event& event : events)
-            if (m_recording && std::holds_alternative<observe::StreamEnded>(event.kind)) m_recording->add(event);
+        for (const observe::Event& event : events) {
+            const bool inNoBatch = std::holds_alternative<observe::StreamEnded>(event.kind) ||
+                                   std::holds_alternative<observe::ProcessChanged>(event.kind);
+            if (m_recording && inNoBatch) m_recording->add(event);
+        }
         if (m_observer.onEvents) m_observer.onEvents(std::move(events));
     };
     if (m_recording) {
@@ -68,15 +86,15 @@ void LiveFeed::listen(const ClusterStatus& status) {
             m_recording->add(node, batch);
         };
     }
-    std::erase_if(m_streams, [&](const auto& stream) {
-        return std::none_of(status.nodes.begin(), status.nodes.end(),
-                            [&](const NodeStatus& node) { return node.spec.id == stream.first; });
-    });
-    for (const NodeStatus& node : status.nodes) {
-        if (!capabilitiesOf(node.spec.engine).telemetry) continue;
-        auto& stream = m_streams[node.spec.id];
-        if (!stream) stream = client::TelemetryStream::open("unix:" + node.spec.adminSocket, node.spec.id, callbacks);
-    }
+    return callbacks;
+}
+
+void LiveFeed::listen(const ClusterStatus& status) {
+    std::vector<NodeSpec> streamed, polled;
+    for (const NodeStatus& node : status.nodes)
+        (capabilitiesOf(node.spec.engine).telemetry ? streamed : polled).push_back(node.spec);
+    m_telemetry->follow(streamed);
+    if (m_polling) m_polling->follow(polled);
 }
 
 void LiveFeed::run() {

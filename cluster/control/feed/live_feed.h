@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Everything that happens in a running cluster: the telemetry of all members, also of those that join later, the
-// changes of their processes and the actions taken; and the recording of it.
+// A LiveFeed delivers and records everything that happens in a running cluster: the events of all members, including
+// those that join later, the changes of their processes, and the actions taken. Each member's capabilities decide
+// whether its events are streamed or polled.
 #pragma once
 
-#include "cluster/client/admin_client.h"
 #include "cluster/control/controller.h"
+#include "cluster/control/feed/event_source.h"
 #include "cluster/control/feed/recording.h"
 
 #include <condition_variable>
 #include <functional>
-#include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <thread>
 #include <vector>
 
@@ -40,6 +41,7 @@ public:
 
 private:
     void take(observe::Event event);
+    EventCallbacks sourceCallbacks() const;
     void listen(const ClusterStatus& status);
     void run();
 
@@ -50,8 +52,10 @@ private:
     std::condition_variable m_changed;
     bool m_ending = false;
     bool m_membersChanged = false;
-    // One for each member there is. Of the constructor, then of the feed's thread.
-    std::map<observe::NodeId, std::unique_ptr<client::TelemetryStream>> m_streams;
+    // The constructor uses these two first, and then the feed's thread does. m_polling is null for a local cluster.
+    std::unique_ptr<EventSource> m_telemetry, m_polling;
+    // In a remote cluster, these are the nodes that are not polled. The constructor sets this before any callback.
+    std::optional<std::vector<observe::NodeId>> m_ownNodes;
     std::thread m_thread;
 };
 

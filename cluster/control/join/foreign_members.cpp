@@ -7,14 +7,12 @@
 #include "cluster/control/spec/spec_file.h"
 
 #include <algorithm>
-#include <chrono>
+#include <set>
 #include <utility>
 
 namespace raftarium::control {
 namespace {
 
-constexpr std::chrono::seconds kLookAgainAfter{2};
-constexpr std::int64_t kForeignAnswerMs = 1000;
 constexpr std::size_t kNameMax = 40;
 
 }  // namespace
@@ -39,59 +37,35 @@ std::vector<NodeSpec> foreignNodes(const std::vector<client::MemberInfo>& member
     return nodes;
 }
 
-ForeignWatch::ForeignWatch(std::vector<NodeSpec> nodes, client::Credentials credentials, MakeClient makeClient,
-                           std::function<void(const ForeignMembers&)> seen)
-    : m_nodes(std::move(nodes)),
-      m_credentials(std::move(credentials)),
-      m_makeClient(std::move(makeClient)),
-      m_seen(std::move(seen)),
-      m_thread([this] { run(); }) {}
-
-ForeignWatch::~ForeignWatch() {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_ending = true;
+std::vector<NodeSpec> nodesWithMembers(const std::vector<NodeSpec>& before, const std::vector<RemoteMember>& members) {
+    const auto position = [&](std::uint64_t id) { return std::ranges::find(before, id, &NodeSpec::id); };
+    std::vector<client::MemberInfo> infos;
+    for (const RemoteMember& member : members) {
+        client::MemberInfo& info = infos.emplace_back(member.info);
+        info.clientUrls.clear();
+        if (!member.url.empty()) info.clientUrls = {member.url};
+        const auto known = position(info.id);
+        if (member.reachability == Reachability::pending && known != before.end()) info.clientUrls = known->clientUrls;
     }
-    m_changed.notify_all();
-    m_thread.join();
+    // If there are too many new members, those that respond come first.
+    std::ranges::stable_sort(infos, {}, [&](const client::MemberInfo& info) {
+        return std::pair(position(info.id), position(info.id) == before.end() && info.clientUrls.empty());
+    });
+    std::vector<NodeSpec> nodes = before;
+    std::erase_if(nodes, [](const NodeSpec& node) { return node.isForeign(); });
+    for (NodeSpec& other : foreignNodes(infos, nodes))
+        if (nodes.size() < kNodesMax) nodes.push_back(std::move(other));  // the app cannot show more
+    return nodes;
 }
 
-void ForeignWatch::run() {
-    while (true) {
-        const ForeignMembers seen = look();
-        std::unique_lock lock(m_mutex);
-        if (m_ending) return;
-        lock.unlock();
-        m_seen(seen);
-        lock.lock();
-        if (m_changed.wait_for(lock, kLookAgainAfter, [this] { return m_ending; })) return;
-    }
+bool isSameMember(const NodeSpec& a, const NodeSpec& b) {
+    return a.id == b.id && a.name == b.name && a.peerUrls == b.peerUrls && a.clientUrls == b.clientUrls;
 }
 
-ForeignMembers ForeignWatch::look() {
-    ForeignMembers seen;
-    for (const NodeSpec& node : m_nodes) {
-        if (node.clientUrl().empty()) continue;
-        std::unique_ptr<client::EtcdClient>& client = m_clients[node.clientUrl()];
-        if (!client) {
-            client::ClientOptions options;
-            options.endpoints = node.clientUrls;
-            options.credentials = m_credentials;
-            options.dialTimeoutMs = options.requestTimeoutMs = kForeignAnswerMs;
-            client = m_makeClient(options);
-        }
-        const auto status = client->status();
-        if (!status || status->header.memberId != node.id) continue;
-        seen.answering.insert(node.id);
-        if (!seen.members.empty()) continue;
-        if (auto members = client->members()) seen.members = std::move(members->second);
-        const std::lock_guard lock(m_mutex);
-        if (m_ending) return seen;
-    }
-    if (!seen.members.empty()) {
-        m_nodes = foreignNodes(seen.members, {});
-    }
-    return seen;
+base::Text remarkOn(const RemoteMember& member) {
+    if (member.reachability == Reachability::pending) return {RAFTARIUM_TEXT("Connect", "has not responded yet"), {}};
+    if (member.reachability == Reachability::unreachable || member.sample.status) return member.problem;
+    return {RAFTARIUM_TEXT("Connect", "this user may not request its status, so its role and indexes are unknown"), {}};
 }
 
 }  // namespace raftarium::control

@@ -1,55 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The members of a cluster that others run: asks them from time to time who answers, and who is in the cluster.
+// These functions turn the members of a remote cluster into the nodes of a ClusterSpec.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/client/etcd_types.h"
+#include "cluster/control/connect/member_table.h"
 #include "cluster/control/spec/cluster_spec.h"
 
-#include <condition_variable>
-#include <cstdint>
-#include <functional>
-#include <map>
-#include <memory>
-#include <mutex>
-#include <set>
-#include <string>
-#include <thread>
 #include <vector>
 
 namespace raftarium::control {
 
-// Members as the others' API lists them, as nodes, without those that are ours. One whose name cannot stand in a
-// command line, or is that of another one, is called by its id.
+// Returns the members that are not ours. A member is named after its ID if its name is taken, or cannot be used on a
+// command line.
 std::vector<NodeSpec> foreignNodes(const std::vector<client::MemberInfo>& members, const std::vector<NodeSpec>& ours);
 
-struct ForeignMembers {
-    std::vector<client::MemberInfo> members;  // empty: nobody said
-    std::set<std::uint64_t> answering;        // ids
-};
+// Returns our nodes, then the remote members, up to kNodesMax. Known members keep their positions. A member's client
+// URL is the one at which it has responded, so that no client sends a password to an address that was only advertised.
+std::vector<NodeSpec> nodesWithMembers(const std::vector<NodeSpec>& before, const std::vector<RemoteMember>& members);
 
-class ForeignWatch {
-public:
-    using MakeClient = std::function<std::unique_ptr<client::EtcdClient>(const client::ClientOptions&)>;
-    // `seen` runs on the thread of the watch, every two seconds or so.
-    ForeignWatch(std::vector<NodeSpec> nodes, client::Credentials credentials, MakeClient makeClient,
-                 std::function<void(const ForeignMembers&)> seen);
-    ~ForeignWatch();  // seen() does not run any more
+// Compares the ID, the name and the URLs.
+bool isSameMember(const NodeSpec& a, const NodeSpec& b);
 
-private:
-    void run();
-    ForeignMembers look();
-
-    std::vector<NodeSpec> m_nodes;
-    const client::Credentials m_credentials;
-    const MakeClient m_makeClient;
-    const std::function<void(const ForeignMembers&)> m_seen;
-    std::map<std::string, std::unique_ptr<client::EtcdClient>> m_clients;  // by URL
-    std::mutex m_mutex;
-    std::condition_variable m_changed;
-    bool m_ending = false;
-    std::thread m_thread;
-};
+// Says why the member is unreachable, or why its state is unknown. The text is empty if there is nothing to say.
+base::Text remarkOn(const RemoteMember& member);
 
 }  // namespace raftarium::control

@@ -1,22 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These functions track the members of a remote cluster: which are reachable, and which join or leave.
+// These functions track the members of a joined cluster: which are reachable, and which join or leave.
 #pragma once
 
-#include "cluster/control/join/foreign_members.h"
-#include "cluster/control/store/node_access.h"
+#include "cluster/control/connect/member_monitor.h"
 #include "cluster/control/supervisor/node_table.h"
 
 #include <memory>
 
 namespace raftarium::control {
 
-// Records the observed state of the remote members in the table.
-void noteForeign(NodeTable& table, const ForeignMembers& seen);
-
-// Polls the remote members until the result is destroyed. Returns null for a local cluster. `table` must outlive the
-// result.
-std::unique_ptr<ForeignWatch> watchForeign(NodeTable& table, const NodeAccess& access);
+// Polls the remote members and records their state in `table`, which must outlive the result. Returns null for a local
+// cluster.
+std::unique_ptr<MemberMonitor::Subscription> watchForeign(NodeTable& table);
 
 }  // namespace raftarium::control

@@ -19,7 +19,7 @@ base::Result<std::unique_ptr<Cluster>> LocalCluster::supervise(ClusterSpec spec,
                                                                std::string nodeProgram, NodeAccess access) {
     std::unique_ptr<LocalCluster> cluster(new LocalCluster(std::move(spec), std::move(nodeProgram), std::move(access)));
     if (auto begun = cluster->beginSupervision(std::move(lock)); !begun) return begun.error();
-    cluster->m_foreign = watchForeign(cluster->m_table, cluster->m_access);
+    cluster->m_foreign = watchForeign(cluster->m_table);
     return std::unique_ptr<Cluster>(std::move(cluster));
 }
 

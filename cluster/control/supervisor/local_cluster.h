@@ -5,8 +5,8 @@
 // socket, and hands each action to the part that does it; what the nodes are stands in the NodeTable alone.
 #pragma once
 
+#include "cluster/control/connect/member_monitor.h"
 #include "cluster/control/controller.h"
-#include "cluster/control/join/foreign_members.h"
 #include "cluster/control/store/node_access.h"
 #include "cluster/control/supervisor/cluster_lock.h"
 #include "cluster/control/supervisor/event_dispatcher.h"
@@ -72,7 +72,7 @@ private:
     Settings m_settings;
     const NodeCalls m_calls;
     Members m_members;
-    std::unique_ptr<ForeignWatch> m_foreign;  // null in a cluster of our own
+    std::unique_ptr<MemberMonitor::Subscription> m_foreign;  // null in a cluster of our own
 };
 
 }  // namespace raftarium::control

@@ -107,7 +107,10 @@ void NodeTable::takeSpec(ClusterSpec spec) {
             return node.spec.isForeign() ? one.id == node.spec.id : one.name == node.spec.name;
         });
         if (it != added.end()) {
+            const bool moved =
+                node.spec.isForeign() && (node.spec.name != it->name || node.spec.clientUrls != it->clientUrls);
             node.spec = std::move(*it);
+            if (moved) publish(node);
             added.erase(it);
             continue;
         }
@@ -120,7 +123,9 @@ void NodeTable::takeSpec(ClusterSpec spec) {
     for (NodeSpec& node : added) {
         NodeEntry& entry = m_nodes.emplace_back();
         entry.spec = std::move(node);
-        if (entry.spec.isForeign()) publish(entry);  // our nodes are published when they start
+        if (!entry.spec.isForeign()) continue;  // our nodes are published when they start
+        entry.state = ProcessState::unreachable;
+        publish(entry);
     }
 }
 
@@ -224,13 +229,13 @@ void NodeTable::exited(std::size_t index, int exitCode, int signal, base::Text t
 
 void NodeTable::heard(std::uint64_t id, bool answers, base::Text why) {
     const MutexLock lock(m_mutex);
-    const ProcessState now = answers ? ProcessState::running : ProcessState::stopped;
+    const ProcessState now = answers ? ProcessState::running : ProcessState::unreachable;
     for (NodeEntry& node : m_nodes) {
-        if (node.removed || !node.spec.isForeign() || node.spec.id != id || node.state == now) continue;
-        node.state = now;
+        if (node.removed || !node.spec.isForeign() || node.spec.id != id) continue;
+        const bool isNews = std::exchange(node.state, now) != now;
         node.text = answers ? base::Text{} : std::move(why);
         node.message = node.text.english();
-        publish(node);
+        if (isNews) publish(node);
         return;
     }
 }

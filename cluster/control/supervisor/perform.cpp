@@ -2,23 +2,17 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file dispatches each action to the component that performs it, and publishes the action as an event.
-#include "cluster/base/byte_text.h"
 #include "cluster/base/clock.h"
-#include "cluster/control/action/action_words.h"
 #include "cluster/control/store/store_actions.h"
+#include "cluster/control/supervisor/action_event.h"
 #include "cluster/control/supervisor/local_cluster.h"
 #include "cluster/control/why_not.h"
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <cerrno>
 
 namespace raftarium::control {
 namespace {
-
-constexpr observe::TimeNs kLateNs = base::kSecond;
-constexpr std::size_t kActionTextMax = 16 << 10;  // an event must fit into a subscriber's socket buffer
 
 base::Result<ActionOutcome> outcomeOf(const base::Status& status) {
     if (!status) return status.error();
@@ -156,34 +150,11 @@ base::Result<ActionOutcome> LocalCluster::applyBy(const Action& action, const st
 }
 
 observe::Event LocalCluster::takenEvent(const Action& action, const std::string& by) const {
-    observe::Event event;
-    observe::ActionTaken taken;
-    const ClusterSpec spec = m_table.spec();
-    ActionTarget target{spec.name, {{}, spec.credentials()}};
-    for (const NodeSpec& node : spec.nodes) {
-        target.servers.endpoints.push_back(etcdctlEndpoint(node));
-        if (node.name == actionNode(action)) event.node = node.id;
-    }
-    taken.line = printAction(action, target);
-    taken.json = actionToJson(action).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-    if (taken.line.size() > kActionTextMax) {
-        taken.line = base::byteTextBegin(taken.line, kActionTextMax);
-        taken.json.clear();
-    }
-    taken.by = by;
-    event.atNs = base::SystemClock().monotonicNow();
-    event.kind = std::move(taken);
-    return event;
+    return actionEvent(action, m_table.spec(), by);
 }
 
 void LocalCluster::reportTaken(observe::Event event, const std::optional<std::string>& error) {
-    if (error) {
-        auto& taken = std::get<observe::ActionTaken>(event.kind);
-        taken.outcome = telemetry::ActionOutcome::failed;
-        taken.error = *error;
-    }
-    // Date the action before its effects, but not so far back that events already shown would have to be reordered.
-    event.atNs = std::max(event.atNs, base::SystemClock().monotonicNow() - kLateNs);
+    finishActionEvent(event, error);
     report(std::move(event));
 }
 

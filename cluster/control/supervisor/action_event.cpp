@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/control/supervisor/action_event.h"
+
+#include "cluster/base/byte_text.h"
+#include "cluster/base/clock.h"
+#include "cluster/control/action/action_words.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+
+namespace raftarium::control {
+namespace {
+
+constexpr observe::TimeNs kLateNs = base::kSecond;
+constexpr std::size_t kActionTextMax = 16 << 10;  // an event must fit into a subscriber's socket buffer
+
+}  // namespace
+
+observe::Event actionEvent(const Action& action, const ClusterSpec& spec, const std::string& by) {
+    observe::Event event;
+    observe::ActionTaken taken;
+    ActionTarget target{spec.name, {{}, spec.credentials()}};
+    for (const NodeSpec& node : spec.nodes) {
+        if (!node.clientUrl().empty()) target.servers.endpoints.push_back(etcdctlEndpoint(node));
+        if (node.name == actionNode(action)) event.node = node.id;
+    }
+    taken.line = printAction(action, target);
+    taken.json = actionToJson(action).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    if (taken.line.size() > kActionTextMax) {
+        taken.line = base::byteTextBegin(taken.line, kActionTextMax);
+        taken.json.clear();
+    }
+    taken.by = by;
+    event.atNs = base::SystemClock().monotonicNow();
+    event.kind = std::move(taken);
+    return event;
+}
+
+void finishActionEvent(observe::Event& event, const std::optional<std::string>& error) {
+    if (error) {
+        auto& taken = std::get<observe::ActionTaken>(event.kind);
+        taken.outcome = telemetry::ActionOutcome::failed;
+        taken.error = *error;
+    }
+    // Date the action before its effects, but not so far back that events already shown would have to be reordered.
+    event.atNs = std::max(event.atNs, base::SystemClock().monotonicNow() - kLateNs);
+}
+
+}  // namespace raftarium::control
