@@ -1,5 +1,6 @@
 # Real processes, driven as a user would.
 raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
+  cluster_connect.cpp
   cluster_copies.cpp
   cluster_ctl.cpp
   cluster_disks.cpp
