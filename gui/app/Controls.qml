@@ -6,6 +6,7 @@ import QtQuick
 import QtQuick.Templates as T
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Card {
     id: root
@@ -17,6 +18,12 @@ Card {
     implicitWidth: 232 * Theme.u
     clip: true
 
+    ClusterCapabilities {
+        id: can
+
+        session: root.session
+        active: root.visible
+    }
     T.ScrollView {
         id: scroll
         anchors { left: parent.left; right: parent.right; top: parent.top; bottom: foot.top; margins: Theme.gapLarge; bottomMargin: Theme.gap + 1 }
@@ -36,23 +43,51 @@ Card {
                 enabled: root.session.controllable
 
                 WriteGroup { session: root.session }
-                PaceGroup { session: root.session }
-                LinksGroup { session: root.session }
-                DiskGroup { session: root.session }
+                Footnote {
+                    objectName: "remoteNote"
+                    visible: can.remote
+                    text: can.linkFaults
+                          ? qsTr("This cluster runs elsewhere, so faults can affect only your own learner.")
+                          : qsTr("This cluster runs elsewhere, so its pace, links and disks cannot be controlled.")
+                }
+                PaceGroup {
+                    visible: !can.remote
+                    session: root.session
+                    capabilities: can
+                }
+                LinksGroup {
+                    visible: can.linkFaults
+                    session: root.session
+                }
+                DiskGroup {
+                    visible: can.diskFaults || !can.remote
+                    session: root.session
+                    available: can.selectedDiskFaults
+                }
                 LoadGroup { session: root.session }
-                ChaosGroup { session: root.session }
-                ClusterGroup { session: root.session }
+                ChaosGroup {
+                    visible: !can.remote
+                    session: root.session
+                }
+                ClusterGroup {
+                    visible: !can.remote
+                    session: root.session
+                    whyNoFork: can.whyNoFork
+                }
             }
         }
     }
     Rectangle {
         anchors { left: parent.left; right: parent.right; bottom: foot.top; bottomMargin: Theme.gap }
+        visible: foot.visible
         height: 1
         color: Theme.color.line
     }
     Column {
         id: foot
         anchors { left: parent.left; right: parent.right; bottom: parent.bottom; margins: Theme.gapLarge }
+        visible: can.linkFaults
+        height: visible ? implicitHeight : 0
         spacing: Theme.gapSmall
         enabled: root.session.controllable
 

@@ -37,7 +37,7 @@ Item {
     readonly property bool empty: session.phase === Session.Empty
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool stageShown: workspace === "cluster" && !offline
-    readonly property string etcdVersion: offline ? postMortemVersion : remoteVersion.version
+    readonly property string etcdVersion: offline ? postMortemVersion : session.summary.etcdVersion
     readonly property var named: mode.inLesson ? lessons.mentionedValues : []
     readonly property real room: width / Theme.u / (Theme.dark ? 1 : 1.12)  // Projector's texts are larger
 
@@ -64,10 +64,6 @@ Item {
     RemoteAccess {
         id: remote
         session: root.session
-    }
-    RemoteVersion {
-        id: remoteVersion
-        session: remote.guest ? root.session : null
     }
     Row {
         id: names
@@ -114,13 +110,19 @@ Item {
         visible: !root.mode.guided
         spacing: Theme.gap
 
+        // The version is more important than the description, but less important than the name.
+        readonly property real versionWidth: version.implicitWidth + spacing
+        readonly property bool versionFits: root.etcdVersion.length > 0
+            && Math.min(shortName.advanceWidth, 120 * Theme.u) + versionWidth <= nameWidth
+        readonly property real labelWidth: nameWidth - (versionFits ? versionWidth : 0)
+
         TextLabel {
             id: sourceName
             objectName: "sourceName"
             anchors.verticalCenter: parent.verticalCenter
             visible: !root.empty && root.session.clusterName.length > 0 && source.nameWidth > 56 * Theme.u
-            width: Math.min(implicitWidth, source.nameWidth)
-            text: fullName.advanceWidth <= source.nameWidth ? fullName.text : root.session.clusterName
+            width: Math.min(implicitWidth, source.labelWidth)
+            text: fullName.advanceWidth <= source.labelWidth ? fullName.text : root.session.clusterName
             isData: text === root.session.clusterName
             quiet: true
 
@@ -129,12 +131,19 @@ Item {
                 font: sourceName.font
                 text: root.description()
             }
+            TextMetrics {
+                id: shortName
+
+                font: sourceName.font
+                text: root.session.clusterName
+            }
         }
         TextLabel {
+            id: version
+
             objectName: "etcdVersion"
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.etcdVersion.length > 0
-                     && fullName.advanceWidth + source.spacing + implicitWidth <= source.nameWidth
+            visible: source.versionFits
             text: `· etcd ${root.etcdVersion}`
             isData: true
             quiet: true

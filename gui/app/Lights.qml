@@ -57,7 +57,11 @@ T.AbstractButton {
                         id: light
                         state: cell.state
                         HoverHandler { id: hover }
-                        Hint { shown: hover.hovered && !sheet.opened; text: cell.name }
+                        Hint {
+                            shown: hover.hovered && !sheet.opened
+                            text: cell.state === Invariants.NotChecked ? qsTr("%1 (not checked)").arg(cell.name)
+                                                                       : cell.name
+                        }
                     }
                 }
             }
@@ -66,9 +70,9 @@ T.AbstractButton {
                 anchors.verticalCenter: parent.verticalCenter
                 visible: root.named
                 leftPadding: Theme.gapSmall
-                text: root.invariants.isBroken ? qsTr("violated") : root.invariants.allKept ? qsTr("all pass") : qsTr("checking")
+                text: root.invariants.verdict
                 color: root.invariants.isBroken ? Theme.color.danger : root.invariants.allKept ? Theme.color.accent : Theme.color.dim
-                // The longest of the three keeps the place.
+                // The usual verdicts all take the same width.
                 width: Math.max(implicitWidth, longest.advanceWidth + leftPadding)
                 TextMetrics { id: longest; font: word.font; text: qsTr("checking") }
             }

@@ -121,7 +121,11 @@ T.Popup {
                 Column {
                     width: parent.width - light.width - parent.spacing
                     spacing: 2
-                    TextLabel { width: parent.width; text: line.name; font.weight: Font.DemiBold }
+                    TextLabel {
+                        width: parent.width
+                        text: line.state === Invariants.NotChecked ? qsTr("%1 (not checked)").arg(line.name) : line.name
+                        font.weight: Font.DemiBold
+                    }
                     TextLabel { width: parent.width; text: line.meaning; wrapMode: Text.Wrap; elide: Text.ElideNone }
                     TextLabel { width: parent.width; text: line.detail; quiet: true; wrapMode: Text.Wrap; elide: Text.ElideNone }
                 }

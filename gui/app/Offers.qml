@@ -11,6 +11,7 @@ import Raftarium.Guide
 import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Timeline
+import Raftarium.Widgets
 
 QtObject {
     id: root
@@ -39,6 +40,7 @@ QtObject {
     signal removeAsked(string node)
 
     readonly property ClusterActs acts: ClusterActs {}
+    readonly property ClusterCapabilities can: ClusterCapabilities { session: root.session }
     readonly property CourseCatalog course: CourseCatalog { language: Qt.uiLanguage }
     readonly property Glossary glossary: Glossary { language: Qt.uiLanguage }
 
@@ -71,11 +73,15 @@ QtObject {
         }))
         if (session.controllable) {
             const load = session.load, chaos = session.chaos
-            offers.push({kind: qsTr("Cluster"), title: load.running ? qsTr("Stop the load") : qsTr("Write keys continuously"), command: load.line, run: () => load.running ? load.stop() : load.start()})
-            offers.push({kind: qsTr("Cluster"), title: chaos.running ? qsTr("Stop chaos and heal all faults") : qsTr("Chaos: inject random faults"), command: chaos.line, run: () => chaos.running ? chaos.stop() : chaos.start()})
-            offers.push(offer(qsTr("Cluster"), qsTr("Fork this cluster"), () => session.actions.fork(), ""))
+            if (!session.api.readOnly)
+                offers.push({kind: qsTr("Cluster"), title: load.running ? qsTr("Stop the load") : qsTr("Write keys continuously"), command: load.line, run: () => load.running ? load.stop() : load.start()})
+            if (!can.remote)
+                offers.push({kind: qsTr("Cluster"), title: chaos.running ? qsTr("Stop chaos and heal all faults") : qsTr("Chaos: inject random faults"), command: chaos.line, run: () => chaos.running ? chaos.stop() : chaos.start()})
+            if (can.whyNoFork.length === 0)
+                offers.push(offer(qsTr("Cluster"), qsTr("Fork this cluster"), () => session.actions.fork(), ""))
             const partition = offer(qsTr("Cluster"), qsTr("Draw a partition"), () => pictures.partitionTool = true, "P")
-            offers.push(...onStage([partition]))
+            if (can.linkFaults)
+                offers.push(...onStage([partition]))
             offers.push(offer(qsTr("Cluster"), qsTr("Save a snapshot…"), () => snapshotAsked(), ""))
         }
         return offers

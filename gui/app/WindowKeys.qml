@@ -9,6 +9,7 @@ import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Timeline
+import Raftarium.Widgets
 
 Item {
     id: root
@@ -30,6 +31,7 @@ Item {
     // Space and the arrows belong to the control that was reached by Tab.
     readonly property bool arrows: letters && !(focused && focused.activeFocusOnTab)
     readonly property bool acting: letters && session.controllable
+    readonly property ClusterCapabilities can: ClusterCapabilities { session: root.session }
 
     function goBack() {
         if (focused && (typing || focused.activeFocusOnTab))
@@ -58,8 +60,8 @@ Item {
     Shortcut { enabled: root.letters; sequence: "W"; onActivated: root.session.selection.any ? root.session.why.askSelection() : root.session.why.askNode(root.session.roster.selected) }
 
     Shortcut { enabled: root.acting && root.session.roster.marked.length > 0; sequence: "K"; onActivated: root.session.actions.node(Actions.Kill, root.session.roster.selected) }
-    Shortcut { enabled: root.acting; sequence: "P"; onActivated: root.pictures.partitionTool = !root.pictures.partitionTool }
-    Shortcut { enabled: root.acting; sequence: "H"; onActivated: root.session.actions.healAll() }
+    Shortcut { enabled: root.acting && root.can.linkFaults; sequence: "P"; onActivated: root.pictures.partitionTool = !root.pictures.partitionTool }
+    Shortcut { enabled: root.acting && root.can.linkFaults; sequence: "H"; onActivated: root.session.actions.healAll() }
 
     Shortcut {
         enabled: root.letters

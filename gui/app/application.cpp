@@ -29,6 +29,8 @@ OpenRequest requestFrom(const Options& options, const Settings& settings) {
     request.create.nodes = options.nodes;
     if (options.pace == QLatin1String("paper")) request.create.pace = control::PacePreset::paper;
     if (options.pace == QLatin1String("etcd")) request.create.pace = control::PacePreset::etcd;
+    if (options.engine == QLatin1String("etcd")) request.create.engine = control::EngineKind::etcd;
+    request.create.etcdProgram = options.etcdProgram.toStdString();
     if (options.tls) request.create.tls = control::ClientTls::server;
     if (options.clientCertAuth) request.create.tls = control::ClientTls::mutual;
     request.recordFile = options.record;

@@ -15,7 +15,7 @@ constexpr double kSlowly = 0.1;
 
 // Voters that run, of all voters. A joint configuration counts by its new half.
 struct Voters {
-    int running = 0, all = 0;
+    int running = 0, unreachable = 0, all = 0;
     int needed() const { return all / 2 + 1; }
 };
 
@@ -25,6 +25,7 @@ Voters votersOf(const observe::ClusterState& view) {
         ++voters.all;
         const observe::NodeState* node = view.node(id);
         if (node && node->process == observe::ProcessState::running) ++voters.running;
+        if (node && node->process == observe::ProcessState::unreachable) ++voters.unreachable;
     }
     return voters;
 }
@@ -34,7 +35,18 @@ QString standingOf(const Session& session) {
     const Voters voters = votersOf(view);
     const Leadership who = leadershipOf(view);
     if (voters.all == 0) return {};
+    if (!who.known)
+        return voters.unreachable > 0 ? Caption::tr("The leader is unknown because no member is reachable from here.")
+                                      : Caption::tr("The leader is unknown because no node has reported its role.");
     const QString leader = session.roster()->nameOf(who.leader);
+    if (voters.unreachable > 0) {
+        const QString text =
+            leader.isEmpty()
+                ? Caption::tr("No leader is known in term %1. Voters reachable from here: %2 of %3.").arg(who.term)
+                : Caption::tr("%1 is the leader in term %2. Voters reachable from here: %3 of %4.")
+                      .arg(leader, QString::number(who.term));
+        return text.arg(voters.running).arg(voters.all);
+    }
     if (voters.all == 1 && !leader.isEmpty())
         return Caption::tr("%1 is the leader in term %2 and the only voter.").arg(leader).arg(who.term);
     const QString text = leader.isEmpty()
@@ -128,6 +140,7 @@ void Caption::refresh() {
                                                                    : m_session->feed()->textOf(row);
     QString standing = m_standing, leader = m_leader;
     std::uint64_t term = m_term;
+    bool leaderKnown = m_leaderKnown;
     if (!shown) {
         standing.clear();
         leader.clear();
@@ -139,17 +152,19 @@ void Caption::refresh() {
         const Leadership who = leadershipOf(m_session->view());
         leader = m_session->roster()->nameOf(who.leader);
         term = who.term;
+        leaderKnown = who.known;
     }
     const Player* player = m_session->player();
     const bool canGoBack = shown && rowBefore() >= 0;
     const bool canGoOn = shown && (player->past() || rowAfter(here()) >= 0);
     if (event == m_event && standing == m_standing && leader == m_leader && term == m_term &&
-        canGoBack == m_canGoBack && canGoOn == m_canGoOn)
+        leaderKnown == m_leaderKnown && canGoBack == m_canGoBack && canGoOn == m_canGoOn)
         return;
     m_event = event;
     m_standing = standing;
     m_leader = leader;
     m_term = term;
+    m_leaderKnown = leaderKnown;
     m_canGoBack = canGoBack;
     m_canGoOn = canGoOn;
     emit changed();

@@ -25,6 +25,7 @@ class Caption : public QObject {
 
     // Whom a majority follows, and its term: a member that is cut off may be in a later one.
     Q_PROPERTY(QString leader READ leader NOTIFY changed)
+    Q_PROPERTY(bool leaderKnown READ leaderKnown NOTIFY changed)  // otherwise an empty `leader` does not mean none
     Q_PROPERTY(double term READ term NOTIFY changed)
     Q_PROPERTY(bool canGoBack READ canGoBack NOTIFY changed)
     Q_PROPERTY(bool canGoOn READ canGoOn NOTIFY changed)
@@ -42,6 +43,7 @@ public:
     QString eventText() const { return m_event; }
     QString standing() const { return m_standing; }
     QString leader() const { return m_leader; }
+    bool leaderKnown() const { return m_leaderKnown; }
     double term() const { return static_cast<double>(m_term); }
     bool canGoBack() const { return m_canGoBack; }
     bool canGoOn() const { return m_canGoOn; }
@@ -68,7 +70,7 @@ private:
     std::uint64_t m_seen = 0;  // Session::viewCount() of m_standing
     QString m_event, m_standing, m_leader;
     std::uint64_t m_term = 0;
-    bool m_canGoBack = false, m_canGoOn = false;
+    bool m_leaderKnown = false, m_canGoBack = false, m_canGoOn = false;
     CaptionReplay m_replay;
     observe::TimeNs m_toldNs = 0;  // of the sentence that is told; 0: it is a lesson's
 };

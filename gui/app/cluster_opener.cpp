@@ -3,6 +3,7 @@
 
 #include "gui/app/cluster_opener.h"
 
+#include "cluster/control/engine.h"
 #include "cluster/control/spec/paths.h"
 #include "gui/models/offline_paths.h"
 #include "gui/models/on_pool.h"
@@ -13,6 +14,7 @@
 #include <QDir>
 #include <QFileInfo>
 
+#include <set>
 #include <utility>
 
 namespace raftarium::gui {
@@ -25,6 +27,13 @@ SavedCluster savedOf(const control::ClusterStatus& status) {
     const int nodes = static_cast<int>(status.spec.nodes.size());
     QStringList parts{ClusterOpener::tr("%n node(s)", nullptr, nodes),
                       sizeText(static_cast<std::int64_t>(status.diskBytes))};
+    std::set<std::string_view, std::greater<>> engines;
+    for (const control::NodeSpec& node : status.spec.nodes) engines.insert(control::engineOf(node.engine).name);
+    QStringList programs;
+    for (const std::string_view engine : engines)
+        programs << (engine == "raftarium" ? QStringLiteral("Raftarium")
+                                           : QString::fromUtf8(engine.data(), std::ssize(engine)));
+    parts.insert(1, programs.join(QStringLiteral(" + ")));
     if (status.running) parts << ClusterOpener::tr("running");
     return {name, parts.join(QStringLiteral(" · ")), true};
 }

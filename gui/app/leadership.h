@@ -11,7 +11,9 @@ namespace raftarium::gui {
 
 struct Leadership {
     observe::NodeId leader = 0;  // 0: none
-    std::uint64_t term = 0;      // the leader's term, or the latest term if there is no leader
+    std::uint64_t term = 0;
+    bool known = true;  // false if no node can say whether there is a leader      // the leader's term, or the latest
+                        // term if there is no leader
 };
 Leadership leadershipOf(const observe::ClusterState& state);
 

@@ -84,6 +84,18 @@ bool setsOnlyAppearance(const QCommandLineParser& parser) {
     return names.isEmpty() && parser.positionalArguments().isEmpty();
 }
 
+base::Status readEngine(const QCommandLineParser& parser, Options& options) {
+    options.engine = parser.value(QStringLiteral("engine"));
+    options.etcdProgram = parser.value(QStringLiteral("etcd-program"));
+    if (options.etcdProgram.contains(u'/')) options.etcdProgram = pathOfArgument(options.etcdProgram);
+    if (options.engine.isEmpty() && !options.etcdProgram.isEmpty()) options.engine = QStringLiteral("etcd");
+    if (options.engine.isEmpty() || options.engine == QLatin1String("etcd")) return {};
+    if (options.engine != QLatin1String("raftarium"))
+        return wrong("engine", options.engine, RAFTARIUM_TEXT("Options", "raftarium or etcd"));
+    if (options.etcdProgram.isEmpty()) return {};
+    return wrong("engine", options.engine, RAFTARIUM_TEXT("Options", "etcd when --etcd-program is given"));
+}
+
 }  // namespace
 
 const QStringList& tabNames() {
@@ -155,6 +167,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.language = parser.value(QStringLiteral("language"));
     if (!options.language.isEmpty() && !Settings::languages().contains(options.language))
         return wrong("language", options.language, RAFTARIUM_TEXT("Options", "en or zh_CN"));
+    if (const base::Status engine = readEngine(parser, options); !engine) return engine.error();
     options.pace = parser.value(QStringLiteral("pace"));
     if (!options.pace.isEmpty() &&
         !QStringList{QStringLiteral("classroom"), QStringLiteral("paper"), QStringLiteral("etcd")}.contains(

@@ -52,7 +52,9 @@ struct Options {
     double atSeconds = -1;  // < 0: 10, or 1 where the view stands still
     QString frameStats;     // JSON file to write at the end: what a frame costs (FrameStats)
     int nodes = 5;
-    QString pace;                              // classroom | paper | etcd
+    QString pace;         // classroom | paper | etcd
+    QString engine;       // raftarium | etcd; empty if neither --engine nor --etcd-program is given
+    QString etcdProgram;  // empty means etcd on the PATH
     bool tls = false, clientCertAuth = false;  // of a new cluster
     double scale = 0;
     QString textAndExit;  // --help, --version

@@ -94,8 +94,11 @@ void ClusterActs::ofCluster(Session& session) {
     const bool held = std::any_of(members.begin(), members.end(), [](const auto& one) {
         return one.second.process == ProcessState::running && one.second.deadline.deadlineNs < 0;
     });
-    add(held ? tr("Resume election timers") : tr("Hold election timers"), control::holdTimers(!held));
-    add(tr("Heal all links"), control::HealAll{});
+    const auto& endpoints = session.roster()->endpoints();
+    if (std::ranges::all_of(endpoints, [](const auto& one) { return one.can().timerControl; }))
+        add(held ? tr("Resume election timers") : tr("Hold election timers"), control::holdTimers(!held));
+    if (endpoints.empty() || std::ranges::any_of(endpoints, [](const auto& one) { return one.can().linkFaults; }))
+        add(tr("Heal all links"), control::HealAll{});
     add(tr("Add a node"), control::AddNode{false});
     add(tr("Add a learner"), control::AddNode{true});
     const std::pair<QString, control::PacePreset> paces[] = {{tr("Pace: classroom"), control::PacePreset::classroom},

@@ -136,21 +136,4 @@ void ClusterApi::post(std::function<void()> call) {
     QMetaObject::invokeMethod(QCoreApplication::instance(), std::move(call), Qt::QueuedConnection);
 }
 
-bool ApiQuestion::ask(ClusterApi* api) {
-    if (!api || !api->reachable()) return false;
-    if (m_asking) {
-        m_again = true;
-        return false;
-    }
-    m_asking = true;
-    m_put(*api);
-    return true;
-}
-
-void ApiQuestion::answered(ClusterApi* api, bool stale) {
-    m_asking = false;
-    const bool again = std::exchange(m_again, false) || stale;
-    if (again) ask(api);
-}
-
 }  // namespace raftarium::gui

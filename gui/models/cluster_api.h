@@ -82,22 +82,4 @@ private:
     std::shared_ptr<Shared> m_shared;
 };
 
-// A question that is asked again whenever the store may have changed. However often that is, one request is out: a call
-// of ask() meanwhile asks once more after the answer.
-class ApiQuestion {
-public:
-    // `put` sends the request; the model calls answered() when the answer is there and taken in.
-    explicit ApiQuestion(std::function<void(ClusterApi&)> put) : m_put(std::move(put)) {}
-
-    bool ask(ClusterApi* api);  // false if it is not sent now
-    bool asking() const { return m_asking; }
-    // `stale`: this was the answer to an older question, so it is asked again.
-    void answered(ClusterApi* api, bool stale = false);
-
-private:
-    const std::function<void(ClusterApi&)> m_put;
-    bool m_asking = false;
-    bool m_again = false;
-};
-
 }  // namespace raftarium::gui

@@ -4,6 +4,7 @@
 // How the names of the selection are shown, and how one is chosen.
 #include "gui/models/app_watch_id.h"
 #include "gui/models/cross_links.h"
+#include "gui/models/node_knowledge.h"
 #include "gui/models/text/time_text.h"
 
 #include <QVariantMap>
@@ -167,6 +168,18 @@ QString CrossLinks::whyNone(Chip chip) {
         return message ? tr("This message is not part of a write.") : whyNotInFiles(chip);
     }
     const bool applied = m_write->at(observe::PutStep::applied) != nullptr;
+    const auto isHidden = [this](observe::Facet facet) {
+        return m_history && std::ranges::any_of(m_roster.nodes(), [&](const Roster::Node& node) {
+                   return !providesFacet(m_roster, m_history->live(), node.id, facet);
+               });
+    };
+    const bool onDisk = m_write->at(observe::PutStep::committed) != nullptr;
+    if (chip == Record && onDisk && isHidden(observe::Facet::internals))
+        return tr("This entry’s position in the WAL was not reported. You can search for it in the WAL tab.");
+    if (chip == Revision && applied && isHidden(observe::Facet::store))
+        return tr("No key change was seen for this entry.");
+    if (chip == WatchEvent && isHidden(observe::Facet::internals))
+        return tr("etcd does not report which watchers it notifies.");
     switch (chip) {
         case Message:
             return m_roster.nodes().size() == 1 ? tr("No message was needed because the cluster has only one member.")

@@ -116,6 +116,16 @@ bool Invariants::allKept() const {
                        [](const observe::Light& light) { return light.state == LightState::kept; });
 }
 
+QString Invariants::verdict() const {
+    const auto count = [this](State state) {
+        return std::ranges::count(m_lights, state, [](const auto& light) { return static_cast<State>(light.state); });
+    };
+    if (isBroken()) return tr("violated");
+    if (allKept()) return tr("all pass");
+    if (count(NotChecked) == rowCount()) return tr("not checked");
+    return count(Unknown) > 0 ? tr("checking") : tr("%1 of %2 pass").arg(count(Kept)).arg(rowCount());
+}
+
 bool Invariants::isBroken() const {
     return std::any_of(m_lights.begin(), m_lights.end(),
                        [](const observe::Light& light) { return light.state == LightState::broken; });

@@ -24,6 +24,7 @@ class Invariants : public QAbstractListModel {
     Q_PROPERTY(bool broken READ broken NOTIFY changed)      // at any time
     Q_PROPERTY(bool isBroken READ isBroken NOTIFY changed)  // at the playhead
     Q_PROPERTY(bool allKept READ allKept NOTIFY changed)
+    Q_PROPERTY(QString verdict READ verdict NOTIFY changed)  // all checks in a word or two, such as "all pass"
     // Of the broken property: the rule, and the two facts that cannot both be.
     Q_PROPERTY(QString rule READ rule NOTIFY changed)
     Q_PROPERTY(QString earlier READ earlier NOTIFY changed)
@@ -37,7 +38,7 @@ class Invariants : public QAbstractListModel {
 
 public:
     enum Roles { NameRole = Qt::UserRole, MeaningRole, StateRole, DetailRole };
-    enum State { Unknown, Kept, Broken };
+    enum State { Unknown, Kept, Broken, NotChecked };  // as in observe::LightState
     Q_ENUM(State)
 
     Invariants(Player& player, Roster& roster, Selection& selection)
@@ -64,6 +65,7 @@ public:
     bool broken() const { return m_stopped; }
     bool isBroken() const;
     bool allKept() const;
+    QString verdict() const;
     bool detailed() const { return m_detailed; }
     void setDetailed(bool detailed);
     QString rule() const;

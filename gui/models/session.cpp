@@ -161,8 +161,7 @@ void Session::release(const QObject* follower) {
 void Session::setEndpoints(std::vector<Roster::Endpoint> endpoints) {
     if (m_phase != Live) return;
     // The list may have been made before the user allowed or disallowed writes.
-    const bool remote =
-        std::ranges::any_of(endpoints, [](const auto& one) { return one.engine == control::EngineKind::foreign; });
+    const bool remote = std::ranges::any_of(endpoints, [](const auto& one) { return !one.can().localProcess; });
     const bool readOnly = remote && !(m_cluster && m_cluster->writesAllowed());
     for (Roster::Endpoint& endpoint : endpoints) endpoint.credentials.readOnly = readOnly;
     m_roster.setEndpoints(std::move(endpoints));

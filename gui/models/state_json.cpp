@@ -9,11 +9,26 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
+#include <array>
+
 namespace raftarium::gui {
 
 namespace {
 
 QString hex(std::uint64_t id) { return QString::number(id, 16); }
+
+// Maps each known facet to its source, as in {"role": "wire", "log": "disk"}.
+QJsonObject evidenceJson(const observe::Evidence& evidence) {
+    static constexpr std::array<const char*, telemetry::kFacetCount> kFacets{
+        "role",     "vote", "log",   "durableIndex", "commitIndex", "appliedIndex", "progress",
+        "messages", "pace", "timer", "rules",        "requests",    "store",        "internals"};
+    static constexpr std::array kSources{"reported", "wire", "disk", "polled", "watched"};
+    QJsonObject json;
+    for (std::size_t facet = 0; facet < kFacets.size(); ++facet)
+        if (const auto source = evidence.sourceOf(static_cast<observe::Facet>(facet)))
+            json[QLatin1String(kFacets[facet])] = QLatin1String(kSources.at(static_cast<std::size_t>(*source)));
+    return json;
+}
 
 // {"kind": "entry", "index": 17, "term": 4}; null if nothing is selected.
 struct SelectionJson {
@@ -67,6 +82,8 @@ QByteArray stateJson(const Session& session, const QJsonObject& window) {
             node[QStringLiteral("known")] = state.known;
             node[QStringLiteral("term")] = static_cast<qint64>(state.term);
             node[QStringLiteral("commit")] = static_cast<qint64>(state.log.commitIndex);
+            node[QStringLiteral("version")] = QString::fromStdString(state.version);
+            node[QStringLiteral("evidence")] = evidenceJson(state.evidence);
         }
         nodes.append(node);
     }

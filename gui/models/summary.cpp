@@ -4,7 +4,7 @@
 #include "gui/models/summary.h"
 
 #include "cluster/control/spec/pace.h"
-#include "gui/models/text/time_text.h"
+#include "gui/models/text/pace_text.h"
 
 #include <QStringList>
 
@@ -14,7 +14,10 @@ namespace raftarium::gui {
 
 namespace {
 constexpr observe::TimeNs kMs = 1'000'000;
-}
+
+observe::TimeNs heartbeatNsOf(const observe::NodeState& node) { return node.pace.tickNs * node.pace.heartbeatTicks; }
+observe::TimeNs electionNsOf(const observe::NodeState& node) { return node.pace.tickNs * node.pace.electionTicks; }
+}  // namespace
 
 void Summary::clear() {
     m_shown = {};
@@ -38,26 +41,30 @@ void Summary::refresh(const observe::ClusterState& view, const QString& leaderNa
     emit changed();
 }
 
-// All nodes have the same pace; that of one that reports is the newest.
+// Nodes that run the same program have the same pace, and a node that is reporting has the newest one. In a mixed
+// cluster, etcd's pace can differ because its election timeout must be at least five heartbeat intervals.
 void Summary::addPace(Shown& shown, const observe::ClusterState& view) {
-    const observe::NodeState* first = nullptr;
+    const observe::NodeState *own = nullptr, *etcd = nullptr;
     for (const auto& [id, node] : view.nodes) {
-        if (node.pace.tickNs <= 0) continue;
-        if (!first || node.known) first = &node;
-        if (node.known) break;
+        if (node.pace.tickNs <= 0 || !node.has(observe::Facet::pace)) continue;
+        const observe::NodeState*& best = node.evidence.isAllReported() ? own : etcd;
+        if (!best || (node.known && !best->known)) best = &node;
     }
+    const observe::NodeState* first = own ? own : etcd;
     if (!first) return;
-    const observe::TimeNs heartbeat = first->pace.tickNs * first->pace.heartbeatTicks;
-    const observe::TimeNs election = first->pace.tickNs * first->pace.electionTicks;
     for (const control::PacePreset preset : control::kPacePresets) {
         const control::PaceSpec spec = control::paceOf(preset);
-        if (heartbeat == spec.heartbeatMs * kMs && election == spec.electionMs * kMs)
+        if (heartbeatNsOf(*first) == spec.heartbeatMs * kMs && electionNsOf(*first) == spec.electionMs * kMs)
             shown.pace = QString::fromLatin1(control::paceName(preset));
     }
     shown.preVote = first->pace.preVote;
     shown.checkQuorum = first->pace.checkQuorum;
-    shown.paceText =
-        tr("heartbeat %1, election %2").arg(durationText(heartbeat), durationRangeText(election, 2 * election));
+    const auto textOf = [](const observe::NodeState& node) {
+        return paceDescription(heartbeatNsOf(node), electionNsOf(node));
+    };
+    shown.paceText = textOf(*first);
+    if (own && etcd && textOf(*etcd) != shown.paceText)
+        shown.paceText = tr("Raftarium: %1\netcd: %2").arg(shown.paceText, textOf(*etcd));
 }
 
 void Summary::addEvidence(Shown& shown, const observe::ClusterState& view) {

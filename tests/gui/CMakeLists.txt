@@ -45,6 +45,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_log_matrix.cpp
   test_long_work.cpp
   test_member_panels.cpp
+  test_node_evidence.cpp
   test_opening.cpp
   test_panel_models.cpp
   test_post_mortem_workspace.cpp

@@ -63,32 +63,12 @@ private slots:
         QCOMPARE(model.oldest(), 9.0);
     }
 
-    void questionsAreMerged() {
+    void sameEndpointsAreAnnouncedOnce() {
         ClusterApi api;
-        int sent = 0;
-        ApiQuestion question([&](ClusterApi&) { ++sent; });
-        QVERIFY(!question.ask(nullptr));
-        QVERIFY(!question.ask(&api));  // no member is reachable
-        QCOMPARE(sent, 0);
         QSignalSpy changed(&api, &ClusterApi::endpointsChanged);
         api.setEndpoints({"127.0.0.1:1"});
         api.setEndpoints({"127.0.0.1:1"});
         QCOMPARE(changed.count(), 1);
-        QVERIFY(question.ask(&api));
-        for (int i = 0; i < 5; ++i) QVERIFY(!question.ask(&api));
-        QCOMPARE(sent, 1);
-        question.answered(&api);  // asked five times meanwhile: it is sent once more
-        QCOMPARE(sent, 2);
-        QVERIFY(question.asking());
-        question.answered(&api);
-        QCOMPARE(sent, 2);
-        QVERIFY(!question.asking());
-        QVERIFY(question.ask(&api));
-        question.answered(&api, true);  // the answer to an older question
-        QCOMPARE(sent, 4);
-        api.setEndpoints({});
-        question.answered(&api, true);
-        QVERIFY(!question.asking());
     }
 
     void watchWithoutClusterSaysSo() {

@@ -5,11 +5,13 @@
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 ControlGroup {
     id: root
 
     required property Session session
+    property string whyNoFork
 
     title: qsTr("Cluster")
     summary: qsTr("%n node(s)", "", session.roster.names.length)
@@ -24,11 +26,12 @@ ControlGroup {
     }
     PushButton {
         width: parent.width
-        enabled: !root.session.actions.busy
+        enabled: !root.session.actions.busy && root.whyNoFork.length === 0
         text: qsTr("Fork this cluster")
         hint: qsTr("Copy the current data into a second cluster and show both clusters side by side")
         onClicked: root.session.actions.fork()
     }
+    Footnote { text: root.whyNoFork }
     Toggle {
         width: parent.width
         visible: root.session.actions.copyName.length > 0

@@ -5,6 +5,7 @@
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 ControlGroup {
     id: root
@@ -30,6 +31,10 @@ ControlGroup {
             }
             checked = Qt.binding(() => root.load.running)
         }
+    }
+    Footnote {
+        visible: root.session.api.readOnly
+        text: qsTr("This connection is read-only. You can allow writes from the menu.")
     }
     ValueSlider {
         width: parent.width

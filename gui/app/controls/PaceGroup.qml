@@ -5,11 +5,13 @@
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 ControlGroup {
     id: root
 
     required property Session session
+    required property ClusterCapabilities capabilities
 
     title: qsTr("Pace")
     foldable: false
@@ -17,6 +19,7 @@ ControlGroup {
     Segments {
         readonly property var paces: ["classroom", "paper", "etcd"]
         width: parent.width
+        visible: root.capabilities.liveSettings
         choices: [qsTr("Classroom"), qsTr("Paper"), qsTr("etcd")]
         current: paces.indexOf(root.session.summary.pace)
         onChosen: index => root.session.actions.setPace(paces[index])
@@ -33,7 +36,7 @@ ControlGroup {
     Toggle {
         id: apart
         width: parent.width
-        visible: root.session.summary.pace === "classroom"
+        visible: root.session.summary.pace === "classroom" && root.capabilities.timerControl
         text: qsTr("Stagger timeouts")
         checked: true
         onToggled: root.session.actions.staggerTimers(checked)
@@ -53,6 +56,7 @@ ControlGroup {
     }
     Toggle {
         width: parent.width
+        enabled: root.capabilities.liveSettings
         text: qsTr("PreVote")
         checked: root.session.summary.preVote
         onToggled: {
@@ -62,11 +66,16 @@ ControlGroup {
     }
     Toggle {
         width: parent.width
+        enabled: root.capabilities.liveSettings
         text: qsTr("CheckQuorum")
         checked: root.session.summary.checkQuorum
         onToggled: {
             root.session.actions.setProtocol(root.session.summary.preVote, checked)
             checked = Qt.binding(() => root.session.summary.checkQuorum)
         }
+    }
+    Footnote {
+        visible: !root.capabilities.liveSettings
+        text: qsTr("etcd cannot change these settings while it runs.")
     }
 }

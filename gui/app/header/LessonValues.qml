@@ -40,7 +40,7 @@ Row {
         id: term
         visible: root.shows("term")
         name: qsTr("term")
-        value: root.caption.term
+        value: root.session.summary.hasTerm ? root.caption.term : "?"
         dot: Theme.termFill(root.caption.term)
         widest: "000"
     }
@@ -48,22 +48,22 @@ Row {
         id: leader
         visible: root.shows("leader")
         name: qsTr("leader")
-        value: root.caption.leader.length > 0 ? root.caption.leader : qsTr("none")
-        isData: root.caption.leader.length > 0
+        value: root.caption.leader.length > 0 ? root.caption.leader : root.caption.leaderKnown ? qsTr("none") : "?"
+        isData: root.caption.leader.length > 0 || !root.caption.leaderKnown
         widest: qsTr("none")
     }
     Chip {
         id: commit
         visible: root.shows("commit")
         name: qsTr("commit")
-        value: root.session.summary.commitIndex
+        value: root.session.summary.hasCommitIndex ? root.session.summary.commitIndex : "?"
         widest: "00000"
     }
     Chip {
         id: revision
         visible: root.shows("revision")
         name: qsTr("revision")
-        value: root.session.summary.revision
+        value: root.session.summary.hasRevision ? root.session.summary.revision : "?"
         widest: "00000"
     }
 }

@@ -15,7 +15,7 @@ Rectangle {
     required property Session session
     required property Caption caption
     property string workspace: "cluster"
-    property bool remote: false  // only the leader of a remote cluster is known to be up
+    property bool remote: false  // a remote member that does not respond may still be up
     property real room: 0
 
     readonly property bool offline: session.phase === Session.Offline
@@ -27,9 +27,8 @@ Rectangle {
     readonly property var wanted: {
         if (offline)
             return session.offline.readable && workspace !== "cluster" ? [phase, revision] : [phase, idle]
-        const all = workspace === "cluster" ? [leader, term, commit, revision, phase, running]
-                                            : [phase, workspace === "keys" ? revision : term, leader, running]
-        return Array.from(all).filter(part => part !== running || !remote)
+        return workspace === "cluster" ? [leader, term, commit, revision, phase, running]
+                                       : [phase, workspace === "keys" ? revision : term, leader, running]
     }
     readonly property var parts: {
         let used = 2 * inset
@@ -92,7 +91,8 @@ Rectangle {
             height: parent.height
             visible: root.parts.includes(running)
             leftPadding: Theme.gap
-            text: qsTr("%1 of %2 up").arg(nodes.count).arg(root.session.roster.names.length)
+            text: (root.remote || nodes.unreachable > 0 ? qsTr("%1 of %2 reachable") : qsTr("%1 of %2 up"))
+                .arg(nodes.count).arg(root.session.roster.names.length)
             quiet: true
             font.pixelSize: Theme.smallSize
         }
@@ -107,6 +107,7 @@ Rectangle {
             large: root.aboveStage
             dividerShown: phase.visible
             name: qsTr("leader")
+            known: root.caption.leaderKnown
             value: root.caption.leader.length > 0 ? root.caption.leader : qsTr("none")
             isData: root.caption.leader.length > 0
             widest: qsTr("none")
@@ -116,6 +117,7 @@ Rectangle {
             visible: root.parts.includes(term)
             large: root.aboveStage
             name: qsTr("term")
+            known: root.session.summary.hasTerm
             value: root.caption.term
             dot: Theme.termFill(root.caption.term)
             widest: "00"
@@ -125,6 +127,7 @@ Rectangle {
             visible: root.parts.includes(commit)
             large: root.aboveStage
             name: qsTr("commit")
+            known: root.session.summary.hasCommitIndex
             value: root.session.summary.commitIndex.toFixed(0)
             widest: "0000"
         }
@@ -133,6 +136,7 @@ Rectangle {
             visible: root.parts.includes(revision)
             large: root.aboveStage
             name: qsTr("revision")
+            known: root.offline || root.session.summary.hasRevision
             value: (root.offline ? root.session.offline.revision : root.session.summary.revision).toFixed(0)
             widest: "0000"
         }

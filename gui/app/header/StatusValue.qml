@@ -10,6 +10,7 @@ Item {
 
     property string name
     property string value
+    property bool known: true   // otherwise a question mark replaces the value
     property string widest      // a value up to this width moves nothing
     property bool isData: true  // the value; see TextLabel
     property bool dividerShown: true
@@ -21,7 +22,7 @@ Item {
     implicitWidth: Math.ceil(number.x + Math.max(number.implicitWidth, longest.advanceWidth))
     implicitHeight: Theme.controlHeight
     Accessible.role: Accessible.StaticText
-    Accessible.name: qsTr("%1: %2").arg(name).arg(value)
+    Accessible.name: qsTr("%1: %2").arg(name).arg(known ? value : qsTr("unknown"))
 
     TextMetrics {
         id: longest
@@ -48,7 +49,7 @@ Item {
         id: marker
         x: label.x + label.implicitWidth + 6 * Theme.u
         anchors.verticalCenter: parent.verticalCenter
-        width: root.dot.a > 0 ? 11 * Theme.u : 0
+        width: root.known && root.dot.a > 0 ? 11 * Theme.u : 0
         height: width
         radius: width / 2
         color: root.dot
@@ -59,8 +60,9 @@ Item {
         id: number
         x: marker.x + (marker.width > 0 ? marker.width + Theme.gapSmall : 0)
         anchors.verticalCenter: parent.verticalCenter
-        text: root.value
-        isData: root.isData
+        text: root.known ? root.value : "?"
+        isData: root.isData || !root.known
+        quiet: !root.known
         fixed: true
         font.pixelSize: root.large ? Theme.titleSize : Theme.bodySize
         font.weight: Font.Medium

@@ -6,6 +6,7 @@ import QtQuick
 import Raftarium.App
 import Raftarium.Files
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Column {
     id: root
@@ -27,11 +28,28 @@ Column {
         option: "--nodes"
         Segments { width: parent.width; isData: true; choices: ["1", "2", "3", "4", "5", "6", "7", "8", "9"]; current: root.form.nodes - 1; onChosen: index => root.form.nodes = index + 1 }
     }
+    EngineRows {
+        width: parent.width
+        form: root.form
+        onAccepted: root.accepted()
+    }
     FormRow {
         width: parent.width
         label: qsTr("Pace")
         option: "--pace"
-        Segments { width: parent.width; choices: [qsTr("Classroom"), qsTr("Paper"), qsTr("etcd")]; current: root.form.pace; onChosen: index => root.form.pace = index }
+
+        Column {
+            width: parent.width
+            spacing: Theme.gapSmall
+
+            Segments {
+                width: parent.width
+                choices: [qsTr("Classroom"), qsTr("Paper"), qsTr("etcd")]
+                current: root.form.pace
+                onChosen: index => root.form.pace = index
+            }
+            Footnote { text: root.form.paceText }
+        }
     }
     FormRow {
         width: parent.width
@@ -41,18 +59,18 @@ Column {
     }
     FormRow {
         width: parent.width
-        visible: root.form.hasEtcd
-        label: qsTr("Engine")
-        Segments { width: parent.width; isData: true; choices: ["Raftarium", "etcd"]; current: root.form.etcd ? 1 : 0; onChosen: index => root.form.etcd = index === 1 }
-    }
-    FormRow {
-        width: parent.width
         label: qsTr("Elections")
         Row {
             width: parent.width
             spacing: Theme.gapLarge
             Toggle { width: (parent.width - parent.spacing) / 2; text: qsTr("PreVote"); checked: root.form.preVote; onToggled: root.form.preVote = checked }
-            Toggle { width: (parent.width - parent.spacing) / 2; text: qsTr("CheckQuorum"); checked: root.form.checkQuorum; onToggled: root.form.checkQuorum = checked }
+            Toggle {
+                width: (parent.width - parent.spacing) / 2
+                enabled: root.form.engine === NewClusterForm.Raftarium  // etcd always has it on
+                text: qsTr("CheckQuorum")
+                checked: root.form.checkQuorum || root.form.engine !== NewClusterForm.Raftarium
+                onToggled: root.form.checkQuorum = checked
+            }
         }
     }
     FormRow {

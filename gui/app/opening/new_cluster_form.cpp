@@ -3,9 +3,11 @@
 
 #include "gui/app/opening/new_cluster_form.h"
 
+#include "cluster/base/clock.h"
 #include "cluster/control/action/command_text.h"
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/paths.h"
-#include "cluster/control/supervisor/node_command.h"
+#include "gui/models/text/pace_text.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/typed_path.h"
 
@@ -42,7 +44,32 @@ std::optional<std::int64_t> parseSizeInput(const QString& typed) {
     return size < 1e15 ? std::optional(static_cast<std::int64_t>(size)) : std::nullopt;
 }
 
-bool NewClusterForm::hasEtcd() { return control::findProgram("etcd").ok(); }
+NewClusterForm::NewClusterForm(QObject* parent) : QObject(parent) {
+    connect(&m_etcd, &EtcdChoice::changed, this, &NewClusterForm::changed);
+}
+
+void NewClusterForm::setEngine(Engine engine) {
+    if (engine == m_engine) return;
+    m_engine = engine;
+    if (engine != Raftarium && m_etcd.version().isEmpty()) m_etcd.check();
+    emit changed();
+}
+
+void NewClusterForm::setEtcdNodes(int count) {
+    m_etcdNodes = count;
+    emit changed();
+}
+
+QString NewClusterForm::paceText() const {
+    const auto textOf = [](const control::PaceSpec& pace) {
+        return paceDescription(pace.heartbeatMs * base::kMillisecond, pace.electionMs * base::kMillisecond);
+    };
+    const control::PaceSpec pace = control::paceOf(options().pace);
+    const QString own = textOf(pace), etcd = textOf(control::etcdPace(pace));
+    if (m_engine == Raftarium || own == etcd) return own;
+    return m_engine == Etcd ? tr("%1 (etcd requires an election timeout of at least five heartbeats)").arg(etcd)
+                            : tr("Raftarium: %1\netcd: %2").arg(own, etcd);
+}
 
 void NewClusterForm::suggestName() {
     const std::string typed = m_name.toStdString();
@@ -57,9 +84,13 @@ control::CreateOptions NewClusterForm::options() const {
     options.nodes = m_nodes;
     options.pace = control::kPacePresets.at(static_cast<std::size_t>(qBound(0, m_pace, 2)));
     options.tls = static_cast<control::ClientTls>(qBound(0, m_tls, 2));
-    options.engine = m_etcd ? control::EngineKind::etcd : control::EngineKind::raftarium;
+    if (m_engine != Raftarium) {
+        options.engine = control::EngineKind::etcd;
+        options.etcdNodes = m_engine == Mixed ? etcdNodes() : 0;
+        options.etcdProgram = m_etcd.program();
+    }
     options.preVote = m_preVote;
-    options.checkQuorum = m_checkQuorum;
+    options.checkQuorum = m_checkQuorum || m_engine != Raftarium;  // etcd always has it on
     options.quotaBytes = parseSizeInput(m_quota).value_or(0);
     options.snapshotCount = parseCountInput(m_snapshotCount).value_or(0);
     return options;
@@ -83,16 +114,19 @@ QString NewClusterForm::validationError() const {
         return tr("“%1” is not a valid number of entries. Enter a number such as 1000.").arg(m_snapshotCount);
     if (!m_snapshot.trimmed().isEmpty() && !QFileInfo(snapshotPath()).isFile())
         return tr("The file %1 does not exist.").arg(snapshotPath());
-    return {};
+    if (m_engine == Mixed && m_nodes < 2) return tr("A mixed cluster needs at least two nodes.");
+    return m_engine == Raftarium ? QString() : m_etcd.whyNotReady();
 }
 
 QString NewClusterForm::command() const {
     const control::CreateOptions chosen = options();
-    if (!validationError().isEmpty() || m_etcd || !m_preVote || !m_checkQuorum || !m_snapshot.trimmed().isEmpty())
-        return {};
+    if (!validationError().isEmpty() || !m_preVote || !chosen.checkQuorum || !m_snapshot.trimmed().isEmpty()) return {};
     std::vector<std::string> words{"start",   chosen.name,
                                    "--nodes", std::to_string(chosen.nodes),
                                    "--pace",  std::string(control::paceName(chosen.pace))};
+    if (m_engine != Raftarium) words.insert(words.end(), {"--engine", "etcd"});
+    if (chosen.etcdNodes != 0) words.insert(words.end(), {"--etcd-nodes", std::to_string(chosen.etcdNodes)});
+    if (!chosen.etcdProgram.empty()) words.insert(words.end(), {"--etcd-program", chosen.etcdProgram});
     if (chosen.tls == control::ClientTls::server) words.emplace_back("--tls");
     if (chosen.tls == control::ClientTls::mutual) words.emplace_back("--client-cert-auth");
     if (chosen.quotaBytes != 0) {

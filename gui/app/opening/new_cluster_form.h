@@ -5,6 +5,7 @@
 #pragma once
 
 #include "cluster/control/controller.h"
+#include "gui/app/opening/etcd_choice.h"
 
 #include <QObject>
 #include <QString>
@@ -21,8 +22,10 @@ class NewClusterForm : public QObject {
     Q_PROPERTY(int nodes MEMBER m_nodes NOTIFY changed)  // 1 to 9
     Q_PROPERTY(int pace MEMBER m_pace NOTIFY changed)    // place in kPacePresets
     Q_PROPERTY(int tls MEMBER m_tls NOTIFY changed)      // of control::ClientTls
-    Q_PROPERTY(bool etcd MEMBER m_etcd NOTIFY changed)   // run real etcd members
-    Q_PROPERTY(bool hasEtcd READ hasEtcd CONSTANT)       // it is installed
+    Q_PROPERTY(Engine engine READ engine WRITE setEngine NOTIFY changed)
+    Q_PROPERTY(int etcdNodes READ etcdNodes WRITE setEtcdNodes NOTIFY changed)  // of a mixed cluster
+    Q_PROPERTY(raftarium::gui::EtcdChoice* etcd READ etcd CONSTANT)
+    Q_PROPERTY(QString paceText READ paceText NOTIFY changed)  // the timing that the nodes will really use
     Q_PROPERTY(bool preVote MEMBER m_preVote NOTIFY changed)
     Q_PROPERTY(bool checkQuorum MEMBER m_checkQuorum NOTIFY changed)
     Q_PROPERTY(QString quota MEMBER m_quota NOTIFY changed)  // "64 MiB"; empty for etcd's default, 2 GiB
@@ -32,12 +35,20 @@ class NewClusterForm : public QObject {
     Q_PROPERTY(QString command READ command NOTIFY changed)                  // the equivalent command, if there is one
 
 public:
-    using QObject::QObject;
+    enum Engine { Raftarium, Etcd, Mixed };
+    Q_ENUM(Engine)
+
+    explicit NewClusterForm(QObject* parent = nullptr);
 
     Q_INVOKABLE void suggestName();  // picks an unused name, unless the user entered one
     QString validationError() const;
     QString command() const;
-    static bool hasEtcd();
+    Engine engine() const { return m_engine; }
+    void setEngine(Engine engine);
+    int etcdNodes() const { return qMax(1, qMin(m_etcdNodes, m_nodes - 1)); }
+    void setEtcdNodes(int count);
+    EtcdChoice* etcd() { return &m_etcd; }
+    QString paceText() const;
     control::CreateOptions options() const;
     QString snapshotPath() const;
 
@@ -46,8 +57,10 @@ signals:
 
 private:
     QString m_name;
-    int m_nodes = 5, m_pace = 0, m_tls = 0;
-    bool m_etcd = false, m_preVote = true, m_checkQuorum = true;
+    int m_nodes = 5, m_pace = 0, m_tls = 0, m_etcdNodes = 1;
+    Engine m_engine = Raftarium;
+    EtcdChoice m_etcd{this};
+    bool m_preVote = true, m_checkQuorum = true;
     QString m_quota, m_snapshotCount, m_snapshot;
 };
 

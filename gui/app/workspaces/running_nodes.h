@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// RunningNodes counts the nodes that are up at the playhead.
+// RunningNodes counts the nodes that are up at the playhead, and those that cannot be reached.
 #pragma once
 
 #include "gui/models/followed_session.h"
@@ -18,6 +18,7 @@ class RunningNodes : public QObject {
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
     Q_PROPERTY(int count READ count NOTIFY countChanged)
+    Q_PROPERTY(int unreachable READ unreachable NOTIFY countChanged)
 
 public:
     using QObject::QObject;
@@ -31,7 +32,8 @@ public:
         }
         emit sessionChanged();
     }
-    int count() const { return m_count; }
+    int count() const { return m_counts.first; }
+    int unreachable() const { return m_counts.second; }
 
 signals:
     void sessionChanged();
@@ -39,16 +41,17 @@ signals:
 
 private:
     void update() {
-        int count = 0;
+        std::pair counts(0, 0);
         for (const Roster::Node& node : m_session->roster()->nodes()) {
             const observe::NodeState* state = m_session->view().node(node.id);
-            if (state && state->process == observe::ProcessState::running) ++count;
+            if (state && state->process == observe::ProcessState::running) ++counts.first;
+            if (state && state->process == observe::ProcessState::unreachable) ++counts.second;
         }
-        if (std::exchange(m_count, count) != count) emit countChanged();
+        if (std::exchange(m_counts, counts) != counts) emit countChanged();
     }
 
     FollowedSession m_session;
-    int m_count = 0;
+    std::pair<int, int> m_counts;  // running and unreachable
 };
 
 }  // namespace raftarium::gui

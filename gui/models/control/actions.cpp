@@ -5,11 +5,11 @@
 
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/action/timer_actions.h"
-#include "cluster/control/engine.h"
 #include "cluster/control/pair.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/why_not.h"
+#include "gui/models/node_knowledge.h"
 #include "gui/models/text/byte_text.h"
 #include "gui/models/text/say.h"
 
@@ -296,10 +296,9 @@ void Actions::setBoth(bool both) {
 void Actions::setProtocol(bool preVote, bool checkQuorum) { act(control::SetProtocol{preVote, checkQuorum}); }
 
 void Actions::put(const QString& key, const QString& value) {
-    const auto isRemote = [](const Roster::Endpoint& one) { return one.engine == control::EngineKind::foreign; };
     if (!m_api.reachable())
         emit toast(tr("There is no running cluster to write to."), {}, true);
-    else if (std::ranges::any_of(m_roster.endpoints(), isRemote))  // a demo write must not replace real data
+    else if (isRemoteCluster(m_roster))  // a demo write must not replace real data
         act(control::EditKey{"none", key.toStdString(), value.toStdString(), 0});
     else
         act(control::Put{key.toStdString(), value.toStdString()});

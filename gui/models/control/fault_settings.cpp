@@ -48,7 +48,7 @@ void FaultSettings::refresh(const observe::ClusterState& view) {
     for (const Roster::Node& member : m_roster.nodes()) {
         const observe::NodeState* const node = view.node(member.id);
         // Only a node that runs says what is done to its links.
-        if (node == nullptr || !node->known) continue;
+        if (node == nullptr || !node->known || !m_roster.capabilitiesOf(member.name).linkFaults) continue;
         for (const Roster::Node& peer : m_roster.nodes()) {
             if (!isShown(member.id, peer.id)) continue;
             const auto it = node->faults.find(peer.id);

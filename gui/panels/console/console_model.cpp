@@ -36,14 +36,22 @@ client::Servers serversOf(Session& session) {
     return servers;
 }
 
+// A cluster that is only connected to is not saved, so raftariumctl cannot find it by name.
+bool isSavedCluster(const Session& session) {
+    const auto& members = session.roster()->endpoints();
+    return members.empty() || std::ranges::any_of(members, [](const auto& one) { return one.can().localProcess; });
+}
+
 // Settings for other clusters are not for this one. raftariumctl finds its servers by the cluster's name.
 QProcessEnvironment environmentFor(Session& session, bool isEtcdctl) {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const QString& name : environment.keys())
         if (name.startsWith(QLatin1String("ETCDCTL_"))) environment.remove(name);
-    environment.insert(QStringLiteral("RAFTARIUM_CLUSTER"), session.clusterName());
+    const bool saved = isSavedCluster(session);
+    environment.remove(QStringLiteral("RAFTARIUM_CLUSTER"));
+    if (saved) environment.insert(QStringLiteral("RAFTARIUM_CLUSTER"), session.clusterName());
     if (session.api()->readOnly()) environment.insert(QLatin1String(client::kReadOnlyVariable), QStringLiteral("1"));
-    if (isEtcdctl) {
+    if (isEtcdctl || !saved) {
         const auto words = control::shellWords(control::etcdctlSetup(serversOf(session)));  // "export NAME=value ..."
         for (std::size_t i = 1; words && i < words->size(); ++i) {
             const QString variable = QString::fromStdString((*words)[i]);
@@ -163,6 +171,10 @@ void ConsoleModel::enter(const QString& line) {
     const auto words = control::shellWords(command.toStdString());
     if (!words) {
         finish(true, say(words.error()));
+        return;
+    }
+    if (!isSavedCluster(*m_session) && !m_session->api()->reachable()) {  // it would go to the default endpoint
+        finish(true, tr("No member is reachable."));
         return;
     }
     QStringList list;

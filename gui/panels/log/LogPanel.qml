@@ -24,14 +24,20 @@ Item {
 
     EmptyState {
         anchors.centerIn: parent
-        visible: log.member.length === 0 || log.known === 0
+        visible: log.hidden
+        title: qsTr("%1’s log is unknown").arg(log.member)
+        text: qsTr("This node’s messages and WAL cannot be seen, and etcd’s API does not expose the log.")
+    }
+    EmptyState {
+        anchors.centerIn: parent
+        visible: !log.hidden && (log.member.length === 0 || log.known === 0)
         title: log.member.length === 0 ? qsTr("No node is selected") : qsTr("No entries yet")
         text: log.member.length === 0 ? qsTr("Click a node to view its log.") : qsTr("Write a key to add an entry to every node’s log.")
     }
     PanelHead {
         id: head
         width: parent.width
-        visible: log.member.length > 0
+        visible: log.member.length > 0 && !log.hidden
         title: log.member
         isData: true
         note: sought.text.length > 0 ? qsTr("%1 of %2 entries").arg(list.count).arg(String(log.known)) : qsTr("%1 entries").arg(String(log.known))

@@ -44,6 +44,10 @@ void EntryHolders::draw(ShapeList& shapes) {
                      : letter == 'd'                ? EntryState::onDisk
                                                     : EntryState::committed;
         const QRectF cell(pitch * (static_cast<qreal>(i) + 0.5) - size / 2, height() * 0.44 - size / 2, size, size);
+        if (letter == '?') {
+            shapes.disc(cell.center(), size * 0.14, palette.dim);
+            continue;
+        }
         drawEntry(shapes, look, cell, palette);
         if (letter != 'x') continue;
         const qreal inner = size * 0.24;

@@ -12,7 +12,7 @@ class EntryHolders : public raftarium::gui::ShapeItem {
     Q_OBJECT
     QML_ELEMENT
     // A letter for each member, in the order of names: '.' missing, '-' compacted, 'l' in its log, 'd' on its disk, 'c'
-    // committed there, 'a' applied there, 'x' it has another entry at this index.
+    // committed there, 'a' applied there, 'x' it has another entry at this index, '?' unknown.
     Q_PROPERTY(QString holders READ holders WRITE setHolders NOTIFY changed)
     Q_PROPERTY(double term READ term WRITE setTerm NOTIFY changed)
 

@@ -5,6 +5,7 @@
 
 #include "cluster/observe/causes/why.h"
 #include "cluster/telemetry/operation_text.h"
+#include "gui/models/node_knowledge.h"
 #include "gui/models/text/say.h"
 #include "gui/widgets/with_names.h"
 
@@ -95,6 +96,16 @@ EntryView::Shown EntryView::shownAt(const observe::ClusterState& view) const {
     }
     if (!known) {
         shown.progress = tr("no node has reported this entry yet");
+        return shown;
+    }
+    const auto unknownDisks = std::ranges::count_if(view.configuration.voters, [&](observe::NodeId voter) {
+        return !providesFacet(*m_session->roster(), view, voter, observe::Facet::durableIndex);
+    });
+    if (unknownDisks > 0) {
+        const int count = static_cast<int>(unknownDisks);
+        shown.progress = shown.committed
+                             ? tr("committed; the disks of %n voters cannot be seen", nullptr, count)
+                             : tr("not known to be committed; the disks of %n voters cannot be seen", nullptr, count);
         return shown;
     }
     shown.progress = progressText(view.configuration, onDisk, shown.committed);

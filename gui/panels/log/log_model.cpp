@@ -4,6 +4,7 @@
 #include "gui/panels/log/log_model.h"
 
 #include "cluster/telemetry/operation_text.h"
+#include "gui/models/node_knowledge.h"
 #include "gui/widgets/with_names.h"
 
 #include <algorithm>
@@ -18,9 +19,15 @@ namespace {
 constexpr qint64 kLogReadableMs = 100;  // what changes faster cannot be read
 
 // How far an entry has come at a member; see EntryHolders.
-char letterOf(const observe::NodeState* node, const observe::LogEntry& entry) {
-    if (!node || entry.index > node->log.lastIndex) return '.';
+char letterOf(const observe::NodeState* node, const observe::LogEntry& entry, bool committed) {
+    if (!node) return '?';
     const observe::LogView& log = node->log;
+    if (!node->has(observe::Facet::log)) {
+        // A node whose commit index has reached a committed entry must have that same entry.
+        if (!committed || entry.index > log.commitIndex) return '?';
+        return entry.index <= log.appliedIndex ? 'a' : 'c';
+    }
+    if (entry.index > log.lastIndex) return '.';
     if (entry.index < log.firstIndex) return '-';
     const observe::LogEntry* there = log.find(entry.index);
     if (there && there->term != entry.term) return 'x';
@@ -123,12 +130,12 @@ LogModel::Row LogModel::rowFor(const observe::LogEntry& entry, const std::vector
     row.index = entry.index;
     row.term = entry.term;
     for (const observe::NodeState* node : nodes) {
-        row.holders += letterOf(node, entry);
+        row.holders += letterOf(node, entry, entry.index <= m_log.commitIndex);
         if (node && node->id == m_session->roster()->selectedId()) row.own = row.holders.back();
     }
     // The leader of a later term has another entry there, or none: this one will be overwritten.
     if (leader && entry.index > m_log.commitIndex && leader->term > entry.term) {
-        const char there = letterOf(leader, entry);
+        const char there = letterOf(leader, entry, false);
         row.conflict = there == 'x' || there == '.';
     }
     return row;
@@ -149,12 +156,13 @@ void LogModel::refresh() {
         members << node.name;
     }
     const auto heads = [this] {
-        return std::tuple(m_member, m_members, m_log.entries.size(), olderFirst(), olderLast());
+        return std::tuple(m_member, m_hidden, m_members, m_log.entries.size(), olderFirst(), olderLast());
     };
     const auto before = heads();
     const bool another = m_member != roster.selected();
     m_log = own ? own->log : observe::LogView();
     m_member = roster.selected();
+    m_hidden = !providesFacet(roster, view, roster.selectedId(), observe::Facet::log);
     m_members = members;
     std::vector<Row> rows;
     for (const observe::LogEntry& entry : m_log.entries)

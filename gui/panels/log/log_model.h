@@ -26,6 +26,7 @@ class LogModel : public QAbstractListModel {
     Q_PROPERTY(QString member READ member NOTIFY changed)                        // empty: none is selected
     Q_PROPERTY(QStringList members READ members NOTIFY changed)  // whom the letters of `holders` stand for
     Q_PROPERTY(double known READ known NOTIFY changed)           // entries that were reported
+    Q_PROPERTY(bool hidden READ hidden NOTIFY changed)           // the selected node's log cannot be seen
     // Entries that are in the log, but older than what was reported: they are in its files. 0: there are none.
     Q_PROPERTY(double olderFirst READ olderFirst NOTIFY changed)
     Q_PROPERTY(double olderLast READ olderLast NOTIFY changed)
@@ -57,6 +58,7 @@ public:
     QString member() const { return m_member; }
     QStringList members() const { return m_members; }
     double known() const { return static_cast<double>(m_log.entries.size()); }
+    bool hidden() const { return m_hidden; }
     double olderFirst() const;
     double olderLast() const;
     int chosenRow() const { return m_chosen; }
@@ -87,7 +89,7 @@ private:
     void take(std::vector<Row> rows);
 
     FollowedSession m_session;
-    bool m_active = true;
+    bool m_active = true, m_hidden = false;
     QString m_search, m_member;
     QStringList m_members;
     observe::LogView m_log;  // a copy, whose chunks are shared

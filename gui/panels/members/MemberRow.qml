@@ -55,7 +55,9 @@ Item {
     PopupMenu {
         id: menu
         heading: qsTr("%1, member %2").arg(root.name).arg(root.row.id)
-        readonly property string asleep: root.session.controllable ? "" : qsTr("This action is not available in a recording.")
+        readonly property string asleep: root.session.controllable
+                                         ? root.session.actions.whyNot(Actions.Promote, root.name, NodeProcess.Running)
+                                         : qsTr("This action is not available in a recording.")
 
         MenuEntry {
             text: qsTr("Promote to voter")

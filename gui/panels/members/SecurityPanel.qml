@@ -94,7 +94,9 @@ Item {
         UsersSection { id: users; width: parent.width; session: root.session; active: root.visible }
         Column {
             width: parent.width
+            visible: !view.remote
             spacing: Theme.gapSmall
+
             SectionTitle { text: qsTr("Node flags") }
             TextLabel {
                 width: parent.width
@@ -114,14 +116,16 @@ Item {
         }
         Column {
             width: parent.width
+            visible: !view.remote
             spacing: Theme.gapSmall
+
             SectionTitle { text: qsTr("Peer connections") }
             TextLabel { width: parent.width; text: view.peerTls ? qsTr("Nodes connect to each other over TLS.") : qsTr("Nodes connect to each other without TLS. Their traffic stays on this machine."); wrapMode: Text.Wrap }
         }
         Column {
             width: parent.width
             spacing: Theme.gap
-            visible: !view.tls
+            visible: !view.tls && !view.remote
             SectionTitle { text: qsTr("New cluster with mutual TLS") }
             CommandBox { width: parent.width; command: view.secureCommand }
         }

@@ -3,6 +3,7 @@
 
 #include "gui/panels/members/member_status_poller.h"
 
+#include "gui/models/node_knowledge.h"
 #include "gui/models/on_pool.h"
 
 #include <utility>
@@ -17,26 +18,36 @@ MemberStatusPoller::Statuses MemberStatusPoller::read(Clients& clients, const st
     Statuses statuses;
     for (const Roster::Endpoint& member : members) {
         if (member.address.isEmpty()) continue;
-        auto& client = clients[member.address];
-        if (!client) {
+        Connection& connection = clients[member.address];
+        if (!connection.client || connection.credentials != member.credentials) {
             client::ClientOptions options;
             options.endpoints = {member.address.toStdString()};
             options.credentials = member.credentials;
             options.dialTimeoutMs = options.requestTimeoutMs = kStatusTimeoutMs;
-            client = client::EtcdClient::create(options);
+            connection = {client::EtcdClient::create(options), member.credentials};
         }
-        if (const auto status = client->status())
+        if (connection.denied) continue;
+        const auto status = connection.client->status();
+        connection.denied = !status && isAccessError(status.error());
+        if (status)
             statuses[member.name] = {QString::fromStdString(status->version), status->dbSize, status->raftIndex};
     }
     return statuses;
 }
 
-void MemberStatusPoller::poll(const std::vector<Roster::Endpoint>& members) {
-    if (m_polling || (m_sincePoll.isValid() && m_sincePoll.elapsed() < kIntervalMs)) return;
+void MemberStatusPoller::clear() {
+    m_statuses.clear();
+    m_clients = std::make_shared<Clients>();
+    m_sincePoll.invalidate();
+}
+
+void MemberStatusPoller::poll(const Roster& roster, const observe::ClusterState& live) {
+    const int intervalMs = isRemoteCluster(roster) ? kRemoteIntervalMs : kIntervalMs;
+    if (m_polling || (m_sincePoll.isValid() && m_sincePoll.elapsed() < intervalMs)) return;
     m_polling = true;
     m_sincePoll.start();
     onPool(
-        this, [clients = m_clients, members] { return read(*clients, members); },
+        this, [clients = m_clients, members = endpointsToPoll(roster, live)] { return read(*clients, members); },
         [this](Statuses statuses) {
             m_polling = false;
             if (statuses == m_statuses) return;

@@ -28,18 +28,24 @@ public:
         std::uint64_t raftIndex = 0;
         friend bool operator==(const Status&, const Status&) = default;
     };
-    static constexpr int kIntervalMs = 2000;
+    static constexpr int kIntervalMs = 2000, kRemoteIntervalMs = 10'000;
 
     using QObject::QObject;
-    void poll(const std::vector<Roster::Endpoint>& members);  // does nothing if the last poll was recent
-    const Status* of(const QString& member) const;            // null if the member has not responded
-    void clear() { m_statuses.clear(); }
+    // Does nothing if the last poll was recent. Unreachable members are skipped, as are those that denied access.
+    void poll(const Roster& roster, const observe::ClusterState& live);
+    const Status* of(const QString& member) const;  // null if the member has not responded
+    void clear();
 
 signals:
     void changed();
 
 private:
-    using Clients = std::map<QString, std::unique_ptr<client::EtcdClient>>;  // by address
+    struct Connection {
+        std::unique_ptr<client::EtcdClient> client;
+        client::Credentials credentials;
+        bool denied = false;  // with these credentials
+    };
+    using Clients = std::map<QString, Connection>;  // by address
     using Statuses = std::map<QString, Status>;
     static Statuses read(Clients& clients, const std::vector<Roster::Endpoint>& members);
 

@@ -76,6 +76,9 @@ QList<ChangeStep> changeSteps(const MemberChange& change, const QString& leader)
 QString groupText(const MemberChange& change, const VoterGroup& group) {
     const QString has = QString::number(group.have.size()), needed = QString::number(group.needed);
     if (!group.decides) return memberText(QT_TRANSLATE_NOOP("Members", "will need %1")).arg(needed);
+    if (group.unreachable > 0)
+        return memberText(QT_TRANSLATE_NOOP("Members", "%1 up, %2 unknown (quorum: %3)"))
+            .arg(has, QString::number(group.unreachable), needed);
     if (change.index == 0) return memberText(QT_TRANSLATE_NOOP("Members", "%1 up (quorum: %2)")).arg(has, needed);
     return memberText(QT_TRANSLATE_NOOP("Members", "has %1, needs %2")).arg(has, needed);
 }

@@ -4,6 +4,7 @@
 #include "gui/panels/members/members_view.h"
 
 #include "cluster/base/coding.h"
+#include "gui/models/node_knowledge.h"
 #include "gui/models/text/role_text.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/size_text.h"
@@ -18,12 +19,29 @@ namespace {
 
 VoterItem markOf(const observe::NodeState* node) {
     VoterItem mark;
+    mark.process = NodeProcess::Running;  // with `known` unset, this is drawn as unknown rather than down
     if (node == nullptr) return mark;
     mark.role = roleWord(node->role);
     mark.process = NodeProcess::of(node->process);
     mark.term = static_cast<double>(node->term);
     mark.known = node->known;
     return mark;
+}
+
+// Only the leader's messages say when it last heard from a member.
+QString contactText(const observe::ClusterState& state, observe::NodeId id, const LastHeard& heard) {
+    using observe::ProcessState;
+    const observe::NodeState* node = state.node(id);
+    const observe::NodeState* leader = state.node(state.leader);
+    if (node && node->process == ProcessState::stopped) return MembersView::tr("stopped");
+    if (node && node->process == ProcessState::paused) return MembersView::tr("paused");
+    if (node && node->process == ProcessState::unreachable) return MembersView::tr("unreachable");
+    if (state.leader == 0)
+        return state.has(observe::Facet::role) ? MembersView::tr("no leader") : MembersView::tr("unknown");
+    if (id == state.leader) return MembersView::tr("leader");
+    if (const auto ago = heard.ago(id)) return agoText(*ago);
+    if (leader && leader->known && leader->has(observe::Facet::messages)) return MembersView::tr("no contact");
+    return node && node->known ? MembersView::tr("reachable") : MembersView::tr("unknown");
 }
 
 }  // namespace
@@ -60,11 +78,11 @@ VoterGroupItem MembersView::groupOf(const VoterGroup& group, std::size_t place) 
             m_now.change.groups.size() == 2 && place == 0 && !hasMember(m_now.change.groups.back().voters, id);
         members << member;
     }
-    return {groupLabel(m_now.change, place), groupText(m_now.change, group), group.enough(), group.decides, members};
+    return {groupLabel(m_now.change, place), groupText(m_now.change, group), group.mayBeEnough(), group.decides,
+            members};
 }
 
 MemberItem MembersView::lineOf(const observe::Member& member, const LastHeard& heard) const {
-    using observe::ProcessState;
     const observe::ClusterState& state = session()->view();
     const observe::NodeState* node = state.node(member.id);
     MemberItem line;
@@ -72,19 +90,15 @@ MemberItem MembersView::lineOf(const observe::Member& member, const LastHeard& h
     line.id = QString::fromStdString(base::hexId(member.id));
     line.learner = hasMember(state.configuration.learners, member.id);
     line.countsAs = countsAs(state, m_now.change, member.id);
-    line.process = NodeProcess::of(node ? node->process : ProcessState::stopped);
+    line.process = markOf(node).process;
     if (!member.peerUrls.empty()) line.peerUrl = QString::fromStdString(member.peerUrls.front());
     if (!member.clientUrls.empty()) line.clientUrl = QString::fromStdString(member.clientUrls.front());
-    const auto ago = heard.ago(member.id);
-    const observe::NodeState* leader = state.node(state.leader);  // who alone can tell whom it hears
-    line.heard = node && node->process == ProcessState::stopped  ? tr("stopped")
-                 : node && node->process == ProcessState::paused ? tr("paused")
-                 : state.leader == 0                             ? tr("no leader")
-                 : member.id == state.leader                     ? tr("leader")
-                 : ago                                           ? agoText(*ago)
-                 : leader && leader->known                       ? tr("no contact")
-                                                                 : tr("unknown");
-    std::uint64_t index = node && node->known ? node->log.lastIndex : 0;
+    line.heard = contactText(state, member.id, heard);
+    // Status has no last index. Its Raft index is the commit index.
+    std::uint64_t index = !node || !node->known            ? 0
+                          : node->has(observe::Facet::log) ? node->log.lastIndex
+                                                           : node->log.commitIndex;
+    if (node && !node->evidence.isAllReported()) line.version = QString::fromStdString(node->version);
     // What they are now; nobody knows what they were.
     if (const auto* figures = showsNow() ? m_statusPoller.of(line.name) : nullptr) {
         line.version = figures->version;
@@ -114,7 +128,7 @@ void MembersView::refresh() {
     std::vector<MemberItem> lines;
     for (const auto& [name, member] : members) lines.push_back(lineOf(*member, heard));
     m_rows.show(std::move(lines));
-    if (session()->phase() == Session::Live) m_statusPoller.poll(session()->roster()->endpoints());
+    if (session()->phase() == Session::Live) m_statusPoller.poll(*session()->roster(), session()->history().live());
     const LearnerProgress learner = learnerProgress(state);
     if (learner.learner != 0) {
         const double last = static_cast<double>(std::max<std::uint64_t>(1, learner.last));

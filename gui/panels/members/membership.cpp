@@ -66,6 +66,7 @@ VoterGroup groupOf(const ClusterState& state, const NodeState* leader, std::vect
     for (const NodeId voter : voters) {
         const NodeState* node = state.node(voter);
         const bool runs = node != nullptr && node->process == observe::ProcessState::running;
+        if (index == 0 && node != nullptr && node->process == observe::ProcessState::unreachable) ++group.unreachable;
         if (index == 0 ? runs : leader != nullptr && hasEntry(*leader, voter, index)) group.have.push_back(voter);
     }
     group.voters = std::move(voters);
@@ -110,7 +111,7 @@ MemberChange memberChange(const ClusterState& state) {
 
 LearnerProgress learnerProgress(const ClusterState& state) {
     const NodeState* leader = state.node(state.leader);
-    if (leader == nullptr || state.configuration.learners.empty()) return {};
+    if (leader == nullptr || !leader->has(observe::Facet::progress) || state.configuration.learners.empty()) return {};
     LearnerProgress out;
     out.learner = state.configuration.learners.front();
     out.last = leader->log.durableIndex;

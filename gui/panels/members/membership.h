@@ -22,7 +22,9 @@ struct VoterGroup {
                                         // without one: they run
     std::size_t needed = 0;             // a majority
     bool decides = true;                // false: it will, once the change is in force
+    std::size_t unreachable = 0;        // these may or may not be running
     bool enough() const { return have.size() >= needed; }
+    bool mayBeEnough() const { return have.size() + unreachable >= needed; }
     friend bool operator==(const VoterGroup&, const VoterGroup&) = default;
 };
 

@@ -4,11 +4,13 @@
 #include "gui/panels/members/security_view.h"
 
 #include "cluster/control/action/command_text.h"
+#include "gui/models/node_knowledge.h"
+#include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 
-#include <QCoreApplication>
 #include <QDateTime>
-#include <QThreadPool>
+
+#include <algorithm>
 
 namespace raftarium::gui {
 
@@ -22,6 +24,21 @@ constexpr std::int64_t kDayS = 24 * 3600;
 constexpr std::int64_t kYearDays = 365, kYearsFromDays = 2 * kYearDays;
 
 QString dayOf(std::int64_t seconds) { return QDateTime::fromSecsSinceEpoch(seconds).date().toString(Qt::ISODate); }
+
+// A cluster that is only connected to has no directory, so its report covers the files that the user connected with.
+base::Result<control::TlsReport> readTlsReport(const std::string& name, const std::vector<Roster::Endpoint>& members) {
+    const auto isLocal = [](const Roster::Endpoint& member) { return member.can().localProcess; };
+    if (members.empty() || std::ranges::any_of(members, isLocal)) return control::tlsReport(name);
+    const auto usesTls = [](const Roster::Endpoint& member) {
+        return member.address.startsWith(u"https://") ||
+               (member.credentials.given() && !member.address.isEmpty() && !member.address.startsWith(u"http://"));
+    };
+    control::ClusterSpec spec;
+    spec.joined = control::JoinedCluster();
+    spec.joined->credentials = members.front().credentials;
+    if (std::ranges::any_of(members, usesTls)) spec.tls = control::ClientTls::server;
+    return control::tlsReport(spec);
+}
 
 }  // namespace
 
@@ -37,22 +54,21 @@ void SecurityView::opened(Session* session) {
 }
 
 void SecurityView::refresh() {
-    if (m_cluster.isEmpty() || m_reading || (m_readAt.isValid() && m_readAt.elapsed() < kReadEveryMs)) return;
+    if (m_cluster.isEmpty() || m_reading) return;
+    const Roster& roster = *session()->roster();
+    const bool remote = isRemoteCluster(roster);
+    if (remote == m_remote && m_readAt.isValid() && m_readAt.elapsed() < kReadEveryMs) return;
+    m_remote = remote;
     m_reading = true;
     m_readAt.start();
-    QThreadPool::globalInstance()->start([guard = QPointer<SecurityView>(this), cluster = m_cluster] {
-        auto report = control::tlsReport(cluster.toStdString());
-        QMetaObject::invokeMethod(
-            QCoreApplication::instance(),
-            [guard, cluster, report = std::move(report)] {
-                if (!guard) return;
-                guard->m_reading = false;
-                if (cluster != guard->m_cluster) return guard->readAgain();
-                guard->m_error = report.ok() ? QString() : gui::say(report.error());
-                guard->show(report.ok() ? *report : control::TlsReport());
-            },
-            Qt::QueuedConnection);
-    });
+    onPool(
+        this, [name = m_cluster.toStdString(), members = roster.endpoints()] { return readTlsReport(name, members); },
+        [this, cluster = m_cluster](const base::Result<control::TlsReport>& report) {
+            m_reading = false;
+            if (cluster != m_cluster) return readAgain();
+            m_error = report.ok() ? QString() : gui::say(report.error());
+            show(report.ok() ? *report : control::TlsReport());
+        });
 }
 
 void SecurityView::readAgain() {
@@ -67,6 +83,7 @@ void SecurityView::show(control::TlsReport report) {
 }
 
 QString SecurityView::title() const {
+    if (m_remote) return tls() ? tr("Connected with TLS") : tr("Connected without TLS");
     switch (m_report.tls) {
         case control::ClientTls::off:
             return tr("No authentication");
@@ -79,6 +96,9 @@ QString SecurityView::title() const {
 }
 
 QString SecurityView::text() const {
+    if (m_remote)
+        return tls() ? tr("Traffic to this cluster is encrypted. A client cannot see the members’ own TLS settings.")
+                     : tr("Traffic to this cluster, including any password, is not encrypted unless you use a tunnel.");
     switch (m_report.tls) {
         case control::ClientTls::off:
             return tr(
@@ -143,7 +163,7 @@ QVariantList SecurityView::certificates() const {
 
 // Of the certificates of members, the one that can be used for the shortest time stands for all.
 QVariantList SecurityView::summary() const {
-    if (!m_loaded || !m_error.isEmpty()) return {};
+    if (!m_loaded || m_remote || !m_error.isEmpty()) return {};
     const bool mutual = m_report.tls == control::ClientTls::mutual;
     QVariantList out{QVariantMap{{"whose", tr("clients")},
                                  {"text", !tls()   ? tr("no certificate required")

@@ -21,6 +21,7 @@ class SecurityView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(bool loaded READ loaded NOTIFY changed)
     Q_PROPERTY(QString error READ error NOTIFY changed)  // why there is nothing to show
     Q_PROPERTY(bool tls READ tls NOTIFY changed)         // else clients need nothing
+    Q_PROPERTY(bool remote READ remote NOTIFY changed)   // only our own connection is known, not the cluster's settings
     Q_PROPERTY(QString title READ title NOTIFY changed)
     Q_PROPERTY(QString text READ text NOTIFY changed)
     // [{whose, isName, subject, issuer, issuedBy (in words, if it is this cluster's own), hosts, serial, file, until (a
@@ -40,6 +41,7 @@ public:
     bool loaded() const { return m_loaded; }
     QString error() const { return m_error; }
     bool tls() const { return m_report.tls != control::ClientTls::off; }
+    bool remote() const { return m_remote; }
     QString title() const;
     QString text() const;
     QVariantList certificates() const;
@@ -61,7 +63,7 @@ protected:
 private:
     QString m_cluster;
     QElapsedTimer m_readAt;
-    bool m_reading = false, m_loaded = false;
+    bool m_reading = false, m_loaded = false, m_remote = false;
     QString m_error;
     control::TlsReport m_report;
 };

@@ -14,7 +14,6 @@ Item {
 
     required property Session session
     required property NodeView view
-    readonly property bool silent: !view.known && view.term === 0  // it has never reported anything, as real etcd does not
     readonly property bool down: view.process === NodeProcess.Stopped || view.process === NodeProcess.Starting
 
     implicitHeight: Math.max(sign.height, words.height)
@@ -43,26 +42,25 @@ Item {
         anchors { left: nameLabel.right; right: actButton.visible ? actButton.left : parent.right; leftMargin: Theme.gapLarge; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
         TextLabel {
             width: parent.width
-            text: root.silent ? qsTr("No telemetry") : root.view.roleLine
+            text: root.view.roleLine
             font.weight: Font.Medium
             wrapMode: Text.Wrap
         }
         TextLabel {
             width: parent.width
             visible: text.length > 0
-            text: root.down || root.view.known ? root.view.since.length > 0 ? qsTr("since %1").arg(root.view.since) : ""
-                  : root.silent ? qsTr("state inferred from the other nodes")
-                                : qsTr("not reporting; showing the last known state")
+            text: root.view.staleness.length > 0 ? root.view.staleness
+                : root.view.since.length > 0 ? qsTr("since %1").arg(root.view.since) : ""
             quiet: true
             wrapMode: Text.Wrap
             font.pixelSize: Theme.smallSize
         }
         TextLabel {  // how it ended, and its own last words
             width: parent.width
-            visible: root.down && text.length > 0
+            visible: (root.down || root.view.process === NodeProcess.Unreachable) && text.length > 0
             text: root.view.processText
             isData: true
-            color: Theme.color.danger
+            color: root.down ? Theme.color.danger : Theme.color.dim
             font.pixelSize: Theme.smallSize
             wrapMode: Text.Wrap
             maximumLineCount: 4

@@ -16,7 +16,7 @@ Item {
     readonly property alias shownNode: view.name
 
     NodeView { id: view; session: root.session; active: root.visible }
-    LatencyView { id: latency; session: root.session; active: root.visible && view.name.length > 0 }
+    LatencyView { id: latency; session: root.session; active: root.visible && view.hasLatency }
     ProcessView { id: process; session: root.session; active: root.visible && view.name.length > 0 }
 
     EmptyState {
@@ -31,10 +31,15 @@ Item {
         visible: view.name.length > 0
 
         NodeHead { id: head; width: parent.width; session: root.session; view: view }
-        LogSteps { width: parent.width; visible: head.down || !head.silent; view: view }
+        LogSteps { width: parent.width; visible: head.down || view.anyFacet; view: view }
         PeerTable { width: parent.width; visible: view.progress.length > 0; view: view }
         FollowerFacts { width: parent.width; visible: following.leader !== undefined; view: view }
-        LatencyPlots { width: parent.width; visible: head.down || !head.silent; latency: latency }
+        FactSources {
+            width: parent.width
+            visible: view.sources.count > 0
+            view: view
+        }
+        LatencyPlots { width: parent.width; visible: view.hasLatency; latency: latency }
         ProcessFacts { width: parent.width; visible: view.peerUrl.length > 0 || process.here; session: root.session; view: view; process: process }
         ShellBox { width: parent.width; visible: process.here; session: root.session; process: process }
     }

@@ -65,6 +65,10 @@ Column {
         isData: false
     }
     Fact {
+        label: qsTr("version")
+        value: root.view.version.length > 0 ? `etcd ${root.view.version}` : ""
+    }
+    Fact {
         label: qsTr("data")
         value: root.process.dataDir.length === 0 ? "" : root.process.dataSize.length > 0 ? qsTr("%1, %2").arg(root.process.place).arg(root.process.dataSize) : root.process.place
         hint: root.process.dataDir

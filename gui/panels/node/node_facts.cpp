@@ -13,6 +13,7 @@ namespace raftarium::gui {
 
 namespace {
 
+using observe::Facet;
 using observe::NodeState;
 using observe::ProcessState;
 using observe::Progress;
@@ -26,7 +27,7 @@ bool hasEnded(const NodeState& node) {
 }
 
 // It has not reported since this history began.
-bool isUnheard(const NodeState& node) { return node.term == 0 && node.log.lastIndex == 0; }
+bool isUnheard(const NodeState& node) { return node.evidence.isEmpty() || (node.term == 0 && node.log.lastIndex == 0); }
 
 QString progressWord(ProgressState state) {
     switch (state) {
@@ -55,8 +56,16 @@ QVariantMap keptFact(const char* label, const QString& value, bool isData) {
 QString roleLine(const NodeState& node) {
     if (node.process == ProcessState::stopped) return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Stopped"));
     if (node.process == ProcessState::starting) return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Starting"));
-    if (node.process == ProcessState::paused)
-        return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Paused in term %1")).arg(node.term);
+    if (node.process == ProcessState::unreachable) return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Unreachable"));
+    const bool paused = node.process == ProcessState::paused;
+    if (!node.has(Facet::role))
+        return nodeText(paused ? QT_TRANSLATE_NOOP("NodeFacts", "Paused")
+                               : QT_TRANSLATE_NOOP("NodeFacts", "Role unknown"));
+    if (paused) return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Paused in term %1")).arg(node.term);
+    // Status cannot tell a candidate from a follower that has no leader.
+    if (node.role == Role::follower && node.leader == 0 &&
+        node.evidence.sourceOf(Facet::role) == observe::Source::polled)
+        return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "No leader in term %1")).arg(node.term);
     switch (node.role) {
         case Role::follower:
             return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Follower in term %1")).arg(node.term);
@@ -72,40 +81,63 @@ QString roleLine(const NodeState& node) {
     return nodeText(QT_TRANSLATE_NOOP("NodeFacts", "Learner in term %1")).arg(node.term);
 }
 
+QString stalenessText(const NodeState& node, bool leads) {
+    if (hasEnded(node) || (node.known && node.has(Facet::role))) return {};
+    if (node.process != ProcessState::unreachable)
+        return nodeText(node.has(Facet::role)
+                            ? QT_TRANSLATE_NOOP("NodeFacts", "not reporting; showing the last known state")
+                            : QT_TRANSLATE_NOOP("NodeFacts", "Nothing is known about this node’s state yet."));
+    if (leads)
+        return nodeText(QT_TRANSLATE_NOOP(
+            "NodeFacts", "This member does not respond from here, but other members report it as their leader."));
+    return nodeText(
+        node.has(Facet::role)
+            ? QT_TRANSLATE_NOOP("NodeFacts", "This member may still be running. Its last known state is shown.")
+            : QT_TRANSLATE_NOOP("NodeFacts", "This member has never responded from here, but it may be running."));
+}
+
 QVariantList logSteps(const NodeState& node) {
     struct Step {
         const char* label;
         std::uint64_t index;
-        bool onDisk;
+        Facet facet;
     };
-    const Step steps[] = {{QT_TRANSLATE_NOOP("NodeFacts", "last"), node.log.lastIndex, false},
-                          {QT_TRANSLATE_NOOP("NodeFacts", "on disk"), node.log.durableIndex, true},
-                          {QT_TRANSLATE_NOOP("NodeFacts", "committed"), node.log.commitIndex, false},
-                          {QT_TRANSLATE_NOOP("NodeFacts", "applied"), node.log.appliedIndex, false}};
+    const Step steps[] = {{QT_TRANSLATE_NOOP("NodeFacts", "last"), node.log.lastIndex, Facet::log},
+                          {QT_TRANSLATE_NOOP("NodeFacts", "on disk"), node.log.durableIndex, Facet::durableIndex},
+                          {QT_TRANSLATE_NOOP("NodeFacts", "committed"), node.log.commitIndex, Facet::commitIndex},
+                          {QT_TRANSLATE_NOOP("NodeFacts", "applied"), node.log.appliedIndex, Facet::appliedIndex}};
     const bool ended = hasEnded(node);
     QVariantList out;
     bool found = false;
     std::uint64_t before = node.log.lastIndex;
     for (const Step& step : steps) {
-        const bool gone = ended && (!step.onDisk || isUnheard(node));
-        const bool lags = !ended && !found && step.index < before;
+        const bool gone = ended && (step.facet != Facet::durableIndex || isUnheard(node));
+        const bool known = node.has(step.facet);
+        const bool lags = known && !ended && !found && step.index < before;
         found = found || lags;
-        before = step.index;
+        if (known) before = step.index;
         out << QVariantMap{{"label", nodeText(step.label)},
-                           {"value", gone ? QStringLiteral("–") : QString::number(step.index)},
+                           {"value", gone    ? QStringLiteral("–")
+                                     : known ? QString::number(step.index)
+                                             : QStringLiteral("?")},
                            {"lags", lags},
-                           {"gone", gone}};
+                           {"gone", gone || !known}};
     }
     return out;
 }
 
 QVariantList keptFacts(const NodeState& node, const MemberNames& names) {
     if (hasEnded(node) && isUnheard(node)) return {};
-    QVariantList out{keptFact(QT_TRANSLATE_NOOP("NodeFacts", "term"), QString::number(node.term), true)};
-    out << (node.votedFor == 0 ? keptFact(QT_TRANSLATE_NOOP("NodeFacts", "voted for"),
-                                          nodeText(QT_TRANSLATE_NOOP("NodeFacts", "nobody")), false)
-                               : keptFact(QT_TRANSLATE_NOOP("NodeFacts", "voted for"), names(node.votedFor), true));
-    out << keptFact(QT_TRANSLATE_NOOP("NodeFacts", "revision"), QString::number(node.revision), true);
+    QVariantList out;
+    if (node.has(Facet::role))
+        out << keptFact(QT_TRANSLATE_NOOP("NodeFacts", "term"), QString::number(node.term), true);
+    if (node.has(Facet::vote)) {
+        const bool voted = node.votedFor != 0;
+        out << keptFact(QT_TRANSLATE_NOOP("NodeFacts", "voted for"),
+                        voted ? names(node.votedFor) : nodeText(QT_TRANSLATE_NOOP("NodeFacts", "nobody")), voted);
+    }
+    if (node.has(Facet::appliedIndex))
+        out << keptFact(QT_TRANSLATE_NOOP("NodeFacts", "revision"), QString::number(node.revision), true);
     if (node.compactRevision > 0)
         out << keptFact(QT_TRANSLATE_NOOP("NodeFacts", "compacted to"), QString::number(node.compactRevision), true);
     if (node.storage.holds.any() && !hasEnded(node))

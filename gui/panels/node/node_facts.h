@@ -19,9 +19,11 @@ using MemberNames = std::function<QString(observe::NodeId)>;
 // "Leader of term 4"; of one that does not run what its process is: "Stopped".
 QString roleLine(const observe::NodeState& node);
 
+// Says why the node's state is old or missing, and is empty if it is current. `leads`: other members follow the node.
+QString stalenessText(const observe::NodeState& node, bool leads);
 // How far its log has come, in the order in which an entry gets there: [{label, value, lags, gone}]. `lags`: the first
 // step that is behind the one before it. `gone`: only its memory knew it, and the process has ended, or it has not
-// reported yet (value is "–").
+// reported yet (value is "–"), or the step is unknown ("?").
 QVariantList logSteps(const observe::NodeState& node);
 
 // What else it keeps: [{label, value, isData}].

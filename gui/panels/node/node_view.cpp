@@ -3,7 +3,6 @@
 
 #include "gui/panels/node/node_view.h"
 
-#include "gui/glyphs/node_disc.h"
 #include "gui/models/text/role_text.h"
 #include "gui/models/text/time_text.h"
 #include "gui/panels/node/node_facts.h"
@@ -35,15 +34,15 @@ QString NodeView::sinceText(const observe::NodeState& node) const {
 
 QVariantMap NodeView::followingOf(const observe::NodeState& node, const LastHeard& heard) const {
     if (node.process != observe::ProcessState::running || node.role == observe::Role::leader) return {};
-    if (isSilent(node)) return {};  // a real etcd may follow somebody, or lead
+    if (!node.has(observe::Facet::role)) return {};
     QVariantMap out{{"leader", session()->roster()->nameOf(node.leader)}, {"votes", votesText(node)}};
-    if (node.leader != 0) {
+    if (node.leader != 0 && node.has(observe::Facet::messages)) {
         const auto ago = heard.ago(node.leader);
         out["heard"] = ago ? agoText(*ago) : tr("none in the last %1").arg(durationText(heard.lookedBackNs()));
     }
     if (node.role == observe::Role::learner) {
         out["deadline"] = tr("none: a learner cannot vote or start an election");
-    } else if (node.deadline.timeoutNs > 0) {
+    } else if (node.has(observe::Facet::timer) && node.deadline.timeoutNs > 0) {
         const bool stands = node.deadline.deadlineNs < 0;  // held, with so much left
         const observe::TimeNs left =
             stands ? -node.deadline.deadlineNs
@@ -84,9 +83,16 @@ NodeView::Shown NodeView::shownOf(const observe::NodeState& node) const {
     out.term = static_cast<double>(node.term);
     out.roleLine = gui::roleLine(node);
     out.since = sinceText(node);
+    out.evidence = node.evidence;
+    if (!node.evidence.isAllReported()) out.version = QString::fromStdString(node.version);
+    out.hiddenFacts = hiddenFactsText(node.evidence);
+    const bool followed = std::ranges::any_of(session()->view().nodes, [&](const auto& other) {
+        return other.second.known && other.second.leader == node.id && other.first != node.id;
+    });
+    out.staleness = stalenessText(node, followed);
     out.logSteps = gui::logSteps(node);
     out.facts = keptFacts(node, names);
-    if (node.role == observe::Role::leader) {
+    if (node.role == observe::Role::leader && node.has(observe::Facet::progress)) {
         out.progress = peersOf(node, heard, names);
         out.progressNote = peersNote(node, heard, names);
     }
@@ -107,6 +113,10 @@ void NodeView::refresh() {
     }
     const observe::NodeState* node = session()->view().node(roster.selectedId());
     m_now = node ? shownOf(*node) : Shown();
+    const bool anyInferred = std::ranges::any_of(session()->view().nodes, [](const auto& one) {
+        return !one.second.evidence.isEmpty() && !one.second.evidence.isAllReported();
+    });
+    m_sources.show(anyInferred ? factSources(m_now.evidence) : std::vector<FactSource>());
     if (shown != std::tuple(m_name, m_endpoint, m_now)) emit changed();
 }
 

@@ -5,6 +5,8 @@
 #pragma once
 
 #include "gui/models/node_process.h"
+#include "gui/models/row_model.h"
+#include "gui/panels/node/fact_sources.h"
 #include "gui/panels/node/last_heard.h"
 #include "gui/widgets/playhead_follower.h"
 
@@ -26,9 +28,16 @@ class NodeView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(raftarium::gui::NodeProcess::State process READ process NOTIFY changed)
     Q_PROPERTY(QString processText READ processText NOTIFY changed)  // how it ended
     Q_PROPERTY(double term READ term NOTIFY changed)
-    Q_PROPERTY(QString roleLine READ roleLine NOTIFY changed)  // "Leader of term 4"
-    Q_PROPERTY(QString since READ since NOTIFY changed)        // when that began, on the app's clock; may be empty
+    Q_PROPERTY(QString roleLine READ roleLine NOTIFY changed)   // "Leader of term 4"
+    Q_PROPERTY(QString since READ since NOTIFY changed)         // when that began, on the app's clock; may be empty
+    Q_PROPERTY(QString version READ version NOTIFY changed)     // of an etcd member; empty if unknown
+    Q_PROPERTY(bool anyFacet READ anyFacet NOTIFY changed)      // something is known about its state
+    Q_PROPERTY(bool hasLatency READ hasLatency NOTIFY changed)  // it reports its fsync and apply times
+    // See fact_sources.h. There are no rows if every node reports everything itself.
+    Q_PROPERTY(raftarium::gui::Rows* sources READ sources CONSTANT)
+    Q_PROPERTY(QString hiddenFacts READ hiddenFacts NOTIFY changed)
     // See node_facts.h.
+    Q_PROPERTY(QString staleness READ staleness NOTIFY changed)
     Q_PROPERTY(QVariantList logSteps READ logSteps NOTIFY changed)
     Q_PROPERTY(QVariantList facts READ facts NOTIFY changed)
     Q_PROPERTY(QVariantList progress READ progress NOTIFY changed)
@@ -50,6 +59,12 @@ public:
     double term() const { return m_now.term; }
     QString roleLine() const { return m_now.roleLine; }
     QString since() const { return m_now.since; }
+    QString version() const { return m_now.version; }
+    bool anyFacet() const { return !m_now.evidence.isEmpty(); }
+    bool hasLatency() const { return m_now.evidence.has(observe::Facet::internals); }
+    RowModel<FactSource>* sources() { return &m_sources; }
+    QString hiddenFacts() const { return m_now.hiddenFacts; }
+    QString staleness() const { return m_now.staleness; }
     QVariantList logSteps() const { return m_now.logSteps; }
     QVariantList facts() const { return m_now.facts; }
     QVariantList progress() const { return m_now.progress; }
@@ -68,7 +83,8 @@ private:
     struct Shown {
         bool known = false;
         NodeProcess::State process = NodeProcess::Running;
-        QString role, processText, roleLine, since, peerUrl, progressNote;
+        QString role, processText, roleLine, since, peerUrl, progressNote, version, hiddenFacts, staleness;
+        observe::Evidence evidence = observe::Evidence::none();
         double term = 0;
         QVariantList logSteps, facts, progress;
         QVariantMap following;
@@ -80,6 +96,7 @@ private:
 
     QString m_name, m_endpoint;
     Shown m_now;
+    RowModel<FactSource> m_sources;
 };
 
 }  // namespace raftarium::gui

@@ -48,7 +48,7 @@ void ProcessView::refresh() {
         m_member = name;
         m_setup = QString::fromStdString(line);
         m_variables = line.empty() ? QStringList() : variablesOf(line);
-        m_dataDir = shown ? shown->dataDir : QString();
+        m_dataDir = shown && shown->can().localProcess ? shown->dataDir : QString();
         m_text.clear();
         m_dataSize.clear();
         m_output.clear();
@@ -56,7 +56,7 @@ void ProcessView::refresh() {
         emit changed();
     }
     const observe::NodeState* now = session()->history().live().node(roster.selectedId());
-    if (shown && (!m_askedAt.isValid() || m_askedAt.elapsed() >= kAskEveryMs)) ask(now ? now->pid : 0);
+    if (here() && (!m_askedAt.isValid() || m_askedAt.elapsed() >= kAskEveryMs)) ask(now ? now->pid : 0);
 }
 
 void ProcessView::ask(int pid) {
@@ -84,6 +84,9 @@ void ProcessView::take(const QString& member, int pid, const Answer& answer) {
         return;
     }
     m_text = answer.process ? textOf(pid, *answer.process) : QString();
+    const observe::NodeState* now =
+        session() ? session()->history().live().node(session()->roster()->idOf(member)) : nullptr;
+    if (pid == 0 && now && now->process == observe::ProcessState::running) m_text = tr("running");
     m_dataSize = sizeText(answer.files.dataBytes);
     m_output = answer.files.output;
     emit changed();

@@ -33,9 +33,15 @@ Item {
         text: qsTr("Select a node to see the rule behind each of its actions.")
     }
 
+    EmptyState {
+        anchors.centerIn: parent
+        visible: rules.hidden
+        title: qsTr("The rules are hidden for %1").arg(rules.member)
+        text: qsTr("etcd does not report which Raft rule led to each decision, so only Raftarium nodes can show them.")
+    }
     TextLabel {
         id: heading
-        visible: rules.member.length > 0
+        visible: list.visible
         width: parent.width
         text: rules.decided < 0 ? qsTr("%1 has made no decisions yet").arg(rules.member)
                                 : qsTr("%1 at %2").arg(rules.member).arg(root.session.player.clockText)
@@ -46,7 +52,7 @@ Item {
         id: list
         objectName: "rules"
         anchors { left: parent.left; right: parent.right; top: heading.bottom; bottom: parent.bottom; topMargin: Theme.gapSmall }
-        visible: rules.member.length > 0
+        visible: rules.member.length > 0 && !rules.hidden
         model: rules
         clip: true
         cacheBuffer: 4000  // few rows; without it their heights are guessed

@@ -3,6 +3,7 @@
 
 #include "gui/panels/rules/rule_model.h"
 
+#include "gui/models/node_knowledge.h"
 #include "gui/models/text/say.h"
 #include "gui/models/text/time_text.h"
 
@@ -149,7 +150,9 @@ void RuleModel::refresh() {
     }
     const auto decided = std::find_if(m_rows.begin(), m_rows.end(), [](const Row& row) { return row.decided; });
     m_decided = decided == m_rows.end() ? -1 : static_cast<int>(decided - m_rows.begin());
-    m_member = m_session->roster()->selected();
+    const Roster& roster = *m_session->roster();
+    m_member = roster.selected();
+    m_hidden = !providesFacet(roster, m_session->view(), roster.selectedId(), observe::Facet::rules);
     emit changed();
 }
 

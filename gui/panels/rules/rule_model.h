@@ -23,6 +23,7 @@ class RuleModel : public QAbstractListModel {
     Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged)
     Q_PROPERTY(bool active READ active WRITE setActive NOTIFY activeChanged)  // follows the session while it is true
     Q_PROPERTY(QString member READ member NOTIFY changed)                     // empty: none is selected
+    Q_PROPERTY(bool hidden READ hidden NOTIFY changed)   // the selected node does not report its rules
     Q_PROPERTY(int decided READ decided NOTIFY changed)  // row of the rule that decided last; -1: none
 
 public:
@@ -55,6 +56,7 @@ public:
     bool active() const { return m_active; }
     void setActive(bool active);
     QString member() const { return m_member; }
+    bool hidden() const { return m_hidden; }
     int decided() const { return m_decided; }
     const std::vector<Row>& rows() const { return m_rows; }
 
@@ -78,7 +80,7 @@ private:
     int m_decided = -1;
     std::uint64_t m_seen = 0, m_jumps = 0;
     QElapsedTimer m_shownAt;
-    bool m_active = true;
+    bool m_active = true, m_hidden = false;
 };
 
 }  // namespace raftarium::gui

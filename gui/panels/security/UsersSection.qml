@@ -36,10 +36,16 @@ Column {
         PushButton {
             id: again
             anchors.right: parent.right
-            text: view.reading ? qsTr("Loading…") : qsTr("Refresh")
-            enabled: !view.reading && root.session.api.reachable
+            text: view.reading ? qsTr("Loading…") : view.remote && !view.loaded ? qsTr("Load users") : qsTr("Refresh")
+            enabled: !view.reading && root.session.api.writable
             onClicked: view.readAgain()
         }
+    }
+    Footnote {
+        visible: view.remote
+        text: root.session.api.readOnly
+              ? qsTr("etcd logs every read of users and roles as a Raft entry. To load them, allow writes in the menu.")
+              : qsTr("etcd logs every read of users and roles as a Raft entry, so they are loaded only on request.")
     }
     TextLabel {
         width: parent.width
@@ -94,7 +100,11 @@ Column {
         visible: !root.nobody
         spacing: Theme.gap
         TextLabel { anchors.verticalCenter: parent.verticalCenter; text: qsTr("Signed in as %1.").arg(view.signedIn) }
-        PushButton { text: qsTr("Sign out"); onClicked: view.signOut() }
+        PushButton {
+            visible: !view.remote
+            text: qsTr("Sign out")
+            onClicked: view.signOut()
+        }
     }
     ErrorBox {
         width: parent.width

@@ -6,6 +6,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/base/byte_text.h"
 #include "cluster/control/spec/login.h"
+#include "gui/models/node_knowledge.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
 
@@ -102,6 +103,9 @@ void UsersView::opened(Session* session) {
 }
 
 void UsersView::refresh() {
+    const bool remote = isRemoteCluster(*session()->roster());
+    if (std::exchange(m_remote, remote) != remote) emit changed();
+    if (remote) return;
     const bool later =
         m_report && m_report->error &&
         (m_report->error->code == base::Errc::unavailable || m_report->error->code == base::Errc::timeout);
@@ -110,7 +114,7 @@ void UsersView::refresh() {
 }
 
 void UsersView::readAgain() {
-    if (m_cluster.isEmpty() || !session() || !session()->api()->reachable()) return;
+    if (m_cluster.isEmpty() || !session() || !session()->api()->writable()) return;  // etcd logs these reads
     client::ClientOptions options;
     options.credentials = session()->api()->credentials();
     for (const QString& endpoint : session()->api()->endpoints()) options.endpoints.push_back(endpoint.toStdString());

@@ -4,6 +4,7 @@
 // The users of the open cluster, their roles and what each role may do; and who the app itself is to a cluster that
 // checks its users. In the log of etcd's own members each question about them takes an entry. So they are read when the
 // panel is opened, when somebody else asks, and when a person wants to see them anew, but not now and then.
+// On a remote cluster they are read only on request, and only after writes are allowed.
 #pragma once
 
 #include "cluster/client/users_client.h"
@@ -32,6 +33,7 @@ class UsersView : public raftarium::gui::PlayheadFollower {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(bool loaded READ loaded NOTIFY changed)
+    Q_PROPERTY(bool remote READ remote NOTIFY changed)
     Q_PROPERTY(bool reading READ reading NOTIFY changed)
     Q_PROPERTY(bool checked READ checked NOTIFY changed)       // whether the cluster wants to know who asks
     Q_PROPERTY(bool whole READ whole NOTIFY changed)           // else only what the user may see about himself
@@ -48,6 +50,7 @@ public:
     using PlayheadFollower::PlayheadFollower;
 
     bool loaded() const { return m_report.has_value(); }
+    bool remote() const { return m_remote; }
     bool reading() const { return m_reading; }
     bool checked() const { return m_report && m_report->checked; }
     bool whole() const { return m_report && m_report->whole; }
@@ -80,7 +83,7 @@ private:
     void fill();
 
     QString m_cluster;
-    bool m_reading = false;
+    bool m_reading = false, m_remote = false;
     quint64 m_question = 0;  // answers to earlier ones are not shown
     QElapsedTimer m_askedAt;
     std::optional<UsersReport> m_report;

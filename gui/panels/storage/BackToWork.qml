@@ -62,7 +62,8 @@ Column {
         width: parent.width
         number: 2
         title: qsTr("Defragment one node at a time")
-        effect: qsTr("Size: %1 → %2.").arg(root.view.size(root.view.bar.size)).arg("≈" + root.view.size(root.view.afterDefragmentation.size))
+        effect: root.view.remote ? qsTr("Use etcdctl to defragment a remote member.")
+            : qsTr("Size: %1 → %2.").arg(root.view.size(root.view.bar.size)).arg("≈" + root.view.size(root.view.afterDefragmentation.size))
         bar: root.view.afterDefragmentation
         bytes: root.view.scale
         brought: root.view.defragmentationBrought
@@ -78,7 +79,7 @@ Column {
                     implicitWidth: contentItem.implicitWidth + 2 * Theme.gap
                     text: row.up ? qsTr("Defragment %1 (%2)").arg(row.name).arg(root.view.size(row.size)) : row.name
                     isData: !row.up
-                    enabled: row.up
+                    enabled: row.up && !root.view.remote
                     primary: root.view.next === 2 && (row.full || row.name === root.view.member && !root.view.anyFull)
                     hint: row.up ? qsTr("Defragment %1 (frees %2)").arg(row.name).arg(root.view.size(row.free)) : qsTr("%1 is not responding").arg(row.name)
                     onClicked: { defragmentQuestion.member = row.name; defragmentQuestion.open() }

@@ -42,9 +42,7 @@ Item {
                 TextLabel {
                     width: parent.width
                     wrapMode: Text.Wrap
-                    text: view.foreign ? qsTr("%1 is at revision %2").arg(view.member).arg(String(view.revision))
-                        : view.compactRevision > 0 ? qsTr("%1 is at revision %2, compacted up to %3").arg(view.member).arg(String(view.revision)).arg(String(view.compactRevision))
-                                                   : qsTr("%1 is at revision %2 and has never been compacted").arg(view.member).arg(String(view.revision))
+                    text: view.headline
                 }
                 TextLabel {
                     width: parent.width
@@ -63,7 +61,14 @@ Item {
                 server: view.error
                 onAgain: view.askAgain()
             }
-            LoadingRows { width: parent.width; visible: view.live && !view.known && view.error.length === 0 }
+            Footnote {
+                visible: view.unreachable
+                text: qsTr("%1 cannot be reached from here, so its storage usage is unknown.").arg(view.member)
+            }
+            LoadingRows {
+                width: parent.width
+                visible: view.live && !view.known && !view.unreachable && view.error.length === 0
+            }
             StoreBar { width: parent.width; visible: view.known; view: view }
             StoreParts { width: parent.width; view: view }
             Line { visible: steps.visible }

@@ -89,7 +89,7 @@ Column {
         width: parent.width
         visible: !root.view.whole
         text: root.view.silent ? qsTr("%1 is not responding. Storage usage is available only for running nodes.").arg(root.view.member)
-                               : qsTr("Storage usage is unavailable because %1 is a real etcd member.").arg(root.view.member)
+                               : qsTr("These sizes come from Status, which has no quota or usage by prefix.")
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

@@ -109,7 +109,7 @@ void KeyRowsView::refresh() {
 void KeyRowsView::ask() {
     QString socket;
     for (const Roster::Endpoint& member : session()->roster()->endpoints())
-        if (member.name == m_member && member.engine == control::EngineKind::raftarium) socket = member.adminSocket;
+        if (member.name == m_member && member.can().storeInternals) socket = member.adminSocket;
     if (socket.isEmpty() || m_key.empty()) return;
     if (socket != m_socket || !m_reader) m_reader = client::StoreReader::create("unix:" + socket.toStdString());
     m_socket = socket;

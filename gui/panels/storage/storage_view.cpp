@@ -4,6 +4,7 @@
 #include "gui/panels/storage/storage_view.h"
 
 #include "cluster/observe/store_events.h"
+#include "gui/models/node_knowledge.h"
 #include "gui/models/text/byte_text.h"
 #include "gui/models/text/time_text.h"
 
@@ -13,7 +14,7 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr int kAskEachMs = 1000;
+constexpr int kAskEachMs = 1000, kAskRemoteEachMs = 5000;
 constexpr double kNearlyFull = 0.8;
 constexpr double kVisible = 0.05;  // of the quota: a smaller store would not be seen beside it
 
@@ -34,7 +35,9 @@ bool isFullOfFreePages(const StoreSize& one, std::uint64_t quota) {
 StorageView::StorageView(QObject* parent)
     : PlayheadFollower(parent), m_poller([this](StorePoll poll) { take(std::move(poll)); }) {
     m_again.setInterval(kAskEachMs);
-    connect(&m_again, &QTimer::timeout, this, &StorageView::ask);
+    connect(&m_again, &QTimer::timeout, this, [this] {
+        if (!m_poll.denied) ask();
+    });
     connect(this, &StorageView::activeChanged, this, [this] { opened(session()); });
 }
 
@@ -59,9 +62,25 @@ void StorageView::forget() {
 
 bool StorageView::live() const { return session() && session()->phase() == Session::Live; }
 
+bool StorageView::remote() const { return session() && isRemoteCluster(*session()->roster()); }
+
+QString StorageView::headlineOf(observe::NodeId id) const {
+    const auto provides = [&](observe::Facet facet) {
+        return providesFacet(*session()->roster(), session()->view(), id, facet);
+    };
+    const QString revision = QString::number(m_revision);
+    if (!m_poll.foreign && !provides(observe::Facet::appliedIndex)) return tr("%1’s revision is unknown").arg(m_member);
+    if (unreachable()) return tr("%1 was last seen at revision %2").arg(m_member, revision);
+    if (m_poll.foreign || !provides(observe::Facet::internals))
+        return tr("%1 is at revision %2").arg(m_member, revision);
+    if (m_compactRevision == 0) return tr("%1 is at revision %2 and has never been compacted").arg(m_member, revision);
+    return tr("%1 is at revision %2, compacted up to %3").arg(m_member, revision, QString::number(m_compactRevision));
+}
+
 void StorageView::ask() {
     if (!live() || m_member.isEmpty() || m_poller.asking()) return;
-    m_poller.ask(m_member, session()->roster()->endpoints());
+    m_again.setInterval(remote() ? kAskRemoteEachMs : kAskEachMs);
+    m_poller.ask(m_member, endpointsToPoll(*session()->roster(), session()->history().live()));
 }
 
 void StorageView::refresh() {
@@ -75,17 +94,19 @@ void StorageView::refresh() {
         forget();
     }
     std::vector<AlarmRow> alarms;
+    const observe::NodeState* node = view.node(chosen);
     if (m_poll.foreign) {
-        m_revision = m_poll.figures.revision;
+        m_revision = node && node->has(observe::Facet::appliedIndex) ? node->revision : m_poll.figures.revision;
         for (const client::AlarmInfo& alarm : m_poll.alarms)
             alarms.push_back(
                 alarmRow({alarm.member, alarm.type == 1 ? observe::AlarmType::noSpace : observe::AlarmType::corrupt}));
-    } else if (const observe::NodeState* node = view.node(chosen)) {
+    } else if (node) {
         m_revision = node->revision;
         m_compactRevision = node->compactRevision;
         for (const observe::Alarm& alarm : node->alarms) alarms.push_back(alarmRow(alarm));
     }
     m_alarms.show(std::move(alarms));
+    m_headline = headlineOf(chosen);
     if (!m_poller.asking() && m_poll.member != m_member) ask();
     emit changed();
 }
@@ -144,7 +165,7 @@ void StorageView::take(StorePoll poll) {
     m_poll = std::move(poll);
     m_bar = bar;
     listStores();
-    if (m_poll.foreign)
+    if (m_poll.foreign || m_poll.unreachable)
         refreshNow();
     else
         emit changed();

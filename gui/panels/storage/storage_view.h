@@ -23,6 +23,9 @@ class StorageView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(bool whole READ whole NOTIFY changed)       // with what fills it; false for a real etcd
     Q_PROPERTY(bool foreign READ foreign NOTIFY changed)   // a real etcd, which is asked for what it does not report
     Q_PROPERTY(bool silent READ silent NOTIFY changed)     // it does not answer: only the size of its file is known
+    Q_PROPERTY(bool unreachable READ unreachable NOTIFY changed)
+    Q_PROPERTY(bool remote READ remote NOTIFY changed)         // the cluster is remote
+    Q_PROPERTY(QString headline READ headline NOTIFY changed)  // the revision and the last compaction, where known
     Q_PROPERTY(bool live READ live NOTIFY changed)
     Q_PROPERTY(QString error READ error NOTIFY changed)
     Q_PROPERTY(raftarium::gui::Rows* alarms READ alarms CONSTANT)  // of alarmRow
@@ -60,6 +63,9 @@ public:
     bool whole() const { return m_poll.whole; }
     bool foreign() const { return m_poll.foreign; }
     bool silent() const { return m_poll.silent; }
+    bool unreachable() const { return m_poll.unreachable; }
+    bool remote() const;
+    QString headline() const { return m_headline; }
     bool live() const;
     QString error() const { return m_poll.error; }
     RowModel<AlarmRow>* alarms() { return &m_alarms; }
@@ -106,6 +112,7 @@ private:
     void ask();
     void forget();
     AlarmRow alarmRow(const observe::Alarm& alarm) const;
+    QString headlineOf(observe::NodeId id) const;
     void listStores();
     void trackCount(StorePoll& poll);
 
@@ -114,7 +121,7 @@ private:
     StorageBar m_bar;
     double m_progress = -1;
     bool m_counted = false;
-    QString m_member, m_compactionBrought, m_defragmentationBrought;
+    QString m_member, m_headline, m_compactionBrought, m_defragmentationBrought;
     std::uint64_t m_usedBefore = 0;  // the last compaction that was seen
     RowModel<AlarmRow> m_alarms;
     RowModel<StorePartRow> m_parts;

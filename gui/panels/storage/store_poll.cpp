@@ -4,6 +4,7 @@
 #include "gui/panels/storage/store_poll.h"
 
 #include "cluster/client/etcd_client.h"
+#include "gui/models/node_knowledge.h"
 #include "gui/models/text/say.h"
 
 #include <QCoreApplication>
@@ -11,6 +12,7 @@
 #include <QRegularExpression>
 #include <QThreadPool>
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -20,8 +22,11 @@ namespace {
 constexpr std::uint32_t kPartsShown = 8;
 constexpr std::int64_t kSizeWithinMs = 1000;
 
-std::uint64_t storeFileBytes(const QString& dataDir) {  // 0: there is none
-    return static_cast<std::uint64_t>(QFileInfo(dataDir + QStringLiteral("/member/snap/backend.lmdb")).size());
+std::uint64_t storeFileBytes(const Roster::Endpoint& member) {  // 0: there is none
+    if (!member.can().localProcess) return 0;
+    const QString folder = member.dataDir + QStringLiteral("/member/snap/");
+    return static_cast<std::uint64_t>(std::max(QFileInfo(folder + QStringLiteral("backend.lmdb")).size(),
+                                               QFileInfo(folder + QStringLiteral("db")).size()));
 }
 
 // A member's status names them, as "memberID:7 alarm:NOSPACE". To ask for their list would put an entry into the
@@ -39,6 +44,7 @@ std::vector<client::AlarmInfo> alarmsAmong(const std::vector<std::string>& error
 struct StorePoller::Clients {
     std::map<QString, std::unique_ptr<client::EtcdClient>> api;       // by address
     std::map<QString, std::unique_ptr<client::StoreReader>> readers;  // by socket
+    client::Credentials credentials;                                  // of `api`
 
     client::EtcdClient& apiOf(const Roster::Endpoint& member) {
         auto& client = api[member.address];
@@ -60,17 +66,24 @@ struct StorePoller::Clients {
     StorePoll poll(const QString& chosen, const std::vector<Roster::Endpoint>& members) {
         StorePoll out;
         out.member = chosen;
+        if (!members.empty() && std::exchange(credentials, members.front().credentials) != members.front().credentials)
+            api.clear();
         for (const Roster::Endpoint& member : members) {
+            if (member.address.isEmpty()) {
+                out.sizes.push_back({member.name, 0, 0});
+                out.unreachable = out.unreachable || member.name == chosen;
+                continue;
+            }
             const auto status = apiOf(member).status();
             out.sizes.push_back({member.name, status ? status->dbSize : 0, status ? status->dbSizeInUse : 0});
             if (member.name != chosen) continue;
-            if (member.engine == control::EngineKind::raftarium) {
+            if (member.can().storeInternals) {
                 auto figures = readerOf(member).storage("/", kPartsShown);
                 out.whole = figures.ok();
                 if (figures) {
                     out.figures = std::move(*figures);
                 } else {
-                    out.figures.size = out.figures.sizeInUse = status ? 0 : storeFileBytes(member.dataDir);
+                    out.figures.size = out.figures.sizeInUse = status ? 0 : storeFileBytes(member);
                     out.silent = out.figures.size > 0;
                     if (!out.silent) out.error = say(figures.error());
                 }
@@ -81,7 +94,10 @@ struct StorePoller::Clients {
                 out.figures.sizeInUse = static_cast<std::uint64_t>(status->dbSizeInUse);
                 out.figures.revision = status->header.revision;
             } else {
-                out.error = say(status.error());
+                out.denied = isAccessError(status.error());
+                out.figures.size = out.figures.sizeInUse = out.denied ? 0 : storeFileBytes(member);
+                out.silent = out.figures.size > 0;
+                if (!out.silent) out.error = say(status.error());
             }
         }
         return out;

@@ -27,6 +27,8 @@ struct StorePoll {
     bool foreign = false;                   // it is a real etcd
     std::vector<client::AlarmInfo> alarms;  // of a real etcd, which does not report them
     bool silent = false;                    // it does not answer: the figures have only the size of its file
+    bool unreachable = false;               // no request was sent
+    bool denied = false;                    // the user lacks permission, so polling again is pointless
     QString error;                          // why there are none
     std::vector<StoreSize> sizes;           // of all members
 };

@@ -40,7 +40,9 @@ Column {
         id: question
         property string lease
         title: qsTr("Revoke the lease?")
-        body: root.view.keyCount > 0 ? qsTr("The %n keys attached to this lease will be deleted immediately.", "", root.view.keyCount) : qsTr("This lease has no keys.")
+        body: root.view.keyCount > 0 ? qsTr("The %n keys attached to this lease will be deleted immediately.", "", root.view.keyCount)
+            : root.view.foreign ? qsTr("Any keys attached to this lease will be deleted immediately.")
+            : qsTr("This lease has no keys.")
         yes: qsTr("Revoke")
         danger: true
         concerned: root.view.keyCount
@@ -98,6 +100,10 @@ Column {
             draft.lease = root.view.chosen
             draft.overwrite(keyField.bytes(), valueField.bytes())
         }
+    }
+    Footnote {
+        visible: root.view.keysDenied
+        text: qsTr("This user does not have permission to read the keys attached to this lease.")
     }
     SectionTitle { visible: root.view.keyCount > 0; text: qsTr("Attached keys") }
     Repeater {

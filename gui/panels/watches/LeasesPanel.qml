@@ -58,6 +58,32 @@ Item {
                 quiet: true
                 font.pixelSize: Theme.smallSize
             }
+            ErrorBox {
+                width: parent.width
+                visible: view.error.length > 0
+                grave: !view.denied
+                text: view.denied ? qsTr("This user does not have permission to read the leases.")
+                                  : qsTr("The leases could not be read.")
+                server: view.error
+                onAgain: view.retry()
+            }
+            PanelHead {
+                width: parent.width
+                visible: view.pageText.length > 0
+                minor: true
+                title: view.pageText
+
+                PushButton {
+                    small: true
+                    text: qsTr("Previous page")
+                    onClicked: view.turnPage(-1)
+                }
+                PushButton {
+                    small: true
+                    text: qsTr("Next page")
+                    onClicked: view.turnPage(1)
+                }
+            }
             Flow {
                 id: rings
                 readonly property int columns: Math.max(2, Math.floor(width / (150 * Theme.u)))
@@ -82,7 +108,14 @@ Item {
             EmptyState {
                 anchors.horizontalCenter: parent.horizontalCenter
                 topPadding: Theme.gapLarge
-                visible: view.leases.count === 0
+                visible: view.leases.count === 0 && view.whyUnknown.length > 0
+                title: qsTr("The leases are unknown")
+                text: view.whyUnknown
+            }
+            EmptyState {
+                anchors.horizontalCenter: parent.horizontalCenter
+                topPadding: Theme.gapLarge
+                visible: view.leases.count === 0 && view.whyUnknown.length === 0 && view.error.length === 0
                 title: qsTr("No leases")
                 text: qsTr("A key attached to a lease is deleted when the lease expires. Clients keep their leases alive by renewing them periodically.")
             }

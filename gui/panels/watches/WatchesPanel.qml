@@ -63,11 +63,11 @@ Item {
                         }
                     }
                 }
-                WatchPools { id: pools; width: parent.width; view: service; opacity: service.hidden ? 0.4 : 1 }
+                WatchPools { id: pools; width: parent.width; view: service; visible: !service.hidden }
                 TextLabel {
                     width: parent.width
                     visible: service.hidden
-                    text: qsTr("%1 is a real etcd member, so its watcher groups are not visible.").arg(service.member)
+                    text: qsTr("%1’s watchers are unknown because etcd does not report them.").arg(service.member)
                     quiet: true
                     wrapMode: Text.Wrap
                     font.pixelSize: Theme.smallSize
@@ -154,6 +154,7 @@ Item {
             title: service.own.active ? qsTr("Waiting for a change") : qsTr("No events yet")
             text: service.own.active ? qsTr("Put or delete a watched key to see an event.")
                 : root.live ? qsTr("Enter a key prefix and press Watch. Start at revision 1 to replay history.")
+                : service.hidden ? qsTr("The recording does not include the events that etcd delivered.")
                             : qsTr("Events delivered in the last 60 s appear here.")
         }
         PushButton {

@@ -5,7 +5,9 @@
 
 #include "cluster/base/lease_id.h"
 #include "cluster/observe/store_events.h"
+#include "gui/models/node_knowledge.h"
 #include "gui/models/text/byte_text.h"
+#include "gui/models/text/say.h"
 #include "gui/models/text/time_text.h"
 
 #include <algorithm>
@@ -17,51 +19,36 @@ using observe::TimeNs;
 
 namespace {
 
-constexpr std::size_t kLeasesAsked = 50;
+constexpr std::size_t kLeasesAsked = 50, kRemotePage = 12;
 constexpr std::size_t kKeysShown = 100, kNotesShown = 50;
 constexpr qint64 kKeysEachMs = 1000;  // a question to the cluster for each lease
+constexpr qint64 kRemoteEachMs = 3000;
 
 double secondsOf(TimeNs ns) { return static_cast<double>(ns) / 1e9; }
 QString hexOf(std::int64_t lease) { return QString::fromStdString(base::leaseIdText(lease)); }
 
 }  // namespace
 
-LeaseView::LeaseView(QObject* parent)
-    : PlayheadFollower(parent), m_question([this](ClusterApi& api) {
-          api.run<Answers>(
-              this,
-              [ids = m_ids, all = m_foreign](client::EtcdClient& client) mutable {
-                  if (all) {
-                      auto listed = client.leases();
-                      ids = listed ? std::move(*listed) : std::vector<std::int64_t>();
-                  }
-                  if (ids.size() > kLeasesAsked) ids.resize(kLeasesAsked);
-                  Answers found;
-                  for (const std::int64_t id : ids)
-                      if (auto lease = client.leaseTimeToLive(id, true)) found[id] = std::move(*lease);
-                  return found;
-              },
-              [this](Answers found) {
-                  m_known = std::move(found);
-                  m_knownAt.start();
-                  m_question.answered(session() ? session()->api() : nullptr);
-                  refreshNow();
-              });
-      }) {}
+LeaseView::LeaseView(QObject* parent) : PlayheadFollower(parent) {}
 
 void LeaseView::opened(Session* session) {
     const QString cluster = session ? session->clusterName() : QString();
     if (cluster == m_cluster) return;
     m_cluster = cluster;
-    m_known.clear();
+    m_poll = {};
+    m_first = 0;
+    m_deniedKeys.clear();
+    m_knownAt.invalidate();
     m_askedRevision = -1;
     choose({});
 }
 
 void LeaseView::refresh() {
     const std::vector<std::int64_t> before = std::exchange(m_ids, {});
-    m_foreign = showsNow() && isCountedByEtcd();
-    m_leases.show(m_foreign ? answered() : reported());
+    const bool countedByEtcd = isCountedByEtcd();
+    m_foreign = countedByEtcd && showsNow();
+    m_hidden = countedByEtcd && !showsNow();
+    m_leases.show(m_foreign ? answered() : m_hidden ? std::vector<LeaseRow>() : reported());
     // A person who grants a lease wants to do something with it.
     const auto isNew = [&](std::int64_t id) { return std::find(before.begin(), before.end(), id) == before.end(); };
     if (const auto granted = std::find_if(m_ids.begin(), m_ids.end(), isNew); m_granting && granted != m_ids.end()) {
@@ -73,13 +60,15 @@ void LeaseView::refresh() {
     emit changed();
 }
 
-// The leader counts, or, while there is none, whoever led last.
+// The leader tracks the TTLs. While there is none, any node may have been the last leader.
 bool LeaseView::isCountedByEtcd() const {
     const Roster& roster = *session()->roster();
-    const auto isEtcd = [](const Roster::Endpoint& one) { return one.engine != control::EngineKind::raftarium; };
-    if (const observe::NodeId leader = session()->view().leader; leader != 0)
-        return roster.engineOf(roster.nameOf(leader)) != control::EngineKind::raftarium;
-    return std::any_of(roster.endpoints().begin(), roster.endpoints().end(), isEtcd);
+    const observe::ClusterState& view = session()->view();
+    const auto hidesLeases = [&](observe::NodeId id) {
+        return !providesFacet(roster, view, id, observe::Facet::internals);
+    };
+    if (view.leader != 0) return hidesLeases(view.leader);
+    return std::ranges::any_of(roster.nodes(), hidesLeases, &Roster::Node::id);
 }
 
 // As the members report them: the leader alone counts; the others know the leases without their deadlines. One that
@@ -97,11 +86,9 @@ std::vector<LeaseRow> LeaseView::reported() {
     if (teller == nullptr) return leases;
     const TimeNs at = session()->player()->atNs();
     for (const auto& [id, lease] : teller->leases) {
-        const auto known = m_known.find(id);
         m_ids.push_back(id);
         leases.push_back({hexOf(id), static_cast<double>(lease.ttlSeconds),
-                          std::max(0.0, secondsOf(lease.deadlineNs - at)), lease.deadlineNs != 0,
-                          showsNow() && known != m_known.end() ? static_cast<int>(known->second.keys.size()) : -1});
+                          std::max(0.0, secondsOf(lease.deadlineNs - at)), lease.deadlineNs != 0, keyCountOf(id)});
     }
     return leases;
 }
@@ -111,12 +98,12 @@ std::vector<LeaseRow> LeaseView::answered() {
     m_counter = session()->roster()->nameOf(session()->view().leader);
     const double since = m_knownAt.isValid() ? static_cast<double>(m_knownAt.elapsed()) / 1000 : 0;
     std::vector<LeaseRow> leases;
-    for (const auto& [id, lease] : m_known) {
+    for (const auto& [id, polled] : m_poll.leases) {
+        const client::LeaseInfo& lease = polled.info;
         if (lease.ttl < 0) continue;  // it has ended
         m_ids.push_back(id);
         leases.push_back({hexOf(id), static_cast<double>(lease.grantedTtl),
-                          std::max(0.0, static_cast<double>(lease.ttl) - since), true,
-                          static_cast<int>(lease.keys.size())});
+                          std::max(0.0, static_cast<double>(lease.ttl) - since), true, keyCountOf(id)});
     }
     return leases;
 }
@@ -126,15 +113,93 @@ bool LeaseView::there() const {
     return std::any_of(rows.begin(), rows.end(), [this](const LeaseRow& row) { return row.name == m_chosen; });
 }
 
+std::size_t LeaseView::pageSize() const { return isRemoteCluster(*session()->roster()) ? kRemotePage : kLeasesAsked; }
+
+int LeaseView::keyCountOf(std::int64_t id) const {
+    const auto found = m_poll.leases.find(id);
+    const bool known = showsNow() && found != m_poll.leases.end() && found->second.hasKeys;
+    return known ? static_cast<int>(found->second.info.keys.size()) : -1;
+}
+
 void LeaseView::askKeys() {
+    ClusterApi& api = *session()->api();
+    if (m_polling || !api.reachable()) return;
+    if (std::exchange(m_credentials, api.credentials()) != api.credentials()) {
+        m_poll.error.reset();
+        m_deniedKeys.clear();
+    }
     const std::int64_t revision = session()->view().revision;
-    const auto isKnown = [this](std::int64_t id) { return m_known.contains(id); };
-    const bool allKnown = std::all_of(m_ids.begin(), m_ids.end(), isKnown) || m_known.size() >= kLeasesAsked;
-    if (!m_foreign && (m_ids.empty() || (revision == m_askedRevision && allKnown))) return;
-    if (m_askedAt.isValid() && m_askedAt.elapsed() < kKeysEachMs) return;
-    m_askedAt.start();
+    const auto isKnown = [this](std::int64_t id) { return m_poll.leases.contains(id); };
+    const bool allKnown = std::all_of(m_ids.begin(), m_ids.end(), isKnown) || m_poll.leases.size() >= kLeasesAsked;
+    if (denied() || (!m_foreign && (m_ids.empty() || (revision == m_askedRevision && allKnown)))) return;
+    // The list of leases cannot be paged, so a long one is requested less often.
+    const bool remote = isRemoteCluster(*session()->roster());
+    const qint64 intervalMs = remote ? kRemoteEachMs + static_cast<qint64>(m_poll.total / 4) : kKeysEachMs;
+    if (m_askedAt.isValid() && m_askedAt.elapsed() < intervalMs) return;
     m_askedRevision = revision;
-    m_question.ask(session()->api());
+    LeaseQuery query{std::nullopt, m_foreign ? m_first : 0, pageSize(), !remote && m_deniedKeys.empty()};
+    if (!m_foreign) query.ids = m_ids;
+    const auto selected = base::parseAnyLeaseId(m_chosen.toStdString());
+    if (selected && !m_deniedKeys.contains(*selected)) query.selected = *selected;
+    m_polling = true;
+    m_askedAt.start();
+    api.run<LeasePoll>(
+        this, [query](client::EtcdClient& client) { return pollLeases(client, query); },
+        [this, query, cluster = m_cluster](LeasePoll poll) {
+            m_polling = false;
+            if (cluster != m_cluster) return;
+            if (m_first == query.first) m_first = poll.first;
+            take(std::move(poll), query.allKeys ? 0 : query.selected);
+        });
+}
+
+// `selected` is the only lease whose keys were requested, or 0 if those of all leases were.
+void LeaseView::take(LeasePoll poll, std::int64_t selected) {
+    if (poll.keysDenied) m_deniedKeys.insert(selected);
+    m_poll = std::move(poll);
+    m_knownAt.start();
+    if (m_askedAt.isValid()) m_askedAt.start();  // a slow cluster still gets a full pause
+    refreshNow();
+}
+
+QString LeaseView::whyUnknown() const {
+    if (m_hidden) return tr("etcd does not report its leases, so they can be listed only in the live view.");
+    if (!m_foreign || !session()) return {};
+    if (!session()->api()->reachable()) return tr("No member is reachable.");
+    return m_knownAt.isValid() ? QString() : tr("Waiting for the list of leases…");
+}
+
+QString LeaseView::error() const { return m_foreign && m_poll.error ? say(*m_poll.error) : QString(); }
+
+bool LeaseView::denied() const { return m_poll.error && isAccessError(*m_poll.error); }
+
+bool LeaseView::keysDenied() const {
+    const auto selected = base::parseAnyLeaseId(m_chosen.toStdString());
+    return selected && m_deniedKeys.contains(*selected);
+}
+
+QString LeaseView::pageText() const {
+    if (!m_foreign || !session() || m_poll.total <= pageSize()) return {};
+    return tr("Leases %1–%2 of %3")
+        .arg(m_poll.first + 1)
+        .arg(std::min(m_poll.total, m_poll.first + pageSize()))
+        .arg(m_poll.total);
+}
+
+void LeaseView::turnPage(int pages) {
+    if (!session() || m_poll.total == 0) return;
+    const auto size = static_cast<std::int64_t>(pageSize());
+    const std::int64_t count = (static_cast<std::int64_t>(m_poll.total) + size - 1) / size;
+    const std::int64_t page = (static_cast<std::int64_t>(m_first) / size + pages % count + count) % count;
+    m_first = static_cast<std::size_t>(page * size);
+    choose({});
+    retry();
+}
+
+void LeaseView::retry() {
+    m_poll.error.reset();
+    m_askedAt.invalidate();
+    refreshNow();
 }
 
 void LeaseView::fillChosen() {
@@ -144,9 +209,8 @@ void LeaseView::fillChosen() {
     if (const auto id = base::parseAnyLeaseId(m_chosen.toStdString())) {
         const std::int64_t lease = *id;
         const TimeNs at = session()->player()->atNs();
-        const auto known = m_known.find(lease);
-        const std::vector<std::string> keys = showsNow() && known != m_known.end()
-                                                  ? known->second.keys
+        const std::vector<std::string> keys = keyCountOf(lease) >= 0
+                                                  ? m_poll.leases.at(lease).info.keys
                                                   : observe::leaseKeys(session()->history(), lease, at);
         m_keyCount = static_cast<int>(keys.size());
         for (std::size_t i = 0; i < std::min(keys.size(), kKeysShown); ++i) keyRows.push_back({textOfBytes(keys[i])});
@@ -198,6 +262,7 @@ QString LeaseView::noteText(const observe::LeaseChanged& change, observe::NodeId
 void LeaseView::choose(const QString& id) {
     if (id == m_chosen) return;
     m_chosen = id;
+    if (m_foreign && !id.isEmpty()) m_askedAt.invalidate();  // its keys may not have been read yet
     if (session()) fillChosen();
     emit changed();
 }

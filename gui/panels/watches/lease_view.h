@@ -6,12 +6,13 @@
 #pragma once
 
 #include "cluster/observe/store_events.h"
+#include "gui/panels/watches/lease_poll.h"
 #include "gui/panels/watches/watch_rows.h"
 #include "gui/widgets/playhead_follower.h"
 
 #include <QElapsedTimer>
 
-#include <map>
+#include <set>
 #include <vector>
 
 namespace raftarium::gui {
@@ -28,6 +29,12 @@ class LeaseView : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(raftarium::gui::Rows* keys READ keys CONSTANT)           // of leaseKeyRow: the first of the chosen one
     Q_PROPERTY(int keyCount READ keyCount NOTIFY changed)               // all of them
     Q_PROPERTY(raftarium::gui::Rows* notes READ notes CONSTANT)         // of leaseNoteRow, the newest first
+    // No lease is listed, but that does not mean that there is none. This says why; it is empty otherwise.
+    Q_PROPERTY(QString whyUnknown READ whyUnknown NOTIFY changed)
+    Q_PROPERTY(QString error READ error NOTIFY changed)         // of the last poll of etcd's leases
+    Q_PROPERTY(bool denied READ denied NOTIFY changed)          // that error stops the polling until retry()
+    Q_PROPERTY(bool keysDenied READ keysDenied NOTIFY changed)  // the user may not read the chosen lease's keys
+    Q_PROPERTY(QString pageText READ pageText NOTIFY changed)   // "13–24 of 300"; empty if one page holds all leases
 
 public:
     explicit LeaseView(QObject* parent = nullptr);
@@ -42,6 +49,14 @@ public:
     int keyCount() const { return m_keyCount; }
     RowModel<LeaseNoteRow>* notes() { return &m_notes; }
 
+    QString whyUnknown() const;
+    QString error() const;
+    bool denied() const;
+    bool keysDenied() const;
+    QString pageText() const;
+
+    Q_INVOKABLE void turnPage(int pages);  // wraps around at either end
+    Q_INVOKABLE void retry();
     Q_INVOKABLE void grant(int seconds);
     Q_INVOKABLE void renew(const QString& id);
     Q_INVOKABLE void revoke(const QString& id);
@@ -55,13 +70,14 @@ protected:
     void opened(Session* session) override;
 
 private:
-    using Answers = std::map<std::int64_t, client::LeaseInfo>;
-
     bool isCountedByEtcd() const;
     std::vector<LeaseRow> reported();
     std::vector<LeaseRow> answered();
     void fillChosen();
+    std::size_t pageSize() const;
+    int keyCountOf(std::int64_t id) const;
     void askKeys();
+    void take(LeasePoll poll, std::int64_t selected);
     std::vector<LeaseNoteRow> notesOf(const std::vector<observe::LeaseNote>& notes) const;
     QString noteText(const observe::LeaseChanged& change, observe::NodeId node) const;
 
@@ -71,10 +87,14 @@ private:
     int m_keyCount = 0;
     QString m_cluster, m_counter, m_chosen;
     std::vector<std::int64_t> m_ids;
-    bool m_foreign = false;  // a real etcd
-    Answers m_known;         // as the store has them at m_knownAt
+    bool m_foreign = false;               // a real etcd
+    bool m_hidden = false;                // etcd's leases are unknown at the playhead
+    LeasePoll m_poll;                     // as the store has them at m_knownAt
+    std::size_t m_first = 0;              // of the page to read next
+    std::set<std::int64_t> m_deniedKeys;  // these leases' keys are not requested again
+    client::Credentials m_credentials;    // that were denied
     QElapsedTimer m_knownAt;
-    ApiQuestion m_question;
+    bool m_polling = false;
     std::int64_t m_askedRevision = -1;
     QElapsedTimer m_askedAt;
     bool m_granting = false;  // the next new lease is the one that was asked for here

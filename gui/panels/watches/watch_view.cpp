@@ -7,6 +7,7 @@
 #include "cluster/observe/storage/storage_names.h"
 #include "cluster/observe/storage/watch_model.h"
 #include "gui/models/app_watch_id.h"
+#include "gui/models/node_knowledge.h"
 #include "gui/models/text/byte_text.h"
 #include "gui/models/text/time_text.h"
 
@@ -86,11 +87,11 @@ void WatchView::refresh() {
     const Roster& roster = *session()->roster();
     m_node = chooseMember();
     m_member = roster.nameOf(m_node);
-    m_hidden = !m_member.isEmpty() && roster.engineOf(m_member) != control::EngineKind::raftarium;
+    m_hidden = !m_member.isEmpty() && !providesFacet(roster, view, m_node, observe::Facet::internals);
     std::vector<WatchMemberRow> members;
     for (const Roster::Node& node : roster.nodes()) {
         const observe::NodeState* state = view.node(node.id);
-        const bool tells = roster.engineOf(node.name) == control::EngineKind::raftarium;
+        const bool tells = providesFacet(roster, view, node.id, observe::Facet::internals);
         members.push_back({node.name, !tells ? -1 : state ? static_cast<int>(state->watchers.size()) : 0});
     }
     m_members.show(std::move(members));
