@@ -128,6 +128,8 @@ QVariantList ClusterActs::list(Session* session) {
     // The playhead is at now while nobody looks at the past.
     control::ClusterStatus status = session->roster()->status(&state);
     status.spec.name = session->clusterName().toStdString();
+    status.spec.preVote = session->summary()->preVote();
+    status.spec.timing = {0, 0, 0};  // every pace counts as a change, which a running etcd node rules out
     std::erase_if(m_acts, [&status](const Act& act) { return control::whyNot(act.action, status).has_value(); });
     QVariantList out;
     for (const Act& act : m_acts)

@@ -3,6 +3,7 @@
 
 #include "gui/models/summary.h"
 
+#include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/pace.h"
 #include "gui/models/text/pace_text.h"
 
@@ -14,10 +15,7 @@ namespace raftarium::gui {
 
 namespace {
 constexpr observe::TimeNs kMs = 1'000'000;
-
-observe::TimeNs heartbeatNsOf(const observe::NodeState& node) { return node.pace.tickNs * node.pace.heartbeatTicks; }
-observe::TimeNs electionNsOf(const observe::NodeState& node) { return node.pace.tickNs * node.pace.electionTicks; }
-}  // namespace
+}
 
 void Summary::clear() {
     m_shown = {};
@@ -41,30 +39,27 @@ void Summary::refresh(const observe::ClusterState& view, const QString& leaderNa
     emit changed();
 }
 
-// Nodes that run the same program have the same pace, and a node that is reporting has the newest one. In a mixed
-// cluster, etcd's pace can differ because its election timeout must be at least five heartbeat intervals.
+// All nodes have the same pace, and a node that is reporting has the newest one. A cluster with an etcd node runs at
+// the closest pace that etcd accepts.
 void Summary::addPace(Shown& shown, const observe::ClusterState& view) {
-    const observe::NodeState *own = nullptr, *etcd = nullptr;
+    const observe::NodeState* first = nullptr;
+    bool anyEtcd = false;
     for (const auto& [id, node] : view.nodes) {
         if (node.pace.tickNs <= 0 || !node.has(observe::Facet::pace)) continue;
-        const observe::NodeState*& best = node.evidence.isAllReported() ? own : etcd;
-        if (!best || (node.known && !best->known)) best = &node;
+        anyEtcd = anyEtcd || !node.evidence.isAllReported();
+        if (!first || (node.known && !first->known)) first = &node;
     }
-    const observe::NodeState* first = own ? own : etcd;
     if (!first) return;
+    const observe::TimeNs heartbeat = first->pace.tickNs * first->pace.heartbeatTicks;
+    const observe::TimeNs election = first->pace.tickNs * first->pace.electionTicks;
     for (const control::PacePreset preset : control::kPacePresets) {
-        const control::PaceSpec spec = control::paceOf(preset);
-        if (heartbeatNsOf(*first) == spec.heartbeatMs * kMs && electionNsOf(*first) == spec.electionMs * kMs)
+        const control::PaceSpec spec = anyEtcd ? control::etcdPace(control::paceOf(preset)) : control::paceOf(preset);
+        if (heartbeat == spec.heartbeatMs * kMs && election == spec.electionMs * kMs)
             shown.pace = QString::fromLatin1(control::paceName(preset));
     }
     shown.preVote = first->pace.preVote;
     shown.checkQuorum = first->pace.checkQuorum;
-    const auto textOf = [](const observe::NodeState& node) {
-        return paceDescription(heartbeatNsOf(node), electionNsOf(node));
-    };
-    shown.paceText = textOf(*first);
-    if (own && etcd && textOf(*etcd) != shown.paceText)
-        shown.paceText = tr("Raftarium: %1\netcd: %2").arg(shown.paceText, textOf(*etcd));
+    shown.paceText = paceDescription(heartbeat, election);
 }
 
 void Summary::addEvidence(Shown& shown, const observe::ClusterState& view) {

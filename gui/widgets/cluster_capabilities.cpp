@@ -26,12 +26,16 @@ void ClusterCapabilities::refresh() {
     const auto any = [&](bool Capabilities::*capability) {
         return all(capability) || lacking(capability) < std::ssize(roster.endpoints());
     };
+    const bool locked = std::ranges::any_of(roster.endpoints(), [this](const Roster::Endpoint& one) {
+        const observe::NodeState* node = session()->history().live().node(one.id);
+        return !one.can().liveSettings && (!node || node->process != observe::ProcessState::stopped);
+    });
     const auto now = std::tuple(isRemoteCluster(roster), any(&Capabilities::linkFaults),
                                 all(&Capabilities::liveSettings), all(&Capabilities::timerControl),
                                 any(&Capabilities::diskFaults), roster.capabilitiesOf(roster.selected()).diskFaults,
-                                session()->actions()->whyNot(control::Checkpoint{"fork"}));
+                                session()->actions()->whyNot(control::Checkpoint{"fork"}), locked);
     auto shown = std::tie(m_remote, m_linkFaults, m_liveSettings, m_timerControl, m_diskFaults, m_selectedDiskFaults,
-                          m_whyNoFork);
+                          m_whyNoFork, m_settingsLocked);
     if (shown == now) return;
     shown = now;
     emit changed();

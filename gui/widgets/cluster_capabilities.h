@@ -16,6 +16,8 @@ class ClusterCapabilities : public raftarium::gui::PlayheadFollower {
     Q_PROPERTY(bool remote MEMBER m_remote NOTIFY changed)              // some member runs elsewhere
     Q_PROPERTY(bool linkFaults MEMBER m_linkFaults NOTIFY changed)      // of at least one node
     Q_PROPERTY(bool liveSettings MEMBER m_liveSettings NOTIFY changed)  // of all nodes
+    // A node without live settings is running, so the pace and PreVote cannot change now.
+    Q_PROPERTY(bool settingsLocked MEMBER m_settingsLocked NOTIFY changed)
     Q_PROPERTY(bool timerControl MEMBER m_timerControl NOTIFY changed)  // of all nodes
     Q_PROPERTY(bool diskFaults MEMBER m_diskFaults NOTIFY changed)      // of at least one node
     Q_PROPERTY(bool selectedDiskFaults MEMBER m_selectedDiskFaults NOTIFY changed)
@@ -33,7 +35,7 @@ protected:
 
 private:
     bool m_remote = false, m_linkFaults = true, m_liveSettings = true, m_timerControl = true, m_diskFaults = true;
-    bool m_selectedDiskFaults = true;
+    bool m_selectedDiskFaults = true, m_settingsLocked = false;
     QString m_whyNoFork;
     QMetaObject::Connection m_endpointChanges;
 };

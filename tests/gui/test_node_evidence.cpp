@@ -78,9 +78,9 @@ struct Cluster {
         state.commitIndex = state.appliedIndex = 7;
         if (evidence.has(Facet::log)) state.lastIndex = state.durableIndex = 7;
         if (evidence.has(Facet::pace)) {
-            state.pace.tickNs = evidence.isAllReported() ? base::kSecond : 600 * base::kMillisecond;
+            state.pace.tickNs = 600 * base::kMillisecond;
             state.pace.heartbeatTicks = 1;
-            state.pace.electionTicks = evidence.isAllReported() ? 3 : 5;
+            state.pace.electionTicks = 5;
         }
         state.configuration.voters = {1, 2, 3};
         for (observe::NodeId voter = 1; voter <= 3; ++voter)
@@ -160,7 +160,7 @@ private slots:
         QVERIFY(gui::memberChange(cluster.session.view()).groups.at(0).mayBeEnough());
     }
 
-    void aMixedClusterNamesItsSourcesAndBothPaces() {
+    void aMixedClusterNamesItsSourcesAndItsPace() {
         using control::EngineKind;
         node_evidence::Cluster cluster({EngineKind::etcd, EngineKind::raftarium, EngineKind::raftarium});
         cluster.report(1, node_evidence::proxied(), 1);
@@ -180,7 +180,8 @@ private slots:
         QVERIFY(rules.hidden() && !node.hiddenFacts().isEmpty());
         QVERIFY(can.property("linkFaults").toBool() && !can.property("liveSettings").toBool());
         QVERIFY(!can.property("selectedDiskFaults").toBool());
-        QVERIFY(cluster.session.summary()->paceText().contains(u"etcd: heartbeat 600"));
+        QVERIFY(cluster.session.summary()->paceText().contains(u"heartbeat 600"));
+        QCOMPARE(cluster.session.summary()->pace(), QStringLiteral("classroom"));
 
         cluster.session.roster()->select(QStringLiteral("n2"));
         QVERIFY(!rules.hidden() && node.hiddenFacts().isEmpty() && can.property("selectedDiskFaults").toBool());

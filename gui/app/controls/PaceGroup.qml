@@ -19,7 +19,7 @@ ControlGroup {
     Segments {
         readonly property var paces: ["classroom", "paper", "etcd"]
         width: parent.width
-        visible: root.capabilities.liveSettings
+        enabled: !root.capabilities.settingsLocked
         choices: [qsTr("Classroom"), qsTr("Paper"), qsTr("etcd")]
         current: paces.indexOf(root.session.summary.pace)
         onChosen: index => root.session.actions.setPace(paces[index])
@@ -56,7 +56,7 @@ ControlGroup {
     }
     Toggle {
         width: parent.width
-        enabled: root.capabilities.liveSettings
+        enabled: !root.capabilities.settingsLocked
         text: qsTr("PreVote")
         checked: root.session.summary.preVote
         onToggled: {
@@ -76,6 +76,6 @@ ControlGroup {
     }
     Footnote {
         visible: !root.capabilities.liveSettings
-        text: qsTr("etcd cannot change these settings while it runs.")
+        text: qsTr("To change the pace or PreVote, stop every etcd node first. etcd always uses CheckQuorum.")
     }
 }

@@ -61,14 +61,10 @@ void NewClusterForm::setEtcdNodes(int count) {
 }
 
 QString NewClusterForm::paceText() const {
-    const auto textOf = [](const control::PaceSpec& pace) {
-        return paceDescription(pace.heartbeatMs * base::kMillisecond, pace.electionMs * base::kMillisecond);
-    };
-    const control::PaceSpec pace = control::paceOf(options().pace);
-    const QString own = textOf(pace), etcd = textOf(control::etcdPace(pace));
-    if (m_engine == Raftarium || own == etcd) return own;
-    return m_engine == Etcd ? tr("%1 (etcd requires an election timeout of at least five heartbeats)").arg(etcd)
-                            : tr("Raftarium: %1\netcd: %2").arg(own, etcd);
+    const control::PaceSpec preset = control::paceOf(options().pace);
+    const control::PaceSpec pace = m_engine == Raftarium ? preset : control::etcdPace(preset);
+    const QString text = paceDescription(pace.heartbeatMs * base::kMillisecond, pace.electionMs * base::kMillisecond);
+    return pace == preset ? text : tr("%1 (etcd requires an election timeout of at least five heartbeats)").arg(text);
 }
 
 void NewClusterForm::suggestName() {
