@@ -79,7 +79,7 @@ Item {
         }
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.room > (root.mode.guided ? 1000 : 1150)
+            visible: root.room > (root.mode.guided ? 1000 : root.etcdVersion.length > 0 ? 1450 : 1150)
             text: "Raftarium"
             isData: true
             rightPadding: Theme.gap

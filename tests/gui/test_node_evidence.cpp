@@ -172,7 +172,8 @@ private slots:
         gui::ClusterCapabilities can;
         can.setSession(&cluster.session);
         QStringList sources;
-        for (const gui::FactSource& row : node.sources()->rows()) sources << row.source + u": " + row.facts;
+        for (const gui::FactSource& row : node.sources()->rows())
+            sources << row.source + QStringLiteral(": ") + row.facts;
         QCOMPARE(sources,
                  QStringList({"Raft messages: role and term, current vote, commit index",
                               "WAL on disk: log entries, index on disk", "Status polling: applied index and revision",

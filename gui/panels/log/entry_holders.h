@@ -6,6 +6,8 @@
 
 #include "gui/theme/shape_item.h"
 
+#include <QtQml/qqmlregistration.h>
+
 namespace raftarium::gui {
 
 class EntryHolders : public raftarium::gui::ShapeItem {

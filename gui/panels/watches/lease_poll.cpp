@@ -3,6 +3,7 @@
 
 #include "gui/panels/watches/lease_poll.h"
 
+#include "cluster/base/api_error.h"
 #include "gui/models/node_knowledge.h"
 
 #include <algorithm>

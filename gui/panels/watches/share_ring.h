@@ -7,6 +7,7 @@
 #include "gui/theme/shape_item.h"
 
 #include <QColor>
+#include <QtQml/qqmlregistration.h>
 
 namespace raftarium::gui {
 
