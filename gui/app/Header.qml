@@ -226,6 +226,7 @@ Item {
         caption: root.caption
         workspace: root.workspace
         remote: remote.guest
+        versionWidth: root.etcdVersion.length > 0 ? source.versionWidth : 0
         room: buttons.x - Theme.gap - source.x - source.badgesWidth
               - (root.room > 1220 && !root.stageShown ? 66 * Theme.u : 0)
     }

@@ -17,6 +17,7 @@ Rectangle {
     property string workspace: "cluster"
     property bool remote: false  // a remote member that does not respond may still be up
     property real room: 0
+    property real versionWidth: 0  // of the etcd version next to the cluster's name
 
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool live: session.phase === Session.Live
@@ -32,12 +33,13 @@ Rectangle {
     }
     readonly property var parts: {
         let used = 2 * inset
-        const nameWidth = aboveStage ? 90 * Theme.u : 0  // the cluster's name is more important than the phase
+        const nameWidth = aboveStage ? 90 * Theme.u + versionWidth : 0  // both are more important than the phase
         return wanted.filter(part => (used += part.implicitWidth + (part === phase ? nameWidth : 0)) <= room)
     }
 
     implicitWidth: row.x + row.width + inset
     implicitHeight: Theme.controlHeight
+    opacity: parts.length > 0 ? 1 : 0
     radius: height / 2
     color: Theme.color.panel
     border.width: 1

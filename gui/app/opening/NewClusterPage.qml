@@ -86,7 +86,7 @@ Column {
     }
     FormRow {
         width: parent.width
-        label: qsTr("Restore from snapshot")
+        label: qsTr("From snapshot")
         PathField { width: parent.width; text: root.form.snapshot; placeholderText: qsTr("None"); onTextChanged: root.form.snapshot = text; onAccepted: root.accepted() }
     }
 }

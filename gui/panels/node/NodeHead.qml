@@ -49,18 +49,17 @@ Item {
         TextLabel {
             width: parent.width
             visible: text.length > 0
-            text: root.view.staleness.length > 0 ? root.view.staleness
-                : root.view.since.length > 0 ? qsTr("since %1").arg(root.view.since) : ""
+            text: root.view.since.length > 0 ? qsTr("since %1").arg(root.view.since) : ""
             quiet: true
             wrapMode: Text.Wrap
             font.pixelSize: Theme.smallSize
         }
         TextLabel {  // how it ended, and its own last words
             width: parent.width
-            visible: (root.down || root.view.process === NodeProcess.Unreachable) && text.length > 0
+            visible: root.down && text.length > 0
             text: root.view.processText
             isData: true
-            color: root.down ? Theme.color.danger : Theme.color.dim
+            color: Theme.color.danger
             font.pixelSize: Theme.smallSize
             wrapMode: Text.Wrap
             maximumLineCount: 4
@@ -69,7 +68,7 @@ Item {
     PushButton {
         id: actButton
         anchors { right: parent.right; verticalCenter: parent.verticalCenter }
-        visible: root.session.controllable
+        visible: root.session.controllable && root.view.process !== NodeProcess.Unreachable
         text: qsTr("Actions ▾")
         Accessible.name: qsTr("Actions for %1").arg(root.view.name)
         onClicked: {

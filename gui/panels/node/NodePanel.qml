@@ -31,6 +31,11 @@ Item {
         visible: view.name.length > 0
 
         NodeHead { id: head; width: parent.width; session: root.session; view: view }
+        Footnote { text: view.staleness }
+        Footnote {
+            text: view.process === NodeProcess.Unreachable ? view.processText : ""
+            isData: true
+        }
         LogSteps { width: parent.width; visible: head.down || view.anyFacet; view: view }
         PeerTable { width: parent.width; visible: view.progress.length > 0; view: view }
         FollowerFacts { width: parent.width; visible: following.leader !== undefined; view: view }

@@ -98,7 +98,7 @@ Item {
         function test_aSnapshotBecomesACluster() {
             bench.opener.snapshotFound("/backup/all.db")
             tryVerify(() => Find.first(all(), item => item.text === "/backup/all.db" && item.selectByMouse !== undefined) !== null)
-            verify(shown("Restore from snapshot"))
+            verify(shown("From snapshot"))
         }
         function test_thePaletteOpens() {
             keyClick(Qt.Key_K, Qt.ControlModifier)
