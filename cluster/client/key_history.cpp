@@ -90,10 +90,11 @@ Replay replay(EtcdClient& client, const std::string& key, std::int64_t start, st
     return out;
 }
 
-// All changes before revision `before` (0: all), from the oldest stored revision on. `compacted`: that revision, 0 if
-// nothing is compacted.
-Replay replayFromTheOldest(EtcdClient& client, const std::string& key, std::int64_t before, std::int64_t& compacted) {
-    Replay out = replay(client, key, 1, before);
+// Returns all changes before revision `before` (0: all), from `start` or the oldest stored revision on. In the latter
+// case, `compacted` is set to that revision.
+Replay replayStored(EtcdClient& client, const std::string& key, std::int64_t start, std::int64_t before,
+                    std::int64_t& compacted) {
+    Replay out = replay(client, key, start, before);
     for (int tries = 0; out.compacted && tries < 3; ++tries) {
         compacted = out.compactRevision;
         if (before != 0 && out.compactRevision >= before) return {};
@@ -114,7 +115,7 @@ void addKnown(KeyPast& past, const KeyPast& known, std::size_t max) {
 }  // namespace
 
 base::Result<KeyPast> readKeyPast(EtcdClient& client, const std::string& key, std::size_t max, bool values,
-                                  const KeyPast* known) {
+                                  const KeyPast* known, std::int64_t scanFrom) {
     KeyPast past;
     std::vector<KeyValue>& found = past.changes;
     RangeOptions at;
@@ -142,7 +143,14 @@ base::Result<KeyPast> readKeyPast(EtcdClient& client, const std::string& key, st
     if (!past.whole) return past;
     // What is before the oldest version that was found.
     const std::int64_t before = found.empty() ? 0 : found.back().modRevision;
-    const Replay older = replayFromTheOldest(client, key, before, past.compactRevision);
+    if (scanFrom > 1 && before != 0 && before <= scanFrom) {
+        at.revision = before - 1;
+        const auto earlier = client.range(key, at);
+        past.whole = !earlier.ok() && isCompacted(earlier.error());
+        if (!past.whole) return past;
+        scanFrom = 1;  // the server rejects this watch with its compaction revision, and scans nothing
+    }
+    const Replay older = replayStored(client, key, scanFrom, before, past.compactRevision);
     if (!generationIsComplete) return past;
     if (older.failed) {  // the generations before this one are not known, which is no reason to hide it
         past.whole = false;
@@ -154,6 +162,7 @@ base::Result<KeyPast> readKeyPast(EtcdClient& client, const std::string& key, st
         found.push_back(*it);
         if (!values) found.back().value.clear();
     }
+    if (scanFrom > 1 && past.compactRevision == 0) past.whole = false;
     return past;
 }
 

@@ -23,13 +23,16 @@ struct KeyPast {
     // Reads below it are refused; of the key the newest put at or below it is kept. 0: nothing is compacted, or nobody
     // had to ask.
     std::int64_t compactRevision = 0;
-    bool whole = true;  // false: there are older changes than the `max` that were asked for
+    bool whole = true;  // false: older changes exist, or may exist
 };
 
 // Without `values` these are left out, but for their keys, versions and leases. See EtcdClient::history() for how they
 // are found. `known`: what was read before, if nothing was compacted since; then only what is newer is read.
+//
+// A server reads its history of all keys to find the earlier generations of one key. `scanFrom` limits that to the
+// revisions from there on, and `whole` is false if older ones are still stored.
 base::Result<KeyPast> readKeyPast(EtcdClient& client, const std::string& key, std::size_t max, bool values,
-                                  const KeyPast* known = nullptr);
+                                  const KeyPast* known = nullptr, std::int64_t scanFrom = 1);
 
 // The same at once, from what a node of ours says of the key (store_reader.h), asked for `max` rows. It does not tell
 // what was compacted.

@@ -17,7 +17,8 @@ QtObject {
 
     // The revision at which everything is shown; 0 for the latest. It follows the playhead until the user pins one.
     readonly property real asOf: pinned ? source.pinnedRevision
-        : source.recorded || !source.offline && session.player.past ? Math.max(1, session.summary.revision) : 0
+        : source.recorded || !source.offline && session.player.past && session.summary.hasRevision
+        ? Math.max(1, session.summary.revision) : 0
     readonly property bool pinned: source.pinnedRevision > 0
     readonly property real newest: source.offline ? source.offlineRevision
                                                   : Math.max(session.summary.newestRevision, treeRevision)
@@ -36,6 +37,7 @@ QtObject {
         typed: root.searchText
         where: root.searchScope
         opensMainBranch: root.detailed
+        showsValues: !root.detailed
         onStateChanged: root.treeRevision = Math.max(root.treeRevision, shownRevision)
         onRevealed: row => root.revealed(row)
     }

@@ -125,7 +125,7 @@ Item {
         id: list
         anchors { left: parent.left; right: parent.right; top: top.bottom; topMargin: Theme.gapSmall }
         // Its head and one row stay, however high the form above it grows: what is below gives way.
-        height: Math.max(2 * rowHeight,
+        height: Math.max(prefixBarHeight + 2 * rowHeight,
             (detail.visible ? root.height * root.share : root.height) - y - foot.height - Theme.gapSmall)
         session: root.session
         tree: root.tree

@@ -201,14 +201,14 @@ Item {
     Row {  // what does not fit
         id: pager
         anchors { right: parent.right; top: parent.top }
-        visible: root.history.older > 0 || root.history.shift > 0
+        visible: root.history.older > 0 || root.history.shift > 0 || root.history.truncated
         IconButton {
             size: Theme.smallSize * 1.6
             text: "‹"
-            enabled: root.history.older > 0
+            enabled: root.history.older > 0 || root.history.truncated
             hint: root.history.truncated ? qsTr("Show older changes. Only the most recent history is loaded.")
                                          : qsTr("%Ln older changes", "", root.history.older)
-            onClicked: root.history.scroll(5)
+            onClicked: root.history.older > 0 ? root.history.scroll(5) : root.history.loadOlder()
         }
         IconButton {
             size: Theme.smallSize * 1.6

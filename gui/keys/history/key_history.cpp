@@ -24,6 +24,7 @@ KeyHistory::KeyHistory(QObject* parent) : QObject(parent) {
     m_soon.setSingleShot(true);
     m_soon.setInterval(kPastSoonMs);
     connect(&m_soon, &QTimer::timeout, this, &KeyHistory::refresh);
+    connect(&m_retry, &QTimer::timeout, this, &KeyHistory::refresh);
     connect(this, &KeyHistory::pairChanged, this, &KeyHistory::saveSelection);
 }
 
@@ -71,7 +72,9 @@ void KeyHistory::setKey(const QByteArray& key) {
     m_known = false;
     m_follows = true;
     m_a = m_b = m_wanted = 0;
-    m_max = kChangesMax;
+    m_max = m_source && m_source->remote() ? kRemoteChangesMax : kChangesMax;
+    m_thorough = m_accessDenied = false;
+    m_retry.reset();
     m_selectsWhenLoaded = false;
     m_shift = 0;
     m_keepVersions = -1;
@@ -101,9 +104,9 @@ QString KeyHistory::nameText() const {
 }
 
 void KeyHistory::loadOlder() {
-    if (!truncated() || m_past.changes.size() < m_max) return;
-    m_max *= 4;
-    m_reload = true;
+    if (!truncated() || m_reload) return;
+    if (m_past.changes.size() >= m_max) m_max *= 4;
+    m_reload = m_thorough = true;
     refresh();
 }
 
@@ -140,7 +143,7 @@ QString KeyHistory::lease() const {
 }
 
 KeyHistory::Answer KeyHistory::ask(const KeyReader& reader, const std::string& key, const client::KeyPast* known,
-                                   std::size_t max) {
+                                   std::size_t max, bool thorough) {
     Answer answer;
     client::RangeOptions now;
     now.serializable = now.keysOnly = true;
@@ -155,7 +158,9 @@ KeyHistory::Answer KeyHistory::ask(const KeyReader& reader, const std::string& k
                       ? knownGone
                       : known && !knownGone && known->changes.front().modRevision == found->kvs.front().modRevision;
     if (answer.same) return answer;
-    auto history = reader.history(key, max, known);
+    // A key that was deleted before the user selected it has nothing but older changes to show.
+    auto history = thorough || (!known && found->kvs.empty()) ? reader.history(key, max, known)
+                                                              : reader.recentHistory(key, max, known, answer.revision);
     if (history) {
         answer.keepVersions = history->keepVersions;
         answer.past = std::move(history->past);
@@ -177,17 +182,18 @@ void KeyHistory::refresh() {
     const auto known = m_known && !compacted && !reload ? std::make_shared<client::KeyPast>(m_past) : nullptr;
     m_asking = m_source->run<Answer>(
         this,
-        [key = m_key.toStdString(), known, max = m_max](const KeyReader& reader) {
-            return ask(reader, key, known.get(), max);
+        [key = m_key.toStdString(), known, max = m_max, thorough = m_thorough](const KeyReader& reader) {
+            return ask(reader, key, known.get(), max, thorough);
         },
         [this, round = m_keyRound](Answer answer) {
             m_asking = false;
             const bool again = std::exchange(m_again, false);
             if (round != m_keyRound) return refresh();
-            if (again) m_soon.start();
+            m_accessDenied = !answer.past && isAccessError(answer.past.error());
+            if (again && answer.past) m_soon.start();
             if (!answer.past) {
                 m_error = say(answer.past.error());
-                if (m_known) m_soon.start();
+                if (!m_accessDenied && m_source && m_source->live()) m_retry.schedule();
                 emit stateChanged();
             } else if (answer.same) {
                 m_storeRevision = std::max(m_storeRevision, answer.revision);

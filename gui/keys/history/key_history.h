@@ -8,6 +8,7 @@
 #include "gui/keys/history/axis_rows.h"
 #include "gui/keys/history/key_axis.h"
 #include "gui/keys/source/key_source.h"
+#include "gui/keys/source/retry_timer.h"
 
 #include <QByteArray>
 #include <QList>
@@ -66,7 +67,8 @@ class KeyHistory : public QObject {
     Q_PROPERTY(int shift READ shift NOTIFY axisChanged)          // and at the right
 
 public:
-    static constexpr std::size_t kChangesMax = 500;  // until loadOlder() is called
+    static constexpr std::size_t kChangesMax = 500;       // until loadOlder() is called
+    static constexpr std::size_t kRemoteChangesMax = 40;  // each version takes one request
 
     explicit KeyHistory(QObject* parent = nullptr);
 
@@ -123,7 +125,7 @@ public:
     Q_INVOKABLE void choose(const QByteArray& key);  // also selects its revision in the window, once that is known
     Q_INVOKABLE void clear();
     Q_INVOKABLE void refreshSoon() {  // the store has changed
-        if (!m_soon.isActive()) m_soon.start();
+        if (!m_soon.isActive() && !m_retry.isActive() && !m_accessDenied) m_soon.start();
     }
     Q_INVOKABLE void chooseB(double revision);  // a revision at which the key was put; the newest is followed then
     Q_INVOKABLE void chooseA(double revision);  // 0: B alone is shown
@@ -160,7 +162,8 @@ private:
         bool same = false;  // nothing has changed since the last one
         std::int64_t revision = 0, keepVersions = -1;
     };
-    static Answer ask(const KeyReader& reader, const std::string& key, const client::KeyPast* known, std::size_t max);
+    static Answer ask(const KeyReader& reader, const std::string& key, const client::KeyPast* known, std::size_t max,
+                      bool thorough);
     const client::KeyValue* shown() const;  // at `asOf`; null: it was not there
     const client::KeyValue* putAt(std::int64_t revision) const;
     std::int64_t neighborOf(std::int64_t revision, int direction) const;  // the next put; 0 if there is none
@@ -174,6 +177,7 @@ private:
 
     QPointer<KeySource> m_source;
     QTimer m_soon;
+    RetryTimer m_retry;
     QByteArray m_key;
     QString m_error;
     client::KeyPast m_past;
@@ -184,6 +188,8 @@ private:
     RowModel<AxisBandRow> m_bands;
     std::size_t m_max = kChangesMax;
     bool m_comparesWithPrevious = false, m_selectsWhenLoaded = false;
+    bool m_thorough = false;  // the user asked for older changes, however long the search takes
+    bool m_accessDenied = false;
     bool m_reload = false;                    // the next read must not build on `m_past`
     quint64 m_keyRound = 0, m_findRound = 0;  // responses from earlier rounds are dropped
     int m_shift = 0, m_keepVersions = -1;

@@ -35,7 +35,8 @@ void KeyFeed::stop() {
     m_waiting.reset();
 }
 
-void KeyFeed::start(ClusterApi& api, std::int64_t fromRevision, const std::string& valueFilter) {
+void KeyFeed::start(ClusterApi& api, const std::string& prefix, std::int64_t fromRevision,
+                    const std::string& valueFilter) {
     stop();
     m_waiting = std::make_shared<Waiting>();
     const auto tell = [waiting = m_waiting, guard = QPointer<KeyFeed>(this)] {
@@ -48,9 +49,11 @@ void KeyFeed::start(ClusterApi& api, std::int64_t fromRevision, const std::strin
     };
     client::WatchOptions options;
     options.startRevision = fromRevision;
-    options.rangeEnd = std::string(1, '\0');
+    client::RangeOptions range;
+    const std::string key = beginRange(prefix, range);
+    options.rangeEnd = range.rangeEnd;
     m_handle = api.watch(
-        std::string(1, '\0'), options,
+        key, options,
         [waiting = m_waiting, tell, valueFilter](client::WatchUpdate update) {
             const std::lock_guard lock(waiting->mutex);
             for (client::WatchEvent& event : update.events) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// KeyFeed watches all keys and delivers their changes in batches. It truncates values on the client's thread. If too
-// many changes are waiting, it drops them and emits overrun(), and the caller must read everything again. Use it on the
-// GUI thread.
+// KeyFeed watches the keys with a prefix and delivers their changes in batches. It truncates values on the client's
+// thread. If too many changes are waiting, it drops them and emits overrun(), and the caller must read everything
+// again. Use it on the GUI thread.
 #pragma once
 
 #include "cluster/client/etcd_client.h"
@@ -27,7 +27,7 @@ public:
     ~KeyFeed() override;
 
     // A put whose value does not contain `valueFilter` is delivered as a delete, because the key leaves the results.
-    void start(ClusterApi& api, std::int64_t fromRevision, const std::string& valueFilter = {});
+    void start(ClusterApi& api, const std::string& prefix, std::int64_t fromRevision, const std::string& valueFilter);
     void stop();
     bool running() const { return m_handle != nullptr; }
 

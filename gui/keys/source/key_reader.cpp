@@ -5,6 +5,11 @@
 
 namespace raftarium::gui {
 
+base::Result<StoredHistory> KeyReader::recentHistory(const std::string& key, std::size_t max,
+                                                     const client::KeyPast* known, std::int64_t) const {
+    return history(key, max, known);
+}
+
 base::Result<KeyPage> KeyReader::page(const KeyPageQuery& query) const { return readKeyPage(rangeCall(), query); }
 
 std::vector<bool> KeyReader::changedSince(const std::vector<KeyItem>& items, std::int64_t revision) const {
@@ -15,7 +20,7 @@ std::vector<bool> KeyReader::changedSince(const std::vector<KeyItem>& items, std
 
 std::string KeyReader::keyChangedAt(std::int64_t revision) const {
     client::RangeOptions options;
-    const std::string from = beginRange({}, options);
+    const std::string from = beginRange(keyPrefix(), options);
     options.revision = options.minModRevision = options.maxModRevision = revision;
     options.limit = 1;
     options.serializable = options.keysOnly = true;

@@ -21,6 +21,8 @@ constexpr std::int64_t kKeysAtOnce = 20'000;
 constexpr std::int64_t kValuesFirst = 16, kValuesAtOnce = 128;
 constexpr std::int64_t kValueBytesAtOnce = 8 << 20;
 constexpr std::chrono::seconds kPartTakes{4};
+// No response says that a watch has caught up, and the newest revision may have changed no key with the prefix.
+constexpr std::chrono::seconds kPrefixSilence{1};
 
 std::int64_t nextPart(const KeySearch& search, const client::RangeResult& answer) {
     if (!search.values) return kKeysAtOnce;
@@ -30,38 +32,51 @@ std::int64_t nextPart(const KeySearch& search, const client::RangeResult& answer
     return std::clamp<std::int64_t>(kValueBytesAtOnce * read / bytes, 1, kValuesAtOnce);
 }
 
-// ChangesReader watches all keys until it reaches the newest revision or has enough changes.
+// ChangesReader watches a prefix until it reaches the newest revision or has enough changes.
 class ChangesReader {
 public:
-    ChangesReader(std::size_t max, std::int64_t newest) : m_max(max) { m_out.newest = newest; }
+    ChangesReader(std::string prefix, std::size_t max, std::int64_t newest) : m_prefix(std::move(prefix)), m_max(max) {
+        m_out.newest = newest;
+    }
 
     // Returns Errc::outOfRange if the revision is compacted. changes().first is then the oldest available revision.
     base::Status read(client::EtcdClient& client, std::int64_t from) {
         m_done = false;
+        m_updates = 0;
         m_compacted = 0;
         m_error.reset();
         client::WatchOptions options;
-        options.rangeEnd = std::string(1, '\0');
+        client::RangeOptions range;
+        const std::string key = beginRange(m_prefix, range);
+        options.rangeEnd = range.rangeEnd;
         options.startRevision = from;
         options.watchId = newAppWatchId();
         auto handle = client.watch(
-            std::string(1, '\0'), options, [this](const client::WatchUpdate& update) { take(update); },
+            key, options, [this](const client::WatchUpdate& update) { take(update); },
             [this](const base::Error& error) { end(error); });
-        {
-            std::unique_lock lock(m_mutex);
-            m_changed.wait_for(lock, kPartTakes, [this] { return m_done; });
-        }
+        waitForEnd();
         handle.reset();  // no callback runs after this
         if (m_compacted == 0 && m_error && m_out.changes.empty()) return *m_error;
         return {};
     }
     std::int64_t compacted() const { return m_compacted; }
+    bool wentSilent() const { return m_silent; }
     KeyChanges changes() { return std::move(m_out); }
 
 private:
+    void waitForEnd() {
+        const auto deadline = std::chrono::steady_clock::now() + kPartTakes;
+        std::unique_lock lock(m_mutex);
+        while (!m_done && !m_silent && std::chrono::steady_clock::now() < deadline) {
+            const std::size_t seen = m_updates;
+            const bool news = m_changed.wait_for(lock, kPrefixSilence, [&] { return m_done || m_updates != seen; });
+            m_silent = !news && seen > 0 && !m_prefix.empty();
+        }
+    }
     void take(const client::WatchUpdate& update) {
         const std::lock_guard lock(m_mutex);
         if (m_done) return;
+        ++m_updates;
         if (update.canceled && update.compactRevision != 0) m_compacted = update.compactRevision;
         for (const client::WatchEvent& event : update.events) {
             const std::int64_t revision = event.kv.modRevision;
@@ -77,7 +92,7 @@ private:
         }
         const bool all = !m_out.changes.empty() && m_out.changes.back().modRevision >= m_out.newest;
         m_done = m_compacted != 0 || m_out.next != 0 || all;
-        if (m_done) m_changed.notify_one();
+        m_changed.notify_one();
     }
     void end(const base::Error& error) {
         const std::lock_guard lock(m_mutex);
@@ -86,20 +101,31 @@ private:
         m_changed.notify_one();
     }
 
+    const std::string m_prefix;
     const std::size_t m_max;
     std::mutex m_mutex;
     std::condition_variable m_changed;
     KeyChanges m_out;
     std::int64_t m_compacted = 0;
     std::optional<base::Error> m_error;
-    bool m_done = false;
+    std::size_t m_updates = 0;
+    bool m_done = false, m_silent = false;
 };
+
+// Reads a single key with the prefix. Unlike a range, that costs the server nothing.
+base::Result<client::RangeResult> probeStore(client::EtcdClient& client, const std::string& prefix,
+                                             std::int64_t revision) {
+    client::RangeOptions options;
+    options.revision = revision;
+    options.countOnly = options.serializable = true;
+    return client.range(prefix + '\0', options);
+}
 
 }  // namespace
 
 base::Result<KeyMatches> searchKeys(const RangeCall& range, const KeySearch& search) {
     client::RangeOptions options;
-    const std::string begin = beginRange({}, options);
+    const std::string begin = beginRange(search.prefix, options);
     options.revision = search.revision;
     options.limit = search.atOnce > 0 ? search.atOnce : search.values ? kValuesFirst : kKeysAtOnce;
     options.serializable = true;
@@ -119,18 +145,16 @@ base::Result<KeyMatches> searchKeys(const RangeCall& range, const KeySearch& sea
     return out;
 }
 
-base::Result<KeyChanges> readChanges(client::EtcdClient& client, std::int64_t from, std::size_t max) {
-    client::RangeOptions count;
-    const std::string begin = beginRange({}, count);
-    count.countOnly = count.serializable = true;
-    const auto now = client.range(begin, count);
+base::Result<KeyChanges> readChanges(client::EtcdClient& client, const std::string& prefix, std::int64_t from,
+                                     std::size_t max) {
+    const auto now = probeStore(client, prefix, 0);
     if (!now) return now.error();
     const std::int64_t newest = now->header.revision;
     KeyChanges none;
     none.first = from;
     none.newest = newest;
     if (newest <= 1 || from > newest) return none;
-    ChangesReader reader(max, newest);
+    ChangesReader reader(prefix, max, newest);
     std::int64_t first = std::max<std::int64_t>(1, from);
     // The remaining revisions may be compacted in the meantime.
     for (int tries = 0; tries < 3; ++tries) {
@@ -141,6 +165,10 @@ base::Result<KeyChanges> readChanges(client::EtcdClient& client, std::int64_t fr
     }
     KeyChanges out = reader.changes();
     out.first = first;
+    if (reader.wentSilent() && out.next == 0) {
+        out.unconfirmedFrom = out.changes.empty() ? first : out.changes.back().modRevision + 1;
+        return out;
+    }
     if (out.changes.empty())
         return base::sayError(base::Errc::timeout,
                               {RAFTARIUM_TEXT("Client", "timed out after {0} seconds waiting for the key changes"),
@@ -148,6 +176,14 @@ base::Result<KeyChanges> readChanges(client::EtcdClient& client, std::int64_t fr
     const bool all = !out.changes.empty() && out.changes.back().modRevision >= newest;
     if (out.next == 0 && !all && !out.changes.empty()) out.next = out.changes.back().modRevision + 1;
     return out;
+}
+
+// The API has no call for this, but a watch from a compacted revision is rejected with the compaction revision.
+std::int64_t readCompactRevision(client::EtcdClient& client, const std::string& prefix) {
+    const auto oldest = probeStore(client, prefix, 1);
+    if (oldest || oldest.error().code != base::Errc::outOfRange) return 0;
+    ChangesReader reader(prefix, 1, 0);
+    return reader.read(client, 1) ? reader.compacted() : 0;
 }
 
 }  // namespace raftarium::gui

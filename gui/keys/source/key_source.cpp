@@ -30,6 +30,23 @@ double KeySource::databaseRevision() const {
     return offline() && m_reader ? static_cast<double>(m_session->offline()->info().databaseRevision) : 0;
 }
 
+bool KeySource::remote() const {
+    return live() && std::ranges::any_of(m_session->roster()->endpoints(),
+                                         [](const Roster::Endpoint& member) { return !member.can().localProcess; });
+}
+
+void KeySource::setKeyPrefix(const QString& prefix) {
+    if (!live()) return;
+    std::vector<Roster::Endpoint> endpoints = m_session->roster()->endpoints();
+    for (Roster::Endpoint& endpoint : endpoints) endpoint.credentials.keyPrefix = prefix.toStdString();
+    m_session->setEndpoints(std::move(endpoints));
+}
+
+void KeySource::followEndpoints() {
+    if (m_session->api()->credentials().keyPrefix != m_keyPrefix) detectReplacement();
+    emit changed();
+}
+
 void KeySource::setPinnedRevision(double revision) {
     if (!m_selection || revision == pinnedRevision()) return;
     m_selection->state.pinnedRevision = static_cast<std::int64_t>(revision);
@@ -47,7 +64,7 @@ void KeySource::updateCompactRevision() {
 // Returns the admin socket of the node that receives the reads, or nothing if that is not a Raftarium node.
 std::string KeySource::adminSocket() const {
     for (const Roster::Endpoint& member : m_session->roster()->endpoints())
-        if (member.address == m_session->api()->endpoints().front() && member.engine == control::EngineKind::raftarium)
+        if (member.address == m_session->api()->endpoints().front() && member.can().storeInternals)
             return member.adminSocket.toStdString();
     return {};
 }
@@ -61,7 +78,7 @@ void KeySource::setSession(Session* session) {
         connect(session->offline(), &OfflineSource::storeChanged, this, &KeySource::openStore);
         connect(session, &Session::recordingRead, this, &KeySource::indexRecording);
         connect(session, &Session::frameAdvanced, this, &KeySource::updateCompactRevision);
-        connect(session->api(), &ClusterApi::endpointsChanged, this, &KeySource::changed);
+        connect(session->api(), &ClusterApi::endpointsChanged, this, &KeySource::followEndpoints);
         connect(session->selection(), &Selection::changed, this, &KeySource::selected);
         connect(session->links(), &CrossLinks::changed, this, &KeySource::selected);  // its revision may be found later
         connect(m_selection, &KeySelection::pinnedRevisionChanged, this, &KeySource::pinnedRevisionChanged);
@@ -86,9 +103,10 @@ void KeySource::openStore() {
 }
 
 void KeySource::detectReplacement() {
+    m_keyPrefix = m_session ? m_session->api()->credentials().keyPrefix : std::string();
     QString store;
     if (m_session)
-        store = m_session->clusterName() + u'\n' +
+        store = m_session->clusterName() + u'\n' + keyPrefixText() + u'\n' +
                 (recorded() ? QStringLiteral("recording") : m_session->offline()->path());
     if (m_selection && m_selection->state.store != store) {
         m_selection->state = {};

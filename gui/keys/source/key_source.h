@@ -29,7 +29,10 @@ class KeySource : public QObject {
     Q_PROPERTY(bool recorded READ recorded NOTIFY changed)
     Q_PROPERTY(bool offline READ offline NOTIFY changed)
     Q_PROPERTY(bool readOnly READ readOnly NOTIFY changed)
-    Q_PROPERTY(bool ready READ ready NOTIFY changed)  // keys can be read
+    Q_PROPERTY(bool ready READ ready NOTIFY changed)    // keys can be read
+    Q_PROPERTY(bool remote READ remote NOTIFY changed)  // the cluster runs elsewhere, so requests must be sparing
+    // All reads of a running cluster are limited to the keys with this prefix. It belongs to the session's connection.
+    Q_PROPERTY(QString keyPrefix READ keyPrefixText WRITE setKeyPrefix NOTIFY changed)
     // These two are 0 unless files are open. Revisions after `databaseRevision` exist only in the WAL.
     Q_PROPERTY(double offlineRevision READ offlineRevision NOTIFY changed)
     Q_PROPERTY(double databaseRevision READ databaseRevision NOTIFY changed)
@@ -48,6 +51,10 @@ public:
     bool live() const { return m_session && !recorded() && !offline(); }
     bool readOnly() const { return !live() || m_session->api()->readOnly(); }
     bool ready() const { return live() ? m_session->api()->reachable() : m_session && m_reader; }
+    bool remote() const;
+    const std::string& keyPrefix() const { return m_keyPrefix; }
+    QString keyPrefixText() const { return QString::fromStdString(m_keyPrefix); }
+    void setKeyPrefix(const QString& prefix);
     double offlineRevision() const;
     double databaseRevision() const;
     double compactRevision() const { return static_cast<double>(m_compacted); }
@@ -63,8 +70,8 @@ public:
         if (live())
             m_session->api()->run<Result>(
                 receiver,
-                [work = std::move(work), socket = adminSocket()](client::EtcdClient& client) {
-                    return work(LiveReader(client, socket));
+                [work = std::move(work), socket = adminSocket(), prefix = m_keyPrefix](client::EtcdClient& client) {
+                    return work(LiveReader(client, socket, prefix));
                 },
                 std::move(done));
         else
@@ -85,6 +92,7 @@ private:
     std::string adminSocket() const;
     void openStore();
     void detectReplacement();
+    void followEndpoints();
     void updateCompactRevision();
     void indexRecording();
 
@@ -93,6 +101,7 @@ private:
     QString m_store;                             // see KeySelection::State::store
     std::shared_ptr<const KeyReader> m_reader;   // of a recording or of files
     std::shared_ptr<RecordedStore> m_recording;  // while the recording is being indexed
+    std::string m_keyPrefix;
     std::size_t m_indexedEvents = 0;
     std::int64_t m_compacted = 0;
     bool m_previewing = false;  // m_reader reads OfflineSource::preview()

@@ -23,7 +23,9 @@ FocusScope {
     property bool overview: false      // only names and counts are shown, and nothing can be ticked
     property real databaseRevision: 0  // of files on disk; later changes are marked as existing only in the WAL
     readonly property bool offline: session.phase === Session.Offline
+    readonly property bool remote: tree.source?.remote ?? false
     readonly property bool opening: session.phase === Session.Opening || offline && !ready
+    readonly property real prefixBarHeight: head.y
     signal picked(var key)
     signal goTo(real revision)
 
@@ -61,8 +63,16 @@ FocusScope {
                 Math.ceil((list.contentY - list.originY + list.height) / rowHeight))
     }
 
+    KeyPrefixBar {
+        id: prefixBar
+        x: Theme.gapSmall
+        width: parent.width - 2 * x
+        tree: root.tree
+    }
     TableHead {
         id: head
+        y: prefixBar.needed ? prefixBar.height + Theme.gapSmall : 0
+        visible: !root.tree.denied
         width: parent.width
         inset: Theme.gapSmall
         columns: root.overview ? [
@@ -175,12 +185,9 @@ FocusScope {
     }
     ErrorBox {
         anchors { left: list.left; right: list.right; top: list.top; topMargin: Theme.gap }
-        visible: list.count === 0 && root.tree.error.length > 0 && root.tree.compactRevision === 0
-        text: root.tree.denied
-            ? qsTr("You don’t have permission to read all keys. Enter a prefix that you are allowed to read.")
-            : qsTr("The keys could not be read.")
+        visible: list.count === 0 && root.tree.error.length > 0 && root.tree.compactRevision === 0 && !root.tree.denied
+        text: qsTr("The keys could not be read.")
         server: root.tree.error
-        grave: !root.tree.denied
         onAgain: root.tree.reload()
     }
     Column {
@@ -211,11 +218,13 @@ FocusScope {
             ? [qsTr("No key starts with “%1”"), qsTr("No key contains “%1”"), qsTr("No value contains “%1”"),
                qsTr("No deleted key contains “%1”")][root.tree.where].arg(root.tree.typed)
             : root.tree.where === KeyTree.Deleted ? qsTr("No keys have been deleted")
+            : prefixBar.prefix.length > 0 ? qsTr("No key starts with “%1”").arg(prefixBar.prefix)
             : root.session.phase === Session.Replay ? qsTr("No keys have changed yet") : qsTr("The store is empty")
-        text: !root.ready ? (root.session.phase === Session.Replay ? "" : qsTr("Start a node or heal the partition."))
+        text: !root.ready && root.remote ? qsTr("Raftarium keeps trying. Check your network connection or tunnel.")
+            : !root.ready ? (root.session.phase === Session.Replay ? "" : qsTr("Start a node or heal the partition."))
             : root.session.phase === Session.Replay
                 ? qsTr("A recording contains only the keys that changed while it was being recorded.")
-            : root.tree.typed.length > 0 || root.overview ? ""
+            : root.tree.typed.length > 0 || root.overview || root.remote ? ""
             : qsTr("Add a key using the form above, or run etcdctl put in a terminal.")
     }
 }

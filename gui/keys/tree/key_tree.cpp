@@ -17,16 +17,19 @@ namespace {
 constexpr std::size_t kKeysAPageMin = 400, kKeysAPageMax = 4000;
 // A server counts the rest of the level for each branch that is skipped, so a full page of a large store takes seconds.
 constexpr std::chrono::milliseconds kPageTimeLimit{100};
-constexpr int kKeysAgainMs = 1000;
+// A search reads all keys, so on a remote cluster it waits until the user stops typing.
+constexpr int kRemoteSearchDelayMs = 400;
 
 }  // namespace
 
 KeyTree::KeyTree(QObject* parent) : KeyRows(parent) {
-    m_retry.setSingleShot(true);
-    m_retry.setInterval(kKeysAgainMs);
-    connect(&m_retry, &QTimer::timeout, this, &KeyTree::reload);
+    m_searchDelay.setSingleShot(true);
+    m_searchDelay.setInterval(kRemoteSearchDelayMs);
+    connect(&m_searchDelay, &QTimer::timeout, this, &KeyTree::beginSearch);
+    connect(&m_retry, &QTimer::timeout, this, &KeyTree::refresh);
+    connect(&m_detailsRetry, &QTimer::timeout, this, &KeyTree::readDetails);
     connect(&m_feed, &KeyFeed::came, this, &KeyTree::apply);
-    connect(&m_feed, &KeyFeed::overrun, &m_retry, qOverload<>(&QTimer::start));
+    connect(&m_feed, &KeyFeed::overrun, this, [this] { m_retry.schedule(); });
 }
 
 void KeyTree::setSource(KeySource* source) {
@@ -47,6 +50,7 @@ void KeyTree::setSource(KeySource* source) {
 void KeyTree::clear() {
     m_storeRound = ++m_round;
     m_feed.stop();
+    m_searchDelay.stop();
     begin(prefix());
     clearChosen();
     m_error.clear();
@@ -59,10 +63,10 @@ void KeyTree::setActive(bool active) {
     if (active == m_active) return;
     m_active = active;
     emit activeChanged();
-    if (active)
-        reload();
-    else
-        m_feed.stop();
+    if (active) return reload();
+    m_feed.stop();
+    m_searchDelay.stop();
+    cancelSearch();
 }
 
 void KeyTree::setTyped(const QString& typed) {
@@ -90,9 +94,22 @@ void KeyTree::setRevision(double revision) {
     reload();
 }
 
+// Text that does not fit the source's prefix is taken as the rest of the key.
+std::string KeyTree::prefix() const {
+    std::string allowed = m_source ? m_source->keyPrefix() : std::string();
+    if (m_where != Beginning || allowed.starts_with(m_bytes)) return allowed;
+    return m_bytes.starts_with(allowed) ? m_bytes : allowed + m_bytes;
+}
+
 void KeyTree::reload() {
+    m_retry.reset();
+    m_detailsRetry.reset();
+    refresh();
+}
+
+void KeyTree::refresh() {
     if (!m_active || !m_source) return;
-    m_retry.stop();
+    m_searchDelay.stop();
     ++m_round;
     m_searching = m_partInFlight = false;
     m_levelsAsked.clear();
@@ -101,10 +118,14 @@ void KeyTree::reload() {
     m_bytes = m_typed.toStdString();
     m_shownBytes = bytesOfShown(m_typed);
     if (m_shownBytes == m_bytes) m_shownBytes.reset();
-    if (searches()) {
-        beginSearch();
+    if (searches() && m_source->remote()) {
+        m_searching = true;
+        m_searched = m_toSearch = 0;
+        m_searchDelay.start();
+        emit stateChanged();
         return;
     }
+    if (searches()) return beginSearch();
     // One reading is on its way at a time: while the slider is drawn, the newest question follows the last answer.
     m_again = m_reading;
     if (!m_reading) readAll();
@@ -201,18 +222,20 @@ void KeyTree::finish(Levels levels, quint64 round) {
 void KeyTree::fail(const base::Error& error, std::int64_t compactRevision) {
     m_error = say(error);
     m_compactRevision = compactRevision;
-    m_denied = isApiError(error, base::ApiError::permissionDenied) || isApiError(error, base::ApiError::userEmpty);
-    if (m_denied || compactRevision != 0) {  // else what was read last stays on the screen
+    m_denied = isApiError(error, base::ApiError::permissionDenied);
+    const bool permanent = isAccessError(error) || compactRevision != 0;
+    if (permanent) {  // else what was read last stays on the screen
         begin(prefix());
         m_shownRevision = 0;
     }
     emit stateChanged();
-    if (m_active && !m_denied && compactRevision == 0) m_retry.start();
+    if (m_active && !permanent) m_retry.schedule();
 }
 
 void KeyTree::follow() {
-    if (m_revision != 0 || !m_source || !m_source->live() || !m_source->ready()) return;
-    m_feed.start(*m_source->session()->api(), m_seen + 1, searches() && m_where == Values ? m_bytes : std::string());
+    if (!m_active || m_revision != 0 || !m_source || !m_source->live() || !m_source->ready()) return;
+    m_feed.start(*m_source->session()->api(), m_source->keyPrefix(), m_seen + 1,
+                 searches() && m_where == Values ? m_bytes : std::string());
 }
 
 void KeyTree::apply(const std::vector<client::WatchEvent>& events) {
@@ -256,7 +279,7 @@ void KeyTree::readMore(const std::string& parent) {
         [this, level, query, round = m_round](base::Result<KeyPage> page) {
             if (round != m_round || !m_levelsAsked.remove(level)) return;
             if (!page) {
-                m_retry.start();
+                m_retry.schedule();
                 return;
             }
             if (unreadFrom(query.prefix).empty()) return;  // closed meanwhile

@@ -8,6 +8,7 @@
 #include "gui/keys/source/key_feed.h"
 #include "gui/keys/source/key_search.h"
 #include "gui/keys/source/key_source.h"
+#include "gui/keys/source/retry_timer.h"
 #include "gui/keys/tree/key_rows.h"
 
 #include <QDeadlineTimer>
@@ -40,7 +41,7 @@ class KeyTree : public raftarium::gui::KeyRows {
     Q_PROPERTY(QString error READ error NOTIFY stateChanged)   // the server's own text
     Q_PROPERTY(
         double compactRevision READ compactRevision NOTIFY stateChanged)  // the revision asked for is below it; else 0
-    Q_PROPERTY(bool denied READ denied NOTIFY stateChanged)
+    Q_PROPERTY(bool denied READ denied NOTIFY stateChanged)        // the user may not read the source's key prefix
     Q_PROPERTY(bool searching READ searching NOTIFY stateChanged)  // it goes on
     Q_PROPERTY(double foundKeys READ foundKeys NOTIFY stateChanged)
     Q_PROPERTY(int listedRows READ rowCount NOTIFY stateChanged)
@@ -49,6 +50,7 @@ class KeyTree : public raftarium::gui::KeyRows {
     Q_PROPERTY(double changedLater READ changedLater NOTIFY stateChanged)  // keys, since `revision`; -1: not known
     // Starts with the branches open that hold nearly all keys, such as /registry/.
     Q_PROPERTY(bool opensMainBranch MEMBER m_opensMainBranch NOTIFY activeChanged)
+    Q_PROPERTY(bool showsValues MEMBER m_showsValues NOTIFY activeChanged)  // if false, rows need no values
     Q_PROPERTY(double chosenKeys READ chosenKeys NOTIFY choiceChanged)
 
 public:
@@ -112,6 +114,7 @@ private:
     static Levels readLevels(const KeyReader& reader, const std::vector<KeyPageQuery>& queries);
 
     void clear();
+    void refresh();  // like reload(), but the backoff continues
     void openMainBranch();
     KeyPageQuery queryOf(const std::string& level) const;
     void readAll();
@@ -133,11 +136,13 @@ private:
     void applyToDeleted(const std::vector<client::WatchEvent>& events);
     void follow();
     void apply(const std::vector<client::WatchEvent>& events);
-    std::string prefix() const { return m_where == Beginning ? m_bytes : std::string(); }
+    std::string prefix() const;  // of the top level
 
     QPointer<KeySource> m_source;
     KeyFeed m_feed;
-    QTimer m_retry;
+    RetryTimer m_retry, m_detailsRetry;
+    QTimer m_searchDelay;
+    bool m_showsValues = true;
     bool m_active = false, m_opensMainBranch = false, m_mainBranchOpened = false;
     Where m_where = Beginning;
     KeySearch m_search;                            // how far it came

@@ -12,7 +12,7 @@ namespace {
 
 constexpr int kKeyRowsAhead = 40;  // rows that are read before they come into view
 constexpr std::size_t kDetailsAtOnce = 40;
-constexpr int kDetailsRetryMs = 3000;
+constexpr std::size_t kRemoteDetailsAtOnce = 10;  // the request rate is limited, so the rows fill in smaller steps
 
 std::vector<KeyDetail> readRowDetails(const KeyReader& reader, const std::vector<KeyItem>& items,
                                       std::int64_t revision) {
@@ -43,10 +43,12 @@ void KeyTree::show(int first, int last) {
 void KeyTree::readDetails() {
     // While the levels are being read, the rows still have the counts of another revision.
     if (m_detailing || !m_source || !m_active || (m_reading && !searches())) return;
+    if (m_detailsRetry.isActive() || (!m_showsValues && m_revision == 0)) return;
+    const std::size_t batch = m_source->remote() ? kRemoteDetailsAtOnce : kDetailsAtOnce;
     std::vector<KeyItem> wanted;
     for (const int ahead : {0, kKeyRowsAhead}) {
         const int end = std::min(m_last + ahead, rowCount() - 1) + 1;
-        for (int row = std::max(0, m_first - ahead); row < end && wanted.size() < kDetailsAtOnce; ++row)
+        for (int row = std::max(0, m_first - ahead); row < end && wanted.size() < batch; ++row)
             if (kind(row) != More && !hasDetail(row) && (kind(row) == Key || m_revision != 0))
                 wanted.push_back(*item(row));
         if (!wanted.empty()) break;
@@ -62,7 +64,7 @@ void KeyTree::readDetails() {
             if (details.size() == asked || round != m_round)
                 readDetails();  // other rows may have come into view
             else
-                QTimer::singleShot(kDetailsRetryMs, this, &KeyTree::readDetails);
+                m_detailsRetry.schedule();
         });
 }
 

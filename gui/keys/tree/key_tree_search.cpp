@@ -13,9 +13,11 @@ constexpr std::size_t kChangesAtOnce = 50'000;
 }  // namespace
 
 void KeyTree::beginSearch() {
+    if (!m_source) return;
     m_searched = m_toSearch = 0;
     m_search = {};
     m_search.needle = m_bytes;
+    m_search.prefix = m_source->keyPrefix();
     m_search.values = m_where == Values;
     m_search.revision = m_revision;
     m_deletedKeys.clear();
@@ -108,7 +110,7 @@ void KeyTree::showDeleted(std::int64_t revision) {
 void KeyTree::applyToDeleted(const std::vector<client::WatchEvent>& events) {
     if (events.empty()) return;
     for (const client::WatchEvent& event : events) noteChange(event.kv.key, event.kv.modRevision, event.deleted);
-    showDeleted(events.back().kv.modRevision);
+    showDeleted(std::max(m_shownRevision, events.back().kv.modRevision));
     emit stateChanged();
     readDetails();
 }
@@ -133,6 +135,7 @@ void KeyTree::takeChanges(base::Result<KeyChanges> found, quint64 round) {
         noteChange(kv.key, kv.modRevision, kv.version == 0);
     }
     showDeleted(found->newest);
+    if (found->unconfirmedFrom != 0) m_seen = found->unconfirmedFrom - 1;
     if (found->next == 0) follow();
     m_changesFrom = found->next;
     m_toSearch = found->newest;
@@ -145,6 +148,7 @@ void KeyTree::takeChanges(base::Result<KeyChanges> found, quint64 round) {
 
 void KeyTree::cancelSearch() {
     if (!m_searching) return;
+    m_searchDelay.stop();
     m_searching = false;
     emit stateChanged();
 }

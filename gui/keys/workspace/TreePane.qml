@@ -16,8 +16,7 @@ FocusScope {
     required property KeyBrowser browser
     readonly property string searchText: search.text
     readonly property int searchScope: scope.current === 1 ? KeyTree.Values
-        : scope.current === 2 ? KeyTree.Deleted : prefixOnly ? KeyTree.Beginning : KeyTree.Anywhere
-    property bool prefixOnly: false  // the user may not read all keys, so the text is a prefix
+        : scope.current === 2 ? KeyTree.Deleted : KeyTree.Anywhere
     readonly property real inset: 1.5 * Theme.gap
     signal putRequested()
 
@@ -39,13 +38,8 @@ FocusScope {
         function onRevealed(row: int) { list.show(row) }
     }
     Connections {
-        target: root.browser.tree
-        function onStateChanged() { root.prefixOnly = root.prefixOnly || root.browser.tree.denied }
-    }
-    Connections {
         target: root.browser.source
         function onReplaced() {
-            root.prefixOnly = false
             scope.current = 0
             search.clear()
         }

@@ -96,7 +96,9 @@ const WatchModel::Own* WatchModel::find(std::int64_t id) const {
 }
 
 bool WatchModel::start(const QByteArray& key, int kind, const QByteArray& end, qint64 fromRevision) {
-    const std::string from = key.toStdString(), to = end.toStdString();
+    std::string from = key.toStdString();
+    const std::string to = end.toStdString();
+    if (m_api && kind == Prefix && from.empty()) from = m_api->credentials().keyPrefix;  // all readable keys
     m_error.clear();
     m_serverText.clear();
     m_oldest = 0;

@@ -13,6 +13,8 @@ Card {
 
     required property Session session
     required property WalModel log
+    // A local node always has a WAL folder, so a running node without one is remote.
+    readonly property bool remote: session.phase === Session.Live && log.member.length > 0
     readonly property bool loading: log.any ? log.reading : session.phase === Session.Opening
     readonly property var message: {
         if (log.any)
@@ -23,6 +25,10 @@ Card {
         if (session.phase === Session.Offline && session.offline.path.length > 0)
             return [qsTr("A snapshot has no WAL"),
                     qsTr("A snapshot file holds only the keys. Open a member’s data directory to view its WAL.")]
+        if (remote)
+            return [qsTr("The WAL of a remote member cannot be read"),
+                    qsTr("etcd’s client API does not provide the WAL. Copy a member’s data directory to this machine "
+                        + "and open it, or join the cluster as a learner and view the learner’s WAL.")]
         if (log.member.length > 0)
             return [qsTr("No files here"),
                     qsTr("This node’s files are not on this machine. To view a different WAL, open its folder.")]
