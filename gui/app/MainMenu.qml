@@ -55,7 +55,12 @@ PopupMenu {
     MenuLine {}
     MenuEntry { text: qsTr("New cluster…"); onTriggered: root.openAsked(OpenDialog.NewCluster) }
     MenuEntry { text: qsTr("Open…"); keys: "Ctrl+O"; onTriggered: root.openAsked(OpenDialog.File) }
-    MenuEntry { text: qsTr("Join a running etcd…"); onTriggered: root.openAsked(OpenDialog.Address) }
+    MenuEntry { text: qsTr("Connect to a running etcd…"); onTriggered: root.openAsked(OpenDialog.Address) }
+    MenuEntry {
+        visible: root.rights.guest
+        text: qsTr("Disconnect")
+        onTriggered: root.opener.disconnectRemote()
+    }
     PopupMenu {
         id: lately
         title: qsTr("Open recent")

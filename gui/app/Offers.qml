@@ -39,6 +39,7 @@ QtObject {
     signal wipeAsked(string node)
     signal removeAsked(string node)
 
+    readonly property RemoteAccess remote: RemoteAccess { session: root.session }
     readonly property ClusterActs acts: ClusterActs {}
     readonly property ClusterCapabilities can: ClusterCapabilities { session: root.session }
     readonly property CourseCatalog course: CourseCatalog { language: Qt.uiLanguage }
@@ -104,7 +105,8 @@ QtObject {
             offer(part, qsTr("New cluster…"), () => openAsked(OpenDialog.NewCluster), ""),
             offer(part, qsTr("A saved cluster…"), () => openAsked(OpenDialog.Saved), ""),
             offer(part, qsTr("A recording, WAL or snapshot…"), () => openAsked(OpenDialog.File), "Ctrl+O"),
-            offer(part, qsTr("Join a running etcd…"), () => openAsked(OpenDialog.Address), "")])
+            offer(part, qsTr("Connect to a running etcd…"), () => openAsked(OpenDialog.Address), ""),
+            ...(remote.guest ? [offer(part, qsTr("Disconnect"), () => opener.disconnectRemote(), "")] : [])])
     }
     function stageOffers(): var {
         const offers = pictures.titles.map((name, place) => offer(qsTr("View"), name, () => pictures.current = place, ""))

@@ -143,6 +143,8 @@ void Application::preparePicture() {
     connect(&m_lessons, &LessonPlayer::ready, picture, &PictureRun::begin);
     connect(&m_laboratory, &Laboratory::arrived, picture, &PictureRun::begin);
     if (m_options.schedule.isEmpty()) connect(&m_link, &ClusterLink::failed, picture, fail);
+    connect(&*m_opening, &Opening::connectFailed, &m_session, &Session::fail);
+    connect(&*m_opening, &Opening::connectFailed, picture, fail);
     connect(&m_laboratory, &Laboratory::failed, picture, fail);
     connect(&m_second, &SecondCluster::failed, picture, fail);
     m_laboratory.setHurried(true);
@@ -179,6 +181,8 @@ base::Status Application::open() {
     } else if (!m_options.schedule.isEmpty()) {
         if (auto opened = m_laboratory.tryOpen(m_options.schedule); !opened) return opened;
         if (m_picture) m_laboratory.togglePlayback();
+    } else if (!m_options.connect.empty()) {
+        return connectToCluster();
     } else if (!m_options.join.isEmpty()) {
         m_opening->join(visitFrom(m_options), m_options.yes);
     } else if (!m_options.replay.isEmpty()) {
@@ -200,6 +204,16 @@ BrowserState::StartScreen Application::startScreen() {
 void Application::openCluster() {
     m_opening->openCluster(requestFrom(m_options, m_settings));
     if (!m_picture) m_visit.lookBehind();
+}
+
+base::Status Application::connectToCluster() {
+    const client::Credentials& credentials = m_options.credentials;
+    if (m_picture && !credentials.user.empty() && credentials.password.empty())
+        return base::sayError(
+            base::Errc::invalidArgument,
+            {RAFTARIUM_TEXT("Options", "--user {0} needs a password: set ETCDCTL_PASSWORD"), {credentials.user}});
+    m_opening->connectTo({m_options.connect, credentials});
+    return {};
 }
 
 base::Status Application::openRecording() {

@@ -40,6 +40,7 @@ private:
     Properties windowProperties();
     void preparePicture();
     base::Status openRecording();
+    base::Status connectToCluster();
     BrowserState::StartScreen startScreen();
     void openCluster();
     base::Status openExercises();

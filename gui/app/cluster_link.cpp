@@ -9,6 +9,7 @@
 #include "cluster/control/snapshot_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/observe/trace/without_values.h"
+#include "gui/app/opening/cluster_connector.h"
 #include "gui/models/text/say.h"
 
 #include <QFileInfo>
@@ -95,15 +96,20 @@ void ClusterLink::close() {
         std::fprintf(stderr, "raftarium: %s\n", qPrintable(gui::say(left.error())));
 }
 
-void ClusterLink::open(const OpenRequest& request) {
+void ClusterLink::open(const OpenRequest& request, std::shared_ptr<control::Cluster> connected) {
     close();
     m_request = request;
     // An existing cluster never gets sample keys, even if it is empty.
     if (QFileInfo::exists(QString::fromStdString(control::specFile(control::clusterDirectory(request.name)))))
         m_request.firstWrites = false;
     m_ending = false;
-    m_session->opening(QString::fromStdString(request.name), tr("Looking for the cluster’s files"));
-    m_thread = std::thread([this, request = m_request] { run(request); });
+    m_session->opening(QString::fromStdString(request.name),
+                       request.remote ? tr("Connecting") : tr("Looking for the cluster’s files"));
+    m_thread = std::thread([this, request = m_request, connected = std::move(connected)] { run(request, connected); });
+}
+
+void ClusterLink::setKeyPrefix(const std::string& prefix) {
+    if (m_request.remote) m_request.remote->credentials.keyPrefix = prefix;
 }
 
 void ClusterLink::suspend(OpenRequest own) {
@@ -135,6 +141,11 @@ void ClusterLink::tell(const QString& line) {
 }
 
 base::Result<std::shared_ptr<control::Cluster>> ClusterLink::start(const OpenRequest& request) {
+    if (request.remote) {
+        control::ConnectResult result = connectForBrowsing(*request.remote);
+        if (!result.cluster) return result.error;
+        return std::shared_ptr<control::Cluster>(std::move(result.cluster));
+    }
     const auto clusters = control::listClusters();
     if (!clusters.ok()) return clusters.error();
     const bool known =
@@ -182,7 +193,28 @@ void ClusterLink::writeFirstKeys(const control::ClusterStatus& status) {
     }
 }
 
-void ClusterLink::run(OpenRequest request) {
+control::LiveFeed::Observer ClusterLink::feedObserver() const {
+    control::LiveFeed::Observer observer;
+    observer.onEvents = [session = m_session](std::vector<observe::Event> events) { session->post(std::move(events)); };
+    observer.onMembers = [session = m_session](const control::ClusterStatus& now) {
+        onGuiThread(session, [session, now] {
+            if (session->clusterName() != QString::fromStdString(now.spec.name)) return;
+            // The user may have chosen another key prefix since the cluster was opened.
+            std::vector<Roster::Endpoint> endpoints = Roster::endpointsOf(now);
+            for (Roster::Endpoint& endpoint : endpoints)
+                endpoint.credentials.keyPrefix = session->api()->credentials().keyPrefix;
+            session->setEndpoints(std::move(endpoints));
+        });
+    };
+    observer.onEnded = [session = m_session] {
+        onGuiThread(session, [session] {
+            session->actions()->say(tr("The cluster was stopped externally. Start a node to resume."), {}, true);
+        });
+    };
+    return observer;
+}
+
+void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control::Cluster>& connected) {
     const auto give = [this](const base::Error& error) {
         const QString text = gui::say(error);
         onGuiThread(m_session, [this, closed = m_closed, text] {
@@ -191,32 +223,22 @@ void ClusterLink::run(OpenRequest request) {
             emit failed(text);
         });
     };
-    auto cluster = start(request);
+    auto cluster = connected ? base::Result<std::shared_ptr<control::Cluster>>(connected) : start(request);
     if (!cluster.ok()) return give(cluster.error());
     m_cluster = *cluster;
     const control::ClusterStatus status = m_cluster->status();
-    m_visiting = status.spec.joined && status.ownedHere;
+    m_visiting = !request.remote && status.spec.joined && status.ownedHere;
     auto recording = record(request);
     if (!recording.ok()) return give(recording.error());
     m_recording = *recording;
-    control::LiveFeed::Observer observer;
-    observer.onEvents = [session = m_session](std::vector<observe::Event> events) { session->post(std::move(events)); };
-    observer.onMembers = [session = m_session](const control::ClusterStatus& now) {
-        onGuiThread(session, [session, name = QString::fromStdString(now.spec.name), now] {
-            if (session->clusterName() == name) session->setEndpoints(Roster::endpointsOf(now));
-        });
-    };
-    observer.onEnded = [session = m_session] {
-        onGuiThread(session, [session] {
-            session->actions()->say(tr("The cluster was stopped externally. Start a node to resume."), {}, true);
-        });
-    };
-    m_feed = std::make_unique<control::LiveFeed>(m_cluster, std::move(observer), std::move(*recording));
-    onGuiThread(m_session, [this, closed = m_closed, cluster = m_cluster, name = QString::fromStdString(request.name)] {
-        if (closed != m_closed) return;
-        m_session->startLive(name, cluster);
-        emit opened();
-    });
+    m_feed = std::make_unique<control::LiveFeed>(m_cluster, feedObserver(), std::move(*recording));
+    onGuiThread(m_session,
+                [this, closed = m_closed, cluster = m_cluster, name = QString::fromStdString(status.spec.name)] {
+                    if (closed != m_closed) return;
+                    m_session->startLive(name, cluster);
+                    emit opened();
+                });
+    if (request.remote) return;
     // Whoever runs it has arranged it so: in an exercise a stopped member may be the task.
     if (status.running && !status.ownedHere) return;
     if (const auto started = m_cluster->apply(control::StartAll{}); !started.ok()) {

@@ -5,6 +5,7 @@
 // the session (and into a recording). All that may block happens on a thread of its own.
 #pragma once
 
+#include "cluster/control/connect/connect.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/feed/live_feed.h"
 #include "gui/models/session.h"
@@ -15,6 +16,7 @@
 #include <condition_variable>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <thread>
 #include <vector>
 
@@ -28,6 +30,8 @@ struct OpenRequest {
     bool firstWrites = true;        // write a few sample keys if the cluster is created now
     bool mustExist = false;         // none is made
     std::string snapshot;           // a file with whose keys a new cluster begins
+    // If set, the cluster is a running one to connect to as a client, and `name` is only its title.
+    std::optional<control::ConnectRequest> remote;
 };
 
 class ClusterLink : public QObject {
@@ -38,13 +42,15 @@ public:
     // Ends the streams, then the cluster (its nodes end with it, if it was opened here).
     ~ClusterLink() override;
 
-    void open(const OpenRequest& request);  // closes what is open
+    // Closes what is open. `connected` is the connection for `request.remote`, or null to make a new one.
+    void open(const OpenRequest& request, std::shared_ptr<control::Cluster> connected = nullptr);
     void close();
     // Closes what is open, and makes `own` the request() that a lesson or exercise returns to.
     void suspend(OpenRequest own);
     // Shows a temporary cluster that has its own supervisor. request() keeps naming the user's own cluster.
     void joinTemporary(const std::string& name);
     const OpenRequest& request() const { return m_request; }
+    void setKeyPrefix(const std::string& prefix);  // changes request(), if it names a remote cluster
     // What is open belongs to others: a learner of ours is in it, and leaves when it is closed.
     bool visiting() const { return m_visiting; }
 
@@ -53,7 +59,8 @@ signals:
     void failed(const QString& text);
 
 private:
-    void run(OpenRequest request);
+    void run(const OpenRequest& request, const std::shared_ptr<control::Cluster>& connected);
+    control::LiveFeed::Observer feedObserver() const;
     base::Result<std::shared_ptr<control::Cluster>> start(const OpenRequest& request);
     base::Result<std::shared_ptr<control::Recording>> record(const OpenRequest& request);  // null: none is wanted
     void writeFirstKeys(

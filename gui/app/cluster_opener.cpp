@@ -114,9 +114,30 @@ void ClusterOpener::show(const PathInfo& seen, const QString& path) {
     emit unknownFound(path);
 }
 
+void ClusterOpener::setConnecting(bool connecting) {
+    if (std::exchange(m_connecting, connecting) != connecting) emit connectingChanged();
+}
+
+void ClusterOpener::openRemote() {
+    if (m_remoteForm.joins())
+        emit joinRequested();
+    else
+        emit connectRequested();
+}
+
+void ClusterOpener::reopenRemote(const RecentItem& item) {
+    cancelConnecting();
+    forgetError();
+    m_remoteForm.fill(item);
+    if (m_remoteForm.joins() || !m_remoteForm.validationError().isEmpty())
+        emit remoteInputNeeded(m_remoteForm.needsPassword() ? RemoteForm::Password : RemoteForm::Address);
+    else
+        openRemote();
+}
+
 void ClusterOpener::openThing(const RecentItem& thing) {
     if (thing.kind == PathKind::Address)
-        emit addressFound(thing);
+        reopenRemote(thing);
     else if (thing.kind == PathKind::Cluster)
         emit savedAsked(thing.place);
     else

@@ -5,9 +5,9 @@
 // (opening/opening.h).
 #pragma once
 
-#include "gui/app/opening/join_form.h"
 #include "gui/app/opening/new_cluster_form.h"
 #include "gui/app/opening/recent_items.h"
+#include "gui/app/opening/remote_form.h"
 
 #include <QObject>
 #include <QtQml/qqmlregistration.h>
@@ -37,6 +37,8 @@ class ClusterOpener : public QObject {
     Q_PROPERTY(raftarium::gui::Rows* saved READ saved CONSTANT)    // of SavedCluster, as look() found them
     Q_PROPERTY(QString asking READ asking NOTIFY changed)  // what is being waited for, before anything is opened
     Q_PROPERTY(QString error READ error NOTIFY changed)    // why the last could not be opened
+    Q_PROPERTY(raftarium::gui::RemoteForm* remoteForm READ remoteForm CONSTANT)
+    Q_PROPERTY(bool connecting READ connecting NOTIFY connectingChanged)  // cancelConnecting() ends the wait
 
 public:
     using QObject::QObject;
@@ -45,6 +47,8 @@ public:
     Rows* saved() { return &m_saved; }
     const QString& asking() const { return m_asking; }
     const QString& error() const { return m_error; }
+    RemoteForm* remoteForm() { return &m_remoteForm; }
+    bool connecting() const { return m_connecting; }
 
     Q_INVOKABLE void look();  // for clusters that are kept
     Q_INVOKABLE QList<raftarium::gui::RecentItem> lately() const;
@@ -52,18 +56,21 @@ public:
     Q_INVOKABLE void openNew(int nodes) { emit newAsked(nodes); }
     Q_INVOKABLE void make(raftarium::gui::NewClusterForm* form) { emit makeAsked(form); }
     Q_INVOKABLE void openSaved(const QString& name) { emit savedAsked(name); }
-    Q_INVOKABLE void join(raftarium::gui::JoinForm* form) { emit joinAsked(form); }
+    Q_INVOKABLE void openRemote();  // connects to or joins the cluster in remoteForm(), which must be valid
+    Q_INVOKABLE void cancelConnecting() { emit cancelRequested(); }
+    Q_INVOKABLE void disconnectRemote() { emit disconnectRequested(); }
     // Opens a typed, dropped or pasted path: a recording, a cluster folder, or files to read offline. If the path
     // cannot be opened, unknownFound() follows.
     Q_INVOKABLE void openPath(const QString& path);
     Q_INVOKABLE void openPaths(const QStringList& paths);  // several paths must be data directories
     Q_INVOKABLE void restoreSnapshot(const QString& file) { emit snapshotFound(file); }
-    // An address is handed back by addressFound(): the person may have to type a password.
+    // An address goes into remoteForm(). If it needs a password or would add a learner, remoteInputNeeded() follows.
     Q_INVOKABLE void openThing(const raftarium::gui::RecentItem& thing);
     Q_INVOKABLE void forgetError() { say({}, {}); }
 
     // What became of it.
     void say(const QString& asking, const QString& error);
+    void setConnecting(bool connecting);
     void showOpened(std::vector<RecentItem> things) { m_opened.show(std::move(things)); }
     void show(const PathInfo& seen, const QString& path);  // opens it, or hands it back
 
@@ -73,21 +80,28 @@ signals:
     void newAsked(int nodes);
     void makeAsked(raftarium::gui::NewClusterForm* form);
     void savedAsked(const QString& name);
-    void joinAsked(raftarium::gui::JoinForm* form);
+    void connectingChanged();
+    void connectRequested();
+    void joinRequested();
+    void cancelRequested();
+    void disconnectRequested();
     void recordingAsked(const QString& file);
     void folderAsked(const QString& folder);                                  // of a cluster that is kept elsewhere
     void filesRequested(const QStringList& paths, const QString& workspace);  // see Opening::openFiles()
     void done();                                                              // something was opened
     void snapshotFound(const QString& file);
     void unknownFound(const QString& path);
-    void addressFound(const raftarium::gui::RecentItem& thing);
+    void remoteInputNeeded(int input);  // a RemoteForm::Input
 
 private:
     void openFiles(const QStringList& paths);
+    void reopenRemote(const RecentItem& item);
 
     RowModel<RecentItem> m_opened;
     RowModel<SavedCluster> m_saved;
+    RemoteForm m_remoteForm{this};
     QString m_asking, m_error;
+    bool m_connecting = false;
 };
 
 }  // namespace raftarium::gui

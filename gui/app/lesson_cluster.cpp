@@ -123,8 +123,8 @@ void LessonCluster::open(Guest guest, control::CreateOptions cluster) {
     if (!m_name.empty()) {
         takeAway();
     } else if (!m_link.request().name.empty()) {
-        m_home = m_link.request();
-        m_home.recordFile.clear();  // a second recording would take the place of the first
+        if (!m_link.visiting()) m_home = m_link.request();  // a joined cluster cannot be reopened
+        m_home.recordFile.clear();                          // a second recording would take the place of the first
         m_link.close();
     } else {
         recordFile = std::exchange(m_home.recordFile, {});

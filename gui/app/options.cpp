@@ -4,6 +4,7 @@
 #include "gui/app/options.h"
 
 #include "gui/app/option_table.h"
+#include "gui/app/remote_options.h"
 #include "gui/app/workspaces/workspace_navigator.h"
 #include "gui/files/path_kind.h"
 #include "gui/models/settings.h"
@@ -124,26 +125,13 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
 
     Options options;
     if (!parser.parse(arguments)) return base::Error{base::Errc::invalidArgument, parser.errorText().toStdString()};
+    if (const base::Status parsed = parseRemoteOptions(parser, options); !parsed) return parsed.error();
     if (const base::Status parsed = parsePaths(parser, options); !parsed) return parsed.error();
     if (parser.isSet(QStringLiteral("help"))) options.textAndExit = parser.helpText();
     if (parser.isSet(QStringLiteral("version")))
         options.textAndExit = QCoreApplication::applicationName() + QLatin1Char(' ') +
                               QCoreApplication::applicationVersion() + QLatin1Char('\n');
     options.open = parser.value(QStringLiteral("open"));
-    const auto fileOf = [&](const char* name) { return parser.value(QLatin1String(name)).toStdString(); };
-    options.join = parser.value(QStringLiteral("join"));
-    options.credentials.caFile = fileOf("cacert");
-    options.credentials.certFile = fileOf("cert");
-    options.credentials.keyFile = fileOf("key");
-    const QString user = parser.value(QStringLiteral("user"));
-    options.credentials.user = user.section(QLatin1Char(':'), 0, 0).toStdString();
-    options.credentials.password =
-        (user.contains(QLatin1Char(':')) ? user.section(QLatin1Char(':'), 1) : qEnvironmentVariable("ETCDCTL_PASSWORD"))
-            .toStdString();
-    options.peerFiles = {fileOf("peer-cert"), fileOf("peer-key")};
-    options.peerCaFile = parser.value(QStringLiteral("peer-cacert"));
-    options.peerUrl = parser.value(QStringLiteral("peer-url"));
-    options.yes = parser.isSet(QStringLiteral("yes"));
     options.lesson = parser.value(QStringLiteral("lesson"));
     options.schedule = parser.value(QStringLiteral("schedule"));
     options.browseLessons = parser.isSet(QStringLiteral("lessons"));

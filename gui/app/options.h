@@ -13,24 +13,27 @@
 #include <QStringList>
 
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace raftarium::gui {
 
 inline constexpr int kWidthLeast = 900, kHeightLeast = 600;  // of the window
 
 struct Options {
-    QString open;                     // cluster name; empty: the last one, or a new one
-    QString replay;                   // trace file
-    QString lesson;                   // name, number or file of a lesson to begin with
-    QString schedule;                 // one to play in the laboratory
-    int lessonStep = 1;               // and its step to begin at
-    QString exercise;                 // name or file of an exercise to start, or to grade `submissions` against
-    QString student;                  // the name for submissions; empty: as last time
-    QString submissions;              // a folder, zip archive or recording to grade
-    QStringList offlinePaths;         // data directories, a snapshot file or a WAL, to open without a cluster
-    QString workspace;                // cluster | keys | wal; empty: the one that suits what is opened
-    QString join;                     // URL of a member of a running cluster, to look at it from inside
-    client::Credentials credentials;  // for it
+    QString open;                      // cluster name; empty: the last one, or a new one
+    QString replay;                    // trace file
+    QString lesson;                    // name, number or file of a lesson to begin with
+    QString schedule;                  // one to play in the laboratory
+    int lessonStep = 1;                // and its step to begin at
+    QString exercise;                  // name or file of an exercise to start, or to grade `submissions` against
+    QString student;                   // the name for submissions; empty: as last time
+    QString submissions;               // a folder, zip archive or recording to grade
+    QStringList offlinePaths;          // data directories, a snapshot file or a WAL, to open without a cluster
+    QString workspace;                 // cluster | keys | wal; empty: the one that suits what is opened
+    std::vector<std::string> connect;  // client URLs of a running cluster to connect to
+    QString join;                      // client URLs of a running cluster to join as a learner
+    client::Credentials credentials;   // for either of them
     tls::CertificateFiles peerFiles;
     QString peerCaFile, peerUrl;
     bool yes = false;           // the person agrees to that

@@ -4,6 +4,7 @@
 #include "gui/models/session.h"
 
 #include "cluster/base/clock.h"
+#include "gui/models/api_endpoints.h"
 #include "gui/models/entry_outcomes.h"
 #include "gui/models/on_pool.h"
 #include "gui/models/text/say.h"
@@ -235,6 +236,12 @@ void Session::startOffline(const QString& name, const QStringList& paths) {
     emit phaseChanged();
 }
 
+void Session::close() {
+    reset();
+    enter(Empty, {}, {});
+    emit phaseChanged();
+}
+
 void Session::fail(const QString& text) {
     enter(Failed, m_clusterName, text);
     emit phaseChanged();
@@ -328,21 +335,9 @@ bool Session::refresh(qreal seconds, bool eventsCame) {
 
 // Of the members that run now, wherever the playhead is.
 void Session::refreshEndpoints() {
-    const observe::ClusterState& now = m_history->live();
-    QStringList running;
-    client::Credentials credentials;
-    const auto isForeign = [](const Roster::Endpoint& one) { return one.engine == control::EngineKind::foreign; };
-    const bool visiting = std::any_of(m_roster.endpoints().begin(), m_roster.endpoints().end(), isForeign);
-    for (const Roster::Endpoint& member : m_roster.endpoints()) {
-        credentials.readOnly = member.credentials.readOnly;  // also while no node is up
-        if (visiting && (!isForeign(member) || member.address.isEmpty()))
-            continue;  // ours is a learner: it answers little
-        const observe::NodeState* node = now.node(member.id);
-        if (node && node->process != observe::ProcessState::running) continue;
-        running.insert(member.id == now.leader ? 0 : running.size(), member.address);
-        credentials = member.credentials;
-    }
-    m_api.setEndpoints(running, credentials);
+    const std::vector<Roster::Endpoint>& members = m_roster.endpoints();
+    m_api.setEndpoints(apiEndpoints(members, m_history->live(), m_api.endpoints()),
+                       members.empty() ? client::Credentials() : members.front().credentials);
 }
 
 void Session::retranslate() {

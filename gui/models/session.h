@@ -95,6 +95,7 @@ public:
     void startOffline(const QString& name, const QStringList& paths);
     // Makes a live session's timeline start at this time, which hides what happened before.
     void beginAt(observe::TimeNs timeNs);
+    void close();  // returns to the Empty phase
     Q_INVOKABLE void fail(const QString& text);
     // The members the running cluster has now, after startLive(): some joined, some are gone.
     void setEndpoints(std::vector<Roster::Endpoint> endpoints);

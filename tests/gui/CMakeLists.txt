@@ -23,6 +23,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_cluster_link.cpp
   test_cluster_visit.cpp
   test_colour_vision.cpp
+  test_connect_window.cpp
   test_console.cpp
   test_copied_commands.cpp
   test_cross_links.cpp

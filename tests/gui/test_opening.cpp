@@ -4,7 +4,10 @@
 // These tests check how the app detects and parses what users type, paste or drop to open something.
 #include "gui/app/cluster_opener.h"
 #include "gui/app/opening/parse_addresses.h"
+#include "gui/app/options.h"
 #include "gui/files/file_list.h"
+#include "gui/keys/source/retry_timer.h"
+#include "gui/models/api_endpoints.h"
 #include "tests/runner/test_class.h"
 
 #include <QDir>
@@ -34,6 +37,9 @@ private slots:
     void sizesAndCounts();
     void aNewCluster();
     void joining();
+    void connectOptions();
+    void remoteEndpointsOutlastAnElection();
+    void retriesBackOff();
     void whatWasOpenedLately();
 
 private:
@@ -89,10 +95,10 @@ void TestOpening::addresses() {
 }
 
 void TestOpening::wrongAddressesAreNamed() {
-    for (const char* typed : {"", " , ", "a:99999", "ftp://a:1"}) {
+    for (const char* typed : {"", " , ", "a:99999", "ftp://a:1", "http://root:secret@a:1"}) {
         const auto found = parseAddresses(QString::fromLatin1(typed));
         QVERIFY2(!found.ok(), typed);
-        QVERIFY(!found.error().text.empty());
+        QVERIFY(!found.error().text.empty() && found.error().text.find("secret") == std::string::npos);
     }
 }
 
@@ -206,17 +212,20 @@ void TestOpening::aNewCluster() {
 }
 
 void TestOpening::joining() {
-    JoinForm form;
+    RemoteForm form;
     QVERIFY(!form.validationError().isEmpty());
     form.setProperty("address", " http://10.0.0.5:2379/, 10.0.0.6 ");
     QVERIFY2(form.validationError().isEmpty(), qPrintable(form.validationError()));
-    QCOMPARE(form.requests().size(), std::size_t{2});
-    QCOMPARE(form.requests()[1].url, std::string("10.0.0.6:2379"));
+    QCOMPARE(form.joinRequests().size(), std::size_t{2});
+    QCOMPARE(form.joinRequests()[1].url, std::string("10.0.0.6:2379"));
     form.setProperty("user", " root ");
     form.setProperty("password", " secret ");
-    QCOMPARE(form.requests()[0].credentials.user, std::string("root"));
-    QCOMPARE(form.requests()[0].credentials.password, std::string(" secret "));
-    QCOMPARE(form.command(), QStringLiteral("raftarium --join http://10.0.0.5:2379 --user root"));
+    QCOMPARE(form.joinRequests()[0].credentials.user, std::string("root"));
+    QCOMPARE(form.joinRequests()[0].credentials.password, std::string(" secret "));
+    form.setProperty("keyPrefix", "/app/");
+    QCOMPARE(form.command(), "raftarium --connect http://10.0.0.5:2379,10.0.0.6:2379 --user root --prefix /app/");
+    form.setProperty("joins", true);
+    QCOMPARE(form.command(), "raftarium --join http://10.0.0.5:2379,10.0.0.6:2379 --user root");
     form.setProperty("ca", m_folder.filePath("ca.crt"));
     QVERIFY(form.validationError().contains("ca.crt"));
     form.setProperty("ca", write("my ca.crt", "-----BEGIN CERTIFICATE-----"));
@@ -226,10 +235,61 @@ void TestOpening::joining() {
     QVERIFY(!form.validationError().isEmpty());  // its key is missing
     const RecentItem thing = form.item();
     QVERIFY(!thing.key().contains("secret"));
-    JoinForm again;
+    RemoteForm again;
     again.fill(thing);
     QCOMPARE(again.property("user").toString(), QStringLiteral("root"));
-    QVERIFY(again.property("password").toString().isEmpty());
+    QVERIFY(again.needsPassword() && again.joins());
+    again.fill(*RecentItem::of("address 10.0.0.5\t\t\t\t"));  // from an older settings file
+    QVERIFY(again.validationError().isEmpty() && !again.joins());
+}
+
+void TestOpening::connectOptions() {
+    const auto parse = [](const QString& line) { return parseOptions(("raftarium " + line).split(' ')); };
+    qunsetenv("ETCDCTL_USER");
+    qputenv("ETCDCTL_PASSWORD", "inherited");
+    const auto options = parse("--connect ::1,http://b/ --connect c:1 --prefix /app/ --workspace keys");
+    QVERIFY(options.ok());
+    QVERIFY(options->connect == std::vector<std::string>({"[::1]:2379", "http://b:2379", "c:1"}));
+    QVERIFY(options->credentials.keyPrefix == "/app/" && options->credentials.password.empty());
+    QCOMPARE(parse("--connect a --user ada")->credentials.password, "inherited");
+    QCOMPARE(parse("--connect a --user ada:x:y")->credentials.password, "x:y");
+    QCOMPARE(parse("--join a --user a:b --password c")->credentials.user, "a:b");
+    qunsetenv("ETCDCTL_PASSWORD");
+    for (const char* line : {"--connect=", "--prefix /app/", "--connect a --join a", "--connect a --lesson 1",
+                             "--connect a, b", "--connect a --cert c", "--connect a --password p"})
+        QVERIFY2(!parse(line).ok(), line);
+}
+
+void TestOpening::remoteEndpointsOutlastAnElection() {
+    std::vector<Roster::Endpoint> members;
+    observe::ClusterState live;
+    for (const char* address : {"a", "b", "c", ""}) {
+        const observe::NodeId id = members.size() + 1;
+        members.push_back({id, address, address, {}, {}, control::EngineKind::foreign});
+        live.nodes[id].process = observe::ProcessState::running;
+        live.nodes[id].leader = live.leader = 2;
+    }
+    QCOMPARE(apiEndpoints(members, live, {"a", "b", "c"}), QStringList({"a", "b", "c"}));
+    live.nodes[1].process = observe::ProcessState::unreachable;
+    QCOMPARE(apiEndpoints(members, live, {"a", "b", "c"}), QStringList({"b", "c"}));
+    live.nodes[1].process = observe::ProcessState::running;
+    QCOMPARE(apiEndpoints(members, live, {"b", "c"}), QStringList({"b", "c", "a"}));
+    live.nodes[2].leader = 0;
+    QCOMPARE(apiEndpoints(members, live, {"b", "c", "a"}).front(), "b");
+    live.revision = live.nodes[1].revision = live.nodes[3].revision = 9;  // b is partitioned and falls behind
+    QCOMPARE(apiEndpoints(members, live, {"b", "c", "a"}), QStringList({"c", "a", "b"}));
+}
+
+void TestOpening::retriesBackOff() {
+    RetryTimer timer;
+    for (const int seconds : {1, 2, 4, 8, 16, 30, 30}) {
+        timer.schedule();
+        QCOMPARE(timer.interval(), seconds * 1000);
+        timer.stop();
+    }
+    timer.reset();
+    timer.schedule();
+    QCOMPARE(timer.interval(), 1000);
 }
 
 void TestOpening::whatWasOpenedLately() {

@@ -26,7 +26,7 @@ T.Popup {
     readonly property string why: page === OpenDialog.NewCluster ? form.validationError
                                 : page === OpenDialog.Saved ? (saved.chosen.length > 0 ? "" : qsTr("Choose a cluster."))
                                 : page === OpenDialog.File ? (browser.canOpen ? "" : qsTr("Choose a recording, a WAL, a snapshot or a cluster folder."))
-                                : join.validationError
+                                : opener.remoteForm.validationError
 
     function show(page: int) {
         opener.look()
@@ -37,6 +37,12 @@ T.Popup {
     }
     function focusPage() {
         (page === OpenDialog.NewCluster ? fresh.first : page === OpenDialog.Saved ? saved.first : page === OpenDialog.File ? browser.field : address.first).forceActiveFocus(Qt.TabFocusReason)
+    }
+    function cancel() {
+        if (opener.connecting)
+            opener.cancelConnecting()
+        else
+            close()
     }
     function accept() {
         if (why.length > 0 || waiting)
@@ -49,7 +55,7 @@ T.Popup {
         else if (page === OpenDialog.File)
             opener.openPath(browser.text)
         else
-            opener.join(join)
+            opener.openRemote()
     }
 
     parent: T.Overlay.overlay
@@ -64,10 +70,17 @@ T.Popup {
     closePolicy: T.Popup.CloseOnEscape
     T.Overlay.modal: Rectangle { color: Theme.color.scrim }
     background: Card {}
-    onClosed: opener.forgetError()
+    onClosed: {
+        opener.cancelConnecting()
+        opener.forgetError()
+    }
 
     NewClusterForm { id: form }
-    JoinForm { id: join }
+    Timer {  // shows a slow connection attempt that began elsewhere, so that the user can cancel it
+        interval: 400
+        running: root.opener.connecting && !(root.opened && root.page === OpenDialog.Address)
+        onTriggered: root.show(OpenDialog.Address)
+    }
     Connections {
         target: root.opener
         function onDone() {
@@ -82,9 +95,9 @@ T.Popup {
             browser.text = path
             root.show(OpenDialog.File)
         }
-        function onAddressFound(thing: recentItem) {
+        function onRemoteInputNeeded(input: int) {
             root.show(OpenDialog.Address)
-            address.fill(thing)
+            address.focusInput(input)
         }
     }
 
@@ -105,6 +118,8 @@ T.Popup {
                     text: modelData
                     chosen: root.page === index
                     onTaken: {
+                        if (index !== root.page)
+                            root.opener.cancelConnecting()
                         root.opener.forgetError()
                         root.page = index
                     }
@@ -158,7 +173,13 @@ T.Popup {
                         onAccepted: root.accept()
                     }
                 }
-                JoinPage { id: address; width: parent.width; visible: root.page === OpenDialog.Address; form: join; onAccepted: root.accept() }
+                RemotePage {
+                    id: address
+                    width: parent.width
+                    visible: root.page === OpenDialog.Address
+                    form: root.opener.remoteForm
+                    onAccepted: root.accept()
+                }
             }
         }
         Column {
@@ -169,8 +190,9 @@ T.Popup {
             CommandBox {
                 width: parent.width
                 quiet: true
-                visible: command.length > 0
-                command: root.page === OpenDialog.NewCluster ? form.command : root.page === OpenDialog.Address ? join.command : ""
+                visible: command.length > 0 && root.opener.error.length === 0
+                command: root.page === OpenDialog.NewCluster ? form.command
+                       : root.page === OpenDialog.Address ? root.opener.remoteForm.command : ""
             }
             Item {
                 width: parent.width
@@ -187,11 +209,18 @@ T.Popup {
                     id: answers
                     anchors.right: parent.right
                     spacing: Theme.gap
-                    PushButton { text: qsTr("Cancel"); onClicked: root.close(); Keys.onReturnPressed: root.close(); Keys.onEnterPressed: root.close() }
+                    PushButton {
+                        text: root.opener.connecting ? qsTr("Stop connecting") : qsTr("Cancel")
+                        onClicked: root.cancel()
+                        Keys.onReturnPressed: root.cancel()
+                        Keys.onEnterPressed: root.cancel()
+                    }
                     PushButton {
                         primary: true
                         enabled: root.why.length === 0 && !root.waiting
-                        text: root.page === OpenDialog.NewCluster ? qsTr("Create") : root.page === OpenDialog.Address ? qsTr("Join…") : qsTr("Open")
+                        text: root.page === OpenDialog.NewCluster ? qsTr("Create")
+                            : root.page !== OpenDialog.Address ? qsTr("Open")
+                            : root.opener.remoteForm.joins ? qsTr("Join…") : qsTr("Connect")
                         onClicked: root.accept()
                         Keys.onReturnPressed: root.accept()
                         Keys.onEnterPressed: root.accept()

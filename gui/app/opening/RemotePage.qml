@@ -1,31 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This page asks for the address and credentials of a remote cluster.
+// This page asks for the addresses and credentials of a running cluster, and whether to connect to it or to join it.
 import QtQuick
 import Raftarium.App
-import Raftarium.Files
 import Raftarium.Theme
 
 Column {
     id: root
 
-    required property JoinForm form
+    required property RemoteForm form
     readonly property Item first: address
-    property bool more: false  // also show the peer settings
+    property bool showsPeerSettings: false
     signal accepted()
 
-    function fill(thing: recentItem) {
-        form.fill(thing)
-        if (form.user.length > 0)
-            password.forceActiveFocus()
+    // Takes a RemoteForm.Input.
+    function focusInput(input: int) {
+        const field = [address, user, password, keyPrefix, ca.input][input]
+        field.forceActiveFocus(Qt.TabFocusReason)
+        if (input === RemoteForm.Password)
+            password.selectAll()
     }
 
     spacing: Theme.gap
 
+    Segments {
+        width: parent.width
+        choices: [qsTr("Connect as a client"), qsTr("Join as a learner")]
+        current: root.form.joins ? 1 : 0
+        onChosen: index => root.form.joins = index === 1
+    }
     TextLabel {
         width: parent.width
-        text: qsTr("Raftarium joins the cluster as a non-voting learner and removes the learner when you disconnect. No keys are written unless you allow writes.")
+        text: qsTr("A client only reads status and keys, while a learner is added to the cluster as a non-voting "
+            + "member and also receives the Raft log.")
         quiet: true
         wrapMode: Text.Wrap
         elide: Text.ElideNone
@@ -33,67 +41,138 @@ Column {
     FormRow {
         width: parent.width
         label: qsTr("Address")
-        Field { id: address; width: parent.width; text: root.form.address; placeholderText: "10.0.0.5:2379"; Accessible.name: qsTr("Address"); onTextEdited: root.form.address = text; onAccepted: root.accepted() }
+
+        Field {
+            id: address
+            width: parent.width
+            text: root.form.address
+            placeholderText: "10.0.0.5:2379"
+            Accessible.name: qsTr("Address")
+            onTextEdited: root.form.address = text
+            onAccepted: root.accepted()
+        }
     }
     FormRow {
         width: parent.width
         label: qsTr("User")
         option: "--user"
-        Row {
-            width: parent.width
-            spacing: Theme.gap
-            Field { width: (parent.width - parent.spacing) / 2; text: root.form.user; placeholderText: qsTr("optional"); onTextEdited: root.form.user = text; onAccepted: password.forceActiveFocus() }
-            Field { id: password; width: (parent.width - parent.spacing) / 2; text: root.form.password; placeholderText: qsTr("password"); echoMode: TextInput.Password; onTextEdited: root.form.password = text; onAccepted: root.accepted() }
+
+        Field {
+            id: user
+            width: (parent.width - Theme.gap) / 2
+            text: root.form.user
+            placeholderText: qsTr("optional")
+            Accessible.name: qsTr("User")
+            onTextEdited: root.form.user = text
+            onAccepted: length > 0 ? password.forceActiveFocus() : root.accepted()
+        }
+        Field {
+            id: password
+            objectName: "remotePassword"
+            anchors.right: parent.right
+            width: user.width
+            text: root.form.password
+            placeholderText: qsTr("password")
+            echoMode: TextInput.Password
+            onTextEdited: root.form.password = text
+            onAccepted: root.accepted()
         }
     }
     FormRow {
         width: parent.width
+        visible: !root.form.joins
+        label: qsTr("Key prefix")
+        option: "--prefix"
+
+        Field {
+            id: keyPrefix
+            width: parent.width
+            text: root.form.keyPrefix
+            placeholderText: qsTr("optional, such as /app/")
+            Accessible.name: qsTr("Key prefix")
+            onTextEdited: root.form.keyPrefix = text
+            onAccepted: root.accepted()
+        }
+    }
+    RemoteFileRow {
+        id: ca
+        width: parent.width
         label: qsTr("Trusted CA")
         option: "--cacert"
-        PathField { width: parent.width; text: root.form.ca; placeholderText: qsTr("CA file, if using TLS"); onTextChanged: root.form.ca = text; onAccepted: root.accepted() }
+        path: root.form.ca
+        placeholderText: qsTr("CA file, if using TLS")
+        onEdited: path => root.form.ca = path
+        onAccepted: root.accepted()
     }
-    FormRow {
+    RemoteFileRow {
         width: parent.width
         label: qsTr("Client certificate")
         option: "--cert"
-        PathField { width: parent.width; text: root.form.certificate; placeholderText: qsTr("optional"); onTextChanged: root.form.certificate = text; onAccepted: root.accepted() }
+        path: root.form.certificate
+        placeholderText: qsTr("optional")
+        onEdited: path => root.form.certificate = path
+        onAccepted: root.accepted()
     }
-    FormRow {
+    RemoteFileRow {
         width: parent.width
         label: qsTr("Client key")
         option: "--key"
-        PathField { width: parent.width; text: root.form.key; placeholderText: qsTr("file"); onTextChanged: root.form.key = text; onAccepted: root.accepted() }
+        path: root.form.key
+        placeholderText: qsTr("file")
+        onEdited: path => root.form.key = path
+        onAccepted: root.accepted()
     }
     Toggle {
         width: parent.width
+        visible: root.form.joins
         text: qsTr("Advanced: peer TLS and peer URL")
-        checked: root.more
-        onToggled: root.more = checked
+        checked: root.showsPeerSettings
+        onToggled: root.showsPeerSettings = checked
     }
-    FormRow {
+    Column {
         width: parent.width
-        visible: root.more
-        label: qsTr("Peer URL")
-        option: "--peer-url"
-        Field { width: parent.width; text: root.form.peerUrl; placeholderText: qsTr("address where members can reach this machine"); onTextEdited: root.form.peerUrl = text; onAccepted: root.accepted() }
-    }
-    FormRow {
-        width: parent.width
-        visible: root.more
-        label: qsTr("Peer CA")
-        option: "--peer-cacert"
-        PathField { width: parent.width; text: root.form.peerCa; placeholderText: qsTr("file"); onTextChanged: root.form.peerCa = text; onAccepted: root.accepted() }
-    }
-    FormRow {
-        width: parent.width
-        visible: root.more
-        label: qsTr("Certificate and key")
-        option: "--peer-cert"
-        Row {
+        visible: root.form.joins && root.showsPeerSettings
+        spacing: Theme.gap
+
+        FormRow {
             width: parent.width
-            spacing: Theme.gap
-            PathField { width: (parent.width - parent.spacing) / 2; text: root.form.peerCertificate; placeholderText: qsTr("certificate"); onTextChanged: root.form.peerCertificate = text; onAccepted: root.accepted() }
-            PathField { width: (parent.width - parent.spacing) / 2; text: root.form.peerKey; placeholderText: qsTr("key"); onTextChanged: root.form.peerKey = text; onAccepted: root.accepted() }
+            label: qsTr("Peer URL")
+            option: "--peer-url"
+
+            Field {
+                width: parent.width
+                text: root.form.peerUrl
+                placeholderText: qsTr("address where members can reach this machine")
+                onTextEdited: root.form.peerUrl = text
+                onAccepted: root.accepted()
+            }
+        }
+        RemoteFileRow {
+            width: parent.width
+            label: qsTr("Peer CA")
+            option: "--peer-cacert"
+            path: root.form.peerCa
+            placeholderText: qsTr("file")
+            onEdited: path => root.form.peerCa = path
+            onAccepted: root.accepted()
+        }
+        RemoteFileRow {
+            width: parent.width
+            label: qsTr("Peer certificate")
+            option: "--peer-cert"
+            path: root.form.peerCertificate
+            placeholderText: qsTr("file")
+            onEdited: path => root.form.peerCertificate = path
+            onAccepted: root.accepted()
+        }
+        RemoteFileRow {
+            width: parent.width
+            label: qsTr("Peer key")
+            option: "--peer-key"
+            path: root.form.peerKey
+            placeholderText: qsTr("file")
+            onEdited: path => root.form.peerKey = path
+            onAccepted: root.accepted()
         }
     }
 }

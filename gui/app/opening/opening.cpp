@@ -47,6 +47,7 @@ Opening::Opening(const Parts& parts, OpenRequest asked, std::unique_ptr<QSetting
     : m_parts(parts), m_asked(std::move(asked)), m_store(std::move(store)) {
     listen();
     listenToVisit();
+    listenToRemoteForm();
     if (m_store) m_opened = m_store->value(kOpenedKey).toStringList();
     m_parts.opener.showOpened(recentItems(m_opened));
     connect(&m_parts.session, &Session::phaseChanged, this, [this] {
@@ -99,13 +100,9 @@ void Opening::listen() {
     connect(opener, &ClusterOpener::filesRequested, this, [this](const QStringList& paths, const QString& workspace) {
         if (const base::Status opened = openFiles(paths, workspace); !opened) fail(say(opened.error()));
     });
-    connect(opener, &ClusterOpener::joinAsked, this, [this](JoinForm* form) {
-        m_visited = form->item();
-        join(form->requests(), false);
-    });
     connect(&m_parts.link, &ClusterLink::opened, this, [this] {
         const QString name = m_parts.session.clusterName();
-        if (m_parts.lessons.teaches(name)) return;
+        if (m_parts.lessons.teaches(name) || m_parts.link.request().remote) return;
         if (name.toStdString() != m_parts.link.request().name) return;  // a temporary cluster
         if (m_parts.link.visiting()) return remember(m_visited);
         m_parts.settings.setCluster(name);
@@ -113,29 +110,6 @@ void Opening::listen() {
     });
     connect(&m_parts.session, &Session::recordingRead, this, [this](const QString& error) {
         if (!error.isEmpty()) m_parts.session.actions()->say(error, {}, true);
-    });
-}
-
-void Opening::listenToVisit() {
-    connect(&m_parts.visit, &ClusterVisit::working, this, [this](const QString& cluster, const QString& text) {
-        m_parts.opener.say(text, {});
-        if (!m_quietly) m_parts.session.opening(cluster, text);
-    });
-    connect(&m_parts.visit, &ClusterVisit::ready, this, [this](const QString& cluster) {
-        OpenRequest request = m_asked;
-        request.name = cluster.toStdString();
-        request.firstWrites = false;
-        if (!m_parts.link.request().name.empty())
-            request.recordFile.clear();  // do not overwrite the previous session's recording
-        openCluster(request);
-    });
-    connect(&m_parts.visit, &ClusterVisit::failed, this, [this](const QString& text) {
-        fail(text);
-        emit m_parts.link.failed(text);
-    });
-    connect(&m_parts.visit, &ClusterVisit::left, this, [this] {
-        m_parts.opener.say({}, {});
-        m_parts.session.actions()->say(ClusterVisit::tr("The learner was removed."), {}, false);
     });
 }
 
@@ -158,8 +132,14 @@ void Opening::remember(const RecentItem& item) {
 }
 
 void Opening::leave() {
-    (void)m_parts.lessons.end();
+    cancelConnecting();
+    const bool remote = m_parts.lessons.end().remote.has_value() || m_parts.link.visiting();
     m_parts.link.close();
+    if (!remote) return;
+    // Forget the credentials, so that the end of a later lesson returns to the user's own cluster.
+    OpenRequest own = m_asked;
+    own.recordFile.clear();
+    m_parts.link.suspend(std::move(own));
 }
 
 void Opening::openCluster(const OpenRequest& request) {
@@ -245,12 +225,6 @@ void Opening::loadCaptions(const QString& file) {
             m_parts.session.views()->setCaptions(std::move(*captions));
             m_parts.session.keepMoving(0);
         });
-}
-
-void Opening::join(std::vector<control::JoinRequest> requests, bool agreed) {
-    m_quietly = somethingIsOpen();
-    if (!m_quietly) m_again = [this, requests, agreed] { join(requests, agreed); };
-    m_parts.visit.begin(std::move(requests), agreed);
 }
 
 }  // namespace raftarium::gui

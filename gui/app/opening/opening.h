@@ -2,13 +2,14 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Opening opens what the command line or the window requests. Only one item is open at a time, so the previous item is
-// closed and any lesson ends. A remote cluster is contacted first, and nothing is closed until it accepts the join.
+// closed and any lesson ends. A remote cluster is contacted first, and nothing is closed until it responds.
 #pragma once
 
 #include "gui/app/cluster_link.h"
 #include "gui/app/cluster_opener.h"
 #include "gui/app/cluster_visit.h"
 #include "gui/app/lesson_cluster.h"
+#include "gui/app/opening/cluster_connector.h"
 #include "gui/models/settings.h"
 
 #include <QObject>
@@ -43,15 +44,24 @@ public:
     base::Status openRecording(const QString& file);
     // Opens files without a cluster (see resolveOfflinePaths()). If `workspace` is empty, the files decide it.
     base::Status openFiles(const QStringList& paths, const QString& workspace);
+    // Connects as a client. If the password is missing or the attempt fails, the Open dialog asks the user.
+    void connectTo(const control::ConnectRequest& request);
     // If `agreed` is true, the user confirmed on the command line and is not asked again.
     void join(std::vector<control::JoinRequest> requests, bool agreed);
 
 signals:
     void exerciseClusterRequested(const std::string& cluster);  // ExerciseHost opens such a cluster, with its task
+    void connectFailed(const QString& text);
 
 private:
     void listen();
     void listenToVisit();
+    void listenToRemoteForm();
+    void startConnecting(const control::ConnectRequest& request);
+    void cancelConnecting();
+    void showConnected(const control::ConnectRequest& remote, std::shared_ptr<control::Cluster> cluster);
+    void rememberKeyPrefix();
+    OpenRequest remoteRequest(const QString& name) const;
     void openNew(control::CreateOptions options, const QString& snapshot, bool sampleKeys);
     void openFolder(const QString& folder);
     void loadCaptions(const QString& file);
@@ -68,7 +78,9 @@ private:
     std::function<void()> m_again;  // the last of these
     bool m_quietly = false;         // the window keeps its content while the remote cluster is contacted
     RecentItem m_visited;
-    QTimer m_looks;  // checks whether the beginning of the session is still available
+    ClusterConnector m_connector;
+    QString m_shownWhileConnecting;  // the session's cluster name when the attempt began
+    QTimer m_looks;                  // checks whether the beginning of the session is still available
     observe::TimeNs m_beginNs = 0;
     bool m_toldOfBeginning = false;
     std::uint64_t m_recordingsOpened = 0;

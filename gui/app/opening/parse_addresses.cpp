@@ -39,6 +39,12 @@ base::Result<std::vector<std::string>> parseAddresses(const QString& typed) {
     std::vector<std::string> addresses;
     for (const QString& one : typed.split(kSeparators, Qt::SkipEmptyParts)) {
         if (one == QLatin1String("export") || one == QLatin1String("--endpoints")) continue;
+        // The other errors repeat the address, which would reveal the password.
+        if (one.contains(u'@') && !one.startsWith(QLatin1String("unix"), Qt::CaseInsensitive))
+            return base::sayError(
+                base::Errc::invalidArgument,
+                {RAFTARIUM_TEXT("Opening", "An address cannot contain a user name or password. Enter them separately."),
+                 {}});
         const std::string address = tidied(one).toStdString();
         if (const auto url = base::Url::parseEndpoint(address); !url) return url.error();
         addresses.push_back(address);

@@ -25,8 +25,8 @@ struct RecentItem {
 public:
     PathKind kind = PathKind::Cluster;
     QString place;
-    // For an address: the CA, certificate and key files and the user, but never a password. For a post-mortem: the
-    // other folders.
+    // For an address: the TLS files, the user and the key prefix, but never a password (see remote_form.cpp). For a
+    // post-mortem: the other folders.
     QStringList with;
 
     QString title() const;  // short

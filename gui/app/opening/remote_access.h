@@ -37,7 +37,7 @@ public:
         if (!m_session || m_session->phase() != Session::Live) return false;
         const auto& members = m_session->roster()->endpoints();
         return std::any_of(members.begin(), members.end(),
-                           [](const auto& member) { return member.engine == control::EngineKind::foreign; });
+                           [](const auto& member) { return !member.can().localProcess; });
     }
     bool writes() const { return guest() && !m_session->api()->readOnly(); }
     void setWrites(bool writes) {

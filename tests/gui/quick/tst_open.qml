@@ -19,7 +19,7 @@ Item {
         Main { width: 1280; height: 720; session: bench.session; opener: bench.opener }
     }
     SignalSpy { id: made; target: bench.opener; signalName: "makeAsked" }
-    SignalSpy { id: joined; target: bench.opener; signalName: "joinAsked" }
+    SignalSpy { id: connected; target: bench.opener; signalName: "connectRequested" }
     SignalSpy { id: recording; target: bench.opener; signalName: "recordingAsked" }
 
     TestCase {
@@ -35,12 +35,12 @@ Item {
             window.requestActivate()
             tryVerify(() => window.active)
             made.clear()
-            joined.clear()
+            connected.clear()
             recording.clear()
         }
         function all() { return Find.top(window.contentItem) }
         function shown(text) { return Find.label(all(), text) !== null }
-        function primary() { return Find.first(all(), item => item.primary === true && item.clicked !== undefined && ["Create", "Open", "Join…"].includes(item.text)) }
+        function primary() { return Find.first(all(), item => item.primary === true && item.clicked !== undefined && ["Create", "Open", "Connect"].includes(item.text)) }
 
         function test_aNewClusterByKeyboard() {
             keyClick(Qt.Key_O, Qt.ControlModifier)
@@ -88,12 +88,13 @@ Item {
             address().forceActiveFocus()
             tryVerify(() => primary().enabled)
             keyClick(Qt.Key_Return)
-            compare(joined.count, 1)
+            compare(connected.count, 1)
             bench.opener.unknownFound("/nowhere/x")
             tryVerify(() => Find.field(all(), "file or folder") !== null)
             compare(Find.field(all(), "file or folder").text, "/nowhere/x")
             mouseClick(Find.label(all(), "Running etcd"))
             compare(address().text, "127.0.0.1:1/")
+            bench.opener.remoteForm.address = ""  // the form outlives the window
         }
         function test_aSnapshotBecomesACluster() {
             bench.opener.snapshotFound("/backup/all.db")

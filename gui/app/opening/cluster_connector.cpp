@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "gui/app/opening/cluster_connector.h"
+
+#include "gui/models/on_pool.h"
+
+#include <memory>
+#include <utility>
+
+namespace raftarium::gui {
+
+control::ConnectResult connectForBrowsing(control::ConnectRequest request) {
+    control::ConnectResult result = control::connectCluster(request);
+    if (result.failure != control::ConnectFailure::needsKeyPrefix || !request.credentials.keyPrefix.empty())
+        return result;
+    request.requireKeys = false;
+    return control::connectCluster(request);
+}
+
+void ClusterConnector::start(const control::ConnectRequest& request, std::function<void(control::ConnectResult)> done) {
+    m_pending = true;
+    onPool(
+        this, [request] { return connectForBrowsing(request); },
+        [this, attempt = ++m_attempts, done = std::move(done)](control::ConnectResult result) {
+            if (attempt != m_attempts) {
+                // Closing a connection waits for its threads.
+                backgroundPool()->start([unwanted = std::shared_ptr<control::Cluster>(
+                                             std::move(result.cluster))]() mutable { unwanted.reset(); });
+                return;
+            }
+            m_pending = false;
+            done(std::move(result));
+        });
+}
+
+void ClusterConnector::cancel() {
+    ++m_attempts;
+    m_pending = false;
+}
+
+}  // namespace raftarium::gui

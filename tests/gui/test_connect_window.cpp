@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// These tests run the whole app with --connect against a real etcd.
+#include "gui/app/application.h"
+#include "gui/keys/history/key_history.h"
+#include "gui/keys/tree/key_tree.h"
+#include "gui/panels/watches/watch_model.h"
+#include "tests/gui/scene.h"
+#include "tests/gui/shown_item.h"
+#include "tests/inspect/etcd_process.h"
+#include "tests/runner/test_class.h"
+
+#include <QSettings>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace raftarium;
+using namespace raftarium::gui;
+
+class TestConnectWindow : public QObject {
+    Q_OBJECT
+
+private slots:
+    void initTestCase() {
+        RAFTARIUM_SKIP_WITHOUT(!fixture::program("etcd").isEmpty(), "etcd is not installed");
+        for (const char* name : {"XDG_DATA_HOME", "XDG_CACHE_HOME"}) qputenv(name, m_folder.filePath(name).toUtf8());
+        for (const char* name : {"ETCDCTL_USER", "ETCDCTL_PASSWORD"}) qunsetenv(name);
+        QCoreApplication::setOrganizationName("raftarium");
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.filePath("settings"));
+        m_etcd.emplace(m_folder.filePath("etcd"));
+        QVERIFY(m_etcd->start());
+        m_client = client::EtcdClient::create({.endpoints = {m_etcd->clientUrl().toStdString()}});
+        QVERIFY(m_client->put("/app/config", "one").ok());  // revision 2
+        QVERIFY(m_client->remove("/app/config").ok());
+        for (const char* key : {"/app/config", "/app/config", "/app/old", "/other/config"})
+            QVERIFY(m_client->put(key, "two").ok());
+        for (const char* key : {"/app/old", "/other/config"}) QVERIFY(m_client->remove(key).ok());
+        QVERIFY(m_client->put("/other/config", "two", {.lease = m_client->leaseGrant(3600).value().id}).ok());
+    }
+    void cleanup() {
+        if (m_app) (void)m_app->close();
+        m_app.reset();
+    }
+
+    void viewingAddsNothingToTheLog() {
+        const std::uint64_t before = raftIndex();
+        QVERIFY(start({"--connect", m_etcd->clientUrl().mid(7) + "/", "--workspace", "keys"}));
+        QTRY_VERIFY_WITH_TIMEOUT(tree() && tree()->totalKeys() == 2, kWithinMs);
+        QVERIFY(session()->api()->readOnly());
+        history()->choose("/app/config");
+        QTRY_COMPARE_WITH_TIMEOUT(history()->versionsStored(), 3, kWithinMs);
+        tree()->setWhere(KeyTree::Deleted);
+        QTRY_VERIFY_WITH_TIMEOUT(!tree()->searching() && tree()->foundKeys() == 1, kWithinMs);
+        for (const char* workspace : {"wal", "cluster"}) QVERIFY(show("workspace", workspace));
+        QVERIFY(show("inspectorShown", true));
+        for (int tab = 0; tab < tabNames().size(); ++tab) QVERIFY(show("tab", tab));
+        QVERIFY(session()->view().leader != 0);
+
+        opener()->disconnectRemote();
+        QCOMPARE(session()->phase(), Session::Empty);
+        QVERIFY(!session()->api()->reachable());
+        QVERIFY(control::listClusters().value().empty());
+        opener()->openThing(opener()->lately().front());
+        QTRY_COMPARE_WITH_TIMEOUT(session()->phase(), Session::Live, kWithinMs);
+        cleanup();
+        QCOMPARE(raftIndex(), before);
+    }
+
+    void aCanceledAttemptOpensNothing() {
+        QVERIFY(start({"--connect", m_etcd->clientUrl()}));
+        QVERIFY(opener()->connecting());
+        opener()->cancelConnecting();
+        backgroundPool()->waitForDone();
+        QCoreApplication::processEvents();
+        QCOMPARE(session()->phase(), Session::Empty);
+    }
+
+    void historyIsScannedOnlyFromTheGivenRevision() {
+        const auto read = [this](std::int64_t scanFrom) {
+            const auto past = client::readKeyPast(*m_client, "/app/config", 100, false, nullptr, scanFrom).value();
+            return std::pair(past.changes.size(), past.whole);
+        };
+        QVERIFY(read(1) == std::pair(std::size_t{4}, true));
+        QVERIFY(read(3) == std::pair(std::size_t{3}, false));
+        QVERIFY(read(7) == std::pair(std::size_t{2}, false));
+        QVERIFY(m_client->compact(4, false).ok());
+        QVERIFY(read(7) == std::pair(std::size_t{2}, true));
+    }
+
+    void aPrefixUserIsAskedForThePasswordAndThePrefix() {
+        for (const char* line :
+             {"user add root:top", "user grant-role root root", "user add ada:sesame", "role add app",
+              "role grant-permission app read /app/ --prefix", "user grant-role ada app", "auth enable"})
+            QVERIFY2(m_etcd->ctl(QString(line).split(' ')).exitCode == 0, line);
+        QVERIFY(start({"--connect", m_etcd->clientUrl(), "--user", "ada", "--workspace", "keys"}));
+        QVERIFY(enter("remotePassword", "wrong"));
+        QTRY_VERIFY_WITH_TIMEOUT(opener()->error().contains("password"), kWithinMs);
+        QVERIFY(enter("remotePassword", "sesame"));
+        QTRY_VERIFY_WITH_TIMEOUT(tree() && tree()->denied(), kWithinMs);
+        const std::uint64_t afterLogin = raftIndex();
+        QVERIFY(enter("keyPrefixField", "/app/"));
+        QTRY_VERIFY_WITH_TIMEOUT(tree()->error().isEmpty() && tree()->totalKeys() == 1, kWithinMs);
+        history()->choose("/app/config");
+        QTRY_COMPARE_WITH_TIMEOUT(history()->versionsStored(), 2, kWithinMs);
+        for (const auto& [where, text] :
+             {std::pair(KeyTree::Anywhere, "config"), {KeyTree::Values, "two"}, {KeyTree::Deleted, ""}}) {
+            tree()->setWhere(where);
+            tree()->setTyped(text);
+            QTRY_VERIFY_WITH_TIMEOUT(!tree()->searching(), kWithinMs);
+            QCOMPARE(tree()->error(), QString());
+            QTRY_COMPARE_WITH_TIMEOUT(tree()->keyAt(0), *text ? "/app/config" : "/app/old", kWithinMs);
+            QCOMPARE(tree()->foundKeys(), 1);
+        }
+        tree()->setWhere(KeyTree::Beginning);
+        tree()->setRevision(2);
+        QTRY_COMPARE_WITH_TIMEOUT(tree()->compactRevision(), 4, kWithinMs);
+        tree()->setRevision(0);
+        QTRY_COMPARE_WITH_TIMEOUT(tree()->totalKeys(), 1, kWithinMs);
+        WatchModel watches;
+        watches.setApi(session()->api());
+        QVERIFY(watches.start({}, WatchModel::Prefix, {}, 8));
+        QTRY_COMPARE_WITH_TIMEOUT(watches.rowCount(), 1, kWithinMs);
+        QCOMPARE(raftIndex(), afterLogin);
+
+        QCOMPARE(m_etcd->ctl({"--user", "root:top", "put", "/app/new", "three"}).exitCode, 0);
+        QTRY_VERIFY_WITH_TIMEOUT(tree()->totalKeys() == 2 && watches.rowCount() == 2, kWithinMs);
+        const QString stored = QSettings().value("opened").toStringList().join('\n');
+        QVERIFY2(stored.contains("ada\t/app/") && !stored.contains("sesame"), qPrintable(stored));
+        opener()->openThing(opener()->lately().front());
+        QVERIFY(!opener()->connecting() && opener()->remoteForm()->needsPassword());
+    }
+
+private:
+    bool start(const QStringList& arguments) {
+        const auto options =
+            parseOptions(QStringList{"raftarium", "--language", "en", "--size", "1280x720"} + arguments);
+        if (!options) return false;
+        m_app = std::make_unique<Application>(*options, m_language);
+        return m_app->window() != nullptr && m_app->open().ok();
+    }
+    // Sets a property of the window, draws the result, and waits for the requests that this has started.
+    bool show(const char* property, const QVariant& value) const {
+        if (!m_app->window()->setProperty(property, value)) return false;
+        QCoreApplication::processEvents();
+        session()->advance(0);
+        return !m_app->window()->grabWindow().isNull() && backgroundPool()->waitForDone(kWithinMs);
+    }
+    bool enter(const char* fieldName, const QByteArray& text) const {
+        QQuickWindow* window = m_app->window();
+        window->requestActivate();
+        QQuickItem* field = nullptr;
+        if (!QTest::qWaitFor(
+                [&] { return (field = shownItem(window->contentItem(), fieldName)) && window->isActive(); }, kWithinMs))
+            return false;
+        field->forceActiveFocus();
+        for (const char letter : text) QTest::keyClick(window, letter);
+        QTest::keyClick(window, Qt::Key_Return);
+        return true;
+    }
+    template <typename Model>
+    Model* inWorkspace() const {
+        const auto* workspace = m_app->window()->property("workspaceItem").value<QQuickItem*>();
+        return workspace ? workspace->findChild<Model*>() : nullptr;
+    }
+    KeyTree* tree() const { return inWorkspace<KeyTree>(); }
+    KeyHistory* history() const { return inWorkspace<KeyHistory>(); }
+    Session* session() const { return m_app->window()->property("session").value<Session*>(); }
+    ClusterOpener* opener() const { return m_app->window()->property("opener").value<ClusterOpener*>(); }
+    std::uint64_t raftIndex() const { return m_client->status().value().raftIndex; }
+
+    QTemporaryDir m_folder;
+    std::optional<fixture::EtcdProcess> m_etcd;
+    std::unique_ptr<client::EtcdClient> m_client;
+    Language m_language;
+    std::unique_ptr<Application> m_app;
+};
+
+RAFTARIUM_TEST_CLASS(TestConnectWindow)
+#include "test_connect_window.moc"
