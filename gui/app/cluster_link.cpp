@@ -7,6 +7,7 @@
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/snapshot_cluster.h"
+#include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/observe/trace/without_values.h"
 #include "gui/app/opening/cluster_connector.h"
@@ -90,6 +91,7 @@ void ClusterLink::close() {
     // The session may hold the cluster longer; a learner leaves only when nobody supervises it any more.
     const bool visiting = m_visiting.exchange(false);
     if (visiting && m_cluster) (void)m_cluster->apply(control::StopAll{});
+    if (m_request.remote && m_cluster) control::Logins::set(m_cluster->status().spec.name, {});  // forgets the password
     m_cluster.reset();
     if (!visiting) return;
     if (const base::Status left = control::leave(m_request.name); !left)
@@ -227,6 +229,10 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     if (!cluster.ok()) return give(cluster.error());
     m_cluster = *cluster;
     const control::ClusterStatus status = m_cluster->status();
+    // Closing an earlier connection to the same address has removed the login.
+    if (request.remote)
+        control::Logins::set(status.spec.name,
+                             {request.remote->credentials.user, request.remote->credentials.password});
     m_visiting = !request.remote && status.spec.joined && status.ownedHere;
     auto recording = record(request);
     if (!recording.ok()) return give(recording.error());
