@@ -62,18 +62,15 @@ private slots:
         QVERIFY(!session()->api()->reachable());
         QVERIFY(control::listClusters().value().empty());
         opener()->openThing(opener()->lately().front());
-        QTRY_COMPARE_WITH_TIMEOUT(session()->phase(), Session::Live, kWithinMs);
-        cleanup();
-        QCOMPARE(raftIndex(), before);
-    }
-
-    void aCanceledAttemptOpensNothing() {
-        QVERIFY(start({"--connect", m_etcd->clientUrl()}));
         QVERIFY(opener()->connecting());
         opener()->cancelConnecting();
         backgroundPool()->waitForDone();
         QCoreApplication::processEvents();
         QCOMPARE(session()->phase(), Session::Empty);
+        opener()->openThing(opener()->lately().front());
+        QTRY_COMPARE_WITH_TIMEOUT(session()->phase(), Session::Live, kWithinMs);
+        cleanup();
+        QCOMPARE(raftIndex(), before);
     }
 
     void historyIsScannedOnlyFromTheGivenRevision() {

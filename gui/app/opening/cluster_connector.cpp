@@ -11,6 +11,9 @@
 namespace raftarium::gui {
 
 control::ConnectResult connectForBrowsing(control::ConnectRequest request) {
+    // Every login adds an entry to the cluster's log, so a user with a password gets only one attempt. Without a user
+    // name, reading a key is the only way to learn that a password is needed.
+    request.requireKeys = request.credentials.user.empty() || !request.credentials.keyPrefix.empty();
     control::ConnectResult result = control::connectCluster(request);
     if (result.failure != control::ConnectFailure::needsKeyPrefix || !request.credentials.keyPrefix.empty())
         return result;

@@ -75,7 +75,7 @@ ColumnLayout {
         PushButton {
             small: !root.asking
             primary: root.asking
-            text: root.asking ? qsTr("Show keys") : qsTr("Change…")
+            text: root.asking ? qsTr("Show") : qsTr("Change…")
             onClicked: {
                 if (root.asking) {
                     root.apply()
