@@ -22,6 +22,7 @@ T.Popup {
     required property ClusterOpener opener
     property int page: OpenDialog.NewCluster
     readonly property Item shown: [fresh, saved, file, address][page]
+    property string advice  // what to do about a failed connection attempt
     readonly property bool waiting: opener.asking.length > 0
     readonly property string why: page === OpenDialog.NewCluster ? form.validationError
                                 : page === OpenDialog.Saved ? (saved.chosen.length > 0 ? "" : qsTr("Choose a cluster."))
@@ -83,6 +84,10 @@ T.Popup {
     }
     Connections {
         target: root.opener
+        function onChanged() {
+            if (root.opener.error.length === 0)
+                root.advice = ""
+        }
         function onDone() {
             form.snapshot = ""  // the next cluster starts empty unless a snapshot is chosen again
             root.close()
@@ -98,6 +103,7 @@ T.Popup {
         function onRemoteInputNeeded(input: int) {
             root.show(OpenDialog.Address)
             address.focusInput(input)
+            root.advice = address.adviceFor(input)
         }
     }
 
@@ -175,7 +181,7 @@ T.Popup {
                 }
                 RemotePage {
                     id: address
-                    width: parent.width
+                    width: Math.floor(parent.width) - 1  // keeps the borders inside the clipped area
                     visible: root.page === OpenDialog.Address
                     form: root.opener.remoteForm
                     onAccepted: root.accept()
@@ -199,7 +205,8 @@ T.Popup {
                 height: Theme.controlHeight
                 TextLabel {
                     anchors { left: parent.left; right: answers.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
-                    text: root.waiting ? root.opener.asking + " …" : root.why
+                    text: root.waiting ? root.opener.asking + " …"
+                        : root.why.length > 0 || root.opener.error.length === 0 ? root.why : root.advice
                     quiet: true
                     wrapMode: Text.Wrap
                     maximumLineCount: 2

@@ -14,7 +14,12 @@ Column {
     property bool showsPeerSettings: false
     signal accepted()
 
-    // Takes a RemoteForm.Input.
+    // These two functions take a RemoteForm.Input.
+    function adviceFor(input: int): string {
+        return input === RemoteForm.Address ? qsTr("Check the address and your network or tunnel.")
+            : input === RemoteForm.Ca ? qsTr("Check the scheme (http or https) and the TLS files.")
+            : input === RemoteForm.Password ? qsTr("Enter the password again.") : ""
+    }
     function focusInput(input: int) {
         const field = [address, user, password, keyPrefix, ca.input][input]
         field.forceActiveFocus(Qt.TabFocusReason)
