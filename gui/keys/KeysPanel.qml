@@ -47,11 +47,14 @@ Item {
         spacing: Theme.gap
 
         Item {
+            id: tools
+            readonly property bool twoRows: how.x < 48 * Theme.u  // the buttons leave no room for the search field
             width: parent.width
-            height: Theme.controlHeight
+            height: twoRows ? 2 * Theme.controlHeight + Theme.gapSmall : Theme.controlHeight
             Field {
                 id: search
-                anchors { left: parent.left; right: how.left; rightMargin: Theme.gapSmall }
+                anchors.bottom: parent.bottom
+                width: tools.twoRows ? parent.width : how.x - Theme.gapSmall
                 placeholderText: qsTr("Search…")
                 rightPadding: count.visible ? count.width + 2 * Theme.gap : Theme.gap
                 Keys.onDownPressed: list.forceActiveFocus()
@@ -77,6 +80,7 @@ Item {
                 anchors.right: parent.right
                 visible: !root.replay
                 width: visible ? implicitWidth : 0
+                available: root.session.phase !== Session.Empty
                 text: qsTr("New Key…")
                 primary: !putRow.visible
                 onClicked: {

@@ -240,6 +240,7 @@ void Session::close() {
     reset();
     enter(Empty, {}, {});
     emit phaseChanged();
+    emit frameAdvanced();  // no more frames follow, so this one clears the views
 }
 
 void Session::fail(const QString& text) {

@@ -19,6 +19,7 @@ Item {
     signal letGo()
 
     readonly property real shown: revision > 0 ? revision : newest
+    readonly property bool sliderFits: end.x - number.x - number.width > 4 * Theme.gap
 
     implicitHeight: Theme.controlHeight
 
@@ -37,6 +38,7 @@ Item {
         onRevisionEntered: revision => root.moved(revision)
     }
     RevisionSlider {
+        visible: root.sliderFits
         anchors { left: number.right; leftMargin: Theme.gap; right: end.left; rightMargin: Theme.gap }
         anchors.verticalCenter: parent.verticalCenter
         revision: root.shown
@@ -46,6 +48,7 @@ Item {
     }
     TextLabel {
         id: end
+        visible: root.sliderFits
         anchors { right: side.left; rightMargin: Theme.gap }
         height: parent.height
         text: root.newest
@@ -69,7 +72,7 @@ Item {
             anchors.rightMargin: back.visible ? Theme.gap : 0
             height: parent.height
             readonly property bool past: root.revision > 0
-            text: !past ? qsTr("Drag to rewind")
+            text: !past ? (root.sliderFits ? qsTr("Drag to rewind") : "")
                 : root.changedLater > 0 ? qsTr("◆ %Ln changed since then", "", root.changedLater) : ""
             color: past ? Theme.color.warning : Theme.color.dim
             font.pixelSize: Theme.smallSize

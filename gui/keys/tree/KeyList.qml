@@ -210,8 +210,8 @@ FocusScope {
     }
     EmptyState {
         anchors.centerIn: list
-        visible: !root.opening && list.count === 0 && !root.tree.loading
-            && !root.tree.searching && root.tree.error.length === 0
+        visible: root.session.phase !== Session.Empty && !root.opening && list.count === 0
+            && !root.tree.loading && !root.tree.searching && root.tree.error.length === 0
         title: !root.ready
             ? (root.session.phase === Session.Replay ? qsTr("Searching the recording…") : qsTr("No node is reachable"))
             : root.tree.typed.length > 0
