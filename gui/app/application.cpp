@@ -53,7 +53,7 @@ void bindTheme(const Options& options, Settings& settings) {
     });
 }
 
-std::vector<control::JoinRequest> visitFrom(const Options& options) {
+std::vector<control::JoinRequest> visitFrom(const RemoteOptions& options) {
     const auto addresses = parseAddresses(options.join);
     std::vector<control::JoinRequest> all;
     for (const std::string& url : addresses ? *addresses : std::vector{options.join.toStdString()})
@@ -181,10 +181,10 @@ base::Status Application::open() {
     } else if (!m_options.schedule.isEmpty()) {
         if (auto opened = m_laboratory.tryOpen(m_options.schedule); !opened) return opened;
         if (m_picture) m_laboratory.togglePlayback();
-    } else if (!m_options.connect.empty()) {
+    } else if (!m_options.remote.connect.empty()) {
         return connectToCluster();
-    } else if (!m_options.join.isEmpty()) {
-        m_opening->join(visitFrom(m_options), m_options.yes);
+    } else if (!m_options.remote.join.isEmpty()) {
+        m_opening->join(visitFrom(m_options.remote), m_options.remote.yes);
     } else if (!m_options.replay.isEmpty()) {
         return openRecording();
     } else if (m_browserState.startScreen() != BrowserState::Stage) {
@@ -207,12 +207,12 @@ void Application::openCluster() {
 }
 
 base::Status Application::connectToCluster() {
-    const client::Credentials& credentials = m_options.credentials;
+    const client::Credentials& credentials = m_options.remote.credentials;
     if (m_picture && !credentials.user.empty() && credentials.password.empty())
         return base::sayError(
             base::Errc::invalidArgument,
             {RAFTARIUM_TEXT("Options", "--user {0} needs a password: set ETCDCTL_PASSWORD"), {credentials.user}});
-    m_opening->connectTo({m_options.connect, credentials});
+    m_opening->connectTo({m_options.remote.connect, credentials});
     return {};
 }
 

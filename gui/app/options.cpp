@@ -4,7 +4,6 @@
 #include "gui/app/options.h"
 
 #include "gui/app/option_table.h"
-#include "gui/app/remote_options.h"
 #include "gui/app/workspaces/workspace_navigator.h"
 #include "gui/files/path_kind.h"
 #include "gui/models/settings.h"
@@ -125,7 +124,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
 
     Options options;
     if (!parser.parse(arguments)) return base::Error{base::Errc::invalidArgument, parser.errorText().toStdString()};
-    if (const base::Status parsed = parseRemoteOptions(parser, options); !parsed) return parsed.error();
+    if (const base::Status parsed = parseRemoteOptions(parser, options.remote); !parsed) return parsed.error();
     if (const base::Status parsed = parsePaths(parser, options); !parsed) return parsed.error();
     if (parser.isSet(QStringLiteral("help"))) options.textAndExit = parser.helpText();
     if (parser.isSet(QStringLiteral("version")))

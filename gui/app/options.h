@@ -5,38 +5,30 @@
 #pragma once
 
 #include "cluster/base/result.h"
-#include "cluster/client/credentials.h"
-#include "cluster/control/spec/tls_files.h"
+#include "gui/app/remote_options.h"
 
 #include <QSize>
 #include <QString>
 #include <QStringList>
 
 #include <optional>
-#include <string>
-#include <vector>
 
 namespace raftarium::gui {
 
 inline constexpr int kWidthLeast = 900, kHeightLeast = 600;  // of the window
 
 struct Options {
-    QString open;                      // cluster name; empty: the last one, or a new one
-    QString replay;                    // trace file
-    QString lesson;                    // name, number or file of a lesson to begin with
-    QString schedule;                  // one to play in the laboratory
-    int lessonStep = 1;                // and its step to begin at
-    QString exercise;                  // name or file of an exercise to start, or to grade `submissions` against
-    QString student;                   // the name for submissions; empty: as last time
-    QString submissions;               // a folder, zip archive or recording to grade
-    QStringList offlinePaths;          // data directories, a snapshot file or a WAL, to open without a cluster
-    QString workspace;                 // cluster | keys | wal; empty: the one that suits what is opened
-    std::vector<std::string> connect;  // client URLs of a running cluster to connect to
-    QString join;                      // client URLs of a running cluster to join as a learner
-    client::Credentials credentials;   // for either of them
-    tls::CertificateFiles peerFiles;
-    QString peerCaFile, peerUrl;
-    bool yes = false;           // the person agrees to that
+    QString open;              // cluster name; empty: the last one, or a new one
+    QString replay;            // trace file
+    QString lesson;            // name, number or file of a lesson to begin with
+    QString schedule;          // one to play in the laboratory
+    int lessonStep = 1;        // and its step to begin at
+    QString exercise;          // name or file of an exercise to start, or to grade `submissions` against
+    QString student;           // the name for submissions; empty: as last time
+    QString submissions;       // a folder, zip archive or recording to grade
+    QStringList offlinePaths;  // data directories, a snapshot file or a WAL, to open without a cluster
+    QString workspace;         // cluster | keys | wal; empty: the one that suits what is opened
+    RemoteOptions remote;
     QString record;             // trace file to write
     bool redactValues = false;  // it gets no values of keys
     QString theme;              // night | projector; empty: as last time

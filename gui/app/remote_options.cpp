@@ -37,7 +37,7 @@ void parseLogin(const QCommandLineParser& parser, client::Credentials& credentia
     credentials.password = password.toStdString();
 }
 
-base::Status parseConnect(const QCommandLineParser& parser, Options& options) {
+base::Status parseConnect(const QCommandLineParser& parser, RemoteOptions& options) {
     for (const char* name : kExcludedByConnect)
         if (parser.optionNames().contains(QLatin1String(name)))
             return optionError({RAFTARIUM_TEXT("Options", "--connect cannot be used with --{0}"), {name}});
@@ -56,7 +56,7 @@ base::Status parseConnect(const QCommandLineParser& parser, Options& options) {
 
 }  // namespace
 
-base::Status parseRemoteOptions(const QCommandLineParser& parser, Options& options) {
+base::Status parseRemoteOptions(const QCommandLineParser& parser, RemoteOptions& options) {
     const auto valueOf = [&](const char* name) { return parser.value(QLatin1String(name)).toStdString(); };
     options.join = parser.value(QStringLiteral("join"));
     options.credentials.caFile = valueOf("cacert");

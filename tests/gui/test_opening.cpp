@@ -249,11 +249,11 @@ void TestOpening::connectOptions() {
     qputenv("ETCDCTL_PASSWORD", "inherited");
     const auto options = parse("--connect ::1,http://b/ --connect c:1 --prefix /app/ --workspace keys");
     QVERIFY(options.ok());
-    QVERIFY(options->connect == std::vector<std::string>({"[::1]:2379", "http://b:2379", "c:1"}));
-    QVERIFY(options->credentials.keyPrefix == "/app/" && options->credentials.password.empty());
-    QCOMPARE(parse("--connect a --user ada")->credentials.password, "inherited");
-    QCOMPARE(parse("--connect a --user ada:x:y")->credentials.password, "x:y");
-    QCOMPARE(parse("--join a --user a:b --password c")->credentials.user, "a:b");
+    QVERIFY(options->remote.connect == std::vector<std::string>({"[::1]:2379", "http://b:2379", "c:1"}));
+    QVERIFY(options->remote.credentials.keyPrefix == "/app/" && options->remote.credentials.password.empty());
+    QCOMPARE(parse("--connect a --user ada")->remote.credentials.password, "inherited");
+    QCOMPARE(parse("--connect a --user ada:x:y")->remote.credentials.password, "x:y");
+    QCOMPARE(parse("--join a --user a:b --password c")->remote.credentials.user, "a:b");
     qunsetenv("ETCDCTL_PASSWORD");
     for (const char* line : {"--connect=", "--prefix /app/", "--connect a --join a", "--connect a --lesson 1",
                              "--connect a, b", "--connect a --cert c", "--connect a --password p"})

@@ -157,7 +157,8 @@ void Actions::tell(const control::Action& action, const QString& command, const 
         return;
     }
     if (!deleted) {
-        emit toast(keysText(action, *outcome), command, false);
+        const QString text = keysText(action, *outcome);
+        emit toast(text.isEmpty() && command.isEmpty() ? tr("The change was applied.") : text, command, false);
         return;
     }
     const QString key = textOfBytes(deleted->key);
@@ -192,6 +193,13 @@ QString Actions::keysText(const control::Action& action, const control::ActionOu
 QString Actions::lineOf(const control::Action& action) const {
     // Longer than a shell can pass on, and than anybody reads.
     if (valueSize(action) > kValueTyped) return {};
+    // raftariumctl finds a cluster by its saved name, and a cluster that is only connected to is not saved.
+    const auto& members = m_roster.endpoints();
+    const bool saved =
+        members.empty() || std::ranges::any_of(members, [](const auto& one) { return one.can().localProcess; });
+    const bool usesEtcdctl =
+        std::holds_alternative<control::Put>(action) || std::holds_alternative<control::DeleteKey>(action);
+    if (!saved && !usesEtcdctl) return {};
     control::ActionTarget target{m_clusterName.toStdString(), {}};
     if (m_api.reachable())  // one endpoint: people read the line
         target.servers = {{m_api.endpoints().front().toStdString()}, m_api.credentials()};
