@@ -21,7 +21,9 @@ namespace {
 class EventFacts {
 public:
     void add(const observe::Event& event) {
+        m_node = event.node;
         m_cause = event.cause;
+        m_reported = event.source == observe::Source::reported;
         std::visit([this](const auto& kind) { take(kind); }, event.kind);
     }
     std::map<std::string, std::set<std::string>> byTopic;
@@ -37,12 +39,19 @@ private:
     }
 
     void take(const observe::Shared<observe::FullState>& full) {
+        m_leader = full->leader;
         noteUpTo("committed", m_commit, full->commitIndex);
         noteUpTo("applied", m_applied, full->appliedIndex);
         noteUpTo("durable", m_durable, full->durableIndex);
     }
-    void take(const observe::TermChanged& change) { note("term", {change.term}); }
+    void take(const observe::TermChanged& change) {
+        note("term", {change.term});
+        // A node reports no RoleChanged if it keeps following the same leader.
+        if (m_reported && change.seenFrom == m_leader)
+            note("role", {static_cast<std::uint64_t>(observe::Role::follower), change.term, m_leader});
+    }
     void take(const observe::RoleChanged& change) {
+        m_leader = change.leader;
         // A follower may learn of a term and of its leader in one step or in two.
         if (change.role != observe::Role::follower || change.leader != 0)
             note("role", {static_cast<std::uint64_t>(change.role), change.term, change.leader});
@@ -50,8 +59,10 @@ private:
     void take(const observe::VoteCast& vote) {
         const bool granted = vote.result == observe::VoteResult::granted;
         note("vote", {vote.term, vote.candidate, vote.preVote, granted});
+        // The inference names no cause for a candidate's own vote.
+        const std::uint64_t requestedBy = vote.candidate == m_node ? 0 : m_cause.key.sender;
         if (granted && !vote.preVote)
-            note("vote details", {vote.term, vote.candidateLastTerm, vote.candidateLastIndex, m_cause.key.sender});
+            note("vote details", {vote.term, vote.candidateLastTerm, vote.candidateLastIndex, requestedBy});
     }
     void take(const observe::LogAppended& appended) {
         for (const observe::LogEntry& entry : appended.entries)
@@ -69,6 +80,8 @@ private:
     template <typename Other>
     void take(const Other&) {}
 
+    observe::NodeId m_node = 0, m_leader = 0;
+    bool m_reported = false;
     observe::Cause m_cause;
     std::uint64_t m_commit = 0, m_applied = 0, m_durable = 0;
 };
@@ -146,6 +159,7 @@ private slots:
             QVERIFY(cluster.await(
                 [&] { return !own.facts().byTopic.empty() && cluster.observed(name).has(observe::Facet::store); }));
         }
+        VERIFY_EMPTY(cluster.awaitQuiet());
         const observe::TimeNs beginNs = base::SystemClock().monotonicNow();
         base::Rng rng(45);
         // A killed node takes its last reports with it, so the rounds leave out the faults that restart a node.

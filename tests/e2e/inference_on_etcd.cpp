@@ -25,6 +25,15 @@ class TestInferenceOnEtcd : public QObject {
     bool awaitStoreFacet(const std::string& node, bool known) {
         return m_cluster->await([&] { return m_cluster->observed(node).has(observe::Facet::store) == known; });
     }
+    // This takes long, because etcd changes members only after all have been connected for five seconds.
+    void changeMembers() {
+        for (const control::Action& action : std::initializer_list<control::Action>{
+                 control::TransferLeadership{"n2"}, control::AddNode{true}, control::PromoteNode{"n4"},
+                 control::RestartNode{"n4"}, control::RemoveNode{"n2"}}) {
+            VERIFY_EMPTY(m_cluster->apply(action));
+            VERIFY_EMPTY(m_cluster->awaitQuiet());
+        }
+    }
 
     std::unique_ptr<e2e::ObservedCluster> m_cluster;
 
@@ -65,6 +74,7 @@ private slots:
                                                      .arg(static_cast<int>(fault))
                                                      .arg(problem.c_str())));
         }
+        if (e2e::isLongRun()) changeMembers();
     }
 
     // etcd keeps 5,000 entries after a snapshot, so a member must miss more than that to be sent one.
@@ -87,11 +97,15 @@ private slots:
     }
 
     void aSingleMemberIsObservedPassivelyWithTlsAndAuthentication() {
-        VERIFY_EMPTY(start({.name = {}, .nodes = 1, .tls = control::ClientTls::server}));
+        VERIFY_EMPTY(start({.name = {}, .nodes = 1, .tls = control::ClientTls::server, .quotaBytes = 1 << 20}));
         QVERIFY(awaitStoreFacet("n1", true));
         QVERIFY(m_cluster->putSome("n1", 3));
         VERIFY_OK(m_cluster->clientOf("n1")->compact(3, true));
         QVERIFY(m_cluster->await([&] { return m_cluster->observed("n1").compactRevision == 3; }));
+        QVERIFY(!m_cluster->clientOf("n1")->put("large", std::string(1 << 20, 'x')).ok());
+        QVERIFY(m_cluster->await([&] { return m_cluster->observed("n1").alarms.size() == 1; }));
+        VERIFY_OK(m_cluster->clientOf("n1")->disarmAlarms());
+        QVERIFY(m_cluster->await([&] { return m_cluster->observed("n1").alarms.empty(); }));
         VERIFY_EMPTY(m_cluster->apply(control::RestartNode{"n1"}));
         VERIFY_EMPTY(m_cluster->awaitQuiet());
         QVERIFY(awaitStoreFacet("n1", true));

@@ -3,11 +3,42 @@
 
 #include "tests/e2e/observed_cluster.h"
 
-#include "cluster/inspect/offline/member_log.h"
+#include "cluster/inspect/wal_walk.h"
+#include "cluster/storage/files/posix_file_system.h"
 
-#include <tuple>
+#include <array>
 
 namespace raftarium::e2e {
+namespace {
+
+struct LogOnDisk {
+    raft::HardState state;
+    std::map<raft::Index, raft::Term> terms;
+    raft::Index lastIndex = 0, snapshotIndex = 0;  // the latter is that of a snapshot from the leader
+};
+
+// This does not use inspect::MemberLog, which also searches the 64 MB of preallocated zeros for lost records.
+base::Result<LogOnDisk> readLogOnDisk(const std::string& dataDir) {
+    LogOnDisk log;
+    const auto visit = [&log](const inspect::WalSeen& seen) -> base::Result<inspect::WalNext> {
+        const auto type = static_cast<storage::WalRecordType>(seen.frame.type);
+        if (type == storage::WalRecordType::state) {
+            log.state = storage::decodeWalState(seen.frame.data).value_or(log.state);
+        } else if (type == storage::WalRecordType::entry) {
+            const raft::Entry entry = storage::decodeWalEntry(seen.frame.data).value_or(raft::Entry());
+            log.terms[log.lastIndex = entry.index] = entry.term;
+        } else if (type == storage::WalRecordType::snapshot) {
+            const auto mark = storage::decodeWalSnapshotMark(seen.frame.data);
+            if (mark && mark->index > log.lastIndex) log.lastIndex = log.snapshotIndex = mark->index;
+        }
+        return inspect::WalNext::goOn;
+    };
+    const auto walked = inspect::walkWal(storage::posixFileSystem(), dataDir + "/member/wal", {}, SIZE_MAX, visit);
+    if (!walked) return walked.error();
+    return log;
+}
+
+}  // namespace
 
 std::string ObservedCluster::startObserved(control::CreateOptions options) {
     options.name = "demo";
@@ -33,14 +64,14 @@ std::string ObservedCluster::apply(const control::Action& action) {
 
 void ObservedCluster::takeEvents() {
     for (observe::Event& event : m_order.take(std::chrono::milliseconds(0))) {
-        checkMonotonic(event);
+        reduceAndCheck(event);
         m_checker.add(event);
         events.push_back(std::move(event));
     }
 }
 
 // Reduces the event, and notes if an inferred state moves backward within the life of one process.
-void ObservedCluster::checkMonotonic(const observe::Event& event) {
+void ObservedCluster::reduceAndCheck(const observe::Event& event) {
     const auto marksOf = [this, &event] {
         const observe::NodeState* node = state.node(event.node);
         return !node ? std::array<std::uint64_t, 5>()
@@ -69,9 +100,9 @@ bool ObservedCluster::await(const std::function<bool()>& condition) {
 std::string ObservedCluster::compare(const control::NodeStatus& node, bool healthy) {
     const std::string& name = node.spec.name;
     const observe::NodeState& seen = observed(name);
-    const auto wal = inspect::MemberLog::read(node.spec.dataDir + "/member/wal", 0, {});
-    if (!wal) return name + ": " + wal.error().text;
-    if (!seen.known || seen.pid != node.pid) return name + " has not reported its current process";
+    auto wal = readLogOnDisk(node.spec.dataDir);
+    if (!wal) return name + ": " + wal.error().text + "; ";
+    if (!seen.known || seen.pid != node.pid) return name + " has not reported its current process; ";
     std::string problem;
     const auto expect = [&](const std::string& what, std::uint64_t inferred, std::uint64_t actual) {
         if (inferred == actual) return;
@@ -82,7 +113,7 @@ std::string ObservedCluster::compare(const control::NodeStatus& node, bool healt
     expect("last index", seen.log.lastIndex, wal->lastIndex);
     expect("durable index", seen.log.durableIndex, wal->lastIndex);
     for (const observe::LogEntry& entry : seen.log.entries)
-        if (entry.index >= wal->firstIndex) expect("an entry's term", entry.term, wal->termAt(entry.index));
+        expect("an entry's term", entry.term, wal->terms[entry.index]);
 
     const auto status = clientOf(name, 1000)->status();
     if (!status) return problem + name + ": " + status.error().text;
@@ -154,9 +185,9 @@ std::string ObservedCluster::playRound(Fault fault, base::Rng& rng) {
     const std::string victim = hitsLeader ? awaitLeader(all) : all[rng.below(all.size())];
     const std::vector<std::string> rest = others({victim});
     const std::string other = rest[rng.below(rest.size())];
-    // These writes race with the fault, and may fail.
+    // These writes race with the fault, and may fail. They are few, because a node under load samples its reports.
     std::jthread writer([client = clientOf(other, kPutTimeoutMs)](const std::stop_token& stop) {
-        for (int i = 0; i < 50 && !stop.stop_requested(); ++i) (void)client->put("racing", std::to_string(i % 3));
+        for (int i = 0; i < 15 && !stop.stop_requested(); ++i) (void)client->put("racing", std::to_string(i % 3));
     });
     std::string problem = inject(fault, victim, other);
     writer = {};

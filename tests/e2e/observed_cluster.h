@@ -8,6 +8,7 @@
 #include "cluster/base/rng.h"
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/live_feed.h"
+#include "cluster/control/temporary_cluster.h"
 #include "cluster/observe/checks/checker.h"
 #include "cluster/observe/cluster_state.h"
 #include "tests/e2e/cluster_fixture.h"
@@ -21,6 +22,7 @@ public:
 
     ~ObservedCluster() {
         if (QTest::currentTestFailed()) showLogs();
+        if (cluster) control::killNodes(*cluster);
     }
 
     std::string startObserved(control::CreateOptions options);
@@ -40,7 +42,7 @@ public:
 
 private:
     void takeEvents();
-    void checkMonotonic(const observe::Event& event);
+    void reduceAndCheck(const observe::Event& event);
     std::string awaitMatch(bool healthy);
     std::string compare(const control::NodeStatus& node, bool healthy);
     std::string inject(Fault fault, const std::string& victim, const std::string& other);

@@ -31,13 +31,17 @@ void KeyWatch::maintain(const client::StatusResult& status) {
 
 void KeyWatch::start() {
     constexpr std::int64_t kHistoryRevisions = 64, kFirstChangeRevision = 2;
+    constexpr int kDoublingsMax = 5;
     client::RangeOptions count;
     count.rangeEnd = kAllKeys;
     count.serializable = count.countOnly = true;
     const auto counted = m_client.range(kAllKeys, count);
 
     const std::lock_guard lock(m_mutex);
-    if (!counted) return stop({isRefusal(counted.error())}, kWatchRetryPause);
+    // Counting a very large store keeps the node busy beyond the timeout, so those attempts back off.
+    const bool timedOut = !counted && counted.error().code == base::Errc::timeout;
+    m_countTimeouts = timedOut ? std::min(m_countTimeouts + 1, kDoublingsMax) : 0;
+    if (!counted) return stop({isRefusal(counted.error())}, kWatchRetryPause * (1 << m_countTimeouts));
     const std::int64_t revision = counted->header.revision;
     client::WatchOptions options;
     options.rangeEnd = kAllKeys;

@@ -43,6 +43,7 @@ private:
     client::EtcdClient& m_client;
     const Listener m_listener;
     std::int64_t m_polledRevision = 0;
+    int m_countTimeouts = 0;  // in a row
 
     std::mutex m_mutex;  // guards the following, except m_watch
     bool m_running = false;
