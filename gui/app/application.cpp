@@ -92,6 +92,7 @@ Application::Application(Options options, Language& language)
                       requestFrom(m_options, m_settings), store());
     connect(&*m_opening, &Opening::exerciseClusterRequested, &m_exercises.runner(), &ExerciseRunner::follow);
     m_lessonCluster.setSecondCluster(m_second);
+    m_lessons.setEtcdProgram(m_options.etcdProgram);
     connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
     connect(&m_link, &ClusterLink::opened, this, [this] {
         if (!m_lessons.active() && !m_laboratory.active()) applyViewOptions(m_options, m_session);
@@ -177,7 +178,7 @@ base::Status Application::open() {
         if (!opened) m_session.fail(say(opened.error()));
         if (m_picture) m_picture->begin();
     } else if (!m_options.lesson.isEmpty()) {
-        return m_lessons.tryOpen(m_options.lesson, m_options.lessonStep);
+        return m_lessons.tryOpen(m_options.lesson, m_options.lessonStep, m_options.engine == QLatin1String("etcd"));
     } else if (!m_options.schedule.isEmpty()) {
         if (auto opened = m_laboratory.tryOpen(m_options.schedule); !opened) return opened;
         if (m_picture) m_laboratory.togglePlayback();
