@@ -684,6 +684,23 @@
     </message>
 </context>
 <context>
+    <name>raftarium::gui::EntryView</name>
+    <message numerus="yes">
+        <source>committed; the disks of %n voters cannot be seen</source>
+        <translation>
+            <numerusform>committed; the disk of %n voter cannot be seen</numerusform>
+            <numerusform>committed; the disks of %n voters cannot be seen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>not known to be committed; the disks of %n voters cannot be seen</source>
+        <translation>
+            <numerusform>not known to be committed; the disk of %n voter cannot be seen</numerusform>
+            <numerusform>not known to be committed; the disks of %n voters cannot be seen</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::KeyActs</name>
     <message numerus="yes">
         <source>%n keys were saved.</source>

@@ -297,6 +297,10 @@
         <source>Defragment %1 (%2)</source>
         <translation>整理 %1 的碎片（%2）</translation>
     </message>
+    <message>
+        <source>Use etcdctl to defragment a remote member.</source>
+        <translation>请使用 etcdctl 对远程成员做碎片整理。</translation>
+    </message>
 </context>
 <context>
     <name>Beside</name>
@@ -799,14 +803,6 @@
         <translation>领导者添加的条目：{0}。没有一个被删除或替换。</translation>
     </message>
     <message>
-        <source>Entries compared: {0}, across {1} nodes.</source>
-        <translation>在 {1}&#xa0;个成员的日志之间比较过的条目：{0}。</translation>
-    </message>
-    <message>
-        <source>Entries applied: {0}, across {1} nodes.</source>
-        <translation>在 {1}&#xa0;个成员上应用过的条目：{0}。</translation>
-    </message>
-    <message>
         <source>Requests checked: {0}.</source>
         <translation>检查过的调用：{0}。</translation>
     </message>
@@ -909,6 +905,38 @@
     <message>
         <source>After applying entry {1}, {0}’s store is at revision {2}.</source>
         <translation>应用条目&#xa0;{1} 之后，{0} 的存储处于修订版本&#xa0;{2}。</translation>
+    </message>
+    <message>
+        <source>This check needs the nodes’ roles and terms, which are unknown.</source>
+        <translation>这项检查需要各节点的角色和任期，而它们目前未知。</translation>
+    </message>
+    <message>
+        <source>This check needs the leader’s log, which is unknown.</source>
+        <translation>这项检查需要领导者的日志，而它目前未知。</translation>
+    </message>
+    <message>
+        <source>This check compares the logs of at least two nodes, but fewer are known.</source>
+        <translation>这项检查要比较至少两个节点的日志，而已知的日志不足两份。</translation>
+    </message>
+    <message>
+        <source>This check needs the clients’ requests and responses, which etcd does not report.</source>
+        <translation>这项检查需要客户端的请求和响应，而 etcd 不报告这些内容。</translation>
+    </message>
+    <message>
+        <source>No leader’s log has been seen yet.</source>
+        <translation>还没有看到任何领导者的日志。</translation>
+    </message>
+    <message>
+        <source>Entries compared: {0}.</source>
+        <translation>已比较的条目：{0}。</translation>
+    </message>
+    <message>
+        <source>Entries applied: {0}.</source>
+        <translation>已应用的条目：{0}。</translation>
+    </message>
+    <message>
+        <source>{0} Nodes covered: {1} of {2}.</source>
+        <translation>{0} 覆盖 {2} 个节点中的 {1} 个。</translation>
     </message>
 </context>
 <context>
@@ -1088,6 +1116,18 @@
         <source>the request was not sent because the connection to {0} is read-only: allow writes in the app&apos;s menu first</source>
         <translation>到 {0} 的连接是只读的，因此请求没有发送：请先在应用的菜单中允许写入</translation>
     </message>
+    <message>
+        <source>the request was not sent because etcd would add it to the log, and the connection to {0} is read-only: allow writes in the app&apos;s menu first</source>
+        <translation>请求未发送：etcd 会把它写入日志，而与 {0} 的连接是只读的。请先在应用菜单中允许写入</translation>
+    </message>
+    <message>
+        <source>the server at {0} belongs to a different cluster</source>
+        <translation>{0} 上的服务器属于另一个集群</translation>
+    </message>
+    <message>
+        <source>{0} did not report a cluster ID and a member ID</source>
+        <translation>{0} 没有报告集群 ID 和成员 ID</translation>
+    </message>
 </context>
 <context>
     <name>ClockText</name>
@@ -1177,6 +1217,73 @@
     <message>
         <source>No matches. Try a topic, such as “WAL”, or “kn3” for “Kill n3”.</source>
         <translation>没有匹配项。可以试试主题（如“WAL”）或缩写（“kn3”能找到“Kill n3”）。</translation>
+    </message>
+</context>
+<context>
+    <name>Connect</name>
+    <message>
+        <source>enter between 1 and {0} client URLs</source>
+        <translation>请输入 1 到 {0} 个客户端 URL</translation>
+    </message>
+    <message>
+        <source>{0} and {1} belong to different clusters</source>
+        <translation>{0} 和 {1} 属于不同的集群</translation>
+    </message>
+    <message>
+        <source>{0} is a learner, which cannot list the members: use a voter&apos;s URL</source>
+        <translation>{0} 是 learner，无法列出成员：请使用投票成员的 URL</translation>
+    </message>
+    <message>
+        <source>{0} did not list any members</source>
+        <translation>{0} 没有列出任何成员</translation>
+    </message>
+    <message>
+        <source>the server at {0} does not provide etcd&apos;s v3 API: use a member&apos;s client URL, usually with port 2379</source>
+        <translation>{0} 上的服务器不提供 etcd v3 API：请使用成员的客户端 URL，端口通常是 2379</translation>
+    </message>
+    <message>
+        <source>no server is responding at {0}: check the host name, the port, and any tunnel or port forward</source>
+        <translation>{0} 上没有服务器响应：请检查主机名、端口以及隧道或端口转发</translation>
+    </message>
+    <message>
+        <source>the server at {0} uses TLS: start the URL with https://</source>
+        <translation>{0} 上的服务器使用 TLS：URL 应以 https:// 开头</translation>
+    </message>
+    <message>
+        <source>the server at {0} does not use TLS: start the URL with http://</source>
+        <translation>{0} 上的服务器未使用 TLS：URL 应以 http:// 开头</translation>
+    </message>
+    <message>
+        <source>authentication is enabled on the cluster at {0}: enter a user name and password</source>
+        <translation>{0} 上的集群已启用身份验证：请输入用户名和密码</translation>
+    </message>
+    <message>
+        <source>this user may not read all keys at {0}: enter a key prefix that the user may read</source>
+        <translation>当前用户无权读取 {0} 上的全部键：请输入该用户有权读取的键前缀</translation>
+    </message>
+    <message>
+        <source>this user may not read all keys with the prefix {1} at {0}: enter another prefix</source>
+        <translation>当前用户无权读取 {0} 上前缀为 {1} 的全部键：请输入其他前缀</translation>
+    </message>
+    <message>
+        <source>Raftarium is only a client of {0}, so it cannot control the cluster&apos;s processes or network</source>
+        <translation>Raftarium 只是 {0} 的客户端，无法控制该集群的进程或网络</translation>
+    </message>
+    <message>
+        <source>a different member responds at {0}</source>
+        <translation>在 {0} 上响应的是另一个成员</translation>
+    </message>
+    <message>
+        <source>its URL {0} cannot be used from here</source>
+        <translation>无法从本机使用它的 URL {0}</translation>
+    </message>
+    <message>
+        <source>has not responded yet</source>
+        <translation>尚未响应</translation>
+    </message>
+    <message>
+        <source>this user may not request its status, so its role and indexes are unknown</source>
+        <translation>当前用户无权查询它的状态，因此其角色和索引未知</translation>
     </message>
 </context>
 <context>
@@ -1729,10 +1836,6 @@
         <translation>键和前缀共有&#xa0;{0}&#xa0;个，超过了一个事务能删除的 {1}&#xa0;个：请选择一个前缀，或者少选一些</translation>
     </message>
     <message>
-        <source>not responding at {0}</source>
-        <translation>在 {0} 没有应答</translation>
-    </message>
-    <message>
         <source>exited with code {0}</source>
         <translation>已退出，退出码 {0}</translation>
     </message>
@@ -1759,10 +1862,6 @@
     <message>
         <source>{0} is the only node in the cluster: stop and destroy the cluster instead</source>
         <translation>{0} 是集群的最后一个节点：请改为停止并销毁整个集群</translation>
-    </message>
-    <message>
-        <source>this action needs a Raftarium node, but {0} is running {1}</source>
-        <translation>此操作需要 Raftarium 节点，但 {0} 运行的是 {1}</translation>
     </message>
     <message>
         <source>{0} is paused: resume it instead</source>
@@ -1799,10 +1898,6 @@
     <message>
         <source>your learner is still a member of the remote cluster {0}: run &apos;raftariumctl cluster leave {0}&apos; to remove the learner and delete its local data</source>
         <translation>你的学习者仍是远程集群 {0} 的成员：运行“raftariumctl cluster leave {0}”可移除它并删除本地数据</translation>
-    </message>
-    <message>
-        <source>cannot copy {0} because it is running {1}, so the copy would connect to the original cluster. Only Raftarium nodes can be copied</source>
-        <translation>无法复制 {0}：它运行的是 {1}，副本会连接到原集群。只有 Raftarium 节点可以复制</translation>
     </message>
     <message>
         <source>{0} is not owned by the current user, so it is not a safe place for the nodes&apos; sockets: remove that directory, or set XDG_RUNTIME_DIR to a directory that you own</source>
@@ -1932,6 +2027,106 @@
         <source>{0}: {1}; the first argument must be one of: {2}</source>
         <translation>{0}：{1}；第一个参数必须是以下之一：{2}</translation>
     </message>
+    <message>
+        <source>{0} did not print its version within {1} s: check that the program is etcd</source>
+        <translation>{0} 在 {1} 秒内没有输出版本号：请确认该程序是 etcd</translation>
+    </message>
+    <message>
+        <source>the etcd program {0} does not exist</source>
+        <translation>etcd 程序 {0} 不存在</translation>
+    </message>
+    <message>
+        <source>the etcd program {0} is not an executable file</source>
+        <translation>etcd 程序 {0} 不是可执行文件</translation>
+    </message>
+    <message>
+        <source>{0} is not the etcd server: choose the program that is usually named etcd</source>
+        <translation>{0} 不是 etcd 服务端：请选择通常名为 etcd 的程序</translation>
+    </message>
+    <message>
+        <source>{0} is etcd {1}, which Raftarium cannot run: use etcd 3.4 or 3.5</source>
+        <translation>{0} 是 etcd {1}，Raftarium 不支持该版本：请使用 etcd 3.4 或 3.5</translation>
+    </message>
+    <message>
+        <source>cannot run etcd on {0} nodes because the cluster has {1}: choose 1 to {1}</source>
+        <translation>集群只有 {1} 个节点，无法在 {0} 个节点上运行 etcd：请选择 1 到 {1}</translation>
+    </message>
+    <message>
+        <source>Raft rules cannot be disabled in etcd: use Raftarium nodes instead</source>
+        <translation>etcd 中的 Raft 规则无法禁用：请改用 Raftarium 节点</translation>
+    </message>
+    <message>
+        <source>cannot copy {0} because {1} has no data yet: start that node first</source>
+        <translation>无法复制 {0}，因为 {1} 还没有数据：请先启动该节点</translation>
+    </message>
+    <message>
+        <source>the leadership transfer timed out: check that {0} can reach the new leader</source>
+        <translation>领导权转移超时：请确认 {0} 能连接到新的领导者</translation>
+    </message>
+    <message>
+        <source>cannot transfer leadership because no leader is running: wait for an election</source>
+        <translation>当前没有运行中的领导者，无法转移领导权：请等待选举完成</translation>
+    </message>
+    <message>
+        <source>etcd nodes need raftariumctl as their proxy, but {0} is not an executable: install raftariumctl next to this program, or set RAFTARIUM_BIN to the directory that contains it</source>
+        <translation>etcd 节点需要 raftariumctl 作为代理，但 {0} 不是可执行文件：请将 raftariumctl 安装到本程序所在的目录，或将 RAFTARIUM_BIN 设为它所在的目录</translation>
+    </message>
+    <message>
+        <source>etcd serves clients once it has reached a quorum</source>
+        <translation>etcd 连接到多数派后才会为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>{0}. To use another etcd program, stop the cluster and run &apos;raftariumctl cluster start {1} --etcd-program PATH&apos;</source>
+        <translation>{0}。如需改用其他 etcd 程序，请停止集群并运行“raftariumctl cluster start {1} --etcd-program PATH”</translation>
+    </message>
+    <message>
+        <source>etcd was stopped because its proxy is down ({0}); see {1}</source>
+        <translation>etcd 的代理不可用（{0}），因此已停止 etcd；详见 {1}</translation>
+    </message>
+    <message>
+        <source>not responding</source>
+        <translation>没有响应</translation>
+    </message>
+    <message>
+        <source>{0} runs etcd, whose election timer cannot be held or delayed</source>
+        <translation>{0} 运行的是 etcd，其选举计时器无法暂停或延迟</translation>
+    </message>
+    <message>
+        <source>{0} runs etcd, which does not support disk faults</source>
+        <translation>{0} 运行的是 etcd，不支持注入磁盘故障</translation>
+    </message>
+    <message>
+        <source>{0} runs etcd, whose background work cannot be stalled</source>
+        <translation>{0} 运行的是 etcd，其后台任务无法暂停</translation>
+    </message>
+    <message>
+        <source>{0} runs etcd, which cannot be told to start an election: transfer the leadership to {0}, or stop the leader</source>
+        <translation>{0} 运行的是 etcd，无法命令它发起选举：请将领导权转移给 {0}，或停止领导者</translation>
+    </message>
+    <message>
+        <source>{0} runs etcd, which cannot limit the versions of a single key: compact the history instead</source>
+        <translation>{0} 运行的是 etcd，无法限制单个键的版本数：请改为压缩历史</translation>
+    </message>
+    <message>
+        <source>{0} runs etcd, which does not support corrupting a stored value</source>
+        <translation>{0} 运行的是 etcd，不支持人为损坏已存储的值</translation>
+    </message>
+    <message>
+        <source>{0} runs etcd, which reads its PreVote setting only at startup: stop all etcd nodes, change the setting, and start them again</source>
+        <translation>{0} 运行的是 etcd，它只在启动时读取 PreVote 设置：请先停止所有 etcd 节点，修改设置后再启动</translation>
+    </message>
+    <message>
+        <source>etcd needs an election timeout of at least five whole heartbeats: use a heartbeat of {0} ms and an election timeout of {1} ms, for example</source>
+        <translation>etcd 的选举超时必须是心跳间隔的整数倍，且至少为 5 倍：例如心跳间隔 {0} ms、选举超时 {1} ms</translation>
+    </message>
+    <message>
+        <source>{0} runs etcd, which reads its heartbeat and election timeout only at startup: stop all etcd nodes, change the pace, and start them again</source>
+        <translation>{0} 运行的是 etcd，它只在启动时读取心跳间隔和选举超时：请先停止所有 etcd 节点，修改节奏后再启动</translation>
+    </message>
+    <message>
+        <source>CheckQuorum cannot be turned off in etcd</source>
+        <translation>etcd 的 CheckQuorum 无法关闭</translation>
+    </message>
 </context>
 <context>
     <name>ControlGroup</name>
@@ -1963,6 +2158,14 @@
     <message>
         <source>Restore all links</source>
         <translation>恢复所有链路</translation>
+    </message>
+    <message>
+        <source>This cluster runs elsewhere, so faults can affect only your own learner.</source>
+        <translation>这个集群在别处运行，因此只能对你自己的 learner 注入故障。</translation>
+    </message>
+    <message>
+        <source>This cluster runs elsewhere, so its pace, links and disks cannot be controlled.</source>
+        <translation>这个集群在别处运行，因此无法控制它的节奏、链路和磁盘。</translation>
     </message>
 </context>
 <context>
@@ -2088,6 +2291,14 @@
     <message>
         <source>Restart lesson</source>
         <translation>从头开始</translation>
+    </message>
+    <message>
+        <source>Start on real etcd</source>
+        <translation>在真正的 etcd 上开始</translation>
+    </message>
+    <message>
+        <source>Run this lesson on the etcd program that is installed on this computer</source>
+        <translation>用这台电脑上安装的 etcd 程序运行本课</translation>
     </message>
 </context>
 <context>
@@ -2334,6 +2545,10 @@
     <message>
         <source>The node will exit because it can no longer guarantee durability</source>
         <translation>节点会退出，因为它无法再保证持久性</translation>
+    </message>
+    <message>
+        <source>Disk faults need a local Raftarium node.</source>
+        <translation>只有本地的 Raftarium 节点支持磁盘故障。</translation>
     </message>
 </context>
 <context>
@@ -2846,6 +3061,49 @@
         <source>Commit index: %1</source>
         <translation>提交索引：%1</translation>
     </message>
+    <message>
+        <source>%1 is a remote member, so its WAL cannot be read from here.</source>
+        <translation>%1 是远程成员，因此无法从本机读取它的 WAL。</translation>
+    </message>
+    <message>
+        <source>The WAL of %1 has not been read, so its disk is unknown.</source>
+        <translation>尚未读到 %1 的 WAL，因此它的磁盘状态未知。</translation>
+    </message>
+    <message>
+        <source>This is read from the WAL. etcd does not report its backend or its fsync times.</source>
+        <translation>以上内容读自 WAL。etcd 不报告后端存储的状态和 fsync 耗时。</translation>
+    </message>
+    <message>
+        <source>etcd does not report its backend.</source>
+        <translation>etcd 不报告后端存储的状态。</translation>
+    </message>
+</context>
+<context>
+    <name>EngineRows</name>
+    <message>
+        <source>Engine</source>
+        <translation>引擎</translation>
+    </message>
+    <message>
+        <source>Mixed</source>
+        <translation>混合</translation>
+    </message>
+    <message>
+        <source>etcd nodes</source>
+        <translation>etcd 节点数</translation>
+    </message>
+    <message>
+        <source>etcd program</source>
+        <translation>etcd 程序</translation>
+    </message>
+    <message>
+        <source>etcd on the PATH</source>
+        <translation>PATH 中的 etcd</translation>
+    </message>
+    <message>
+        <source>Found etcd %1</source>
+        <translation>已找到 etcd %1</translation>
+    </message>
 </context>
 <context>
     <name>EntryDetail</name>
@@ -3067,6 +3325,94 @@
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>FactSources</name>
+    <message>
+        <source>Where these facts come from</source>
+        <translation>信息来源</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>role and term</source>
+        <translation>角色和任期</translation>
+    </message>
+    <message>
+        <source>current vote</source>
+        <translation>本任期的投票</translation>
+    </message>
+    <message>
+        <source>log entries</source>
+        <translation>日志条目</translation>
+    </message>
+    <message>
+        <source>index on disk</source>
+        <translation>已落盘索引</translation>
+    </message>
+    <message>
+        <source>commit index</source>
+        <translation>提交索引</translation>
+    </message>
+    <message>
+        <source>applied index and revision</source>
+        <translation>已应用索引和修订版本</translation>
+    </message>
+    <message>
+        <source>follower progress</source>
+        <translation>跟随者进度</translation>
+    </message>
+    <message>
+        <source>key changes</source>
+        <translation>键的变更</translation>
+    </message>
+    <message>
+        <source>heartbeat and election timeout</source>
+        <translation>心跳间隔和选举超时</translation>
+    </message>
+    <message>
+        <source>Raft messages</source>
+        <translation>Raft 消息</translation>
+    </message>
+    <message>
+        <source>WAL on disk</source>
+        <translation>磁盘上的 WAL</translation>
+    </message>
+    <message>
+        <source>Status polling</source>
+        <translation>Status 轮询</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Startup flags</source>
+        <translation>启动参数</translation>
+    </message>
+    <message>
+        <source>Telemetry</source>
+        <translation>遥测数据</translation>
+    </message>
+    <message>
+        <source>everything, reported by the node itself</source>
+        <translation>全部信息都由节点自己报告</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <extracomment>Joins the items of a list.</extracomment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>The election timer and the Raft rules are hidden because etcd does not expose them.</source>
+        <translation>etcd 不公开选举计时器和 Raft 规则，因此不显示它们。</translation>
+    </message>
+    <message>
+        <source>The log, messages, election timer and Raft rules are hidden because a client cannot see them.</source>
+        <translation>客户端看不到日志、消息、选举计时器和 Raft 规则，因此不显示它们。</translation>
     </message>
 </context>
 <context>
@@ -3534,6 +3880,50 @@
     <message>
         <source>{0}&apos;s watcher for {1} is unsynced and must catch up from revision {2} because {3}</source>
         <translation>{0} 上对 {1} 的监听未同步，要从修订版本 {2} 开始追赶，原因：{3}</translation>
+    </message>
+    <message>
+        <source>{0} starts an election for term {1}</source>
+        <translation>{0} 发起任期 {1} 的选举</translation>
+    </message>
+    <message>
+        <source>{0} is no longer the leader</source>
+        <translation>{0} 不再是领导者</translation>
+    </message>
+    <message>
+        <source>{0} has no leader in term {1}</source>
+        <translation>{0} 在任期 {1} 没有领导者</translation>
+    </message>
+    <message>
+        <source>{0} reports that {1} is the leader in term {2}</source>
+        <translation>{0} 报告 {1} 是任期 {2} 的领导者</translation>
+    </message>
+    <message>
+        <source>{0} is the leader in term {1}</source>
+        <translation>{0} 是任期 {1} 的领导者</translation>
+    </message>
+    <message>
+        <source>{0} is in term {1}</source>
+        <translation>{0} 处于任期 {1}</translation>
+    </message>
+    <message>
+        <source>{0} votes for {1} in term {2}</source>
+        <translation>{0} 在任期 {2} 投票给 {1}</translation>
+    </message>
+    <message>
+        <source>The snapshot transfer from {0} to {1} failed</source>
+        <translation>从 {0} 到 {1} 的快照传输失败</translation>
+    </message>
+    <message>
+        <source>{0}&apos;s commit index is now {1}</source>
+        <translation>{0} 的提交索引现在是 {1}</translation>
+    </message>
+    <message>
+        <source>{0} cannot be reached from here</source>
+        <translation>从本机无法连接 {0}</translation>
+    </message>
+    <message>
+        <source>{0} responds again</source>
+        <translation>{0} 恢复响应</translation>
     </message>
 </context>
 <context>
@@ -4231,77 +4621,6 @@
     </message>
 </context>
 <context>
-    <name>JoinPage</name>
-    <message>
-        <source>Address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>password</source>
-        <translation>密码</translation>
-    </message>
-    <message>
-        <source>Trusted CA</source>
-        <translation>信任的 CA</translation>
-    </message>
-    <message>
-        <source>file</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>certificate</source>
-        <translation>证书</translation>
-    </message>
-    <message>
-        <source>key</source>
-        <translation>密钥</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>用户</translation>
-    </message>
-    <message>
-        <source>optional</source>
-        <translation>可选</translation>
-    </message>
-    <message>
-        <source>Client certificate</source>
-        <translation>客户端证书</translation>
-    </message>
-    <message>
-        <source>Client key</source>
-        <translation>客户端私钥</translation>
-    </message>
-    <message>
-        <source>Advanced: peer TLS and peer URL</source>
-        <translation>高级：peer TLS 和 peer URL</translation>
-    </message>
-    <message>
-        <source>Peer URL</source>
-        <translation>本机的 peer URL</translation>
-    </message>
-    <message>
-        <source>Peer CA</source>
-        <translation>成员间的 CA</translation>
-    </message>
-    <message>
-        <source>CA file, if using TLS</source>
-        <translation>CA 文件（使用 TLS 时）</translation>
-    </message>
-    <message>
-        <source>Certificate and key</source>
-        <translation>证书和私钥</translation>
-    </message>
-    <message>
-        <source>Raftarium joins the cluster as a non-voting learner and removes the learner when you disconnect. No keys are written unless you allow writes.</source>
-        <translation>一个没有投票权的 learner 会加入集群，并在你关闭时离开。除非你允许，否则不会写入任何键。</translation>
-    </message>
-    <message>
-        <source>address where members can reach this machine</source>
-        <translation>成员访问本机所用的地址</translation>
-    </message>
-</context>
-<context>
     <name>KeepVersions</name>
     <message>
         <source>all</source>
@@ -4695,10 +5014,6 @@
         <translation>没有可连接的节点。这些键是在修订版本 %1 读取的。</translation>
     </message>
     <message>
-        <source>You don’t have permission to read all keys. Enter a prefix that you are allowed to read.</source>
-        <translation>你没有读取全部键的权限。请输入你有权读取的前缀。</translation>
-    </message>
-    <message>
         <source>A recording contains only the keys that changed while it was being recorded.</source>
         <translation>录像只包含录制期间变更过的键。</translation>
     </message>
@@ -4713,6 +5028,37 @@
     <message>
         <source>Deleted at</source>
         <translation>删除于</translation>
+    </message>
+    <message>
+        <source>Raftarium keeps trying. Check your network connection or tunnel.</source>
+        <translation>Raftarium 会继续重试。请检查网络连接或隧道。</translation>
+    </message>
+</context>
+<context>
+    <name>KeyPrefixBar</name>
+    <message>
+        <source>You don’t have permission to read all keys. Enter a prefix that you are allowed to read.</source>
+        <translation>你没有读取全部键的权限。请输入你有权读取的前缀。</translation>
+    </message>
+    <message>
+        <source>You don’t have permission to read the keys that start with “%1”. Enter a different prefix.</source>
+        <translation>你没有权限读取以“%1”开头的键。请输入其他前缀。</translation>
+    </message>
+    <message>
+        <source>Key prefix</source>
+        <translation>键前缀</translation>
+    </message>
+    <message>
+        <source>Prefix</source>
+        <translation>前缀</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>Change…</source>
+        <translation>更改…</translation>
     </message>
 </context>
 <context>
@@ -5347,6 +5693,14 @@
             <numerusform>它关联的 %n 个键会被立即删除。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Any keys attached to this lease will be deleted immediately.</source>
+        <translation>绑定到这个租约的所有键都会立即被删除。</translation>
+    </message>
+    <message>
+        <source>This user does not have permission to read the keys attached to this lease.</source>
+        <translation>当前用户无权读取绑定到这个租约的键。</translation>
+    </message>
 </context>
 <context>
     <name>LeasesPanel</name>
@@ -5381,6 +5735,26 @@
     <message>
         <source>A key attached to a lease is deleted when the lease expires. Clients keep their leases alive by renewing them periodically.</source>
         <translation>租约到期时，与它关联的键会被删除。客户端在运行期间会不断续约。</translation>
+    </message>
+    <message>
+        <source>This user does not have permission to read the leases.</source>
+        <translation>当前用户无权读取租约。</translation>
+    </message>
+    <message>
+        <source>The leases could not be read.</source>
+        <translation>无法读取租约。</translation>
+    </message>
+    <message>
+        <source>Previous page</source>
+        <translation>上一页</translation>
+    </message>
+    <message>
+        <source>Next page</source>
+        <translation>下一页</translation>
+    </message>
+    <message>
+        <source>The leases are unknown</source>
+        <translation>租约未知</translation>
     </message>
 </context>
 <context>
@@ -5556,6 +5930,33 @@
     <message>
         <source>event</source>
         <translation>事件</translation>
+    </message>
+    <message>
+        <source>unreachable from here</source>
+        <translation>从本机无法连接</translation>
+    </message>
+    <message>
+        <source>position in the log</source>
+        <translation>日志位置</translation>
+    </message>
+</context>
+<context>
+    <name>Lesson</name>
+    <message>
+        <source>step {0} runs “{1}”, which etcd does not support</source>
+        <translation>第 {0} 步要执行“{1}”，而 etcd 不支持</translation>
+    </message>
+    <message>
+        <source>step {0} needs internal state that etcd does not report</source>
+        <translation>第 {0} 步需要 etcd 不对外报告的内部状态</translation>
+    </message>
+    <message>
+        <source>its cluster has a setting that etcd does not support</source>
+        <translation>它的集群使用了 etcd 不支持的设置</translation>
+    </message>
+    <message>
+        <source>the lesson {0} cannot run on etcd because {1}</source>
+        <translation>课程 {0} 不能在 etcd 上运行，因为{1}</translation>
     </message>
 </context>
 <context>
@@ -5859,12 +6260,8 @@
         <translation>安全检查：%1</translation>
     </message>
     <message>
-        <source>violated</source>
-        <translation>被破坏</translation>
-    </message>
-    <message>
-        <source>all pass</source>
-        <translation>全部通过</translation>
+        <source>%1 (not checked)</source>
+        <translation>%1（未检查）</translation>
     </message>
 </context>
 <context>
@@ -5900,6 +6297,10 @@
     <message>
         <source>Restart the checks from the nodes’ current state. The violation stays marked on the timeline.</source>
         <translation>检查从各节点现在的状态重新开始。时间轴上的标记会保留。</translation>
+    </message>
+    <message>
+        <source>%1 (not checked)</source>
+        <translation>%1（未检查）</translation>
     </message>
 </context>
 <context>
@@ -6105,6 +6506,10 @@
         <source>no response yet</source>
         <translation>还没有应答</translation>
     </message>
+    <message>
+        <source>This connection is read-only. You can allow writes from the menu.</source>
+        <translation>此连接是只读的。可以在菜单中允许写入。</translation>
+    </message>
 </context>
 <context>
     <name>LoadProgress</name>
@@ -6171,6 +6576,22 @@
     <message>
         <source>Logs, %1</source>
         <translation>日志，%1</translation>
+    </message>
+    <message>
+        <source>No response from this node, so its log is unknown.</source>
+        <translation>此节点没有响应，因此它的日志未知。</translation>
+    </message>
+    <message>
+        <source>log unknown</source>
+        <translation>日志未知</translation>
+    </message>
+    <message>
+        <source>A client can poll each member’s commit and applied index, but not its entries.</source>
+        <translation>客户端可以轮询各成员的提交索引和已应用索引，但读不到日志条目。</translation>
+    </message>
+    <message>
+        <source>A client cannot read log entries.</source>
+        <translation>客户端读不到日志条目。</translation>
     </message>
 </context>
 <context>
@@ -6259,6 +6680,37 @@
         <source>Entries %1 to %2 were written before telemetry started. You can view them in the WAL tab.</source>
         <translation>条目 %1 到 %2 写于遥测开始之前。请查看 WAL 标签页。</translation>
     </message>
+    <message>
+        <source>%1’s log is unknown</source>
+        <translation>%1 的日志未知</translation>
+    </message>
+    <message>
+        <source>This node’s messages and WAL cannot be seen, and etcd’s API does not expose the log.</source>
+        <translation>看不到这个节点的消息和 WAL，etcd 的 API 也不公开日志。</translation>
+    </message>
+</context>
+<context>
+    <name>LogPosition</name>
+    <message>
+        <source>behind by %1</source>
+        <translation>落后 %1 条</translation>
+    </message>
+    <message>
+        <source>last known position</source>
+        <translation>最后已知的位置</translation>
+    </message>
+    <message>
+        <source>last known</source>
+        <translation>最后已知</translation>
+    </message>
+    <message>
+        <source>applied %1</source>
+        <translation>已应用 %1</translation>
+    </message>
+    <message>
+        <source>commit %1</source>
+        <translation>提交 %1</translation>
+    </message>
 </context>
 <context>
     <name>LogSteps</name>
@@ -6329,10 +6781,6 @@
     <message>
         <source>Open…</source>
         <translation>打开…</translation>
-    </message>
-    <message>
-        <source>Join a running etcd…</source>
-        <translation>加入运行中的 etcd…</translation>
     </message>
     <message>
         <source>Save a snapshot…</source>
@@ -6429,6 +6877,14 @@
     <message>
         <source>Grade Submissions…</source>
         <translation>批改作业…</translation>
+    </message>
+    <message>
+        <source>Connect to a running etcd…</source>
+        <translation>连接正在运行的 etcd…</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>断开连接</translation>
     </message>
 </context>
 <context>
@@ -6700,6 +7156,10 @@
     <message>
         <source>Another member already uses this peer URL.</source>
         <translation>另一个成员使用了这个 peer URL。</translation>
+    </message>
+    <message>
+        <source>%1 up, %2 unknown (quorum: %3)</source>
+        <translation>%1 个在运行，%2 个未知（多数派：%3）</translation>
     </message>
 </context>
 <context>
@@ -7231,10 +7691,6 @@
         <translation>双向 TLS</translation>
     </message>
     <message>
-        <source>Engine</source>
-        <translation>引擎</translation>
-    </message>
-    <message>
         <source>Storage quota</source>
         <translation>存储配额</translation>
     </message>
@@ -7243,16 +7699,16 @@
         <translation>快照间隔</translation>
     </message>
     <message>
-        <source>Restore from snapshot</source>
-        <translation>从快照恢复</translation>
-    </message>
-    <message>
         <source>None</source>
         <translation>无</translation>
     </message>
     <message>
         <source>2 GiB</source>
         <translation>2 GiB</translation>
+    </message>
+    <message>
+        <source>From snapshot</source>
+        <translation>从快照恢复</translation>
     </message>
 </context>
 <context>
@@ -7462,6 +7918,42 @@
         <source>stalled</source>
         <translation>已暂停</translation>
     </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Role unknown</source>
+        <translation>角色未知</translation>
+    </message>
+    <message>
+        <source>No leader in term %1</source>
+        <translation>任期 %1 没有领导者</translation>
+    </message>
+    <message>
+        <source>not reporting; showing the last known state</source>
+        <translation>它现在没有报告；这是它最后已知的状态</translation>
+    </message>
+    <message>
+        <source>Nothing is known about this node’s state yet.</source>
+        <translation>这个节点的状态目前未知。</translation>
+    </message>
+    <message>
+        <source>This member does not respond from here, but other members report it as their leader.</source>
+        <translation>从本机连不上这个成员，但其他成员报告它是领导者。</translation>
+    </message>
+    <message>
+        <source>This member may still be running. Its last known state is shown.</source>
+        <translation>这个成员可能仍在运行。这里显示它最后的已知状态。</translation>
+    </message>
+    <message>
+        <source>This member has never responded from here, but it may be running.</source>
+        <translation>这个成员从未响应过本机的请求，但它可能正在运行。</translation>
+    </message>
 </context>
 <context>
     <name>NodeHead</name>
@@ -7470,24 +7962,12 @@
         <translation>从 %1 起</translation>
     </message>
     <message>
-        <source>No telemetry</source>
-        <translation>无遥测</translation>
-    </message>
-    <message>
         <source>Actions ▾</source>
         <translation>操作 ▾</translation>
     </message>
     <message>
         <source>Actions for %1</source>
         <translation>%1 的操作</translation>
-    </message>
-    <message>
-        <source>state inferred from the other nodes</source>
-        <translation>其状态根据其他节点推断</translation>
-    </message>
-    <message>
-        <source>not reporting; showing the last known state</source>
-        <translation>它现在没有报告；这是它最后已知的状态</translation>
     </message>
 </context>
 <context>
@@ -7601,6 +8081,10 @@
     <message>
         <source>Show %1</source>
         <translation>显示 %1</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>无法连接</translation>
     </message>
 </context>
 <context>
@@ -7734,10 +8218,6 @@
     <message>
         <source>A saved cluster…</source>
         <translation>已保存的集群…</translation>
-    </message>
-    <message>
-        <source>Join a running etcd…</source>
-        <translation>加入运行中的 etcd…</translation>
     </message>
     <message>
         <source>Save a snapshot…</source>
@@ -7922,6 +8402,14 @@
     <message>
         <source>homework grades teacher class</source>
         <translation>作业 成绩 评分 教师 班级</translation>
+    </message>
+    <message>
+        <source>Connect to a running etcd…</source>
+        <translation>连接正在运行的 etcd…</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>断开连接</translation>
     </message>
 </context>
 <context>
@@ -8199,6 +8687,14 @@
         <source>Open a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. You can also drag a file or folder onto the window. The original is never modified.</source>
         <translation>打开录制文件、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。也可以把文件或文件夹拖到窗口上。原文件不会被修改。</translation>
     </message>
+    <message>
+        <source>Stop connecting</source>
+        <translation>停止连接</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
 </context>
 <context>
     <name>OpenHost</name>
@@ -8240,6 +8736,10 @@
     <message>
         <source>The cluster in {0} cannot be copied while it is running. Stop the cluster first.</source>
         <translation>{0} 中的集群正在运行：请先停止它，才能复制。</translation>
+    </message>
+    <message>
+        <source>An address cannot contain a user name or password. Enter them separately.</source>
+        <translation>地址中不能包含用户名或密码，请单独输入。</translation>
     </message>
 </context>
 <context>
@@ -8404,22 +8904,6 @@
         <translation>从内部观察一个正在运行的 etcd 集群：向它添加一个学习者，窗口关闭时离开。URL 是某个成员供客户端使用的 URL。</translation>
     </message>
     <message>
-        <source>CA certificate for verifying the members&apos; certificates (with --join).</source>
-        <translation>用于 --join：签发成员证书的 CA。</translation>
-    </message>
-    <message>
-        <source>Client certificate, if the cluster requires one (with --join).</source>
-        <translation>用于 --join：客户端的证书（如果它们要求）。</translation>
-    </message>
-    <message>
-        <source>Private key for the client certificate (with --join).</source>
-        <translation>用于 --join：客户端证书的私钥。</translation>
-    </message>
-    <message>
-        <source>Credentials, such as root:PASSWORD, used to add the learner when authentication is enabled (with --join). If you give only a user name, the password is read from ETCDCTL_PASSWORD.</source>
-        <translation>用于 --join：启用认证时用来添加 learner 的用户，例如 root:PASSWORD。没有冒号时，密码取自 ETCDCTL_PASSWORD。</translation>
-    </message>
-    <message>
         <source>Address that the members use to reach this machine (with --join).</source>
         <translation>用于 --join：成员访问这台机器所用的地址。</translation>
     </message>
@@ -8519,6 +9003,70 @@
         <source>Grade the submissions in this folder or zip archive.</source>
         <translation>为此文件夹或 zip 压缩包中的作业评分。</translation>
     </message>
+    <message>
+        <source>--user {0} needs a password: set ETCDCTL_PASSWORD</source>
+        <translation>--user {0} 需要密码：请设置 ETCDCTL_PASSWORD</translation>
+    </message>
+    <message>
+        <source>Program that the nodes of a new cluster or a lesson run: raftarium or etcd.</source>
+        <translation>新集群或课程中的节点运行哪个程序：raftarium 或 etcd。</translation>
+    </message>
+    <message>
+        <source>Path of the etcd program to run (implies --engine etcd; default: etcd on the PATH).</source>
+        <translation>要运行的 etcd 程序的路径（隐含 --engine etcd；默认使用 PATH 中的 etcd）。</translation>
+    </message>
+    <message>
+        <source>Connect to a running etcd cluster as a read-only client. Separate several client URLs with commas.</source>
+        <translation>作为只读客户端连接到正在运行的 etcd 集群。多个客户端 URL 用逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Read only the keys with this prefix (with --connect).</source>
+        <translation>只读取带有此前缀的键（与 --connect 一起使用）。</translation>
+    </message>
+    <message>
+        <source>CA certificate for verifying the members&apos; certificates (with --connect or --join).</source>
+        <translation>用于验证成员证书的 CA 证书（与 --connect 或 --join 一起使用）。</translation>
+    </message>
+    <message>
+        <source>Client certificate, if the cluster requires one (with --connect or --join).</source>
+        <translation>客户端证书，集群要求时提供（与 --connect 或 --join 一起使用）。</translation>
+    </message>
+    <message>
+        <source>Private key for the client certificate (with --connect or --join).</source>
+        <translation>客户端证书的私钥（与 --connect 或 --join 一起使用）。</translation>
+    </message>
+    <message>
+        <source>User, as NAME or NAME:PASSWORD, if authentication is enabled (with --connect or --join). Without a password, ETCDCTL_PASSWORD is used, or --connect asks for one.</source>
+        <translation>启用认证时使用的用户，格式为 NAME 或 NAME:PASSWORD（与 --connect 或 --join 一起使用）。未给出密码时使用 ETCDCTL_PASSWORD，否则 --connect 会提示输入。</translation>
+    </message>
+    <message>
+        <source>Password for --user.</source>
+        <translation>--user 的密码。</translation>
+    </message>
+    <message>
+        <source>raftarium or etcd</source>
+        <translation>raftarium 或 etcd</translation>
+    </message>
+    <message>
+        <source>etcd when --etcd-program is given</source>
+        <translation>etcd（因为指定了 --etcd-program）</translation>
+    </message>
+    <message>
+        <source>--connect cannot be used with --{0}</source>
+        <translation>--connect 不能与 --{0} 同时使用</translation>
+    </message>
+    <message>
+        <source>unexpected argument “{0}”: separate the URLs of --connect with commas, without spaces</source>
+        <translation>多余的参数“{0}”：--connect 的多个 URL 请用逗号分隔，不要加空格</translation>
+    </message>
+    <message>
+        <source>--cert and --key must be used together</source>
+        <translation>--cert 和 --key 必须同时使用</translation>
+    </message>
+    <message>
+        <source>--{0} requires --{1}</source>
+        <translation>--{0} 需要与 --{1} 一起使用</translation>
+    </message>
 </context>
 <context>
     <name>OverwritePrompt</name>
@@ -8544,6 +9092,13 @@
     <message>
         <source>Keys that already exist are skipped.</source>
         <translation>已存在的键会被跳过。</translation>
+    </message>
+</context>
+<context>
+    <name>Pace</name>
+    <message>
+        <source>heartbeat %1, election %2</source>
+        <translation>心跳 %1，选举 %2</translation>
     </message>
 </context>
 <context>
@@ -8583,6 +9138,10 @@
     <message>
         <source>Timeouts are random, so the vote may split.</source>
         <translation>超时完全随机，可能出现选票瓜分（split vote）。</translation>
+    </message>
+    <message>
+        <source>To change the pace or PreVote, stop every etcd node first. etcd always uses CheckQuorum.</source>
+        <translation>如需更改节奏或 PreVote，请先停止所有 etcd 节点。etcd 始终启用 CheckQuorum。</translation>
     </message>
 </context>
 <context>
@@ -9299,6 +9858,10 @@
         <source>not running</source>
         <translation>未运行</translation>
     </message>
+    <message>
+        <source>version</source>
+        <translation>版本</translation>
+    </message>
 </context>
 <context>
     <name>PutRow</name>
@@ -9639,6 +10202,101 @@
     </message>
 </context>
 <context>
+    <name>RemotePage</name>
+    <message>
+        <source>Check the address and your network or tunnel.</source>
+        <translation>请检查地址，以及网络或隧道。</translation>
+    </message>
+    <message>
+        <source>Check the scheme (http or https) and the TLS files.</source>
+        <translation>请检查协议（http 或 https）和 TLS 文件。</translation>
+    </message>
+    <message>
+        <source>Enter the password again.</source>
+        <translation>请重新输入密码。</translation>
+    </message>
+    <message>
+        <source>Connect as a client</source>
+        <translation>作为客户端连接</translation>
+    </message>
+    <message>
+        <source>Join as a learner</source>
+        <translation>作为学习者加入</translation>
+    </message>
+    <message>
+        <source>A client only reads status and keys, while a learner is added to the cluster as a non-voting member and also receives the Raft log.</source>
+        <translation>客户端只读取状态和键；学习者（learner）则作为无投票权的成员加入集群，还会接收 Raft 日志。</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Key prefix</source>
+        <translation>键前缀</translation>
+    </message>
+    <message>
+        <source>optional, such as /app/</source>
+        <translation>可选，例如 /app/</translation>
+    </message>
+    <message>
+        <source>Trusted CA</source>
+        <translation>信任的 CA</translation>
+    </message>
+    <message>
+        <source>CA file, if using TLS</source>
+        <translation>CA 文件（使用 TLS 时）</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>客户端证书</translation>
+    </message>
+    <message>
+        <source>Client key</source>
+        <translation>客户端私钥</translation>
+    </message>
+    <message>
+        <source>file</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Advanced: peer TLS and peer URL</source>
+        <translation>高级：peer TLS 和 peer URL</translation>
+    </message>
+    <message>
+        <source>Peer URL</source>
+        <translation>本机的 peer URL</translation>
+    </message>
+    <message>
+        <source>address where members can reach this machine</source>
+        <translation>成员访问本机所用的地址</translation>
+    </message>
+    <message>
+        <source>Peer CA</source>
+        <translation>成员间的 CA</translation>
+    </message>
+    <message>
+        <source>Peer certificate</source>
+        <translation>成员间的证书</translation>
+    </message>
+    <message>
+        <source>Peer key</source>
+        <translation>成员间的私钥</translation>
+    </message>
+</context>
+<context>
     <name>ReportText</name>
     <message>
         <source>Bootstrap</source>
@@ -9900,6 +10558,14 @@
         <source>unsynced</source>
         <translation>未同步</translation>
     </message>
+    <message>
+        <source>index %1, term %2: %3 (not committed)</source>
+        <translation>索引 %1，任期 %2：%3（未提交）</translation>
+    </message>
+    <message>
+        <source>%1 does not respond from here. It may still be running.</source>
+        <translation>从本机连接 %1 没有响应，但它可能仍在运行。</translation>
+    </message>
 </context>
 <context>
     <name>Role</name>
@@ -9952,6 +10618,14 @@
     <message>
         <source>Select a node to see the rule behind each of its actions.</source>
         <translation>选择一个节点，查看它的每个动作由哪条规则决定。</translation>
+    </message>
+    <message>
+        <source>The rules are hidden for %1</source>
+        <translation>不显示 %1 的规则</translation>
+    </message>
+    <message>
+        <source>etcd does not report which Raft rule led to each decision, so only Raftarium nodes can show them.</source>
+        <translation>etcd 不报告每个决定依据的是哪条 Raft 规则，因此只有 Raftarium 节点能显示规则。</translation>
     </message>
 </context>
 <context>
@@ -11105,6 +11779,26 @@
         <source>Pin this diagram to compare it with the next item you select</source>
         <translation>保留这幅图，把接下来选择的内容放在旁边</translation>
     </message>
+    <message>
+        <source>on disk</source>
+        <translation>已落盘</translation>
+    </message>
+    <message>
+        <source>responds</source>
+        <translation>有响应</translation>
+    </message>
+    <message>
+        <source>%1 without elections</source>
+        <translation>%1 内没有选举</translation>
+    </message>
+    <message>
+        <source>This cluster is polled, so messages and requests are not visible.</source>
+        <translation>此集群的状态来自轮询，因此看不到消息和请求。</translation>
+    </message>
+    <message>
+        <source>etcd does not report requests or watchers.</source>
+        <translation>etcd 不报告客户端请求和监听者。</translation>
+    </message>
 </context>
 <context>
     <name>SpeedDial</name>
@@ -11193,6 +11887,10 @@
     <message>
         <source>“Values” labels cells, nodes and messages with the data that clients wrote. “Terms” labels each cell with its entry’s term.</source>
         <translation>值：格子、圆盘和消息上写着客户端写入的内容。任期：每个条目一格，写着它的任期。</translation>
+    </message>
+    <message>
+        <source>Polled: messages are not visible</source>
+        <translation>轮询模式：看不到消息</translation>
     </message>
 </context>
 <context>
@@ -11471,6 +12169,22 @@
         <source>Slow disk</source>
         <translation>磁盘很慢</translation>
     </message>
+    <message>
+        <source>Role unknown</source>
+        <translation>角色未知</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>无领导者</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>Leader · unreachable</source>
+        <translation>领导者 · 无法连接</translation>
+    </message>
 </context>
 <context>
     <name>StageNotes</name>
@@ -11567,12 +12281,20 @@
         <source>files on disk</source>
         <translation>磁盘文件</translation>
     </message>
+    <message>
+        <source>%1 of %2 reachable</source>
+        <translation>%1/%2 可连接</translation>
+    </message>
 </context>
 <context>
     <name>StatusValue</name>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -11640,18 +12362,6 @@
 <context>
     <name>StoragePanel</name>
     <message>
-        <source>%1 is at revision %2, compacted up to %3</source>
-        <translation>%1 在修订版本&#xa0;%2，已压缩到 %3</translation>
-    </message>
-    <message>
-        <source>%1 is at revision %2</source>
-        <translation>%1 在修订版本&#xa0;%2</translation>
-    </message>
-    <message>
-        <source>%1 is at revision %2 and has never been compacted</source>
-        <translation>%1 在修订版本&#xa0;%2，从未压缩过</translation>
-    </message>
-    <message>
         <source>A recording contains alarms, revisions and compactions, but no file sizes.</source>
         <translation>录像中没有文件大小。它记录了告警、修订版本和压缩。</translation>
     </message>
@@ -11670,6 +12380,10 @@
     <message>
         <source>Sizes show current values. Alarms and revisions are shown as of the playhead position.</source>
         <translation>大小是现在的；告警和修订版本是画面所示时刻的。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be reached from here, so its storage usage is unknown.</source>
+        <translation>从本机连不上 %1，因此它的存储用量未知。</translation>
     </message>
 </context>
 <context>
@@ -11715,10 +12429,6 @@
         <translation>空闲：%1</translation>
     </message>
     <message>
-        <source>Storage usage is unavailable because %1 is a real etcd member.</source>
-        <translation>%1 是真正的 etcd 成员，因此无法获取存储用量。</translation>
-    </message>
-    <message>
         <source>Almost all of the space is used by the latest versions of keys. Delete unneeded keys and then compact, or restart the nodes with a larger quota.</source>
         <translation>几乎全部都是键的最新版本。请删除不再需要的键并压缩，或者用更大的配额启动成员。</translation>
     </message>
@@ -11729,6 +12439,10 @@
     <message>
         <source>%1 is not responding. Storage usage is available only for running nodes.</source>
         <translation>%1 没有响应。只有在它运行时才能读取存储用量。</translation>
+    </message>
+    <message>
+        <source>These sizes come from Status, which has no quota or usage by prefix.</source>
+        <translation>这些大小来自 Status，其中没有配额和按前缀的用量。</translation>
     </message>
 </context>
 <context>
@@ -12099,6 +12813,22 @@
     <message>
         <source>on disk only up to revision %1</source>
         <translation>仅落盘到修订版本 %1</translation>
+    </message>
+    <message>
+        <source>No key has changed since the watch began.</source>
+        <translation>开始监听以来，没有键发生变更。</translation>
+    </message>
+    <message>
+        <source>Keys are not watched on this node. Select %1 to see them.</source>
+        <translation>未在此节点上监听键。请选择 %1 查看。</translation>
+    </message>
+    <message>
+        <source>Key changes are not visible, because no watch is open on %1.</source>
+        <translation>%1 上没有打开的监听，因此看不到键的变更。</translation>
+    </message>
+    <message>
+        <source>Unreachable. This is the last known state.</source>
+        <translation>无法连接。以下是最后已知的状态。</translation>
     </message>
 </context>
 <context>
@@ -12887,6 +13617,18 @@
         <source>Authentication is enabled on this cluster. Sign in to view keys in the other tabs.</source>
         <translation>这个集群已启用认证。请登录，其他标签页才能读取它的键。</translation>
     </message>
+    <message>
+        <source>Load users</source>
+        <translation>加载用户</translation>
+    </message>
+    <message>
+        <source>etcd logs every read of users and roles as a Raft entry. To load them, allow writes in the menu.</source>
+        <translation>每次读取用户和角色，etcd 都会写入一条 Raft 日志。如需加载，请先在菜单中允许写入。</translation>
+    </message>
+    <message>
+        <source>etcd logs every read of users and roles as a Raft entry, so they are loaded only on request.</source>
+        <translation>每次读取用户和角色，etcd 都会写入一条 Raft 日志，因此只在你要求时加载。</translation>
+    </message>
 </context>
 <context>
     <name>ValueArea</name>
@@ -13253,6 +13995,17 @@
     <message>
         <source>Load older versions</source>
         <translation>加载更早的版本</translation>
+    </message>
+</context>
+<context>
+    <name>ViewNotice</name>
+    <message>
+        <source>%1 is unreachable from here, so its state is unknown.</source>
+        <translation>从本机无法连接 %1，因此它的状态未知。</translation>
+    </message>
+    <message>
+        <source>%1 has not reported anything yet.</source>
+        <translation>%1 尚未报告任何状态。</translation>
     </message>
 </context>
 <context>
@@ -13842,6 +14595,14 @@
         <source>Open folder…</source>
         <translation>打开文件夹…</translation>
     </message>
+    <message>
+        <source>The WAL of a remote member cannot be read</source>
+        <translation>无法读取远程成员的 WAL</translation>
+    </message>
+    <message>
+        <source>etcd’s client API does not provide the WAL. Copy a member’s data directory to this machine and open it, or join the cluster as a learner and view the learner’s WAL.</source>
+        <translation>etcd 的客户端 API 不提供 WAL。可以把某个成员的数据目录复制到本机后打开，或者作为学习者加入集群，查看学习者的 WAL。</translation>
+    </message>
 </context>
 <context>
     <name>WalSegments</name>
@@ -14235,6 +14996,10 @@
         <source>catch-up is stalled</source>
         <translation>追赶已暂停</translation>
     </message>
+    <message>
+        <source>etcd does not report its watchers, so they cannot be shown.</source>
+        <translation>etcd 不报告它的监听者，因此无法显示。</translation>
+    </message>
 </context>
 <context>
     <name>WatchStreams</name>
@@ -14362,16 +15127,20 @@
         <translation>这里显示各成员最近 60 秒送出的事件。</translation>
     </message>
     <message>
-        <source>%1 is a real etcd member, so its watcher groups are not visible.</source>
-        <translation>%1 是真正的 etcd 成员，因此看不到它的 watcher 分组。</translation>
-    </message>
-    <message>
         <source>Events are never dropped. If a watcher falls behind, it receives the events later, in order.</source>
         <translation>事件不会丢失：落后的 watcher 稍后会按顺序收到它们。</translation>
     </message>
     <message>
         <source>Put or delete a watched key to see an event.</source>
         <translation>写入或删除一个被监听的键。</translation>
+    </message>
+    <message>
+        <source>%1’s watchers are unknown because etcd does not report them.</source>
+        <translation>etcd 不报告 watcher，因此 %1 的 watcher 未知。</translation>
+    </message>
+    <message>
+        <source>The recording does not include the events that etcd delivered.</source>
+        <translation>录制中不包含 etcd 发送的事件。</translation>
     </message>
 </context>
 <context>
@@ -14611,6 +15380,50 @@
         <source>Entry {0} is on the disk of {1}</source>
         <translation>条目&#xa0;{0} 在 {1} 的磁盘上</translation>
     </message>
+    <message>
+        <source>The evidence ends here. Polling {0} does not show its messages, votes or log</source>
+        <translation>证据到此为止。轮询 {0} 看不到它的消息、投票和日志</translation>
+    </message>
+    <message>
+        <source>The evidence ends here. Either {0} is down, or only the connection to it has failed</source>
+        <translation>证据到此为止。可能是 {0} 已宕机，也可能只是到它的连接断了</translation>
+    </message>
+    <message>
+        <source>The evidence ends here. {0} runs etcd, which does not report its election timer</source>
+        <translation>证据到此为止。{0} 运行的是 etcd，它不报告选举计时器</translation>
+    </message>
+    <message>
+        <source>The evidence ends here. {0} runs etcd, which does not report client requests</source>
+        <translation>证据到此为止。{0} 运行的是 etcd，它不报告客户端请求</translation>
+    </message>
+    <message>
+        <source>A watch on {0} shows that {1} was deleted at revision {2}</source>
+        <translation>对 {0} 的 watch 显示，{1} 在修订版本 {2} 被删除</translation>
+    </message>
+    <message>
+        <source>A watch on {0} shows that {1} was written at revision {2}</source>
+        <translation>对 {0} 的 watch 显示，{1} 在修订版本 {2} 被写入</translation>
+    </message>
+    <message>
+        <source>{0} has stored its log up to entry {1}</source>
+        <translation>{0} 的日志已存储到条目 {1}</translation>
+    </message>
+    <message>
+        <source>{0} cannot be observed from here, but it was last reported as the leader of term {1}</source>
+        <translation>从本机无法观察 {0}，但根据最近的报告，它是任期 {1} 的领导者</translation>
+    </message>
+    <message>
+        <source>{0}’s role is unknown because nothing about it has been observed</source>
+        <translation>还没有观察到 {0} 的任何状态，所以它的角色未知</translation>
+    </message>
+    <message>
+        <source>{1} sent this message, but its arrival at {0} cannot be observed</source>
+        <translation>{1} 发出了这条消息，但无法观察它是否到达 {0}</translation>
+    </message>
+    <message>
+        <source>Entry {0} is not known to be committed, and it is unknown whether it is stored on {1}</source>
+        <translation>尚未看到条目 {0} 被提交，也无法得知 {1} 是否已存储它</translation>
+    </message>
 </context>
 <context>
     <name>WhyButton</name>
@@ -14805,6 +15618,10 @@
             <numerusform>已写入 %n&#xa0;个键，直到修订版本&#xa0;%1。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The change was applied.</source>
+        <translation>更改已生效。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::Awake</name>
@@ -14826,6 +15643,22 @@
     <message>
         <source>%1 is the leader in term %2, with %3 of %4 voters up (quorum: %5).</source>
         <translation>%1 是任期 %2 的领导者。%4 个投票成员中有 %3 个在运行，需要 %5 个。</translation>
+    </message>
+    <message>
+        <source>The leader is unknown because no member is reachable from here.</source>
+        <translation>从本机连不上任何成员，因此领导者未知。</translation>
+    </message>
+    <message>
+        <source>The leader is unknown because no node has reported its role.</source>
+        <translation>还没有节点报告自己的角色，因此领导者未知。</translation>
+    </message>
+    <message>
+        <source>No leader is known in term %1. Voters reachable from here: %2 of %3.</source>
+        <translation>任期 %1 没有已知的领导者。%3 个投票成员中有 %2 个可从本机连接。</translation>
+    </message>
+    <message>
+        <source>%1 is the leader in term %2. Voters reachable from here: %3 of %4.</source>
+        <translation>%1 是任期 %2 的领导者。%4 个投票成员中有 %3 个可从本机连接。</translation>
     </message>
 </context>
 <context>
@@ -14977,6 +15810,10 @@
         <source>Creating data directories and reserving ports for a %1-node cluster</source>
         <translation>正在为 %1 节点集群创建数据目录并预留端口</translation>
     </message>
+    <message>
+        <source>Connecting</source>
+        <translation>正在连接</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::ClusterOpener</name>
@@ -15055,6 +15892,10 @@
     <message>
         <source>The command was terminated by a signal.</source>
         <translation>被信号终止。</translation>
+    </message>
+    <message>
+        <source>No member is reachable.</source>
+        <translation>连不上任何成员。</translation>
     </message>
 </context>
 <context>
@@ -15256,6 +16097,18 @@
         <source>This member’s WAL does not contain the entry.</source>
         <translation>此成员的 WAL 中没有该条目。</translation>
     </message>
+    <message>
+        <source>This entry’s position in the WAL was not reported. You can search for it in the WAL tab.</source>
+        <translation>没有关于这个条目在 WAL 中位置的报告。你可以在 WAL 标签页中搜索它。</translation>
+    </message>
+    <message>
+        <source>No key change was seen for this entry.</source>
+        <translation>没有观察到这个条目带来的键变更。</translation>
+    </message>
+    <message>
+        <source>etcd does not report which watchers it notifies.</source>
+        <translation>etcd 不报告它通知了哪些 watcher。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::DamageTrial</name>
@@ -15347,6 +16200,33 @@
     <message>
         <source>committed and stored on disk by %1 of %2 voters</source>
         <translation>已提交：在 %2&#xa0;个投票成员中 %1&#xa0;个的磁盘上</translation>
+    </message>
+    <message numerus="yes">
+        <source>committed; the disks of %n voters cannot be seen</source>
+        <translation>
+            <numerusform>已提交；看不到 %n 个投票成员的磁盘</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>not known to be committed; the disks of %n voters cannot be seen</source>
+        <translation>
+            <numerusform>尚不确定是否已提交；看不到 %n 个投票成员的磁盘</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::EtcdChoice</name>
+    <message>
+        <source>Checking the etcd program…</source>
+        <translation>正在检查 etcd 程序…</translation>
+    </message>
+    <message>
+        <source>Press Enter in the etcd program field to check the program.</source>
+        <translation>请在 etcd 程序输入框中按 Enter 检查该程序。</translation>
+    </message>
+    <message>
+        <source>Choose a working etcd program.</source>
+        <translation>请选择可用的 etcd 程序。</translation>
     </message>
 </context>
 <context>
@@ -15449,24 +16329,25 @@
         <source>To clients, the cluster behaves like a single store: each request sees the effects of all requests that completed before it began.</source>
         <translation>在客户端看来，集群就像单个存储：每个请求都能看到在它开始之前已完成的所有请求的效果。</translation>
     </message>
-</context>
-<context>
-    <name>raftarium::gui::JoinForm</name>
     <message>
-        <source>Enter the address of a member.</source>
-        <translation>请输入一个成员的地址。</translation>
+        <source>violated</source>
+        <translation>被破坏</translation>
     </message>
     <message>
-        <source>The file %1 does not exist.</source>
-        <translation>没有文件 %1。</translation>
+        <source>all pass</source>
+        <translation>全部通过</translation>
     </message>
     <message>
-        <source>Provide both the certificate and its key.</source>
-        <translation>证书和它的密钥必须一起提供。</translation>
+        <source>not checked</source>
+        <translation>未检查</translation>
     </message>
     <message>
-        <source>Enter the user name that goes with this password.</source>
-        <translation>请输入这个密码对应的用户名。</translation>
+        <source>checking</source>
+        <translation>检查中</translation>
+    </message>
+    <message>
+        <source>%1 of %2 pass</source>
+        <translation>%1/%2 通过</translation>
     </message>
 </context>
 <context>
@@ -15611,6 +16492,22 @@
     <message>
         <source>The lease expired.</source>
         <translation>已到期。</translation>
+    </message>
+    <message>
+        <source>etcd does not report its leases, so they can be listed only in the live view.</source>
+        <translation>etcd 不报告租约，因此只能在实时视图中列出租约。</translation>
+    </message>
+    <message>
+        <source>No member is reachable.</source>
+        <translation>连不上任何成员。</translation>
+    </message>
+    <message>
+        <source>Waiting for the list of leases…</source>
+        <translation>正在等待租约列表…</translation>
+    </message>
+    <message>
+        <source>Leases %1–%2 of %3</source>
+        <translation>第 %1–%2 个租约，共 %3 个</translation>
     </message>
 </context>
 <context>
@@ -15802,6 +16699,10 @@
         <source>missing</source>
         <translation>缺失</translation>
     </message>
+    <message>
+        <source>no entries are visible</source>
+        <translation>看不到日志条目</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::MembersView</name>
@@ -15837,6 +16738,14 @@
         <source>no contact</source>
         <translation>无联系</translation>
     </message>
+    <message>
+        <source>unreachable</source>
+        <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>reachable</source>
+        <translation>可连接</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::NewClusterForm</name>
@@ -15863,6 +16772,14 @@
     <message>
         <source>A cluster named %1 already exists. Choose another name, or open the existing cluster under “Saved cluster”.</source>
         <translation>已经有集群 %1：请换一个名称，或者在“已保存的集群”中打开它。</translation>
+    </message>
+    <message>
+        <source>%1 (etcd requires an election timeout of at least five heartbeats)</source>
+        <translation>%1（etcd 要求选举超时至少是心跳间隔的五倍）</translation>
+    </message>
+    <message>
+        <source>A mixed cluster needs at least two nodes.</source>
+        <translation>混合集群至少需要两个节点。</translation>
     </message>
 </context>
 <context>
@@ -15916,6 +16833,10 @@
     <message>
         <source>The earliest events are no longer available: %1</source>
         <translation>开头已经无法再查看：%1</translation>
+    </message>
+    <message>
+        <source>Connecting to %1</source>
+        <translation>正在连接 %1</translation>
     </message>
 </context>
 <context>
@@ -16004,6 +16925,10 @@
     <message>
         <source>No terminal program was found, so the command to connect to %1 was copied to the clipboard. Paste the command into a shell.</source>
         <translation>没有找到终端程序。已改为复制连接 %1 的命令，请粘贴到 shell 中。</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>正在运行</translation>
     </message>
 </context>
 <context>
@@ -16097,6 +17022,33 @@
     <message>
         <source>%1, not taken</source>
         <translation>%1，未执行</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::RemoteForm</name>
+    <message>
+        <source>Enter the address of a member.</source>
+        <translation>请输入一个成员的地址。</translation>
+    </message>
+    <message>
+        <source>The file %1 does not exist.</source>
+        <translation>没有文件 %1。</translation>
+    </message>
+    <message>
+        <source>Provide both the certificate and its key.</source>
+        <translation>证书和它的密钥必须一起提供。</translation>
+    </message>
+    <message>
+        <source>Enter the user name that goes with this password.</source>
+        <translation>请输入这个密码对应的用户名。</translation>
+    </message>
+    <message>
+        <source>Enter the user name and the password separately.</source>
+        <translation>请分别输入用户名和密码。</translation>
+    </message>
+    <message>
+        <source>Enter the password for %1.</source>
+        <translation>请输入 %1 的密码。</translation>
     </message>
 </context>
 <context>
@@ -16196,6 +17148,22 @@
     <message>
         <source>Clients verify each node’s certificate, and traffic is encrypted. Nodes accept connections from any client.</source>
         <translation>客户端凭证书认出成员，别人无法窃听。成员接受任何客户端。</translation>
+    </message>
+    <message>
+        <source>Connected with TLS</source>
+        <translation>已通过 TLS 连接</translation>
+    </message>
+    <message>
+        <source>Connected without TLS</source>
+        <translation>连接未使用 TLS</translation>
+    </message>
+    <message>
+        <source>Traffic to this cluster is encrypted. A client cannot see the members’ own TLS settings.</source>
+        <translation>与这个集群的通信已加密。客户端看不到成员自身的 TLS 设置。</translation>
+    </message>
+    <message>
+        <source>Traffic to this cluster, including any password, is not encrypted unless you use a tunnel.</source>
+        <translation>除非使用隧道，否则与这个集群的通信（包括密码）不会加密。</translation>
     </message>
 </context>
 <context>
@@ -16316,12 +17284,25 @@
         <source>Measured at revision %1. These sizes exclude page overhead.</source>
         <translation>统计于修订版本 %1。这些大小不含页开销。</translation>
     </message>
-</context>
-<context>
-    <name>raftarium::gui::Summary</name>
     <message>
-        <source>heartbeat %1, election %2</source>
-        <translation>心跳 %1，选举 %2</translation>
+        <source>%1’s revision is unknown</source>
+        <translation>%1 的修订版本未知</translation>
+    </message>
+    <message>
+        <source>%1 was last seen at revision %2</source>
+        <translation>%1 最后已知的修订版本是 %2</translation>
+    </message>
+    <message>
+        <source>%1 is at revision %2</source>
+        <translation>%1 在修订版本&#xa0;%2</translation>
+    </message>
+    <message>
+        <source>%1 is at revision %2 and has never been compacted</source>
+        <translation>%1 在修订版本&#xa0;%2，从未压缩过</translation>
+    </message>
+    <message>
+        <source>%1 is at revision %2, compacted up to %3</source>
+        <translation>%1 在修订版本&#xa0;%2，已压缩到 %3</translation>
     </message>
 </context>
 <context>
@@ -16376,6 +17357,18 @@
     <message>
         <source>%1: some telemetry was lost at this point</source>
         <translation>%1：这里丢失了遥测数据</translation>
+    </message>
+    <message>
+        <source>%1: unreachable from here</source>
+        <translation>%1：从本机无法连接</translation>
+    </message>
+    <message>
+        <source>%1: role unknown</source>
+        <translation>%1：角色未知</translation>
+    </message>
+    <message>
+        <source>client requests are not visible</source>
+        <translation>看不到客户端请求</translation>
     </message>
 </context>
 <context>
