@@ -79,8 +79,9 @@ SslContext createTlsContext(const TlsClientConfig& config, Protocol protocol) {
             SSL_CTX_add1_chain_cert(context.get(), issuer.get());
     }
     SSL_CTX_set_verify(context.get(), config.skipVerify ? SSL_VERIFY_NONE : SSL_VERIFY_PEER, nullptr);
-    static constexpr unsigned char kHttp2[] = {2, 'h', '2'};
-    if (protocol == Protocol::http2) SSL_CTX_set_alpn_protos(context.get(), kHttp2, sizeof kHttp2);
+    // The peer ports of our nodes and proxies speak only HTTP/1.1, and reject a client that does not offer it.
+    static constexpr unsigned char kAlpnProtocols[] = {2, 'h', '2', 8, 'h', 't', 't', 'p', '/', '1', '.', '1'};
+    if (protocol == Protocol::http2) SSL_CTX_set_alpn_protos(context.get(), kAlpnProtocols, sizeof kAlpnProtocols);
     ERR_clear_error();
     return context;
 }
