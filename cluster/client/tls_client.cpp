@@ -65,7 +65,7 @@ bool isTlsAlert(unsigned long error) {
 
 SslContext createTlsContext(const TlsClientConfig& config, Protocol protocol) {
     SslContext context(SSL_CTX_new(TLS_client_method()));
-    if (config.files.ca.empty()) tls::trustSystemAuthorities(context.get());
+    if (config.files.ca.empty() && !config.skipVerify) tls::trustSystemAuthorities(context.get());
     const Bio authorities = reader(config.files.ca);
     while (const Certificate one{PEM_read_bio_X509(authorities.get(), nullptr, nullptr, nullptr)})
         X509_STORE_add_cert(SSL_CTX_get_cert_store(context.get()), one.get());

@@ -309,7 +309,8 @@ private slots:
             return control::connectCluster({{url}, credentials}).failure;
         };
         client::Credentials files;
-        QCOMPARE(failureOf(secure), Failure::tlsMismatch);
+        files.caFile = directory.filePath("client.pem").toStdString();  // not the server's issuer
+        QCOMPARE(failureOf(secure, files), Failure::tlsMismatch);
         files.caFile = directory.filePath("ca.pem").toStdString();
         QCOMPARE(failureOf(secure, files), Failure::tlsMismatch);
         files.certFile = directory.filePath("client.pem").toStdString();
