@@ -7,11 +7,11 @@
 #include "cluster/client/users_client.h"
 #include "cluster/control/connect/connect.h"
 #include "cluster/control/join/join.h"
+#include "cluster/control/spec/tls_files.h"
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/e2e/connect_fixture.h"
 #include "tests/e2e/mixed_cluster.h"
 #include "tests/e2e/node_api.h"
-#include "tests/e2e/peers.h"
 #include "tests/ports/free_ports.h"
 #include "tests/ports/slow_relay.h"
 #include "tests/runner/test_class.h"
@@ -293,29 +293,34 @@ private slots:
     }
 
     void tlsAndOtherFailures() {
-        const QTemporaryDir directory;
-        QVERIFY(!makeCertificates(directory.path()).isEmpty());
+        const ClusterFixture directories;
+        // This cluster is never started. It only provides the certificates.
+        const auto spec = control::createCluster({.name = "files", .nodes = 1, .tls = control::ClientTls::mutual});
+        VERIFY_OK(spec);
+        VERIFY_OK(control::ensureCertificates(*spec));
+        const tls::CertificateFiles server = control::memberFiles(spec->directory, "n1");
+        const client::Credentials valid = spec->credentials();
         const auto ports = findPorts(2);
         const std::string plain = urlAt(ports[0].client), secure = "https" + urlAt(ports[1].client).substr(4);
         const auto etcd = std::make_unique<NodeCluster>(
             Engine::etcd, std::vector{ports[0]},
             QStringList{QString::fromStdString("--listen-client-urls=" + plain + "," + secure), "--client-cert-auth",
-                        "--cert-file=" + directory.filePath("server.pem"),
-                        "--key-file=" + directory.filePath("server.key"),
-                        "--trusted-ca-file=" + directory.filePath("ca.pem")});
+                        "--cert-file=" + QString::fromStdString(server.certFile),
+                        "--key-file=" + QString::fromStdString(server.keyFile),
+                        "--trusted-ca-file=" + QString::fromStdString(valid.caFile)});
         etcd->startAll();
         QVERIFY(etcd->waitHealthy());
         const auto failureOf = [](const std::string& url, const client::Credentials& credentials = {}) {
             return control::connectCluster({{url}, credentials}).failure;
         };
         client::Credentials files;
-        files.caFile = directory.filePath("client.pem").toStdString();  // not the server's issuer
+        files.caFile = valid.certFile;  // not the server's issuer
         QCOMPARE(failureOf(secure, files), Failure::tlsMismatch);
-        files.caFile = directory.filePath("ca.pem").toStdString();
+        files.caFile = valid.caFile;
         QCOMPARE(failureOf(secure, files), Failure::tlsMismatch);
-        files.certFile = directory.filePath("client.pem").toStdString();
+        files.certFile = valid.certFile;
         QCOMPARE(failureOf(secure, files), Failure::invalidRequest);
-        files.keyFile = directory.filePath("client.key").toStdString();
+        files.keyFile = valid.keyFile;
         QCOMPARE(failureOf(urlAt(ports[1].client), files), Failure::tlsMismatch);
         QCOMPARE(failureOf("https" + plain.substr(4), files), Failure::tlsMismatch);
         QCOMPARE(failureOf("127.0.0.1"), Failure::invalidRequest);
@@ -326,7 +331,7 @@ private slots:
             QCOMPARE(failureOf(urlAt(deadTunnel.port())), Failure::unreachable);
         }
         {
-            const OtherServer server(ports[1].peer, 1, {grpc::StatusCode::UNIMPLEMENTED, "unknown service"});
+            const OtherServer notEtcd(ports[1].peer, 1, {grpc::StatusCode::UNIMPLEMENTED, "unknown service"});
             QCOMPARE(failureOf(unused), Failure::notEtcd);
         }
         auto connected = control::connectCluster({{unused, secure.substr(8)}, files});
