@@ -72,7 +72,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   text_walk.cpp
   text_walk.h
   window_test.h
-  DEPS raftarium_test_layout raftarium_gui raftarium_synthetic)
+  DEPS raftarium_test_layout raftarium_test_ports raftarium_gui raftarium_synthetic)
 # It uses the namespace observe, whose names would clash with those of the sources after it.
 set_source_files_properties(test_log_matrix.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 set_tests_properties(test_cluster_link test_cross_links test_lesson_flow PROPERTIES TIMEOUT 600)

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests run the whole app with --connect against a real etcd.
+#include "cluster/client/http_get.h"
 #include "gui/app/application.h"
 #include "gui/keys/history/key_history.h"
 #include "gui/keys/tree/key_tree.h"
@@ -15,8 +16,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-using namespace raftarium;
-using namespace raftarium::gui;
+namespace raftarium::gui {
 
 class TestConnectWindow : public QObject {
     Q_OBJECT
@@ -30,6 +30,9 @@ private slots:
         QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.filePath("settings"));
         m_etcd.emplace(m_folder.filePath("etcd"));
         QVERIFY(m_etcd->start());
+        // A new etcd adds one more entry to its log when it sets the cluster version.
+        const auto versions = [this] { return client::httpGet(m_etcd->clientUrl().toStdString(), {}, "/version"); };
+        QTRY_VERIFY_WITH_TIMEOUT(versions().value().find("not_decided") == std::string::npos, kWithinMs);
         m_client = client::EtcdClient::create({.endpoints = {m_etcd->clientUrl().toStdString()}});
         QVERIFY(m_client->put("/app/config", "one").ok());  // revision 2
         QVERIFY(m_client->remove("/app/config").ok());
@@ -174,4 +177,7 @@ private:
 };
 
 RAFTARIUM_TEST_CLASS(TestConnectWindow)
+
+}  // namespace raftarium::gui
+
 #include "test_connect_window.moc"
