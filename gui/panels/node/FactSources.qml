@@ -4,7 +4,6 @@
 // FactSources lists where the facts about the selected node come from, and says which facts are hidden.
 pragma ComponentBehavior: Bound
 import QtQuick
-import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
 import Raftarium.Widgets
