@@ -62,6 +62,12 @@ std::string ObservedCluster::apply(const control::Action& action) {
     return outcome ? std::string() : outcome.error().text;
 }
 
+const observe::NodeState& ObservedCluster::observed(observe::NodeId id) const {
+    static const observe::NodeState kUnseen;
+    const observe::NodeState* node = m_state.node(id);
+    return node ? *node : kUnseen;
+}
+
 void ObservedCluster::takeEvents() {
     for (observe::Event& event : m_order.take(std::chrono::milliseconds(0))) {
         reduceAndCheck(event);
@@ -73,15 +79,15 @@ void ObservedCluster::takeEvents() {
 // Reduces the event, and notes if an inferred state moves backward within the life of one process.
 void ObservedCluster::reduceAndCheck(const observe::Event& event) {
     const auto marksOf = [this, &event] {
-        const observe::NodeState* node = state.node(event.node);
+        const observe::NodeState* node = m_state.node(event.node);
         return !node ? std::array<std::uint64_t, 5>()
                      : std::array{node->incarnation, node->term, node->log.commitIndex, node->log.appliedIndex,
                                   static_cast<std::uint64_t>(node->revision)};
     };
     const auto before = marksOf();
-    observe::reduce(state, event);
+    observe::reduce(m_state, event);
     const auto after = marksOf();
-    const observe::NodeState* node = state.node(event.node);
+    const observe::NodeState* node = m_state.node(event.node);
     if (!node || node->evidence.isAllReported() || before[0] != after[0] || !m_regression.empty()) return;
     const observe::LogView& log = node->log;
     if (!std::ranges::equal(before, after, std::less_equal()) || log.appliedIndex > log.commitIndex ||
@@ -126,7 +132,7 @@ std::string ObservedCluster::compare(const control::NodeStatus& node, bool healt
     expect("revision", seen.revision, status->header.revision);
     if (!healthy) return problem;
     expect("having a leader", seen.leader != 0, true);
-    expect("last index in the cluster", seen.log.appliedIndex, state.nodes[seen.leader].log.lastIndex);
+    expect("last index in the cluster", seen.log.appliedIndex, observed(seen.leader).log.lastIndex);
     const std::size_t members = cluster->status().nodes.size();
     expect("number of named members",
            std::ranges::count(seen.configuration.members, false,

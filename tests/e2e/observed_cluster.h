@@ -35,9 +35,9 @@ public:
     // Takes in events until the condition holds.
     bool await(const std::function<bool()>& condition);
 
-    const observe::NodeState& observed(const std::string& name) { return state.nodes[nodeOf(name).id]; }
+    const observe::NodeState& observed(const std::string& name) { return observed(nodeOf(name).id); }
+    const observe::NodeState& observed(observe::NodeId id) const;  // empty before the node's first event
 
-    observe::ClusterState state;
     std::vector<observe::Event> events;
 
 private:
@@ -47,6 +47,7 @@ private:
     std::string compare(const control::NodeStatus& node, bool healthy);
     std::string inject(Fault fault, const std::string& victim, const std::string& other);
 
+    observe::ClusterState m_state;
     observe::Checker m_checker;
     std::string m_regression;
     control::EventOrder m_order;
