@@ -22,7 +22,7 @@ bool performsAnyOf(const Command& command) {
     return ((command.action<Kinds>() != nullptr) || ...);
 }
 
-bool isAmong(std::string_view name, std::initializer_list<std::string_view> names) {
+bool isNameAmong(std::string_view name, std::initializer_list<std::string_view> names) {
     return std::ranges::find(names, name) != names.end();
 }
 
@@ -76,10 +76,10 @@ bool hasUnknownPlaceholder(const Step& step) {
 bool showsInternals(const Step& step) {
     const observe::ViewChoice& shown = step.viewChoice;
     const auto isInternal = [](const std::string& layer) {
-        return isAmong(layer, {"leases", "read", "index", "backend", "size"});
+        return isNameAmong(layer, {"leases", "read", "index", "backend", "size"});
     };
-    return step.view.timers || isAmong(shown.view, {"watch", "disk"}) || isAmong(step.view.tab, {"watches", "rules"}) ||
-           std::ranges::any_of(shown.layers, isInternal);
+    return step.view.timers || isNameAmong(shown.view, {"watch", "disk"}) ||
+           isNameAmong(step.view.tab, {"watches", "rules"}) || std::ranges::any_of(shown.layers, isInternal);
 }
 
 Obstacle obstacleIn(const Step& step, std::size_t number) {
