@@ -30,9 +30,9 @@ class TestInferenceOnEtcd : public QObject {
         for (const control::Action& action : std::initializer_list<control::Action>{
                  control::TransferLeadership{"n2"}, control::AddNode{true}, control::PromoteNode{"n4"},
                  control::RestartNode{"n4"}, control::RemoveNode{"n2"}}) {
-            std::string problem;
-            m_cluster->await([&] { return (problem = m_cluster->apply(action)) != "etcdserver: unhealthy cluster"; });
-            QVERIFY2(problem.empty(), problem.c_str());
+            std::string refusal;
+            m_cluster->await([&] { return (refusal = m_cluster->apply(action)) != "etcdserver: unhealthy cluster"; });
+            QVERIFY2(refusal.empty(), refusal.c_str());
             VERIFY_EMPTY(m_cluster->awaitQuiet());
         }
     }

@@ -138,9 +138,11 @@ std::string ObservedCluster::compare(const control::NodeStatus& node, bool healt
            std::ranges::count(seen.configuration.members, false,
                               [](const auto& member) { return member.clientUrls.empty(); }),
            members);
+    const auto isComplete = [&](const observe::Progress& progress) {
+        return progress.match == wal->lastIndex && m_state.isMember(progress.peer);
+    };
     if (seen.role == observe::Role::leader)
-        expect("number of complete logs", std::ranges::count(seen.progress, wal->lastIndex, &observe::Progress::match),
-               members);
+        expect("number of complete logs", std::ranges::count_if(seen.progress, isComplete), members);
     return problem;
 }
 
