@@ -138,11 +138,9 @@ std::string ObservedCluster::compare(const control::NodeStatus& node, bool healt
            std::ranges::count(seen.configuration.members, false,
                               [](const auto& member) { return member.clientUrls.empty(); }),
            members);
-    const auto isComplete = [&](const observe::Progress& progress) {
-        return progress.match == wal->lastIndex && m_state.isMember(progress.peer);
-    };
-    if (seen.role == observe::Role::leader)
-        expect("number of complete logs", std::ranges::count_if(seen.progress, isComplete), members);
+    if (seen.role != observe::Role::leader) return problem;
+    expect("number of tracked members", seen.progress.size(), members);
+    for (const observe::Progress& progress : seen.progress) expect("a match index", progress.match, wal->lastIndex);
     return problem;
 }
 

@@ -321,6 +321,8 @@ void TestReduce::progressAndConfiguration() {
     feed(Lifecycle{LifecyclePhase::started}, 2);
     feed(ConfigurationChanged{{{1, 2}, {}, {}, {}, false, {{2, "second", {}, {}, false}, {9, "ninth", {}, {}, false}}},
                               4});
+    QCOMPARE(node.progress.size(), 1U);  // 3 is no longer a member
+    QCOMPARE(node.progress[0].peer, 2U);
     QCOMPARE(feed.state.nodes.at(2).name, std::string("second"));
     QCOMPARE(feed.state.nameOf(9), std::string("ninth"));
     // The core calls a learner a follower.

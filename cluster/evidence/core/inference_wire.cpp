@@ -58,7 +58,8 @@ void Inference::onLeaderSent(const raft::Message& message) {
     const auto& entries = message.entries;
     if (!entries.empty() && std::ranges::adjacent_find(entries, isGap) == entries.end())
         noteEntries(m_log.addSent(entries), {});
-    m_progress.onSent(message);
+    // The leader still sends to a member between committing and applying its removal.
+    if (!m_members.isRemoved(message.to)) m_progress.onSent(message);
     // The only voter commits an entry in the same step in which it appends the entry.
     if (!m_members.isSoleVoter()) m_sync.confirmEntries(message.commit, {});
     commit(message.commit, {});

@@ -36,6 +36,7 @@ public:
     std::vector<raft::NodeId> ids() const;
     telemetry::Configuration configuration() const;
     bool isSoleVoter() const { return m_soleVoter; }
+    bool isRemoved(raft::NodeId id) const { return m_current && m_current->membership.removed.contains(id); }
 
 private:
     struct Pending {

@@ -161,6 +161,14 @@ void reducePart(ClusterState& state, NodeState& node, const Event& event, const 
     // A polled member list is current, but it does not say which entry changed it.
     const bool lacksIndex = event.source == Source::polled && change.index == 0;
     setConfiguration(state, node, change.configuration, lacksIndex ? state.configurationIndex : change.index);
+    // No event reports that a leader has stopped tracking a removed member.
+    const Configuration& now = change.configuration;
+    if (now.voters.empty()) return;
+    std::erase_if(node.progress, [&now](const Progress& progress) {
+        for (const auto* ids : {&now.voters, &now.learners, &now.votersOutgoing, &now.learnersNext})
+            if (std::find(ids->begin(), ids->end(), progress.peer) != ids->end()) return false;
+        return true;
+    });
 }
 
 void reducePart(ClusterState&, NodeState& node, const Event&, const ProgressChanged& change) {
