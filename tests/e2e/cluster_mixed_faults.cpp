@@ -53,23 +53,28 @@ private slots:
 
     // What an etcd sends is held at its proxy, and delivered one by one.
     void heldAtTheProxy() {
+        VERIFY_EMPTY(m_fixture->verify());  // so that n1 has no earlier write left to apply
+        const std::int64_t before = revisionOf("n1");
         const std::string leader = m_fixture->awaitLeader(m_fixture->names());
         VERIFY_OK(m_fixture->cluster->apply(control::HoldLink{leader, "n1"}));
-        const std::int64_t before = revisionOf("n1");
         QVERIFY(m_fixture->putSome("n3", 1));
-        std::vector<observe::Message> held;
         QVERIFY(e2e::eventually([&] {
-            auto now = m_fixture->cluster->held();
-            if (now) held = std::move(*now);
-            return std::any_of(held.begin(), held.end(), [](const auto& one) { return one.entryCount > 0; });
+            const auto held = m_fixture->cluster->held();
+            return held && std::any_of(held->begin(), held->end(), [](const auto& one) { return one.entryCount > 0; });
         }));
         QCOMPARE(revisionOf("n1"), before);
-        for (const observe::Message& one : held) {
-            QCOMPARE(m_fixture->nameOf(one.key.sender), leader);
-            VERIFY_OK(m_fixture->cluster->apply(
-                control::ResolveHeld{{leader, one.key.counter, one.key.incarnation}, control::HeldAction::deliver}));
+        // The message with the new commit index may reach the proxy later than the entry.
+        const QDeadlineTimer deadline(e2e::kWithinMs);
+        while (revisionOf("n1") <= before) {
+            QVERIFY(!deadline.hasExpired());
+            const auto held = m_fixture->cluster->held();
+            VERIFY_OK(held);
+            for (const observe::Message& one : *held) {
+                QCOMPARE(m_fixture->nameOf(one.key.sender), leader);
+                VERIFY_OK(m_fixture->cluster->apply(control::ResolveHeld{{leader, one.key.counter, one.key.incarnation},
+                                                                         control::HeldAction::deliver}));
+            }
         }
-        QVERIFY(e2e::eventually([&] { return revisionOf("n1") > before; }));
         VERIFY_OK(m_fixture->cluster->apply(control::HealAll{}));
         VERIFY_EMPTY(m_fixture->verify());
     }
