@@ -238,21 +238,21 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     if (!recording.ok()) return give(recording.error());
     m_recording = *recording;
     m_feed = std::make_unique<control::LiveFeed>(m_cluster, feedObserver(), std::move(*recording));
-    onGuiThread(m_session,
-                [this, closed = m_closed, cluster = m_cluster, name = QString::fromStdString(status.spec.name)] {
-                    if (closed != m_closed) return;
-                    m_session->startLive(name, cluster);
-                    emit opened();
-                });
-    if (request.remote) return;
-    // Whoever runs it has arranged it so: in an exercise a stopped member may be the task.
-    if (status.running && !status.ownedHere) return;
-    if (const auto started = m_cluster->apply(control::StartAll{}); !started.ok()) {
-        onGuiThread(m_session, [session = m_session, text = gui::say(started.error())] {
-            session->actions()->say(text, {}, true);
-        });
-    }
-    if (request.firstWrites && request.snapshot.empty() && !status.spec.joined) writeFirstKeys(m_cluster->status());
+    // If another process runs the cluster, its nodes stay as they are: in an exercise, a stopped node may be the task.
+    const bool startsNodes = !request.remote && (!status.running || status.ownedHere);
+    // This must finish before opened() is emitted, because Break Raft then kills and wipes the nodes at once.
+    QString startError;
+    if (startsNodes)
+        if (const auto started = m_cluster->apply(control::StartAll{}); !started.ok())
+            startError = gui::say(started.error());
+    onGuiThread(m_session, [this, closed = m_closed, name = QString::fromStdString(status.spec.name), startError] {
+        if (closed != m_closed) return;
+        m_session->startLive(name, m_cluster);
+        emit opened();
+        if (!startError.isEmpty()) m_session->actions()->say(startError, {}, true);
+    });
+    if (startsNodes && request.firstWrites && request.snapshot.empty() && !status.spec.joined)
+        writeFirstKeys(m_cluster->status());
 }
 
 }  // namespace raftarium::gui
