@@ -58,7 +58,7 @@ private slots:
         for (const char* workspace : {"wal", "cluster"}) QVERIFY(show("workspace", workspace));
         QVERIFY(show("inspectorShown", true));
         for (int tab = 0; tab < tabNames().size(); ++tab) QVERIFY(show("tab", tab));
-        QVERIFY(session()->view().leader != 0);
+        QTRY_VERIFY_WITH_TIMEOUT(session()->view().leader != 0, kWithinMs);
 
         opener()->disconnectRemote();
         QCOMPARE(session()->phase(), Session::Empty);
@@ -110,7 +110,7 @@ private slots:
             QTRY_VERIFY_WITH_TIMEOUT(!tree()->searching(), kWithinMs);
             QCOMPARE(tree()->error(), QString());
             QTRY_COMPARE_WITH_TIMEOUT(tree()->keyAt(0), *text ? "/app/config" : "/app/old", kWithinMs);
-            QCOMPARE(tree()->foundKeys(), 1);
+            QTRY_COMPARE_WITH_TIMEOUT(tree()->foundKeys(), 1, kWithinMs);
         }
         tree()->setWhere(KeyTree::Beginning);
         tree()->setRevision(2);

@@ -118,10 +118,10 @@ private slots:
         auto& lessons = part<LessonPlayer>("lessons");
         auto& session = part<Session>("session");
         QTRY_COMPARE_WITH_TIMEOUT(lessons.caption(), "Two", kPatienceMs);
-        QTRY_VERIFY(session.invariants()->isBroken() && leadersOf(session) == 2);
+        QTRY_VERIFY_WITH_TIMEOUT(session.invariants()->isBroken() && leadersOf(session) == 2, kPatienceMs);
         press(Qt::Key_Right);
         QTRY_COMPARE_WITH_TIMEOUT(lessons.caption(), "One", kPatienceMs);
-        QTRY_VERIFY(!session.invariants()->broken() && leadersOf(session) == 1);
+        QTRY_VERIFY_WITH_TIMEOUT(!session.invariants()->broken() && leadersOf(session) == 1, kPatienceMs);
     }
 
     void aLessonShowsTheTimersOfThoseThatRan() {
@@ -130,7 +130,7 @@ private slots:
         file.write(
             "title: Mine\nabout: Mine\ncluster: {nodes: 3, pre-vote: off}\nsteps:\n  - {wait: calm}\n"
             "  - {remember: {old: leader}, do: ['kill {old}'], wait: running == 2 and calm, say: '{old} died',\n"
-            "     show: {timers: on}}\n");
+            "     show: {timers: on}, within: 80s}\n");  // without PreVote, several split votes in a row are possible
         file.close();
         QVERIFY(open("--lesson", file.fileName()).ok());
         auto& lessons = part<LessonPlayer>("lessons");
@@ -156,6 +156,8 @@ private:
         m_app = std::make_unique<Application>(chosen, m_language);
         if (!m_app->window() || !QTest::qWaitForWindowActive(m_app->window()))
             return base::Error{base::Errc::internal, "no window"};
+        connect(&part<Laboratory>("laboratory"), &Laboratory::failed, this,
+                [](const QString& error) { qWarning("Break Raft failed: %s", qPrintable(error)); });
         return m_app->open();
     }
     template <typename Part>
