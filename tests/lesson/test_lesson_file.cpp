@@ -286,10 +286,9 @@ private slots:
                 std::count_if(lesson.steps.begin(), lesson.steps.end(), [](const Step& step) { return step.review; }));
             QVERIFY2(review == 3, name);                       // questions at the end
             QVERIFY2(lesson.questions() >= review + 2, name);  // predictions
-            // A schedule decides all that happens, and leaves no room for a task.
-            QVERIFY2(!lesson.played.empty() || std::any_of(lesson.steps.begin(), lesson.steps.end(),
-                                                           [](const Step& step) { return !step.task.empty(); }),
-                     name);
+            // A lesson that plays a schedule or shows two clusters cannot have a task.
+            const auto isTask = [](const Step& step) { return !step.task.empty(); };
+            QVERIFY2(!lesson.played.empty() || lesson.besideEtcd || std::ranges::any_of(lesson.steps, isTask), name);
             for (const Step& step : lesson.steps) QVERIFY2(step.task.empty() || !step.mistakes.empty(), name);
             int minutes = 0;
             for (const PlanPart& part : lesson.plan) minutes += part.minutes;
