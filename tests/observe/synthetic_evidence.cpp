@@ -88,7 +88,7 @@ struct Aging {
     void operator()(Shared<FullState>& shared) const {
         FullState full = *shared;
         full.name = hostNameOf(full.name);
-        for (Member& member : full.configuration.members) member.name = hostNameOf(member.name);
+        for (telemetry::Member& member : full.configuration.members) member.name = hostNameOf(member.name);
         full.term += kAgedTerms;
         full.revision += kRevisions;
         for (std::uint64_t* index :

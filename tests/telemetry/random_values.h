@@ -35,7 +35,8 @@ constexpr LeaseCause lastOf(LeaseCause) { return LeaseCause::expirySpread; }
 constexpr AlarmType lastOf(AlarmType) { return AlarmType::corrupt; }
 constexpr RequestPhase lastOf(RequestPhase) { return RequestPhase::failed; }
 constexpr LifecyclePhase lastOf(LifecyclePhase) { return LifecyclePhase::restarted; }
-constexpr ProcessState lastOf(ProcessState) { return ProcessState::paused; }
+constexpr ProcessState lastOf(ProcessState) { return ProcessState::unreachable; }
+constexpr Source lastOf(Source) { return Source::watched; }
 constexpr ActionOutcome lastOf(ActionOutcome) { return ActionOutcome::failed; }
 constexpr OperationKind lastOf(OperationKind) { return OperationKind::otherEntryType; }
 constexpr CompareTarget lastOf(CompareTarget) { return CompareTarget::lease; }
@@ -193,10 +194,15 @@ private:
         auto& [name, version, clusterId, incarnation, pid, role, term, votedFor, leader, firstIndex, lastIndex,
                durableIndex, commitIndex, appliedIndex, tail, configuration, progress, deadline, revision,
                compactRevision, faults, pace, watchers, leases, alarms, disk, recentChanges, wal, backend, watchQueues,
-               holds] = value;
+               holds, evidence] = value;
         all(name, version, clusterId, incarnation, pid, role, term, votedFor, leader, firstIndex, lastIndex,
             durableIndex, commitIndex, appliedIndex, tail, configuration, progress, deadline, revision, compactRevision,
-            faults, pace, watchers, leases, alarms, disk, recentChanges, wal, backend, watchQueues, holds);
+            faults, pace, watchers, leases, alarms, disk, recentChanges, wal, backend, watchQueues, holds, evidence);
+    }
+    void fill(Evidence& value) {
+        value = Evidence::none();
+        for (std::size_t facet = 0; facet < kFacetCount; ++facet)
+            if (make<bool>()) value.set(static_cast<Facet>(facet), make<Source>());
     }
 
     void fill(StreamEnded& value) {
