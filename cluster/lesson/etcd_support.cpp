@@ -98,6 +98,8 @@ Obstacle obstacleIn(const Step& step, std::size_t number) {
 }  // namespace
 
 std::optional<base::Text> whyNotOnEtcd(const Lesson& lesson) {
+    if (lesson.raftariumOnly)
+        return base::Text{RAFTARIUM_TEXT("Lesson", "it describes things that only Raftarium nodes can show"), {}};
     const control::CreateOptions& cluster = lesson.cluster;
     // Whatever its snapshot count, etcd keeps 5,000 entries for lagging followers, so it would not send a snapshot.
     if (!cluster.missingRule.empty() || !cluster.checkQuorum || cluster.snapshotCount != 0)

@@ -104,6 +104,7 @@ struct Lesson {
     // A second cluster of real etcd runs beside the first. Each command runs on both, and each condition must hold on
     // both. Names and captions take their values from the first.
     bool besideEtcd = false;
+    bool raftariumOnly = false;  // the author says that the lesson would not work or not be true on etcd
     std::string played;          // the schedule of the first "play" command, if there is one
     std::vector<PlanPart> plan;  // for one class period
     std::vector<Misconception> misconceptions;

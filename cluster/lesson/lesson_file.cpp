@@ -80,7 +80,8 @@ void readExtras(StepReader& steps, YamlReader& yaml, const YAML::Node& root, Les
 
 void readEngine(StepReader& steps, YamlReader& yaml, const YAML::Node& root, Lesson& lesson) {
     const std::string engine = steps.oneOf(root, "engine", kLessonEngines);
-    if (!yaml.good() || engine.empty() || engine == "raftarium") return;
+    lesson.raftariumOnly = engine == "raftarium";
+    if (!yaml.good() || engine.empty() || lesson.raftariumOnly) return;
     lesson.besideEtcd = engine == "both";
     if (const base::Status usable = useEtcd(lesson, {}); !usable) yaml.note(root["engine"], usable.error().text);
     const auto isTask = [](const Step& step) { return !step.task.empty(); };

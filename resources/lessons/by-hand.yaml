@@ -5,6 +5,7 @@ about:
   zh_CN: "逐个启动三个成员，了解 etcd 各个启动参数的含义。"
 minutes: 6
 cluster: {nodes: 3}
+engine: raftarium  # no proxy sees the vote requests that a lone etcd member sends to stopped ones
 steps:
   - wait: "running == 3"
   - do: ["kill n1", "kill n2", "kill n3", "wipe '*'"]

@@ -6,6 +6,7 @@ about:
   zh_CN: "跟随者为什么请求投票？谁能得到选票？计时器为什么是随机的？"
 minutes: 8
 cluster: {nodes: 3}
+engine: raftarium  # the captions describe the election timers
 steps:
   - wait: "calm"
     say:

@@ -51,6 +51,11 @@ private slots:
         QVERIFY2(parsed.error().text.find("mine.yaml:3") != std::string::npos, parsed.error().text.c_str());
     }
 
+    void anAuthorCanRuleOutEtcd() {
+        const auto parsed = parse("engine: raftarium\nsteps: [{wait: calm}]\n");
+        QVERIFY(parsed.ok() && lesson::whyNotOnEtcd(*parsed).has_value());
+    }
+
     void aConditionMustHoldOnBothClusters() {
         const auto parsed = parse("engine: both\nsteps: [{wait: term == 99, say: S}]\n");
         QVERIFY2(parsed.ok(), parsed ? "" : parsed.error().text.c_str());

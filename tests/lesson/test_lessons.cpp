@@ -5,6 +5,8 @@
 // tasks reject their mistakes. Some lessons also pause at each step, because captions must stay true while they are
 // shown. RAFTARIUM_LESSONS=a.yaml,b.yaml plays these files instead and prints their captions, and
 // RAFTARIUM_LESSONS_TALK=MS pauses that long at each step of every lesson.
+#include "cluster/control/etcd_program.h"
+#include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/headless_run.h"
 #include "cluster/lesson/lesson_file.h"
 #include "cluster/lesson/library.h"
@@ -41,6 +43,7 @@ private slots:
         QFETCH(QString, name);
         const auto found = lesson::findLesson(name.toStdString());
         QVERIFY2(found.ok(), found ? "" : found.error().text.c_str());
+        RAFTARIUM_SKIP_WITHOUT(!found->usesEtcd() || control::etcdVersion({}).ok(), "etcd is not installed");
         lesson::HeadlessOptions options;
         if (qEnvironmentVariableIsSet("RAFTARIUM_LESSONS")) {
             options.onCommand = [](const std::string& line) { qInfo("    $ %s", line.c_str()); };
@@ -62,6 +65,23 @@ private slots:
                             [](const lesson::Answer& answer) { return answer.chosen && answer.actual; }));
         for (const lesson::MistakeResult& mistake : mistakes.get())
             QVERIFY2(mistake.status.ok(), mistake.status ? "" : mistake.status.error().text.c_str());
+    }
+
+    // RAFTARIUM_LONG plays every lesson that is offered on etcd.
+    void runsOnEtcd() {
+        RAFTARIUM_SKIP_WITHOUT(control::etcdVersion({}).ok(), "etcd is not installed");
+        auto all = lesson::allLessons();
+        int played = 0;
+        for (lesson::Lesson& one : *all) {
+            if (one.name != "https" && !qEnvironmentVariableIsSet("RAFTARIUM_LONG")) continue;
+            if (one.usesEtcd() || !lesson::useEtcd(one, {})) continue;
+            lesson::HeadlessOptions options;
+            options.nodeProgram = nodeProgram();
+            const auto answers = lesson::runHeadless(one, options);
+            QVERIFY2(answers.ok(), answers ? "" : answers.error().text.c_str());
+            ++played;
+        }
+        QVERIFY(played > 0);
     }
 
     void aLooseTaskIsFound() {
