@@ -5958,6 +5958,10 @@
         <source>the lesson {0} cannot run on etcd because {1}</source>
         <translation>课程 {0} 不能在 etcd 上运行，因为{1}</translation>
     </message>
+    <message>
+        <source>it describes things that only Raftarium nodes can show</source>
+        <translation>它讲的内容只有 Raftarium 节点才能展示</translation>
+    </message>
 </context>
 <context>
     <name>LessonAnswer</name>
