@@ -123,7 +123,7 @@ QString Invariants::verdict() const {
     if (isBroken()) return tr("violated");
     if (allKept()) return tr("all pass");
     if (count(NotChecked) == rowCount()) return tr("not checked");
-    return count(Unknown) > 0 ? tr("checking") : tr("%1 of %2 pass").arg(count(Kept)).arg(rowCount());
+    return count(Unknown) > 0 ? tr("checking") : tr("no violations");
 }
 
 bool Invariants::isBroken() const {

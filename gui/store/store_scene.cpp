@@ -60,7 +60,7 @@ Scene sceneOf(const ViewInput& input, const observe::NodeState& node) {
 QString noKeysText(const Scene& scene) {
     if (scene.model.store.keys == 0) return QCoreApplication::translate("StoreView", "The store has no keys.");
     if (scene.node.evidence.sourceOf(observe::Facet::store) == observe::Source::watched)
-        return QCoreApplication::translate("StoreView", "No key has changed since the watch began.");
+        return QCoreApplication::translate("StoreView", "No key changes have been seen on this node.");
     return QCoreApplication::translate("StoreView", "This node’s changes were not recorded.");
 }
 

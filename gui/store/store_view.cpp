@@ -27,6 +27,9 @@ QString unknownStoreNotice(const ViewInput& input, const observe::NodeState& nod
         if (hasFacet(input.state->node(other.id), observe::Facet::store))
             return QCoreApplication::translate("StoreView", "Keys are not watched on this node. Select %1 to see them.")
                 .arg(nameInSentence(input, other.id));
+    if (isPolled(&node))
+        return QCoreApplication::translate(
+            "StoreView", "Key changes are not visible. If you may read only a key prefix, reconnect with that prefix.");
     return QCoreApplication::translate("StoreView", "Key changes are not visible, because no watch is open on %1.")
         .arg(nameInSentence(input, node.id));
 }

@@ -147,6 +147,17 @@ private slots:
         QVERIFY(allowed.size() == 1 && allowed[0]->evidence.sourceOf(observe::Facet::role) == observe::Source::polled);
     }
 
+    void changesDuringAnOutageAreReportedAfterIt() {
+        control::PolledNode node;
+        m_keys = {true, true, 8, {}};
+        (void)poll<observe::KeyChanged>(node, sampleOf(1, 8));
+        (void)node.update({{}, Reachability::unreachable, {}, {}, {}, m_samples}, "m", m_cluster, m_keys);
+        while (m_keys.revision < 12) m_keys.changes.emplace_back().main = ++m_keys.revision;
+        const auto states = poll<observe::Shared<observe::FullState>>(node, sampleOf(1, 12));
+        QVERIFY(states.size() == 1 && states[0]->revision == 8);
+        QCOMPARE(poll<observe::KeyChanged>(node, sampleOf(1, 12)).size(), std::size_t{4});
+    }
+
     void alarmsComeFromStatus() {
         control::PolledNode node;
         (void)poll<observe::AlarmChanged>(node, sampleOf(1));

@@ -302,6 +302,11 @@ void TestOpening::whatWasOpenedLately() {
     QCOMPARE(things[1].title(), QStringLiteral("my lecture"));
     QCOMPARE(things[2].title(), QStringLiteral("etcd/member/wal"));
     QCOMPARE(things[2].kind, PathKind::Log);
+
+    const QStringList addresses{"address http://10.0.0.5:2379", "address 10.0.0.5:2379"};
+    QCOMPARE(recentItems(addresses).size(), std::size_t{1});
+    QCOMPARE(recentItems(addresses).front().title(), QStringLiteral("10.0.0.5:2379"));
+    QCOMPARE(withRecentItem(addresses, {PathKind::Address, "10.0.0.5:2379", {}}).size(), 1);
 }
 
 RAFTARIUM_TEST_CLASS(TestOpening)

@@ -48,6 +48,12 @@ private slots:
                     .starts_with("The evidence ends here. Polling n2"));
     }
 
+    void noLeaderIsClaimedWhileNoNodeIsReachable() {
+        EvidenceScript script(EvidenceScript::polled());
+        for (const NodeId node : {1, 2, 3}) script.process(node, ProcessState::unreachable);
+        QCOMPARE(script.live().leader, NodeId{0});
+    }
+
     void respondingAgainIsNoRestart() {
         for (const bool stateFirst : {false, true}) {
             EvidenceScript script(EvidenceScript::polled());

@@ -108,7 +108,8 @@ void KeyChangeWatch::watch(std::unique_lock<std::mutex>& lock, const client::Cli
     lock.unlock();  // destroying the handle waits for a callback, which needs the lock
     handle.reset();
     lock.lock();
-    m_recent.complete = false;
+    // A watch that only moves to another member resumes there, so its changes are still worth waiting for.
+    if (m_state != State::watching) m_recent.complete = false;
 }
 
 bool KeyChangeWatch::exceedsBudget(const client::WatchUpdate& update) {

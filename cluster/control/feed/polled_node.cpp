@@ -73,6 +73,7 @@ std::vector<observe::Event> PolledNode::update(const RemoteMember& member, const
     const bool restarts = responding && m_state && (m_state->name != name || needsNewState(m_previous, member.sample));
     if (member.reachability != m_reachability || restarts) {
         m_reachability = member.reachability;
+        if (m_state) m_revisions = {m_state->revision};  // where start() continues
         m_state.reset();
         const auto state = responding ? observe::ProcessState::running : observe::ProcessState::unreachable;
         add(observe::ProcessChanged{state, name, 0, 0, remarkOn(member).english()});
@@ -104,6 +105,8 @@ void PolledNode::start(const RemoteMember& member, const std::string& name, Poll
     state.clusterId = member.sample.header.clusterId;
     state.configuration = cluster.configuration;
     state.revision = member.sample.header.revision;
+    // After an outage, start at the last reported revision, so that the next poll reports the changes since then.
+    if (hasKeys && !m_revisions.empty()) state.revision = std::min(state.revision, m_revisions.front());
     m_revisions = {state.revision};
     state.evidence = observe::Evidence::none();
     if (hasKeys) state.evidence.set(observe::Facet::store, observe::Source::watched);

@@ -29,10 +29,12 @@ observe::Configuration polledConfiguration(const std::vector<RemoteMember>& memb
     return configuration;
 }
 
+// Unreachable members are left out, because a watch on a paused member stalls without an error.
 std::vector<std::string> watchableUrls(const std::vector<RemoteMember>& members) {
     std::set<std::string> urls;
     for (const RemoteMember& member : members)
-        if (!member.url.empty() && !member.info.learner) urls.insert(member.url);
+        if (!member.url.empty() && !member.info.learner && member.reachability != Reachability::unreachable)
+            urls.insert(member.url);
     return {urls.begin(), urls.end()};
 }
 

@@ -70,8 +70,10 @@ base::Error whyNotAdded(const base::Error& error) {
     if (isApiError(error, ApiError::unhealthy) || isApiError(error, ApiError::memberNotEnoughStarted))
         return base::sayError(
             Errc::unavailable,
-            {RAFTARIUM_TEXT("Join",
-                            "the cluster cannot add a member while another member is down or has just started: {0}"),
+            {RAFTARIUM_TEXT(
+                 "Join",
+                 "cannot join, because all members must have been up for a few seconds ({0}). Start the "
+                 "members that are down and try again, or connect as a client instead (raftarium --connect)"),
              {textOf(error)}});
     return error;
 }

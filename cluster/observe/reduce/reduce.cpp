@@ -34,22 +34,21 @@ void forgetData(ClusterState& state) {
     state = std::move(fresh);
 }
 
-// Returns the leader of the highest term according to the reachable nodes, or else to the unreachable ones. Returns
-// nullopt if no such node is in that term.
-std::optional<NodeId> leaderAccordingTo(const ClusterState& state, bool reachable) {
-    std::optional<NodeId> named;
+// Returns the leader of the highest term according to the reachable nodes, or 0 if they name none.
+NodeId reportedLeader(const ClusterState& state) {
+    NodeId named = 0;
     for (const auto& [id, node] : state.nodes) {
         if (node.left || !node.has(Facet::role) || node.term != state.term) continue;
-        if (node.process == ProcessState::stopped || (node.process != ProcessState::unreachable) != reachable) continue;
+        if (node.process == ProcessState::stopped || node.process == ProcessState::unreachable) continue;
         if (node.role == Role::leader) return id;
-        if (named.value_or(0) == 0) named = node.leader;
+        if (named == 0) named = node.leader;
     }
     // The followers are believed unless their leader is known to be down, or to be something else in this term.
-    const NodeState* const leader = named.value_or(0) == 0 ? nullptr : state.node(*named);
+    const NodeState* const leader = named == 0 ? nullptr : state.node(named);
     if (leader == nullptr) return named;
     const bool lags = !leader->evidence.isAllReported() && leader->term < state.term;
     const bool isUnseen = !leader->known || !leader->has(Facet::role) || lags;
-    return isUnseen && leader->process != ProcessState::stopped ? *named : NodeId{0};
+    return isUnseen && leader->process != ProcessState::stopped ? named : NodeId{0};
 }
 
 }  // namespace
@@ -89,9 +88,7 @@ void findLeader(ClusterState& state) {
     // A removed member may have asked for votes in terms that the others never saw.
     for (const auto& [id, node] : state.nodes)
         if (!node.left) state.term = std::max(state.term, node.term);
-    std::optional<NodeId> leader = leaderAccordingTo(state, true);
-    if (!leader) leader = leaderAccordingTo(state, false);
-    state.leader = leader.value_or(0);
+    state.leader = reportedLeader(state);
 }
 
 void reduce(ClusterState& state, const Event& event) {

@@ -22,6 +22,7 @@ Rectangle {
     readonly property bool offline: session.phase === Session.Offline
     readonly property bool live: session.phase === Session.Live
     readonly property bool past: live && session.player.past
+    readonly property bool unreachable: live && nodes.count === 0 && nodes.unreachable > 0
     readonly property bool aboveStage: workspace === "cluster" && !offline
     readonly property real inset: 12 * Theme.u
     // The parts are listed in order of importance.
@@ -59,8 +60,10 @@ Rectangle {
             height: parent.height
             visible: root.parts.includes(phase)
             leftPadding: icon.width + Theme.gap
-            text: root.offline ? qsTr("Offline") : !root.live ? qsTr("Replay") : root.past ? qsTr("Past") : qsTr("Live")
-            color: root.past ? Theme.color.warning : root.live ? Theme.color.accent : Theme.color.text
+            text: root.offline ? qsTr("Offline") : !root.live ? qsTr("Replay") : root.past ? qsTr("Past")
+                : root.unreachable ? qsTr("Unreachable") : qsTr("Live")
+            color: root.past || root.unreachable ? Theme.color.warning
+                : root.live ? Theme.color.accent : Theme.color.text
             font.weight: Font.Medium
 
             Item {

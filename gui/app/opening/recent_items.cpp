@@ -6,6 +6,7 @@
 #include <QDir>
 #include <QFileInfo>
 
+#include <algorithm>
 #include <array>
 
 namespace raftarium::gui {
@@ -21,6 +22,11 @@ constexpr std::array kNames{KindName{PathKind::Cluster, "cluster"},   KindName{P
                             KindName{PathKind::Snapshot, "snapshot"}, KindName{PathKind::Folder, "folders"}};
 constexpr QChar kBetween = u'\t';
 
+// An address is the same with and without its scheme.
+bool isSameRecentItem(const RecentItem& a, const RecentItem& b) {
+    return a.kind == b.kind && (a.kind == PathKind::Address ? a.title() == b.title() : a.place == b.place);
+}
+
 }  // namespace
 
 QString RecentItem::title() const {
@@ -30,6 +36,8 @@ QString RecentItem::title() const {
         for (const QString& path : QStringList{place} + with) names.append(QFileInfo(path).fileName());
         return names.join(QLatin1String(", "));
     }
+    if (kind == PathKind::Address)
+        return QString(place).remove(QLatin1String("http://")).remove(QLatin1String("https://"));
     if (kind != PathKind::Log) return place;
     // "n1/member/wal" is more informative than "wal".
     const QStringList parts = QDir::cleanPath(place).split(u'/', Qt::SkipEmptyParts);
@@ -56,15 +64,19 @@ QStringList withRecentItem(const QStringList& stored, const RecentItem& item) {
     QStringList all{item.key()};
     for (const QString& one : stored) {
         const auto known = RecentItem::of(one);
-        if (known && (known->kind != item.kind || known->place != item.place)) all.append(one);
+        if (known && !isSameRecentItem(*known, item)) all.append(one);
     }
     return all;
 }
 
 std::vector<RecentItem> recentItems(const QStringList& stored) {
     std::vector<RecentItem> items;
-    for (const QString& one : stored)
-        if (auto item = RecentItem::of(one)) items.push_back(std::move(*item));
+    for (const QString& one : stored) {
+        auto item = RecentItem::of(one);
+        if (item &&
+            std::ranges::none_of(items, [&](const RecentItem& newer) { return isSameRecentItem(newer, *item); }))
+            items.push_back(std::move(*item));
+    }
     return items;
 }
 

@@ -17,7 +17,7 @@ namespace raftarium::gui {
 
 namespace {
 
-VoterItem markOf(const observe::NodeState* node) {
+VoterItem markOf(const observe::NodeState* node, const observe::ClusterState& state) {
     VoterItem mark;
     mark.process = NodeProcess::Running;  // with `known` unset, this is drawn as unknown rather than down
     if (node == nullptr) return mark;
@@ -25,6 +25,14 @@ VoterItem markOf(const observe::NodeState* node) {
     mark.process = NodeProcess::of(node->process);
     mark.term = static_cast<double>(node->term);
     mark.known = node->known;
+    if (node->process != observe::ProcessState::unreachable) return mark;
+    // The last known role is out of date, so the other members decide whether this one leads.
+    if (node->id == state.leader) {
+        mark.role = roleWord(observe::Role::leader);
+        mark.term = static_cast<double>(state.term);
+    } else if (node->role == observe::Role::leader) {
+        mark.role = roleWord(observe::Role::follower);
+    }
     return mark;
 }
 
@@ -71,7 +79,7 @@ VoterGroupItem MembersView::groupOf(const VoterGroup& group, std::size_t place) 
     std::sort(voters.begin(), voters.end());
     QList<VoterItem> members;
     for (const auto& [name, id] : voters) {
-        VoterItem member = markOf(session()->view().node(id));
+        VoterItem member = markOf(session()->view().node(id), session()->view());
         member.name = name;
         member.has = m_now.change.index != 0 && hasMember(group.have, id);
         member.leaves =
@@ -90,7 +98,7 @@ MemberItem MembersView::lineOf(const observe::Member& member, const LastHeard& h
     line.id = QString::fromStdString(base::hexId(member.id));
     line.learner = hasMember(state.configuration.learners, member.id);
     line.countsAs = countsAs(state, m_now.change, member.id);
-    line.process = markOf(node).process;
+    line.process = markOf(node, state).process;
     if (!member.peerUrls.empty()) line.peerUrl = QString::fromStdString(member.peerUrls.front());
     if (!member.clientUrls.empty()) line.clientUrl = QString::fromStdString(member.clientUrls.front());
     line.heard = contactText(state, member.id, heard);
