@@ -27,6 +27,8 @@ public:
         std::visit([this](const auto& kind) { take(kind); }, event.kind);
     }
     std::map<std::string, std::set<std::string>> byTopic;
+    // A busy node says that it has left out some entries or key changes, so its reports on those topics have gaps.
+    std::set<std::string> topicsWithGaps;
 
 private:
     void note(const char* topic, std::initializer_list<std::uint64_t> numbers, const std::string& text = {}) {
@@ -64,7 +66,9 @@ private:
         if (granted && !vote.preVote)
             note("vote details", {vote.term, vote.candidateLastTerm, vote.candidateLastIndex, requestedBy});
     }
+    void take(const observe::Lost&) { topicsWithGaps.insert({"change", "index of change"}); }
     void take(const observe::LogAppended& appended) {
+        if (appended.entries.size() <= appended.lastIndex - appended.firstIndex) topicsWithGaps.insert("entry");
         for (const observe::LogEntry& entry : appended.entries)
             note("entry", {entry.index, entry.term, entry.requestId}, telemetry::summaryOf(*entry.operation));
     }
@@ -136,13 +140,16 @@ class TestInferenceBesideReports : public QObject {
 
     static std::string differences(EventFacts inferred, EventFacts reported, const std::set<std::string>& complete) {
         std::string problem;
-        for (const auto& [topic, facts] : inferred.byTopic)
-            if (const std::string invented = factsMissingFrom(reported.byTopic[topic], facts); !invented.empty())
+        for (const auto& [topic, facts] : inferred.byTopic) {
+            const std::string invented = factsMissingFrom(reported.byTopic[topic], facts);
+            if (!invented.empty() && !reported.topicsWithGaps.contains(topic))
                 problem += topic + " inferred but not reported:" + invented + "; ";
-        for (const std::string& topic : complete)
-            if (const std::string missed = factsMissingFrom(inferred.byTopic[topic], reported.byTopic[topic]);
-                !missed.empty())
+        }
+        for (const std::string& topic : complete) {
+            const std::string missed = factsMissingFrom(inferred.byTopic[topic], reported.byTopic[topic]);
+            if (!missed.empty() && !inferred.topicsWithGaps.contains(topic))
                 problem += topic + " reported but not inferred:" + missed + "; ";
+        }
         return problem;
     }
 
@@ -182,7 +189,10 @@ private slots:
                     .empty();
             });
             QVERIFY2(problem.empty(), (name + ": " + problem).c_str());
-            for (const auto& [topic, facts] : own.facts().byTopic) {
+            const EventFacts reported = own.facts();
+            for (const std::string& topic : reported.topicsWithGaps)
+                qInfo("%s was too busy to report every %s", name.c_str(), topic.c_str());
+            for (const auto& [topic, facts] : reported.byTopic) {
                 counts[topic].first += inferred.byTopic[topic].size();
                 counts[topic].second += facts.size();
             }
