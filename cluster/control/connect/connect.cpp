@@ -59,7 +59,8 @@ base::Result<std::vector<FirstContact>> contactAll(const client::Servers& server
     for (FirstContact& contact : contacts)
         running.push_back(std::async(std::launch::async, [&contact] { contact.sample = contact.probe->identify(); }));
     running.clear();  // waits for them
-    std::ranges::stable_partition(contacts, [](const FirstContact& contact) { return contact.sample.ok(); });
+    std::stable_partition(contacts.begin(), contacts.end(),
+                          [](const FirstContact& contact) { return contact.sample.ok(); });
     const FirstContact& first = contacts.front();
     for (const FirstContact& other : contacts) {
         if (other.sample && other.sample->header.clusterId != first.sample->header.clusterId)
