@@ -1781,11 +1781,11 @@
     </message>
     <message>
         <source>this remote cluster is open read-only: use etcdctl to change it</source>
-        <translation>这个集群属于别人，这里只是观察：请用 etcdctl 修改它</translation>
+        <translation>此远程集群以只读方式打开：如需修改，请使用 etcdctl</translation>
     </message>
     <message>
         <source>this remote cluster is open read-only: allow writes in the app&apos;s menu, or use etcdctl</source>
-        <translation>这个集群属于别人，从这里只能查看：请在应用的菜单中允许写入，或者用 etcdctl 更改它</translation>
+        <translation>此远程集群以只读方式打开：请在应用菜单中允许写入，或使用 etcdctl</translation>
     </message>
     <message>
         <source>cannot wipe all nodes while {0} is running: stop the nodes first</source>
@@ -4552,10 +4552,6 @@
         <translation>在 {0} 没有成员应答（{1}）。它必须是供客户端使用的 URL，端口通常是 2379</translation>
     </message>
     <message>
-        <source>the cluster cannot add a member while another member is down or has just started: {0}</source>
-        <translation>这个集群有成员停机或刚刚启动，此时不接受新成员：{0}</translation>
-    </message>
-    <message>
         <source>{0} runs etcd {1}, but a Raftarium member can only join clusters that run etcd 3.4 to 3.7, because other versions may write log entries that Raftarium cannot apply</source>
         <translation>{0} 运行的是 etcd {1}，而 Raftarium 的成员只能与 3.4 到 3.7 并肩工作：其他版本写入日志的内容它可能不认识</translation>
     </message>
@@ -4618,6 +4614,10 @@
     <message>
         <source>{0} is a loopback address, but {1} runs on another machine ({2}): use --peer-url to specify an address at which the members can reach this machine</source>
         <translation>每个成员通过 {0} 访问到的都是它自己，而 {1} 运行在另一台机器上（{2}）：请用 --peer-url 说明成员通过哪个地址访问本机</translation>
+    </message>
+    <message>
+        <source>cannot join, because all members must have been up for a few seconds ({0}). Start the members that are down and try again, or connect as a client instead (raftarium --connect)</source>
+        <translation>无法加入：所有成员都必须已正常运行数秒（{0}）。请启动宕机的成员后重试，或改为以客户端身份连接（raftarium --connect）</translation>
     </message>
 </context>
 <context>
@@ -12289,6 +12289,10 @@
         <source>%1 of %2 reachable</source>
         <translation>%1/%2 可连接</translation>
     </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>无法连接</translation>
+    </message>
 </context>
 <context>
     <name>StatusValue</name>
@@ -12819,10 +12823,6 @@
         <translation>仅落盘到修订版本 %1</translation>
     </message>
     <message>
-        <source>No key has changed since the watch began.</source>
-        <translation>开始监听以来，没有键发生变更。</translation>
-    </message>
-    <message>
         <source>Keys are not watched on this node. Select %1 to see them.</source>
         <translation>未在此节点上监听键。请选择 %1 查看。</translation>
     </message>
@@ -12833,6 +12833,14 @@
     <message>
         <source>Unreachable. This is the last known state.</source>
         <translation>无法连接。以下是最后已知的状态。</translation>
+    </message>
+    <message>
+        <source>No key changes have been seen on this node.</source>
+        <translation>尚未在这个节点上观察到键的变化。</translation>
+    </message>
+    <message>
+        <source>Key changes are not visible. If you may read only a key prefix, reconnect with that prefix.</source>
+        <translation>看不到键的变化。如果你只有某个键前缀的读权限，请指定该前缀后重新连接。</translation>
     </message>
 </context>
 <context>
@@ -16350,8 +16358,8 @@
         <translation>检查中</translation>
     </message>
     <message>
-        <source>%1 of %2 pass</source>
-        <translation>%1/%2 通过</translation>
+        <source>no violations</source>
+        <translation>未发现违反</translation>
     </message>
 </context>
 <context>
