@@ -75,6 +75,12 @@ base::Result<std::string> findEtcdProgram(const std::string& given) {
         const auto found = findProgram(given.empty() ? "etcd" : given.c_str());
         if (found)
             path = *found;
+        else if (given.empty())
+            return base::sayError(base::Errc::notFound,
+                                  {RAFTARIUM_TEXT("Control",
+                                                  "etcd was not found on the PATH: install it (Debian package "
+                                                  "etcd-server), or give its path with --etcd-program"),
+                                   {}});
         else if (!fs::exists(path, error))
             return found;
     }

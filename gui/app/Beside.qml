@@ -42,18 +42,10 @@ Item {
         y: Theme.gapLarge
         height: Theme.controlHeight
         spacing: Theme.gap
-        TextLabel {
-            anchors.verticalCenter: parent.verticalCenter
-            text: root.inLesson ? `etcd ${root.session.summary.etcdVersion}` : root.session.clusterName
-            isData: true
-            font.pixelSize: Theme.titleSize
-            font.weight: Font.DemiBold
-        }
-        TextLabel {
-            anchors.verticalCenter: parent.verticalCenter
-            visible: root.session.summary.leaderName.length > 0
-            text: qsTr("%1 is the leader in term %2").arg(root.session.summary.leaderName).arg(root.session.summary.term)
-            quiet: true
+        ClusterTitle {
+            session: root.session
+            name: root.inLesson ? `etcd ${root.session.summary.etcdVersion}` : root.session.clusterName
+            maxWidth: root.width - 2 * Theme.gapLarge - Theme.controlHeight
         }
         IconButton {
             anchors.verticalCenter: parent.verticalCenter

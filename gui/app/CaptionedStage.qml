@@ -29,6 +29,7 @@ Rectangle {
 
     readonly property Pictures pictures: stage
     readonly property CaptionBand caption: band
+    readonly property bool comparesEngines: beside.active && mode.inLesson
     readonly property bool sidePanelOpen: sidePanel.open
     readonly property bool moving: sidePanel.moving || ((lessonCaption.item as LessonCaption)?.moving ?? false)
 
@@ -50,6 +51,7 @@ Rectangle {
         visible: !root.empty && !root.preparing
         bare: root.bare
         second: breakRaft.before > 0
+        titleWidth: title.visible && name !== "ring" ? title.nameWidth + Theme.gapLarge : 0
         teaching: root.mode.guided
         valuesShown: root.panes.valuesShown
         looks: root.mode.breakRaft ? root.laboratory.looks
@@ -58,6 +60,15 @@ Rectangle {
         onValuesAsked: shown => root.panes.valuesShown = shown
         onWipeAsked: node => root.wipeRequested(node)
         onRemoveAsked: node => root.removeRequested(node)
+    }
+    ClusterTitle {
+        id: title
+        x: stage.x + stage.cornerWidth
+        y: stage.y + Theme.gapLarge
+        visible: root.comparesEngines && stage.visible
+        session: root.session
+        name: "Raftarium"
+        maxWidth: stage.name === "ring" ? stage.width - stage.cornerWidth - Theme.gapLarge : 0
     }
     // Qt 6.4's Loader cannot take components from a bound file.
     // qmllint disable unqualified
@@ -86,7 +97,7 @@ Rectangle {
             picture: stage.current
             inLesson: root.mode.inLesson
             looks: stage.looks
-            visible: !root.preparing
+            visible: !root.preparing && !sidePanel.open
         }
     }
     LessonSidePanel {
@@ -96,10 +107,12 @@ Rectangle {
         anchors.bottom: stage.bottom
         lessons: root.lessons
         session: root.session
-        panelWidth: Math.min(Math.max(440 * Theme.u, 0.28 * root.width), 0.5 * root.width)
+        // The results of a side-by-side lesson take the place of the second cluster.
+        panelWidth: beside.active ? (root.width - root.spacing) / 2
+                                  : Math.min(Math.max(440 * Theme.u, 0.28 * root.width), 0.5 * root.width)
         spacing: root.spacing
-        showsResults: root.mode.current === WindowMode.Lesson && !beside.active
-        showsSteps: showsResults && root.width >= 1180 * Theme.u
+        showsResults: root.mode.current === WindowMode.Lesson
+        showsSteps: showsResults && !beside.active && root.width >= 1180 * Theme.u
     }
     Loader {
         id: breakRaft

@@ -23,6 +23,7 @@ Item {
     property bool inspectorShown
     property bool feedShown
     property bool inspecting
+    property bool comparesEngines  // each of the two clusters shows its own leader and term
     signal menuAsked(Item beside)
     signal sheetAsked()
     signal controlsAsked()
@@ -211,7 +212,7 @@ Item {
         anchors.verticalCenter: parent.verticalCenter
         session: root.session
         caption: root.caption
-        named: root.named
+        named: root.comparesEngines ? [] : root.named
         ruleOff: root.lessons?.ruleDisabled ?? false
         maxWidth: buttons.x - guide.x - guide.implicitWidth - 2 * Theme.gapLarge
     }

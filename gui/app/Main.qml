@@ -98,6 +98,7 @@ T.ApplicationWindow {
         session: window.session
         mode: window.mode
         caption: page.scene.caption.story
+        comparesEngines: page.scene.comparesEngines
         lessons: window.lessons
         laboratory: window.laboratory
         controlsShown: panes.controlsShown
@@ -250,6 +251,7 @@ T.ApplicationWindow {
             session: window.session
             mode: window.mode
             mirrored: page.pictures
+            secondSession: window.second?.session ?? null
             lessons: window.lessons
             laboratory: window.laboratory
             onLeft: window.presenting = false

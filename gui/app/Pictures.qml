@@ -22,7 +22,8 @@ Item {
     // The views keep this area at the top left free. It stays when the switch is hidden, so that exports look the same.
     readonly property real cornerWidth: (showsStorage ? why.x + why.width : viewSwitch.x + viewSwitch.width)
                                         + Theme.gapLarge
-    readonly property size corner: Qt.size(cornerWidth, viewSwitch.y + viewSwitch.height + Theme.gapSmall)
+    property real titleWidth: 0  // more room to keep free, to the right of the switch
+    readonly property size corner: Qt.size(cornerWidth + titleWidth, viewSwitch.y + viewSwitch.height + Theme.gapSmall)
     property bool bare: false    // without the switch, for pictures to keep
     property bool second: false  // beside another one, whose switch is for both
     property alias partitionTool: ring.partitionTool

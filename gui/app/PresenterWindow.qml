@@ -20,7 +20,9 @@ Window {
     required property Pictures mirrored
     required property LessonPlayer lessons  // may be null
     property Laboratory laboratory: null
+    property Session secondSession: null  // of a cluster that runs beside the first
     required property WindowMode mode
+    property real magnification: 1
     readonly property bool preparing: lessons?.preparing ?? false
     readonly property bool full: visibility === Window.FullScreen
     signal left()
@@ -40,6 +42,7 @@ Window {
             }
         }
     }
+    function magnify(factor: real) { magnification = Math.max(1, Math.min(magnification * factor, 1.3)) }
     function toggleFull() { visibility = full ? Window.Windowed : Window.FullScreen }
     // The screen that the first window is not on; undefined: there is only one.
     function otherScreen(): var {
@@ -72,7 +75,8 @@ Window {
     // All is laid out as in a window of 1180 by 664 units, and made larger: it is read from further away.
     Item {
         id: sheet
-        readonly property real zoom: Math.min(window.width / 1180, window.height / 664) / Theme.u
+        readonly property real zoom: window.magnification * Math.min(window.width / 1180, window.height / 664) / Theme.u
+        readonly property real stageWidth: width - question.width - 2 * Theme.gapLarge - broken.before - broken.after
         width: window.width / zoom
         height: window.height / zoom
         scale: zoom
@@ -82,13 +86,47 @@ Window {
             id: picture
             anchors { left: parent.left; top: caption.bottom; bottom: time.top; leftMargin: Theme.gapLarge + broken.before; topMargin: Theme.gapSmall; bottomMargin: Theme.gap }
             visible: !window.preparing
-            width: parent.width - question.width - 2 * Theme.gapLarge - broken.before - broken.after
+            width: beside.active ? (sheet.stageWidth - Theme.gap) / 2 : sheet.stageWidth
             session: window.session
             current: window.mirrored.current
             messageFocus: window.mirrored.messageFocus
             looks: window.mirrored.looks
             teaching: window.mirrored.teaching
             bare: true
+        }
+        ClusterTitle {
+            x: picture.x + Theme.gapLarge
+            y: picture.y + Theme.gapLarge
+            visible: beside.active && picture.visible
+            session: window.session
+            name: window.mode.inLesson ? "Raftarium" : window.session.clusterName
+            maxWidth: picture.name === "ring" ? picture.width - 2 * Theme.gapLarge : 0
+        }
+        Loader {
+            id: beside
+            active: window.secondSession !== null
+            visible: picture.visible
+            x: picture.x + picture.width + Theme.gap
+            y: picture.y
+            width: picture.width
+            height: picture.height
+            // qmllint disable unqualified
+            sourceComponent: Pictures {
+                session: window.secondSession
+                current: picture.current
+                looks: picture.looks
+                teaching: picture.teaching
+                bare: true
+
+                ClusterTitle {
+                    x: Theme.gapLarge
+                    y: Theme.gapLarge
+                    session: window.secondSession
+                    name: window.mode.inLesson ? `etcd ${session.summary.etcdVersion}` : session.clusterName
+                    maxWidth: picture.name === "ring" ? picture.width - 2 * Theme.gapLarge : 0
+                }
+            }
+            // qmllint enable unqualified
         }
         Loader {
             id: broken
@@ -105,7 +143,7 @@ Window {
             anchors.bottom: picture.bottom
             lessons: window.lessons
             session: window.session
-            panelWidth: 400 * Theme.u
+            panelWidth: (beside.active ? 300 : 400) * Theme.u
             spacing: Theme.gapLarge
             showsResults: false
             buttonsShown: false
@@ -196,6 +234,10 @@ Window {
     }
     Shortcut { sequences: ["Right", "PgDown"]; enabled: window.mode.breakRaft; onActivated: window.laboratory.next() }
     Shortcut { sequences: ["Left", "PgUp"]; enabled: window.mode.breakRaft; onActivated: window.laboratory.back() }
+    Shortcut { sequence: "T"; onActivated: Theme.toggle() }
+    Shortcut { sequences: ["Ctrl++", "Ctrl+="]; onActivated: window.magnify(1.1) }
+    Shortcut { sequence: "Ctrl+-"; onActivated: window.magnify(1 / 1.1) }
+    Shortcut { sequence: "Ctrl+0"; onActivated: window.magnification = 1 }
     Shortcut { sequence: "F11"; onActivated: window.toggleFull() }
     Shortcut { sequences: ["Escape", "F5"]; onActivated: window.full && !window.otherScreen() ? window.toggleFull() : window.close() }
 }

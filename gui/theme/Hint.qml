@@ -11,6 +11,14 @@ T.ToolTip {
 
     property bool shown: false
     property bool isData: false  // see TextLabel
+    // The wrapped text cannot provide the width: resizing it updates its implicit width, which is a binding loop.
+    readonly property Text unwrapped: Text {
+        text: control.text
+        font.family: Theme.sans
+        font.pixelSize: Theme.smallSize
+        textFormat: Text.PlainText
+        visible: false
+    }
 
     visible: shown
     delay: 600
@@ -19,12 +27,11 @@ T.ToolTip {
     y: parent ? parent.height + Theme.gapSmall : 0
     margins: Theme.gap
     padding: Theme.gap
-    implicitWidth: Math.min(contentItem.implicitWidth, 460 * Theme.u) + 2 * padding
+    implicitWidth: Math.min(Math.ceil(unwrapped.implicitWidth), 460 * Theme.u) + 2 * padding
     implicitHeight: contentItem.implicitHeight + 2 * padding
 
     contentItem: Text {
         text: control.text
-        width: Math.min(implicitWidth, 460 * Theme.u)
         wrapMode: Text.Wrap
         font.family: Theme.sans
         font.pixelSize: Theme.smallSize

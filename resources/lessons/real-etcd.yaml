@@ -15,11 +15,11 @@ steps:
     within: 60s
     show: {disc: value}
     say:
-      en: "Raftarium runs on the left and unmodified etcd on the right. In both clusters, n1 is the leader and x is 5."
-      zh_CN: "左边是 Raftarium，右边是未经修改的 etcd。两个集群里，领导者都是 n1，x 都是 5。"
+      en: "We run the same steps on Raftarium and on unmodified etcd. In both clusters, n1 is the leader and x is 5."
+      zh_CN: "我们对 Raftarium 和未经修改的 etcd 做同样的操作。两个集群里，领导者都是 n1，x 都是 5。"
   - say:
       en: "A proxy shows us every Raft message that etcd sends. It can’t see etcd’s election timers, so they aren’t drawn."
-      zh_CN: "etcd 发出的每条 Raft 消息都经过一个代理，所以我们看得见。代理看不到选举计时器，所以右边没有画。"
+      zh_CN: "etcd 发出的每条 Raft 消息都经过一个代理，所以我们看得见。代理看不到选举计时器，所以没有画出来。"
   - ask: {en: "We isolate n1 in both clusters. What does etcd’s n1 do?", zh_CN: "在两个集群里都把 n1 隔离。etcd 的 n1 会怎么做？"}
     choices:
       - {en: "It stays leader until it hears of a new term.", zh_CN: "继续当领导者，直到得知新的任期。", right: "role(n1) == 'leader'"}

@@ -8,6 +8,7 @@ import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Stage
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Item {
     id: root
@@ -82,9 +83,17 @@ Item {
             menu.popup(actButton, actButton.width - menu.width, actButton.height + Theme.gapSmall)
         }
     }
+    ClusterCapabilities {
+        id: can
+        session: root.session
+        active: root.visible
+    }
     NodeMenu {
         id: menu
         session: root.session
+        hasLinkFaults: can.linkFaults
+        hasDiskFaults: can.selectedDiskFaults
+        hasTimerControl: can.selectedDiskFaults  // only Raftarium's own nodes have either
         onWipeAsked: node => questions.askWipe(node)
         onRemoveAsked: node => questions.askRemove(node)
     }

@@ -6,6 +6,7 @@ pragma ComponentBehavior: Bound
 
 import QtQuick
 import Raftarium.Glyphs
+import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
 import Raftarium.Widgets
@@ -73,7 +74,9 @@ Column {
         width: parent.width
         topPadding: Theme.gapSmall
         visible: text.length > 0
-        text: root.view.progressNote
+        text: root.view.process === NodeProcess.Paused
+              ? qsTr("%1 is paused, so it cannot send or receive messages.").arg(root.view.name)
+              : root.view.process === NodeProcess.Running ? root.view.progressNote : ""
         quiet: true
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

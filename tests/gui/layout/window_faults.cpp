@@ -33,6 +33,13 @@ bool overlaps(const QRectF& ink, const WindowContents::Disc& disc) {
                     std::clamp(disc.center.y(), ink.top(), ink.bottom()), -kTolerance);
 }
 
+// The ring draws an etcd node's version on an opaque badge, centered on the lower edge of that node's disc.
+bool isVersionBadgeOf(const TextBox& text, const WindowContents::Disc& disc) {
+    const QPointF offset = text.ink.center() - disc.center;
+    return text.text.startsWith(QLatin1String("etcd")) && qAbs(offset.x()) <= kTolerance && offset.y() > 0 &&
+           offset.y() < disc.radius;
+}
+
 bool areNested(const Placement& a, const Placement& b) {
     return a.item->isAncestorOf(b.item) || b.item->isAncestorOf(a.item);
 }
@@ -43,7 +50,8 @@ void checkText(const WindowContents& window, std::size_t index, QStringList& fau
     if (text.ink.isEmpty()) return;
     if (leavesContainer(placement)) faults.append(text.quoted() + " leaves its container");
     for (const WindowContents::Disc& disc : window.discs)
-        if (overlaps(text.ink, disc)) faults.append(text.quoted() + " overlaps a node or a held message");
+        if (overlaps(text.ink, disc) && !isVersionBadgeOf(text, disc))
+            faults.append(text.quoted() + " overlaps a node or a held message");
     for (const WindowContents::Plate& plate : window.plates) {
         if (!shrunk(plate.rect).isValid() || !shrunk(plate.rect).intersects(text.ink)) continue;
         if (plate.placement.item->isAncestorOf(placement.item)) continue;
