@@ -35,7 +35,7 @@ std::vector<SpaceTimeLane> spaceTimeLanes(const ViewInput& input) {
 // An empty lane would suggest that nothing happened there. Returns an empty string if all lanes can be observed.
 QString unknownLanesNote(const observe::ClusterState& state, bool compact) {
     if (isPolledCluster(state))
-        return compact ? QCoreApplication::translate("Stage", "Polled: messages are not visible")
+        return compact ? QCoreApplication::translate("StageModel", "Polled: messages are not visible")
                        : QCoreApplication::translate(
                              "SpaceTime", "This cluster is polled, so messages and requests are not visible.");
     if (!state.has(observe::Facet::role) || state.has(observe::Facet::requests)) return {};

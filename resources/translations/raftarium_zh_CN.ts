@@ -12087,7 +12087,7 @@
     </message>
     <message>
         <source>%1 of %2 (need %3)</source>
-        <translation>已复制 %1/%2（需 %3）</translation>
+        <translation>%1/%2（需 %3）</translation>
     </message>
     <message>
         <source>Leader · no telemetry</source>
