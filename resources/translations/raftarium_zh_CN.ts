@@ -305,10 +305,6 @@
 <context>
     <name>Beside</name>
     <message>
-        <source>%1 is the leader in term %2</source>
-        <translation>%1 是任期 %2 的领导者</translation>
-    </message>
-    <message>
         <source>Stop the second cluster and keep its data</source>
         <translation>停止第二个集群并保留其数据</translation>
     </message>
@@ -1191,6 +1187,13 @@
     <message>
         <source>Copy the current data into a second cluster and show both clusters side by side</source>
         <translation>把此刻的全部数据复制到第二个集群，并在旁边打开</translation>
+    </message>
+</context>
+<context>
+    <name>ClusterTitle</name>
+    <message>
+        <source>%1 is the leader in term %2</source>
+        <translation>%1 是任期 %2 的领导者</translation>
     </message>
 </context>
 <context>
@@ -2126,6 +2129,10 @@
     <message>
         <source>CheckQuorum cannot be turned off in etcd</source>
         <translation>etcd 的 CheckQuorum 无法关闭</translation>
+    </message>
+    <message>
+        <source>etcd was not found on the PATH: install it (Debian package etcd-server), or give its path with --etcd-program</source>
+        <translation>PATH 中没有 etcd：请安装它（Debian 软件包 etcd-server），或用 --etcd-program 指定路径</translation>
     </message>
 </context>
 <context>
@@ -9325,6 +9332,10 @@
         <source>%1: %2, match %3, next %4</source>
         <translation>%1：%2，match %3，next %4</translation>
     </message>
+    <message>
+        <source>%1 is paused, so it cannot send or receive messages.</source>
+        <translation>%1 已暂停，无法收发消息。</translation>
+    </message>
 </context>
 <context>
     <name>Pictures</name>
@@ -12188,6 +12199,10 @@
     <message>
         <source>Leader · unreachable</source>
         <translation>领导者 · 无法连接</translation>
+    </message>
+    <message>
+        <source>Polled: messages are not visible</source>
+        <translation>轮询模式：看不到消息</translation>
     </message>
 </context>
 <context>
