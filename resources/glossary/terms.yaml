@@ -198,7 +198,7 @@
   says:
     en: "A network failure that splits the cluster into groups that can’t reach each other. At most one group has a quorum and can make progress."
     zh_CN: "网络被分开：节点只能到达同一侧的节点。最多只有一侧有多数派，能继续工作。"
-  see: [quorum, split-brain, check-quorum, failure-detector]
+  see: [quorum, split-brain, check-quorum, failure-detector, unreachable]
   lesson: partition
 - id: split-brain
   name: {en: "split brain", zh_CN: "脑裂"}
@@ -755,3 +755,11 @@
     zh_CN: "节点会问每个客户端是谁，并拒绝其角色不允许的请求。在有人打开之前，它是关闭的。"
   see: [user, https]
   lesson: users
+- id: unreachable
+  name: {en: "unreachable", zh_CN: "无法连接"}
+  also: ["unreachable from here"]
+  says:
+    en: "A member of a remote cluster that does not respond to this computer. It may be down, or it may be healthy behind a firewall or a tunnel."
+    zh_CN: "远程集群里不应答这台电脑的成员。它可能宕机了，也可能一切正常，只是隔着防火墙或隧道。"
+  see: [partition]
+  lesson: three-deaths
