@@ -74,9 +74,11 @@ private slots:
         const auto written = m_theirs->apply(control::Put{"k", "w"});
         QVERIFY2(written.ok(), written ? "" : written.error().text.c_str());
         QTRY_COMPARE_WITH_TIMEOUT(ours()->revision, written->revision, gui::kWithinMs);
-        // The other one is there, leads, and reports nothing.
-        const observe::NodeState* leader = session.view().node(session.view().leader);
-        QVERIFY(leader && !leader->known && leader->process == observe::ProcessState::running);
+        // The other member leads. It is polled, so its role is known and its log is not.
+        const auto leader = [&] { return session.view().node(session.view().leader); };
+        QTRY_VERIFY_WITH_TIMEOUT(leader() && leader()->known && leader()->role == observe::Role::leader,
+                                 gui::kWithinMs);
+        QVERIFY(leader()->process == observe::ProcessState::running && !leader()->has(observe::Facet::log));
         QVERIFY(link.visiting());
         QVERIFY(!session.actions()->whyNot(Actions::Kill, QStringLiteral("n1"), gui::NodeProcess::Running).isEmpty());
         session.load()->start();
