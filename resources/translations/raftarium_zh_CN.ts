@@ -5963,7 +5963,7 @@
     </message>
     <message>
         <source>the lesson {0} cannot run on etcd because {1}</source>
-        <translation>课程 {0} 不能在 etcd 上运行，因为{1}</translation>
+        <translation>课程 {0} 不能在 etcd 上运行：{1}</translation>
     </message>
     <message>
         <source>it describes things that only Raftarium nodes can show</source>
