@@ -68,7 +68,7 @@ QString lessonTable(const QString& heading, const std::string& language) {
 
 }  // namespace
 
-class TestManual : public QObject {
+class TestGuides : public QObject {
     Q_OBJECT
 
 private slots:
@@ -129,5 +129,5 @@ private slots:
     }
 };
 
-RAFTARIUM_TEST_CLASS(TestManual)
-#include "test_manual.moc"
+RAFTARIUM_TEST_CLASS(TestGuides)
+#include "test_guides.moc"
