@@ -66,17 +66,19 @@ void RequestRelay::relayMessage(const rpc::HttpExchangePtr& exchange) {
 void RequestRelay::deliver(Post& post, const telemetry::MessageKey& key) {
     const rpc::HttpExchangePtr exchange = std::exchange(post.exchange, nullptr);
     const Arrivals::Ticket arrival = m_context.router.arrivals().expect(post.message, describe(post.message, key));
-    const auto finish = [this, exchange, arrival](rpc::HttpResponse response) {
-        m_context.router.arrivals().settle(arrival, response.status == 204);
-        if (exchange) exchange->respond(std::move(response));
+    // A message that does not reach the member is lost silently. An error could arrive after the sender's streams have
+    // connected, and etcd would then consider the member inactive, and reject membership changes, until they reconnect.
+    const auto finish = [this, exchange, arrival](base::Result<rpc::HttpAnswer> answer) {
+        m_context.router.arrivals().settle(arrival, answer && answer->head.status == 204);
+        if (exchange) exchange->respond(answer ? responseForPeer(std::move(answer)) : rpc::HttpResponse{204, {}, {}});
     };
     const std::size_t bytes = post.request.size();
     if (m_pipeline.open() >= kMaxPipelineRequests || m_pipelineBytes + bytes > kMaxPipelineBytes)
-        return finish(overloadedResponse());
+        return finish(base::Error{base::Errc::unavailable, "too many messages are waiting for the member"});
     m_pipelineBytes += bytes;
     m_pipeline.ask(post.request, kPipelineTimeout, [this, finish, bytes](base::Result<rpc::HttpAnswer> answer) {
         m_pipelineBytes -= bytes;
-        finish(responseForPeer(std::move(answer)));
+        finish(std::move(answer));
     });
 }
 

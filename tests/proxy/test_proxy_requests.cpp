@@ -149,7 +149,7 @@ private slots:
 
     void messagesForAMemberThatIsNotListeningAreDropped() {
         m_b->member.reset();
-        QCOMPARE(post(vote(1)), 502);
+        QCOMPARE(post(vote(1)), 204);  // an error would make etcd consider the member inactive
         QCOMPARE(upload(snapshotBody(10)), 502);
         QCOMPARE(m_a->member->request(m_b->url, "GET", "/raft/stream/message/1").status, 0);
         PROXY_AWAIT(m_b->admin->all<telemetry::MessageDropped>().size() == 2);
