@@ -6,6 +6,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/why_not.h"
+#include "cluster/lesson/action_kinds.h"
 #include "cluster/schedule/library.h"
 
 #include <algorithm>
@@ -23,11 +24,6 @@ constexpr std::int64_t kConnectTimeoutMs = 10'000;
 constexpr std::int64_t kBackgroundTimeoutMs = 3'600'000;  // a class may discuss a hanging request for a long time
 constexpr std::chrono::milliseconds kRetryInterval{200};
 constexpr std::chrono::milliseconds kStartTimeout{10'000}, kStartPollInterval{20};
-
-template <typename... Kinds>
-bool isActionOf(const Command& command) {
-    return ((command.action<Kinds>() != nullptr) || ...);
-}
 
 bool hasVerb(const Command& command, std::initializer_list<ClientRequest::Verb> verbs) {
     return command.request() != nullptr && std::ranges::count(verbs, command.request()->verb) > 0;

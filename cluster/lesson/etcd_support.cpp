@@ -5,6 +5,7 @@
 
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/capabilities.h"
+#include "cluster/lesson/action_kinds.h"
 #include "cluster/lesson/needed_facets.h"
 
 #include <algorithm>
@@ -17,11 +18,6 @@ namespace {
 
 using Obstacle = std::optional<base::Text>;
 
-template <typename... Kinds>
-bool performsAnyOf(const Command& command) {
-    return ((command.action<Kinds>() != nullptr) || ...);
-}
-
 bool isNameAmong(std::string_view name, std::initializer_list<std::string_view> names) {
     return std::ranges::find(names, name) != names.end();
 }
@@ -30,13 +26,13 @@ bool isSupportedByEtcd(const Command& command) {
     using namespace control;
     const Capabilities& etcd = capabilitiesOf(EngineKind::etcd);
     const auto* const hold = command.action<HoldLink>();
-    if (performsAnyOf<Campaign>(command) || (hold != nullptr && targetsTimers(hold->to)) ||
+    if (isActionOf<Campaign>(command) || (hold != nullptr && targetsTimers(hold->to)) ||
         std::holds_alternative<PlaySchedule>(command.body))
         return etcd.timerControl;
-    if (performsAnyOf<SlowDisk, FailDisk, HealDisk>(command)) return etcd.diskFaults;
-    if (performsAnyOf<SetPace, SetProtocol, SwitchRule>(command)) return etcd.liveSettings;
-    if (performsAnyOf<StallBackend, StallCatchUp, StallCompaction, Unstall, CatchUp, KeepVersions, DamageStore,
-                      RestoreCluster, ForceNewCluster>(command))
+    if (isActionOf<SlowDisk, FailDisk, HealDisk>(command)) return etcd.diskFaults;
+    if (isActionOf<SetPace, SetProtocol, SwitchRule>(command)) return etcd.liveSettings;
+    if (isActionOf<StallBackend, StallCatchUp, StallCompaction, Unstall, CatchUp, KeepVersions, DamageStore,
+                   RestoreCluster, ForceNewCluster>(command))
         return etcd.storeInternals;
     return true;
 }
