@@ -120,7 +120,7 @@ def ping_strikes_reset(server):
         for _ in range(20):
             if str(call(c)) != "grpc 0":
                 return strikes(c)
-            for i in range(2):  # as below
+            for i in range(2):
                 c.frame(PING, 0, 0, i.to_bytes(8, "big"))
         return "goes on" if str(call(c)) == "grpc 0" else strikes(c)
 
@@ -134,8 +134,9 @@ def ping_strikes_reset_by_events(server):
             call(writer, message=put("ping-events"))
             if len(c.wait_messages(stream, i + 2)) < i + 2:
                 return strikes(c)
-            # Two: a server may still clear the strikes when the event has arrived already, and the first ping with it.
-            pings(c, 2)
+            # Wait for the responses. Otherwise the next event can overtake these pings, and the server sees four in a row.
+            if not (c.ping() and c.ping()):
+                return strikes(c) if c.goaways else f"no response to a ping after event {i + 1}"
         return "goes on" if not c.goaways and not c.pipe.closed else strikes(c)
 
 
