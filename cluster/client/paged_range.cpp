@@ -9,8 +9,8 @@
 namespace raftarium::client {
 
 base::Result<RangeResult> readInPages(const RangeReader& read, const std::string& key, const RangeOptions& options) {
-    constexpr int kByKey = 0, kDescending = 2;
-    const bool inKeyOrder = options.sortTarget == kByKey && options.sortOrder != kDescending;
+    constexpr int kByKey = 0, kSortDescending = 2;
+    const bool inKeyOrder = options.sortTarget == kByKey && options.sortOrder != kSortDescending;
     const bool limited = options.limit > 0;
     if (options.rangeEnd.empty() || options.countOnly || !inKeyOrder || (limited && options.limit <= kRangePageKeys))
         return read(key, options);

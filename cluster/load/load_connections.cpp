@@ -49,8 +49,8 @@ base::Status LoadConnections::open(const client::Servers& servers, int connectio
         }
     }
     for (const auto& [address, endpoint] : asked) {
-        const bool reached = std::any_of(alive.begin(), alive.end(), [&endpoint = endpoint](const Asked& other) {
-            return other.endpoint.channel == endpoint.channel;
+        const bool reached = std::any_of(alive.begin(), alive.end(), [&wanted = endpoint](const Asked& other) {
+            return other.endpoint.channel == wanted.channel;
         });
         if (!reached) m_unreachable.push_back(endpoint.target + ": " + whyUnreachable(endpoint));
     }

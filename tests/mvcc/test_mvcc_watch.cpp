@@ -344,7 +344,7 @@ private slots:
         f.store->requestWatchProgress(quiet);
         QVERIFY(sink.batches.empty());
         QCOMPARE(other.batches.size(), 1U);  // has nothing to wait for
-        for (int steps = 0; f.store->backgroundStep(1); ++steps) QVERIFY(sink.eventsOf(kWholeStream).empty());
+        while (f.store->backgroundStep(1)) QVERIFY(sink.eventsOf(kWholeStream).empty());
         QCOMPARE(sink.eventsOf(0).size(), 35U);
         std::vector<WatchBatch> answers(sink.batches.end() - 2, sink.batches.end());
         for (const WatchBatch& answer : answers) {

@@ -3,6 +3,7 @@
 
 // The safety checks on telemetry made by hand: each property is seen to break, by its rule and with two facts; a sound
 // cluster keeps them all; what is missing is said.
+#include "cluster/base/clock.h"
 #include "cluster/observe/checks/light_history.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/telemetry/old_summaries.h"
@@ -15,8 +16,6 @@ using namespace raftarium;
 using namespace raftarium::observe;
 
 namespace {
-
-constexpr TimeNs kMs = 1'000'000;
 
 // Members 1, 2 and 3, each with a full state at the beginning.
 class Telling {
@@ -33,7 +32,7 @@ public:
         }
     }
     void tell(NodeId node, EventKind kind) {
-        m_now += kMs;
+        m_now += base::kMillisecond;
         checker.add({m_now, node, ++m_sequence[node], std::move(kind)});
     }
     void lead(NodeId node, std::uint64_t term) {
@@ -76,7 +75,7 @@ public:
     Checker checker;
 
 private:
-    TimeNs m_now = 1'000 * kMs;
+    TimeNs m_now = 1'000 * base::kMillisecond;
     std::map<NodeId, std::uint64_t> m_sequence;
 };
 
@@ -89,7 +88,7 @@ class TestChecks : public QObject {
 private slots:
     void aSoundClusterKeepsAll() {
         testing::SyntheticOptions options;
-        options.durationNs = 40'000 * kMs;
+        options.durationNs = 40'000 * base::kMillisecond;
         Checker checker;
         for (const Event& event : testing::synthesize(options)) checker.add(event);
         if (const auto& violation = checker.violation())
@@ -213,7 +212,7 @@ private slots:
         for (const NodeId peer : {1, 2, 3})
             alone.tell(1, ProgressChanged{{peer, ProgressState::replicate, peer == 1 ? 1U : 0U, 1}});
         alone.commit(1, 1, 1);
-        alone.pass(100 * kMs);
+        alone.pass(100 * base::kMillisecond);
         alone.tell(1, Compacted{});
         BREAKS(alone, leaderCompleteness, "An entry is committed once a majority of the voters has stored it.");
     }
@@ -284,9 +283,9 @@ private slots:
             change.key = base::Bytes("x");
             telling.tell(1, change);
         }
-        telling.pass(kMs);
+        telling.pass(base::kMillisecond);
         telling.tell(2, ReadServed{telling.now(), base::Bytes("x"), 2, 9});
-        telling.pass(3'000 * kMs);
+        telling.pass(3'000 * base::kMillisecond);
         telling.tell(1, Compacted{});
         BREAKS(telling, linearizability,
                "The requests for a key can be put in a single order that is consistent with every response.");
@@ -299,7 +298,7 @@ private slots:
         const auto state = [&] { return telling.checker.light(Property::logMatching).state; };
         QVERIFY(state() == LightState::kept);
         telling.tell(2, Lost{12, false});
-        telling.pass(2'000 * kMs);
+        telling.pass(2'000 * base::kMillisecond);
         telling.tell(1, Compacted{});
         QVERIFY(state() == LightState::unknown);
         QVERIFY(telling.checker.light(Property::logMatching).text.english().find("n2") != std::string::npos);
@@ -328,7 +327,7 @@ private slots:
         ClusterState state;
         LightHistory past;
         const auto lead = [&](NodeId node, std::uint64_t term) {
-            telling.pass(1'000 * kMs);
+            telling.pass(1'000 * base::kMillisecond);
             telling.lead(node, term);
             past.add(telling.now(), telling.checker);
         };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/base/clock.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/timeline_view.h"
 #include "tests/observe/random_telemetry.h"
@@ -184,18 +185,17 @@ void TestTimelineView::whatClientsFelt() {
 }
 
 void TestTimelineView::quietTimeIsKnown() {
-    constexpr TimeNs kSecond = 1'000'000'000;
     TimelineView view;
     for (const TimeNs second : {1, 2, 3, 30, 31}) {
-        view.add({second * kSecond, 1, static_cast<std::uint64_t>(second),
+        view.add({second * base::kSecond, 1, static_cast<std::uint64_t>(second),
                   CommitAdvanced{static_cast<std::uint64_t>(second), 1}});
-        view.add({second * kSecond + 1, 1, static_cast<std::uint64_t>(second), MessageSent{}});
+        view.add({second * base::kSecond + 1, 1, static_cast<std::uint64_t>(second), MessageSent{}});
     }
-    view.add({15 * kSecond, 1, 9, MessageSent{}});  // a heartbeat is no activity
+    view.add({15 * base::kSecond, 1, 9, MessageSent{}});  // a heartbeat is no activity
     const auto& busy = view.activity().busy();
     QCOMPARE(busy.size(), 2U);
-    QCOMPARE(busy[0].toNs, 3 * kSecond);
-    QCOMPARE(busy[1].fromNs, 30 * kSecond);
+    QCOMPARE(busy[0].toNs, 3 * base::kSecond);
+    QCOMPARE(busy[1].fromNs, 30 * base::kSecond);
     QCOMPARE(view.activity().commits().size(), 5U);
     QCOMPARE(view.activity().commits().back().index, 31U);
 }

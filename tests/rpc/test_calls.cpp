@@ -21,7 +21,7 @@ namespace {
 
 constexpr const char* kWatch = "/etcdserverpb.Watch/Watch";
 
-std::string create(const std::string& key) {
+std::string encodedWatch(const std::string& key) {
     pb::WatchRequest request;
     request.mutable_create_request()->set_key(key);
     return request.SerializeAsString();
@@ -112,7 +112,7 @@ private slots:
     void slowWatchersLoseNothing() {
         test::FakeApi api;
         test::FakeStream stream(api.served.edge, api.served.table, kWatch);
-        stream.send(create("k"));
+        stream.send(encodedWatch("k"));
         QVERIFY(next<pb::WatchResponse>(stream).created());
         stream.hold(true);
         constexpr int kPuts = 1'000;
@@ -131,13 +131,13 @@ private slots:
     void requestsWaitForTheirAnswersToBeTaken() {
         test::FakeApi api;
         test::FakeStream stream(api.served.edge, api.served.table, kWatch);
-        stream.send(create("k"));
+        stream.send(encodedWatch("k"));
         QCOMPARE(next<pb::WatchResponse>(stream).watch_id(), 0);
         stream.hold(true);
         constexpr int kCreates = 5'000;
         {
             const LoopHeld held(api);
-            for (int i = 0; i < kCreates; ++i) stream.send(create("k"));
+            for (int i = 0; i < kCreates; ++i) stream.send(encodedWatch("k"));
         }
         settle(api);
         QVERIFY(watchers(api) < static_cast<std::size_t>(kCreates));
@@ -153,7 +153,7 @@ private slots:
         pb::WatchRequest cancel;
         cancel.mutable_cancel_request()->set_watch_id(77);
         for (int i = 0; i < 5'000; ++i) stream.send(cancel.SerializeAsString());
-        stream.send(create("k"));
+        stream.send(encodedWatch("k"));
         QVERIFY(next<pb::WatchResponse>(stream).created());
     }
 
@@ -161,7 +161,7 @@ private slots:
         test::FakeApi api;
         {
             test::FakeStream stream(api.served.edge, api.served.table, kWatch);
-            stream.send(create("k"));
+            stream.send(encodedWatch("k"));
             QVERIFY(next<pb::WatchResponse>(stream).created());
             QCOMPARE(watchers(api), 1U);
         }
@@ -182,7 +182,7 @@ private slots:
         settle(api);  // it is open
         {
             const LoopHeld held(api);
-            stream->send(create("k"));
+            stream->send(encodedWatch("k"));
             stream.reset();
         }
         settle(api);
@@ -192,7 +192,7 @@ private slots:
     void aWatchGoesOnWhenItsClientHasHalfClosed() {
         test::FakeApi api;
         test::FakeStream stream(api.served.edge, api.served.table, kWatch);
-        stream.send(create("k"));
+        stream.send(encodedWatch("k"));
         stream.halfClose();
         QVERIFY(next<pb::WatchResponse>(stream).created());
         QVERIFY(api.call("/etcdserverpb.KV/Put", putBytes("k", "v")).status.ok());
@@ -340,7 +340,7 @@ private slots:
         api.served.edge.runAndWait([&] { watch.stop(); });
         QVERIFY(status.code == StatusCode::unavailable);
         QCOMPARE(status.text, std::string("etcdserver: no leader"));
-        plain.send(create("k"));
+        plain.send(encodedWatch("k"));
         QVERIFY(next<pb::WatchResponse>(plain).created());
     }
 

@@ -12,18 +12,18 @@
 #include <future>
 
 using namespace raftarium;
-using Strings = std::vector<std::string>;
+using UrlList = std::vector<std::string>;
 
 namespace {
 
-Strings listOf(const QByteArray& text) {
-    Strings out;
+UrlList listOf(const QByteArray& text) {
+    UrlList out;
     for (const QByteArray& each : text.split(','))
         if (!each.isEmpty()) out.push_back(each.toStdString());
     return out;
 }
 
-node::Config configOf(const Strings& listed, const Strings& advertised) {
+node::Config configOf(const UrlList& listed, const UrlList& advertised) {
     node::Config config;
     config.name = "n1";
     config.initialCluster = {{"n1", listed}, {"n2", {"http://127.0.0.1:9"}}};
@@ -66,13 +66,13 @@ private slots:
     void theClustersSpellingIsTaken() {
         node::Config config = configOf({"http://localhost:1"}, {"http://127.0.0.1:1"});
         rpc::takeUrlsOfInitialCluster(config, ignoreWarning);
-        QCOMPARE(config.initialAdvertisePeerUrls, Strings{"http://localhost:1"});
+        QCOMPARE(config.initialAdvertisePeerUrls, UrlList{"http://localhost:1"});
         config = configOf({"http://127.0.0.1:2"}, {"http://127.0.0.1:1"});
         rpc::takeUrlsOfInitialCluster(config, ignoreWarning);
-        QCOMPARE(config.initialAdvertisePeerUrls, Strings{"http://127.0.0.1:1"});  // and is refused
+        QCOMPARE(config.initialAdvertisePeerUrls, UrlList{"http://127.0.0.1:1"});  // and is refused
         config.initialClusterExisting = true;
         rpc::takeUrlsOfInitialCluster(config, ignoreWarning);
-        QCOMPARE(config.initialAdvertisePeerUrls, Strings{"http://127.0.0.1:2"});
+        QCOMPARE(config.initialAdvertisePeerUrls, UrlList{"http://127.0.0.1:2"});
     }
     void aClusterKnowsItByAnotherSpelling() {
         node::Config config = configOf({"http://127.0.0.1:1"}, {"http://127.0.0.1:1"});
@@ -80,9 +80,9 @@ private slots:
         existing.members[1] = {1, "", {"http://localhost:1"}, {}, false};
         existing.members[2] = {2, "n2", {"http://127.0.0.1:9"}, {}, false};
         rpc::takeUrlsOfCluster(config, existing, ignoreWarning);
-        QCOMPARE(config.initialAdvertisePeerUrls, Strings{"http://localhost:1"});
-        QCOMPARE(config.initialCluster.front().second, Strings{"http://localhost:1"});
-        QCOMPARE(config.initialCluster.back().second, Strings{"http://127.0.0.1:9"});
+        QCOMPARE(config.initialAdvertisePeerUrls, UrlList{"http://localhost:1"});
+        QCOMPARE(config.initialCluster.front().second, UrlList{"http://localhost:1"});
+        QCOMPARE(config.initialCluster.back().second, UrlList{"http://127.0.0.1:9"});
     }
 
     // By etcd's rule. The one name server here knows these names:
@@ -119,12 +119,12 @@ private slots:
         QFETCH(bool, holds);
         const auto none = base::Error{base::Errc::notFound, "no such name"};
         const auto forward = [none](const std::string& name) -> rpc::NameLookups::Answer {
-            if (name == "node1" || name == "NODE1") return Strings{"10.0.0.1"};
+            if (name == "node1" || name == "NODE1") return UrlList{"10.0.0.1"};
             return none;
         };
         const auto reverse = [none](const std::string& address) -> rpc::NameLookups::Answer {
-            if (address == "10.0.0.1") return Strings{"node1"};
-            if (address == "10.0.0.2") return Strings{"alias", "web.example.org"};
+            if (address == "10.0.0.1") return UrlList{"node1"};
+            if (address == "10.0.0.2") return UrlList{"alias", "web.example.org"};
             return none;
         };
         rpc::EdgeThread thread("check");

@@ -130,7 +130,8 @@ private slots:
         std::uint64_t index = 0;
         WalWritten written;
         while (written.segment < 3) {
-            wal->append({{1, ++index, raft::EntryType::normal, base::Bytes(std::string(500, 'x'))}}, {1, 7, index});
+            ++index;
+            wal->append({{1, index, raft::EntryType::normal, base::Bytes(std::string(500, 'x'))}}, {1, 7, index});
             written = *wal->flush(true);
         }
         const auto segments = *listWalSegments(fs, kDirectory);

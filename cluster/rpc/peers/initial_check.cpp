@@ -47,8 +47,8 @@ base::Status checkStoreWithOthers(const node::Config& config, node::Node& node) 
     std::vector<std::pair<node::Member, std::future<base::Result<StoreHash>>>> answers;
     for (const auto& [id, member] : known.members) {
         if (id == node.status().nodeId) continue;
-        answers.emplace_back(member, std::async(std::launch::async, [&client, &known, &own, member = member] {
-                                 return hashOf(client, member, known.clusterId, own.revision);
+        answers.emplace_back(member, std::async(std::launch::async, [&client, &known, &own, peer = member] {
+                                 return hashOf(client, peer, known.clusterId, own.revision);
                              }));
     }
     std::string different;

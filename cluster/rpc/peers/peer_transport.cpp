@@ -232,8 +232,8 @@ void PeerTransport::askOthers(const std::string& target, const std::string& body
         HttpHeaders headers = peer->headers();
         headers.emplace_back("Content-Type", "application/json");
         peer->calls().ask(httpRequest("GET", target, headers, body), within,
-                          [asked, id = id](base::Result<HttpAnswer> answer) {
-                              asked->answers.emplace(id, std::move(answer));
+                          [asked, peerId = id](base::Result<HttpAnswer> answer) {
+                              asked->answers.emplace(peerId, std::move(answer));
                               if (--asked->left == 0) asked->done(asked->answers);
                           });
     }

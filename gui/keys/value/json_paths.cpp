@@ -20,12 +20,18 @@ namespace {
 constexpr std::size_t kPathBytesMax = 16 << 20;  // of both documents
 constexpr std::size_t kPathTextMax = 120;
 
+struct JsonMember;
+
 struct JsonPart {
-    char kind = 0;          // '{', '[' or 0: neither
-    std::string_view text;  // in the document
-    std::size_t mark = 0;   // parts with the same mark are equal
-    std::vector<std::pair<std::string, JsonPart>>
-        members;  // of an object by name, in their order; names of a list are empty
+    char kind = 0;                    // '{', '[' or 0: neither
+    std::string_view text;            // in the document
+    std::size_t mark = 0;             // parts with the same mark are equal
+    std::vector<JsonMember> members;  // of an object by name, in their order; names of a list are empty
+};
+
+struct JsonMember {
+    std::string name;
+    JsonPart value;
 };
 
 using MemberPlace = std::pair<std::string, int>;  // name, and its how many-th member from 1
@@ -78,7 +84,7 @@ private:
                 skipBlanks();
                 ++m_at;  // the colon
             }
-            part.members.emplace_back(std::move(name), read());
+            part.members.push_back({std::move(name), read()});
             skipBlanks();
             if (m_json[m_at] == ',') ++m_at;
         }
@@ -91,7 +97,7 @@ private:
         std::size_t mark = static_cast<std::size_t>(part.kind);
         const std::vector<MemberPlace> places = placesOf(part);
         for (std::size_t i = 0; i < part.members.size(); ++i) {
-            const std::size_t one = part.members[i].second.mark;
+            const std::size_t one = part.members[i].value.mark;
             if (part.kind == '[') {
                 mark = (mark ^ one) * kSpread + 1;
                 continue;
@@ -150,18 +156,18 @@ private:
     void compareObjects(const std::string& path, const JsonPart& before, const JsonPart& after) {
         const std::vector<MemberPlace> old = placesOf(before), now = placesOf(after);
         std::map<MemberPlace, const JsonPart*> left;
-        for (std::size_t i = 0; i < now.size(); ++i) left[now[i]] = &after.members[i].second;
+        for (std::size_t i = 0; i < now.size(); ++i) left[now[i]] = &after.members[i].value;
         for (std::size_t i = 0; i < old.size(); ++i) {
             const auto found = left.find(old[i]);
             if (found == left.end()) {
-                add('-', below(path, old[i]), &before.members[i].second, nullptr);
+                add('-', below(path, old[i]), &before.members[i].value, nullptr);
                 continue;
             }
-            compare(below(path, old[i]), before.members[i].second, *found->second);
+            compare(below(path, old[i]), before.members[i].value, *found->second);
             left.erase(found);
         }
         for (std::size_t i = 0; i < now.size(); ++i)
-            if (left.contains(now[i])) add('+', below(path, now[i]), nullptr, &after.members[i].second);
+            if (left.contains(now[i])) add('+', below(path, now[i]), nullptr, &after.members[i].value);
     }
     // What was put into a list or taken out of it moves the others, which have not changed by that.
     void compareLists(const std::string& path, const JsonPart& before, const JsonPart& after) {
@@ -174,12 +180,12 @@ private:
         const auto flush = [&] {
             const std::size_t both = std::min(gone.size(), come.size());
             for (std::size_t i = 0; i < both; ++i)
-                compare(path + "/" + std::to_string(come[i]), before.members[gone[i]].second,
-                        after.members[come[i]].second);
+                compare(path + "/" + std::to_string(come[i]), before.members[gone[i]].value,
+                        after.members[come[i]].value);
             for (std::size_t i = both; i < gone.size(); ++i)
-                add('-', path + "/" + std::to_string(gone[i]), &before.members[gone[i]].second, nullptr);
+                add('-', path + "/" + std::to_string(gone[i]), &before.members[gone[i]].value, nullptr);
             for (std::size_t i = both; i < come.size(); ++i)
-                add('+', path + "/" + std::to_string(come[i]), nullptr, &after.members[come[i]].second);
+                add('+', path + "/" + std::to_string(come[i]), nullptr, &after.members[come[i]].value);
             gone.clear();
             come.clear();
         };

@@ -15,7 +15,7 @@ namespace raftarium::gui {
 
 namespace {
 
-enum Reach { Prefix, OneKey, AllKeys };
+enum Reach { KeyPrefix, OneKey, AllKeys };
 
 client::KeyPermission keysOf(int access, int reach, const std::string& key) {
     client::KeyPermission keys;
@@ -23,7 +23,7 @@ client::KeyPermission keysOf(int access, int reach, const std::string& key) {
     const std::string open(1, '\0');
     keys.key = reach == AllKeys ? open : key;
     if (reach == AllKeys) keys.rangeEnd = open;
-    if (reach == Prefix) keys.rangeEnd = client::prefixEnd(key);
+    if (reach == KeyPrefix) keys.rangeEnd = client::prefixEnd(key);
     return keys;
 }
 
