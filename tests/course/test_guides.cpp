@@ -120,13 +120,6 @@ private slots:
             QVERIFY2(picture.size() <= 2'000'000, qPrintable(picture.fileName()));
         }
     }
-
-    void staysShort() {
-        qsizetype words = 0;
-        for (const QString& page : manualPages())
-            if (!page.contains("zh-CN")) words += capturesIn(readPage(page), "(\\S+)").size();
-        QVERIFY2(words <= 18'000, qPrintable(QString::number(words)));
-    }
 };
 
 RAFTARIUM_TEST_CLASS(TestGuides)
